@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kukuri_node::{
     Failure, Home, ProfileLock,
-    logs::{self, LogWish},
+    logs::{self, LogOptions},
 };
 use kukuri_terminal::{
     screen::{self, LogScreen},
@@ -76,11 +76,11 @@ pub async fn open_unless_ended(
 }
 
 fn start_log(args: &ProfileArgs, place: &Place, screen: &LogScreen) -> Result<(), Failure> {
-    let wish = LogWish::of_process(args.log.clone());
-    let screen = wish
+    let options = LogOptions::of_process(args.log.clone());
+    let screen = options
         .flag
         .is_some()
         .then(|| logs::Writer::new(screen.clone()));
     let settings = &place.settings.log;
-    Ok(logs::start(&place.home, &wish, settings, screen)?)
+    Ok(logs::start(&place.home, &options, settings, screen)?)
 }

@@ -149,7 +149,7 @@ pub enum Command {
     Quote {
         /// Which post, and where.
         #[command(flatten)]
-        wish: QuoteArgs,
+        options: QuoteArgs,
         /// Your words; leave them out or write - to read standard input
         text: Option<String>,
     },
@@ -158,7 +158,7 @@ pub enum Command {
     Repost {
         /// Which post, and where.
         #[command(flatten)]
-        wish: QuoteArgs,
+        options: QuoteArgs,
     },
     /// Delete one of your posts, and ask everybody who has it to hide it
     #[command(after_help = DELETE_EXAMPLES)]

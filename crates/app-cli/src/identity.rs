@@ -28,13 +28,13 @@ use crate::{
 ///
 /// # Errors
 /// [`Failure`] with its exit code.
-pub async fn run(args: &ProfileArgs, wish: &IdentityArgs) -> Result<(), Failure> {
+pub async fn run(args: &ProfileArgs, options: &IdentityArgs) -> Result<(), Failure> {
     let console = Console::of_process(args.json);
-    match &wish.command {
+    match &options.command {
         IdentityCommand::Show => show(args, console).await,
-        IdentityCommand::Name(wish) => naming::run(args, wish).await,
-        IdentityCommand::Export(wish) => exporting::run(args, wish, console).await,
-        IdentityCommand::Import(wish) => importing::run(args, wish, console).await,
+        IdentityCommand::Name(options) => naming::run(args, options).await,
+        IdentityCommand::Export(options) => exporting::run(args, options, console).await,
+        IdentityCommand::Import(options) => importing::run(args, options, console).await,
         IdentityCommand::Move { to } => moving::run(args, to.kind(), console).await,
     }
 }

@@ -30,7 +30,7 @@ use commands::{
     devices,
     doctor::{self, Bundle},
     inbox, people,
-    posts::{self, PostWish, ReadWish},
+    posts::{self, PostOptions, ReadOptions},
     quotes, state, top, topics, up,
 };
 
@@ -91,13 +91,13 @@ async fn run(cli: Cli) -> Result<(), Failure> {
             reply_to,
             wait,
         } => {
-            let wish = PostWish {
+            let options = PostOptions {
                 topic: &topic,
                 text: text.as_deref(),
                 reply_to: reply_to.as_deref(),
                 wait: Duration::from_secs(wait),
             };
-            posts::post(args, wish).await
+            posts::post(args, options).await
         }
         Command::Thread { topic, id } => conversation::thread(args, &topic, &id).await,
         Command::Edit {
@@ -122,8 +122,8 @@ async fn run(cli: Cli) -> Result<(), Failure> {
                 true => conversation::undo(args, about, sign.as_deref()).await,
             }
         }
-        Command::Quote { wish, text } => quotes::quote(args, &wish, text.as_deref()).await,
-        Command::Repost { wish } => quotes::repost(args, &wish).await,
+        Command::Quote { options, text } => quotes::quote(args, &options, text.as_deref()).await,
+        Command::Repost { options } => quotes::repost(args, &options).await,
         Command::Delete { topic, id, wait } => {
             conversation::delete(args, AboutPost::new(&topic, &id, wait)).await
         }
@@ -134,14 +134,14 @@ async fn run(cli: Cli) -> Result<(), Failure> {
             author,
             follow,
         } => {
-            let wish = ReadWish {
+            let options = ReadOptions {
                 topic: &topic,
                 limit,
                 before: before.as_deref(),
                 author: author.as_deref(),
                 follow,
             };
-            posts::read(args, wish).await
+            posts::read(args, options).await
         }
         Command::Kv(command) => commands::entries::run(args, command).await,
         Command::Shell { topic, wait } => {
@@ -171,10 +171,10 @@ async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Status => state::status(args).await,
         Command::Top { once } => top::run(args, once).await,
         Command::Explain { topic } => state::explain(args, &topic).await,
-        Command::Identity(wish) => identity::run(args, &wish).await,
+        Command::Identity(options) => identity::run(args, &options).await,
         Command::Device(command) => devices::run(args, &command).await,
-        Command::Backup(wish) => backup::backup(args, &wish).await,
-        Command::Restore(wish) => backup::restore(args, &wish).await,
+        Command::Backup(options) => backup::backup(args, &options).await,
+        Command::Restore(options) => backup::restore(args, &options).await,
         Command::Doctor { bundle, overwrite } => {
             let bundle = bundle.map(|path| Bundle { path, overwrite });
             doctor::run(args, bundle).await

@@ -23,7 +23,7 @@ use crate::{
     access::home_of,
     args::{ProfileArgs, PutArgs, ShellCommand},
     commands::{
-        entries::{Desk, deletion_of, key_of, no_value, write_of},
+        entries::{KvTopic, deletion_of, key_of, no_value, write_of},
         posts,
         sending::{Sending, Sent},
         state, topics, with_guard,
@@ -124,8 +124,8 @@ impl<'a> Shell<'a> {
         })
     }
 
-    fn desk(&self) -> Result<Desk<'a>, Failure> {
-        Ok(Desk {
+    fn kv(&self) -> Result<KvTopic<'a>, Failure> {
+        Ok(KvTopic {
             client: self.client(),
             console: self.console,
             topic: self.topic()?.clone(),
@@ -150,12 +150,12 @@ impl<'a> Shell<'a> {
         let (client, console) = (self.client(), self.console);
         match command {
             ShellCommand::Add { put } => self.add(&put).await,
-            ShellCommand::Get { key } => self.desk()?.get(key_of(&key)?, true).await,
-            ShellCommand::List { page } => self.desk()?.list(page).await,
+            ShellCommand::Get { key } => self.kv()?.get(key_of(&key)?, true).await,
+            ShellCommand::List { page } => self.kv()?.list(page).await,
             ShellCommand::Delete { deletion } => self.write(deletion_of(&deletion)?).await,
-            ShellCommand::Watch { watch } => self.desk()?.watch(watch).await,
-            ShellCommand::History { history } => self.desk()?.history(&history).await,
-            ShellCommand::Why { key } => self.desk()?.why(key_of(&key)?).await,
+            ShellCommand::Watch { watch } => self.kv()?.watch(watch).await,
+            ShellCommand::History { history } => self.kv()?.history(&history).await,
+            ShellCommand::Why { key } => self.kv()?.why(key_of(&key)?).await,
             ShellCommand::Post { text } => self.post(&text).await,
             ShellCommand::Read { limit } => {
                 let query = ReadQuery::newest(self.topic()?, limit);
@@ -192,12 +192,12 @@ impl<'a> Shell<'a> {
     }
 
     async fn write(&mut self, write: kukuri_node::client::EntryWrite) -> Result<(), Failure> {
-        let desk = self.desk()?;
-        let entry = desk.write(write).await?;
+        let kv = self.kv()?;
+        let entry = kv.write(write).await?;
         let sent = Sent::Entry(entry.key.clone(), entry.revision);
-        self.last = Some((desk.topic.clone(), sent));
-        desk.answer_written(&entry)?;
-        desk.warn_of_alike(&entry).await
+        self.last = Some((kv.topic.clone(), sent));
+        kv.answer_written(&entry)?;
+        kv.warn_of_alike(&entry).await
     }
 
     async fn post(&mut self, text: &str) -> Result<(), Failure> {

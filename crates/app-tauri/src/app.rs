@@ -21,7 +21,7 @@ use kukuri_application::{
 use kukuri_domain::{TopicName, TopicRef};
 use kukuri_node::{
     Client, Failure, Home, Settings,
-    logs::{self, LogWish},
+    logs::{self, LogOptions},
 };
 use kukuri_wiring::{
     Access, Need, Place, Role, access,
@@ -217,14 +217,14 @@ impl App {
         let settings = configured.settings.clone();
         let place = self.with_typed_passphrase(configured);
         let log = |place: &Place, _: Role| {
-            let wish = LogWish::of_process(self.log.clone());
-            let screen = wish
+            let options = LogOptions::of_process(self.log.clone());
+            let screen = options
                 .flag
                 .is_some()
                 .then(|| logs::Writer::new(std::io::stderr));
             Ok(logs::start(
                 &place.home,
-                &wish,
+                &options,
                 &place.settings.log,
                 screen,
             )?)

@@ -8,7 +8,7 @@ use crate::{
     WINDOW,
     app::App,
     frame,
-    tray::{Picture, Wish},
+    tray::{Action, Picture},
 };
 
 /// Brings the window to the front.
@@ -58,13 +58,13 @@ pub async fn keep_icon(handle: AppHandle) {
     };
     let app = handle.state::<App>();
     let language = app.language().await;
-    let act = |wish| match wish {
-        Wish::Open => show(&handle),
-        Wish::Inbox => {
+    let act = |action| match action {
+        Action::Open => show(&handle),
+        Action::Inbox => {
             show(&handle);
             app.open_inbox();
         }
-        Wish::Quit => {
+        Action::Quit => {
             let handle = handle.clone();
             tauri::async_runtime::spawn(async move { end(&handle).await });
         }

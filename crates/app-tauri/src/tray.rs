@@ -45,7 +45,7 @@ const WISHES_CAPACITY: usize = 8;
 
 /// What somebody asks for at the icon.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Wish {
+pub enum Action {
     /// The window.
     Open,
     /// The window with the inbox.
@@ -66,7 +66,7 @@ struct Said {
 struct Shared {
     said: Mutex<Said>,
     picture: Picture,
-    wishes: mpsc::Sender<Wish>,
+    actions: mpsc::Sender<Action>,
 }
 
 impl Shared {
@@ -74,9 +74,9 @@ impl Shared {
         self.said.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn wish(&self, wish: Wish) {
-        if self.wishes.try_send(wish).is_err() {
-            tracing::debug!(?wish, "the program ends, or has enough to do");
+    fn action(&self, action: Action) {
+        if self.actions.try_send(action).is_err() {
+            tracing::debug!(?action, "the program ends, or has enough to do");
         }
     }
 }
@@ -91,12 +91,12 @@ pub struct Tray {
 impl Tray {
     /// Puts the icon into the tray, now and whenever there is another one, until the bus is gone. `act`
     /// does what somebody asks for there.
-    pub async fn run(&self, picture: Picture, language: Language, act: impl Fn(Wish)) {
-        let (wishes, mut asked) = mpsc::channel(WISHES_CAPACITY);
+    pub async fn run(&self, picture: Picture, language: Language, act: impl Fn(Action)) {
+        let (actions, mut asked) = mpsc::channel(WISHES_CAPACITY);
         let shared = Arc::new(Shared {
             said: Mutex::new(Said { count: 0, language }),
             picture,
-            wishes,
+            actions,
         });
         let connection = match connect(&shared).await {
             Ok(connection) => connection,
@@ -110,8 +110,8 @@ impl Tray {
                 tracing::debug!(%error, "the icon left the tray");
             },
             () = async {
-                while let Some(wish) = asked.recv().await {
-                    act(wish);
+                while let Some(action) = asked.recv().await {
+                    act(action);
                 }
             } => {}
         }

@@ -9,13 +9,12 @@
 //! Each input may change what is due. So every input is followed by the same look at everything that
 //! time and the state ask for: `entering` (a newcomer at the doors of others), `seeking` (secrets),
 //! `following` (epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach)
-//! and `closing` (invites that are used or over). `door` answers peers, `commands` the user.
+//! and `closing` (invites that are used or over). `admission` answers peers, `commands` the user.
 
+mod admission;
 mod asking;
 mod closing;
 mod commands;
-mod company;
-mod door;
 mod entering;
 mod entropy;
 mod epochs;
@@ -27,6 +26,7 @@ mod ledger;
 mod lots;
 mod news;
 mod ownership;
+mod presence;
 mod restoring;
 mod returning;
 mod seeking;
@@ -47,10 +47,9 @@ use rand::{SeedableRng as _, rngs::StdRng};
 
 use crate::ports::{GroupSecretName, SecretBytes, StoredGroup};
 
+use admission::Admission;
 use asking::About;
 use closing::Closing;
-use company::Company;
-use door::Door;
 use entering::Entering;
 use entropy::Entropy;
 use epochs::Beginning;
@@ -58,6 +57,7 @@ use following::Following;
 use founding::Claiming;
 use ledger::Ledger;
 use lots::Lots;
+use presence::Presence;
 use returning::Returning;
 use seeking::Seeking;
 use tries::Tries;
@@ -104,9 +104,9 @@ pub struct Membership {
     seeking: Seeking,
     following: Following,
     lots: Lots,
-    company: Company,
+    presence: Presence,
     returning: Returning,
-    door: Door,
+    admission: Admission,
     closing: Closing,
     /// Who is known to write more than one key may.
     exceeding: BTreeSet<SignerKey>,
@@ -144,9 +144,9 @@ impl Membership {
             seeking: Seeking::default(),
             following: Following::default(),
             lots: Lots::default(),
-            company: Company::default(),
+            presence: Presence::default(),
             returning: Returning::default(),
-            door: Door::default(),
+            admission: Admission::default(),
             closing: Closing::default(),
             exceeding: BTreeSet::new(),
             has_left: false,
@@ -208,7 +208,7 @@ impl Membership {
             Input::Stored(is_done) => self.ledger.stored(is_done, now.mono_ms),
             Input::Heard { from, way, events } => {
                 if self.state.has_place(from) {
-                    self.company.see(from, now);
+                    self.presence.see(from, now);
                 }
                 self.hear(Some(from), way, events);
                 self.ask_for_missing(from);
@@ -220,7 +220,7 @@ impl Membership {
             } => self.asked_by(ask, peer, question, now),
             Input::Answered { ask, answer } => self.answered(ask, answer, now),
             Input::NeighbourUp { epoch, peer } => self.neighbour_up(epoch, peer, now),
-            Input::NeighbourDown { epoch, peer } => self.company.down(epoch, peer, now),
+            Input::NeighbourDown { epoch, peer } => self.presence.down(epoch, peer, now),
             Input::Candidate(peer) => self.candidate(peer),
             Input::NetworkChanged => self.network_changed(now),
             Input::Tick => self.wakes_at_ms = None,

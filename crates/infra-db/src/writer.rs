@@ -372,7 +372,7 @@ pub(crate) fn panicked() -> StoreError {
 fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
     let commits = setup.commits.clone();
     let mut writer = Writer::new(setup);
-    writer.look_around();
+    writer.resume_pending_work();
     while let Some(first) = writer.next(jobs) {
         let (writes, replies) = group(first, jobs);
         let events: usize = writes.iter().map(Write::events).sum();
@@ -477,7 +477,7 @@ impl Writer {
     }
 
     /// Finds what an earlier process left to do.
-    fn look_around(&mut self) {
+    fn resume_pending_work(&mut self) {
         let Some(conn) = &self.access.conn else {
             return;
         };

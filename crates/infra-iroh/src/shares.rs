@@ -122,7 +122,7 @@ impl Shares {
         let of_peer = account.places.clone().acquire_owned();
         // Too long, or closed with the node: no place in either case.
         let of_peer = timeout(PLACE_PATIENCE, of_peer).await.ok()?.ok()?;
-        account.affords().await;
+        account.wait_for_credit().await;
         let of_all = self.places.clone().acquire_owned();
         // As above.
         let of_all = timeout(PLACE_PATIENCE, of_all).await.ok()?.ok()?;
@@ -164,7 +164,7 @@ impl Account {
     }
 
     /// Waits until the peer owes nothing.
-    async fn affords(&self) {
+    async fn wait_for_credit(&self) {
         loop {
             let debt = self.used().now() - BURST_BYTES;
             if debt <= 0.0 {

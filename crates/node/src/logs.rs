@@ -32,7 +32,7 @@ const FILE: &str = "kukuri.log";
 /// After the name of the file that was put aside.
 const OLD_ENDING: &str = ".1";
 
-/// The level without any wish: DEBUG in debug builds, INFO in release builds.
+/// The level if none is given: DEBUG in debug builds, INFO in release builds.
 const DEFAULT_LEVEL: &str = if cfg!(debug_assertions) {
     "debug"
 } else {
@@ -42,7 +42,7 @@ const DEFAULT_LEVEL: &str = if cfg!(debug_assertions) {
 /// Why there is no log.
 #[derive(Debug, Error)]
 pub enum LogError {
-    /// The wish is no level and no filter.
+    /// The text is neither a level nor a filter.
     #[error(
         "{origin}: '{text}' is not a log level: expected error, warn, info, debug, trace, off or a \
          filter such as kukuri_node=debug"
@@ -58,9 +58,9 @@ pub enum LogError {
     Home(#[from] HomeError),
 }
 
-/// What the user wished.
+/// The levels that the user asked for.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct LogWish {
+pub struct LogOptions {
     /// `--log`
     pub flag: Option<String>,
     /// `KUKURI_LOG`
@@ -69,7 +69,7 @@ pub struct LogWish {
     pub rust_log: Option<String>,
 }
 
-impl LogWish {
+impl LogOptions {
     /// The flag with this process's environment.
     pub fn of_process(flag: Option<String>) -> Self {
         let variable = |name| std::env::var(name).ok().filter(|text| !text.is_empty());
@@ -80,21 +80,21 @@ impl LogWish {
         }
     }
 
-    /// The filter: the first wish, or the build's default. A bare level is meant for this
+    /// The filter: the first that is given, or the build's default. A bare level is meant for this
     /// program; libraries then say warnings only.
     ///
     /// # Errors
     /// [`LogError::Filter`].
     pub fn filter(&self) -> Result<EnvFilter, LogError> {
-        let wishes = [
+        let given = [
             ("--log", &self.flag),
             ("KUKURI_LOG", &self.kukuri_log),
             ("RUST_LOG", &self.rust_log),
         ];
-        let wish = wishes
+        let first = given
             .into_iter()
             .find_map(|(origin, text)| Some((origin, text.as_deref()?)));
-        let (origin, text) = wish.unwrap_or(("default", DEFAULT_LEVEL));
+        let (origin, text) = first.unwrap_or(("default", DEFAULT_LEVEL));
         let refused = || LogError::Filter {
             origin,
             text: text.to_owned(),
@@ -122,11 +122,11 @@ impl LogWish {
 /// [`LogError`].
 pub fn start(
     home: &Home,
-    wish: &LogWish,
+    options: &LogOptions,
     settings: &LogSettings,
     screen: Option<Writer>,
 ) -> Result<(), LogError> {
-    let filter = wish.filter()?;
+    let filter = options.filter()?;
     let writer = match screen {
         Some(screen) => screen,
         None => BoxMakeWriter::new(LogFile::open(log_path(home, settings)?)?),
@@ -245,9 +245,9 @@ mod tests {
     use super::*;
     use crate::home::DEFAULT_PROFILE;
 
-    fn wish(flag: &str, kukuri_log: &str, rust_log: &str) -> LogWish {
+    fn options(flag: &str, kukuri_log: &str, rust_log: &str) -> LogOptions {
         let some = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
-        LogWish {
+        LogOptions {
             flag: some(flag),
             kukuri_log: some(kukuri_log),
             rust_log: some(rust_log),
@@ -257,7 +257,7 @@ mod tests {
     #[test]
     fn the_flag_wins_over_kukuri_log_which_wins_over_rust_log() {
         let check = |flag, kukuri, rust, expected: &str| {
-            let filter = wish(flag, kukuri, rust)
+            let filter = options(flag, kukuri, rust)
                 .filter()
                 .expect("valid")
                 .to_string();
@@ -284,7 +284,7 @@ mod tests {
 
     #[test]
     fn nonsense_is_refused_with_its_place() {
-        let message = wish("loud", "", "")
+        let message = options("loud", "", "")
             .filter()
             .expect_err("no level")
             .to_string();
@@ -292,7 +292,7 @@ mod tests {
             message.contains("--log") && message.contains("'loud'"),
             "{message}"
         );
-        let message = wish("", "kukuri=loud", "")
+        let message = options("", "kukuri=loud", "")
             .filter()
             .expect_err("no level")
             .to_string();

@@ -37,17 +37,17 @@ const SHOWN_AFTER: Duration = Duration::from_secs(1);
 const SHOWN_EVERY: Duration = Duration::from_millis(200);
 
 /// `kukuri backup`
-pub async fn backup(args: &ProfileArgs, wish: &BackupArgs) -> Result<(), Failure> {
+pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Failure> {
     let place = place_of(args)?;
     log_beside(args, &place)?;
     let console = Console::of_process(args.json);
-    let file = in_home_folder(&wish.file);
+    let file = in_home_folder(&options.file);
     let target = Target {
-        may_replace: wish.yes || may_replace(&file).await?,
+        may_replace: options.yes || may_replace(&file).await?,
         file,
     };
     let source = passphrase_from(
-        wish.passphrase_file.as_deref(),
+        options.passphrase_file.as_deref(),
         &target.file,
         Reason::Backup,
     );
@@ -83,25 +83,25 @@ async fn may_replace(file: &std::path::Path) -> Result<bool, Failure> {
 }
 
 /// `kukuri restore`
-pub async fn restore(args: &ProfileArgs, wish: &RestoreArgs) -> Result<(), Failure> {
+pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Failure> {
     let place = place_of(args)?;
     let console = Console::of_process(args.json);
-    let file = in_home_folder(&wish.file);
+    let file = in_home_folder(&options.file);
     // Before anything is made for the profile.
     backup::check_unused(&place)?;
     backup::check_file(&file)?;
     let _lock = hold(args, &place).await?;
-    let source = passphrase_from(wish.passphrase_file.as_deref(), &file, Reason::Backup);
+    let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
     let progress = Progress::default();
     let opening = Restoring::begin(&place, &file, source, progress.clone());
     let restoring = watched(opening, &progress, console).await?;
     let devices = restoring.devices().await?;
-    let lost = lost(&wish.lost, &devices, console).await?;
+    let lost = lost(&options.lost, &devices, console).await?;
     let restored = restoring.finish(&lost).await?;
     console.answer(&restored, |restored| {
         console.render(restored.author.pubkey).restored(restored)
     })?;
-    if wish.lost.is_empty() && lost.is_empty() && !devices.is_empty() {
+    if options.lost.is_empty() && lost.is_empty() && !devices.is_empty() {
         console.remark(&render::still_reading(&devices));
     }
     Ok(())

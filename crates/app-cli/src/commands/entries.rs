@@ -1,6 +1,6 @@
 //! `kukuri kv`
 //!
-//! Owns what the commands on entries have in common with the shell: [`Desk`], one topic with a
+//! Owns what the commands on entries have in common with the shell: [`KvTopic`], one topic with a
 //! client and a place to print. Must never decide which write counts, and never show a value of
 //! others on a terminal as it is.
 
@@ -39,10 +39,10 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
         KvCommand::Put { topic, put, wait } => self::put(args, &topic, &put, wait).await,
         KvCommand::Get { topic, key } => {
             let key = key_of(&key)?;
-            at_desk(args, &topic, async |desk| desk.get(key, false).await).await
+            with_kv(args, &topic, async |kv| kv.get(key, false).await).await
         }
         KvCommand::List { topic, page } => {
-            at_desk(args, &topic, async |desk| desk.list(page).await).await
+            with_kv(args, &topic, async |kv| kv.list(page).await).await
         }
         KvCommand::Delete {
             topic,
@@ -51,17 +51,17 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
         } => written(args, &topic, deletion_of(&deletion)?, wait).await,
         KvCommand::Watch { topic, watch } => watching::run(args, &topic, watch).await,
         KvCommand::History { topic, history } => {
-            at_desk(args, &topic, async |desk| desk.history(&history).await).await
+            with_kv(args, &topic, async |kv| kv.history(&history).await).await
         }
         KvCommand::Why { topic, key } => {
             let key = key_of(&key)?;
-            at_desk(args, &topic, async |desk| desk.why(key).await).await
+            with_kv(args, &topic, async |kv| kv.why(key).await).await
         }
         KvCommand::Import { topic, file, wait } => {
             importing::import(args, &topic, file.as_deref(), Duration::from_secs(wait)).await
         }
         KvCommand::Export { topic, prefix } => {
-            at_desk(args, &topic, async |desk| desk.export(prefix).await).await
+            with_kv(args, &topic, async |kv| kv.export(prefix).await).await
         }
     }
 }
@@ -82,29 +82,29 @@ async fn written(
     let topic: TopicRef = topic.parse()?;
     with_client(args, Need::Node, async |access, console| {
         let sending = Sending::begin(access, &topic, Duration::from_secs(wait)).await?;
-        let desk = Desk::open(access.client(), console, &topic).await?;
-        let mut entry = desk.write(write).await?;
+        let kv = KvTopic::open(access.client(), console, &topic).await?;
+        let mut entry = kv.write(write).await?;
         let sent = Sent::Entry(entry.key.clone(), entry.revision);
         let held = sending.wait_for_holder(console, sent, &mut entry.state);
         if held.await != entry.revision
-            && let Some(again) = desk.client.entry(&topic, entry.key.clone()).await?
+            && let Some(again) = kv.client.entry(&topic, entry.key.clone()).await?
         {
             entry = again;
         }
-        desk.answer_written(&entry)?;
-        desk.warn_of_alike(&entry).await
+        kv.answer_written(&entry)?;
+        kv.warn_of_alike(&entry).await
     })
     .await
 }
 
 /// Runs a command that reads.
-async fn at_desk<F>(args: &ProfileArgs, topic: &str, work: F) -> Result<(), Failure>
+async fn with_kv<F>(args: &ProfileArgs, topic: &str, work: F) -> Result<(), Failure>
 where
-    F: AsyncFnOnce(Desk<'_>) -> Result<(), Failure>,
+    F: AsyncFnOnce(KvTopic<'_>) -> Result<(), Failure>,
 {
     let topic: TopicRef = topic.parse()?;
     with_client(args, Need::Read, async |access, console| {
-        work(Desk::open(access.client(), console, &topic).await?).await
+        work(KvTopic::open(access.client(), console, &topic).await?).await
     })
     .await
 }
@@ -125,7 +125,7 @@ pub fn deletion_of(deletion: &DeletionArgs) -> Result<EntryWrite, Failure> {
 
 /// One topic, to work on its entries.
 #[derive(Clone)]
-pub struct Desk<'a> {
+pub struct KvTopic<'a> {
     /// Who is asked.
     pub client: &'a Client,
     /// Where is printed.
@@ -134,7 +134,7 @@ pub struct Desk<'a> {
     pub topic: TopicName,
 }
 
-impl<'a> Desk<'a> {
+impl<'a> KvTopic<'a> {
     /// # Errors
     /// [`Failure`] if the topic is not joined.
     pub async fn open(

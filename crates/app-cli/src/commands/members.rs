@@ -94,15 +94,15 @@ pub(super) async fn create_from(
 }
 
 /// `kukuri topic invite`
-pub(super) async fn invite(args: &ProfileArgs, wish: &InviteArgs) -> Result<(), Failure> {
-    let out = new_file(wish.out.as_deref())?;
-    with_topic(args, &wish.topic, async |access, console, topic| {
+pub(super) async fn invite(args: &ProfileArgs, options: &InviteArgs) -> Result<(), Failure> {
+    let out = new_file(options.out.as_deref())?;
+    with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
-        let expires_at = wish.expires.0.map(|ms| UnixMs(client.now().0 + ms));
-        let made = client.invite(topic, wish.once, expires_at).await?;
+        let expires_at = options.expires.0.map(|ms| UnixMs(client.now().0 + ms));
+        let made = client.invite(topic, options.once, expires_at).await?;
         wait_until_heard(access, topic).await;
         console.remark(&render::ticket_intro(&made, client.now()));
-        if wish.qr {
+        if options.qr {
             kukuri_terminal::console::aside(&kukuri_terminal::qr::code(&made.ticket)?);
         }
         match out {
@@ -125,16 +125,17 @@ fn json_time(made: &TicketView) -> serde_json::Value {
 }
 
 /// `kukuri topic accept`
-pub(super) async fn accept(args: &ProfileArgs, wish: &AcceptArgs) -> Result<(), Failure> {
-    let text = read_ticket(wish.from.as_deref())?;
+pub(super) async fn accept(args: &ProfileArgs, options: &AcceptArgs) -> Result<(), Failure> {
+    let text = read_ticket(options.from.as_deref())?;
     // Whether it is on loopback the node knows; here it is only shown.
     let ticket = Ticket::parse(&text, true)?;
     with_client(args, Need::Node, async |access, console| {
         let client = access.client();
-        confirm(client, &ticket, wish.yes).await?;
+        confirm(client, &ticket, options.yes).await?;
         let topic = client.accept(&text).await?;
         let id = TopicRef::IdPrefix(topic.id.to_string());
-        let view = wait_to_be_let_in(client, &id, console, Duration::from_secs(wish.wait)).await?;
+        let view =
+            wait_to_be_let_in(client, &id, console, Duration::from_secs(options.wait)).await?;
         let members = client.members(&id).await?.members;
         let own = console.render(client.author());
         console.answer(&view, |view| own.entered(view, &members))
@@ -278,11 +279,11 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
 }
 
 /// `kukuri topic remove`
-pub(super) async fn remove(args: &ProfileArgs, wish: &RemoveArgs) -> Result<(), Failure> {
-    let since = wish.since.as_deref().map(statement_ref).transpose()?;
-    with_topic(args, &wish.topic, async |access, console, topic| {
+pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(), Failure> {
+    let since = options.since.as_deref().map(statement_ref).transpose()?;
+    with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
-        let person = member_of(client, topic, &wish.person).await?;
+        let person = member_of(client, topic, &options.person).await?;
         let since = match since {
             None => None,
             Some(id) => {
@@ -291,7 +292,7 @@ pub(super) async fn remove(args: &ProfileArgs, wish: &RemoveArgs) -> Result<(), 
             }
         };
         let who = shown(&person);
-        if !wish.yes {
+        if !options.yes {
             if !has_terminal() {
                 let message = format!("kukuri cannot ask here whether to remove {who}");
                 return Err(Failure::new(Code::Usage, message).hint("add --yes to remove them"));
@@ -339,14 +340,14 @@ pub(super) async fn name_admin(
 }
 
 /// `kukuri topic owner`. The key is deleted here only after it was read back from the file.
-pub(super) async fn owner(args: &ProfileArgs, wish: &OwnerArgs) -> Result<(), Failure> {
-    let file = wish.to.as_deref().or(wish.from.as_deref());
+pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(), Failure> {
+    let file = options.to.as_deref().or(options.from.as_deref());
     let file = in_home_folder(file.unwrap_or(Path::new("")));
-    let key = match wish.from {
+    let key = match options.from {
         Some(_) => Some(secret_file::read_owner_key(&file)?),
         None => None,
     };
-    with_topic(args, &wish.topic, async |access, console, topic| {
+    with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
         if let Some(key) = key {
             let was_in = client.members(topic).await.is_ok();
@@ -357,12 +358,12 @@ pub(super) async fn owner(args: &ProfileArgs, wish: &OwnerArgs) -> Result<(), Fa
                 ));
                 wait_until_connected(access, topic).await;
             }
-        } else if wish.copy {
+        } else if options.copy {
             secret_file::copy_owner_key(client, topic, &file).await?;
         } else {
             secret_file::move_owner_key(client, topic, &file).await?;
         }
-        let is_here = wish.copy || wish.from.is_some();
+        let is_here = options.copy || options.from.is_some();
         console.answer(
             &json!({ "file": file, "is_here": is_here }),
             |_| match is_here {

@@ -35,7 +35,7 @@ use crate::args::ProfileArgs;
 
 /// What `kukuri post` was asked for.
 #[derive(Debug)]
-pub struct PostWish<'a> {
+pub struct PostOptions<'a> {
     /// In which topic.
     pub topic: &'a str,
     /// What; otherwise standard input says it.
@@ -47,13 +47,13 @@ pub struct PostWish<'a> {
 }
 
 /// `kukuri post`
-pub async fn post(args: &ProfileArgs, wish: PostWish<'_>) -> Result<(), Failure> {
-    let topic: TopicRef = wish.topic.parse()?;
-    let reply_to = wish.reply_to.map(post_ref).transpose()?;
-    let text = text_given(args, wish.text)?;
+pub async fn post(args: &ProfileArgs, options: PostOptions<'_>) -> Result<(), Failure> {
+    let topic: TopicRef = options.topic.parse()?;
+    let reply_to = options.reply_to.map(post_ref).transpose()?;
+    let text = text_given(args, options.text)?;
     with_client(args, Need::Node, async |access, console| {
         let client = access.client();
-        let sending = Sending::begin(access, &topic, wish.wait).await?;
+        let sending = Sending::begin(access, &topic, options.wait).await?;
         let mut posted = match reply_to {
             None => client.post(&topic, &text).await?,
             Some(answered) => {
@@ -127,7 +127,7 @@ fn text_of_input() -> Result<String, Failure> {
 
 /// What `kukuri read` was asked for.
 #[derive(Debug)]
-pub struct ReadWish<'a> {
+pub struct ReadOptions<'a> {
     /// In which topic.
     pub topic: &'a str,
     /// How many.
@@ -141,16 +141,16 @@ pub struct ReadWish<'a> {
 }
 
 /// `kukuri read`
-pub async fn read(args: &ProfileArgs, wish: ReadWish<'_>) -> Result<(), Failure> {
+pub async fn read(args: &ProfileArgs, options: ReadOptions<'_>) -> Result<(), Failure> {
     let mut query = ReadQuery {
-        topic: wish.topic.parse()?,
-        limit: wish.limit,
+        topic: options.topic.parse()?,
+        limit: options.limit,
         before: None,
         author: None,
         roots: false,
     };
-    let before = wish.before.map(before).transpose()?;
-    let need = match wish.follow {
+    let before = options.before.map(before).transpose()?;
+    let need = match options.follow {
         true => Need::LastingNode,
         false => Need::Read,
     };
@@ -158,14 +158,14 @@ pub async fn read(args: &ProfileArgs, wish: ReadWish<'_>) -> Result<(), Failure>
         if let Some(node) = access.own_node() {
             node.join_noted_topics().await?;
         }
-        if let Some(who) = wish.author {
+        if let Some(who) = options.author {
             query.author = Some(author_of(access.client(), who).await?.pubkey);
         }
         query.before = match before {
             None => None,
             Some(before) => Some(before.found(access.client(), &query.topic).await?),
         };
-        match wish.follow {
+        match options.follow {
             true => tokio::select! {
                 done = follow(access, console, &query) => done,
                 () = console.reader_gone() => Err(Failure::output_gone()),

@@ -17,7 +17,7 @@ use crate::args::{ProfileArgs, QuoteArgs};
 /// `kukuri quote`
 pub async fn quote(
     args: &ProfileArgs,
-    wish: &QuoteArgs,
+    options: &QuoteArgs,
     text: Option<&str>,
 ) -> Result<(), Failure> {
     let text = posts::text_given(args, text)?;
@@ -25,22 +25,22 @@ pub async fn quote(
         return Err(Failure::new(Code::Empty, "a quote needs words of yours")
             .hint("to show the post without any: kukuri repost TOPIC ID"));
     }
-    send(args, wish, &text).await
+    send(args, options, &text).await
 }
 
 /// `kukuri repost`
-pub async fn repost(args: &ProfileArgs, wish: &QuoteArgs) -> Result<(), Failure> {
-    send(args, wish, "").await
+pub async fn repost(args: &ProfileArgs, options: &QuoteArgs) -> Result<(), Failure> {
+    send(args, options, "").await
 }
 
-async fn send(args: &ProfileArgs, wish: &QuoteArgs, text: &str) -> Result<(), Failure> {
-    let topic: TopicRef = wish.topic.parse()?;
-    let into: Option<TopicRef> = wish.into.as_deref().map(str::parse).transpose()?;
-    let id = post_ref(&wish.id)?;
+async fn send(args: &ProfileArgs, options: &QuoteArgs, text: &str) -> Result<(), Failure> {
+    let topic: TopicRef = options.topic.parse()?;
+    let into: Option<TopicRef> = options.into.as_deref().map(str::parse).transpose()?;
+    let id = post_ref(&options.id)?;
     with_client(args, Need::Node, async |access, console| {
         let client = access.client();
         let target = into.as_ref().unwrap_or(&topic);
-        let wait = Duration::from_secs(wish.wait);
+        let wait = Duration::from_secs(options.wait);
         let sending = Sending::begin(access, target, wait).await?;
         let id = id.found(client, &topic, None).await?.event.id();
         let mut posted = client.quote(&topic, id, text, into.clone()).await?;

@@ -27,12 +27,12 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             ..
         } => members::create_from(args, name, from, without).await,
         TopicCommand::Create { name, private, .. } => members::create(args, name, *private).await,
-        TopicCommand::Invite(wish) => members::invite(args, wish).await,
+        TopicCommand::Invite(options) => members::invite(args, options).await,
         TopicCommand::Accept(AcceptArgs {
             request: Some(request),
             ..
         }) => talks::accept(args, request).await,
-        TopicCommand::Accept(wish) => members::accept(args, wish).await,
+        TopicCommand::Accept(options) => members::accept(args, options).await,
         TopicCommand::Invites {
             command: Some(InvitesCommand::Revoke { topic, invite }),
             ..
@@ -41,11 +41,11 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             members::invites(args, topic.as_deref().unwrap_or_default()).await
         }
         TopicCommand::Members { topic } => members::members(args, topic).await,
-        TopicCommand::Remove(wish) => members::remove(args, wish).await,
+        TopicCommand::Remove(options) => members::remove(args, options).await,
         TopicCommand::Admin(AdminCommand::Add { topic, person }) => {
             members::name_admin(args, topic, person).await
         }
-        TopicCommand::Owner(wish) => members::owner(args, wish).await,
+        TopicCommand::Owner(options) => members::owner(args, options).await,
         TopicCommand::Rotate { topic } => members::rotate(args, topic).await,
         TopicCommand::Log { topic } => members::log(args, topic).await,
     }

@@ -18,20 +18,20 @@ use crate::{
 
 pub(super) async fn run(
     args: &ProfileArgs,
-    wish: &ExportArgs,
+    options: &ExportArgs,
     console: Console,
 ) -> Result<(), Failure> {
     let place = place_of(args)?;
     // Before the lock: a profile that is not there is not made.
     keys::existing(&place)?;
     let _lock = hold(args, &place).await?;
-    if wish.nsec {
-        confirm(wish).await?;
+    if options.nsec {
+        confirm(options).await?;
         let text = nsec(&author_key::read(&place).await?).map_err(failed)?;
         return print(console, "nsec", &text);
     }
     let source = person::passphrase_from(
-        wish.passphrase_file.as_deref(),
+        options.passphrase_file.as_deref(),
         &place.home.vault(),
         Reason::Export,
     );
@@ -45,8 +45,8 @@ pub(super) async fn run(
     print(console, "ncryptsec", &sealed.await??)
 }
 
-async fn confirm(wish: &ExportArgs) -> Result<(), Failure> {
-    if wish.yes {
+async fn confirm(options: &ExportArgs) -> Result<(), Failure> {
+    if options.yes {
         return Ok(());
     }
     if !asking::has_terminal() {

@@ -29,10 +29,10 @@ const INPUT_BYTES_MAX: u64 = 4_096;
 
 pub(super) async fn run(
     args: &ProfileArgs,
-    wish: &ImportArgs,
+    options: &ImportArgs,
     console: Console,
 ) -> Result<(), Failure> {
-    let secret = read_key(wish).await?;
+    let secret = read_key(options).await?;
     let author = author_key::author_of(&secret)?;
 
     let place = place_of(args)?;
@@ -40,7 +40,7 @@ pub(super) async fn run(
     let has_sealed_file = keys::has_sealed_file(&place);
     let import = Import::begin(place).await?;
     if import.before() != Some(author) {
-        confirm(wish, import.before(), has_sealed_file).await?;
+        confirm(options, import.before(), has_sealed_file).await?;
     }
     let imported = import.finish(secret).await?;
 
@@ -62,16 +62,16 @@ pub(super) async fn run(
 /// Asks before an identity goes. `before` is who it was, as far as that is known without the
 /// vault; a profile of an earlier version has a sealed file.
 async fn confirm(
-    wish: &ImportArgs,
+    options: &ImportArgs,
     before: Option<AuthorId>,
     has_sealed_file: bool,
 ) -> Result<(), Failure> {
     let is_new = before.is_none() && !has_sealed_file;
-    if is_new || wish.yes {
+    if is_new || options.yes {
         return Ok(());
     }
     let npub = before.map(|author| author.npub());
-    if wish.from.is_some() || !asking::has_terminal() {
+    if options.from.is_some() || !asking::has_terminal() {
         let who = npub.as_deref().unwrap_or("somebody already");
         return Err(not_confirmed("replacing the identity")
             .detail(format!("this profile is {who}"))
@@ -91,8 +91,8 @@ async fn confirm(
 }
 
 /// The key in the clear.
-async fn read_key(wish: &ImportArgs) -> Result<SecretBytes, Failure> {
-    let text = match wish.from.as_deref() {
+async fn read_key(options: &ImportArgs) -> Result<SecretBytes, Failure> {
+    let text = match options.from.as_deref() {
         Some("-") => blocking(read_input).await??,
         // What it is is not repeated: it may be a key.
         Some(_) => {
@@ -118,7 +118,7 @@ async fn read_key(wish: &ImportArgs) -> Result<SecretBytes, Failure> {
         WrittenKey::Plain(secret) => Ok(secret),
         WrittenKey::Sealed(sealed) => {
             // Standard input is used up by the key itself.
-            let file = wish.passphrase_file.as_deref();
+            let file = options.passphrase_file.as_deref();
             let source = person::passphrase_from(file, std::path::Path::new(""), Reason::Export);
             blocking(move || open_sealed(&sealed, &source)).await?
         }

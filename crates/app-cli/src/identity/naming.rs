@@ -18,8 +18,8 @@ use crate::{
 const SOMEBODY: &str = "-";
 
 /// Runs the command.
-pub(super) async fn run(args: &ProfileArgs, wish: &NameArgs) -> Result<(), Failure> {
-    if wish.name.is_none() && wish.about.is_none() {
+pub(super) async fn run(args: &ProfileArgs, options: &NameArgs) -> Result<(), Failure> {
+    if options.name.is_none() && options.about.is_none() {
         return with_client(args, Need::Read, async |access, console| {
             let client = access.client();
             let profile = client.profile_of(client.author()).await?;
@@ -27,15 +27,18 @@ pub(super) async fn run(args: &ProfileArgs, wish: &NameArgs) -> Result<(), Failu
         })
         .await;
     }
-    let about = match wish.about.as_deref() {
+    let about = match options.about.as_deref() {
         Some("-") => Some(posts::text_given(args, Some("-"))?),
         about => about.map(str::to_owned),
     };
     // What is too long is refused before anything is opened.
-    Profile::new(wish.name.as_deref().unwrap_or(SOMEBODY), about.as_deref())?;
+    Profile::new(
+        options.name.as_deref().unwrap_or(SOMEBODY),
+        about.as_deref(),
+    )?;
     with_client(args, Need::Note, async |access, console| {
         let client = access.client();
-        let told = set(client, wish.name.as_ref(), about.as_ref()).await?;
+        let told = set(client, options.name.as_ref(), about.as_ref()).await?;
         // A node of our own ends with this command.
         let has_node = client.has_node() && access.own_node().is_none();
         console.answer(&told, |told| {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use zbus::{Connection, interface, object_server::SignalEmitter, zvariant::ObjectPath};
 
-use super::{ITEM_PATH, MENU_PATH, Shared, Wish};
+use super::{Action, ITEM_PATH, MENU_PATH, Shared};
 use crate::settings::Language;
 
 /// A picture on the bus: width, height, and four bytes for each point.
@@ -102,11 +102,11 @@ impl Item {
     }
 
     fn activate(&self, _x: i32, _y: i32) {
-        self.shared.wish(Wish::Open);
+        self.shared.action(Action::Open);
     }
 
     fn secondary_activate(&self, _x: i32, _y: i32) {
-        self.shared.wish(Wish::Inbox);
+        self.shared.action(Action::Inbox);
     }
 
     /// The desktop draws the menu.

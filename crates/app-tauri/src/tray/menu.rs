@@ -16,18 +16,18 @@ use zbus::{
     zvariant::{OwnedValue, StructureBuilder, Value},
 };
 
-use super::{MENU_PATH, Said, Shared, Wish};
+use super::{Action, MENU_PATH, Said, Shared};
 use crate::settings::Language;
 
 /// The menu, whose children are the lines.
 const ROOT: i32 = 0;
 
-/// The lines from the top; a line without a wish parts the others.
-const LINES: [(i32, Option<Wish>); 4] = [
-    (1, Some(Wish::Open)),
-    (2, Some(Wish::Inbox)),
+/// The lines from the top; a line without an action parts the others.
+const LINES: [(i32, Option<Action>); 4] = [
+    (1, Some(Action::Open)),
+    (2, Some(Action::Inbox)),
     (3, None),
-    (4, Some(Wish::Quit)),
+    (4, Some(Action::Quit)),
 ];
 
 type Properties = HashMap<&'static str, Value<'static>>;
@@ -44,16 +44,16 @@ pub(super) struct Menu {
     revision: AtomicU32,
 }
 
-fn label(wish: Wish, said: Said) -> String {
-    match (said.language, wish, said.count) {
-        (Language::English, Wish::Open, _) => "Open kukuri".to_owned(),
-        (Language::English, Wish::Inbox, 0) => "Inbox".to_owned(),
-        (Language::English, Wish::Inbox, count) => format!("Inbox ({count} new)"),
-        (Language::English, Wish::Quit, _) => "Quit".to_owned(),
-        (Language::Japanese, Wish::Open, _) => "kukuri を開く".to_owned(),
-        (Language::Japanese, Wish::Inbox, 0) => "受信箱".to_owned(),
-        (Language::Japanese, Wish::Inbox, count) => format!("受信箱（新着 {count} 件）"),
-        (Language::Japanese, Wish::Quit, _) => "終了".to_owned(),
+fn label(action: Action, said: Said) -> String {
+    match (said.language, action, said.count) {
+        (Language::English, Action::Open, _) => "Open kukuri".to_owned(),
+        (Language::English, Action::Inbox, 0) => "Inbox".to_owned(),
+        (Language::English, Action::Inbox, count) => format!("Inbox ({count} new)"),
+        (Language::English, Action::Quit, _) => "Quit".to_owned(),
+        (Language::Japanese, Action::Open, _) => "kukuri を開く".to_owned(),
+        (Language::Japanese, Action::Inbox, 0) => "受信箱".to_owned(),
+        (Language::Japanese, Action::Inbox, count) => format!("受信箱（新着 {count} 件）"),
+        (Language::Japanese, Action::Quit, _) => "終了".to_owned(),
     }
 }
 
@@ -79,9 +79,9 @@ impl Menu {
         if id == ROOT {
             return Some(HashMap::from([("children-display", "submenu".into())]));
         }
-        let (_, wish) = LINES.iter().find(|(line, _)| *line == id)?;
-        let property = match wish {
-            Some(wish) => ("label", label(*wish, *self.shared.said()).into()),
+        let (_, action) = LINES.iter().find(|(line, _)| *line == id)?;
+        let property = match action {
+            Some(action) => ("label", label(*action, *self.shared.said()).into()),
             None => ("type", "separator".into()),
         };
         Some(HashMap::from([property]))
@@ -89,8 +89,8 @@ impl Menu {
 
     fn pressed(&self, id: i32, event: &str) -> bool {
         let line = LINES.iter().find(|(line, _)| *line == id);
-        if let Some((_, Some(wish))) = line.filter(|_| event == "clicked") {
-            self.shared.wish(*wish);
+        if let Some((_, Some(action))) = line.filter(|_| event == "clicked") {
+            self.shared.action(*action);
         }
         line.is_some() || id == ROOT
     }

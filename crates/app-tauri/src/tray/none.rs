@@ -5,7 +5,7 @@ use crate::settings::Language;
 /// What somebody asks for at the icon.
 #[derive(Debug, Clone, Copy)]
 #[expect(dead_code, reason = "nobody asks here")]
-pub enum Wish {
+pub enum Action {
     /// The window.
     Open,
     /// The window with the inbox.
@@ -30,7 +30,7 @@ pub struct Tray;
 
 impl Tray {
     /// Does nothing.
-    pub async fn run(&self, _picture: Picture, _language: Language, _act: impl Fn(Wish)) {}
+    pub async fn run(&self, _picture: Picture, _language: Language, _act: impl Fn(Action)) {}
 
     /// Nobody sees it.
     pub async fn is_seen(&self) -> bool {

@@ -43,7 +43,7 @@ impl Membership {
             return;
         };
         if answer.is_some() {
-            self.company.see(peer, now);
+            self.presence.see(peer, now);
         }
         if let (About::Enter, Some(entering)) = (about, &mut self.entering) {
             entering.note_answer(peer, answer.is_some());

@@ -95,7 +95,7 @@ impl Membership {
         let places = self.state.places.iter();
         let own = places.filter(|place| Some(place.member) == own);
         let own = own.map(|place| place.endpoint);
-        let seen = self.company.seen_lately(now);
+        let seen = self.presence.seen_lately(now);
         let seen = seen.filter(|peer| self.state.has_place(*peer));
         let mut peers: Vec<PeerId> = vec![self.me.endpoint];
         for peer in own.chain(seen).chain(rest) {
@@ -224,7 +224,7 @@ impl Membership {
         self.look_anew();
         self.ledger.push(Effect::Tell(News::Left));
         // This device may be gone before gossip has carried that.
-        for peer in self.company.neighbours() {
+        for peer in self.presence.neighbours() {
             if self.state.has_place(peer) {
                 self.compare_with(peer);
             }

@@ -149,7 +149,7 @@ impl Membership {
 
     /// How many devices come before this one.
     fn rank(&self, about: EventId, now: Now) -> u64 {
-        let seen: BTreeSet<PeerId> = self.company.seen_lately(now).collect();
+        let seen: BTreeSet<PeerId> = self.presence.seen_lately(now).collect();
         let places = self.state.places.iter();
         let seen = places.filter(|place| seen.contains(&place.endpoint));
         let devices: BTreeSet<DeviceId> = seen.map(|place| place.device).collect();

@@ -88,8 +88,8 @@ impl Returning {
 
 impl Membership {
     pub(super) fn neighbour_up(&mut self, epoch: EventId, peer: PeerId, now: Now) {
-        let was_here = self.company.has(peer);
-        self.company.up(epoch, peer, now);
+        let was_here = self.presence.has(peer);
+        self.presence.up(epoch, peer, now);
         if !was_here && self.state.has_place(peer) {
             self.compare_with(peer);
         }
@@ -133,7 +133,7 @@ impl Membership {
     }
 
     fn catch_up(&mut self, now: Now) -> Option<u64> {
-        let is_alone = self.company.neighbours().is_empty();
+        let is_alone = self.presence.neighbours().is_empty();
         let alone_since_ms = match is_alone {
             true => *self.returning.alone_since_ms.get_or_insert(now.mono_ms),
             false => {
@@ -165,7 +165,7 @@ impl Membership {
     }
 
     fn look_for_missed(&mut self, now: Now) -> Option<u64> {
-        let neighbours = self.company.neighbours();
+        let neighbours = self.presence.neighbours();
         let looks_for_all = neighbours.is_empty() || !self.returning.is_up_to_date();
         let missed: BTreeSet<PeerId> = match looks_for_all {
             true => self
@@ -174,7 +174,7 @@ impl Membership {
                 .iter()
                 .map(|place| place.endpoint)
                 .collect(),
-            false => self.company.seen_within(MISSED_MS, now).collect(),
+            false => self.presence.seen_within(MISSED_MS, now).collect(),
         };
         let is_missed = |peer: &PeerId| {
             let is_away = !neighbours.contains(peer) || looks_for_all;
@@ -191,7 +191,7 @@ impl Membership {
             }
         }
         if mem::take(&mut self.returning.has_news) {
-            let reached = self.company.seen_within(REACHED_MS, now);
+            let reached = self.presence.seen_within(REACHED_MS, now);
             let reached = reached.filter(|peer| self.returning.tries.contains(*peer));
             for peer in reached.choose_multiple(&mut self.rng, TOLD_AT_ONCE) {
                 let soon_ms = now.mono_ms + TOLD_AFTER_MS;
@@ -215,7 +215,7 @@ impl Membership {
             let third = LOOK_EVERY_MS / 3;
             let every_ms = LOOK_EVERY_MS - third..=LOOK_EVERY_MS + third;
             self.returning.look_at_ms = now.mono_ms + self.rng.random_range(every_ms);
-            let neighbours = self.company.neighbours().into_iter();
+            let neighbours = self.presence.neighbours().into_iter();
             let members = neighbours.filter(|peer| self.state.has_place(*peer));
             if let Some(peer) = members.choose(&mut self.rng) {
                 self.compare_with(peer);
@@ -225,7 +225,7 @@ impl Membership {
     }
 
     fn watch_strangers(&mut self, now: Now) -> Option<u64> {
-        let neighbours = self.company.neighbours().into_iter();
+        let neighbours = self.presence.neighbours().into_iter();
         let strangers: BTreeSet<PeerId> = neighbours
             .filter(|peer| !self.state.has_place(*peer))
             .collect();
@@ -246,7 +246,7 @@ impl Membership {
                 if is_new {
                     self.ledger.push(Effect::Tell(News::Stranger(*peer)));
                 }
-                let leaked = best.filter(|epoch| self.company.has_in(*epoch, *peer));
+                let leaked = best.filter(|epoch| self.presence.has_in(*epoch, *peer));
                 if is_new || leaked.is_some() {
                     self.lots.stranger(leaked, now);
                 }

@@ -103,7 +103,7 @@ impl Membership {
         if let Some(bringer) = bringer.filter(|peer| may(peer) && members.contains(peer)) {
             return Some(bringer);
         }
-        let neighbours = self.company.neighbours().into_iter();
+        let neighbours = self.presence.neighbours().into_iter();
         let neighbours: Vec<PeerId> = neighbours
             .filter(|peer| may(peer) && members.contains(peer))
             .collect();

@@ -10,7 +10,7 @@ use rand::Rng;
 /// Pauses between two tries, in milliseconds. The last one stays.
 const PAUSES_MS: [u64; 5] = [5_000, 10_000, 20_000, 40_000, 60_000];
 
-/// The same for somebody who waits at the door, and whose peers may only have to be looked up.
+/// The same for somebody who waits to be let in, and whose peers may only have to be looked up.
 const EAGER_PAUSES_MS: [u64; 6] = [500, 1_000, 2_000, 5_000, 20_000, 60_000];
 
 /// When the network has changed, all peers are tried within this time, in milliseconds.

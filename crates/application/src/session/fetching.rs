@@ -148,7 +148,7 @@ impl Session {
 
     fn newest_answered(&mut self, peer: PeerId, n: u16, events: Vec<SignedEvent>) {
         if self.is_stalled() {
-            return self.came_in_vain(events.iter().map(SignedEvent::id));
+            return self.discard_fetched(events.iter().map(SignedEvent::id));
         }
         let mut events = first_of_each(events);
         let beyond = events.len().saturating_sub(n.min(NEWEST_MAX).into());
@@ -181,7 +181,7 @@ impl Session {
         // An answer has a limit of bytes: what did not fit is asked for again.
         let goes_on = more && !events.is_empty() && !self.is_stalled();
         if self.is_stalled() {
-            self.came_in_vain(events.iter().map(SignedEvent::id));
+            self.discard_fetched(events.iter().map(SignedEvent::id));
         } else {
             let known = self.verify_unknown(peer, events);
             for event in known {

@@ -197,7 +197,7 @@ impl Session {
                     arrival,
                     is_direct,
                 };
-                taken.extend(self.afford(event, *fingerprint, now));
+                taken.extend(self.rate_limit(event, *fingerprint, now));
             }
         }
         self.counters.forged += forged as u64;
@@ -247,7 +247,7 @@ impl Session {
 
     /// The event itself if its author's bucket affords it; otherwise it waits. What was asked
     /// for costs nothing.
-    fn afford(&mut self, taken: Taken, fingerprint: Fingerprint, now: Now) -> Option<Taken> {
+    fn rate_limit(&mut self, taken: Taken, fingerprint: Fingerprint, now: Now) -> Option<Taken> {
         let (id, author) = (taken.event.id(), taken.event.author());
         self.in_flight.accept(id, fingerprint);
         let is_affordable = taken.arrival != Arrival::Live

@@ -118,7 +118,7 @@ impl Session {
     }
 
     /// A commit succeeded; if it was the trial, fetching goes on.
-    pub(super) fn took(&mut self, commit: CommitToken, now: Now) {
+    pub(super) fn resume_after_trial(&mut self, commit: CommitToken, now: Now) {
         let stalled = self.storing.stalled.as_ref();
         if stalled.is_some_and(|stalled| stalled.trial == Some(commit)) {
             self.healed(now);
@@ -155,7 +155,7 @@ impl Session {
     }
 
     /// Events came that are not looked at: they would not be taken.
-    pub(super) fn came_in_vain(&mut self, ids: impl IntoIterator<Item = EventId>) {
+    pub(super) fn discard_fetched(&mut self, ids: impl IntoIterator<Item = EventId>) {
         for id in ids {
             self.counters.not_stored += 1;
             self.fetches.remove(&id);

@@ -89,7 +89,7 @@ impl Session {
             let written = mem::take(&mut self.written);
             self.push(Effect::ShowEntries(written));
         }
-        self.took(commit, now);
+        self.resume_after_trial(commit, now);
     }
 
     /// A commit failed; peers may send its events again.
@@ -168,7 +168,7 @@ impl Session {
         if let Some((oldest, from)) = stranger {
             self.learned_of_stranger(*from, oldest.at(), now);
         }
-        self.tell_on(learned, now);
+        self.announce_fetched(learned, now);
     }
 
     fn note_stored(&mut self, id: EventId, is_new: bool) {
@@ -230,7 +230,7 @@ impl Session {
 
     /// Tells the other neighbours of what one of them gave over a stream: gossip does not carry
     /// it on. Of a long answer only the newest, and that there is more.
-    fn tell_on(&mut self, mut learned: Vec<(EventOrder, PeerId)>, now: Now) {
+    fn announce_fetched(&mut self, mut learned: Vec<(EventOrder, PeerId)>, now: Now) {
         let is_giver = |peer: &PeerId| learned.iter().all(|(_, from)| from == peer);
         if learned.is_empty() || self.neighbours.keys().all(is_giver) {
             return;

@@ -275,7 +275,7 @@ fn batches_whose_texts_are_split_ahead_lose_and_repeat_nothing() {
         .expect("nothing to undo");
     execute(&writer, &rename("elsewhere", "indexed"));
 
-    writer.look_around();
+    writer.resume_pending_work();
     let mut batches = Vec::new();
     while writer.unindexed > 0 {
         let before = unindexed(&writer);

@@ -10,7 +10,7 @@ use kukuri_domain::EntryKey;
 use kukuri_node::{Failure, client::EntryQuery};
 use kukuri_terminal::{language::say, quoting::quoted};
 
-use super::Desk;
+use super::KvTopic;
 
 /// Keys among which another spelling of one is looked for.
 const LOOKED_AT_MAX: u32 = 200;
@@ -37,7 +37,7 @@ impl Looks {
     }
 }
 
-impl Desk<'_> {
+impl KvTopic<'_> {
     /// Names keys that look the same.
     pub(super) fn remark_alike(&self, looks: &Looks) {
         for (one, other) in looks.alike.iter().take(NAMED_MAX) {

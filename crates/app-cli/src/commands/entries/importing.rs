@@ -22,7 +22,7 @@ use kukuri_terminal::{console, input, language::say, render, stopping::StopGuard
 use kukuri_wiring::{Access, Need};
 use serde_json::json;
 
-use super::{Desk, alike::Looks, value::not_read};
+use super::{KvTopic, alike::Looks, value::not_read};
 use crate::{
     args::ProfileArgs,
     commands::{
@@ -63,15 +63,15 @@ pub(super) async fn import(
         let begun = async {
             // Members are looked for while it is written.
             Sending::begin(access, &topic, Duration::ZERO).await?;
-            let desk = Desk::open(access.client(), console, &topic).await?;
-            let changes = desk.changes(lines).await?;
-            Ok::<_, Failure>((desk, changes))
+            let kv = KvTopic::open(access.client(), console, &topic).await?;
+            let changes = kv.changes(lines).await?;
+            Ok::<_, Failure>((kv, changes))
         };
-        let (desk, changes) = tokio::select! {
+        let (kv, changes) = tokio::select! {
             begun = begun => begun?,
             () = guard.asked() => return Err(Failure::interrupted()),
         };
-        let mut import = Import::new(&desk, changes);
+        let mut import = Import::new(&kv, changes);
         let result = import.write(guard).await;
         import.end(access, guard, result, wait).await
     })
@@ -85,7 +85,7 @@ struct Changes {
     unchanged: u64,
 }
 
-impl Desk<'_> {
+impl KvTopic<'_> {
     /// The lines that change something here.
     async fn changes(&self, mut lines: BTreeMap<EntryKey, Line>) -> Result<Changes, Failure> {
         let all = lines.len();
@@ -127,7 +127,7 @@ fn common_prefix<'a>(first: &'a str, last: &str) -> &'a str {
 
 /// Lines on their way into a topic.
 struct Import<'a> {
-    desk: &'a Desk<'a>,
+    kv: &'a KvTopic<'a>,
     lines: std::vec::IntoIter<Line>,
     all: u64,
     unchanged: u64,
@@ -138,9 +138,9 @@ struct Import<'a> {
 }
 
 impl<'a> Import<'a> {
-    fn new(desk: &'a Desk<'a>, changes: Changes) -> Self {
+    fn new(kv: &'a KvTopic<'a>, changes: Changes) -> Self {
         Self {
-            desk,
+            kv,
             all: changes.lines.len() as u64,
             lines: changes.lines.into_iter(),
             unchanged: changes.unchanged,
@@ -153,7 +153,7 @@ impl<'a> Import<'a> {
 
     /// Writes batch after batch; between two it may be asked to end.
     async fn write(&mut self, guard: &StopGuard) -> Result<(), Failure> {
-        let client = self.desk.client;
+        let client = self.kv.client;
         loop {
             if guard.is_asked() {
                 return Err(Failure::interrupted());
@@ -163,7 +163,7 @@ impl<'a> Import<'a> {
                 return Ok(());
             }
             let count = batch.len() as u64;
-            let written = client.write_entries(&self.desk.topic, batch).await?;
+            let written = client.write_entries(&self.kv.topic, batch).await?;
             self.written += count;
             self.last = written.into_iter().next_back().or(self.last.take());
             self.show_progress();
@@ -193,7 +193,7 @@ impl<'a> Import<'a> {
     }
 
     fn shows_progress(&self) -> bool {
-        let is_seen = io::stderr().is_terminal() && !self.desk.console.is_json;
+        let is_seen = io::stderr().is_terminal() && !self.kv.console.is_json;
         is_seen && self.began.elapsed() >= PROGRESS_AFTER
     }
 
@@ -219,7 +219,7 @@ impl<'a> Import<'a> {
         if self.shows_progress() {
             console::in_place("");
         }
-        let Desk { console, topic, .. } = self.desk;
+        let KvTopic { console, topic, .. } = self.kv;
         let left = self.lines.len() as u64;
         let words = render::imported(self.written, self.unchanged, self.expired);
         match result {

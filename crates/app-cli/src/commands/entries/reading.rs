@@ -16,13 +16,13 @@ use kukuri_terminal::{
 };
 use serde_json::{Value, json};
 
-use super::{Desk, alike::Looks, key_of};
+use super::{KvTopic, alike::Looks, key_of};
 use crate::args::{HistoryArgs, PageArgs};
 
 /// Entries that a terminal shows at once.
 const TERMINAL_ENTRIES: u32 = 100;
 
-impl Desk<'_> {
+impl KvTopic<'_> {
     /// Prints what a key holds. `is_line` ends it like a line also where no terminal is.
     pub async fn get(&self, key: EntryKey, is_line: bool) -> Result<(), Failure> {
         let found = self.client.entry(&self.topic, key.clone()).await?;

@@ -33,7 +33,7 @@ pub fn write_of(put: &PutArgs, is_json: bool) -> Result<EntryWrite, Failure> {
             }
             let bytes = read(io::stdin().lock(), input::STANDARD_INPUT)?;
             if asked == (&None, None) {
-                // A variable that is empty, or a job without input, is no wish for an empty value.
+                // A variable that is empty, or a job without input, does not ask for an empty value.
                 if bytes.is_empty() {
                     return Err(no_value("a value is missing"));
                 }

@@ -19,7 +19,7 @@ use kukuri_wiring::Need;
 use serde_json::json;
 use tokio::time::sleep;
 
-use super::Desk;
+use super::KvTopic;
 use crate::{
     args::{ProfileArgs, WatchArgs},
     commands::with_client,
@@ -43,13 +43,13 @@ pub(super) async fn run(args: &ProfileArgs, topic: &str, watch: WatchArgs) -> Re
         if let Some(node) = access.own_node() {
             node.join_noted_topics().await?;
         }
-        let desk = Desk::open(access.client(), console, &topic).await?;
-        desk.watch(watch).await
+        let kv = KvTopic::open(access.client(), console, &topic).await?;
+        kv.watch(watch).await
     })
     .await
 }
 
-impl Desk<'_> {
+impl KvTopic<'_> {
     /// Prints what changes until nothing more can come, or nobody reads it.
     pub async fn watch(&self, wanted: WatchArgs) -> Result<(), Failure> {
         tokio::select! {

@@ -12,12 +12,12 @@ const SEEN_MS: u64 = 10 * 60_000;
 
 /// The devices around this one.
 #[derive(Debug, Default)]
-pub(super) struct Company {
+pub(super) struct Presence {
     neighbours: BTreeSet<(PeerId, EventId)>,
     seen_at_ms: BTreeMap<PeerId, u64>,
 }
 
-impl Company {
+impl Presence {
     pub(super) fn up(&mut self, epoch: EventId, peer: PeerId, now: Now) {
         self.neighbours.insert((peer, epoch));
         self.see(peer, now);

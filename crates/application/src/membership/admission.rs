@@ -1,4 +1,4 @@
-//! The door: what others ask of this device, and what they get.
+//! Admission: what others ask of this device, and what they get.
 //!
 //! Owns who is let in, and who is told the log or a secret. The state decides, not a shared key. Must
 //! never tell anything to an endpoint without a place.
@@ -25,9 +25,9 @@ const MINUTE_MS: u64 = 60_000;
 /// Clocks differ, so an invite is good for so long after its end, in seconds.
 const AFTER_END_S: u64 = 10 * 60;
 
-/// What happened at the door lately.
+/// The requests that this device answered lately.
 #[derive(Debug, Default)]
-pub(super) struct Door {
+pub(super) struct Admission {
     shown: Lately,
     entering: BTreeMap<[u8; 32], Lately>,
     /// Who was told the secret of an epoch that this device began.
@@ -73,7 +73,7 @@ impl Membership {
             Question::Key(epoch) => self.secret_for(peer, epoch),
         };
         if self.state.has_place(peer) {
-            self.company.see(peer, now);
+            self.presence.see(peer, now);
         }
         let answer = answer.unwrap_or_else(Answer::Refuse);
         self.ledger.push(Effect::Answer { ask, answer });
@@ -97,7 +97,7 @@ impl Membership {
         let secret = secret.ok_or(GroupRefusal::NoSecret)?.clone();
         let begun = self.events.get(&epoch).map(|event| event.author().0);
         if begun == Some(self.me.device.0) {
-            let told = self.door.told.entry(epoch).or_default();
+            let told = self.admission.told.entry(epoch).or_default();
             if told.insert(peer) {
                 let devices = told.len();
                 let news = News::Spread { epoch, devices };
@@ -115,7 +115,7 @@ impl Membership {
         now: Now,
     ) -> Result<Answer, GroupRefusal> {
         if !self.state.has_place(peer) {
-            if !self.door.shown.take(SHOWN_PER_MINUTE_MAX, now) {
+            if !self.admission.shown.take(SHOWN_PER_MINUTE_MAX, now) {
                 return Err(GroupRefusal::Unknown);
             }
             let mut joined = self.log.clone().ok_or(GroupRefusal::Unknown)?;
@@ -163,7 +163,7 @@ impl Membership {
         if invites.is_empty() {
             return Err(GroupRefusal::Unknown);
         }
-        let entering = self.door.entering.entry(invite.0).or_default();
+        let entering = self.admission.entering.entry(invite.0).or_default();
         if !entering.take(ENTERING_PER_MINUTE_MAX, now) {
             return Err(GroupRefusal::Busy);
         }
