@@ -104,6 +104,8 @@ pub struct Session {
     /// Events on the way to their commit.
     in_flight: InFlight,
     verifications: HashMap<VerifyToken, Verification>,
+    /// How many of their events came unasked. A history that is being fetched must not keep those out.
+    verifying_unasked: usize,
     commits: HashMap<CommitToken, PendingCommit>,
 
     peer_buckets: Buckets<PeerId>,
@@ -179,6 +181,7 @@ impl Session {
             seen: SeenSet::new(SEEN_EVENTS_MAX),
             in_flight,
             verifications: HashMap::new(),
+            verifying_unasked: 0,
             commits: HashMap::new(),
             peer_buckets: Buckets::new(peer_rate, PEER_BUCKETS_MAX),
             author_buckets: Buckets::new(author_rate, AUTHOR_BUCKETS_MAX),

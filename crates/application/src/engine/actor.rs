@@ -3,17 +3,18 @@
 //!
 //! Owns the tasks and timers of the topic. It never awaits anything but "what happens next", so
 //! that a slow disk, a hanging source or a silent peer cannot hold it up. `discovery_tasks`
-//! drives the machine that finds members.
+//! drives the machine that finds members, and `intake` paces the events that come in.
 
 mod discovery_tasks;
+mod intake;
 
 use std::{
-    collections::{HashMap, VecDeque},
+    collections::HashMap,
     sync::{Arc, Mutex},
 };
 
 use kukuri_domain::{
-    EntryKey, EventId, PeerId, SignedEvent, TopicKeys, UnixMs, VerifiedEvent,
+    EntryKey, EventId, PeerId, TopicKeys, UnixMs, VerifiedEvent,
     event::Verifier,
     peer::{ConnectionState, SourceKind},
 };
@@ -24,6 +25,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
+use self::intake::{Intake, Unverified};
 use super::{
     Ports,
     audience::Audience,
@@ -41,9 +43,9 @@ use crate::{
     discovery::{self, Discovery},
     invitations::Notes,
     meters::AttemptMeter,
-    ports::{Candidate, NetworkEvent, PostState, StoreError, StoreTrouble, TopicLink},
+    ports::{Candidate, NetworkEvent, PostState, StoreError, StoreTrouble, SyncRequest, TopicLink},
     schedule::Schedule,
-    session::{self, PostRefused, PostToken, Session, VerifyToken, Writers},
+    session::{self, PostRefused, PostToken, Session, Writers},
     views::{Arrival, TopicEvent},
 };
 
@@ -59,32 +61,12 @@ const OUTBOX_CAPACITY: usize = 1_024;
 /// Tasks of one topic; beyond that, messages wait in the network's channel.
 const TASKS_MAX: usize = 256;
 
-/// Signature checks under way at once: one more than a small machine has cores, so that none of them
-/// idles until the next batch is handed over. What arrives meanwhile forms the next batch.
-const VERIFICATIONS_MAX: usize = 3;
-
-/// Events in one batch: about 15 ms of work, so that a large answer does not hold up the live ones.
-const VERIFY_BATCH_EVENTS: usize = 256;
-
 /// Events that are checked among other tasks: a thread for so few takes longer to wake than they
 /// take.
 const VERIFY_HERE_EVENTS: usize = 2;
 
-/// Genuine events that wait for their commit from which on one check less runs at once: the database
-/// is behind. It would otherwise have everything to do when the checks are done.
-const UNCOMMITTED_MANY: usize = 2_048;
-
-/// As many as may wait before further events are checked.
-const UNCOMMITTED_MAX: usize = 8_192;
-
 /// How often it is looked at whether own entries were written while the clock was ahead.
 const MEND_EVERY_MS: u64 = 60_000;
-
-/// Events that wait for their signatures to be checked.
-struct Unverified {
-    verify: VerifyToken,
-    events: Vec<SignedEvent>,
-}
 
 /// What the actor of a topic begins with.
 pub(super) struct Setup {
@@ -141,10 +123,8 @@ pub(super) struct Actor {
     notes: Arc<Notes>,
     tasks: JoinSet<Done>,
     timers: Timers,
-    unverified: VecDeque<Unverified>,
+    intake: Intake,
     verifier: Arc<Verifier>,
-    verifications: usize,
-    uncommitted: usize,
     /// Writes to entries that those who listen were not told of yet.
     written: Vec<(EntryKey, EventId)>,
     is_showing_written: bool,
@@ -224,10 +204,8 @@ impl Actor {
             notes,
             tasks: JoinSet::new(),
             timers: Timers::default(),
-            unverified: VecDeque::new(),
+            intake: Intake::default(),
             verifier: Arc::default(),
-            verifications: 0,
-            uncommitted: 0,
             written: Vec::new(),
             is_showing_written: false,
             posts: HashMap::new(),
@@ -430,9 +408,9 @@ impl Actor {
         match done {
             Ok(Done::Session(input)) => self.tell_session(input),
             Ok(Done::Verified(inputs)) => {
-                self.verifications -= 1;
+                self.intake.end_check();
                 // First, so that the next checks go on while these outcomes are looked at.
-                self.verify_next();
+                self.advance_intake();
                 for input in inputs {
                     self.tell_session(input);
                 }
@@ -446,7 +424,7 @@ impl Actor {
                 events,
                 outcome,
             }) => {
-                self.uncommitted -= events;
+                self.intake.end_commit(events);
                 match outcome {
                     Ok(commits) => {
                         let is_new = commits.iter().map(|c| c.is_new).collect();
@@ -460,7 +438,7 @@ impl Actor {
                         self.store_error = None;
                     }
                 }
-                self.verify_next();
+                self.advance_intake();
             }
             Ok(Done::Rejoined(link)) => self.rejoined(link),
             Ok(Done::Entries(events)) => {
@@ -531,8 +509,8 @@ impl Actor {
         let topic = self.keys.id;
         match effect {
             Effect::Verify { verify, events, .. } => {
-                self.unverified.push_back(Unverified { verify, events });
-                self.verify_next();
+                self.intake.queue_check(verify, events);
+                self.advance_intake();
             }
             Effect::Commit {
                 commit,
@@ -540,7 +518,7 @@ impl Actor {
                 origin,
             } => {
                 let store = self.ports.store.clone();
-                self.uncommitted += events.len();
+                self.intake.begin_commit(events.len());
                 self.tasks.spawn(async move {
                     Done::Stored {
                         commit,
@@ -575,10 +553,14 @@ impl Actor {
                     Done::Session(session::Input::Missing { from, ids })
                 });
             }
-            Effect::Call { peer, request } => {
-                self.tasks
-                    .spawn(call(self.ports.clone(), self.keys.clone(), peer, request));
+            Effect::Call {
+                peer,
+                request: SyncRequest::Get(ids),
+            } => {
+                self.intake.queue_fetch(peer, ids);
+                self.advance_intake();
             }
+            Effect::Call { peer, request } => self.call(peer, request),
             Effect::Summarise {
                 purpose,
                 cut,
@@ -704,16 +686,10 @@ impl Actor {
         }
     }
 
-    /// Checks what waits, in one batch per free place.
-    fn verify_next(&mut self) {
-        let at_once = match self.uncommitted {
-            ..UNCOMMITTED_MANY => VERIFICATIONS_MAX,
-            UNCOMMITTED_MANY..UNCOMMITTED_MAX => VERIFICATIONS_MAX - 1,
-            UNCOMMITTED_MAX.. => 0,
-        };
-        while self.verifications < at_once && !self.unverified.is_empty() {
-            let (batch, verifier) = (self.take_batch(), self.verifier.clone());
-            self.verifications += 1;
+    /// Begins the checks and fetches for which there is room.
+    fn advance_intake(&mut self) {
+        while let Some(batch) = self.intake.next_check() {
+            let verifier = self.verifier.clone();
             let events: usize = batch.iter().map(|next| next.events.len()).sum();
             let check = move || {
                 let check =
@@ -725,19 +701,14 @@ impl Actor {
                 _ => self.tasks.spawn_blocking(check),
             };
         }
+        while let Some((peer, ids)) = self.intake.next_fetch() {
+            self.call(peer, SyncRequest::Get(ids));
+        }
     }
 
-    fn take_batch(&mut self) -> Vec<Unverified> {
-        let mut batch = Vec::new();
-        let mut events = 0;
-        while let Some(next) = self.unverified.pop_front() {
-            events += next.events.len();
-            batch.push(next);
-            if events >= VERIFY_BATCH_EVENTS {
-                break;
-            }
-        }
-        batch
+    fn call(&mut self, peer: PeerId, request: SyncRequest) {
+        self.tasks
+            .spawn(call(self.ports.clone(), self.keys.clone(), peer, request));
     }
 
     fn finish_post(&mut self, token: PostToken, result: Result<PostState, PostRefused>) {

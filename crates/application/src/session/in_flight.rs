@@ -28,7 +28,6 @@ struct Copies {
 pub(super) struct InFlight {
     key: u64,
     copies: HashMap<EventId, Copies>,
-    verifying: usize,
 }
 
 impl InFlight {
@@ -36,13 +35,7 @@ impl InFlight {
         Self {
             key,
             copies: HashMap::new(),
-            verifying: 0,
         }
-    }
-
-    /// How many signatures are being checked.
-    pub(super) fn verifying(&self) -> usize {
-        self.verifying
     }
 
     /// The fingerprint of an event.
@@ -83,7 +76,6 @@ impl InFlight {
             .or_default()
             .verifying
             .push(fingerprint);
-        self.verifying += 1;
     }
 
     /// The check of its signature ended, one way or the other.
@@ -97,7 +89,6 @@ impl InFlight {
             .position(|other| *other == fingerprint)
         {
             copies.verifying.swap_remove(place);
-            self.verifying -= 1;
         }
         self.forget_if_idle(id);
     }

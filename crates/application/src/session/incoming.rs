@@ -111,7 +111,7 @@ impl Session {
     /// Whether a peer may send one more of this author without waiting; takes the token if so.
     fn may_pass(&mut self, turn: Turn, now: Now) -> bool {
         !self.unverified.has(&turn)
-            && self.in_flight.verifying() < VERIFYING_MAX
+            && self.verifying_unasked < VERIFYING_MAX
             && self.peer_buckets.take(turn.0, now.mono_ms)
     }
 
@@ -137,6 +137,9 @@ impl Session {
         let keys = keys.collect::<Vec<_>>();
         for (id, fingerprint) in &keys {
             self.in_flight.begin(*id, *fingerprint);
+        }
+        if arrival != Arrival::Fetched {
+            self.verifying_unasked += keys.len();
         }
         let verify = self.token();
         self.verifications.insert(
@@ -175,6 +178,9 @@ impl Session {
         };
         for (id, fingerprint) in &events {
             self.in_flight.end(*id, *fingerprint);
+        }
+        if arrival != Arrival::Fetched {
+            self.verifying_unasked -= events.len();
         }
         let (mut taken, mut is_history) = (Vec::new(), false);
         let mut statements = Vec::new();
@@ -314,8 +320,7 @@ impl Session {
             return self.unverified.pop(turn).is_some();
         }
         let (peer, _) = turn;
-        if self.in_flight.verifying() >= VERIFYING_MAX || !self.peer_buckets.take(peer, now.mono_ms)
-        {
+        if self.verifying_unasked >= VERIFYING_MAX || !self.peer_buckets.take(peer, now.mono_ms) {
             return false;
         }
         match self.unverified.pop(turn) {

@@ -2,7 +2,7 @@
 
 use kukuri_application::{
     ports::{SyncAnswer, SyncRequest},
-    session::Input,
+    session::{Effect, Input},
 };
 use kukuri_domain::{SignedEvent, VerifiedEvent, limits::NEWEST_MAX};
 
@@ -261,4 +261,22 @@ fn a_message_before_its_neighbour_is_up_is_taken_and_it_is_asked_for_its_ids() {
     );
     bench.answer_with(signed(&posts(1, 1)));
     assert_eq!(bench.stored.len(), 2);
+}
+
+#[test]
+fn a_new_post_does_not_wait_for_the_checks_of_a_history() {
+    let mut bench = Bench::with_neighbours(&[1]);
+    for part in posts(2, 5_000).chunks(1_000) {
+        let answered = Input::Answered {
+            peer: peer(1),
+            request: SyncRequest::Get(ids(part)),
+            answer: Some(SyncAnswer::all(signed(part))),
+        };
+        // Nobody carries these checks out, so they stay under way.
+        let effects = bench.session.handle(answered, bench.now);
+        assert!(matches!(effects[0], Effect::Verify { .. }));
+    }
+    let new = Author::new(3).post("new", 0);
+    bench.event(1, &new);
+    assert!(bench.stored.contains_key(&new.id()));
 }
