@@ -1,8 +1,8 @@
 //! Words of a text, and whether a text has the words that are asked for.
 //!
 //! Owns how Japanese, English and mixed texts are split, so that an index and a reader agree:
-//! what [`SearchQuery::find`] finds in a text has every one of [`SearchQuery::terms`] among the
-//! text's [`index_terms`]. Must never depend on a dictionary: which words a language has changes,
+//! what [`SearchQuery::find`] finds in a text has every one of [`SearchQuery::terms`] in the
+//! text's [`index_text`]. Must never depend on a dictionary: which words a language has changes,
 //! and an index that was made with another list finds nothing.
 //!
 //! Texts are compared by NFKC and case fold, so that ＴＯＫＹＯ, Tokyo and tokyo are one word. Words
@@ -149,34 +149,30 @@ impl Phrase {
     }
 }
 
-/// The distinct terms by which an index finds a text: words as they are, and of a run each
-/// character and each pair of neighbours.
-pub fn index_terms(text: &str) -> Vec<String> {
-    let folded = fold(text);
-    let mut terms = Terms::default();
-    for piece in pieces(&folded.chars) {
+/// The terms by which an index finds a text, with spaces between them: words as they are, and of a run
+/// each character and each pair of neighbours. A term may be there more than once.
+pub fn index_text(text: &str) -> String {
+    if text.is_ascii() {
+        // Its terms stand in it as they are.
+        let folded = text.bytes().map(|byte| match byte {
+            byte if byte.is_ascii_alphanumeric() => char::from(byte.to_ascii_lowercase()),
+            _ => ' ',
+        });
+        return folded.collect();
+    }
+    // A character of a run is in three terms.
+    let mut terms = String::with_capacity(4 * text.len());
+    let mut add = |term: &[char]| {
+        terms.extend(term);
+        terms.push(' ');
+    };
+    for piece in pieces(&fold(text).chars) {
         match class(piece[0]) {
-            Class::Run => {
-                piece.chunks(1).for_each(|one| terms.add(one));
-                terms.pairs(piece);
-            }
-            _ => terms.add(piece),
+            Class::Run => piece.chunks(1).chain(piece.windows(2)).for_each(&mut add),
+            _ => add(piece),
         }
     }
-    terms.list
-}
-
-/// The [`index_terms`] of a text with spaces between them. Some may be there more than once.
-pub fn index_text(text: &str) -> String {
-    if !text.is_ascii() {
-        return index_terms(text).join(" ");
-    }
-    // Its terms stand in it as they are.
-    let folded = text.bytes().map(|byte| match byte {
-        byte if byte.is_ascii_alphanumeric() => char::from(byte.to_ascii_lowercase()),
-        _ => ' ',
-    });
-    folded.collect()
+    terms
 }
 
 /// Distinct terms in the order of their first appearance.

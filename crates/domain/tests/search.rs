@@ -2,9 +2,7 @@
 
 use std::collections::HashSet;
 
-use kukuri_domain::search::{
-    QUERY_CHARS_MAX, SearchQuery, SearchQueryError, index_terms, index_text,
-};
+use kukuri_domain::search::{QUERY_CHARS_MAX, SearchQuery, SearchQueryError, index_text};
 use proptest::prelude::*;
 use rstest::rstest;
 
@@ -19,6 +17,16 @@ fn found(text: &str, query: &str) -> Option<Vec<String>> {
             .map(|range| chars[range].iter().collect())
             .collect(),
     )
+}
+
+/// The distinct terms of a text, in their order.
+fn index_terms(text: &str) -> Vec<String> {
+    let mut known = HashSet::new();
+    let indexed = index_text(text);
+    let distinct = indexed
+        .split_whitespace()
+        .filter(|term| known.insert(*term));
+    distinct.map(str::to_owned).collect()
 }
 
 #[rstest]
@@ -180,11 +188,8 @@ proptest! {
     }
 
     #[test]
-    fn an_index_is_given_the_terms_of_a_text(text in prop_oneof![texts(), "[ -~\n\0]{0,60}"]) {
-        let indexed = index_text(&text);
-        let given: HashSet<&str> = indexed.split_whitespace().collect();
-        let terms = index_terms(&text);
-        prop_assert_eq!(given, terms.iter().map(String::as_str).collect::<HashSet<_>>());
+    fn ascii_is_split_as_any_other_text(text in "[ -~\n\0]{0,60}") {
+        prop_assert_eq!(index_terms(&text), index_terms(&format!("{text}。")));
     }
 
     #[test]
