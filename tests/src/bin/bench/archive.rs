@@ -53,21 +53,24 @@ fn lock<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
 }
 
 impl Archive {
-    /// The neighbour comes up and has these events; it is asked for what is lacking.
-    pub(crate) async fn offer(&self, events: &[Bytes], now: UnixMs) -> anyhow::Result<()> {
+    /// From now on the neighbour has these events.
+    pub(crate) fn hold(&self, events: &[Bytes], now: UnixMs) -> anyhow::Result<()> {
+        let mut held = lock(&self.held);
+        let mut members = Vec::with_capacity(events.len());
+        for frame in events {
+            let event = decoded(frame).context("events are encoded as they travel")?;
+            members.push(event.member());
+            held.events.insert(event.id(), frame.clone());
+        }
+        held.set = SyncSet::new(members, now);
+        Ok(())
+    }
+
+    /// The neighbour comes up, and the node asks it for the events that it lacks.
+    pub(crate) async fn offer(&self) -> anyhow::Result<()> {
         let Some(topic) = lock(&self.topic).clone() else {
             anyhow::bail!("the topic is not joined");
         };
-        {
-            let mut held = lock(&self.held);
-            let mut members = Vec::with_capacity(events.len());
-            for frame in events {
-                let event = decoded(frame).context("events are encoded as they travel")?;
-                members.push(event.member());
-                held.events.insert(event.id(), frame.clone());
-            }
-            held.set = SyncSet::new(members, now);
-        }
         // A node that missed messages compares its set with a neighbour, as with a new one.
         let event = match std::mem::replace(&mut *lock(&self.is_up), true) {
             true => NetworkEvent::Lagged,
