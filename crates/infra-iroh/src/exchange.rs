@@ -57,9 +57,10 @@ pub(crate) struct Exchange {
 }
 
 impl Exchange {
-    /// Begins one.
+    /// Begins one. A peer that was killed grants no further stream.
     pub(crate) async fn open(connection: &Connection) -> Result<Self, ExchangeError> {
-        let (send, recv) = connection.open_bi().await?;
+        let opened = timeout(STALL_TIMEOUT, connection.open_bi()).await;
+        let (send, recv) = opened.map_err(|_elapsed| ExchangeError::Stalled)??;
         Ok(Self {
             send,
             recv,

@@ -5,6 +5,7 @@
 
 use std::{
     collections::HashMap,
+    pin::pin,
     sync::{Arc, Mutex},
     time::Duration,
 };
@@ -12,11 +13,14 @@ use std::{
 use iroh::{Endpoint, EndpointAddr, EndpointId, endpoint::Connection};
 use kukuri_application::{ports::NetworkError, reasons::Reason};
 use kukuri_domain::PeerId;
-use tokio::{sync::Semaphore, time::Instant};
+use tokio::{
+    sync::Semaphore,
+    time::{Instant, timeout},
+};
 
 use crate::{
     address::peer_id,
-    connect::{ConnectFailure, connect},
+    connect::connect,
     connections::Connections,
     exchange::{ExchangeError, STALL_TIMEOUT},
     stream::StreamError,
@@ -25,6 +29,9 @@ use crate::{
 
 /// How long a connection that nobody uses is kept.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// A handshake without an answer for so long may go to an old address. QUIC repeats it after 1 and 3 s.
+const STALE_PATH_AFTER: Duration = Duration::from_secs(2);
 
 /// The kept connections of one protocol. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -110,10 +117,14 @@ impl KeptConnections {
         {
             return Ok((open.clone(), true));
         }
-        let opened = connect(&self.endpoint, addr, self.alpn).await;
-        if let Err(ConnectFailure::Unreachable(Reason::NoAnswer { .. })) = &opened {
-            self.connections.drop_stale_path(peer);
-        }
+        let mut connecting = pin!(connect(&self.endpoint, addr, self.alpn));
+        let opened = match timeout(STALE_PATH_AFTER, &mut connecting).await {
+            Ok(opened) => opened,
+            Err(_elapsed) => {
+                self.connections.drop_stale_path(peer);
+                connecting.await
+            }
+        };
         let opened = opened.map_err(|failure| failure.into_error(peer_id(peer)))?;
         *connection = Some(opened.clone());
         Ok((opened, false))
