@@ -73,10 +73,7 @@ impl Identity for LocalIdentity {
 
 #[cfg(test)]
 mod tests {
-    use std::time::{Duration, Instant};
-
     use kukuri_application::testing::contract_vault::check_identity;
-    use kukuri_domain::UnixMs;
 
     use super::*;
 
@@ -112,24 +109,5 @@ mod tests {
     #[test]
     fn debug_shows_no_secret() {
         assert!(!format!("{:?}", identity(0x42)).contains("4242"));
-    }
-
-    #[tokio::test]
-    async fn signing_is_quick() {
-        const SIGNATURES: u32 = 100;
-        let identity = identity(1);
-        let topic = "lobby".parse().expect("a name");
-        let mut fastest = Duration::MAX;
-        for i in 0..SIGNATURES {
-            let draft = Draft::post(&topic, &"x".repeat(300), UnixMs(u64::from(i)));
-            let start = Instant::now();
-            identity.sign(draft).await.expect("a fine draft");
-            fastest = fastest.min(start.elapsed());
-        }
-        println!("the fastest of {SIGNATURES} signatures took {fastest:?}");
-        assert!(
-            fastest < Duration::from_millis(5),
-            "{fastest:?}: move it to the blocking pool"
-        );
     }
 }

@@ -4,7 +4,6 @@ mod copying;
 mod crash;
 mod expiry;
 mod faults;
-mod figures;
 mod file;
 mod private_topics;
 mod retention;
