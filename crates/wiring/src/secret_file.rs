@@ -10,7 +10,7 @@ use std::{
 
 use kukuri_domain::{TopicRef, encoding::text_of, roster::NoOwnerKey};
 use kukuri_node::{
-    Client, Code, Failure,
+    Client, Code, Failure, Home,
     home::{private_options, sync_folder},
 };
 use zeroize::Zeroizing;
@@ -69,7 +69,17 @@ pub async fn copy_owner_key(client: &Client, topic: &TopicRef, file: &Path) -> R
 ///
 /// # Errors
 /// Those of [`copy_owner_key`]; then the key stays here.
-pub async fn move_owner_key(client: &Client, topic: &TopicRef, file: &Path) -> Result<(), Failure> {
+pub async fn move_owner_key(
+    client: &Client,
+    home: &Home,
+    topic: &TopicRef,
+    file: &Path,
+) -> Result<(), Failure> {
+    let id = client.topic(topic).await?.id;
     copy_owner_key(client, topic, file).await?;
-    client.forget_owner_key(topic).await
+    client.forget_owner_key(topic).await?;
+    if let Err(error) = home.note_moved_owner_key(id, client.now()) {
+        tracing::warn!(%error, "failed to note when the owner key moved");
+    }
+    Ok(())
 }

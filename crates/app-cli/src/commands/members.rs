@@ -27,7 +27,10 @@ use serde_json::json;
 use tokio::time::{Instant, timeout_at};
 
 use super::with_client;
-use crate::args::{AcceptArgs, InviteArgs, OwnerArgs, ProfileArgs, RemoveArgs};
+use crate::{
+    access::home_of,
+    args::{AcceptArgs, InviteArgs, OwnerArgs, ProfileArgs, RemoveArgs},
+};
 
 /// How long a command whose node ends with it waits until the others have heard.
 const HEARD_WITHIN: Duration = Duration::from_secs(10);
@@ -361,7 +364,7 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
         } else if options.copy {
             secret_file::copy_owner_key(client, topic, &file).await?;
         } else {
-            secret_file::move_owner_key(client, topic, &file).await?;
+            secret_file::move_owner_key(client, &home_of(args)?, topic, &file).await?;
         }
         let is_here = options.copy || options.from.is_some();
         console.answer(

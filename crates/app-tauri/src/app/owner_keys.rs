@@ -3,7 +3,7 @@
 //! Must never give a key to the window, and never keep one that a file has only lent.
 
 use kukuri_application::views::{Role, Standing};
-use kukuri_domain::{AuthorId, TopicName, TopicRef};
+use kukuri_domain::{AuthorId, TopicName, TopicRef, UnixMs};
 use kukuri_node::{Client, Code, Failure, home::in_home_folder};
 use kukuri_wiring::secret_file;
 use serde::{Deserialize, Serialize};
@@ -19,6 +19,9 @@ pub struct OwnerKeyView {
     pub topic: TopicName,
     /// Whether this device has the key.
     pub is_here: bool,
+    /// When it last moved from this device to a file, in milliseconds since the Unix epoch.
+    #[cfg_attr(test, ts(type = "number | null"))]
+    pub moved_at: Option<UnixMs>,
 }
 
 /// What only the owner key can do.
@@ -39,6 +42,7 @@ impl App {
     /// As the client's.
     pub async fn owner_keys(&self) -> Result<Vec<OwnerKeyView>, AppError> {
         let client = self.client().await?;
+        let moved = self.home.moved_owner_keys();
         let mut keys = Vec::new();
         for view in client.topics().await? {
             if view.standing != Some(Standing::In) || view.talk.is_some() {
@@ -52,6 +56,7 @@ impl App {
                 keys.push(OwnerKeyView {
                     topic: view.name,
                     is_here,
+                    moved_at: moved.get(&view.id).copied(),
                 });
             }
         }
@@ -64,7 +69,7 @@ impl App {
     /// When the file is there already or cannot be written; then the key stays here.
     pub async fn move_owner_key(&self, topic: &TopicRef, file: &str) -> Result<(), AppError> {
         let file = in_home_folder(file.trim().as_ref());
-        Ok(secret_file::move_owner_key(&self.client().await?, topic, &file).await?)
+        Ok(secret_file::move_owner_key(&self.client().await?, &self.home, topic, &file).await?)
     }
 
     /// Borrows the key from its file for one act.
@@ -138,9 +143,13 @@ mod tests {
         let taken = mika.move_owner_key(&topic, &path("passphrase")).await;
         taken.expect_err("the file is there");
         assert!(is_here().await);
+        let moved_at = async || mika.owner_keys().await.expect("a list")[0].moved_at;
+        assert_eq!(moved_at().await, None);
+        let before = owner.now();
         let moved = mika.move_owner_key(&topic, &path("key")).await;
         moved.expect("it moves");
         assert!(!is_here().await);
+        assert!((before..=owner.now()).contains(&moved_at().await.expect("a time")));
 
         let with = async |file: &str, act| {
             let done = mika

@@ -1,21 +1,25 @@
 //! What a profile can do without: its logs, the lines that were typed in its shell, and when its last
-//! backup was made.
+//! backup was made and its owner keys moved to files.
 //!
 //! Owns their folder, that of the XDG specification for state, and the move of what earlier
 //! versions kept beside the database. Must never replace a file that is there already.
 
 use std::{
+    collections::BTreeMap,
     fs, io,
     path::{Path, PathBuf},
 };
 
 use kukuri_application::views::BackupView;
+use kukuri_domain::{TopicId, UnixMs};
+use serde::{Serialize, de::DeserializeOwned};
 
 use super::{Home, HomeError, make_folder, not_writable};
 
 const LOGS: &str = "logs";
 const SHELL_HISTORY: &str = "shell_history";
 const LAST_BACKUP: &str = "backup.json";
+const MOVED_OWNER_KEYS: &str = "owner_keys.json";
 
 impl Home {
     /// The folder of logs.
@@ -58,15 +62,39 @@ impl Home {
     /// # Errors
     /// The system's error; then the earlier note stays.
     pub fn note_backup(&self, made: &BackupView) -> io::Result<()> {
-        fs::create_dir_all(&self.state)?;
-        let part = self.state.join(format!("{LAST_BACKUP}.part"));
-        fs::write(&part, serde_json::to_vec(made)?)?;
-        fs::rename(part, self.state.join(LAST_BACKUP))
+        self.write_note(LAST_BACKUP, made)
     }
 
     /// The last backup that was noted.
     pub fn last_backup(&self) -> Option<BackupView> {
-        let note = fs::read(self.state.join(LAST_BACKUP)).ok()?;
+        self.read_note(LAST_BACKUP)
+    }
+
+    /// Notes when the owner key of a topic moved to a file.
+    ///
+    /// # Errors
+    /// The system's error; then the earlier notes stay.
+    pub fn note_moved_owner_key(&self, topic: TopicId, at: UnixMs) -> io::Result<()> {
+        let mut moved = self.moved_owner_keys();
+        moved.insert(topic, at);
+        self.write_note(MOVED_OWNER_KEYS, &moved)
+    }
+
+    /// When each owner key last moved from this device to a file.
+    pub fn moved_owner_keys(&self) -> BTreeMap<TopicId, UnixMs> {
+        self.read_note(MOVED_OWNER_KEYS).unwrap_or_default()
+    }
+
+    fn write_note(&self, name: &str, note: &impl Serialize) -> io::Result<()> {
+        fs::create_dir_all(&self.state)?;
+        let part = self.state.join(format!("{name}.part"));
+        fs::write(&part, serde_json::to_vec(note)?)?;
+        fs::rename(part, self.state.join(name))
+    }
+
+    /// A note that is missing or damaged only costs a date on the screen.
+    fn read_note<T: DeserializeOwned>(&self, name: &str) -> Option<T> {
+        let note = fs::read(self.state.join(name)).ok()?;
         serde_json::from_slice(&note).ok()
     }
 }

@@ -76,6 +76,8 @@ export const devicesEn = {
     title: "Owner keys",
     help: "The holder of an owner key decides about its topic, for ever.",
     here: "On this device. A thief with this device would own the topic.",
+    inFileSince: (day: string) =>
+      `In a file since ${day}, not here and not in later backups. Keep the file.`,
     elsewhere: "In a file or on another device, not here and not in later backups. Keep the file.",
     move: "Move to a file",
     moves:

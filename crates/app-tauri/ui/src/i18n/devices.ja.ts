@@ -70,6 +70,7 @@ export const devicesJa: typeof devicesEn = {
     title: "所有者の鍵",
     help: "この鍵を持つ人は、いつまでもトピックの所有者です。",
     here: "この端末にあります。端末を盗んだ人がトピックの所有者になれます。",
+    inFileSince: (day) => `${day}からファイルだけにあります。バックアップには入りません。`,
     elsewhere: "ファイルか別の端末にあります。今後のバックアップには入りません。",
     move: "ファイルに移す",
     moves:

@@ -1191,6 +1191,8 @@ export type OwnerKeyView = {
   topic: TopicName;
   /** Whether this device has the key. */
   is_here: boolean;
+  /** When it last moved from this device to a file, in milliseconds since the Unix epoch. */
+  moved_at: number | null;
 };
 
 /** A ticket for another device of this person. */

@@ -68,7 +68,7 @@ type Answers = {
 
 export function deviceAnswers(world: World): Answers {
   /** The files of owner keys, by their topics. */
-  const moved = new Map<string, string>();
+  const moved = new Map<string, { file: string; at: number }>();
   const first = world.backup;
   return {
     "device.list": () => ({
@@ -107,13 +107,17 @@ export function deviceAnswers(world: World): Answers {
     owner_keys: () =>
       [...world.rosters]
         .filter(([, { members }]) => members[0]?.author.pubkey === world.own.pubkey)
-        .map(([topic]) => ({ topic, is_here: !moved.has(topic) })),
+        .map(([topic]) => ({
+          topic,
+          is_here: !moved.has(topic),
+          moved_at: moved.get(topic)?.at ?? null,
+        })),
     move_owner_key: ({ topic, file }) => {
-      moved.set(topic, file);
+      moved.set(topic, { file, at: Date.now() });
       return null;
     },
     use_owner_key: ({ topic, file, act, person }) => {
-      if (moved.get(topic) !== file) fail("ticket", "this is no owner key");
+      if (moved.get(topic)?.file !== file) fail("ticket", "this is no owner key");
       return privateAnswers(world)[act === "remove" ? "topic.remove" : "topic.admin"]({
         topic,
         person,

@@ -4,7 +4,8 @@ import { FileKey, KeyRound } from "lucide-react";
 import { Button } from "../../components/Button";
 import { ErrorNotice } from "../../components/Notice";
 import { isolated } from "../../domain/names";
-import { useText } from "../../i18n";
+import { shortDay } from "../../domain/time";
+import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, OwnerKeyView } from "../../ipc/bindings";
 import { MoveOwnerKey, UseOwnerKey } from "./OwnerKeyForms";
@@ -48,6 +49,10 @@ function OwnerKey({ view, onChange }: { view: OwnerKeyView; onChange: () => void
   useEffect(() => {
     if (isOpen) item.current?.scrollIntoView({ block: "nearest" });
   }, [isOpen]);
+  const language = useLanguage();
+  const [now] = useState(() => Date.now());
+  const away =
+    view.moved_at === null ? p.elsewhere : p.inFileSince(shortDay(view.moved_at, now, language));
   const Icon = view.is_here ? KeyRound : FileKey;
   const Form = view.is_here ? MoveOwnerKey : UseOwnerKey;
   const end = () => {
@@ -74,7 +79,7 @@ function OwnerKey({ view, onChange }: { view: OwnerKeyView; onChange: () => void
           <p id={nameId} className="device-name">
             {isolated(view.topic)}
           </p>
-          <p className="help">{view.is_here ? p.here : p.elsewhere}</p>
+          <p className="help">{view.is_here ? p.here : away}</p>
         </div>
         {isOpen ? null : (
           <Button

@@ -38,6 +38,7 @@ it("moves the owner key to a file, which names and removes an admin", async () =
   await user.keyboard("{Enter}");
   expect(keys.getByRole("alert")).toHaveTextContent("Fill in this field.");
   await user.keyboard("~/key{Enter}");
+  await keys.findByText(/^In a file since \d+ \w+, not here/);
   await press("Use the file");
   await user.click(await keys.findByRole("radio"));
   await press("Make an admin");
