@@ -27,3 +27,7 @@ pub use event::{AuthorId, DeviceId, EventId, EventOrder, EventRef, SignedEvent, 
 pub use peer::{PeerAddress, PeerId};
 pub use time::{Now, UnixMs};
 pub use topic::{Epoch, SwarmId, TopicId, TopicKeys, TopicName, TopicRef};
+
+#[cfg(test)]
+#[path = "../tests/patterns/mod.rs"]
+mod patterns;

@@ -321,6 +321,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::patterns::matching;
 
     #[test]
     fn a_peer_spec_reads_back_what_it_prints() {
@@ -362,7 +363,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn parser_peer_spec_never_panics(text in "\\PC{0,200}") {
+        fn parser_peer_spec_never_panics(text in matching("\\PC{0,200}")) {
             if let Ok(spec) = text.parse::<PeerSpec>() {
                 prop_assert_eq!(spec.to_string().parse::<PeerSpec>(), Ok(spec));
             }

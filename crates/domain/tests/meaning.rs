@@ -1,5 +1,7 @@
 //! What events say about others: answers, reactions, deletions, profiles.
 
+mod patterns;
+
 use kukuri_domain::{
     AuthorId, EventId, PeerId, SignedEvent, TopicName, UnixMs,
     entry::ENTRY_KIND,
@@ -10,6 +12,7 @@ use nostr::{
     event::SignEvent as _,
     key::{Keys, SecretKey},
 };
+use patterns::matching;
 use proptest::prelude::*;
 use rstest::rstest;
 
@@ -325,17 +328,18 @@ proptest! {
         kind in prop_oneof![Just(0_u16), Just(1), Just(5), Just(7), Just(9), Just(1010), any::<u16>()],
         tags in prop::collection::vec(
             prop::collection::vec(
-                prop_oneof![Just("e".to_owned()), Just("root".to_owned()), Just("ab".repeat(32)), ".{0,9}"],
+                prop_oneof![Just("e".to_owned()), Just("root".to_owned()), Just("ab".repeat(32)), matching(".{0,9}")],
                 1..5,
             ),
             0..6,
         ),
-        content in prop_oneof![r#"\{"name":"[^"\\]{0,80}"\}"#, ".{0,80}"],
+        content in prop_oneof![matching(r#"\{"name":"[^"\\]{0,80}"\}"#), matching(".{0,80}")],
     ) {
         let mut draft = Draft::post(&topic(), &content, AT);
         draft.kind = kind;
         draft.tags.extend(tags);
-        let event = sign(draft);
+        // The meaning does not depend on the signature, which would take most of the time.
+        let event = draft.signed(AuthorId([1; 32]), |_| [1; 64]).expect("within the limits");
         match event.meaning() {
             Meaning::Post { .. } => prop_assert!(matches!(kind, 1 | 9)),
             Meaning::Reaction { content, .. } => prop_assert!(!content.is_empty()),

@@ -1,6 +1,8 @@
 //! Whatever bytes a peer sends, a parser answers and never panics; what it takes, it writes and
 //! reads back the same. Continuous integration runs these with 100,000 cases each.
 
+mod patterns;
+
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, SignedEvent, UnixMs,
     wire::{
@@ -8,6 +10,7 @@ use kukuri_domain::{
         SYNC_VERSION, SyncFrame, Welcome, WireEvent, decode_mdns_tags, encode_mdns_tags,
     },
 };
+use patterns::matching;
 use proptest::{collection::vec, prelude::*};
 
 const EVENT: &str = include_str!("golden_event.json");
@@ -243,7 +246,7 @@ proptest! {
     }
 
     #[test]
-    fn parser_mdns_tags_takes_any_text(text in "[A-Za-z0-9_-]{0,230}|\\PC{0,40}") {
+    fn parser_mdns_tags_takes_any_text(text in matching("[A-Za-z0-9_-]{0,230}|\\PC{0,40}")) {
         if let Ok(tags) = decode_mdns_tags(&text) {
             prop_assert_eq!(encode_mdns_tags(&tags), text);
         }
@@ -261,7 +264,7 @@ proptest! {
     }
 
     #[test]
-    fn parser_event_json_takes_any_text(text in any::<String>(), inside in "\\PC{0,40}") {
+    fn parser_event_json_takes_any_text(text in any::<String>(), inside in matching("\\PC{0,40}")) {
         prop_assert!(SignedEvent::from_json(&text).is_err());
         if let Ok(event) = SignedEvent::from_json(&EVENT.replace("hello", &inside)) {
             check_event(&event)?;

@@ -1,9 +1,12 @@
 //! Quotes: what is written, what is read of it, and what other programs write.
 
+mod patterns;
+
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicName, UnixMs,
     event::{Draft, Quoted, own_words},
 };
+use patterns::matching;
 use proptest::prelude::*;
 
 const AT: UnixMs = UnixMs(1_700_000_000_000);
@@ -114,12 +117,15 @@ fn what_somebody_writes_stays_theirs() {
 
 proptest! {
     #[test]
-    fn parser_own_words_are_the_begin_of_a_text(text in "(> |nostr:|\n|a|猫| ){0,40}") {
+    fn parser_own_words_are_the_begin_of_a_text(text in matching("(> |nostr:|\n|a|猫| ){0,40}")) {
         prop_assert!(text.starts_with(own_words(&text)));
     }
 
     #[test]
-    fn parser_quotes_give_back_their_words(words in "\\PC{0,40}(\n\\PC{0,20}){0,3}", text in "\\PC{0,400}") {
+    fn parser_quotes_give_back_their_words(
+        words in matching("\\PC{0,40}(\n\\PC{0,20}){0,3}"),
+        text in matching("\\PC{0,400}"),
+    ) {
         let original = event(Draft::post(&topic("lobby"), &text, AT));
         let draft = Draft::quote(&topic("lobby"), quoted(&original, false), &words, AT);
         let quote = event(draft);
@@ -128,8 +134,11 @@ proptest! {
 
     #[test]
     fn parser_any_tags_are_a_quote_or_none(
-        tags in prop::collection::vec(prop::collection::vec("(q|quoted|[0-9a-f]{64}|\\PC{0,9})", 1..5), 0..5),
-        content in "\\PC{0,99}",
+        tags in prop::collection::vec(
+            prop::collection::vec(matching("(q|quoted|[0-9a-f]{64}|\\PC{0,9})"), 1..5),
+            0..5,
+        ),
+        content in matching("\\PC{0,99}"),
     ) {
         let mut draft = Draft::post(&topic("lobby"), &content, AT);
         draft.tags.extend(tags);

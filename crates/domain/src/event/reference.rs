@@ -103,6 +103,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::patterns::matching;
 
     const ID: &str = "3bf0c63fcb93463407af97a5e5ee64fa883d107ef9e558472c4eb9aaaefa459d";
     const NOTE: &str = "note180cvv07tjdrrgpa0j7j7tmnyl2yr6yr7l8j4s3evf6u64th6gkws4c58hj";
@@ -148,7 +149,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn parser_what_names_an_event_is_shown_as_it_is_read(text in "[0-9a-f]{0,70}|.*") {
+        fn parser_what_names_an_event_is_shown_as_it_is_read(text in matching("[0-9a-f]{0,70}|.*")) {
             if let Ok(named) = text.parse::<EventRef>() {
                 prop_assert!(named.ids().contains(&named.first));
                 prop_assert_eq!(named.to_string().parse(), Ok(named));

@@ -117,6 +117,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::patterns::matching;
 
     fn key() -> OwnerKey {
         let secret = OwnerSecret::new([1; 32]).expect("a key");
@@ -170,7 +171,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn parser_of_owner_keys_survives_everything(text in "(kukuriowner1)?[a-z2-7]{0,120}|.*") {
+        fn parser_of_owner_keys_survives_everything(text in matching("(kukuriowner1)?[a-z2-7]{0,120}|.*")) {
             // Any answer is right here: only a panic fails the test.
             let _ = OwnerKey::parse(&text);
         }

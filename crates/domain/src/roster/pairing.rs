@@ -112,6 +112,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::patterns::matching;
 
     fn ticket() -> PairingTicket {
         PairingTicket {
@@ -165,7 +166,7 @@ mod tests {
     proptest! {
         #[test]
         fn parser_of_pairing_tickets_survives_everything(
-            text in "(kukuridevice1)?[a-z2-7]{0,200}|.*"
+            text in matching("(kukuridevice1)?[a-z2-7]{0,200}|.*")
         ) {
             // Any answer is right here: only a panic fails the test.
             let _ = PairingTicket::parse(&text, true);

@@ -223,6 +223,7 @@ mod tests {
     use proptest::{collection::vec, prelude::*};
 
     use super::*;
+    use crate::patterns::matching;
 
     const PEER: PeerId = PeerId([7; 32]);
 
@@ -325,7 +326,7 @@ mod tests {
     proptest! {
         #[test]
         fn parser_ticket_takes_any_text(
-            text in "\\PC{0,200}",
+            text in matching("\\PC{0,200}"),
             // Some are short, so that they fill what is missing below.
             bytes in prop_oneof![vec(any::<u8>(), 0..300), vec(0..2_u8, 0..5)],
         ) {

@@ -220,6 +220,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::patterns::matching;
 
     fn check(text: &str, expected: Result<&str, TopicNameError>) {
         let name = text.parse::<TopicName>();
@@ -327,7 +328,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn parser_topic_name_is_idempotent(text in "\\PC{0,80}") {
+        fn parser_topic_name_is_idempotent(text in matching("\\PC{0,80}")) {
             if let Ok(name) = text.parse::<TopicName>() {
                 prop_assert!(!name.as_str().is_empty());
                 // A name that begins with '#' after the first was dropped keeps its own.
