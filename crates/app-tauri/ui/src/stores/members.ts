@@ -25,6 +25,8 @@ type MembersStore = {
   /** Since when the node has no network; null while it has one. */
   offlineSince: number | null;
   refresh: Paced;
+  /** Asks only whether there is a network. Unlike `refresh`, it names no topic. */
+  checkNetwork: () => void;
   /** Another topic is on screen: those of the last one are not in it. */
   enter: (topic: string | null) => void;
   /** Says who came, unless it is another device of oneself. */
@@ -80,6 +82,10 @@ export const useMembers = create<MembersStore>((set, get) => {
     everywhere: [],
     offlineSince: null,
     refresh,
+    checkNetwork: () => {
+      // The last answer stays on screen.
+      judge(get().everywhere.length).catch(() => undefined);
+    },
     enter: (topic) => {
       if (get().hereIn === topic) return;
       set({ here: [], hereIn: null });

@@ -23,7 +23,7 @@ function refreshTopics(): void {
 /** Distances change without events, and so do the addresses of this device. */
 export function useNetworkWatch(topic: string | null): void {
   useEffect(() => {
-    const { enter, refresh } = useMembers.getState();
+    const { enter, refresh, checkNetwork } = useMembers.getState();
     enter(topic);
     useRoster.getState().refresh();
     useOtherCopy.getState().refresh();
@@ -43,9 +43,13 @@ export function useNetworkWatch(topic: string | null): void {
       passed += 1;
       if (passed < (isAway ? AWAY_POLLS : isAlone ? ALONE_POLLS : 1)) return;
       passed = 0;
-      refresh();
-      // New counters of a lonely topic would only have the window drawn again for nobody.
-      if (!isAway || !isAlone) refreshTopics();
+      if (isAway && isAlone) {
+        // A request that names the topic would make the node search at full pace again, for nobody.
+        checkNetwork();
+      } else {
+        refresh();
+        refreshTopics();
+      }
       useOtherCopy.getState().refresh();
     }, POLL_MS);
     // What the browser believes is a reason to ask the node, and no more.

@@ -1,6 +1,7 @@
 import { fireEvent, renderHook } from "@testing-library/react";
 import { afterEach, expect, it, vi } from "vitest";
 import { useMembers } from "../../stores/members";
+import { useView } from "../../stores/view";
 import { freshMock } from "../../testing/app";
 import { useNetworkWatch } from "./useNetworkWatch";
 
@@ -21,4 +22,17 @@ it("leaves lonely topics alone until somebody sits at the window", async () => {
   fireEvent.keyDown(window);
   await vi.advanceTimersByTimeAsync(2000);
   expect(asked()).toBe(1);
+});
+
+it("lets the search for members slow down while nobody sits at the window", async () => {
+  vi.useFakeTimers();
+  const { calls } = freshMock({ isOffline: true });
+  useView.getState().openTopic("mesh-lab");
+  renderHook(() => {
+    useNetworkWatch("mesh-lab");
+  });
+  await vi.advanceTimersByTimeAsync(10_000);
+  calls.length = 0;
+  await vi.advanceTimersByTimeAsync(180_000);
+  expect(new Set(calls.map(({ name }) => name))).toEqual(new Set(["status"]));
 });
