@@ -11,7 +11,7 @@ import { cleanName, cleanText, nameOf, shortNpub } from "./names";
 import { continues, isGone, isLong, isMeantFor, writtenAt } from "./post";
 import { findingOf } from "../i18n/findings";
 import { withoutAddresses } from "./report";
-import { highlighted, isMentioned, segments } from "./segments";
+import { highlighted, isMentioned, plainPieces, segments } from "./segments";
 import { clock, dayName, duration, grouped } from "./time";
 import { treeOf } from "./tree";
 
@@ -281,4 +281,12 @@ describe("what a check found, in little room", () => {
     expect(findingOf(check({ ...ahead, is_wrong: true }), "ja")).toBe("58 min 進んでいます");
     expect(findingOf(check({ ...ahead, is_wrong: false }), "en")).toBe(detail);
   });
+});
+
+it("shows an excerpt without the signs of Markdown, and keeps its match", () => {
+  expect(plainPieces(highlighted("🙂 **green tea** in `a_b`, 2 * 3", [[10, 13]]))).toEqual([
+    { text: "🙂 green ", isMatch: false },
+    { text: "tea", isMatch: true },
+    { text: " in a_b, 2 * 3", isMatch: false },
+  ]);
 });

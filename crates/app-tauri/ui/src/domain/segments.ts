@@ -93,6 +93,24 @@ export function isMentioned(text: string, own: string | null): boolean {
   return own !== null && text.includes(`@${own}`) && segments(text, [], own).some(isOwn);
 }
 
+/** The text without its signs of emphasis and code, for an excerpt. */
+export function plainText(text: string): string {
+  const plain = (part: Segment): string =>
+    "parts" in part ? part.parts.map(plain).join("") : part.text;
+  return segments(text, [], null).map(plain).join("");
+}
+
+/** The same for a text that is cut into pieces. A sign and its partner may be in two of them. */
+export function plainPieces<Piece extends { text: string }>(pieces: readonly Piece[]): Piece[] {
+  const plain = plainText(pieces.map(({ text }) => text).join(""));
+  let at = 0;
+  return pieces.map((piece) => {
+    const from = at;
+    for (const char of piece.text) if (plain.startsWith(char, at)) at += char.length;
+    return { ...piece, text: plain.slice(from, at) };
+  });
+}
+
 /** Cuts a text at ranges that are counted in Unicode characters, not in UTF-16 units. */
 export function highlighted(
   text: string,

@@ -3,6 +3,7 @@ import { Repeat2 } from "lucide-react";
 import { cleanText } from "../../domain/names";
 import { langOf } from "../../domain/language";
 import { textOf, writtenAt } from "../../domain/post";
+import { plainText } from "../../domain/segments";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView, QuoteView } from "../../ipc/bindings";
@@ -44,7 +45,7 @@ export function Quoted({ topic, isForeign, post, isFixed = false }: QuotedProps)
   const isJoined = useTopics((store) => store.topics.some((one) => one.name === topic));
   const at = writtenAt(post);
   const when = moment(at, Date.now(), language);
-  const text = [...textOf(post)].slice(0, LETTERS_MAX).join("");
+  const text = plainText([...textOf(post)].slice(0, LETTERS_MAX).join(""));
   const inside = (
     <>
       <span className="quote-head">

@@ -11,6 +11,7 @@ import { TopicName } from "../../components/TopicName";
 import { langOf } from "../../domain/language";
 import { cleanText } from "../../domain/names";
 import { shownTextOf, textOf } from "../../domain/post";
+import { plainText } from "../../domain/segments";
 import { clock, dayName, dayOf } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { InboxItemView } from "../../ipc/bindings";
@@ -167,7 +168,7 @@ function Item({ item, isNew }: { item: InboxItemView; isNew: boolean }) {
         </span>
         <TopicName name={topic} />
         <span className="inbox-text" dir="auto" lang={langOf(text, language)}>
-          {cleanText([...text].slice(0, EXCERPT).join(""))}
+          {cleanText(plainText([...text].slice(0, EXCERPT).join("")))}
         </span>
       </span>
       {isNew ? <span className="inbox-new" role="img" aria-label={t.inbox.isNew} /> : null}

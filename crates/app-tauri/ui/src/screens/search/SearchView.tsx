@@ -10,7 +10,7 @@ import { ErrorNotice } from "../../components/Notice";
 import { langOf } from "../../domain/language";
 import { cleanText, isolated } from "../../domain/names";
 import { textOf, writtenAt } from "../../domain/post";
-import { highlighted } from "../../domain/segments";
+import { highlighted, plainPieces } from "../../domain/segments";
 import { clock, dayOf, duration, shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { FoundView } from "../../ipc/bindings";
@@ -250,5 +250,5 @@ function excerpt(found: FoundView) {
   const ranges = found.matches.map(
     ([begin, end]) => [Math.max(0, begin - from), Math.max(0, end - from)] as const,
   );
-  return highlighted(text, ranges);
+  return plainPieces(highlighted(text, ranges));
 }
