@@ -20,7 +20,7 @@ use kukuri_application::{
 };
 use kukuri_domain::{TopicName, TopicRef};
 use kukuri_node::{
-    Client, Failure, Home, Settings,
+    Client, Code, Failure, Home, Settings,
     logs::{self, LogOptions},
 };
 use kukuri_wiring::{
@@ -130,6 +130,9 @@ struct Opened {
     settings: Settings,
 }
 
+/// A profile that is being opened.
+pub struct Opening(tokio::task::JoinHandle<Result<Opened, Failure>>);
+
 impl App {
     /// A profile that is not open yet.
     pub fn new(
@@ -204,36 +207,52 @@ impl App {
 
     /// Opens the profile while the window is still being made; [`open`](Self::open) tells what
     /// came of it.
-    pub async fn open_ahead(&self) {
+    pub async fn open_ahead(&self, begun: Option<Opening>) {
         let mut opened = self.opened.lock().await;
-        match self.try_open().await {
+        let Opening(task) = begun.unwrap_or_else(|| self.begin_opening());
+        match task
+            .await
+            .unwrap_or_else(|error| Err(Failure::new(Code::Unexpected, error.to_string())))
+        {
             Ok(now_open) => *opened = Some(now_open),
             Err(failure) => *self.failed_ahead.lock().await = Some(failure),
         }
     }
 
-    async fn try_open(&self) -> Result<Opened, Failure> {
-        let configured = self.configured()?;
-        let settings = configured.settings.clone();
-        let place = self.with_typed_passphrase(configured);
-        let log = |place: &Place, _: Role| {
-            let options = LogOptions::of_process(self.log.clone());
-            let screen = options
-                .flag
-                .is_some()
-                .then(|| logs::Writer::new(std::io::stderr));
-            Ok(logs::start(
-                &place.home,
-                &options,
-                &place.settings.log,
-                screen,
-            )?)
-        };
-        let access = Access::open(&place, Need::LastingNode, &log).await?;
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
+    /// Begins to open the profile on the present runtime, for [`open_ahead`](Self::open_ahead).
+    pub fn begin_opening(&self) -> Opening {
+        Opening(tokio::spawn(self.try_open()))
+    }
+
+    fn try_open(&self) -> impl Future<Output = Result<Opened, Failure>> + use<> {
+        let level = self.log.clone();
+        let found = self.configured().map(|configured| {
+            (
+                configured.settings.clone(),
+                self.with_typed_passphrase(configured),
+            )
+        });
+        async move {
+            let (settings, place) = found?;
+            let log = |place: &Place, _: Role| {
+                let options = LogOptions::of_process(level.clone());
+                let screen = options
+                    .flag
+                    .is_some()
+                    .then(|| logs::Writer::new(std::io::stderr));
+                Ok(logs::start(
+                    &place.home,
+                    &options,
+                    &place.settings.log,
+                    screen,
+                )?)
+            };
+            let access = Access::open(&place, Need::LastingNode, &log).await?;
+            if let Some(node) = access.own_node() {
+                node.join_noted_topics().await?;
+            }
+            Ok(Opened { access, settings })
         }
-        Ok(Opened { access, settings })
     }
 
     fn place(&self) -> Result<Place, Failure> {
@@ -567,7 +586,7 @@ mod tests {
     async fn what_was_opened_ahead_is_what_the_window_shows() {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let first = app(&folder, &[]);
-        first.open_ahead().await;
+        first.open_ahead(None).await;
         let opened = first.client().await.expect("it is open already");
         let state = first.open().await.expect("it is open");
         let AppState::FirstStart { author, .. } = state else {
@@ -580,7 +599,7 @@ mod tests {
         first.close().await;
 
         let again = app(&folder, &[]);
-        again.open_ahead().await;
+        again.open_ahead(None).await;
         let state = again.open().await.expect("it is open");
         let AppState::Ready { status, .. } = state else {
             panic!("expected the open profile: {state:?}");
@@ -595,7 +614,7 @@ mod tests {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let app = app(&folder, &[]);
         std::fs::remove_file(folder.path().join("passphrase")).expect("removed");
-        app.open_ahead().await;
+        app.open_ahead(None).await;
         // Mended meanwhile: what is shown is still what was found.
         write_passphrase(&folder);
         let state = app.open().await.expect("a state");

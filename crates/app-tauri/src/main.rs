@@ -123,13 +123,6 @@ fn print_manual() -> ExitCode {
 /// Shows the window until it is closed. `argument` is what the command line names. With `in_tray` the
 /// window is not shown at first.
 fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
-    if let Err(why) = has_screen() {
-        eprintln!("error: the window could not be opened: {why}");
-        eprintln!(
-            "  do: start it in a desktop session; in a terminal, kukuri join TOPIC does the same"
-        );
-        return ExitCode::FAILURE;
-    }
     let runtime = match background() {
         Ok(runtime) => runtime,
         Err(error) => {
@@ -137,6 +130,21 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             return ExitCode::FAILURE;
         }
     };
+    // The toolkit leaves a core idle while it loads, and the keys need one. Two starts must wait until this
+    // is known to be the only window: one that makes keys, and one that starts again without its link.
+    let may_begin = app.home.identity_file().exists() && !matches!(argument, Some(Named::Link(_)));
+    let opening = may_begin.then(|| {
+        let _entered = runtime.enter();
+        app.begin_opening()
+    });
+    if let Err(why) = has_screen() {
+        eprintln!("error: the window could not be opened: {why}");
+        eprintln!(
+            "  do: start it in a desktop session; in a terminal, kukuri join TOPIC does the same"
+        );
+        runtime.shutdown_background();
+        return ExitCode::FAILURE;
+    }
     tauri::async_runtime::set(runtime.handle().clone());
     let folder = app.home.folder();
     let webview_data = folder.join("webview");
@@ -212,7 +220,7 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
         .setup(move |app| {
             let handle = app.handle().clone();
             tauri::async_runtime::spawn(async move {
-                handle.state::<App>().open_ahead().await;
+                handle.state::<App>().open_ahead(opening).await;
                 if in_tray {
                     screen::stay_away(handle).await;
                 }
