@@ -22,7 +22,11 @@ export default defineConfig(({ mode }) => {
       // The content security policy allows no data: addresses.
       assetsInlineLimit: 0,
       modulePreload: { polyfill: false },
-      rollupOptions: { input: isMock ? "mock.html" : "index.html" },
+      rollupOptions: {
+        input: isMock ? "mock.html" : "index.html",
+        // WebKit reads a script faster if each of its characters fits into a byte.
+        output: { minify: { compress: true, mangle: true, codegen: { asciiOnly: true } } },
+      },
     },
     server: { host: "127.0.0.1", port: 5173, strictPort: true },
   };

@@ -4,8 +4,7 @@ import { watchHands } from "./components/focus";
 import { Mark } from "./components/signs/Mark";
 import { Toasts } from "./components/Toasts";
 import { useText } from "./i18n";
-import { Blocked } from "./screens/start/Blocked";
-import { FirstStart } from "./screens/start/FirstStart";
+import { Blocked, FirstStart } from "./screens/deferred";
 import { Shell } from "./screens/shell/Shell";
 import { useApp } from "./stores/app";
 import { useSettings } from "./stores/settings";
@@ -15,12 +14,9 @@ export function App() {
   const state = useApp((store) => store.state);
   const load = useSettings((store) => store.load);
   useEffect(watchHands, []);
+  // The configuration may be readable only at a later stage.
   useEffect(() => {
     void load();
-  }, [load]);
-  useEffect(() => {
-    // What the profile needs to be read may only be known once it is open.
-    if (state.stage === "ready") void load();
   }, [state.stage, load]);
   switch (state.stage) {
     case "starting":

@@ -7,6 +7,7 @@ import { arrive } from "./ipc/mock/world";
 import { MINATO } from "./ipc/mock/people";
 import { enterFirst } from "./ipc/mock/private";
 import { mount } from "./mount";
+import { loadScreens } from "./screens/deferred";
 import { HOSTILE, HOSTILE_NAMES, TWISTED } from "./testing/hostile";
 import { useInbox } from "./stores/inbox";
 import { useSearch } from "./stores/search";
@@ -87,4 +88,5 @@ Object.assign(window, {
     useSearch.setState({ tookMs });
   },
 });
-mount();
+// A test types faster than anybody.
+void loadScreens().then(mount);

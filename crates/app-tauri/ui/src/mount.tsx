@@ -4,7 +4,9 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { App } from "./App";
 import { ErrorBoundary } from "./components/ErrorBoundary";
+import { loadLanguage } from "./i18n/catalogues";
 import { useApp } from "./stores/app";
+import { useSettings } from "./stores/settings";
 import { useTimeline } from "./stores/timeline";
 import "./styles/index.css";
 
@@ -19,15 +21,15 @@ function isBasic(font: FontFace): boolean {
   return /^U\+0{1,4}-/i.test(font.unicodeRange);
 }
 
+/** A font of the system replaces one that cannot be read. */
+async function loadFonts(fonts: FontFace[]): Promise<void> {
+  await Promise.allSettled(fonts.map((font) => font.load()));
+}
+
 /** Letters that came in later would change the height of what was measured, and move what is read. */
 async function letters(): Promise<void> {
   const late = new Promise((done) => setTimeout(done, LETTERS_MS));
-  const faces = [...document.fonts].map((font) => ({ font, done: font.load() }));
-  // A font that cannot be read is replaced by one of the system.
-  const settled = (some: typeof faces) => Promise.allSettled(some.map(({ done }) => done));
-  // The others are on their way before the first post is; few posts have any of them.
-  void settled(faces);
-  await Promise.race([settled(faces.filter(({ font }) => isBasic(font))), late]);
+  await Promise.race([loadFonts([...document.fonts].filter(isBasic)), late]);
 }
 
 /** When the start got how far, for `cargo xtask bench window`. */
@@ -48,14 +50,19 @@ export function mount(): void {
       // A window without its posts would be drawn only to be drawn again.
       return useTimeline.getState().readAhead();
     });
+  // The first frame has the chosen language, or that of the system if the settings come late.
+  const { settings, load } = useSettings.getState();
+  const ready = Promise.all([started, load()]);
   const late = new Promise((done) => setTimeout(done, QUICK_MS));
   const lettered = letters().then(() => {
     reached("letters");
   });
-  void Promise.all([lettered, Promise.race([started, late])]).then(() => {
+  const translated = loadLanguage(settings.language);
+  const page = createRoot(root);
+  void Promise.allSettled([lettered, translated, Promise.race([ready, late])]).then(() => {
     // Otherwise the engine would first paint an empty frame.
     flushSync(() => {
-      createRoot(root).render(
+      page.render(
         <StrictMode>
           <ErrorBoundary>
             <App />
@@ -63,5 +70,7 @@ export function mount(): void {
         </StrictMode>,
       );
     });
+    // Few posts need the others.
+    void loadFonts([...document.fonts]);
   });
 }

@@ -2,9 +2,10 @@
 // `keep-all` it breaks at spaces only, not even after a full stop.
 
 /** Names, paths and topics stay as they are: people copy them. */
-const KEPT = String.raw`\u2068[^\u2069]*\u2069|[/#][^\s。、（）「」]*`;
-const AFTER_SIGN = String.raw`[。、：？！を](?=[\p{L}\p{N}「\u2068])`;
-const AFTER_PARTICLE = String.raw`(?:[はがにでとのもへて]|から|ない|する|した)(?=[\p{Script=Han}\p{Script=Katakana}「])`;
+const KEPT = "\\u2068[^\\u2069]*\\u2069|[/#][^\\s。、（）「」]*";
+const AFTER_SIGN = "[。、：？！を](?=[\\p{L}\\p{N}「\\u2068])";
+const AFTER_PARTICLE =
+  "(?:[はがにでとのもへて]|から|ない|する|した)(?=[\\p{Script=Han}\\p{Script=Katakana}「])";
 /** Classes of Unicode are slow to compile, and an English window needs none. */
 const JAPANESE = /[、-ゟ：？！]/;
 let places: RegExp | undefined;

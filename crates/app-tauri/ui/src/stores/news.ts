@@ -55,7 +55,6 @@ export async function begin(
   onAuthor = tell;
   isForMe = isMeant;
   useTopics.getState().set(topics);
-  useMembers.getState().refresh();
   const { topic, openTopic } = useView.getState();
   const last = lastTopic();
   const first =
@@ -69,6 +68,7 @@ export async function begin(
     useTimeline.getState().openAhead(opens.name, opens.unread, own);
   }
   // The timeline comes first.
+  useMembers.getState().refresh();
   setTimeout(() => {
     void lookForMentions(topics, isForMe);
     useInbox.getState().refresh();

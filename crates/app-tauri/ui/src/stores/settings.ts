@@ -1,5 +1,6 @@
 // Settings as Rust keeps them, and what follows from them for the page: theme and language.
 import { create } from "zustand";
+import { loadLanguage } from "../i18n/catalogues";
 import * as ipc from "../ipc";
 import type { AppError, Language, SettingsChange, SettingsView, Theme } from "../ipc/bindings";
 import { keepWord } from "./storage";
@@ -48,6 +49,7 @@ export const useSettings = create<SettingsStore>((set, get) => ({
   load: async () => {
     try {
       const settings = await ipc.settings();
+      await loadLanguage(settings.language);
       set({ settings, error: null });
     } catch (thrown) {
       set({ error: ipc.errorOf(thrown) });
@@ -55,6 +57,7 @@ export const useSettings = create<SettingsStore>((set, get) => ({
     show(get().settings);
   },
   change: async (change) => {
+    if (change.language !== undefined) await loadLanguage(change.language);
     const before = get().settings;
     set({ settings: { ...before, ...change }, error: null });
     show(get().settings);

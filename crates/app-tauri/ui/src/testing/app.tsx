@@ -5,8 +5,11 @@ import { userEvent } from "@testing-library/user-event";
 import { App } from "../App";
 import { connect } from "../ipc";
 import { newMock, type Mock, type Scene } from "../ipc/mock";
+import { loadScreens } from "../screens/deferred";
 import { useApp } from "../stores/app";
 import { listenAnew } from "../stores/news";
+
+await loadScreens();
 
 type Store = { getInitialState: () => object; setState: (state: object, all: true) => void };
 type Refreshing = { refresh?: { cancel?: () => void } };

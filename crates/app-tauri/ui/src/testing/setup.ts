@@ -1,7 +1,11 @@
 // What every test starts with: matchers, a size for what scrolls, an empty storage.
+import { performance } from "node:perf_hooks";
 import "@testing-library/jest-dom/vitest";
 import { cleanup, configure } from "@testing-library/react";
 import { afterEach, beforeEach } from "vitest";
+import { loadLanguage } from "../i18n/catalogues";
+
+await loadLanguage("ja");
 
 const VIEW = { width: 800, height: 600 };
 const ROW_HEIGHT = 60;
@@ -69,6 +73,12 @@ class NoResizes {
   }
 }
 
+// That of jsdom keeps no marks.
+Object.defineProperty(window, "performance", {
+  value: performance,
+  configurable: true,
+  writable: true,
+});
 Object.assign(window, { ResizeObserver: NoResizes, innerWidth: 1280, innerHeight: 800 });
 Element.prototype.scrollTo = function scrollTo(this: Element, to?: ScrollToOptions | number): void {
   if (typeof to !== "object" || to.top === undefined) return;

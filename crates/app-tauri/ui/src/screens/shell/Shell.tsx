@@ -10,20 +10,22 @@ import { useEntry } from "../../stores/entry";
 import { useThread } from "../../stores/thread";
 import { useTopic } from "../../stores/topics";
 import { useView, WIDE, type Tab } from "../../stores/view";
-import { AdvicePanel } from "../connection/AdvicePanel";
-import { BookmarksView } from "../bookmarks/BookmarksView";
-import { ConnectionView } from "../connection/ConnectionView";
-import { EntriesView } from "../entries/EntriesView";
-import { EntryPanel } from "../entries/EntryPanel";
-import { HomeView } from "../home/HomeView";
-import { InboxPanel } from "../inbox/InboxPanel";
-import { MembersPanel } from "../members/MembersPanel";
-import { Overlays } from "../overlays/Overlays";
-import { GroupPanel } from "../private/GroupPanel";
-import { WaitingView } from "../private/WaitingView";
-import { SearchView } from "../search/SearchView";
-import { SettingsView } from "../settings/SettingsView";
-import { ThreadView } from "../thread/ThreadView";
+import {
+  AdvicePanel,
+  BookmarksView,
+  ConnectionView,
+  EntriesView,
+  EntryPanel,
+  HomeView,
+  InboxPanel,
+  Overlays,
+  SearchView,
+  SettingsView,
+  ThreadView,
+  GroupPanel,
+  MembersPanel,
+  WaitingView,
+} from "../deferred";
 import { TimelineView } from "../timeline/TimelineView";
 import { NetworkLine } from "./NetworkLine";
 import { ListButton, TopicHeader } from "./TopicHeader";
