@@ -51,7 +51,8 @@ export default defineConfig({
     },
   },
   projects: [
-    { name: "pictures", testMatch: /pictures\.spec\.ts/ },
+    // A new context for each picture would start a process of the browser and compile the page again.
+    { name: "pictures", testMatch: /pictures\.spec\.ts/, use: { reuseContext: true } },
     { name: "feed", testMatch: /feed\.spec\.ts/ },
     { name: "scroll", testMatch: /scroll\.spec\.ts/ },
   ],

@@ -10,6 +10,9 @@ export default defineConfig({
     setupFiles: ["src/testing/setup.ts"],
     env: { TZ: "Asia/Tokyo" },
     css: false,
+    // Each file gets a context of its own in a process that has loaded jsdom already.
+    pool: "vmForks",
+    vmMemoryLimit: "1GB",
     maxWorkers: 2,
     // They end a test that hangs, and say nothing of speed: a busy machine is many times slower.
     testTimeout: 120_000,

@@ -512,6 +512,7 @@ describe("every screen", () => {
           expect(document.documentElement.lang).toBe(language);
         });
         const found = await axe.run(view.container, {
+          resultTypes: ["violations"],
           rules: { "color-contrast": { enabled: false } },
         });
         expect(found.violations.map((one) => `${one.id} ${one.nodes[0]?.html ?? ""}`)).toEqual([]);

@@ -494,7 +494,7 @@ describe("the entries, for everybody", () => {
       });
       const violations = async () => {
         const rules = { "color-contrast": { enabled: false } };
-        const found = await axe.run(app.view.container, { rules });
+        const found = await axe.run(app.view.container, { rules, resultTypes: ["violations"] });
         return found.violations.map((one) => `${one.id} ${one.nodes[0]?.html ?? ""}`);
       };
       expect(await violations()).toEqual([]);
