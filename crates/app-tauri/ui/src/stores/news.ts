@@ -69,7 +69,9 @@ export async function begin(
   }
   // The timeline comes first.
   useMembers.getState().refresh();
+  const firstPosts = useTimeline.getState().readAhead();
   setTimeout(() => {
+    if (opens !== undefined) void firstPosts.then(() => useTimeline.getState().fill(opens.name));
     void lookForMentions(topics, isForMe);
     useInbox.getState().refresh();
     useRequests.getState().refresh();

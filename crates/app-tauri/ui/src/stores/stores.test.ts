@@ -13,7 +13,7 @@ import { deleteSoon, useDeletions } from "./deletions";
 import { useDrafts } from "./drafts";
 import { useMembers } from "./members";
 import { useMentions } from "./mentions";
-import { applyBatch } from "./news";
+import { applyBatch, begin } from "./news";
 import { useSearch } from "./search";
 import { rememberSeen } from "./seen";
 import { useThread } from "./thread";
@@ -619,4 +619,23 @@ describe("the start", () => {
     await useApp.getState().keepInFile(null);
     expect(useApp.getState().state.stage).toBe("ready");
   });
+});
+
+it("starts with a short page of posts, and reads a whole one afterwards", async () => {
+  vi.clearAllTimers();
+  const topics = useTopics
+    .getState()
+    .topics.filter(({ name }) => name === "global")
+    .map((topic) => ({ ...topic, unread: 0 }));
+  mock = freshMock();
+  await begin(
+    topics,
+    AYA.pubkey,
+    () => undefined,
+    () => false,
+  );
+  await vi.advanceTimersByTimeAsync(100);
+  expect(posts("global")).toHaveLength(60);
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(posts("global")).toHaveLength(260);
 });

@@ -13,6 +13,8 @@ import { seenOf } from "./seen";
 
 /** Windows kept, so that going back to a topic is immediate. */
 const TIMELINES_MAX = 3;
+/** Posts read at the start for a timeline that opens at its end: enough for a tall screen. */
+const START_PAGE = 60;
 /** Pages read at most to close a gap. */
 const PAGES_MAX = 5;
 /** Pages read at most to reach a post that was looked for. */
@@ -67,7 +69,7 @@ type TimelineStore = {
   timelines: Readonly<Record<string, Timeline>>;
   /** Topics by when they were opened, the latest last. */
   opened: readonly string[];
-  open: (topic: string, unread: number, own: string | null) => Promise<void>;
+  open: (topic: string, unread: number, own: string | null, firstPage?: number) => Promise<void>;
   /**
    * Draws the line above posts that came into the open timeline unwatched: others wrote them before
    * `watchedSince`, or they came late. Opens the timeline anew if they are many, and then returns true.
@@ -77,6 +79,8 @@ type TimelineStore = {
   openAhead: (topic: string, unread: number, own: string) => void;
   /** Ends when what is read ahead is there, or cannot be. */
   readAhead: () => Promise<void>;
+  /** Reads more if less than a page is held: mentions and the warning of namesakes need the authors. */
+  fill: (topic: string) => Promise<void>;
   /** Whether the topic was opened ahead, and not taken yet. */
   takeAhead: (topic: string) => boolean;
   older: (topic: string) => Promise<void>;
@@ -101,9 +105,9 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     if (timelines[topic] === undefined) return;
     set({ timelines: { ...timelines, [topic]: { ...of(topic), ...change } } });
   };
-  const page = async (topic: string, event: string | null) => {
+  const page = async (topic: string, event: string | null, limit = PAGE) => {
     const before = event === null ? null : { event };
-    const query = { topic, limit: PAGE, before, author: null, roots: true };
+    const query = { topic, limit, before, author: null, roots: true };
     return (await ipc.readPosts(query)).posts;
   };
   const failed = (topic: string, thrown: unknown) => {
@@ -111,25 +115,30 @@ export const useTimeline = create<TimelineStore>((set, get) => {
   };
   const reading = listening<TopicNews>();
   /** The newest page, and older ones until `isEnough`; with what is told while they are read. */
-  const newest = async (topic: string, isEnough: (posts: PostView[]) => boolean) => {
+  const newest = async (topic: string, isEnough: (posts: PostView[]) => boolean, limit = PAGE) => {
     const [window, told] = await reading.during(topic, async () => {
-      const posts = await page(topic, null);
+      const posts = await page(topic, null, limit);
       let last = posts.length;
-      for (let pages = 1; pages < PAGES_MAX && last >= PAGE && !isEnough(posts); pages += 1) {
-        const older = await page(topic, posts.at(-1)?.event.id ?? null);
+      for (let pages = 1; pages < PAGES_MAX && last >= limit && !isEnough(posts); pages += 1) {
+        const older = await page(topic, posts.at(-1)?.event.id ?? null, limit);
         posts.push(...older);
         last = older.length;
       }
-      return windows.withNewest(posts, last >= PAGE ? posts.length : posts.length + 1);
+      return windows.withNewest(posts, last >= limit ? posts.length : posts.length + 1);
     });
     return told.reduce(applied, { ...NEW, window, isLoaded: true }).window;
   };
 
   /** A window that holds the first unread post, and the line above that post. */
-  const fromUnread = async (topic: string, unread: number, own: string | null) => {
+  const fromUnread = async (
+    topic: string,
+    unread: number,
+    own: string | null,
+    firstPage: number,
+  ) => {
     const seen = seenOf(topic);
     if (unread === 0 || (seen === null && unread > FIRST_UNREAD_MAX)) {
-      return { window: await newest(topic, () => true), divider: null };
+      return { window: await newest(topic, () => true, firstPage), divider: null };
     }
     const ofOthers = (posts: readonly PostView[]) =>
       posts.filter((post) => post.event.pubkey !== own).length;
@@ -175,7 +184,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     showPost: (topic, id) => {
       wanted = { topic, id };
     },
-    open: async (topic, unread, own) => {
+    open: async (topic, unread, own, firstPage = PAGE) => {
       const known = get().timelines[topic];
       const opened = [...get().opened.filter((name) => name !== topic), topic].slice(
         -TIMELINES_MAX,
@@ -212,7 +221,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       // Not shown before it is known where it opens; the posts that are held have no line yet.
       put(topic, { loading: "newest", wantsNewest: false, error: null, isLoaded: false });
       try {
-        const { window, divider } = await fromUnread(topic, unread, own);
+        const { window, divider } = await fromUnread(topic, unread, own, firstPage);
         put(topic, {
           window,
           divider,
@@ -254,9 +263,12 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       return of(topic).divider !== null;
     },
     openAhead: (topic, unread, own) => {
-      ahead = { topic, read: get().open(topic, unread, own) };
+      ahead = { topic, read: get().open(topic, unread, own, START_PAGE) };
     },
     readAhead: () => ahead?.read ?? Promise.resolve(),
+    fill: async (topic) => {
+      if (of(topic).window.posts.length < PAGE) await get().older(topic);
+    },
     takeAhead: (topic) => {
       const isAhead = ahead?.topic === topic && wanted?.topic !== topic;
       ahead = null;
