@@ -110,21 +110,8 @@ fn of_catalogue(text: &str) -> Option<&'static str> {
 }
 
 fn entries() -> impl Iterator<Item = (&'static str, &'static str)> {
-    [
-        ja::HELP,
-        ja::HELP_OF_BACKUPS,
-        ja::HELP_OF_ENTRIES,
-        ja::HELP_OF_MEMBERS,
-        ja::SAID,
-        ja::SAID_OF_BACKUPS,
-        ja::SAID_OF_ENTRIES,
-        ja::SAID_OF_MEMBERS,
-        ja::FAILURES,
-        ja::WORDS,
-    ]
-    .into_iter()
-    .flatten()
-    .copied()
+    let commands = ja::COMMANDS.iter().flat_map(|(help, said)| [*help, *said]);
+    commands.chain([ja::FAILURES, ja::WORDS]).flatten().copied()
 }
 
 /// What an error of this code means; `None` where its own English words say it.

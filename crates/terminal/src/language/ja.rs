@@ -1,25 +1,49 @@
-//! The Japanese catalogue: pairs of the English text and its Japanese, and functions for what comes
-//! as data.
+//! The Japanese catalogue: pairs of the English text and its Japanese, and functions for data.
 //!
-//! Plain words in short sentences, as in README.ja.md. Commands, keys, numbers and codes stay as
-//! they are. Every named place of the English occurs in the Japanese; a test holds it.
+//! Each group of commands has one file with its help, by paragraph, and its messages. The Japanese uses
+//! plain words in short sentences, as README.ja.md does. Commands, keys, numbers and codes stay as they
+//! are. Every named place of the English occurs in the Japanese; a test holds it.
 
 mod backups;
+mod bookmarks;
+mod chat;
+mod demo;
 mod entries;
 mod failures;
 mod findings;
-mod help;
+mod identity;
 mod members;
+mod node;
+mod peers;
+mod people;
+mod posts;
+mod program;
 mod reasons;
-mod said;
+mod topics;
 mod words;
 
-pub use backups::{HELP_OF_BACKUPS, SAID_OF_BACKUPS};
-pub use entries::{HELP_OF_ENTRIES, SAID_OF_ENTRIES};
 pub use failures::{CODES, FAILURES};
 pub use findings::{cause, finding, remedy};
-pub use help::HELP;
-pub use members::{HELP_OF_MEMBERS, SAID_OF_MEMBERS, standing};
+pub use members::standing;
 pub use reasons::{reason, source_state};
-pub use said::SAID;
 pub use words::WORDS;
+
+/// English texts with their Japanese.
+pub type Pairs = &'static [(&'static str, &'static str)];
+
+/// The help and the messages of each group of commands.
+pub const COMMANDS: &[(Pairs, Pairs)] = &[
+    (backups::HELP, backups::SAID),
+    (bookmarks::HELP, bookmarks::SAID),
+    (chat::HELP, chat::SAID),
+    (demo::HELP, demo::SAID),
+    (entries::HELP, entries::SAID),
+    (identity::HELP, identity::SAID),
+    (members::HELP, members::SAID),
+    (node::HELP, node::SAID),
+    (peers::HELP, peers::SAID),
+    (people::HELP, people::SAID),
+    (posts::HELP, posts::SAID),
+    (program::HELP, program::SAID),
+    (topics::HELP, topics::SAID),
+];

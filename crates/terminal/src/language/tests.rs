@@ -213,11 +213,9 @@ fn all_that_is_said_has_its_japanese() {
 #[test]
 fn the_catalogue_holds_nothing_that_is_not_said() {
     let said = said();
-    let unused: Vec<&str> = ja::SAID
+    let unused: Vec<&str> = ja::COMMANDS
         .iter()
-        .chain(ja::SAID_OF_BACKUPS)
-        .chain(ja::SAID_OF_ENTRIES)
-        .chain(ja::SAID_OF_MEMBERS)
+        .flat_map(|(_, said)| *said)
         .chain(ja::WORDS)
         .map(|(english, _)| *english)
         .filter(|english| !said.contains_key(*english) && !MADE_ELSEWHERE.contains(english))

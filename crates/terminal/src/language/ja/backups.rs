@@ -1,6 +1,8 @@
 //! Backups: the help by paragraph, and what the commands say.
 
-pub const HELP_OF_BACKUPS: &[(&str, &str)] = &[
+use super::Pairs;
+
+pub const HELP: Pairs = &[
     (
         "Make a backup: your identity, your topics and all posts in one sealed file",
         "バックアップを作る。身元、トピック、すべての投稿を一つの封じたファイルに入れる",
@@ -96,7 +98,7 @@ pub const HELP_OF_BACKUPS: &[(&str, &str)] = &[
     ),
 ];
 
-pub const SAID_OF_BACKUPS: &[(&str, &str)] = &[
+pub const SAID: Pairs = &[
     (
         "kukuri seals the backup with a passphrase that you choose. Write it down and keep it apart\n\
          from the backup: without it nobody can open the file, not even you.",

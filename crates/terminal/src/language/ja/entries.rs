@@ -1,6 +1,8 @@
 //! Entries and the shell: the help by paragraph, and what the commands say.
 
-pub const HELP_OF_ENTRIES: &[(&str, &str)] = &[
+use super::Pairs;
+
+pub const HELP: Pairs = &[
     (
         "Values under keys, which the members of a topic share",
         "キーと値。トピックの参加者みんなで共有する",
@@ -207,7 +209,7 @@ pub const HELP_OF_ENTRIES: &[(&str, &str)] = &[
     ),
 ];
 
-pub const SAID_OF_ENTRIES: &[(&str, &str)] = &[
+pub const SAID: Pairs = &[
     (
         "{key} is at revision {revision}",
         "{key} はリビジョン {revision} になりました",

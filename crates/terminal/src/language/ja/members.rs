@@ -2,7 +2,9 @@
 
 use kukuri_application::views::Standing;
 
-pub const HELP_OF_MEMBERS: &[(&str, &str)] = &[
+use super::Pairs;
+
+pub const HELP: Pairs = &[
     (
         "Join, leave and list topics; make private ones and decide who belongs to them",
         "トピックに参加する、退出する、一覧を表示する。非公開のトピックを作り、メンバーを決める",
@@ -203,7 +205,7 @@ pub const HELP_OF_MEMBERS: &[(&str, &str)] = &[
     ),
 ];
 
-pub const SAID_OF_MEMBERS: &[(&str, &str)] = &[
+pub const SAID: Pairs = &[
     ("arrived after the removal", "外されたあとに届いた投稿"),
     (
         "the owner key is on this device and in {file}",
