@@ -355,7 +355,7 @@ impl World {
                 message,
             } => self.frame(node, connection, from, message),
             Inside::Connected { to, why } => self.connected(node, to, why),
-            Inside::Accepted(connection) => self.took_connection(node, connection),
+            Inside::Accepted(connection) => self.accept_connection(node, connection),
             Inside::NotConnected { to, why } => self.not_connected(node, to, why),
             Inside::Ask(peer) => self.ask(node, peer),
             Inside::Open(peer) => self.connect(node, peer, Why::Ask),

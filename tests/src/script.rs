@@ -199,7 +199,7 @@ pub enum Request {
         topic: String,
     },
     /// In how many topics somebody is connected.
-    Company,
+    ConnectedTopics,
     /// What `explain` says.
     Explain {
         /// The topic's name.
@@ -348,7 +348,7 @@ async fn obey(
             };
             json!(peers.iter().map(peer).collect::<Vec<_>>())
         }
-        Request::Company => {
+        Request::ConnectedTopics => {
             let peers = client.all_peers().await?;
             let topics = peers.iter().flat_map(|peer| &peer.topics);
             json!(topics.collect::<BTreeSet<_>>().len())

@@ -7,7 +7,7 @@
 //! stored, and a secret is told to nobody but an endpoint that has a place.
 //!
 //! Each input may change what is due. So every input is followed by the same look at everything that
-//! time and the state ask for: `entering` (a newcomer at the doors of others), `seeking` (secrets),
+//! time and the state ask for: `entering` (a newcomer asks to be admitted), `seeking` (secrets),
 //! `following` (epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach)
 //! and `closing` (invites that are used or over). `admission` answers peers, `commands` the user.
 

@@ -137,7 +137,7 @@ pub const WAITING_STATEMENTS_MAX: usize = 1_000;
 /// refused as well: some 200 kB when it is full.
 pub const REFUSED_STATEMENTS_MAX: usize = 4_096;
 
-/// Greatest number of persons in a private topic. The member at the door counts them.
+/// Greatest number of persons in a private topic. The admitting member counts them.
 pub const TOPIC_PERSONS_MAX: usize = 100;
 
 /// Greatest number of devices that a member has at once. The member counts them before it brings

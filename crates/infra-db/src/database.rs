@@ -52,13 +52,13 @@ pub struct Database {
     pub(crate) topic_bytes_max: Option<u64>,
     readers: Readers,
     commits: Arc<TimeMeter>,
-    door: Mutex<Door>,
+    write_access: Mutex<WriteAccess>,
     /// How the writer ended.
     writer: tokio::sync::Mutex<Option<oneshot::Receiver<Result<(), StoreError>>>>,
 }
 
 /// Whether writes are taken.
-enum Door {
+enum WriteAccess {
     Open(Intake),
     ReadOnly,
     Closed,
@@ -123,7 +123,7 @@ impl Database {
             topic_bytes_max: shown(ceiling),
             readers: Readers::new(path, false, &[]),
             commits,
-            door: Mutex::new(Door::Open(intake)),
+            write_access: Mutex::new(WriteAccess::Open(intake)),
             writer: tokio::sync::Mutex::new(Some(ended)),
         })
     }
@@ -154,7 +154,7 @@ impl Database {
             clock,
             readers,
             commits: Arc::default(),
-            door: Mutex::new(Door::ReadOnly),
+            write_access: Mutex::new(WriteAccess::ReadOnly),
             writer: tokio::sync::Mutex::default(),
         })
     }
@@ -191,10 +191,16 @@ impl Database {
 
     /// Hands a change to the writer and waits until it is committed.
     pub(crate) async fn write(&self, write: Write) -> Result<Written, StoreError> {
-        let intake = match &*self.door.lock().expect("no holder of the lock panics") {
-            Door::Open(intake) => intake.clone(),
-            Door::ReadOnly => return Err(StoreError::ReadOnly("opened for reading only".into())),
-            Door::Closed => return Err(StoreError::Closed),
+        let intake = match &*self
+            .write_access
+            .lock()
+            .expect("no holder of the lock panics")
+        {
+            WriteAccess::Open(intake) => intake.clone(),
+            WriteAccess::ReadOnly => {
+                return Err(StoreError::ReadOnly("opened for reading only".into()));
+            }
+            WriteAccess::Closed => return Err(StoreError::Closed),
         };
         let committed = intake.hand_over(write).await?;
         // Otherwise `close` would wait for this caller, too.
@@ -232,16 +238,19 @@ impl Database {
     /// Commits what was handed over, writes the log into the file and closes. Later calls, and
     /// those that come too late meanwhile, fail with [`StoreError::Closed`].
     pub(crate) async fn shut(&self) -> Result<(), StoreError> {
-        let door = {
-            let mut door = self.door.lock().expect("no holder of the lock panics");
-            std::mem::replace(&mut *door, Door::Closed)
+        let write_access = {
+            let mut write_access = self
+                .write_access
+                .lock()
+                .expect("no holder of the lock panics");
+            std::mem::replace(&mut *write_access, WriteAccess::Closed)
         };
         let mut writer = self.writer.lock().await;
         // First the readers: a query in progress would keep the log from being emptied, and a
         // reader that is the last to close would leave the empty log behind.
         self.readers.close().await;
         // Only now the writer has nothing more to wait for.
-        drop(door);
+        drop(write_access);
         match writer.take() {
             None => Ok(()),
             Some(ended) => ended.await.map_err(|_| writer::panicked())?,

@@ -85,7 +85,7 @@ impl World {
         if why == Why::Ask {
             self.supersede(node, to);
         }
-        self.took_connection(node, connection);
+        self.accept_connection(node, connection);
         if why == Why::Ask {
             self.ask_over(node, to, connection);
         }
@@ -107,7 +107,7 @@ impl World {
     }
 
     /// An end of a connection is there, and gossip sends over it from now on.
-    pub(super) fn took_connection(&mut self, node: usize, connection: ConnectionId) {
+    pub(super) fn accept_connection(&mut self, node: usize, connection: ConnectionId) {
         let peer = self.connections[connection].other(node);
         if !self.connections[connection].is_open_at(node) {
             return;

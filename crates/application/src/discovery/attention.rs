@@ -127,7 +127,7 @@ impl Discovery {
     }
 
     /// The first neighbour has come before the first record. The members who are there are found
-    /// already, so topics without company go first.
+    /// already, so topics without neighbours go first.
     pub(super) fn publish_later(&mut self, now: Now, out: &mut Vec<Effect>) {
         let waits = self.attention.is_first_record && self.attention.has_rhythm;
         if waits && !self.is_looked_at(now) && self.settings.is_enabled(SourceKind::Dht) {
@@ -163,7 +163,7 @@ impl Discovery {
         });
     }
 
-    /// The next look of a topic with company.
+    /// The next look of a topic with neighbours.
     pub(super) fn await_seldom_tick(&mut self, out: &mut Vec<Effect>) {
         let after_ms = self.spread(self.settings.republish_ms, 0.2);
         out.push(Effect::AwaitTurn {

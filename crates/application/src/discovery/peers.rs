@@ -20,7 +20,7 @@ const LOST_MS: u64 = 250;
 
 /// After so many failed dials in a row, half a minute of trying and the time that the dials took,
 /// a candidate is left in peace as long as there is anybody else.
-const FAILURES_IN_COMPANY_MAX: u32 = 6;
+const FAILURES_WHILE_CONNECTED_MAX: u32 = 6;
 
 /// Pause after a peer said that it is not in the topic.
 const NOT_A_MEMBER_MS: u64 = 20_000;
@@ -29,7 +29,7 @@ const NOT_A_MEMBER_MS: u64 = 20_000;
 /// those on the LAN are not dialled for their own sake before that.
 const MET_MS: u64 = 10 * 60_000;
 
-/// Least time between two dials to such peers while there is enough company. A full view drops
+/// Least time between two dials to such peers while there are enough neighbours. A full view drops
 /// somebody for each who joins; if all of a room insisted on each other, none would have peace.
 const VISIT_EVERY_MS: u64 = 20_000;
 
@@ -108,7 +108,7 @@ impl Entry {
     }
 }
 
-/// Whether to dial a candidate although there is enough company.
+/// Whether to dial a candidate although there are enough neighbours.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Wanted {
     No,
@@ -130,12 +130,12 @@ pub(super) enum NeighbourCount {
 }
 
 impl NeighbourCount {
-    /// From when on a candidate may be dialled, for all that concerns the company.
+    /// From when on a candidate may be dialled, given the number of neighbours.
     fn permits_from(self, entry: &Entry, visit_from_ms: u64) -> Option<u64> {
         match (self, entry.wanted) {
             (Self::None, _) | (_, Wanted::Now) => Some(0),
             (Self::Few, Wanted::Visit) => Some(0),
-            (Self::Few, Wanted::No) => (entry.failures < FAILURES_IN_COMPANY_MAX).then_some(0),
+            (Self::Few, Wanted::No) => (entry.failures < FAILURES_WHILE_CONNECTED_MAX).then_some(0),
             (Self::Enough, Wanted::Visit) => Some(visit_from_ms),
             (Self::Enough, Wanted::No) => None,
         }
@@ -199,8 +199,8 @@ impl PeerTable {
         self.others_wanted -= usize::from(is_one);
     }
 
-    /// For a while those who are neighbours now are dialled last, and up to `count` others in any
-    /// company.
+    /// For a while those who are neighbours now are dialled last, and up to `count` others with any
+    /// number of neighbours.
     pub(super) fn turn_to_others(
         &mut self,
         neighbours: &BTreeSet<PeerId>,
@@ -230,7 +230,7 @@ impl PeerTable {
     pub(super) fn publishes_still(&mut self, found: &Candidate, now_ms: u64) {
         self.insert(SourceKind::Dht, found, now_ms);
         if let Some(entry) = self.entries.get_mut(&found.peer) {
-            entry.failures = entry.failures.min(FAILURES_IN_COMPANY_MAX - 1);
+            entry.failures = entry.failures.min(FAILURES_WHILE_CONNECTED_MAX - 1);
         }
     }
 

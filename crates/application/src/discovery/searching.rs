@@ -1,6 +1,6 @@
 //! Asking the sources, and dialling the peers that they find.
 //!
-//! Owns when a source is asked again. Must never stop the tick of a topic with company.
+//! Owns when a source is asked again. Must never stop the tick of a topic with neighbours.
 
 use std::collections::BTreeSet;
 
@@ -102,7 +102,7 @@ impl Discovery {
         self.dial_what_is_due(now, out);
     }
 
-    /// Dials a member that a stream reaches and gossip does not, although there is company.
+    /// Dials a member that a stream reaches and gossip does not, although there are neighbours.
     pub(super) fn on_apart(&mut self, peer: PeerId, now: Now, out: &mut Vec<Effect>) {
         if self.neighbours.contains_key(&peer) {
             return;

@@ -2,7 +2,7 @@
 
 mod alone;
 mod attention;
-mod company;
+mod connected;
 mod many;
 mod sources;
 

@@ -1,4 +1,4 @@
-//! A newcomer at the doors of the members.
+//! A newcomer asks members to admit it.
 //!
 //! Owns the own `Join` until somebody let this device in. Must never believe a ticket: its topic,
 //! and who invites, must stand in the log that a member gives.
@@ -23,21 +23,21 @@ pub(super) struct Entering {
     join: VerifiedEvent,
     /// `None` after a restart: then what it claims was shown and accepted already.
     ticket: Option<Ticket>,
-    doors: Tries,
+    members: Tries,
     /// Those of them that answered when they were asked last.
     answering: BTreeSet<PeerId>,
 }
 
 impl Entering {
     pub(super) fn by(ticket: Ticket, join: VerifiedEvent) -> Self {
-        let mut doors = Tries::eager();
+        let mut members = Tries::eager();
         for spec in &ticket.peers {
-            doors.add(spec.peer, 0);
+            members.add(spec.peer, 0);
         }
         Self {
             join,
             ticket: Some(ticket),
-            doors,
+            members,
             answering: BTreeSet::new(),
         }
     }
@@ -47,7 +47,7 @@ impl Entering {
         Self {
             join,
             ticket: None,
-            doors: Tries::eager(),
+            members: Tries::eager(),
             answering: BTreeSet::new(),
         }
     }
@@ -62,7 +62,7 @@ impl Entering {
 
     /// Asks everybody again: the network has changed.
     pub(super) fn try_anew(&mut self, now: Now, rng: &mut impl Rng) {
-        self.doors.begin_anew(now.mono_ms, rng);
+        self.members.begin_anew(now.mono_ms, rng);
     }
 }
 
@@ -75,7 +75,7 @@ impl Membership {
 
     pub(super) fn candidate(&mut self, peer: PeerId) {
         if let Some(entering) = &mut self.entering {
-            entering.doors.add(peer, 0);
+            entering.members.add(peer, 0);
         } else if self.state.has_place(peer) {
             self.compare_with(peer);
         } else if self.knows_nobody() {
@@ -90,9 +90,9 @@ impl Membership {
             return None;
         }
         let entering = self.entering.as_mut()?;
-        let doors = &mut entering.doors;
-        let due = doors.take_due(now.mono_ms, ASKED_AT_ONCE_MAX, &mut self.rng);
-        let next_ms = entering.doors.next_ms();
+        let members = &mut entering.members;
+        let due = members.take_due(now.mono_ms, ASKED_AT_ONCE_MAX, &mut self.rng);
+        let next_ms = entering.members.next_ms();
         let join = entering.join.clone();
         for peer in due {
             if !self.is_asking(peer, About::Enter) {

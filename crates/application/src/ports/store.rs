@@ -641,7 +641,7 @@ pub trait EventStore: Send + Sync {
     /// [`StoreError`].
     async fn bookmark_notes(&self) -> Result<Vec<BookmarkNote>, StoreError>;
 
-    /// Up to `limit` posts that the reader has kept since before `before`, whichever was kept last first,
+    /// Up to `limit` posts that the reader has kept since before `before`, the newest bookmark first,
     /// also of topics that were left. Without those of muted authors.
     ///
     /// # Errors

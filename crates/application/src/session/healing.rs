@@ -143,7 +143,7 @@ impl Session {
 
     /// A member who is no neighbour had what was written a while ago and none of the neighbours
     /// brought: gossip does not lead from there to here. After a cut both halves of a swarm can
-    /// stay like that, each in good company.
+    /// stay like that, each with enough neighbours.
     pub(super) fn learned_of_stranger(&mut self, peer: PeerId, oldest: UnixMs, now: Now) {
         let is_old = oldest.0.saturating_add(APART_AFTER_MS) <= now.unix.0;
         let met = self.hearing.met_at_ms;

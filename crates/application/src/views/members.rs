@@ -35,7 +35,7 @@ pub enum Standing {
 }
 
 impl Standing {
-    /// What a refusal at the door means.
+    /// What a refused admission means.
     pub fn refused(reason: GroupRefusal) -> Self {
         match reason {
             GroupRefusal::Ended => Self::InviteEnded,

@@ -66,7 +66,7 @@ pub struct Join {
 }
 
 impl Join {
-    /// Whether the invite key signed the claim. A door checks this first.
+    /// Whether the invite key signed the claim. The admitting member checks this first.
     pub fn is_by_invite(&self, group: GroupId, member: MemberKey) -> bool {
         let signer = AuthorId(self.claim.invite.0);
         self.is_signed(group, member, signer, &self.by_invite)

@@ -21,7 +21,7 @@ pub struct State {
     /// The devices that are in. Only their endpoints are told anything.
     pub places: BTreeSet<Place>,
     /// The `Invite`s that count and that no `Withdraw` closed. Whether one has ended or is used up
-    /// the member at the door decides.
+    /// the admitting member decides.
     pub open_invites: BTreeSet<EventId>,
     /// The statements that took somebody out. A good epoch knows them all.
     pub takings: BTreeSet<EventId>,

@@ -44,9 +44,9 @@ pub enum Act {
     Invite {
         /// The key that newcomers prove.
         key: InviteKey,
-        /// Whether it is for one person only. The member at the door checks it.
+        /// Whether it is for one person only. The admitting member checks it.
         once: bool,
-        /// When it ends, in seconds since the Unix epoch; 0 means never. The member at the door
+        /// When it ends, in seconds since the Unix epoch; 0 means never. The admitting member
         /// checks it.
         until: u64,
     },

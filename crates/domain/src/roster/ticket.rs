@@ -31,7 +31,7 @@ pub const LINK_SCHEME: &str = "kukuri:";
 /// Name and inviter are what the ticket claims. A newcomer believes them when it has read the log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ticket {
-    /// Proves to the member at the door that the newcomer has a ticket.
+    /// Proves to the admitting member that the newcomer has a ticket.
     pub secret: InviteSecret,
     /// The topic.
     pub group: GroupId,

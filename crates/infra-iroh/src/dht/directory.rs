@@ -175,7 +175,7 @@ impl Found {
         seen.is_some_and(|seen| seen >= minute)
     }
 
-    /// Whether one more member with company would be of no use.
+    /// Whether one more member with neighbours would be of no use.
     fn is_enough(&self, now: UnixMs) -> bool {
         self.latest
             .as_ref()

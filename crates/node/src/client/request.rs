@@ -365,7 +365,7 @@ requests! {
     "bookmark.remove" BookmarkRemove { id: EventRef } -> EventId,
     pub fn remove_bookmark = local.remove_bookmark(id);
 
-    /// The posts that the reader keeps, in all topics, whichever was kept last first.
+    /// The posts that the reader keeps, in all topics, the newest bookmark first.
     ///
     /// # Errors
     /// [`Code::Database`].

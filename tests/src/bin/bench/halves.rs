@@ -45,7 +45,7 @@ const HEALED_LIMIT: Duration = Duration::from_secs(300);
 pub(crate) const SETTLED_LIMIT: Duration = Duration::from_secs(120);
 
 /// How much longer than it must a cut lasts, so that all come to enough neighbours in their half.
-const COMPANY_LIMIT: Duration = Duration::from_secs(60);
+const NEIGHBOURS_WAIT_MAX: Duration = Duration::from_secs(60);
 
 /// Neighbours of each node once a topic is settled: what discovery takes for enough.
 const NEIGHBOURS_LEAST: usize = 3;
@@ -235,7 +235,7 @@ async fn post_in_parallel(
     try_join_all(posting).await
 }
 
-/// Waits until the cut has lasted long enough and everybody is in good company, all of it of its
+/// Waits until the cut has lasted long enough and everybody has enough neighbours, all of its
 /// own half: who still lacks neighbours dials all whom it remembers, and would heal the cut by
 /// that. A half that stays with fewer is left so and told of. Returns the fewest neighbours that a
 /// node was seen with, and has at the end.
@@ -258,7 +258,7 @@ async fn wait_until_parted(
         if is_parted && least >= NEIGHBOURS_LEAST && cut.elapsed() >= cut_least {
             return Ok((fewest, least));
         }
-        if cut.elapsed() >= cut_least + COMPANY_LIMIT {
+        if cut.elapsed() >= cut_least + NEIGHBOURS_WAIT_MAX {
             ensure!(
                 is_parted && least > 0,
                 "the halves did not settle on their own: {views:?}"

@@ -121,7 +121,7 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         name: "topics",
-        about: "one node in a thousand topics, with company in some",
+        about: "one node in a thousand topics, with neighbours in some",
         in_ci: false,
         run: |options| Box::pin(topics::topics(options.topics)),
     },

@@ -175,11 +175,11 @@ async fn wait_for_posts(client: &Client, guard: &StopGuard) -> Result<(), Failur
 /// Waits until the other device, whose command does the same, has what it needs.
 async fn wait_until_gone(client: &Client, guard: &StopGuard) {
     let until = Instant::now() + STAYS_FOR;
-    let has_company = async || {
+    let has_neighbour = async || {
         let shared = client.topic(TopicName::of_devices()).await;
         shared.is_ok_and(|topic| topic.neighbours > 0)
     };
-    while Instant::now() < until && has_company().await {
+    while Instant::now() < until && has_neighbour().await {
         tokio::select! {
             () = sleep(LOOK_EVERY) => {}
             () = guard.asked() => break,

@@ -1,6 +1,6 @@
 // Everything the window says, in English. The Japanese has exactly the same keys; the compiler
 // holds it. Names that others chose come in isolated already.
-import type { Company } from "../domain/company";
+import type { Headcount } from "../domain/headcount";
 import { grouped, span } from "../domain/time";
 import type { ClockDispute } from "../ipc/bindings";
 import { bookmarksEn } from "./bookmarks.en";
@@ -12,7 +12,7 @@ import { quoteEn } from "./quote.en";
 
 const s = (n: number, one: string, many: string) => `${grouped(n)} ${n === 1 ? one : many}`;
 const people = (n: number) => s(n, "person", "people");
-const company = ({ people: n, hasOwnDevice }: Company) =>
+const headcount = ({ people: n, hasOwnDevice }: Headcount) =>
   n === 0 && hasOwnDevice ? "your other device" : people(n);
 
 /** Somebody in a sentence: at its beginning or in it, and as whose something is. */
@@ -448,7 +448,7 @@ export const en = {
   membersAlone: "Nobody else is here now.",
 
   // Network line.
-  inStep: (who: Company) => `In step with ${company(who)}`,
+  inStep: (who: Headcount) => `In step with ${headcount(who)}`,
   catchingUp: "Catching up",
   stalled: {
     disk_full: "The disk is full: kukuri fetches no posts",
@@ -469,7 +469,7 @@ export const en = {
     return `${claim}; ${effects[effect]}`;
   },
   clockUnknown: "This device follows no time server, so its clock may be wrong.",
-  connectedTo: (who: Company) => `Connected to ${company(who)}`,
+  connectedTo: (who: Headcount) => `Connected to ${headcount(who)}`,
   pathCounts: (lan: number, direct: number, relay: number) =>
     [
       lan > 0 ? `LAN ${String(lan)}` : "",
@@ -479,7 +479,7 @@ export const en = {
       .filter((part) => part !== "")
       .join(" · "),
   lookingFor: (name: string) => `Looking for people in ${name}`,
-  connectedElsewhere: (who: Company) => `Connected to ${company(who)} elsewhere`,
+  connectedElsewhere: (who: Headcount) => `Connected to ${headcount(who)} elsewhere`,
   notConnected: "Not connected. It keeps looking by itself.",
   noNetworkSince: (time: string) => `No network since ${time}. You can read and write.`,
   noNetworkLine: "Not connected. kukuri looks again when a network comes.",
@@ -491,14 +491,14 @@ export const en = {
 
   // Connection view.
   alone: "You are alone here so far",
-  connectedHere: (who: Company) =>
+  connectedHere: (who: Headcount) =>
     who.people === 0 && who.hasOwnDevice
       ? "Your other device is here"
       : `${people(who.people)} ${who.people === 1 ? "is" : "are"} here with you`,
   lookedFor: (time: string, ways: number) =>
     `kukuri has looked for ${time} in ${s(ways, "way", "ways")} and goes on.`,
-  yourConnectionWorks: (who: Company) =>
-    `Your connection works: ${company(who)} ${who.people > 1 ? "are" : "is"} with you in other topics.`,
+  yourConnectionWorks: (who: Headcount) =>
+    `Your connection works: ${headcount(who)} ${who.people > 1 ? "are" : "is"} with you in other topics.`,
   nobodyAnywhere: "Nobody is connected in other topics either.",
   allWaysOff: "Every way of looking for people is switched off.",
   firstFound: (name: string, way: string, took: string | null) =>

@@ -1,7 +1,7 @@
 // Everything the window says, in Japanese: です・ます, full-width （）：？, a half-width space
 // between Japanese and Latin letters or figures.
 import { grouped, span } from "../domain/time";
-import type { Company } from "../domain/company";
+import type { Headcount } from "../domain/headcount";
 import type { Text } from "./en";
 import { bookmarksJa } from "./bookmarks.ja";
 import { devicesJa } from "./devices.ja";
@@ -11,7 +11,7 @@ import { privateJa } from "./private.ja";
 import { quoteJa } from "./quote.ja";
 
 const g = grouped;
-const company = ({ people, hasOwnDevice }: Company) =>
+const headcount = ({ people, hasOwnDevice }: Headcount) =>
   people === 0 && hasOwnDevice ? "自分の別の端末" : `${g(people)} 人`;
 
 /** In a sentence the unit is a word. */
@@ -419,7 +419,7 @@ export const ja: Text = {
   whyMissing: "相手が見つからないときは",
   membersAlone: "いまは、ほかに誰もいません。",
 
-  inStep: (who) => `${company(who)}と一致しています`,
+  inStep: (who) => `${headcount(who)}と一致しています`,
   catchingUp: "足りない投稿を取得しています",
   stalled: {
     disk_full: "ディスクに空きがないため、取得を止めています",
@@ -440,7 +440,7 @@ export const ja: Text = {
     return `${claim}。${effects[effect]}`;
   },
   clockUnknown: "この端末は時刻サーバーに合わせていないため、時計がずれているかもしれません。",
-  connectedTo: (who) => `${company(who)}とつながっています`,
+  connectedTo: (who) => `${headcount(who)}とつながっています`,
   pathCounts: (lan, direct, relay) =>
     [
       lan > 0 ? `LAN ${String(lan)}` : "",
@@ -450,7 +450,7 @@ export const ja: Text = {
       .filter((part) => part !== "")
       .join("・"),
   lookingFor: (name) => `${name} のメンバーを探しています`,
-  connectedElsewhere: (who) => `ほかのトピックでは、${company(who)}とつながっています`,
+  connectedElsewhere: (who) => `ほかのトピックでは、${headcount(who)}とつながっています`,
   notConnected: "つながっていません。自動で探し続けます。",
   noNetworkSince: (time) => `${time} からネットワークがありません。読み書きはできます。`,
   noNetworkLine: "つながっていません。ネットワークが戻ると自動で探します。",
@@ -465,11 +465,11 @@ export const ja: Text = {
   shortcuts: "ショートカット",
 
   alone: "ここには、まだあなた一人です",
-  connectedHere: (who) => `${company(who)}とここでつながっています`,
+  connectedHere: (who) => `${headcount(who)}とここでつながっています`,
   lookedFor: (time, ways) =>
     `${unitSaid(time)}間、${g(ways)}\u00a0通りの方法で探しました。これからも続けます。`,
   yourConnectionWorks: (who) =>
-    `接続は正常です。ほかのトピックでは、${company(who)}とつながっています。`,
+    `接続は正常です。ほかのトピックでは、${headcount(who)}とつながっています。`,
   nobodyAnywhere: "ほかのトピックでも、まだ誰ともつながっていません。",
   allWaysOff: "メンバーを探す方法がすべてオフになっています。",
   firstFound: (name, way, took) =>

@@ -2040,7 +2040,7 @@ export type Channels = {
 export type Requests = {
   /** Keeps a post for the reader. Returns whether it was not kept before. */
   "bookmark.add": { args: { topic: TopicRef; id: EventId }; result: boolean };
-  /** The posts that the reader keeps, in all topics, whichever was kept last first. */
+  /** The posts that the reader keeps, in all topics, the newest bookmark first. */
   "bookmark.list": { args: BookmarkQuery; result: Array<BookmarkView> };
   /** Keeps a post no longer. Returns which one is meant. */
   "bookmark.remove": { args: { id: string }; result: EventId };

@@ -1,4 +1,4 @@
-// The posts that the user keeps, of all topics, whichever was kept last first.
+// The posts that the user keeps, of all topics, the newest bookmark first.
 import { create } from "zustand";
 import { paced, type Paced } from "../domain/pace";
 import * as ipc from "../ipc";

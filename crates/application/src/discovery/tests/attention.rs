@@ -142,7 +142,7 @@ fn a_listener_looks_at_the_topic_for_as_long_as_it_listens() {
 }
 
 #[test]
-fn company_does_not_end_the_search_of_a_topic_that_nobody_looks_at() {
+fn neighbours_do_not_end_the_search_of_a_topic_that_nobody_looks_at() {
     let mut world = World::new(&[Dht])
         .script(Dht, Script::finds(1, vec![candidate(1, true)]))
         .member(1);

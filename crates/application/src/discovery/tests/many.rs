@@ -70,7 +70,7 @@ fn a_first_look_that_waits_comes_although_nobody_looks_at_the_topic_any_more() {
 }
 
 #[test]
-fn topics_with_company_let_the_others_publish_first() {
+fn topics_with_neighbours_let_the_others_publish_first() {
     let mut worlds = joined(false);
     for world in worlds.iter_mut().skip(1) {
         world.has_neighbours([1]);

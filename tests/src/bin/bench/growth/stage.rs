@@ -17,12 +17,12 @@ use super::Cost;
 use crate::lan::{dht_in, node_in};
 
 /// How long members may take to meet in all topics.
-pub(super) const COMPANY_MAX: Duration = Duration::from_secs(5 * 60);
+pub(super) const NEIGHBOURS_WAIT_MAX: Duration = Duration::from_secs(5 * 60);
 
 /// Pause between the start and the measurement.
 const SETTLE: Duration = Duration::from_secs(20);
 
-/// Least time between two looks at the company, and how many times as long as the look it is.
+/// Least time between two looks at the neighbours, and how many times as long as the look it is.
 const LOOKS_PAUSE: Duration = Duration::from_millis(20);
 const LOOKS_SHARE: u32 = 10;
 
@@ -74,7 +74,7 @@ impl Machines {
 }
 
 impl Stage {
-    /// Starts a node, lets it join with `join`, waits until it has company in so many topics, and
+    /// Starts a node, lets it join with `join`, waits until it has neighbours in so many topics, and
     /// measures it.
     pub(super) async fn cost(
         &self,
@@ -87,8 +87,8 @@ impl Stage {
         let starting = Instant::now();
         let mut node = node_in(machines.own(), args).await?;
         let pid = node.id().context("it runs")?;
-        node.ask_within(COMPANY_MAX, join).await?;
-        in_company(&mut node, topics).await?;
+        node.ask_within(NEIGHBOURS_WAIT_MAX, join).await?;
+        until_connected(&mut node, topics).await?;
         let start = (starting.elapsed().as_secs_f64(), cpu_seconds(pid)?);
         sleep(SETTLE).await;
         let (cpu, traffic) = self.running(pid).await?;
@@ -125,17 +125,19 @@ impl Stage {
 }
 
 /// Waits until there is a neighbour in so many topics.
-async fn in_company(node: &mut Process, topics: usize) -> anyhow::Result<()> {
-    let end = Instant::now() + COMPANY_MAX;
+async fn until_connected(node: &mut Process, topics: usize) -> anyhow::Result<()> {
+    let end = Instant::now() + NEIGHBOURS_WAIT_MAX;
     loop {
         let asked = Instant::now();
-        let count = node.ask_within(COMPANY_MAX, &Request::Company).await?;
+        let count = node
+            .ask_within(NEIGHBOURS_WAIT_MAX, &Request::ConnectedTopics)
+            .await?;
         if count.as_u64() == Some(topics as u64) {
             return Ok(());
         }
         ensure!(
             asked < end,
-            "company in {count} of {topics} topics after {COMPANY_MAX:?}"
+            "neighbours in {count} of {topics} topics after {NEIGHBOURS_WAIT_MAX:?}"
         );
         // The answer is work too, which is not to be measured.
         sleep((asked.elapsed() * LOOKS_SHARE).max(LOOKS_PAUSE)).await;

@@ -16,7 +16,7 @@ use tempfile::TempDir;
 
 use super::{
     Cost, DATABASE, at_most, note_slopes, per_one, short,
-    stage::{COMPANY_MAX, CPU, MEMORY, Machines, SOCKETS, Stage, THREADS, TRAFFIC},
+    stage::{CPU, MEMORY, Machines, NEIGHBOURS_WAIT_MAX, SOCKETS, Stage, THREADS, TRAFFIC},
     stock,
 };
 use crate::lan::node_in;
@@ -79,7 +79,9 @@ async fn one(stage: &Stage, topics: usize) -> anyhow::Result<Cost> {
         })
     };
     let mut other = node_in(machines.others(), &args(&others, 2).await?).await?;
-    other.ask_within(COMPANY_MAX, &Request::JoinNoted).await?;
+    other
+        .ask_within(NEIGHBOURS_WAIT_MAX, &Request::JoinNoted)
+        .await?;
     let args = args(&home, 1).await?;
     let cost = stage
         .cost(topics, &machines, &args, &Request::JoinNoted, topics)

@@ -15,7 +15,7 @@ use super::{FIND_LIMIT, POST_TARGET, all_hear, longest, time, up};
 use crate::{net::Net, seconds};
 
 /// In so many of them somebody else is.
-const WITH_COMPANY: usize = 10;
+const WITH_NEIGHBOURS: usize = 10;
 
 /// Topics that are joined at the same time.
 const JOINED_AT_ONCE: usize = 20;
@@ -63,7 +63,10 @@ pub(super) async fn topics(count: usize) -> anyhow::Result<Report> {
     ));
 
     let mut found = Vec::new();
-    for topic in topics.iter().step_by(count.div_ceil(WITH_COMPANY).max(1)) {
+    for topic in topics
+        .iter()
+        .step_by(count.div_ceil(WITH_NEIGHBOURS).max(1))
+    {
         nodes[1].join(topic).await?;
         let peers = nodes[1].meets(topic, 1, FIND_LIMIT).await?;
         let first = peers.iter().map(|peer| peer.found_after_ms).min();

@@ -4,7 +4,7 @@ import { RefreshCw } from "lucide-react";
 import { Button, FoldButton } from "../../components/Button";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { KnotSign } from "../../components/signs/KnotSign";
-import { companyOf, type Company } from "../../domain/company";
+import { headcountOf, type Headcount } from "../../domain/headcount";
 import { lanesOf, tookOf } from "../../domain/lanes";
 import { isolated, nameOf, shortId } from "../../domain/names";
 import { duration, seconds, shortDay, storage } from "../../domain/time";
@@ -25,14 +25,14 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
   const axis = isHere ? lanesOf(explain, at) : null;
   const isAlone = !isHere || explain.peers.length === 0;
   const own = useOwn()?.pubkey ?? null;
-  const elsewhere = companyOf(everywhere, own);
+  const elsewhere = headcountOf(everywhere, own);
   return (
     <section className="connection" data-fields aria-label={t.connection}>
       <div className="connection-page">
         <div className="connection-head">
           <div className="grow">
             <h2 className="display">
-              {isAlone ? t.alone : t.connectedHere(companyOf(explain.peers, own))}
+              {isAlone ? t.alone : t.connectedHere(headcountOf(explain.peers, own))}
             </h2>
             <p className="connection-sentence" role="status">
               {axis === null || !isHere
@@ -127,7 +127,7 @@ function Lanes({ axis, isAlone, explain }: LanesProps) {
   );
 }
 
-function aloneSentence(ways: number, nowMs: number, elsewhere: Company, t: Text): string {
+function aloneSentence(ways: number, nowMs: number, elsewhere: Headcount, t: Text): string {
   const works =
     elsewhere.people > 0 || elsewhere.hasOwnDevice
       ? t.yourConnectionWorks(elsewhere)

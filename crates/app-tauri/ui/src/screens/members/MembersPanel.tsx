@@ -4,7 +4,7 @@ import { Avatar } from "../../components/Avatar";
 import { IconButton } from "../../components/Button";
 import { Name } from "../../components/Name";
 import { Path } from "../../components/signs/Path";
-import { companyOf, personsOf } from "../../domain/company";
+import { headcountOf, personsOf } from "../../domain/headcount";
 import { isolated, nameOf, shortId } from "../../domain/names";
 import { clock, duration } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -30,7 +30,7 @@ export function MembersPanel({ own, onClose }: { own: AuthorView; onClose: () =>
       <header className="head">
         <h2 className="heading">{t.members}</h2>
         <span className="head-note grow">
-          {t.membersHere(companyOf(peers, own.pubkey).people + 1)}
+          {t.membersHere(headcountOf(peers, own.pubkey).people + 1)}
         </span>
         <IconButton label={t.close} onClick={onClose}>
           <X size={18} strokeWidth={1.75} />

@@ -1,7 +1,7 @@
 // The line at the bottom: how many one is connected to and how, always in a sentence. It follows
 // what the stores hold, and those ask at most once a second.
 import { Path, type PathSign } from "../../components/signs/Path";
-import { companyOf, inStepOf, personsOf } from "../../domain/company";
+import { headcountOf, inStepOf, personsOf } from "../../domain/headcount";
 import { isOver } from "../../domain/groups";
 import { isolated } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
@@ -21,9 +21,9 @@ function saidOf(
   isOffline: boolean,
   t: Text,
 ): Said {
-  const company = companyOf(peers, own);
+  const headcount = headcountOf(peers, own);
   const isOther = ({ author }: PeerView) => author === null || author.pubkey !== own;
-  const persons = personsOf(company.people > 0 ? peers.filter(isOther) : peers);
+  const persons = personsOf(headcount.people > 0 ? peers.filter(isOther) : peers);
   const count = (path: PeerView["path"]) => persons.filter((one) => one.path === path).length;
   const paths = t.pathCounts(count("lan"), count("direct"), count("relay"));
   const isAlone = topic !== undefined && !isOver(topic) && topic.neighbours === 0;
@@ -31,14 +31,14 @@ function saidOf(
     return { sign: "none", sentence: t.noNetworkLine, more: "", middle: "" };
   }
   if (isAlone) {
-    const middle = persons.length > 0 ? t.connectedElsewhere(company) : "";
+    const middle = persons.length > 0 ? t.connectedElsewhere(headcount) : "";
     return { sign: "trying", sentence: t.lookingFor(isolated(topic.name)), more: "", middle };
   }
   if (persons.length === 0) return { sign: "none", sentence: t.notConnected, more: "", middle: "" };
   const sign = count("lan") > 0 ? "lan" : count("direct") > 0 ? "direct" : "relay";
   return {
     sign: count("direct") > 0 ? "direct" : sign,
-    sentence: t.connectedTo(company),
+    sentence: t.connectedTo(headcount),
     more: paths,
     middle: topic === undefined || isOver(topic) ? "" : stepOf(topic, peers, own, t),
   };
@@ -52,8 +52,8 @@ function stepOf(topic: TopicView, peers: readonly PeerView[], own: string | null
   if (topic.stalled !== null) return t.stalled[topic.stalled.reason];
   if (topic.clock.dispute !== null) return t.clock(topic.clock.dispute);
   if (topic.state === "syncing") return t.catchingUp;
-  const company = inStepOf(topic.in_step, peers, own);
-  return company.people > 0 || company.hasOwnDevice ? t.inStep(company) : "";
+  const headcount = inStepOf(topic.in_step, peers, own);
+  return headcount.people > 0 || headcount.hasOwnDevice ? t.inStep(headcount) : "";
 }
 
 export function NetworkLine({ attachedTo }: { attachedTo: number | null }) {

@@ -15,7 +15,7 @@ import { IconButton } from "../../components/Button";
 import { Menu, type MenuItem } from "../../components/Menu";
 import { Presence } from "../../components/signs/Presence";
 import { TopicIcon } from "../../components/signs/TopicIcon";
-import { companyOf, personsOf } from "../../domain/company";
+import { headcountOf, personsOf } from "../../domain/headcount";
 import { groupOf, isMember, isOver } from "../../domain/groups";
 import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
@@ -181,7 +181,7 @@ function HereNow() {
   const t = useText();
   const peers = useMembers((store) => store.here);
   const persons = personsOf(peers);
-  const { people } = companyOf(peers, useOwn()?.pubkey ?? null);
+  const { people } = headcountOf(peers, useOwn()?.pubkey ?? null);
   if (persons.length === 0) return null;
   return (
     <span className="here-now">

@@ -3,7 +3,7 @@ import { en } from "../i18n/en";
 import { ja } from "../i18n/ja";
 import { peerView } from "../ipc/bindings.examples";
 import type { PeerView } from "../ipc/bindings";
-import { companyOf, inStepOf, type Company } from "./company";
+import { headcountOf, inStepOf, type Headcount } from "./headcount";
 
 const device = (id: string, pubkey: string | null): PeerView => {
   const example = peerView[0];
@@ -19,11 +19,11 @@ const peers = [
   device("unknown", null),
 ];
 
-describe("the company", () => {
+describe("the headcount", () => {
   it("counts people, not devices, and not oneself", () => {
-    expect(companyOf(peers, "me")).toEqual({ people: 2, hasOwnDevice: true });
-    expect(companyOf(peers.slice(1), "me")).toEqual({ people: 2, hasOwnDevice: false });
-    expect(companyOf(peers.slice(0, 1), "me")).toEqual({ people: 0, hasOwnDevice: true });
+    expect(headcountOf(peers, "me")).toEqual({ people: 2, hasOwnDevice: true });
+    expect(headcountOf(peers.slice(1), "me")).toEqual({ people: 2, hasOwnDevice: false });
+    expect(headcountOf(peers.slice(0, 1), "me")).toEqual({ people: 0, hasOwnDevice: true });
   });
 
   it("counts who is in step in the same way", () => {
@@ -33,15 +33,15 @@ describe("the company", () => {
     expect(inStepOf([held("phone")], peers, "me")).toEqual({ people: 0, hasOwnDevice: true });
   });
 
-  it.each<[Company, string, string]>([
+  it.each<[Headcount, string, string]>([
     [{ people: 2, hasOwnDevice: true }, "Connected to 2 people", "2 人とつながっています"],
     [
       { people: 0, hasOwnDevice: true },
       "Connected to your other device",
       "自分の別の端末とつながっています",
     ],
-  ])("is said in words: %o", (company, english, japanese) => {
-    expect(en.connectedTo(company)).toBe(english);
-    expect(ja.connectedTo(company)).toBe(japanese);
+  ])("is said in words: %o", (headcount, english, japanese) => {
+    expect(en.connectedTo(headcount)).toBe(english);
+    expect(ja.connectedTo(headcount)).toBe(japanese);
   });
 });

@@ -2,7 +2,7 @@
 import type { InStepView, PeerView } from "../ipc/bindings";
 
 /** How many others there are, and whether one's own other device is among the connected. */
-export type Company = { people: number; hasOwnDevice: boolean };
+export type Headcount = { people: number; hasOwnDevice: boolean };
 
 /** One entry for each person, or for each device of nobody known: the one that is nearest. */
 export function personsOf(peers: readonly PeerView[]): PeerView[] {
@@ -17,7 +17,7 @@ export function personsOf(peers: readonly PeerView[]): PeerView[] {
   return [...persons.values()];
 }
 
-export function companyOf(peers: readonly PeerView[], own: string | null): Company {
+export function headcountOf(peers: readonly PeerView[], own: string | null): Headcount {
   const persons = personsOf(peers);
   const others = persons.filter(({ author }) => author === null || author.pubkey !== own);
   return { people: others.length, hasOwnDevice: others.length < persons.length };
@@ -28,9 +28,9 @@ export function inStepOf(
   devices: readonly InStepView[],
   peers: readonly PeerView[],
   own: string | null,
-): Company {
+): Headcount {
   const held = new Set(devices.map(({ peer }) => peer));
-  return companyOf(
+  return headcountOf(
     peers.filter(({ id }) => held.has(id)),
     own,
   );

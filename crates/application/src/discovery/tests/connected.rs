@@ -1,4 +1,4 @@
-//! Whom a member in company dials: islands, the lost, and those gossip does not lead to.
+//! Whom a connected member dials: islands, the lost, and those gossip does not lead to.
 
 use super::*;
 
@@ -99,7 +99,7 @@ fn with_few_neighbours_a_member_of_the_same_island_is_dialled_too() {
 }
 
 #[test]
-fn in_company_configured_peers_are_visited_one_by_one_and_once() {
+fn a_connected_node_visits_configured_peers_one_by_one_and_once() {
     let all = || (7..=9).map(|n| candidate(n, true)).collect();
     let mut world = World::new(&[Manual])
         .script(Manual, Script::finds(30_000, all()))
@@ -148,7 +148,7 @@ fn few_neighbours_are_given_a_moment_before_others_are_dialled() {
 }
 
 #[test]
-fn a_member_that_gossip_does_not_lead_to_is_dialled_in_any_company() {
+fn a_member_that_gossip_does_not_lead_to_is_dialled_with_any_number_of_neighbours() {
     let mut world = World::new(&[Dht])
         .script(Dht, Script::finds(1, vec![]))
         .member(9);

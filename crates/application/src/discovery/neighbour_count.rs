@@ -1,4 +1,4 @@
-//! How much company there is, and what follows from too little.
+//! How many neighbours a node has, and what it does when they are few.
 //!
 //! Owns when neighbours count as few, and the looks at the DHT that do not wait for the tick when
 //! everybody else who is known is gone. Must never let those be more frequent than the looks of
