@@ -14,6 +14,7 @@ type MentionsStore = {
   /** Notes those of the posts that are new. */
   note: (topic: string, posts: readonly PostView[]) => void;
   read: (topic: string) => void;
+  forget: (topic: string, ids: readonly string[]) => void;
 };
 
 export const useMentions = create<MentionsStore>((set, get) => ({
@@ -31,22 +32,44 @@ export const useMentions = create<MentionsStore>((set, get) => ({
     const { [topic]: known, ...byTopic } = get().byTopic;
     if (known !== undefined) set({ byTopic });
   },
+  forget: (topic, ids) => {
+    const left = (get().byTopic[topic] ?? []).filter((id) => !ids.includes(id));
+    if (left.length === 0) get().read(topic);
+    else set({ byTopic: { ...get().byTopic, [topic]: left } });
+  },
 }));
 
-/** Looks for what was written while no window was open. */
+const newest = async (topic: string, limit: number): Promise<readonly PostView[]> =>
+  (await ipc.readPosts({ topic, limit, before: null, author: null, roots: false })).posts;
+
+/** Forgets the mentions that were read on another device or in a terminal. */
+export async function forgetReadMentions(topic: string): Promise<void> {
+  const marked = useMentions.getState().byTopic[topic];
+  if (marked === undefined) return;
+  try {
+    // In this order a post that comes in between keeps a mark too many, and never loses one.
+    const posts = await newest(topic, LOOK_MAX);
+    const unread = (await ipc.topics()).find(({ name }) => name === topic)?.unread ?? 0;
+    if (unread > posts.length) return;
+    const stay = new Set(posts.slice(0, unread).map((post) => post.event.id));
+    useMentions.getState().forget(
+      topic,
+      marked.filter((id) => !stay.has(id)),
+    );
+  } catch {
+    // The mark stays until the topic is read here.
+  }
+}
+
+/** Looks for mentions among the unread posts. */
 export async function lookForMentions(
   topics: readonly TopicView[],
   isForMe: (post: PostView) => boolean,
 ): Promise<void> {
   for (const { name, unread } of topics) {
     if (unread === 0) continue;
-    const limit = Math.min(unread, LOOK_MAX);
-    const query = { topic: name, limit, before: null, author: null, roots: false };
-    try {
-      const { posts } = await ipc.readPosts(query);
-      useMentions.getState().note(name, posts.filter(isForMe));
-    } catch {
-      // Only the mark is missing; the timeline says what is wrong.
-    }
+    // After an error only the mark is missing; the timeline says what is wrong.
+    const posts = await newest(name, Math.min(unread, LOOK_MAX)).catch(() => []);
+    useMentions.getState().note(name, posts.filter(isForMe));
   }
 }

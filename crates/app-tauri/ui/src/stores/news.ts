@@ -72,7 +72,7 @@ export async function begin(
   const firstPosts = useTimeline.getState().readAhead();
   setTimeout(() => {
     if (opens !== undefined) void firstPosts.then(() => useTimeline.getState().fill(opens.name));
-    void lookForMentions(topics, isForMe);
+    void lookForMentions(useTopics.getState().topics, isForMe);
     useInbox.getState().refresh();
     useRequests.getState().refresh();
     void agreeWithDevices();

@@ -274,6 +274,23 @@ describe("news", () => {
     expect(useMentions.getState().byTopic.announcements).toEqual([mention.event.id]);
   });
 
+  it("of another device end the mentions that were read there, and no others", async () => {
+    const texts = [`@${AYA.name ?? ""} one`, "two", `@${AYA.name ?? ""} three`, "four"];
+    const posts = texts.map((text, index) => made(MINATO, Date.now() + index * 1000, text));
+    mock.world.posts.get("announcements")?.push(...posts);
+    const marksWith = async (unread: number, type: "resync" | "read") => {
+      const known = mock.world.topics.get("announcements");
+      if (known === undefined) throw new Error("it is joined");
+      mock.world.topics.set("announcements", { ...known, unread });
+      applyBatch({ events: [{ topic: "announcements", type }] });
+      await vi.advanceTimersByTimeAsync(1100);
+      return useMentions.getState().byTopic.announcements;
+    };
+    expect(await marksWith(4, "resync")).toHaveLength(2);
+    expect(await marksWith(3, "read")).toEqual([posts[2]?.event.id]);
+    expect(await marksWith(1, "read")).toBeUndefined();
+  });
+
   it("of a new name change what is shown", async () => {
     await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
     applyBatch({

@@ -6,7 +6,7 @@ import * as ipc from "../ipc";
 import type { AppError, AuthorView, TopicView } from "../ipc/bindings";
 import { rememberInviter } from "./inviters";
 import { readInTopic } from "./inbox";
-import { useMentions } from "./mentions";
+import { forgetReadMentions, useMentions } from "./mentions";
 import { arranged, useShelf } from "./shelf";
 
 const REFRESH_MS = 1000;
@@ -54,10 +54,12 @@ export const useTopics = create<TopicsStore>((set, get) => {
       const { topics: before, isLoaded } = get();
       const topics = keptIfSame(before, sorted(told));
       if (topics !== before || !isLoaded) set({ topics, isLoaded: true });
-      // Read elsewhere, in a terminal. An answer from before a post came says nothing about it.
+      // Read on another device, or in a terminal. An answer from before a post came says nothing about it.
       for (const { name, unread } of before) {
-        const isRead = told.some((topic) => topic.name === name && topic.unread === 0);
-        if (unread > 0 && isRead) useMentions.getState().read(name);
+        const left = told.find((topic) => topic.name === name)?.unread ?? unread;
+        if (left >= unread) continue;
+        if (left === 0) useMentions.getState().read(name);
+        else void forgetReadMentions(name);
       }
     },
     refresh,
