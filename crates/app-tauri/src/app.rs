@@ -690,8 +690,11 @@ mod tests {
         assert_eq!(missing.expect_err("no file").code, "not_found");
         let wrong = second.open_backup(&file, "wrong".to_owned()).await;
         assert_eq!(wrong.expect_err("wrong").code, "wrong_passphrase");
-        let devices = second.open_backup(&file, passphrase()).await;
-        assert_eq!(devices.expect("it opens"), []);
+        let opened = second.open_backup(&file, passphrase()).await;
+        let opened = opened.expect("it opens");
+        assert_eq!(opened.author.name.as_deref(), Some("Mika"));
+        assert_eq!((opened.topics, opened.private_topics), (1, 0));
+        assert_eq!(opened.devices, []);
         let state = second.restore_backup(&[]).await.expect("it comes back");
         let AppState::Ready { status, .. } = state else {
             panic!("expected the profile: {state:?}");

@@ -20,8 +20,8 @@ use kukuri_application::{
     causes::Conclusion,
     views::{
         AuthorView, BackupView, BookmarkView, ChecksView, DeviceRemovedView, DiscoveryView,
-        EarlierDeviceView, EntryView, ExplainView, FoundView, InboxItemView, InviteView, LogView,
-        MembersView, OwnDevicesView, PeerView, PersonView, PostView, ProfileView, RequestView,
+        EntryView, ExplainView, FoundView, InboxItemView, InviteView, LogView, MembersView,
+        OpenedBackupView, OwnDevicesView, PeerView, PersonView, PostView, ProfileView, RequestView,
         SentView, StatusView, TicketView, TopicView,
     },
 };
@@ -89,7 +89,7 @@ impl Types {
         types.visit::<Conclusion>();
         types.visit::<DeviceRemovedView>();
         types.visit::<DiscoveryView>();
-        types.visit::<EarlierDeviceView>();
+        types.visit::<OpenedBackupView>();
         types.visit::<Entries>();
         types.visit::<EntryForm>();
         types.visit::<EntryKey>();

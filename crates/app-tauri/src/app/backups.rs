@@ -4,7 +4,7 @@
 
 use std::sync::{MutexGuard, PoisonError};
 
-use kukuri_application::views::{BackupView, EarlierDeviceView};
+use kukuri_application::views::{BackupView, OpenedBackupView};
 use kukuri_domain::PeerId;
 use kukuri_infra_keyring::{Passphrase, PassphraseSource};
 use kukuri_node::home::in_home_folder;
@@ -60,7 +60,7 @@ impl App {
         &self,
         file: &str,
         passphrase: String,
-    ) -> Result<Vec<EarlierDeviceView>, AppError> {
+    ) -> Result<OpenedBackupView, AppError> {
         self.refuse_begun(&self.client().await?).await?;
         let file = in_home_folder(file.trim().as_ref());
         // No passphrase fits a file that is no backup.
@@ -74,9 +74,9 @@ impl App {
         let opened = Restoring::begin_over_unused(&self.place()?, &file, source, progress).await;
         self.end_work();
         let restoring = opened?;
-        let devices = restoring.devices().await?;
+        let view = restoring.view().await?;
         *kept = Some(restoring);
-        Ok(devices)
+        Ok(view)
     }
 
     /// Brings back the profile of the opened backup.

@@ -17,11 +17,11 @@ use kukuri_application::{
         CheckResult, CheckView, ChecksView, Counters, DeviceRemovedView, DeviceView, DhtView,
         DiscoveryView, EarlierDeviceView, EditedView, EntryView, ExplainView, FlowView, FoundView,
         InStepView, InboxItemView, InviteView, LogEntryView, LogView, LogWhat, MdnsView,
-        MemberChange, MemberView, MemberWarning, MembersView, NodeEvent, OtherCopyView, Outcome,
-        OwnDeviceView, OwnDevicesView, PeerView, PersonView, PostView, ProcessView, ProfileView,
-        QuoteView, ReactionView, RelayView, RepliesView, RequestView, Role, SourceReasons,
-        SourceView, StalledView, Standing, StatusView, TicketView, TopicEvent, TopicView,
-        TrafficView,
+        MemberChange, MemberView, MemberWarning, MembersView, NodeEvent, OpenedBackupView,
+        OtherCopyView, Outcome, OwnDeviceView, OwnDevicesView, PeerView, PersonView, PostView,
+        ProcessView, ProfileView, QuoteView, ReactionView, RelayView, RepliesView, RequestView,
+        Role, SourceReasons, SourceView, StalledView, Standing, StatusView, TicketView, TopicEvent,
+        TopicView, TrafficView,
     },
 };
 use kukuri_domain::{
@@ -66,7 +66,7 @@ pub(super) fn rendered(header: &str) -> String {
     file.add("ChecksView", checks());
     file.add("ClockView[]", clocks());
     file.add("DeviceRemovedView", removed());
-    file.add("EarlierDeviceView[]", earlier());
+    file.add("OpenedBackupView", opened_backup());
     file.add("Entries[]", entries());
     file.add("EntryView[]", writes());
     file.add("ExplainView", explain());
@@ -165,14 +165,21 @@ fn removed() -> DeviceRemovedView {
     }
 }
 
-fn earlier() -> Vec<EarlierDeviceView> {
+fn opened_backup() -> OpenedBackupView {
     let device = EarlierDeviceView {
         peer_id: PeerId([2; 32]),
         device: DeviceId([3; 32]),
         made_backup: true,
         topics: vec!["lobby".parse().expect("a name")],
     };
-    vec![device]
+    OpenedBackupView {
+        author: author(Some("Mika")),
+        made_at: AT,
+        topics: 7,
+        private_topics: 2,
+        posts: 18_204,
+        devices: vec![device],
+    }
 }
 
 fn devices() -> OwnDevicesView {

@@ -4,7 +4,7 @@
 
 use std::path::PathBuf;
 
-use kukuri_application::views::{BackupView, EarlierDeviceView};
+use kukuri_application::views::{BackupView, OpenedBackupView};
 use kukuri_domain::{AuthorId, PeerId, TopicRef};
 use kukuri_node::home::in_home_folder;
 use kukuri_wiring::backup::Stage;
@@ -196,13 +196,13 @@ pub fn stop_backup(app: State<'_, App>) -> Answer<()> {
     Ok(())
 }
 
-/// Opens a backup at the first start. Nothing changes yet. Returns the earlier devices of its owner.
+/// Opens a backup at the first start. Nothing changes yet.
 #[tauri::command]
 pub async fn open_backup(
     app: State<'_, App>,
     file: String,
     passphrase: String,
-) -> Answer<Vec<EarlierDeviceView>> {
+) -> Answer<OpenedBackupView> {
     app.open_backup(&file, passphrase).await
 }
 

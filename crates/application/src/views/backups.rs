@@ -35,6 +35,27 @@ pub struct EarlierDeviceView {
     pub topics: Vec<TopicName>,
 }
 
+/// What an opened backup holds.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct OpenedBackupView {
+    /// Whose profile it is.
+    pub author: AuthorView,
+    /// When the backup was made.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub made_at: UnixMs,
+    /// The number of joined topics.
+    pub topics: u32,
+    /// How many of them are private.
+    pub private_topics: u32,
+    /// The number of posts in them.
+    #[cfg_attr(feature = "typescript", ts(type = "number"))]
+    pub posts: u64,
+    /// The earlier devices that can read private topics.
+    pub devices: Vec<EarlierDeviceView>,
+}
+
 /// A profile that came out of a backup.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

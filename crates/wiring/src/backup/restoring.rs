@@ -17,9 +17,12 @@ use kukuri_application::{
         Clock, EventStore as _, GroupChange, GroupSecret, SecretBytes, StoreError, StoredGroup,
         TopicBook as _,
     },
-    views::{AuthorView, BackupView, EarlierDeviceView, RestoredView},
+    views::{AuthorView, BackupView, EarlierDeviceView, OpenedBackupView, RestoredView},
 };
-use kukuri_domain::{AuthorId, DeviceId, PeerId, TopicId, TopicName, topic::GroupId};
+use kukuri_domain::{
+    AuthorId, DeviceId, PeerId, TopicId, TopicName,
+    topic::{GroupId, Visibility},
+};
 use kukuri_infra_db::{Database, OpenOptions, bring_up_to_date};
 use kukuri_infra_keyring::{BackupContents, BackupError, PassphraseSource, SealedBackup};
 use kukuri_node::{Code, Failure, home, platform::SystemClock};
@@ -156,6 +159,36 @@ impl Restoring {
         })
     }
 
+    /// What the backup holds.
+    ///
+    /// # Errors
+    /// [`Failure`] when the database cannot be read.
+    pub async fn view(&self) -> Result<OpenedBackupView, Failure> {
+        let mut view = OpenedBackupView {
+            author: self.author_view().await?,
+            made_at: self.contents.made_at,
+            topics: 0,
+            private_topics: 0,
+            posts: 0,
+            devices: self.devices().await?,
+        };
+        let joined = self.database.joined().await?;
+        for topic in joined.iter().filter(|topic| !topic.name.is_of_devices()) {
+            view.topics += 1;
+            view.private_topics += u32::from(topic.visibility == Visibility::Private);
+            view.posts += self.database.summary(topic.id, self.author).await?.posts;
+        }
+        Ok(view)
+    }
+
+    async fn author_view(&self) -> Result<AuthorView, Failure> {
+        let told = self.database.profile(self.author).await?;
+        Ok(AuthorView {
+            pubkey: self.author,
+            name: told.and_then(|told| told.profile.name().map(str::to_owned)),
+        })
+    }
+
     /// The earlier devices of this person that can read private topics.
     ///
     /// # Errors
@@ -207,12 +240,8 @@ impl Restoring {
             device: public.device,
             endpoint: public.peer_id,
         };
-        let told = self.database.profile(self.author).await?;
         let mut restored = RestoredView {
-            author: AuthorView {
-                pubkey: self.author,
-                name: told.and_then(|told| told.profile.name().map(str::to_owned)),
-            },
+            author: self.author_view().await?,
             made_at: self.contents.made_at,
             topics: Vec::new(),
             closed: Vec::new(),

@@ -130,3 +130,7 @@ export function moment(at: number, now: number, language: Language): Moment {
         : `${dayName(at, now, language)}, ${time}`,
   };
 }
+
+/** Whole days from then until now. */
+export const daysSince = (at: number, now: number): number =>
+  Math.max(0, Math.floor((now - at) / 86_400_000));

@@ -1,5 +1,6 @@
 // What the window says about one's own devices and about backups, in English.
 import { grouped, type Moment } from "../domain/time";
+import type { OpenedBackupView } from "../ipc/bindings";
 
 const days = (n: number) => (n === 1 ? "1 day" : `${grouped(n)} days`);
 
@@ -43,7 +44,7 @@ export const devicesEn = {
     `It has your key for ${names.join(", ")}. If it was stolen, ask an admin there to remove you and invite you again.`,
   notRemoved: "The device was not removed",
   backup: "Backup",
-  noBackup: "There is no backup. If this device breaks, nobody can give you back this name.",
+  noBackup: "There is no backup. Without your devices, nobody can give you back this name.",
   old: (n: number) => (n === 0 ? "made today" : `${days(n)} old`),
   made: ({ date, clock }: Moment, file: string) =>
     `Made on ${date}, ${clock}, and read back: ${file}`,
@@ -122,8 +123,17 @@ export const devicesEn = {
   } as Partial<Record<string, string>>,
   open: "Open the backup",
   opened: "Opened. Nothing was changed on this device yet.",
+  holds: ({ topics, private_topics, posts }: OpenedBackupView, age: number) =>
+    [
+      topics === 1 ? "1 topic" : `${grouped(topics)} topics`,
+      ...(private_topics === 0 ? [] : [`${grouped(private_topics)} of them private`]),
+      posts === 1 ? "1 post" : `${grouped(posts)} posts`,
+    ].join(", ") + `. Made ${age === 0 ? "today" : `${days(age)} ago`}.`,
   whichGone: "Which of your devices are gone?",
   lockedOut: "A device that you tick is shut out of your private topics, for ever.",
   madeIt: "made this backup",
-  bringBack: "Bring back the profile",
+  stolen:
+    "Stolen, not lost? Then also ask an admin of each private topic to remove you and invite you again: the thief has your key.",
+  chooseAnother: "Choose another",
+  bringBack: (name: string) => `Restore ${name}`,
 };

@@ -40,7 +40,7 @@ export const devicesJa: typeof devicesEn = {
     `${names.join("、")} の鍵は端末に残ります。盗まれた場合は、管理者に、あなたを一度外して招待し直すよう頼んでください。`,
   notRemoved: "端末を外せませんでした",
   backup: "バックアップ",
-  noBackup: "バックアップがありません。この端末が壊れると、この名前には戻れません。",
+  noBackup: "バックアップがありません。端末をすべて失うと、この名前には戻れません。",
   old: (n) => (n === 0 ? "今日" : `${grouped(n)} 日前`),
   made: ({ date, clock }, file) => `${date} ${clock} に作成・確認済み：${file}`,
   means: "ファイルとパスフレーズがあれば、どの端末でもあなたとして再開できます。",
@@ -112,8 +112,17 @@ export const devicesJa: typeof devicesEn = {
   },
   open: "バックアップを開く",
   opened: "開きました。この端末ではまだ何も変更していません。",
+  holds: ({ topics, private_topics, posts }, age) =>
+    [
+      `トピック ${grouped(topics)} 件${private_topics === 0 ? "" : `（非公開 ${grouped(private_topics)} 件）`}`,
+      `投稿 ${grouped(posts)} 件`,
+      age === 0 ? "今日作成" : `${grouped(age)} 日前に作成`,
+    ].join("・"),
   whichGone: "手元にない端末はどれですか？",
   lockedOut: "選んだ端末は非公開トピックから締め出します。元には戻せません。",
   madeIt: "このバックアップを作った端末",
-  bringBack: "プロファイルを戻す",
+  stolen:
+    "盗まれた場合は、各非公開トピックの管理者に、あなたを一度外して招待し直すよう頼んでください。鍵も盗まれています。",
+  chooseAnother: "別のファイル",
+  bringBack: (name) => `${name} を戻す`,
 };

@@ -1,7 +1,7 @@
 // Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:
 // KUKURI_TEST_WRITE=1 cargo test -p kukuri-desktop bindings
 // What Rust gives, held against the types by the compiler; nothing reads it.
-import type { AppError, AppState, BackupProgress, BackupsView, ChecksView, ClockView, DeviceRemovedView, EarlierDeviceView, Entries, EntryView, ExplainView, FoundView, InboxItemView, BookmarkView, InviteClaims, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, PairingOffer, PairingProgress, PeerView, Posts, ProfileView, PersonView, RequestView, SettingsView, TicketView } from "./bindings";
+import type { AppError, AppState, BackupProgress, BackupsView, ChecksView, ClockView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, FoundView, InboxItemView, BookmarkView, InviteClaims, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, PairingOffer, PairingProgress, PeerView, Posts, ProfileView, PersonView, RequestView, SettingsView, TicketView } from "./bindings";
 
 export const appError: AppError = {
   "code": "busy",
@@ -549,16 +549,27 @@ export const deviceRemovedView: DeviceRemovedView = {
   "has_key_of": []
 };
 
-export const earlierDeviceView: EarlierDeviceView[] = [
-  {
-    "peer_id": "0202020202020202020202020202020202020202020202020202020202020202",
-    "device": "0303030303030303030303030303030303030303030303030303030303030303",
-    "made_backup": true,
-    "topics": [
-      "lobby"
-    ]
-  }
-];
+export const openedBackupView: OpenedBackupView = {
+  "author": {
+    "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+    "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+    "name": "Mika"
+  },
+  "made_at": "2026-11-21T09:26:41.114Z",
+  "topics": 7,
+  "private_topics": 2,
+  "posts": 18204,
+  "devices": [
+    {
+      "peer_id": "0202020202020202020202020202020202020202020202020202020202020202",
+      "device": "0303030303030303030303030303030303030303030303030303030303030303",
+      "made_backup": true,
+      "topics": [
+        "lobby"
+      ]
+    }
+  ]
+};
 
 export const entries: Entries[] = [
   {

@@ -1140,6 +1140,22 @@ export type NodeEvent = {
   }
 );
 
+/** What an opened backup holds. */
+export type OpenedBackupView = {
+  /** Whose profile it is. */
+  author: AuthorView;
+  /** When the backup was made. */
+  made_at: string;
+  /** The number of joined topics. */
+  topics: number;
+  /** How many of them are private. */
+  private_topics: number;
+  /** The number of posts in them. */
+  posts: number;
+  /** The earlier devices that can read private topics. */
+  devices: Array<EarlierDeviceView>;
+};
+
 /** Another process that uses the keys of this profile. */
 export type OtherCopyView = {
   /** Where it is: `ip:port`, or a relay's URL. */
@@ -1987,8 +2003,8 @@ export type Commands = {
   notify: { args: { topic: TopicName; id: EventId; is_for_me: boolean }; result: null };
   /** Makes a ticket with which another device becomes this person, for ten minutes. */
   offer_pairing: { args: Record<string, never>; result: PairingOffer };
-  /** Opens a backup at the first start. Nothing changes yet. Returns the earlier devices of its owner. */
-  open_backup: { args: { file: string; passphrase: string }; result: Array<EarlierDeviceView> };
+  /** Opens a backup at the first start. Nothing changes yet. */
+  open_backup: { args: { file: string; passphrase: string }; result: OpenedBackupView };
   /** Opens the folder of the profile in the file manager. */
   open_data_folder: { args: Record<string, never>; result: null };
   /** Opens a web address in the system's browser. Anything else is refused. */

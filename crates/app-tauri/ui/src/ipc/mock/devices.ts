@@ -1,7 +1,7 @@
 // The devices of the invented person, and backups: files that are remembered by their names.
 import type { EarlierDeviceView, OwnDeviceView } from "../bindings";
 import type { Calls } from "../transport";
-import { OWN_DEVICE } from "./people";
+import { AYA, OWN_DEVICE } from "./people";
 import { privateAnswers } from "./private";
 import { fail, statusOf, type World } from "./world";
 
@@ -135,7 +135,9 @@ export function deviceAnswers(world: World): Answers {
     open_backup: ({ file, passphrase }) => {
       if (!file.endsWith(".backup")) fail("not_found", `failed to read ${file}`);
       if (passphrase !== "correct horse") fail("wrong_passphrase", "the passphrase is wrong");
-      return [...EARLIER];
+      const made_at = new Date(Date.now() - 40 * 86_400_000).toISOString();
+      const devices = [...EARLIER];
+      return { author: AYA, made_at, topics: 7, private_topics: 2, posts: 18_204, devices };
     },
     restore_backup: () => {
       world.stage = "ready";

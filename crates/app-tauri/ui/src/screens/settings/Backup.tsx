@@ -8,13 +8,12 @@ import { NewPassphrase, SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
 import { Working } from "../../components/Working";
 import { isolated } from "../../domain/names";
-import { moment } from "../../domain/time";
+import { daysSince, moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { BackupLacks, BackupsView } from "../../ipc/bindings";
 import { useToasts } from "../../stores/toasts";
 
-const DAY_MS = 86_400_000;
 /** From this age on a backup is told in ochre. */
 const OLD_DAYS = 30;
 
@@ -35,7 +34,7 @@ export function Backup() {
   useEffect(() => void load(), []);
   const last = backups?.last ?? null;
   const madeAt = last === null ? null : Date.parse(last.made_at);
-  const age = madeAt === null ? 0 : Math.max(0, Math.floor((Date.now() - madeAt) / DAY_MS));
+  const age = madeAt === null ? 0 : daysSince(madeAt, Date.now());
   return (
     <section className="setting" aria-labelledby="backup-title">
       <h3 id="backup-title" className="setting-label">

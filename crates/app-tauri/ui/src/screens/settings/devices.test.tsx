@@ -198,10 +198,17 @@ describe("a backup", () => {
     expect(await screen.findByRole("alert")).toHaveTextContent("The passphrase does not fit");
     await user.clear(passphrase);
     await user.type(passphrase, "correct horse{Enter}");
+    await screen.findByText("7 topics, 2 of them private, 18,204 posts. Made 40 days ago.");
+    await user.click(screen.getByRole("button", { name: "Choose another" }));
+    await waitFor(() => {
+      expect(screen.getByRole("textbox", { name: "Backup file" })).toHaveFocus();
+    });
+    await user.type(screen.getByLabelText("Its passphrase"), "correct horse{Enter}");
     await screen.findByText(/Nothing was changed on this device yet/);
+    expect(screen.getByText(/Stolen, not lost\?/)).toBeVisible();
     expect(called(mock, "restore_backup")).toEqual([]);
     await user.click(screen.getByRole("checkbox", { name: /Device bbbbbbbb/ }));
-    await user.click(screen.getByRole("button", { name: "Bring back the profile" }));
+    await user.click(screen.getByRole("button", { name: /Restore .Aya Kitamura/ }));
     await screen.findByRole("navigation", { name: "Topics" });
     expect(called(mock, "restore_backup")).toEqual([{ lost: ["b".repeat(64)] }]);
   });

@@ -1,16 +1,19 @@
 // "Restore a backup": its file is opened, then the lost devices are named, and only then the profile
 // comes back.
 import { useState, type Ref } from "react";
+import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
+import { Name } from "../../components/Name";
 import { SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
 import { Working } from "../../components/Working";
-import { isolated } from "../../domain/names";
+import { isolated, nameOf } from "../../domain/names";
+import { daysSince } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
-import type { EarlierDeviceView } from "../../ipc/bindings";
+import type { OpenedBackupView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { isAboutPassphrase, WayForm, type WayHandle } from "./WayForm";
 
@@ -21,24 +24,34 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
   const { isBusy: isOpening, error: refused, ask, forget } = useAsking();
   const [file, setFile] = useState("");
   const [passphrase, setPassphrase] = useState("");
-  const [devices, setDevices] = useState<readonly EarlierDeviceView[] | null>(null);
+  const [opened, setOpened] = useState<OpenedBackupView | null>(null);
   const [lost, setLost] = useState<readonly string[]>([]);
   const isPassphraseWrong = isAboutPassphrase(refused);
   const isFileWrong = refused !== null && !isPassphraseWrong;
   const why =
     refused === null ? null : (t.devices.fileWrong[refused.code] ?? meaningOf(refused, language));
   const open = async () => {
-    setDevices(await ipc.openBackup(file, passphrase));
+    setOpened(await ipc.openBackup(file, passphrase));
     setPassphrase("");
   };
   const use = () => {
-    if (devices === null) void ask(open);
+    if (opened === null) void ask(open);
     else void restore([...lost]);
   };
-  if (devices !== null) {
+  if (opened !== null) {
+    const { author, devices } = opened;
     return (
       <WayForm handle={handle} refused={null} onUse={use}>
         <p role="status">{t.devices.opened}</p>
+        <div className="key-card">
+          <Avatar pubkey={author.pubkey} size={40} />
+          <div className="grow">
+            <Name author={author} />
+            <p className="key-text">
+              {t.devices.holds(opened, daysSince(Date.parse(opened.made_at), Date.now()))}
+            </p>
+          </div>
+        </div>
         {devices.length === 0 ? null : (
           <fieldset>
             <legend className="setting-label">{t.devices.whichGone}</legend>
@@ -65,16 +78,27 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
                 </span>
               </label>
             ))}
+            <p className="help">{t.devices.stolen}</p>
           </fieldset>
         )}
-        <Button look="main" aria-busy={isBusy} onClick={use}>
-          {t.devices.bringBack}
-        </Button>
+        <div className="device-buttons">
+          <Button look="main" aria-busy={isBusy} onClick={use}>
+            {t.devices.bringBack(isolated(nameOf(author)))}
+          </Button>
+          <Button
+            onClick={() => {
+              setOpened(null);
+              setLost([]);
+            }}
+          >
+            {t.devices.chooseAnother}
+          </Button>
+        </div>
       </WayForm>
     );
   }
   return (
-    <WayForm handle={handle} refused={refused} onUse={use}>
+    <WayForm key="file" handle={handle} refused={refused} onUse={use}>
       <FileField
         purpose="read"
         label={t.devices.backupFile}
