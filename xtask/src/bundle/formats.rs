@@ -104,6 +104,7 @@ impl Maker<'_> {
              Priority: optional\n\
              Homepage: {HOMEPAGE}\n\
              Depends: {}\n\
+             Recommends: fonts-noto-color-emoji, fonts-noto-cjk\n\
              Description: Talk in topics without a server\n \
               Members of a topic find each other by its name, and keep all posts on their own\n \
               devices. The package has the program for terminals, kukuri, and the one with a\n \

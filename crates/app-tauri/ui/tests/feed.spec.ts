@@ -120,6 +120,17 @@ test("a slow machine shows the whole of an own post, however high it is", async 
   }
 });
 
+test("the emoji leave the typed text in sight", async ({ page }) => {
+  await open(page, "");
+  const field = page.locator(".timeline textarea");
+  await field.fill("tea for two");
+  await field.press("Control+e");
+  const picker = await page.locator(".emoji").boundingBox();
+  const text = await field.boundingBox();
+  if (picker === null || text === null) throw new Error("one of them is not shown");
+  expect(picker.y + picker.height).toBeLessThanOrEqual(text.y);
+});
+
 test("a tall composer leaves the last post in sight", async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 520 });
   await open(page, "");

@@ -233,7 +233,7 @@ export function Composer(props: ComposerProps) {
           <IconButton label={t.mention} onClick={beginMention}>
             <AtSign size={18} strokeWidth={1.75} />
           </IconButton>
-          <div className="anchor">
+          <div>
             <IconButton
               label={t.emoji}
               aria-haspopup="dialog"

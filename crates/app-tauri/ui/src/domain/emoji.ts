@@ -44,11 +44,13 @@ export function nameOfEmoji({ words }: Emoji, language: Language): string {
   return all.find((word) => isLatin(word) === (language === "en")) ?? words;
 }
 
-/** Those of which a word begins so. */
+/** Those of which a word begins so; those with the whole word first. */
 export function emojiFor(text: string): readonly Emoji[] {
   const wanted = folded(text).trim();
   if (wanted === "") return EMOJI;
-  return EMOJI.filter(({ words }) =>
-    words.split(" ").some((word) => folded(word).startsWith(wanted)),
+  const wordsOf = ({ words }: Emoji): string[] => words.split(" ").map(folded);
+  const rank = (emoji: Emoji): number => (wordsOf(emoji).includes(wanted) ? 0 : 1);
+  return EMOJI.filter((emoji) => wordsOf(emoji).some((word) => word.startsWith(wanted))).sort(
+    (a, b) => rank(a) - rank(b),
   );
 }

@@ -169,6 +169,8 @@ describe("the keyboard", () => {
     await user.keyboard("{Control>}e{/Control}");
     await user.keyboard("ありが{Enter}!");
     expect(composer()).toHaveValue("ok 🙏!");
+    await user.keyboard("{Control>}e{/Control}tea{Enter}");
+    expect(composer()).toHaveValue("ok 🙏!🍵");
   });
 
   it("goes through what was found, and to its place in the timeline", async () => {
