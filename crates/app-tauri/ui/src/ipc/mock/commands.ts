@@ -311,7 +311,8 @@ export function answersOf(world: World): Answers {
       const isAlone = world.topics.size === 0 || (name !== null && topic(name).neighbours === 0);
       if (world.isOffline || isAlone) return [];
       const roster = name === null ? undefined : world.rosters.get(name);
-      return roster === undefined ? [...PEERS] : peersIn(roster);
+      if (roster === undefined) return [...PEERS];
+      return world.topics.get(name ?? "")?.standing === "out" ? [] : peersIn(roster);
     },
     explain: ({ topic: name }) => {
       const isAlone = topic(name).neighbours === 0;

@@ -7,6 +7,7 @@ import { KEN, MINATO, PRIYA } from "../../ipc/mock/people";
 import { enter } from "../../ipc/mock/private";
 import { made } from "../../ipc/mock/posts";
 import type { CommandName } from "../../ipc/transport";
+import { useMembers } from "../../stores/members";
 import { useRoster } from "../../stores/roster";
 import { useTopics } from "../../stores/topics";
 import { composer, openApp, postWith, topics } from "../../testing/app";
@@ -308,7 +309,10 @@ it("a removed person reads on, and writes nothing", async () => {
   const { mock } = await openHomelab();
   const topic = mock.world.topics.get(NAME);
   if (topic === undefined) throw new Error("no topic");
-  mock.world.topics.set(NAME, { ...topic, standing: "out" });
+  const now = new Date().toISOString();
+  const devices = mock.world.rosters.get(NAME)?.members.flatMap((member) => member.devices) ?? [];
+  const in_step = devices.map(({ peer_id }) => ({ peer: peer_id, since: now, last: now }));
+  mock.world.topics.set(NAME, { ...topic, standing: "out", in_step });
   mock.tell({ topic: NAME, type: "standing", standing: "out" });
   await screen.findByText(
     "You are no longer a member. What you have read stays here.",
@@ -319,6 +323,12 @@ it("a removed person reads on, and writes nothing", async () => {
   expect(screen.queryByRole("textbox", { name: /Write to/ })).toBeNull();
   expect(screen.queryByRole("button", { name: "Invite somebody" })).toBeNull();
   expect(screen.queryByText(/Looking for people/)).toBeNull();
+  act(() => {
+    useMembers.getState().refresh();
+  });
+  await waitFor(() => {
+    expect(screen.getByText("Here now").closest("section")).not.toHaveTextContent("Mika");
+  });
 });
 
 it("no screen has a word of the protocol", async () => {

@@ -1,5 +1,6 @@
 // The members of a private topic with their devices, put together from what the stores hold.
 import { useMemo } from "react";
+import { isMember } from "../../domain/groups";
 import { presentOf, type Device, type Person } from "../../domain/presence";
 import { isolated, nameOf } from "../../domain/names";
 import type { Text } from "../../i18n";
@@ -15,11 +16,12 @@ export function usePersons(topic: TopicView): readonly Person[] {
   const peers = useMembers((store) => store.here);
   const isShown = useView((store) => store.topic === topic.name);
   const ownDevice = useApp(({ state }) => (state.stage === "ready" ? state.status.peer_id : ""));
-  return useMemo(
-    () =>
-      presentOf(roster?.members ?? [], isShown ? peers : [], topic.in_step, ownDevice, Date.now()),
-    [roster, peers, isShown, topic.in_step, ownDevice],
-  );
+  const isIn = isMember(topic);
+  return useMemo(() => {
+    // A removed device hears nothing more of the others.
+    const inStep = isIn ? topic.in_step : [];
+    return presentOf(roster?.members ?? [], isShown ? peers : [], inStep, ownDevice, Date.now());
+  }, [roster, peers, isShown, isIn, topic.in_step, ownDevice]);
 }
 
 /** What one device of a person is called. Devices have no names of their own. */
