@@ -662,7 +662,7 @@ export const en = {
   yourKeyHelp: "Others know you by it. Names can be the same; keys are not.",
   copyKey: "Copy key",
   mutedPeople: "Muted people",
-  mutedHelp: "You do not see their posts on this device. kukuri does not tell them.",
+  mutedHelp: "You do not see their posts on your devices. kukuri does not tell them.",
   mutedNone: "Nobody is muted.",
   unmute: "Unmute",
   keyringOs: "Your key is kept in the system keyring.",

@@ -10,7 +10,9 @@ const anyOf = (names: readonly string[]) =>
   names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} or ${names.at(-1) ?? ""}`;
 
 const allHaveKey = (all: number) =>
-  all === 1 ? "This device has the new key." : `All ${devices(all)} have the new key.`;
+  all === 1
+    ? "This device has the new key."
+    : `${all === 2 ? "Both devices" : `All ${devices(all)}`} have the new key.`;
 
 /** "on Tuesday, 18:20", "today, 18:20" */
 const when = ({ day, clock, isToday }: Moment) =>
