@@ -1,7 +1,7 @@
 // What every test starts with: matchers, a size for what scrolls, an empty storage.
 import { performance } from "node:perf_hooks";
 import "@testing-library/jest-dom/vitest";
-import { cleanup, configure } from "@testing-library/react";
+import { cleanup, configure, prettyDOM } from "@testing-library/react";
 import { afterEach, beforeEach } from "vitest";
 import { loadLanguage } from "../i18n/catalogues";
 
@@ -10,8 +10,26 @@ await loadLanguage("ja");
 const VIEW = { width: 800, height: 600 };
 const ROW_HEIGHT = 60;
 
-// How long a test waits for what must come, on a busy machine too.
-configure({ asyncUtilTimeout: 20_000 });
+configure({
+  // How long a test waits for what must come, on a busy machine too.
+  asyncUtilTimeout: 20_000,
+  // The default prints the page for each look of a wait. `afterEach` prints it once, for a failure.
+  getElementError: (message) => new Error(message ?? ""),
+});
+
+/**
+ * The tests load no style sheet, so an element's style follows from its tag and a few attributes. jsdom
+ * would match all its default rules again for each element of each query.
+ */
+const computeStyle = window.getComputedStyle.bind(window);
+const styles = new Map<string, CSSStyleDeclaration>();
+window.getComputedStyle = (element: Element): CSSStyleDeclaration => {
+  const attributes = ["type", "hidden", "open", "style"].map((name) => element.getAttribute(name));
+  const key = JSON.stringify([element.tagName, ...attributes]);
+  const style = styles.get(key) ?? computeStyle(element.cloneNode(false) as Element);
+  styles.set(key, style);
+  return style;
+};
 
 /** What scrolls and holds only the rows that are near the screen. */
 const isScroller = (element: Element) =>
@@ -91,6 +109,7 @@ beforeEach(() => {
   localStorage.clear();
 });
 
-afterEach(() => {
+afterEach(({ task }) => {
+  if (task.result?.state === "fail") console.error(prettyDOM(document.body));
   cleanup();
 });

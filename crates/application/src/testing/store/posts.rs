@@ -357,7 +357,10 @@ impl State {
     }
 
     pub(super) fn profile_in(&self, t: &Topic, author: AuthorId) -> Option<StoredProfile> {
-        let told = t.rows.values().filter(|row| row.event.author() == author);
+        // The kind first: every post asks for its author's name.
+        let is_profile = |row: &&Row| row.event.as_nostr().kind == nostr::event::Kind::Metadata;
+        let told = t.rows.values().filter(is_profile);
+        let told = told.filter(|row| row.event.author() == author);
         let told = told.filter_map(|row| match row.event.meaning() {
             Meaning::Profile(profile) => Some((row.event.order(), profile)),
             _ => None,
