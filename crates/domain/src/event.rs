@@ -17,6 +17,8 @@ mod rules;
 mod topic_tag;
 mod verifier;
 
+use std::sync::Arc;
+
 use nostr::{
     event::Tag,
     key::PublicKey,
@@ -169,11 +171,14 @@ impl EventOrder {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "nostr::event::Event", into = "nostr::event::Event")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(as = "form::Nip01"))]
-pub struct SignedEvent(nostr::event::Event);
+pub struct SignedEvent(Arc<nostr::event::Event>, Millisecond);
 
-/// An event whose id and signature were checked.
+/// An event whose id and signature were checked. A clone of either state shares the texts.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct VerifiedEvent(nostr::event::Event);
+pub struct VerifiedEvent(Arc<nostr::event::Event>, Millisecond);
+
+/// The `ms` tag of an event, read once: every step of an event asks for its order.
+type Millisecond = u16;
 
 /// Why bytes or fields are no event within the limits.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
@@ -213,7 +218,7 @@ impl TryFrom<nostr::event::Event> for SignedEvent {
 
 impl From<SignedEvent> for nostr::event::Event {
     fn from(event: SignedEvent) -> Self {
-        event.0
+        Arc::unwrap_or_clone(event.0)
     }
 }
 
@@ -230,7 +235,8 @@ impl SignedEvent {
         if size > EVENT_BYTES_MAX {
             return Err(ShapeError::TooLarge(size));
         }
-        Ok(Self(event))
+        let ms = ms_of(&event);
+        Ok(Self(Arc::new(event), ms))
     }
 
     /// Reads the NIP-01 JSON form.
@@ -298,7 +304,7 @@ macro_rules! event_fields {
 
             /// The event's place in its topic.
             pub fn order(&self) -> EventOrder {
-                order_of(&self.0)
+                order_at(&self.0, self.1)
             }
 
             /// What it is to the sync set, by itself.
@@ -352,20 +358,24 @@ event_fields!(VerifiedEvent);
 impl VerifiedEvent {
     /// The same event, to be sent on.
     pub fn into_signed(self) -> SignedEvent {
-        SignedEvent(self.0)
+        SignedEvent(self.0, self.1)
     }
 }
 
 fn order_of(event: &nostr::event::Event) -> EventOrder {
+    order_at(event, ms_of(event))
+}
+
+fn order_at(event: &nostr::event::Event, ms: Millisecond) -> EventOrder {
     EventOrder {
         created_at: event.created_at.as_secs(),
-        ms: ms_of(event),
+        ms,
         id: EventId(*event.id.as_bytes()),
     }
 }
 
 /// The first well-formed `ms` tag counts; without one the event is at the start of its second.
-fn ms_of(event: &nostr::event::Event) -> u16 {
+fn ms_of(event: &nostr::event::Event) -> Millisecond {
     event
         .tags
         .iter()

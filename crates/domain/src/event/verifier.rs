@@ -38,7 +38,7 @@ impl Verifier {
         let is_genuine = Signature::from_slice(event.0.sig.as_bytes())
             .and_then(|sig| CONTEXT.verify_schnorr(&sig, event.0.id.as_bytes(), &key));
         match is_genuine {
-            Ok(()) => Ok(VerifiedEvent(event.0)),
+            Ok(()) => Ok(VerifiedEvent(event.0, event.1)),
             Err(_) => Err(VerifyError::Signature),
         }
     }
