@@ -1,7 +1,7 @@
 //! The simulator itself: a seed repeats its run, good code keeps the rules, and what is left out
 //! of the product on purpose is noticed.
 
-use kukuri_sim::{Plan, Report, Sabotage, World};
+use kukuri_sim::{Plan, Report, Sabotage, World, many};
 
 fn run(seed: u64, sabotage: Option<Sabotage>) -> Result<Report, String> {
     let outcome = World::new(Plan::of_seed(seed, None), sabotage).run();
@@ -85,4 +85,17 @@ fn a_calm_day_loses_nothing_and_needs_no_comparing() {
         "gossip alone brings everything: {slowest} us"
     );
     assert!(report.mean_hops() > 0.5 && report.redundancy() > 0.0);
+}
+
+#[test]
+#[ignore = "takes many minutes without optimisation: cargo xtask test sim"]
+fn a_thousand_plans_keep_every_rule() {
+    let outcomes = many::run(1..1_001, None, None, |_| {});
+    assert_eq!(outcomes.len(), 1_000);
+    let broken = outcomes.into_iter().filter_map(Result::err);
+    let broken: Vec<String> = broken.map(|rule| rule.to_string()).collect();
+    assert!(
+        broken.is_empty(),
+        "repeat one with cargo xtask sim --seed N --story: {broken:#?}"
+    );
 }

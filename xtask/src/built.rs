@@ -7,6 +7,7 @@ use std::process::Command;
 use anyhow::{Context as _, bail, ensure};
 use serde_json::Value;
 
+use crate::groups::Turn;
 use crate::workspace::{self, Workspace};
 use crate::{desktop, wrapper};
 
@@ -15,6 +16,11 @@ pub const COUNTERS: &str = "LLVM_PROFILE_FILE";
 
 /// The file for counters that nobody reads.
 pub const NOWHERE: &str = "/dev/null";
+
+/// Unless the user says otherwise, the build keeps nothing for a next one and has no debug information. A
+/// panic names its line all the same.
+const QUICK_BUILD: [(&str, &str); 2] =
+    [("CARGO_INCREMENTAL", "0"), ("CARGO_PROFILE_DEV_DEBUG", "0")];
 
 /// Packages that are built together. Cargo would give the dependencies of any other choice other features, and
 /// build them again.
@@ -54,16 +60,29 @@ pub struct Executable {
 ///
 /// When the wrapper cannot be installed.
 pub fn cargo(workspace: &Workspace, args: &[&str], packages: Packages) -> anyhow::Result<Command> {
-    let mut command = workspace.cargo();
+    let mut command = without_wrapper(workspace, args, packages);
     command.env("RUSTC_WORKSPACE_WRAPPER", wrapper::install(workspace)?);
-    command.env(COUNTERS, NOWHERE).args(args);
+    command.env(COUNTERS, NOWHERE);
+    Ok(command)
+}
+
+/// A command of cargo that shares the dependencies of that build, and compiles our crates without linters and
+/// coverage counters.
+pub fn without_wrapper(workspace: &Workspace, args: &[&str], packages: Packages) -> Command {
+    let mut command = workspace.cargo();
+    command.args(args);
+    for (key, value) in QUICK_BUILD {
+        if std::env::var_os(key).is_none() {
+            command.env(key, value);
+        }
+    }
     match packages {
         Packages::Product => command
             .args(["--workspace", "--exclude", "xtask"])
             .args(desktop::unless_buildable(workspace)),
         Packages::Xtask => command.args(["--package", "xtask"]),
     };
-    Ok(command)
+    command
 }
 
 /// Builds everything, and fails if this linter warned.
@@ -73,7 +92,8 @@ pub fn cargo(workspace: &Workspace, args: &[&str], packages: Packages) -> anyhow
 /// When cargo fails, or there is a warning.
 pub fn deny_warnings(workspace: &Workspace, linter: Linter) -> anyhow::Result<()> {
     for packages in [Packages::Product, Packages::Xtask] {
-        workspace::run(cargo(workspace, &["test", "--no-run"], packages)?)?;
+        let build = cargo(workspace, &["test", "--no-run"], packages)?;
+        workspace::run(workspace::yielding(&build, Turn::Build.niceness()))?;
         // Cargo repeats the warnings of crates that it need not build again.
         let again = cargo(workspace, &["test", "--no-run", "--quiet"], packages)?;
         let found = warnings(again, linter)?;

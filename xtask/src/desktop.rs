@@ -62,7 +62,7 @@ fn why_not_buildable(workspace: &Workspace) -> Option<String> {
         return Some(format!("{}: {why}", WEBKITGTK.name));
     }
     let page = workspace.root().join(UI).join("dist/index.html");
-    (!page.exists()).then(|| "its front end is not built: cargo xtask test ui".to_owned())
+    (!page.exists()).then(|| "its front end is not built: cargo xtask test ui-build".to_owned())
 }
 
 /// Installs the libraries of the front end as they are locked, unless they are there already.

@@ -4,6 +4,7 @@
 //! their names alone (see CONTRIBUTING.md); no list of tests is kept.
 
 use std::ffi::OsString;
+use std::process::Command;
 
 use anyhow::bail;
 use clap::builder::PossibleValuesParser;
@@ -38,16 +39,37 @@ pub struct Group {
     pub run: fn(&Workspace) -> anyhow::Result<()>,
 }
 
-/// When a group runs.
+/// When a group runs. The groups of one turn run one after another, in the order of the table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Turn {
-    /// One after another, in the order of the table.
-    InOrder,
-    /// Beside those, on the processor time that they leave while they wait. Such a group must not
-    /// need the shared build, whose lock would hold up the others, and must have no time limit.
+    /// Before all others.
+    First,
+    /// Compiles the shared build.
+    Build,
+    /// Beside the build, which yields to it.
+    BesideBuild,
+    /// After the build. Such a group keeps all cores busy.
+    Tests,
+    /// After those. Such a group mostly waits for the programs that it starts.
+    System,
+    /// Beside `System`, to which it yields. Its time limits must be generous.
+    BesideSystem,
+    /// Beside `Tests` and `System`, on the processor time that they leave. Such a group must have no
+    /// time limit, and must not hold the lock of the shared build for long.
     Background,
     /// After all others, because it needs an idle machine.
     Last,
+}
+
+impl Turn {
+    /// How much its programs yield to others, as `nice` takes it.
+    pub fn niceness(self) -> &'static str {
+        match self {
+            Self::Build | Self::BesideSystem => "5",
+            Self::Background => "19",
+            Self::First | Self::BesideBuild | Self::Tests | Self::System | Self::Last => "0",
+        }
+    }
 }
 
 /// All groups, cheap ones first.
@@ -56,14 +78,14 @@ pub const GROUPS: &[Group] = &[
         name: "fmt",
         about: "the code is formatted",
         needs: &[RUSTFMT],
-        turn: Turn::InOrder,
+        turn: Turn::First,
         run: |workspace| cargo(workspace, &["fmt", "--all", "--check"]),
     },
     Group {
         name: "layers",
         about: "no crate knows a crate that it must not know",
         needs: &[],
-        turn: Turn::InOrder,
+        turn: Turn::First,
         run: |workspace| layers::check(&workspace.metadata()?),
     },
     Group {
@@ -79,10 +101,17 @@ pub const GROUPS: &[Group] = &[
         },
     },
     Group {
-        name: "ui",
-        about: "the front end of the desktop app: types, lint, tests, build",
+        name: "ui-build",
+        about: "the front end of the desktop app has no type error, and builds",
         needs: &[NODE],
-        turn: Turn::InOrder,
+        turn: Turn::First,
+        run: desktop::build_front_end,
+    },
+    Group {
+        name: "ui",
+        about: "the front end of the desktop app: lint and tests",
+        needs: &[NODE],
+        turn: Turn::BesideBuild,
         run: |workspace| {
             desktop::build_front_end(workspace)?;
             desktop::npm(workspace, &["run", "lint"])?;
@@ -94,7 +123,7 @@ pub const GROUPS: &[Group] = &[
         about: "every screen of the front end looks as its reference picture, and the timeline stays \
                 where it should",
         needs: &[NODE, CHROMIUM, CJK_FONTS],
-        turn: Turn::InOrder,
+        turn: Turn::BesideBuild,
         run: |workspace| {
             desktop::install_libraries(workspace)?;
             desktop::npm(workspace, &["run", "pictures"])
@@ -104,14 +133,14 @@ pub const GROUPS: &[Group] = &[
         name: "clippy",
         about: "no compiler or clippy warning anywhere",
         needs: &[CLIPPY, C_COMPILER],
-        turn: Turn::InOrder,
+        turn: Turn::Build,
         run: |workspace| built::deny_warnings(workspace, Linter::Clippy),
     },
     Group {
         name: "doc",
         about: "the documentation builds without a warning",
         needs: &[C_COMPILER],
-        turn: Turn::InOrder,
+        turn: Turn::Build,
         run: |workspace| built::deny_warnings(workspace, Linter::Rustdoc),
     },
     Group {
@@ -119,7 +148,7 @@ pub const GROUPS: &[Group] = &[
         about: "every test that an ordinary user can run; they reach four lines in five of \
                 domain, application and infra",
         needs: &[C_COMPILER],
-        turn: Turn::InOrder,
+        turn: Turn::Tests,
         run: |workspace| {
             workspace::run(built::cargo(workspace, &["test"], Packages::Xtask)?)?;
             match coverage::run(workspace, Some(coverage::REQUIRED_PERCENT))? {
@@ -132,7 +161,7 @@ pub const GROUPS: &[Group] = &[
         name: "doctests",
         about: "the examples in the documentation run",
         needs: &[C_COMPILER],
-        turn: Turn::InOrder,
+        turn: Turn::Tests,
         run: |workspace| {
             workspace::run(built::cargo(
                 workspace,
@@ -159,7 +188,7 @@ pub const GROUPS: &[Group] = &[
         name: "parsers",
         about: "each parser survives 100,000 arbitrary inputs",
         needs: &[C_COMPILER],
-        turn: Turn::InOrder,
+        turn: Turn::Background,
         run: |workspace| {
             tests(
                 workspace,
@@ -169,11 +198,21 @@ pub const GROUPS: &[Group] = &[
         },
     },
     Group {
+        name: "sim-build",
+        about: "the simulator builds with optimisation",
+        needs: &[C_COMPILER],
+        turn: Turn::Build,
+        run: |workspace| {
+            let build = simulation(workspace, &["--no-run"]);
+            workspace::run(workspace::yielding(&build, Turn::Build.niceness()))
+        },
+    },
+    Group {
         name: "sim",
         about: "1,000 simulated swarms with loss, cuts and kills end with everything everywhere",
         needs: &[C_COMPILER],
         turn: Turn::Background,
-        run: |workspace| workspace::run(workspace.simulator(&[])),
+        run: |workspace| workspace::run(simulation(workspace, &["--", "--ignored"])),
     },
     Group {
         name: "netns",
@@ -181,7 +220,7 @@ pub const GROUPS: &[Group] = &[
         needs: &[
             C_COMPILER, IPROUTE2, IPTABLES, NETNS, PIP, LIBTORRENT, FAKETIME, STRACE,
         ],
-        turn: Turn::InOrder,
+        turn: Turn::System,
         run: |workspace| tests(workspace, &Selection::Marked("netns"), &[]),
     },
     Group {
@@ -190,28 +229,28 @@ pub const GROUPS: &[Group] = &[
         needs: &[
             C_COMPILER, IPROUTE2, IPTABLES, NETNS, PIP, LIBTORRENT, FAKETIME, IROH_RELAY,
         ],
-        turn: Turn::InOrder,
+        turn: Turn::System,
         run: |workspace| tests(workspace, &Selection::Marked("lab"), &[]),
     },
     Group {
         name: "trace",
         about: "what reaches the disk and the sockets, as seen by strace",
         needs: &[C_COMPILER, STRACE],
-        turn: Turn::InOrder,
+        turn: Turn::System,
         run: |workspace| tests(workspace, &Selection::Marked("strace"), &[]),
     },
     Group {
         name: "keyring",
         about: "the keys in a real gnome-keyring",
         needs: &[C_COMPILER, DBUS, GNOME_KEYRING],
-        turn: Turn::InOrder,
+        turn: Turn::BesideSystem,
         run: |workspace| tests(workspace, &Selection::Marked("keyring"), &[]),
     },
     Group {
         name: "monitoring",
         about: "Prometheus reads real nodes, and has an answer to each query of the dashboard",
         needs: &[C_COMPILER, PROMETHEUS],
-        turn: Turn::InOrder,
+        turn: Turn::BesideSystem,
         run: |workspace| tests(workspace, &Selection::Marked("prometheus"), &[]),
     },
     Group {
@@ -226,7 +265,7 @@ pub const GROUPS: &[Group] = &[
             IPTABLES,
             NETNS,
         ],
-        turn: Turn::InOrder,
+        turn: Turn::BesideSystem,
         run: compose::run,
     },
     Group {
@@ -235,7 +274,7 @@ pub const GROUPS: &[Group] = &[
         needs: &[
             C_COMPILER, NODE, WEBKITGTK, WEBDRIVER, XDOTOOL, XVFB, CJK_FONTS, DBUS,
         ],
-        turn: Turn::InOrder,
+        turn: Turn::System,
         run: |workspace| {
             desktop::build_front_end(workspace)?;
             tests(workspace, &Selection::Marked("desktop"), &[])
@@ -254,7 +293,7 @@ pub const GROUPS: &[Group] = &[
             IPROUTE2,
             NETNS,
         ],
-        turn: Turn::InOrder,
+        turn: Turn::BesideSystem,
         run: bundle::trial::run,
     },
     Group {
@@ -358,6 +397,19 @@ fn tests(
     }
     command.envs(environment.iter().cloned());
     workspace::run(command)
+}
+
+/// `cargo test` of the simulated swarms. It optimises our crates, and takes the others from the shared build.
+fn simulation(workspace: &Workspace, args: &[&str]) -> Command {
+    let mut command =
+        built::without_wrapper(workspace, &["test", "--test=rules"], Packages::Product);
+    for package in ["kukuri-domain", "kukuri-application", "kukuri-sim"] {
+        for setting in ["opt-level=2", "debug-assertions=false"] {
+            command.arg(format!("--config=profile.dev.package.{package}.{setting}"));
+        }
+    }
+    command.args(args);
+    command
 }
 
 /// `cargo test` in the workspace that has the reference for the Pkarr relay.

@@ -63,38 +63,52 @@ pub fn test(workspace: &Workspace, only: &[String], skips: Skips) -> bool {
     report.good(skips)
 }
 
-/// Runs each group once, at its [`Turn`]. Background groups that have not begun when the others are
-/// done run in the foreground.
+/// Runs each group once, at its [`Turn`].
 fn schedule<T: Send>(
     groups: &[&'static Group],
     foreground: impl Fn(&'static Group) -> T,
     background: impl Fn(&'static Group) -> T + Sync,
 ) -> Vec<T> {
-    let at = |turn: Turn| {
-        groups
-            .iter()
-            .copied()
-            .filter(move |group| group.turn == turn)
+    let at = |turn: Turn| -> Vec<&'static Group> {
+        let groups = groups.iter().copied();
+        groups.filter(|group| group.turn == turn).collect()
     };
-    let taken = AtomicUsize::new(0);
-    let next = || at(Turn::Background).nth(taken.fetch_add(1, Ordering::Relaxed));
-    let mut outcomes = Vec::new();
-    thread::scope(|scope| {
-        let work = || Vec::from_iter(std::iter::from_fn(next).map(&background));
-        let worker = at(Turn::InOrder).next().map(|_| scope.spawn(work));
-        outcomes.extend(
-            at(Turn::InOrder)
-                .chain(std::iter::from_fn(next))
-                .map(&foreground),
-        );
-        if let Some(worker) = worker {
-            if !worker.is_finished() {
-                println!("\nwaiting for the group in the background");
+    let in_order = |turn: Turn| -> Vec<T> { at(turn).into_iter().map(&foreground).collect() };
+    // Runs `main`, and the groups of `turn` beside it. The foreground takes those that have not begun
+    // when `main` is done: all of them if it has no group.
+    let beside = |turn: Turn, main_turns: &[Turn], main: &dyn Fn() -> Vec<T>| -> Vec<T> {
+        let (waiting, taken) = (at(turn), AtomicUsize::new(0));
+        let next = || waiting.get(taken.fetch_add(1, Ordering::Relaxed)).copied();
+        let has_main = groups.iter().any(|group| main_turns.contains(&group.turn));
+        thread::scope(|scope| {
+            let work = || Vec::from_iter(std::iter::from_fn(next).map(&background));
+            let worker = (has_main && !waiting.is_empty()).then(|| scope.spawn(work));
+            let mut outcomes = main();
+            outcomes.extend(std::iter::from_fn(next).map(&foreground));
+            if let Some(worker) = worker {
+                if !worker.is_finished() {
+                    println!("\nwaiting for the group in the background");
+                }
+                outcomes.extend(worker.join().expect("a group fails without a panic"));
             }
-            outcomes.extend(worker.join().expect("a group fails without a panic"));
-        }
-    });
-    outcomes.extend(at(Turn::Last).map(foreground));
+            outcomes
+        })
+    };
+    let build = || in_order(Turn::Build);
+    let system = || in_order(Turn::System);
+    let tests = || {
+        let mut outcomes = in_order(Turn::Tests);
+        outcomes.extend(beside(Turn::BesideSystem, &[Turn::System], &system));
+        outcomes
+    };
+    let mut outcomes = in_order(Turn::First);
+    outcomes.extend(beside(Turn::BesideBuild, &[Turn::Build], &build));
+    outcomes.extend(beside(
+        Turn::Background,
+        &[Turn::Tests, Turn::System],
+        &tests,
+    ));
+    outcomes.extend(in_order(Turn::Last));
     outcomes
 }
 
@@ -146,7 +160,7 @@ fn run_in_foreground(workspace: &Workspace, group: &Group) -> Outcome {
     run_group(workspace, group, || (group.run)(workspace))
 }
 
-/// Runs the group in a process of the lowest priority, which prints into a file.
+/// Runs the group in a process with the priority of its turn, which prints into a file.
 fn run_in_background(workspace: &Workspace, group: &Group) -> Outcome {
     run_group(workspace, group, || {
         let log = workspace.target().join(format!("{}.log", group.name));
@@ -155,9 +169,9 @@ fn run_in_background(workspace: &Workspace, group: &Group) -> Outcome {
             group.name,
             log.display()
         );
-        let mut command = workspace.program("nice");
-        command.args(["-n", "19"]).arg(wrapper::this_program()?);
+        let mut command = workspace.program(wrapper::this_program()?);
         command.args(["test", group.name]);
+        let command = workspace::yielding(&command, group.turn.niceness());
         transcript::run(command, std::fs::File::create(log)?)
     })
 }
@@ -409,15 +423,17 @@ mod tests {
     }
 
     #[test]
-    fn a_background_group_runs_beside_the_others_and_ends_before_the_last() {
+    fn a_background_group_runs_beside_its_turn_and_ends_before_the_next() {
         let (begun, begins) = std::sync::mpsc::channel();
         let ran = schedule(
-            &groups(&["fmt", "sim", "sim-fidelity"]),
+            &groups(&["fmt", "ui", "clippy", "netns", "sim", "sim-fidelity"]),
             |group| {
-                if group.name == "fmt" {
-                    let beside = begins.recv_timeout(Duration::from_secs(60));
-                    assert_eq!(beside, Ok("sim"));
-                }
+                let expected = match group.name {
+                    "clippy" => "ui",
+                    "netns" => "sim",
+                    _ => return group.name,
+                };
+                assert_eq!(begins.recv_timeout(Duration::from_secs(60)), Ok(expected));
                 group.name
             },
             |group| {
@@ -425,7 +441,7 @@ mod tests {
                 group.name
             },
         );
-        assert_eq!(ran, ["fmt", "sim", "sim-fidelity"]);
+        assert_eq!(ran, ["fmt", "clippy", "ui", "netns", "sim", "sim-fidelity"]);
     }
 
     #[test]

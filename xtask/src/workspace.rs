@@ -124,6 +124,23 @@ pub fn become_command(mut command: Command) -> anyhow::Result<bool> {
     Ok(status.success())
 }
 
+/// The same command under `nice`.
+pub fn yielding(command: &Command, niceness: &str) -> Command {
+    let mut nice = Command::new("nice");
+    nice.args(["-n", niceness]).arg(command.get_program());
+    nice.args(command.get_args());
+    for (key, value) in command.get_envs() {
+        match value {
+            Some(value) => nice.env(key, value),
+            None => nice.env_remove(key),
+        };
+    }
+    if let Some(folder) = command.get_current_dir() {
+        nice.current_dir(folder);
+    }
+    nice
+}
+
 /// Prints the command and runs it with our own output; anything but success is an error. Where
 /// nobody watches, the error has the end of what it printed ([`transcript::Unsuccessful`]).
 pub fn run(mut command: Command) -> anyhow::Result<()> {
