@@ -337,7 +337,7 @@ const IDLE: Duration = Duration::from_millis(200);
 const UNINDEXED_SOON: u64 = 20_000;
 
 /// Such a pause. Longer than one between two groups of a flood, whose commits come first.
-const PAUSE: Duration = Duration::from_millis(20);
+const PAUSE: Duration = Duration::from_millis(50);
 
 /// From this many on, each group is followed by a batch of the index, whatever waits.
 const UNINDEXED_MAX: u64 = 200_000;

@@ -164,15 +164,11 @@ pub enum Input {
 }
 
 impl Input {
-    /// Checks the events of an [`Effect::Verify`]. It takes about 50 µs for each, so a driver
+    /// Checks the events of an [`Effect::Verify`]. It takes up to 50 µs for each, so a driver
     /// with other work does it on a thread of its own.
     pub fn checked(verify: VerifyToken, events: Vec<SignedEvent>, verifier: &Verifier) -> Self {
         let all = events.len();
-        // The forged ones are counted by what is left; which of the checks failed does not matter.
-        let genuine: Vec<VerifiedEvent> = events
-            .into_iter()
-            .filter_map(|event| verifier.verify(event).ok())
-            .collect();
+        let genuine = verifier.genuine(events);
         Self::Verified {
             verify,
             forged: all - genuine.len(),

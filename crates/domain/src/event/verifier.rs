@@ -5,17 +5,24 @@
 //! never that an event was genuine.
 
 use std::{
-    collections::HashMap,
+    collections::{HashMap, HashSet},
     sync::{LazyLock, Mutex, PoisonError},
 };
 
 use secp256k1::{Secp256k1, VerifyOnly, XOnlyPublicKey, schnorr::Signature};
 
-use super::{AuthorId, SignedEvent, VerifiedEvent, VerifyError};
+use super::{
+    AuthorId, SignedEvent, VerifiedEvent, VerifyError,
+    batch::{self, Claim},
+};
 
 /// Keys that are remembered; when there are more, all are forgotten and the active authors' soon
 /// come back. With their places in the table some 200 kB.
 const KEYS_MAX: usize = 1_024;
+
+/// A batch is faster than single checks from this many events on, with so many for each author.
+const BATCH_EVENTS_MIN: usize = 32;
+const BATCH_EVENTS_PER_AUTHOR_MIN: usize = 2;
 
 static CONTEXT: LazyLock<Secp256k1<VerifyOnly>> = LazyLock::new(Secp256k1::verification_only);
 
@@ -43,6 +50,17 @@ impl Verifier {
         }
     }
 
+    /// The events that [`verify`](Self::verify) accepts, in their order.
+    pub fn genuine(&self, events: Vec<SignedEvent>) -> Vec<VerifiedEvent> {
+        if is_worth_a_batch(&events) && are_genuine(&events) {
+            let verified = |event: SignedEvent| VerifiedEvent(event.0, event.1);
+            return events.into_iter().map(verified).collect();
+        }
+        // Which check failed does not matter to the caller.
+        let checked = events.into_iter().map(|event| self.verify(event));
+        checked.filter_map(Result::ok).collect()
+    }
+
     /// `None` when the bytes are no point of the curve, and so nobody's key.
     fn key(&self, author: AuthorId) -> Option<XOnlyPublicKey> {
         let keys = || self.keys.lock().unwrap_or_else(PoisonError::into_inner);
@@ -60,12 +78,30 @@ impl Verifier {
     }
 }
 
+fn is_worth_a_batch(events: &[SignedEvent]) -> bool {
+    let authors = || HashSet::<AuthorId>::from_iter(events.iter().map(SignedEvent::author)).len();
+    events.len() >= BATCH_EVENTS_MIN && events.len() >= BATCH_EVENTS_PER_AUTHOR_MIN * authors()
+}
+
+/// Whether all ids and all signatures are right.
+fn are_genuine(events: &[SignedEvent]) -> bool {
+    let claim = |event: &SignedEvent| {
+        let &[r, s] = event.0.sig.as_bytes().as_chunks().0 else {
+            return None;
+        };
+        let (key, message) = (event.author().0, event.id().0);
+        event.0.verify_id().then_some(Claim { key, message, r, s })
+    };
+    let claims: Option<Vec<Claim>> = events.iter().map(claim).collect();
+    claims.is_some_and(|claims| batch::are_valid(&claims))
+}
+
 #[cfg(test)]
 mod tests {
     use nostr::{event::SignEvent as _, key::Keys};
 
     use super::*;
-    use crate::{event::Draft, time::UnixMs};
+    use crate::{event::Draft, time::UnixMs, wire::WireEvent};
 
     fn post(author: &Keys, text: &str) -> SignedEvent {
         let topic = "cats".parse().expect("a name");
@@ -90,6 +126,33 @@ mod tests {
         changed.content = "ho".to_owned();
         let changed = changed.into_signed().expect("shaped like one");
         assert_eq!(verifier.verify(changed), Err(VerifyError::Id));
+    }
+
+    #[test]
+    fn a_batch_accepts_what_single_checks_accept() {
+        let verifier = Verifier::default();
+        let authors = [Keys::generate(), Keys::generate(), Keys::generate()];
+        let history = (0..BATCH_EVENTS_MIN).map(|n| post(&authors[n % 3], &n.to_string()));
+        let history: Vec<SignedEvent> = history.collect();
+        assert!(is_worth_a_batch(&history) && are_genuine(&history));
+        let genuine = |events: Vec<SignedEvent>| -> Vec<SignedEvent> {
+            let genuine = verifier.genuine(events).into_iter();
+            genuine.map(VerifiedEvent::into_signed).collect()
+        };
+        assert_eq!(genuine(history.clone()), history);
+        let forgeries: [fn(&mut WireEvent); 4] = [
+            |event| event.content.push('!'),
+            |event| event.sig_r[31] ^= 1,
+            |event| event.sig_s[31] ^= 1,
+            |event| event.author = AuthorId([0xff; 32]),
+        ];
+        for (place, forge) in forgeries.into_iter().enumerate() {
+            let mut events = history.clone();
+            let mut forged = events[place * 10].to_wire();
+            forge(&mut forged);
+            events.insert(place * 10, forged.into_signed().expect("shaped like one"));
+            assert_eq!(genuine(events), history, "forgery {place}");
+        }
     }
 
     #[test]
