@@ -61,6 +61,9 @@ const OUTBOX_CAPACITY: usize = 1_024;
 /// Tasks of one topic; beyond that, messages wait in the network's channel.
 const TASKS_MAX: usize = 256;
 
+/// Events of the network that one turn of the loop takes. Commands and ended tasks wait for so many.
+const NETWORK_EVENTS_PER_TURN: usize = 16;
+
 /// Events that are checked among other tasks: a thread for so few takes longer to wake than they
 /// take.
 const VERIFY_HERE_EVENTS: usize = 2;
@@ -247,7 +250,7 @@ impl Actor {
                 }
                 Some(done) = self.tasks.join_next() => self.on_done(done),
                 event = self.link.events.recv(), if has_room && !self.is_rejoining => match event {
-                    Some(event) => self.on_network(event),
+                    Some(event) => self.on_network_events(event),
                     None => break,
                 },
                 Ok(()) = self.horizon.changed() => self.tell_horizon(),
@@ -328,6 +331,21 @@ impl Actor {
                     tracing::debug!("members are looked for at the usual time");
                 }
             }
+        }
+    }
+
+    /// Takes some waiting events along: a turn of the loop costs as much as a duplicate does.
+    fn on_network_events(&mut self, first: NetworkEvent) {
+        self.on_network(first);
+        for _ in 1..NETWORK_EVENTS_PER_TURN {
+            if self.tasks.len() >= TASKS_MAX || self.is_rejoining {
+                break;
+            }
+            // The next turn notices a link that has ended.
+            let Ok(event) = self.link.events.try_recv() else {
+                break;
+            };
+            self.on_network(event);
         }
     }
 
