@@ -80,7 +80,7 @@ async fn desktop_a_backup_brings_everything_back() -> anyhow::Result<()> {
         .wait_for_text("Nothing was changed on this device yet")
         .await?;
     window.wait_for_text("1 post. Made today.").await?;
-    window.click("Restore Mika").await?;
+    window.click("Restore \u{2068}Mika\u{2069}").await?;
     window.find("nav bdi[title='lobby']").await?.click().await?;
     window.wait_for_text("kept for ever").await?;
     window.wait_for_text("Mika").await?;
