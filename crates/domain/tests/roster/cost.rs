@@ -1,8 +1,9 @@
-//! What a long log costs. Each time is the best of several, because other programs run, too.
+//! What a long log costs. The times are processor time and the best of several: other programs run, too.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kukuri_domain::roster::{Act, Log, Statement};
+use rustix::time::{ClockId, clock_gettime};
 
 use crate::topic::{Founded, epoch, founded, invite};
 
@@ -14,11 +15,15 @@ const EVALUATED_IN: Duration = Duration::from_millis(match cfg!(debug_assertions
     false => 20,
 });
 
+fn processor_time() -> Duration {
+    Duration::try_from(clock_gettime(ClockId::ThreadCPUTime)).expect("it is not negative")
+}
+
 fn best<T>(measured: impl Fn() -> T) -> Duration {
     let times = (0..5).map(|_| {
-        let start = Instant::now();
+        let start = processor_time();
         let result = measured();
-        let time = start.elapsed();
+        let time = processor_time() - start;
         drop(result);
         time
     });
