@@ -66,4 +66,17 @@ fn main() {
         println!("cargo::error={error:#}");
         std::process::exit(1);
     }
+    // A failure costs one more build, and nothing else.
+    let _ = backdate(Path::new("permissions"));
+}
+
+/// Tauri writes these files and has cargo watch them, so cargo would build the app again the next time.
+fn backdate(path: &Path) -> std::io::Result<()> {
+    if path.is_dir() {
+        for entry in path.read_dir()? {
+            backdate(&entry?.path())?;
+        }
+    }
+    let modified = std::fs::metadata("build.rs")?.modified()?;
+    std::fs::File::open(path)?.set_modified(modified)
 }
