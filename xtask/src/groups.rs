@@ -54,10 +54,10 @@ pub enum Turn {
     System,
     /// Beside `System`, to which it yields. Its time limits must be generous.
     BesideSystem,
-    /// Beside `Tests` and `System`, on the processor time that they leave. Such a group must have no
-    /// time limit, and must not hold the lock of the shared build for long.
+    /// Beside all turns after the first, on the processor time that they leave. Such a group must have
+    /// no time limit, and must not hold the lock of the shared build for long.
     Background,
-    /// After all others, because it needs an idle machine.
+    /// After all others, with only the background beside it, because it measures times.
     Last,
 }
 

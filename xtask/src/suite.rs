@@ -96,19 +96,16 @@ fn schedule<T: Send>(
     };
     let build = || in_order(Turn::Build);
     let system = || in_order(Turn::System);
-    let tests = || {
-        let mut outcomes = in_order(Turn::Tests);
+    let others = || {
+        let mut outcomes = beside(Turn::BesideBuild, &[Turn::Build], &build);
+        outcomes.extend(in_order(Turn::Tests));
         outcomes.extend(beside(Turn::BesideSystem, &[Turn::System], &system));
+        outcomes.extend(in_order(Turn::Last));
         outcomes
     };
     let mut outcomes = in_order(Turn::First);
-    outcomes.extend(beside(Turn::BesideBuild, &[Turn::Build], &build));
-    outcomes.extend(beside(
-        Turn::Background,
-        &[Turn::Tests, Turn::System],
-        &tests,
-    ));
-    outcomes.extend(in_order(Turn::Last));
+    let long_turns = [Turn::Build, Turn::Tests, Turn::System, Turn::Last];
+    outcomes.extend(beside(Turn::Background, &long_turns, &others));
     outcomes
 }
 
@@ -423,25 +420,48 @@ mod tests {
     }
 
     #[test]
-    fn a_background_group_runs_beside_its_turn_and_ends_before_the_next() {
-        let (begun, begins) = std::sync::mpsc::channel();
-        let ran = schedule(
-            &groups(&["fmt", "ui", "clippy", "netns", "sim", "sim-fidelity"]),
-            |group| {
-                let expected = match group.name {
-                    "clippy" => "ui",
-                    "netns" => "sim",
-                    _ => return group.name,
-                };
-                assert_eq!(begins.recv_timeout(Duration::from_secs(60)), Ok(expected));
-                group.name
-            },
-            |group| {
-                begun.send(group.name).expect("the test listens");
-                group.name
-            },
+    fn a_group_runs_beside_its_turn() {
+        for (main, beside) in [("clippy", "ui"), ("netns", "keyring"), ("netns", "sim")] {
+            let (begun, begins) = std::sync::mpsc::channel();
+            let ran = schedule(
+                &groups(&["fmt", main, beside]),
+                |group| {
+                    if group.name == main {
+                        assert_eq!(begins.recv_timeout(Duration::from_secs(60)), Ok(beside));
+                    }
+                    group.name
+                },
+                |group| {
+                    begun.send(group.name).expect("the test listens");
+                    group.name
+                },
+            );
+            assert_eq!(ran, ["fmt", main, beside]);
+        }
+    }
+
+    #[test]
+    fn a_group_beside_a_turn_ends_before_the_next_turn() {
+        let names = [
+            "ui",
+            "clippy",
+            "doctests",
+            "netns",
+            "keyring",
+            "sim-fidelity",
+        ];
+        let ran = schedule(&groups(&names), |group| group.name, |group| group.name);
+        assert_eq!(
+            ran,
+            [
+                "clippy",
+                "ui",
+                "doctests",
+                "netns",
+                "keyring",
+                "sim-fidelity"
+            ]
         );
-        assert_eq!(ran, ["fmt", "clippy", "ui", "netns", "sim", "sim-fidelity"]);
     }
 
     #[test]
