@@ -113,6 +113,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
               handle={form}
               onDone={() => {
                 setWay("imported");
+                document.getElementById("first-name")?.focus();
               }}
             />
           ) : null}

@@ -74,6 +74,7 @@ describe("first start", () => {
     await user.clear(screen.getByLabelText("Its passphrase"));
     await user.type(screen.getByLabelText("Its passphrase"), "correct horse{Enter}");
     expect(await screen.findByText("Is this you?")).toBeVisible();
+    expect(screen.getByRole("textbox", { name: /people call you/ })).toHaveFocus();
     expect(screen.queryByLabelText("Secret key, nsec or ncryptsec")).toBeNull();
     expect(mock.calls.some((call) => call.name === "finish_first_start")).toBe(false);
   });
