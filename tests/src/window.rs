@@ -9,6 +9,7 @@ use std::{
     os::unix::fs::PermissionsExt as _,
     path::{Path, PathBuf},
     process::Stdio,
+    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -151,7 +152,8 @@ impl Screen {
 /// A profile for an app or a terminal: a folder with a configuration that keeps to this machine.
 #[derive(Debug)]
 pub struct AppProfile {
-    folder: TempDir,
+    /// Each app that runs in it keeps it, too.
+    folder: Arc<TempDir>,
     env: Vec<(&'static str, String)>,
 }
 
@@ -165,7 +167,7 @@ impl AppProfile {
             .prefix("kukuri-desktop-")
             .tempdir()?;
         let profile = Self {
-            folder,
+            folder: Arc::new(folder),
             env: Vec::new(),
         };
         let config = format!(
@@ -259,6 +261,7 @@ pub struct Window {
     driver: Child,
     client: Client,
     app: u32,
+    _profile: Arc<TempDir>,
 }
 
 impl Window {
@@ -319,6 +322,7 @@ impl Window {
             driver,
             client,
             app,
+            _profile: profile.folder.clone(),
         })
     }
 
@@ -539,6 +543,7 @@ pub struct UndrivenApp<'a> {
     screen: &'a Screen,
     app: Child,
     process: u32,
+    _profile: Arc<TempDir>,
 }
 
 impl<'a> UndrivenApp<'a> {
@@ -561,6 +566,7 @@ impl<'a> UndrivenApp<'a> {
             screen,
             app,
             process,
+            _profile: profile.folder.clone(),
         };
         let search = process.to_string();
         let search = ["search", "--sync", "--onlyvisible", "--pid", &search];
