@@ -89,6 +89,10 @@ impl Machine {
         let mut states = monitor.interface_state();
         let mut last = states.get();
         let mut changed_at = None;
+        // The monitor does not report what changed before it started.
+        if let Some(mdns) = &self.mdns {
+            mdns.look();
+        }
         loop {
             let settled_at = changed_at.map(|at| at + SETTLED_AFTER);
             tokio::select! {

@@ -29,7 +29,7 @@ use crate::{
     address::peer_id, copies::Copies, known::KnownAddresses, tasks::Tasks, topics::Topics,
 };
 
-pub(crate) use interfaces::{Lane, MDNS_PORT, Way, places};
+pub(crate) use interfaces::{Lane, MDNS_PORT, Way, interfaces};
 pub use source::MdnsSource;
 use table::LanTable;
 

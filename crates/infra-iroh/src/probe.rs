@@ -21,7 +21,7 @@ use tokio::{
 
 use crate::{
     dht::resolve,
-    mdns::{Lane, MDNS_PORT, Way, places},
+    mdns::{Lane, MDNS_PORT, Way, interfaces},
 };
 
 pub use udp::{UdpPlace, udp};
@@ -44,7 +44,7 @@ const PROBE: &[u8; 16] = b"kukuri multicast";
 /// Why no interface carries multicast.
 pub async fn multicast(limit: Duration) -> Result<Duration, Reason> {
     let started = Instant::now();
-    let places = places().await;
+    let places = interfaces().await.places;
     let mut attempts = JoinSet::new();
     for place in places.iter().filter(|place| !place.is_loopback) {
         for way in &place.ways {
@@ -55,10 +55,6 @@ pub async fn multicast(limit: Duration) -> Result<Duration, Reason> {
     while let Some(attempt) = attempts.join_next().await {
         match attempt {
             Ok(Ok(())) => return Ok(started.elapsed()),
-            // An interface whose address is not ready yet says least about the network.
-            Ok(Err(error))
-                if error.kind() == io::ErrorKind::AddrNotAvailable
-                    && last != Reason::NoInterface => {}
             Ok(Err(error)) => last = Reason::other(error),
             Err(panic) => last = Reason::other(panic),
         }
@@ -98,7 +94,7 @@ pub async fn usual_address() -> Option<IpAddr> {
     match address_of_default_route().await {
         Ok(address) => Some(address),
         Err(_) => {
-            let places = places().await;
+            let places = interfaces().await.places;
             let others = places.iter().filter(|place| !place.is_loopback);
             others.flat_map(|place| &place.addresses).next().copied()
         }

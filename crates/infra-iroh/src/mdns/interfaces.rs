@@ -71,12 +71,24 @@ impl Place {
     }
 }
 
-/// The interfaces that are up. Loopback is among them only if there is no other: then it still
-/// joins the programs of this machine.
-pub(crate) async fn places() -> Vec<Place> {
+/// The machine's interfaces at one moment.
+pub(crate) struct Interfaces {
+    /// Those that are up. Loopback is among them only if there is no other: then it still joins the
+    /// programs of this machine.
+    pub(crate) places: Vec<Place>,
+    /// The system still checks that no other machine has one of its IPv6 addresses (RFC 4862, 5.4).
+    /// The monitor of the network does not report the end of that check.
+    pub(super) has_tentative: bool,
+}
+
+/// Asks the system for its interfaces.
+pub(crate) async fn interfaces() -> Interfaces {
     let state = State::new().await;
-    let up = state.interfaces.values().filter(|one| one.is_up());
-    let mut places: Vec<Place> = up
+    let up = || state.interfaces.values().filter(|one| one.is_up());
+    let has_tentative = up()
+        .flat_map(Interface::addrs)
+        .any(|net| is_tentative(&net));
+    let mut places: Vec<Place> = up()
         .map(|interface| place(interface.clone(), &interface.addrs().collect::<Vec<_>>()))
         .filter(|place| !place.ways.is_empty())
         .collect();
@@ -87,11 +99,19 @@ pub(crate) async fn places() -> Vec<Place> {
     let is_lesser = |place: &Place| !place.ways.iter().any(|way| matches!(way, Way::V4(_)));
     places.sort_by(|a, b| (is_lesser(a), &a.name).cmp(&(is_lesser(b), &b.name)));
     places.truncate(INTERFACES_MAX);
-    places
+    Interfaces {
+        places,
+        has_tentative,
+    }
+}
+
+fn is_tentative(net: &IpNet) -> bool {
+    matches!(net, IpNet::V6 { flags, .. } if flags.tentative && !flags.duplicated)
 }
 
 fn place(interface: Interface, nets: &[IpNet]) -> Place {
     let (mut addresses, mut link_local, mut ways) = (Vec::new(), Vec::new(), Vec::new());
+    let mut awaits_address = false;
     for net in nets {
         match net {
             IpNet::V4(net) => {
@@ -101,6 +121,9 @@ fn place(interface: Interface, nets: &[IpNet]) -> Place {
                 addresses.push(IpAddr::V4(net.addr()));
             }
             IpNet::V6 { flags, .. } if flags.duplicated || flags.deprecated => {}
+            IpNet::V6 { net, flags, .. } if flags.tentative => {
+                awaits_address |= !net.addr().is_unicast_link_local();
+            }
             IpNet::V6 { net, scope_id, .. } if net.addr().is_unicast_link_local() => {
                 if link_local.is_empty() && *scope_id != 0 {
                     ways.push(Way::V6(*scope_id));
@@ -110,8 +133,12 @@ fn place(interface: Interface, nets: &[IpNet]) -> Place {
             IpNet::V6 { net, .. } => addresses.push(IpAddr::V6(net.addr())),
         }
     }
-    if addresses.is_empty() {
-        addresses.extend(link_local);
+    match (addresses.is_empty(), awaits_address) {
+        // A dial would leave from the link-local address. iroh 1.4 cannot answer there, and keeps to
+        // that address until the handshake times out.
+        (true, true) => ways.clear(),
+        (true, false) => addresses.extend(link_local),
+        (false, _) => {}
     }
     Place {
         name: interface.name().to_owned(),

@@ -102,7 +102,7 @@ impl Answers {
         self.next = std::mem::take(&mut self.again).then_some(now + SAME_PAUSE);
     }
 
-    /// It could not; a new IPv6 address, for example, is of no use in its first second.
+    /// It could not; a firewall, for example, may refuse the packet.
     pub(super) fn failed(&mut self, now: Instant) {
         let pause = FIRST_PAUSE * 2_u32.saturating_pow(self.failures.min(8));
         self.failures += 1;

@@ -18,7 +18,7 @@ use tracing::{debug, info};
 
 use super::{
     Learnt, Mdns,
-    interfaces::{Lane, MDNS_PORT, Place, Way, places},
+    interfaces::{Lane, MDNS_PORT, Place, Way, interfaces},
     message::{self, Heard, Shown},
     pace::{Answers, News, Questions},
     table::LanTable,
@@ -30,6 +30,9 @@ const PACKET_BYTES_MAX: usize = 9_000;
 
 /// How soon the interfaces are looked at again while none carries multicast.
 const TROUBLE_PAUSE: Duration = Duration::from_secs(10);
+
+/// The shortest pause between two looks at a tentative address. It is usable after a second or two.
+const TENTATIVE_PAUSE: Duration = Duration::from_millis(100);
 
 /// The service of one network.
 pub(super) struct Service {
@@ -43,6 +46,8 @@ pub(super) struct Service {
     /// Why the last interface could not be used.
     refused: Option<String>,
     look_at: Option<Instant>,
+    /// When the service started, or the interfaces last changed.
+    changed_at: Instant,
     news: News,
     /// Whether topics, addresses or interfaces may have changed since it was looked at.
     is_news: bool,
@@ -97,6 +102,7 @@ impl Service {
             links: Vec::new(),
             refused: None,
             look_at: None,
+            changed_at: Instant::now(),
             news: News::default(),
             is_news: true,
             told: None,
@@ -142,6 +148,7 @@ impl Service {
                     if std::mem::replace(&mut woke, wakes) != wakes {
                         self.begin_anew();
                     }
+                    self.changed_at = Instant::now();
                     self.look().await;
                 }
             }
@@ -160,11 +167,14 @@ impl Service {
     /// Opens sockets on interfaces that have come, and closes those of interfaces that have gone.
     async fn look(&mut self) {
         let now = Instant::now();
-        self.look_at = None;
+        let interfaces = interfaces().await;
+        // The pauses grow, because an address stays tentative on an interface without a cable.
+        let pause = TENTATIVE_PAUSE.max(now.duration_since(self.changed_at) / 4);
+        self.look_at = interfaces.has_tentative.then_some(now + pause);
         self.refused = None;
         self.is_news = true;
         let mut before = std::mem::take(&mut self.links);
-        for place in places().await {
+        for place in interfaces.places {
             let known = before.iter().position(|link| link.place.name == place.name);
             let known = known.map(|at| before.swap_remove(at));
             if let Some(link) = self.follow(known, place, now) {
@@ -244,7 +254,8 @@ impl Service {
                 .or_else(|| Some("no network interface is up".to_owned())),
         };
         if trouble.is_some() {
-            self.look_at.get_or_insert(now + TROUBLE_PAUSE);
+            let latest = now + TROUBLE_PAUSE;
+            self.look_at = Some(self.look_at.map_or(latest, |at| at.min(latest)));
         }
         self.mdns.0.table.send_if_modified(|table| {
             let is_new = table.trouble != trouble;

@@ -349,6 +349,36 @@ fn netns_members_find_each_other_where_there_is_only_ipv6() {
     eprintln!("IPv6 alone: start to first neighbour: {found} ms");
 }
 
+/// The system checks a new address for some seconds. Meanwhile only the link-local one can be used.
+#[test]
+#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+fn netns_members_whose_ipv6_addresses_are_tentative_meet_when_they_are_usable() {
+    let lan = Lan::of(2, 1);
+    let mut nodes = [lan.node(0), lan.node(1)];
+    for (machine, name) in lan.names.iter().enumerate() {
+        lan.cable(machine, 0, None);
+        ip(&format!(
+            "-n {name} addr add fe80::{}/64 dev eth0 nodad",
+            machine + 1
+        ));
+        ip(&format!(
+            "-n {name} ntable change name ndisc_cache dev eth0 retrans 3000"
+        ));
+    }
+    for (machine, name) in lan.names.iter().enumerate() {
+        ip(&format!(
+            "-n {name} addr add fd00:77::{}/64 dev eth0",
+            machine + 1
+        ));
+    }
+    for node in &mut nodes {
+        node.tell("start lobby");
+    }
+    for node in &mut nodes {
+        node.up_ms();
+    }
+}
+
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test netns"]
 fn netns_a_machine_with_two_interfaces_finds_members_on_both() {
@@ -357,7 +387,7 @@ fn netns_a_machine_with_two_interfaces_finds_members_on_both() {
     lan.cable(1, 0, Some("10.77.0.2/24"));
     lan.cable(1, 1, Some("10.78.0.2/24"));
     lan.cable(2, 1, Some("10.78.0.3/24"));
-    // The one that multicast took before.
+    // Multicast must not follow the default route.
     ip(&format!(
         "-n {} route add default via 10.77.0.1",
         lan.names[1]
