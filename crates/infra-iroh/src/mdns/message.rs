@@ -95,7 +95,7 @@ pub(super) fn answer(shown: &Shown) -> Result<Vec<u8>, ProtoError> {
         }
     }
     let text = format!("{TAGS_ATTRIBUTE}={}", shown.tags);
-    let text = RData::TXT(rdata::TXT::new(vec![text]));
+    let text = RData::TXT(rdata::TXT::try_from(text).map_err(|error| error.to_string())?);
     message.add_answer(Record::from_rdata(name, TTL_S, text));
     message.to_vec()
 }
