@@ -362,11 +362,12 @@ impl EventStore for MemoryStore {
             *room = left.ok_or_else(|| StoreFault::DiskFull.error())?;
         }
         let received_at = self.clock.now().unix;
-        let ceiling = self.ceiling.unwrap_or(u64::MAX);
         self.write(topic, |t| {
             let events = events.into_iter();
             let commits = events.map(|e| t.put(e, origin, received_at)).collect();
-            t.forget_old(ceiling, received_at);
+            if let Some(ceiling) = self.ceiling {
+                t.forget_old(ceiling, received_at);
+            }
             commits
         })
     }
