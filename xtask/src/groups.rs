@@ -404,7 +404,7 @@ fn simulation(workspace: &Workspace, args: &[&str]) -> Command {
     let mut command =
         built::without_wrapper(workspace, &["test", "--test=rules"], Packages::Product);
     for package in ["kukuri-domain", "kukuri-application", "kukuri-sim"] {
-        for setting in ["opt-level=2", "debug-assertions=false"] {
+        for setting in ["opt-level=2", "debug-assertions=false", "codegen-units=1"] {
             command.arg(format!("--config=profile.dev.package.{package}.{setting}"));
         }
     }
