@@ -33,7 +33,7 @@ export function Strand({ state, isOffline }: { state: PostState; isOffline: bool
         ))}
       </svg>
       {more > 0 ? <span aria-hidden="true">+{more}</span> : null}
-      <span>{words.join(t.stored === "stored here" ? " · " : "・")}</span>
+      <span>{words.join(t.between)}</span>
     </p>
   );
 }
