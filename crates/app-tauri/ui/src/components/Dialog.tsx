@@ -13,11 +13,14 @@ type DialogProps = {
   /** What stands below; it may close the dialog as Escape does. */
   footer?: ReactNode | ((leave: () => void) => ReactNode);
   isNarrow?: boolean;
+  /** Its height changes with a choice in it, and the choices must stay under the pointer. */
+  isAtTop?: boolean;
   /** Something was typed that closing would drop. */
   isUnsaved?: boolean;
 };
 
-export function Dialog({ title, onClose, children, footer, isNarrow, isUnsaved }: DialogProps) {
+export function Dialog(props: DialogProps) {
+  const { title, onClose, children, footer, isNarrow, isAtTop, isUnsaved } = props;
   const t = useText();
   const titleId = useId();
   const box = useRef<HTMLDivElement>(null);
@@ -49,7 +52,7 @@ export function Dialog({ title, onClose, children, footer, isNarrow, isUnsaved }
   };
   return (
     <div
-      className="scrim"
+      className={isAtTop === true ? "scrim scrim-top" : "scrim"}
       onMouseDown={(event) => {
         if (event.target !== event.currentTarget) return;
         // The focus stays in the dialog, which may stay open.

@@ -82,6 +82,7 @@ export function JoinDialog({ as, onClose }: { as: Adding; onClose: () => void })
   return (
     <Dialog
       title={t.joinTitle}
+      isAtTop
       isUnsaved={!isByInvite && name.trim() !== ""}
       onClose={onClose}
       footer={
