@@ -57,6 +57,20 @@ fn content_max(tags: &[Vec<String>]) -> usize {
 }
 
 #[test]
+fn gossip_claims_an_id_only_behind_our_header() {
+    let event = signed("hello".to_owned());
+    let frame = GossipFrame::announcing(&event);
+    assert_eq!(GossipFrame::claimed_id(&frame), Some(event.id()));
+    // The magic, the version and the variant.
+    for position in 0..4 {
+        let mut other = frame.clone();
+        other[position] += 1;
+        assert_eq!(GossipFrame::claimed_id(&other), None, "byte {position}");
+    }
+    assert_eq!(GossipFrame::claimed_id(&frame[..35]), None, "a cut id");
+}
+
+#[test]
 fn gossip_tells_foreign_bytes_from_ours() {
     let good = GossipFrame::Have(ids(1)).encode();
     let with = |position: usize, byte: u8| {

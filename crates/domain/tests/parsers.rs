@@ -176,7 +176,12 @@ fn check_event(event: &SignedEvent) -> Result<(), TestCaseError> {
 }
 
 fn check_gossip(bytes: &[u8]) -> Result<(), TestCaseError> {
+    let claimed = GossipFrame::claimed_id(bytes);
     if let Ok(frame) = GossipFrame::decode(bytes) {
+        match &frame {
+            GossipFrame::Event(event) => prop_assert_eq!(claimed, Some(event.id)),
+            GossipFrame::Have(_) | GossipFrame::Summary(_) => prop_assert_eq!(claimed, None),
+        }
         // A length may be written with more bytes than needed; we write it with as few as can be.
         prop_assert!(frame.encode().len() <= bytes.len());
         prop_assert_eq!(GossipFrame::decode(&frame.encode()), Ok(frame));
@@ -216,6 +221,7 @@ proptest! {
     fn parser_gossip_frame_reads_what_it_writes(frame in gossip_frame(), m in mutations()) {
         let bytes = frame.encode();
         prop_assert_eq!(GossipFrame::decode(&bytes), Ok(frame));
+        check_gossip(&bytes)?;
         check_gossip(&mutated(bytes, &m))?;
     }
 

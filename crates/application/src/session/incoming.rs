@@ -1,6 +1,6 @@
 //! From a message to events that may be stored.
 //!
-//! Owns the order of the checks, cheapest first: frame, shape, seen-set, the peer's bucket,
+//! Owns the order of the checks, cheapest first: seen-set, frame, shape, the peer's bucket,
 //! signature, the topic's rules, the author's bucket. Must never remember or store an event for
 //! which one of them is still open.
 
@@ -48,17 +48,18 @@ impl Session {
         if let Some(neighbour) = self.neighbours.get_mut(&from) {
             neighbour.was_heard = true;
         }
+        if let Some(id) = GossipFrame::claimed_id(payload)
+            && self.seen.contains(&id)
+        {
+            self.heard(now);
+            self.duplicate_came(id, from, is_direct);
+            return;
+        }
         let frame = GossipFrame::decode(payload);
         if let Ok(GossipFrame::Event(_) | GossipFrame::Have(_)) = &frame {
             self.heard(now);
         }
         match frame {
-            Ok(GossipFrame::Event(wire)) if self.seen.contains(&wire.id) => {
-                self.counters.duplicates += 1;
-                if is_direct {
-                    self.own_copy_came(wire.id, from);
-                }
-            }
             Ok(GossipFrame::Event(wire)) => match wire.into_signed() {
                 Ok(event) => self.live(from, is_direct, event, now),
                 // Which limit it broke changes nothing.
@@ -79,15 +80,19 @@ impl Session {
     fn live(&mut self, from: PeerId, is_direct: bool, event: SignedEvent, now: Now) {
         let turn = (from, event.author());
         if self.is_duplicate(&event) {
-            self.counters.duplicates += 1;
-            if is_direct {
-                self.own_copy_came(event.id(), from);
-            }
+            self.duplicate_came(event.id(), from, is_direct);
         } else if self.may_pass(turn, now) {
             self.verify(from, Arrival::Live, is_direct, vec![event]);
         } else {
             let event = Unverified::Event { event, is_direct };
             self.delay_unverified(turn, event, now);
+        }
+    }
+
+    fn duplicate_came(&mut self, id: EventId, from: PeerId, is_direct: bool) {
+        self.counters.duplicates += 1;
+        if is_direct {
+            self.own_copy_came(id, from);
         }
     }
 

@@ -51,19 +51,7 @@ impl GossipFrame {
     /// # Errors
     /// [`FrameError`]; `Foreign` for other programs' messages.
     pub fn decode(bytes: &[u8]) -> Result<Self, FrameError> {
-        let [m0, m1, version, body @ ..] = bytes else {
-            return Err(FrameError::Foreign);
-        };
-        if [*m0, *m1] != GOSSIP_MAGIC {
-            return Err(FrameError::Foreign);
-        }
-        if bytes.len() > GOSSIP_MESSAGE_BYTES_MAX {
-            return Err(FrameError::TooLarge(bytes.len()));
-        }
-        if *version != GOSSIP_VERSION {
-            return Err(FrameError::Version(*version));
-        }
-        let frame: Self = decode_body(body)?;
+        let frame: Self = decode_body(body_of(bytes)?)?;
         match &frame {
             Self::Have(ids) if ids.is_empty() || ids.len() > IDS_PER_FRAME_MAX => {
                 Err(FrameError::Malformed)
@@ -71,4 +59,33 @@ impl GossipFrame {
             _ => Ok(frame),
         }
     }
+
+    /// The id that a [`Self::Event`] claims. This reads only the start of the message and allocates
+    /// nothing, so a receiver drops a duplicate before it decodes it.
+    pub fn claimed_id(bytes: &[u8]) -> Option<EventId> {
+        /// The start of the first variant: an event begins with its id.
+        #[derive(Deserialize)]
+        enum Start {
+            Event(EventId),
+        }
+        let (Start::Event(id), _) = postcard::take_from_bytes(body_of(bytes).ok()?).ok()?;
+        Some(id)
+    }
+}
+
+/// Checks the magic, the size and the version of a message, and returns the rest.
+fn body_of(bytes: &[u8]) -> Result<&[u8], FrameError> {
+    let [m0, m1, version, body @ ..] = bytes else {
+        return Err(FrameError::Foreign);
+    };
+    if [*m0, *m1] != GOSSIP_MAGIC {
+        return Err(FrameError::Foreign);
+    }
+    if bytes.len() > GOSSIP_MESSAGE_BYTES_MAX {
+        return Err(FrameError::TooLarge(bytes.len()));
+    }
+    if *version != GOSSIP_VERSION {
+        return Err(FrameError::Version(*version));
+    }
+    Ok(body)
 }
