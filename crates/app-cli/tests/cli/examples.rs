@@ -266,11 +266,8 @@ impl Reader {
                 }
                 Err(_) => {}
             }
-            let has_begun = match self.behind.is_empty() {
-                true => !said.is_empty() || self.has_node(),
-                false => !said.is_empty(),
-            };
-            if is_lasting && !is_interrupted && has_begun {
+            let has_begun = || !said.is_empty() || self.behind.is_empty() && self.has_node();
+            if is_lasting && !is_interrupted && has_begun() {
                 group.signal(Signal::INT);
                 is_interrupted = true;
             }
