@@ -12,6 +12,8 @@ pub mod probe;
 pub mod testnet;
 
 mod address;
+#[cfg(test)]
+mod arbitrary;
 mod by_address;
 mod connect;
 mod connections;

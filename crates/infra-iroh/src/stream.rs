@@ -76,6 +76,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::arbitrary::bytes_of_length;
 
     fn read(mut bytes: &[u8], bytes_max: usize) -> Result<Vec<u8>, StreamError> {
         let read = read_frame(&mut bytes, bytes_max).now_or_never();
@@ -113,7 +114,7 @@ mod tests {
     proptest! {
         #[test]
         fn parser_frames_never_panic_or_grow_beyond_the_limit(
-            bytes in proptest::collection::vec(any::<u8>(), 0..64),
+            bytes in bytes_of_length(0..64),
             bytes_max in 0_usize..64,
         ) {
             if let Ok(frame) = read(&bytes, bytes_max) {

@@ -23,6 +23,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::arbitrary::bytes_of_length;
 
     #[test]
     fn only_answers_pass() {
@@ -59,7 +60,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn parser_datagram_takes_any_bytes(bytes in proptest::collection::vec(any::<u8>(), 0..1500)) {
+        fn parser_datagram_takes_any_bytes(bytes in bytes_of_length(0..1500)) {
             let _judged: bool = is_answer(&bytes);
         }
     }

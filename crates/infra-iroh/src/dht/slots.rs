@@ -190,6 +190,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::arbitrary::bytes_of_length;
 
     const TOPIC: SwarmId = SwarmId([7; 32]);
     const SECRET: [u8; 32] = [9; 32];
@@ -291,13 +292,13 @@ mod tests {
 
     proptest! {
         #[test]
-        fn parser_record_takes_any_bytes(bytes in proptest::collection::vec(any::<u8>(), 0..1200)) {
+        fn parser_record_takes_any_bytes(bytes in bytes_of_length(0..1200)) {
             prop_assert!(decode_record(&bytes, &KEYS).is_err());
         }
 
         #[test]
         fn parser_record_takes_any_bytes_of_the_right_form(
-            body in proptest::collection::vec(any::<u8>(), 88..800),
+            body in bytes_of_length(88..800),
             key_length in 0_u64..200,
         ) {
             let mut bytes = u32::try_from(body.len() - 88).expect("short").to_le_bytes().to_vec();
@@ -308,7 +309,7 @@ mod tests {
         }
 
         #[test]
-        fn parser_record_takes_any_plain_text(plain in proptest::collection::vec(any::<u8>(), 0..700)) {
+        fn parser_record_takes_any_plain_text(plain in bytes_of_length(0..700)) {
             if let Ok(record) = Record::from_bytes(plain) {
                 prop_assert!(read(&record, &KEYS).is_err());
             }
@@ -316,7 +317,7 @@ mod tests {
 
         #[test]
         fn parser_record_takes_any_signed_content(
-            content in proptest::collection::vec(any::<u8>(), 0..400),
+            content in bytes_of_length(0..400),
         ) {
             // A member may sign anything: a byte sequence in place of the content.
             let record = Record::sign(TOPIC.0, MINUTE, content, endpoint(1).as_signing_key())

@@ -253,6 +253,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::arbitrary::bytes_of_length;
 
     fn id(n: u8) -> EndpointId {
         iroh::SecretKey::from_bytes(&[n; 32]).public()
@@ -311,7 +312,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn parser_mdns_packets_never_panic(bytes in prop::collection::vec(any::<u8>(), 0..600)) {
+        fn parser_mdns_packets_never_panic(bytes in bytes_of_length(0..600)) {
             read(&bytes);
         }
 

@@ -67,6 +67,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::arbitrary::bytes_of_length;
 
     #[test]
     fn refusals_are_told_from_other_answers() {
@@ -89,7 +90,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn parser_refusal_takes_any_bytes(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
+        fn parser_refusal_takes_any_bytes(bytes in bytes_of_length(0..300)) {
             let _reason: Option<String> = refusal(&bytes);
             let _reason: Option<String> = refusal(&[b"d1:eli203e", bytes.as_slice()].concat());
         }
