@@ -108,17 +108,6 @@ pub const GROUPS: &[Group] = &[
         run: desktop::build_front_end,
     },
     Group {
-        name: "ui",
-        about: "the front end of the desktop app: lint and tests",
-        needs: &[NODE],
-        turn: Turn::BesideBuild,
-        run: |workspace| {
-            desktop::build_front_end(workspace)?;
-            desktop::npm(workspace, &["run", "lint"])?;
-            desktop::npm(workspace, &["test"])
-        },
-    },
-    Group {
         name: "pictures",
         about: "every screen of the front end looks as its reference picture, and the timeline stays \
                 where it should",
@@ -295,6 +284,17 @@ pub const GROUPS: &[Group] = &[
         ],
         turn: Turn::BesideSystem,
         run: bundle::trial::run,
+    },
+    Group {
+        name: "ui",
+        about: "the front end of the desktop app: lint and tests",
+        needs: &[NODE],
+        turn: Turn::BesideSystem,
+        run: |workspace| {
+            desktop::build_front_end(workspace)?;
+            desktop::npm(workspace, &["run", "lint"])?;
+            desktop::npm(workspace, &["test"])
+        },
     },
     Group {
         name: "sim-fidelity",

@@ -421,7 +421,11 @@ mod tests {
 
     #[test]
     fn a_group_runs_beside_its_turn() {
-        for (main, beside) in [("clippy", "ui"), ("netns", "keyring"), ("netns", "sim")] {
+        for (main, beside) in [
+            ("clippy", "pictures"),
+            ("netns", "keyring"),
+            ("netns", "sim"),
+        ] {
             let (begun, begins) = std::sync::mpsc::channel();
             let ran = schedule(
                 &groups(&["fmt", main, beside]),
@@ -443,7 +447,7 @@ mod tests {
     #[test]
     fn a_group_beside_a_turn_ends_before_the_next_turn() {
         let names = [
-            "ui",
+            "pictures",
             "clippy",
             "doctests",
             "netns",
@@ -455,7 +459,7 @@ mod tests {
             ran,
             [
                 "clippy",
-                "ui",
+                "pictures",
                 "doctests",
                 "netns",
                 "keyring",
