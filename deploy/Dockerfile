@@ -25,8 +25,7 @@ FROM rust:1.95-slim-bookworm AS build
 
 WORKDIR /source
 COPY . .
-RUN cargo build --release --locked --package kukuri-cli --package kukuri-pkarr-relay \
-    && strip target/release/kukuri target/release/kukuri-pkarr-relay
+RUN cargo build --release --locked --package kukuri-cli --package kukuri-pkarr-relay
 
 FROM runtime
 

@@ -420,6 +420,8 @@ fn pkarr_reference(workspace: &Workspace, args: &[&str]) -> anyhow::Result<()> {
         .arg("crates/pkarr-relay/reference/Cargo.toml")
         .arg("--target-dir")
         .arg(workspace.target())
+        // Cargo would warn of each package in `.cargo/config.toml` that this workspace lacks.
+        .arg("--quiet")
         .args(args);
     workspace::run(command)
 }

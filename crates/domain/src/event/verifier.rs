@@ -10,6 +10,7 @@ use std::{
 };
 
 use secp256k1::{Secp256k1, VerifyOnly, XOnlyPublicKey, schnorr::Signature};
+use sha2::{Digest as _, Sha256};
 
 use super::{
     AuthorId, SignedEvent, VerifiedEvent, VerifyError,
@@ -38,7 +39,7 @@ impl Verifier {
     /// # Errors
     /// [`VerifyError`] names which of the two is false.
     pub fn verify(&self, event: SignedEvent) -> Result<VerifiedEvent, VerifyError> {
-        if !event.0.verify_id() {
+        if !has_true_id(&event) {
             return Err(VerifyError::Id);
         }
         let key = self.key(event.author()).ok_or(VerifyError::Signature)?;
@@ -78,6 +79,21 @@ impl Verifier {
     }
 }
 
+/// Whether the id is the hash of the event (NIP-01). `nostr` would hash with a crate that release builds
+/// leave unoptimised (ADR 0050).
+fn has_true_id(SignedEvent(event, _): &SignedEvent) -> bool {
+    let fields = (
+        0,
+        event.pubkey,
+        event.created_at,
+        event.kind,
+        &event.tags,
+        &event.content,
+    );
+    serde_json::to_vec(&fields)
+        .is_ok_and(|json| Sha256::digest(json)[..] == event.id.as_bytes()[..])
+}
+
 fn is_worth_a_batch(events: &[SignedEvent]) -> bool {
     let authors = || HashSet::<AuthorId>::from_iter(events.iter().map(SignedEvent::author)).len();
     events.len() >= BATCH_EVENTS_MIN && events.len() >= BATCH_EVENTS_PER_AUTHOR_MIN * authors()
@@ -90,7 +106,7 @@ fn are_genuine(events: &[SignedEvent]) -> bool {
             return None;
         };
         let (key, message) = (event.author().0, event.id().0);
-        event.0.verify_id().then_some(Claim { key, message, r, s })
+        has_true_id(event).then_some(Claim { key, message, r, s })
     };
     let claims: Option<Vec<Claim>> = events.iter().map(claim).collect();
     claims.is_some_and(|claims| batch::are_valid(&claims))
@@ -126,6 +142,19 @@ mod tests {
         changed.content = "ho".to_owned();
         let changed = changed.into_signed().expect("shaped like one");
         assert_eq!(verifier.verify(changed), Err(VerifyError::Id));
+    }
+
+    #[test]
+    fn the_id_is_the_one_that_nostr_computes() {
+        let ann = Keys::generate();
+        for text in [
+            "plain",
+            "\"\\/\n\r\t\u{8}\u{c}",
+            "\0\u{1f}\u{7f}\u{2028}",
+            "結び 🪢",
+        ] {
+            assert!(has_true_id(&post(&ann, text)), "{text:?}");
+        }
     }
 
     #[test]
