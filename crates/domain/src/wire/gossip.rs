@@ -51,7 +51,7 @@ impl GossipFrame {
     /// # Errors
     /// [`FrameError`]; `Foreign` for other programs' messages.
     pub fn decode(bytes: &[u8]) -> Result<Self, FrameError> {
-        let frame: Self = decode_body(body_of(bytes)?)?;
+        let frame: Self = decode_body(public_body(bytes)?)?;
         match &frame {
             Self::Have(ids) if ids.is_empty() || ids.len() > IDS_PER_FRAME_MAX => {
                 Err(FrameError::Malformed)
@@ -68,23 +68,31 @@ impl GossipFrame {
         enum Start {
             Event(EventId),
         }
-        let (Start::Event(id), _) = postcard::take_from_bytes(body_of(bytes).ok()?).ok()?;
+        let (Start::Event(id), _) = postcard::take_from_bytes(public_body(bytes).ok()?).ok()?;
         Some(id)
     }
 }
 
+fn public_body(bytes: &[u8]) -> Result<&[u8], FrameError> {
+    body_of(bytes, GOSSIP_VERSION, GOSSIP_MESSAGE_BYTES_MAX)
+}
+
 /// Checks the magic, the size and the version of a message, and returns the rest.
-fn body_of(bytes: &[u8]) -> Result<&[u8], FrameError> {
+pub(super) fn body_of(
+    bytes: &[u8],
+    expected_version: u8,
+    bytes_max: usize,
+) -> Result<&[u8], FrameError> {
     let [m0, m1, version, body @ ..] = bytes else {
         return Err(FrameError::Foreign);
     };
     if [*m0, *m1] != GOSSIP_MAGIC {
         return Err(FrameError::Foreign);
     }
-    if bytes.len() > GOSSIP_MESSAGE_BYTES_MAX {
+    if bytes.len() > bytes_max {
         return Err(FrameError::TooLarge(bytes.len()));
     }
-    if *version != GOSSIP_VERSION {
+    if *version != expected_version {
         return Err(FrameError::Version(*version));
     }
     Ok(body)

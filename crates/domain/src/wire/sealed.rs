@@ -8,7 +8,7 @@ use chacha20poly1305::{
     aead::{Aead as _, Payload},
 };
 
-use super::{FrameError, GOSSIP_MAGIC, GOSSIP_VERSION, GossipFrame, encode_body};
+use super::{FrameError, GOSSIP_MAGIC, GOSSIP_VERSION, GossipFrame, encode_body, gossip::body_of};
 use crate::{limits::GOSSIP_PAYLOAD_BYTES_MAX, roster::EpochKeys};
 
 /// Version of the gossip frames of private topics.
@@ -53,18 +53,7 @@ impl GossipFrame {
 /// [`FrameError`]; `Foreign` also for what another key sealed, because that says nothing about
 /// the neighbour who passed it on.
 pub fn open(keys: &EpochKeys, bytes: &[u8]) -> Result<Vec<u8>, FrameError> {
-    let [m0, m1, version, sealed @ ..] = bytes else {
-        return Err(FrameError::Foreign);
-    };
-    if [*m0, *m1] != GOSSIP_MAGIC {
-        return Err(FrameError::Foreign);
-    }
-    if bytes.len() > GOSSIP_PAYLOAD_BYTES_MAX {
-        return Err(FrameError::TooLarge(bytes.len()));
-    }
-    if *version != SEALED_VERSION {
-        return Err(FrameError::Version(*version));
-    }
+    let sealed = body_of(bytes, SEALED_VERSION, GOSSIP_PAYLOAD_BYTES_MAX)?;
     let (nonce, sealed) = sealed.split_first_chunk().ok_or(FrameError::Malformed)?;
     let payload = Payload {
         msg: sealed,
@@ -74,7 +63,7 @@ pub fn open(keys: &EpochKeys, bytes: &[u8]) -> Result<Vec<u8>, FrameError> {
         .decrypt(&XNonce::from(*nonce), payload)
         .map_err(|_| FrameError::Foreign)?;
     let body = unpadded(&padded).ok_or(FrameError::Malformed)?;
-    Ok([&[*m0, *m1, GOSSIP_VERSION], body].concat())
+    Ok([&GOSSIP_MAGIC[..], &[GOSSIP_VERSION], body].concat())
 }
 
 /// Seals a frame of [`GossipFrame::encode`]; `None` if it is none, or too long
