@@ -38,7 +38,7 @@ pub struct Args {
     /// Build without optimisation: sooner built, slower to run
     #[arg(long)]
     debug: bool,
-    /// Build as packagers do: less than half as large, and minutes longer to build
+    /// Build as packagers do: smaller, and minutes longer to build
     #[arg(long, conflicts_with = "debug")]
     packaged: bool,
     /// For the app, e.g. `cargo xtask desktop -- --profile work`
