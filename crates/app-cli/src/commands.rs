@@ -23,6 +23,7 @@ pub mod talks;
 pub mod top;
 pub mod topics;
 pub mod up;
+pub mod waiting;
 
 use kukuri_node::Failure;
 use kukuri_terminal::{console::Console, screen::LogScreen, stopping::StopGuard};

@@ -290,11 +290,11 @@ fn of_backup(file: &Path, error: &BackupError) -> Failure {
         }
         BackupError::Access(error) => {
             let message = format!("failed to read {}: {error}", file.display());
-            let code = match error.kind() {
-                io::ErrorKind::NotFound => Code::NotFound,
-                _ => Code::Database,
-            };
-            Failure::new(code, message)
+            match error.kind() {
+                io::ErrorKind::NotFound => Failure::new(Code::NotFound, message)
+                    .hint("name a file that `kukuri backup` made"),
+                _ => Failure::new(Code::Database, message),
+            }
         }
     }
 }

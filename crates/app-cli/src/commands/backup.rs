@@ -26,14 +26,14 @@ use kukuri_wiring::{
 };
 use tokio::time::{Instant, sleep};
 
+use super::waiting::SHOWN_AFTER;
 use crate::{
     access::{hold, log_beside, place_of},
     args::{BackupArgs, ProfileArgs, RestoreArgs},
     person::passphrase_from,
 };
 
-/// When it is shown how far the work is, and how often.
-const SHOWN_AFTER: Duration = Duration::from_secs(1);
+/// How often the progress is drawn.
 const SHOWN_EVERY: Duration = Duration::from_millis(200);
 
 /// `kukuri backup`

@@ -13,7 +13,7 @@ use kukuri_terminal::{
 };
 use kukuri_wiring::{Access, Need};
 
-use super::{members::wait_until_heard, with_client};
+use super::{waiting, with_client};
 use crate::args::{DeviceCommand, ProfileArgs};
 
 /// Runs the command.
@@ -65,9 +65,8 @@ async fn remove(args: &ProfileArgs, device: &str, is_agreed: bool) -> Result<(),
             }
         }
         let removed = client.remove_device(meant.peer_id).await?;
-        for topic in &removed.topics {
-            wait_until_heard(access, &topic.clone().into()).await;
-        }
+        let topics = Vec::from_iter(removed.topics.iter().cloned().map(Into::into));
+        waiting::until_heard(access, console, &topics).await;
         console.answer(&removed, render::device_removed)
     })
     .await

@@ -4,7 +4,7 @@
 
 pub(super) mod secrets;
 
-use std::{path::Path, time::Duration};
+use std::{path::Path, slice::from_ref, time::Duration};
 
 use kukuri_application::views::{
     AuthorView, MemberView, Standing, TicketView, TopicEvent, TopicView,
@@ -26,14 +26,11 @@ use secrets::{new_file, read_ticket, write_new};
 use serde_json::json;
 use tokio::time::{Instant, timeout_at};
 
-use super::with_client;
+use super::{waiting, with_client};
 use crate::{
     access::home_of,
     args::{AcceptArgs, InviteArgs, OwnerArgs, ProfileArgs, RemoveArgs},
 };
-
-/// How long a command whose node ends with it waits until the others have heard.
-const HEARD_WITHIN: Duration = Duration::from_secs(10);
 
 /// How often it is looked at what no event tells: whether a member holds the same.
 const LOOK_EVERY: Duration = Duration::from_millis(200);
@@ -88,7 +85,7 @@ pub(super) async fn create_from(
         for who in without {
             left_out.push(author_of(client, who).await?.pubkey);
         }
-        wait_until_connected(access, from).await;
+        waiting::until_connected(access, console, from).await;
         let founded = client.create_from(name, from, left_out).await?;
         let render = console.render(client.author());
         console.answer(&founded, |founded| render.founded(founded))
@@ -103,7 +100,7 @@ pub(super) async fn invite(args: &ProfileArgs, options: &InviteArgs) -> Result<(
         let client = access.client();
         let expires_at = options.expires.0.map(|ms| UnixMs(client.now().0 + ms));
         let made = client.invite(topic, options.once, expires_at).await?;
-        wait_until_heard(access, topic).await;
+        waiting::until_heard(access, console, from_ref(topic)).await;
         console.remark(&render::ticket_intro(&made, client.now()));
         if options.qr {
             kukuri_terminal::console::aside(&kukuri_terminal::qr::code(&made.ticket)?);
@@ -191,9 +188,7 @@ async fn wait_to_be_let_in(
             return Ok(view);
         }
         if !std::mem::replace(&mut is_told, true) {
-            console.remark(&say!(
-                "looking for a member who lets you in (Ctrl-C leaves; your node goes on asking whenever it runs)"
-            ));
+            console.remark(&waiting::asking_to_be_let_in());
         }
         let changed = async {
             while let Some(event) = events.next().await {
@@ -250,7 +245,7 @@ pub(super) async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Res
             Some(id) => Some(one_of(open.iter().map(|invite| invite.id), id, "invite")?),
         };
         client.revoke(topic, meant, None).await?;
-        wait_until_heard(access, topic).await;
+        waiting::until_heard(access, console, from_ref(topic)).await;
         let closed = meant.map_or(open.len(), |_| 1);
         console.answer(&json!({ "closed": closed }), |_| {
             say!("closed: {n}; nobody can join by them", n = closed)
@@ -310,7 +305,7 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
             }
         }
         client.remove_member(topic, person.pubkey, since).await?;
-        wait_until_heard(access, topic).await;
+        waiting::until_heard(access, console, from_ref(topic)).await;
         console.answer(&json!({ "removed": person }), |_| {
             say!(
                 "{who} is removed; all invites are closed, and the others get a new secret",
@@ -331,7 +326,7 @@ pub(super) async fn name_admin(
         let client = access.client();
         let person = member_of(client, topic, person).await?;
         client.name_admin(topic, person.pubkey).await?;
-        wait_until_heard(access, topic).await;
+        waiting::until_heard(access, console, from_ref(topic)).await;
         console.answer(&json!({ "admin": person }), |_| {
             say!(
                 "{who} can invite and remove people now",
@@ -359,7 +354,7 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
                 console.remark(&say!(
                     "You joined by the owner key. Keep your node running until a member is online: kukuri up"
                 ));
-                wait_until_connected(access, topic).await;
+                waiting::until_connected(access, console, topic).await;
             }
         } else if options.copy {
             secret_file::copy_owner_key(client, topic, &file).await?;
@@ -388,7 +383,7 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
 pub(super) async fn rotate(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
     with_topic(args, topic, async |access, console, topic| {
         access.client().rotate(topic).await?;
-        wait_until_heard(access, topic).await;
+        waiting::until_heard(access, console, from_ref(topic)).await;
         console.answer(&json!({ "rotated": true }), |_| {
             say!("{topic} has a new secret", topic = topic)
         })
@@ -405,46 +400,6 @@ pub(super) async fn log(args: &ProfileArgs, topic: &str) -> Result<(), Failure> 
         console.answer(&log, |view| render.membership_log(&view.log))
     })
     .await
-}
-
-/// A node that has started just now does not see yet who is there.
-async fn wait_until_connected(access: &Access, topic: &TopicRef) {
-    if access.own_node().is_none() {
-        return;
-    }
-    let client = access.client();
-    let connected = async {
-        let mut events = client.subscribe(topic).await.ok()?;
-        while client.topic(topic).await.ok()?.neighbours == 0 {
-            events.next().await?;
-        }
-        Some(())
-    };
-    // Members who are away get it from others later.
-    let _ = timeout_at(Instant::now() + HEARD_WITHIN, connected).await;
-}
-
-/// A node that ends with this command waits until a member is connected, who gets what this device
-/// writes. Where nobody is online, the next node tells it.
-pub(super) async fn wait_until_heard(access: &Access, topic: &TopicRef) {
-    if access.own_node().is_none() {
-        return;
-    }
-    let client = access.client();
-    let connected = async {
-        let mut events = client.subscribe(topic).await.ok()?;
-        let members = client.members(topic).await.ok()?.members;
-        let is_alone = members
-            .iter()
-            .all(|member| member.author.pubkey == client.author());
-        while !is_alone && client.topic(topic).await.ok()?.neighbours == 0 {
-            events.next().await?;
-        }
-        Some(())
-    };
-    let deadline = Instant::now() + HEARD_WITHIN;
-    // It is stored all the same.
-    let _ = timeout_at(deadline, connected).await;
 }
 
 fn statement_ref(text: &str) -> Result<EventRef, Failure> {

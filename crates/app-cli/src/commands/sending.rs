@@ -8,9 +8,11 @@ use std::time::Duration;
 use kukuri_application::{ports::PostState, views::TopicEvent};
 use kukuri_domain::{EntryKey, EventId, TopicRef};
 use kukuri_node::{Client, Failure, TopicEvents};
-use kukuri_terminal::{console::Console, language::say, render};
+use kukuri_terminal::{console::Console, render};
 use kukuri_wiring::Access;
 use tokio::time::{Instant, timeout_at};
+
+use super::waiting::stored_here;
 
 /// How often to check whether members refuse the event because of its time.
 const CLOCK_EVERY: Duration = Duration::from_secs(1);
@@ -79,9 +81,7 @@ impl<'a> Sending<'a> {
             self.say_clock(console).await;
             return sent;
         }
-        console.remark(&say!(
-            "stored here; looking for a member to receive it (Ctrl-C leaves, nothing is lost)"
-        ));
+        console.remark(&stored_here());
         let deadline = Instant::now() + self.wait;
         let mut clock_at = Some(Instant::now() + CLOCK_EVERY);
         while state.held_by == 0 {

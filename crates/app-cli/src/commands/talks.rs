@@ -1,22 +1,18 @@
 //! `kukuri talk`, and the requests of others.
 //!
-//! Owns how long a command waits for others. Must never say that somebody was asked before the request is
-//! on the disk.
+//! Must never say that somebody was asked before the request is on the disk.
 
 use std::time::Duration;
 
 use kukuri_application::views::{AuthorView, RequestView, Standing, TopicEvent, TopicView};
-use kukuri_domain::{EventId, EventRef, TopicName, TopicRef};
+use kukuri_domain::{EventId, EventRef, TopicRef};
 use kukuri_node::{Client, Code, Failure, client::NodeEvents};
 use kukuri_terminal::{console::Console, references::author_of};
 use kukuri_wiring::{Access, Need};
-use tokio::time::{Instant, timeout, timeout_at};
+use tokio::time::{Instant, timeout_at};
 
-use super::with_client;
+use super::{waiting, with_client};
 use crate::args::ProfileArgs;
-
-/// How long a command whose node ends with it waits until a member is there, and has what it sends.
-const HEARD_WITHIN: Duration = Duration::from_secs(10);
 
 /// How long a command waits to be let in. The node goes on asking whenever it runs.
 const LET_IN_WITHIN: Duration = Duration::from_secs(10);
@@ -72,7 +68,7 @@ where
     with_client(args, Need::Node, async |access, console| {
         if let Some(node) = access.own_node() {
             node.join_noted_topics().await?;
-            wait_for_somebody(access.client()).await;
+            waiting::until_anybody_is_connected(access, console).await;
         }
         work(access, console).await
     })
@@ -89,9 +85,12 @@ async fn show(
     let client = access.client();
     let id = TopicRef::IdPrefix(topic.id.to_string());
     let topic = match topic.standing {
-        Some(Standing::Waiting) => wait_to_be_let_in(client, &id, topic, events).await?,
+        Some(Standing::Waiting) => {
+            let let_in = wait_to_be_let_in(client, &id, topic, events);
+            waiting::announced(console, waiting::asking_to_be_let_in(), let_in).await?
+        }
         _ if access.own_node().is_some() => {
-            wait_until_held(&topic.name, events).await;
+            waiting::until_held(console, &topic.name, events).await;
             topic
         }
         _ => topic,
@@ -128,42 +127,6 @@ async fn wait_to_be_let_in(
         Some(failure) => Err(failure),
         None => Ok(topic),
     }
-}
-
-/// Waits until a member of another topic holds what was sent there. The next node sends it otherwise.
-async fn wait_until_held(own: &TopicName, events: &mut NodeEvents) {
-    let held = async {
-        while let Some(event) = events.next().await {
-            let is_elsewhere = event.topic.as_ref() != Some(own);
-            if let TopicEvent::PostState { state, .. } = event.event
-                && is_elsewhere
-                && state.held_by > 0
-            {
-                break;
-            }
-        }
-    };
-    // It is stored all the same.
-    let _ = timeout(HEARD_WITHIN, held).await;
-}
-
-/// A node that has started just now does not see yet who is there.
-async fn wait_for_somebody(client: &Client) {
-    let somebody = async {
-        let mut events = client.subscribe_all().await.ok()?;
-        while client
-            .topics()
-            .await
-            .ok()?
-            .iter()
-            .all(|topic| topic.neighbours == 0)
-        {
-            events.next().await?;
-        }
-        Some(())
-    };
-    // It goes on without anybody.
-    let _ = timeout(HEARD_WITHIN, somebody).await;
 }
 
 /// Somebody who asks, or any author.

@@ -6,7 +6,7 @@ use kukuri_terminal::{console::Console, language::say, render};
 use kukuri_wiring::Need;
 use serde_json::json;
 
-use super::{members, talks, with_client};
+use super::{members, talks, waiting, with_client};
 use crate::args::{AcceptArgs, AdminCommand, InvitesCommand, ProfileArgs, TopicCommand};
 
 /// Runs the command.
@@ -125,7 +125,7 @@ async fn leave_with(args: &ProfileArgs, need: Need, topic: &TopicRef) -> Result<
     with_client(args, need, async |access, console| {
         if let Some(node) = access.own_node() {
             node.join_noted_topics().await?;
-            members::wait_until_heard(access, topic).await;
+            waiting::until_heard(access, console, std::slice::from_ref(topic)).await;
         }
         let left = access.client().leave(topic).await?;
         console.answer(&json!({ "left": left }), |_| {

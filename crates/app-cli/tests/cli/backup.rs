@@ -151,7 +151,7 @@ fn a_backup_says_what_is_wrong_and_leaves_everything_as_it_is() {
 
     let new = Home::new();
     let nobody = new.path();
-    restore(&new, &new.beside("missing"), &[]).check(8, &["missing"]);
+    restore(&new, &new.beside("missing"), &[]).check(8, &["missing", "do: name a file"]);
     let rubbish = new.beside("rubbish");
     fs::write(&rubbish, "rubbish").expect("written");
     restore(&new, &rubbish, &[]).check(7, &["no backup of kukuri"]);

@@ -6,6 +6,8 @@ use std::fs;
 use serde_json::{Value, json};
 
 use crate::program::{Home, Running, json_of, run, says, until, up};
+#[cfg(unix)]
+use crate::terminal::Terminal;
 
 /// Somebody with a name and a node that stays up, who knows these peers.
 fn person(name: &str, peers: &[String]) -> (Home, Running) {
@@ -143,6 +145,30 @@ fn who_cannot_be_asked_is_named() {
     assert_eq!(names(&home), ["lobby"]);
     let run = |args: &[&str]| run(&mut home.kukuri(args), "");
     run(&["inbox", "--not-now", "xyz"]).check(2, &["first 8 digits"]);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_command_says_that_it_waits_for_a_member() {
+    let home = Home::new();
+    // Without a topic, nobody can come.
+    let refused = says(&home, &["talk", "nobody"]);
+    refused.check(2, &["nobody"]);
+    assert!(!refused.err.contains("looking"), "{refused:?}");
+
+    says(&home, &["topic", "join", "lobby"]).check(0, &[]);
+    let talk: &[&str] = &["talk", "nobody"];
+    let create: &[&str] = &["topic", "create", "den", "--from", "lobby"];
+    for (args, language, line) in [
+        (talk, "C.UTF-8", "looking for another member"),
+        (create, "ja_JP.UTF-8", "ほかのメンバーを探しています"),
+    ] {
+        let mut terminal = Terminal::start(home.kukuri(args).env("LANG", language));
+        terminal.wait_for(line);
+        terminal.signal(rustix::process::Signal::INT);
+        assert_eq!(terminal.end(), Some(130), "{args:?}");
+    }
+    assert_eq!(names(&home), ["lobby"]);
 }
 
 #[test]

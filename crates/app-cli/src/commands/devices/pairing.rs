@@ -30,6 +30,7 @@ use crate::{
     args::ProfileArgs,
     commands::{
         members::secrets::{new_file, read_ticket, write_new},
+        waiting::announced,
         with_guard,
     },
 };
@@ -79,7 +80,8 @@ pub(super) async fn add(
         let peer = host.welcome(guest, client).await?;
         let is_complete = wait_for_topics(client, peer, console, guard).await?;
         if access.own_node().is_some() {
-            wait_until_gone(client, guard).await;
+let line = say!("waiting until the other device has your topics");
+announced(console, line, wait_until_gone(client, guard)).await;
         }
         console.answer(&json!({ "added": peer, "is_complete": is_complete }), |_| {
             say!("{device} is you now, too", device = peer.short())
@@ -110,7 +112,8 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
         let client = joined(access).await?;
         let is_complete = wait_for_topics(client, client.peer_id(), console, guard).await?;
         if access.own_node().is_some() {
-            wait_for_posts(client, guard).await?;
+            let line = say!("fetching the posts of your private topics");
+            announced(console, line, wait_for_posts(client, guard)).await?;
         }
         let author = client.profile_of(client.author()).await?.author;
         let topics = client.topics().await?.len();

@@ -27,16 +27,13 @@ use crate::{
     args::ProfileArgs,
     commands::{
         sending::{Sending, Sent},
-        with_guard,
+        waiting, with_guard,
     },
 };
 use lines::Line;
 
 /// Most bytes of one request, in JSON: half of what the control socket takes in a line.
 const BATCH_BYTES_MAX: usize = 512 * 1024;
-
-/// When it is shown how far the writing has come.
-const PROGRESS_AFTER: Duration = Duration::from_secs(1);
 
 /// `kukuri kv import`
 pub(super) async fn import(
@@ -194,7 +191,7 @@ impl<'a> Import<'a> {
 
     fn shows_progress(&self) -> bool {
         let is_seen = io::stderr().is_terminal() && !self.kv.console.is_json;
-        is_seen && self.began.elapsed() >= PROGRESS_AFTER
+        is_seen && self.began.elapsed() >= waiting::SHOWN_AFTER
     }
 
     fn show_progress(&self) {

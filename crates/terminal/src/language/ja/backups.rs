@@ -170,6 +170,14 @@ pub const SAID: Pairs = &[
         "{device} もあなたの端末になりました",
     ),
     (
+        "waiting until the other device has your topics",
+        "もう一方の端末がトピックを受け取るのを待っています",
+    ),
+    (
+        "fetching the posts of your private topics",
+        "非公開トピックの投稿を取得しています",
+    ),
+    (
         "looking for your other device",
         "もう一方の端末を探しています",
     ),

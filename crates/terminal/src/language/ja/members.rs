@@ -371,6 +371,10 @@ pub const SAID: Pairs = &[
     ("the ticket is in {file}", "招待券を {file} に書きました"),
     ("Join? [y/N] ", "参加しますか? [y/N] "),
     (
+        "looking for another member, for up to {n} seconds",
+        "ほかのメンバーを探しています（最長 {n} 秒）",
+    ),
+    (
         "looking for a member who lets you in (Ctrl-C leaves; your node goes on asking whenever it runs)",
         "入れてくれるメンバーを探しています（Ctrl-C で終了。ノードは動くたびに頼み続けます）",
     ),

@@ -1,0 +1,119 @@
+//! The waits of a command whose node ends with it.
+//!
+//! Owns how long such a command waits for other members. Must never wait silently for more than a second.
+
+use std::{pin::pin, time::Duration};
+
+use kukuri_application::views::TopicEvent;
+use kukuri_domain::{TopicName, TopicRef};
+use kukuri_node::{Client, client::NodeEvents};
+use kukuri_terminal::{console::Console, language::say};
+use kukuri_wiring::Access;
+use tokio::time::timeout;
+
+/// How long a command waits for other members. Those who are away get its events later.
+const MEMBER_WITHIN: Duration = Duration::from_secs(10);
+
+/// A longer wait or work shows a line.
+pub const SHOWN_AFTER: Duration = Duration::from_secs(1);
+
+/// Waits for `wait`, and shows `line` if that takes more than a second.
+pub async fn announced<T>(console: Console, line: String, wait: impl Future<Output = T>) -> T {
+    let mut wait = pin!(wait);
+    if let Ok(done) = timeout(SHOWN_AFTER, &mut wait).await {
+        return done;
+    }
+    console.remark(&line);
+    wait.await
+}
+
+/// Waits until a member of the topic is connected. A node that has just started sees nobody yet.
+pub async fn until_connected(access: &Access, console: Console, topic: &TopicRef) {
+    for_member(access, console, connected(access.client(), topic)).await;
+}
+
+/// Waits until a member of each private topic is connected, who then gets this device's changes. Passes over
+/// topics without other members.
+pub async fn until_heard(access: &Access, console: Console, topics: &[TopicRef]) {
+    let client = access.client();
+    let heard = async |topic: &TopicRef| {
+        let members = client.members(topic).await.ok()?.members;
+        let mut authors = members.iter().map(|member| member.author.pubkey);
+        match authors.all(|author| author == client.author()) {
+            true => Some(()),
+            false => connected(client, topic).await,
+        }
+    };
+    let all = async {
+        for topic in topics {
+            heard(topic).await;
+        }
+    };
+    for_member(access, console, all).await;
+}
+
+/// Waits until a member of any topic is connected.
+pub async fn until_anybody_is_connected(access: &Access, console: Console) {
+    let client = access.client();
+    let anybody = async {
+        let mut events = client.subscribe_all().await.ok()?;
+        loop {
+            let topics = client.topics().await.ok()?;
+            if topics.is_empty() || topics.iter().any(|topic| topic.neighbours > 0) {
+                return Some(());
+            }
+            events.next().await?;
+        }
+    };
+    for_member(access, console, anybody).await;
+}
+
+/// Waits until a member of a topic other than `own` holds an event that this node sent there.
+pub async fn until_held(console: Console, own: &TopicName, events: &mut NodeEvents) {
+    let held = async {
+        while let Some(event) = events.next().await {
+            if let TopicEvent::PostState { state, .. } = event.event
+                && event.topic.as_ref() != Some(own)
+                && state.held_by > 0
+            {
+                break;
+            }
+        }
+    };
+    // The event is stored, and the next node sends it.
+    let _ = timeout(MEMBER_WITHIN, announced(console, stored_here(), held)).await;
+}
+
+/// The line of a command that has stored an event and waits for a member to receive it.
+pub fn stored_here() -> String {
+    say!("stored here; looking for a member to receive it (Ctrl-C leaves, nothing is lost)")
+}
+
+/// The line of a command that waits for a member to admit this device.
+pub fn asking_to_be_let_in() -> String {
+    say!(
+        "looking for a member who lets you in (Ctrl-C leaves; your node goes on asking whenever it runs)"
+    )
+}
+
+/// Waits for `wait` for a limited time, unless the node goes on running after the command.
+async fn for_member(access: &Access, console: Console, wait: impl Future) {
+    if access.own_node().is_none() {
+        return;
+    }
+    let line = say!(
+        "looking for another member, for up to {n} seconds",
+        n = MEMBER_WITHIN.as_secs()
+    );
+    // The command goes on without a member.
+    let _ = timeout(MEMBER_WITHIN, announced(console, line, wait)).await;
+}
+
+/// Ends when the topic has a neighbour; with `None` if the node cannot tell.
+async fn connected(client: &Client, topic: &TopicRef) -> Option<()> {
+    let mut events = client.subscribe(topic).await.ok()?;
+    while client.topic(topic).await.ok()?.neighbours == 0 {
+        events.next().await?;
+    }
+    Some(())
+}
