@@ -4,16 +4,18 @@
 //! are wide enough for a busy machine.
 
 use std::collections::BTreeSet;
-use std::future::Future;
+use std::future::{Future, poll_fn};
 use std::net::{Ipv4Addr, SocketAddr, UdpSocket};
+use std::pin::pin;
 use std::sync::Arc;
+use std::task::Poll;
 use std::time::Duration;
 
 use distributed_topic_tracker::{
     Config, EncryptedRecord, GossipRecordContent, RecordPublisher, RotationHandle, TopicId,
     encryption_keypair, salt, signing_keypair,
 };
-use futures_util::StreamExt;
+use futures_util::{FutureExt as _, StreamExt, future::FusedFuture as _};
 use iroh::address_lookup::{AddrFilter, AddressLookup, EndpointData, UserData};
 use iroh::{EndpointId, SecretKey, TransportAddr};
 use iroh_mainline_address_lookup::DhtAddressLookup as ReferenceLookup;
@@ -538,6 +540,34 @@ async fn of_many_who_write_at_once_enough_are_listed() {
         found.len() >= 10 && found.is_subset(&ids(all)),
         "{found:?} after {announced:?}"
     );
+}
+
+#[tokio::test]
+async fn of_two_first_writers_neither_removes_the_other() {
+    let dht = like_the_public_one().await;
+    // The slow member pauses after each number of steps, while the quick one writes and reads back.
+    for steps in 1..=8 {
+        let topic = topic(&format!("paused-{steps}"));
+        let [quick, slow] = [1, 2].map(|seed| DhtSource::new(tracker(&dht, seed)));
+        let mut slowly = pin!(announce_by(&slow, &topic, UnixMs(AT.0 + 10_000)).fuse());
+        let mut left = steps;
+        let paused = poll_fn(|context| {
+            left -= 1;
+            match slowly.poll_unpin(context).is_ready() || left == 0 {
+                true => Poll::Ready(()),
+                false => Poll::Pending,
+            }
+        });
+        paused.await;
+        announce_by(&quick, &topic, AT).await;
+        if !slowly.is_terminated() {
+            slowly.await;
+        }
+        // By then only the directory names them.
+        let later = UnixMs(AT.0 + 3 * 60_000);
+        let found = found(&dht, &topic, later).await;
+        assert_eq!(found, ids([1, 2]), "paused after {steps} steps");
+    }
 }
 
 #[tokio::test]

@@ -29,6 +29,10 @@ const VALUES_PER_LOOKUP_MAX: usize = 32;
 /// Together with those of the minute's slot they stay below the rate of a topic.
 const PUTS_MAX: u8 = 6;
 
+/// A node without a record ignores `cas`. A node that got a record since our look refuses this one. Without
+/// it, the second of two first writers would remove the other, who has read its record back already.
+const CAS_OF_EMPTY_SLOT: i64 = 0;
+
 /// Minutes after which a member that is still listed is noted anew.
 const RENEW_MINUTES: u64 = 8;
 
@@ -196,7 +200,8 @@ impl Found {
     /// makes them alike again.
     fn cas(&self) -> Option<i64> {
         let mut seqs = self.seqs.iter().copied();
-        seqs.next().filter(|_| seqs.next().is_none())
+        let first = seqs.next().unwrap_or(CAS_OF_EMPTY_SLOT);
+        seqs.next().is_none().then_some(first)
     }
 }
 
@@ -467,7 +472,7 @@ mod tests {
     fn what_is_put_is_later_than_all_that_is_there() {
         let now = i64::try_from(NOW.0).expect("a time of this century");
         for (seqs, next, cas) in [
-            (vec![], Some(now), None),
+            (vec![], Some(now), Some(0)),
             (vec![5], Some(now), Some(5)),
             (vec![5, now + 9], Some(now + 10), None),
             (vec![i64::MAX], None, Some(i64::MAX)),
