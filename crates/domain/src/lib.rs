@@ -29,5 +29,5 @@ pub use time::{Now, UnixMs};
 pub use topic::{Epoch, SwarmId, TopicId, TopicKeys, TopicName, TopicRef};
 
 #[cfg(test)]
-#[path = "../tests/patterns/mod.rs"]
+#[path = "../tests/domain/patterns.rs"]
 mod patterns;

@@ -89,7 +89,7 @@ mod tests {
             let bytes = hex::decode(text).expect("hexadecimal");
             bytes.try_into().expect("32 bytes")
         };
-        let lines = include_str!("../../tests/golden/bip340.txt").lines();
+        let lines = include_str!("../../tests/domain/golden/bip340.txt").lines();
         let rows = lines.filter(|line| !line.starts_with('#'));
         let rows = rows.map(|line| line.split(' ').collect::<Vec<_>>());
         let signed = rows.filter(|row| row[5] != "-");

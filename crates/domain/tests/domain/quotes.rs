@@ -1,13 +1,12 @@
 //! Quotes: what is written, what is read of it, and what other programs write.
 
-mod patterns;
-
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicName, UnixMs,
     event::{Draft, Quoted, own_words},
 };
-use patterns::matching;
 use proptest::prelude::*;
+
+use crate::patterns::matching;
 
 const AT: UnixMs = UnixMs(1_700_000_000_000);
 

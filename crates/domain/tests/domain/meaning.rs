@@ -1,7 +1,5 @@
 //! What events say about others: answers, reactions, deletions, profiles.
 
-mod patterns;
-
 use kukuri_domain::{
     AuthorId, EventId, PeerId, SignedEvent, TopicName, UnixMs,
     entry::ENTRY_KIND,
@@ -12,9 +10,10 @@ use nostr::{
     event::SignEvent as _,
     key::{Keys, SecretKey},
 };
-use patterns::matching;
 use proptest::prelude::*;
 use rstest::rstest;
+
+use crate::patterns::matching;
 
 const AT: UnixMs = UnixMs(1_795_608_000_123);
 

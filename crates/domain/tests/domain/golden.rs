@@ -17,9 +17,7 @@ use kukuri_domain::{
     },
 };
 
-#[path = "golden/private_topics.rs"]
 mod private_topics;
-#[path = "golden/published.rs"]
 mod published;
 
 const TOPICS: [&str; 3] = ["lobby", "Straße", "東京"];
@@ -31,7 +29,7 @@ const ACCEPTER_NONCE: [u8; 32] = [0x22; 32];
 const HOUR: u64 = 498_780;
 
 /// An event signed once, long ago; its author's secret key is 32 times the byte 1.
-const EVENT: &str = include_str!("golden_event.json");
+const EVENT: &str = include_str!("../golden_event.json");
 
 type Vectors = BTreeMap<String, String>;
 
@@ -291,7 +289,7 @@ fn read_golden() -> Vectors {
 
 fn write_golden(vectors: &Vectors) {
     let mut text = "# What kukuri puts on the network, in hexadecimal.\n\
-        # Made by `KUKURI_TEST_WRITE=1 cargo test -p kukuri-domain --test golden`; inputs are in golden.rs.\n"
+        # Made by `KUKURI_TEST_WRITE=1 cargo test -p kukuri-domain --test domain golden`; inputs are in domain/golden.rs.\n"
         .to_owned();
     for (label, hex) in vectors {
         text.push_str(&format!("{label} = {hex}\n"));

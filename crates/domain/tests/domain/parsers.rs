@@ -1,8 +1,6 @@
 //! Whatever bytes a peer sends, a parser answers and never panics; what it takes, it writes and
 //! reads back the same. Continuous integration runs these with 100,000 cases each.
 
-mod patterns;
-
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, SignedEvent, UnixMs,
     wire::{
@@ -10,10 +8,11 @@ use kukuri_domain::{
         SYNC_VERSION, SyncFrame, Welcome, WireEvent, decode_mdns_tags, encode_mdns_tags,
     },
 };
-use patterns::matching;
 use proptest::{collection::vec, prelude::*};
 
-const EVENT: &str = include_str!("golden_event.json");
+use crate::patterns::matching;
+
+const EVENT: &str = include_str!("../golden_event.json");
 
 fn event_id() -> impl Strategy<Value = EventId> {
     any::<[u8; 32]>().prop_map(EventId)
