@@ -1,8 +1,9 @@
 //! `cargo xtask coverage`: line coverage per crate, as rustc's own instrumentation counts it.
 //!
-//! `wrapper` instruments the crates of the workspace, and no dependency. The ordinary tests count.
+//! `wrapper` instruments the measured crates, and no others. The ordinary tests count.
 //! Of those that need root, only the tests of the local network count, where they can run.
 //! Test code is not counted, nor are blank lines and comments.
+//! Generic and async code has no counters where another crate compiles it, so the figures are a lower bound.
 
 mod lines;
 
@@ -13,7 +14,6 @@ use anyhow::Context as _;
 use llvm_profparser::{CoverageMapping, CoverageReport, merge_profiles};
 
 use crate::built;
-use crate::desktop;
 use crate::groups;
 use crate::workspace::Workspace;
 
@@ -28,6 +28,11 @@ const MEASURED: &[(&str, &str)] = &[
     ("kukuri-infra-db", "crates/infra-db/src"),
     ("kukuri-infra-keyring", "crates/infra-keyring/src"),
 ];
+
+/// Whether this package is compiled with counters.
+pub fn measures(package: &str) -> bool {
+    MEASURED.iter().any(|(measured, _)| *measured == package)
+}
 
 /// Lines of one crate.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
@@ -89,7 +94,6 @@ fn measure(workspace: &Workspace) -> anyhow::Result<CoverageReport> {
         }
     }
     let profile = merge_profiles(&profiles).context("failed to read the counters")?;
-    // A program without counters is passed over: a crate that is missed so has no line covered.
     let mapping = CoverageMapping::new(&objects, &profile, true)?;
     let ours = workspace.root().join("crates");
     mapping.generate_subreport(|paths| paths.iter().any(|path| path.starts_with(&ours)))
@@ -98,8 +102,12 @@ fn measure(workspace: &Workspace) -> anyhow::Result<CoverageReport> {
 /// Builds the tests; the paths of all executables whose code is measured.
 fn build(workspace: &Workspace) -> anyhow::Result<Vec<PathBuf>> {
     let mut built = built::executables(workspace)?;
-    // The window is not measured, and its programs are large to read.
-    built.retain(|executable| !executable.package.contains(desktop::PACKAGE));
+    // The counters of every process are matched by the name of the function. The tests of the measured
+    // crates and the program `kukuri` hold all those functions.
+    built.retain(|it| {
+        let is_of = |(package, _): &(&str, &str)| it.package.contains(&format!("#{package}@"));
+        MEASURED.iter().any(is_of) || (it.is_program && it.name == "kukuri")
+    });
     let paths: BTreeSet<PathBuf> = built.into_iter().map(|it| it.path).collect();
     Ok(paths.into_iter().collect())
 }

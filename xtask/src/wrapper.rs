@@ -1,7 +1,7 @@
 //! This program in front of rustc, for the crates of the workspace.
 //!
-//! One build serves every group: clippy compiles each crate with coverage counters, and rustdoc reads it with the
-//! same libraries. `cargo clippy` and `cargo doc` would each go through all dependencies again. Cargo keeps the
+//! One build serves every group: clippy compiles each crate, the measured ones with coverage counters, and rustdoc
+//! reads it with the same libraries. `cargo clippy` and `cargo doc` would each go through all dependencies again. Cargo keeps the
 //! warnings of both with the crate, and `built` asks for them.
 
 use std::ffi::OsString;
@@ -10,6 +10,7 @@ use std::process::Command;
 
 use anyhow::Context as _;
 
+use crate::coverage;
 use crate::prerequisite::CLIPPY;
 use crate::workspace::Workspace;
 
@@ -97,7 +98,10 @@ impl Compilation {
             command = Command::new(self.rustc.with_file_name("clippy-driver"));
             command.arg(&self.rustc);
         }
-        command.args(&self.args).arg("-Cinstrument-coverage");
+        command.args(&self.args);
+        if std::env::var("CARGO_PKG_NAME").is_ok_and(|package| coverage::measures(&package)) {
+            command.arg("-Cinstrument-coverage");
+        }
         command
     }
 
