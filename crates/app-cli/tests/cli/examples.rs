@@ -56,6 +56,9 @@ const NOT_HERE: [(&str, &str); 22] = [
     ("--request 3f3f3f3f", "it needs somebody who invites"),
 ];
 
+/// The folder of the default profile on Linux, below the reader's home.
+const DEFAULT_PROFILE: &str = ".local/share/kukuri/default";
+
 /// What a user has before they read the page.
 const FILES: [(&str, &str); 7] = [
     ("sensor.log", "21.5\n"),
@@ -374,6 +377,9 @@ impl Reading {
                 if let Err(failure) = reader.run(&example) {
                     failures.push(format!("{name}: {failure}"));
                 }
+                reader
+                    .home
+                    .cheapen_keys(&reader.home.beside(DEFAULT_PROFILE));
             }
         }
         failures

@@ -17,6 +17,7 @@ mod examples;
 #[cfg(unix)]
 mod faults;
 mod identity;
+mod key_file;
 #[cfg(target_os = "linux")]
 mod keyring;
 mod language;

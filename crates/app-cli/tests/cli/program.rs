@@ -5,7 +5,7 @@ use std::{
     io::{BufRead as _, BufReader, Read, Write as _},
     path::{Path, PathBuf},
     process::{Child, ChildStdin, Command, ExitStatus, Stdio},
-    sync::{Arc, mpsc},
+    sync::{Arc, Mutex, mpsc},
     time::{Duration, Instant},
 };
 
@@ -14,6 +14,8 @@ use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_node::platform::SystemClock;
 use serde_json::Value;
 use tempfile::TempDir;
+
+use crate::key_file;
 
 /// Longest that anything may take here: builds without optimisation on a busy machine are slow.
 pub const PATIENCE: Duration = Duration::from_secs(90);
@@ -24,6 +26,7 @@ const POLL: Duration = Duration::from_millis(100);
 /// A folder for one profile.
 pub struct Home {
     folder: TempDir,
+    has_cheap_keys: Mutex<bool>,
 }
 
 impl Home {
@@ -31,6 +34,7 @@ impl Home {
     pub fn new() -> Self {
         let home = Self {
             folder: tempfile::tempdir().expect("a temporary folder"),
+            has_cheap_keys: Mutex::new(false),
         };
         write_private(&home.passphrase(), "correct horse\n");
         home
@@ -46,6 +50,12 @@ impl Home {
 
     pub fn beside(&self, name: &str) -> PathBuf {
         self.folder.path().join(name)
+    }
+
+    /// Makes the key file in this folder cheap to open, once it is there.
+    pub fn cheapen_keys(&self, profile: &Path) {
+        let mut is_done = self.has_cheap_keys.lock().expect("no test panicked here");
+        *is_done = *is_done || key_file::cheapen(&profile.join("vault"), &self.passphrase());
     }
 
     /// The address of a session bus that is not there.
@@ -279,9 +289,11 @@ impl Drop for Running {
     }
 }
 
-/// Runs `kukuri` with these arguments in a home.
+/// Runs `kukuri` with these arguments in a home. Then makes its key file cheap for later commands.
 pub fn says(home: &Home, args: &[&str]) -> Said {
-    run(&mut home.kukuri(args), "")
+    let said = run(&mut home.kukuri(args), "");
+    home.cheapen_keys(&home.path());
+    said
 }
 
 /// What a command prints as JSON.
