@@ -80,8 +80,8 @@ pub(super) async fn add(
         let peer = host.welcome(guest, client).await?;
         let is_complete = wait_for_topics(client, peer, console, guard).await?;
         if access.own_node().is_some() {
-let line = say!("waiting until the other device has your topics");
-announced(console, line, wait_until_gone(client, guard)).await;
+            let line = say!("waiting until the other device has your topics");
+            announced(console, line, wait_until_gone(client, guard)).await;
         }
         console.answer(&json!({ "added": peer, "is_complete": is_complete }), |_| {
             say!("{device} is you now, too", device = peer.short())
