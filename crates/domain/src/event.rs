@@ -8,6 +8,7 @@ mod batch;
 mod draft;
 #[cfg(feature = "typescript")]
 mod form;
+mod id;
 mod invitation;
 mod meaning;
 pub mod membership;

@@ -10,11 +10,11 @@ use std::{
 };
 
 use secp256k1::{Secp256k1, VerifyOnly, XOnlyPublicKey, schnorr::Signature};
-use sha2::{Digest as _, Sha256};
 
 use super::{
     AuthorId, SignedEvent, VerifiedEvent, VerifyError,
     batch::{self, Claim},
+    id::id_of,
 };
 
 /// Keys that are remembered; when there are more, all are forgotten and the active authors' soon
@@ -79,19 +79,10 @@ impl Verifier {
     }
 }
 
-/// Whether the id is the hash of the event (NIP-01). `nostr` would hash with a crate that release builds
-/// leave unoptimised (ADR 0050).
-fn has_true_id(SignedEvent(event, _): &SignedEvent) -> bool {
-    let fields = (
-        0,
-        event.pubkey,
-        event.created_at,
-        event.kind,
-        &event.tags,
-        &event.content,
-    );
-    serde_json::to_vec(&fields)
-        .is_ok_and(|json| Sha256::digest(json)[..] == event.id.as_bytes()[..])
+fn has_true_id(signed: &SignedEvent) -> bool {
+    let event = &signed.0;
+    let (at, kind) = (event.created_at, event.kind);
+    id_of(&event.pubkey, at, kind, &event.tags, &event.content) == signed.id()
 }
 
 fn is_worth_a_batch(events: &[SignedEvent]) -> bool {
