@@ -529,6 +529,9 @@ const PICTURES: readonly Picture[] = [
   { name: "shortcuts-light", query: "", steps: press("F1") },
 ];
 
+/** The page defers some reads, such as the inbox's count, and repeats others after a second. */
+const DEFERRED_MS = 1500;
+
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 test.beforeAll(() => {
@@ -547,6 +550,8 @@ for (const picture of PICTURES) {
     });
     const complaints = await open(page, picture.query);
     await picture.steps?.(page);
+    // Fires their timers now, so that a fast machine takes the same picture as a slow one.
+    await page.clock.runFor(DEFERRED_MS);
     // Waits until two pictures in a row are equal, so that composer and rows have settled.
     await expect(page).toHaveScreenshot(`${picture.name}.png`);
     expect(complaints).toEqual([]);
