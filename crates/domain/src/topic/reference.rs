@@ -53,6 +53,18 @@ impl TopicRef {
         meant.map(|(_, topic)| topic).collect()
     }
 
+    /// Whether it names a topic by its id or by its very name. Then it means no topic whose name only
+    /// looks the same.
+    pub fn is_exactly(&self, name: &TopicName, id: &TopicId) -> bool {
+        match self {
+            TopicRef::Name(typed) => typed == name,
+            TopicRef::IdPrefix(digits) => {
+                let is_name = name.as_str().strip_prefix(ID_PREFIX) == Some(digits.as_str());
+                is_name || id.to_string().starts_with(digits.as_str())
+            }
+        }
+    }
+
     /// The name to join by: that of a joined topic which is named exactly, also in an earlier form,
     /// and otherwise the form of today.
     ///
@@ -63,7 +75,7 @@ impl TopicRef {
         joined: impl IntoIterator<Item = (&'a TopicName, &'a TopicId)>,
     ) -> Result<TopicName, TopicNameError> {
         let mut joined = joined.into_iter();
-        let exact = joined.find(|(name, id)| self.fit(name, id) == Some(Fit::Exact));
+        let exact = joined.find(|(name, id)| self.is_exactly(name, id));
         match (exact, self) {
             (Some((name, _)), _) => Ok(name.clone()),
             (None, TopicRef::Name(typed)) => Ok(typed.current()),
@@ -73,12 +85,9 @@ impl TopicRef {
 
     fn fit(&self, name: &TopicName, id: &TopicId) -> Option<Fit> {
         match self {
-            TopicRef::Name(typed) if typed == name => Some(Fit::Exact),
+            _ if self.is_exactly(name, id) => Some(Fit::Exact),
             TopicRef::Name(typed) => (typed.current() == name.current()).then_some(Fit::LooksSame),
-            TopicRef::IdPrefix(digits) => {
-                let is_name = name.as_str().strip_prefix(ID_PREFIX) == Some(digits.as_str());
-                (is_name || id.to_string().starts_with(digits.as_str())).then_some(Fit::Exact)
-            }
+            TopicRef::IdPrefix(_) => None,
         }
     }
 }

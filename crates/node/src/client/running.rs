@@ -8,7 +8,7 @@ use kukuri_application::{
     ports::{PeerSource, TopicNetwork},
     views::{DiscoveryView, ExplainView, PeerView, PostView, SentView, StatusView, TopicView},
 };
-use kukuri_domain::{EventId, TopicName, TopicRef, topic::Visibility};
+use kukuri_domain::{EventId, TopicKeys, TopicName, TopicRef, topic::Visibility};
 
 use super::{NodeEvents, Stored, TopicEvents, stored::private_first};
 use crate::{Failure, devices::Devices, platform, talks::Talks};
@@ -199,9 +199,15 @@ impl Running {
     }
 
     fn joined(&self, topic: &TopicRef) -> Result<Option<TopicHandle>, Failure> {
-        let meant = topic.meant(self.engine.topics(), |handle| {
-            (&handle.keys().name, &handle.keys().id)
-        });
+        // Most requests name a topic exactly, and need neither a copy of each handle nor a look at
+        // each name's Unicode forms.
+        let is_named = |keys: &TopicKeys| topic.is_exactly(&keys.name, &keys.id);
+        let mut meant = self.engine.topics_with(is_named);
+        if meant.is_empty() {
+            meant = topic.meant(self.engine.topics(), |handle| {
+                (&handle.keys().name, &handle.keys().id)
+            });
+        }
         let mut meant = private_first(topic, meant, |handle| handle.keys().visibility);
         if meant.len() > 1 {
             let names: Vec<TopicName> = meant
