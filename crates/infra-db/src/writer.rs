@@ -3,9 +3,8 @@
 //!
 //! Owns every transaction, and the thread on which SQLite runs for them: a way to another thread
 //! and back takes longer than most statements. Commits at once when idle; what arrives during a
-//! commit forms the next group, and nothing waits on a timer. Must never answer before the commit,
-//! and never keep a connection after an error: whether SQLite has ended the transaction by itself,
-//! as it does on a full disk, is not worth knowing.
+//! commit forms the next group. Only the note that a post was sent waits on a timer. Must never
+//! answer before the commit, and never keep a connection after an error.
 
 mod apply;
 mod aside;
@@ -46,7 +45,7 @@ use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
     event::Profile, topic::GroupId,
 };
-use rusqlite::{Connection, Transaction, TransactionBehavior};
+use rusqlite::Connection;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 
 use crate::{
@@ -64,6 +63,10 @@ const GROUP_WRITES_MAX: usize = 1_000;
 
 /// Changes that may wait for the writer; beyond it, callers wait. Two groups of single events.
 const QUEUE: usize = 2_000;
+
+/// How long the note that a post was sent waits for another change. Its commit would take a core
+/// while the post is on its way, and the next post of a script would wait for that commit.
+const SENT_WAITS: Duration = Duration::from_millis(5);
 
 /// A change.
 pub(crate) enum Write {
@@ -278,7 +281,12 @@ struct Access {
 }
 
 impl Access {
-    fn begin(&mut self, is_normal: bool) -> rusqlite::Result<Transaction<'_>> {
+    /// Does `work` in one transaction. Unlike `rusqlite::Transaction`, it parses its statements once.
+    fn transact<T>(
+        &mut self,
+        is_normal: bool,
+        work: impl FnOnce(&Connection) -> rusqlite::Result<T>,
+    ) -> rusqlite::Result<T> {
         let conn = connected(&mut self.conn, &self.path)?;
         // Only outside a transaction does the setting take effect.
         if is_normal != self.is_normal {
@@ -287,13 +295,21 @@ impl Access {
             self.is_normal = is_normal;
         }
         // Immediate: never a reader that finds, when it wants to write, that it is too late.
-        conn.transaction_with_behavior(TransactionBehavior::Immediate)
+        sql::execute(conn, "BEGIN IMMEDIATE", [])?;
+        let done = work(conn)?;
+        sql::execute(conn, "COMMIT", [])?;
+        Ok(done)
     }
 
-    /// Parts with the connection after an error.
+    /// Parts with the connection after an error, and with its open transaction.
     fn give_up(&mut self) {
         self.is_normal = false;
         if let Some(conn) = self.conn.take() {
+            if !conn.is_autocommit()
+                && let Err(error) = conn.execute_batch("ROLLBACK")
+            {
+                tracing::debug!(%error, "the transaction ends with its connection");
+            }
             if let Err(error) = connection::cut_off_uncommitted(&conn, &self.path) {
                 tracing::warn!(%error, "the log was left as it is after an error");
             }
@@ -411,7 +427,11 @@ fn group(first: Job, jobs: &Receiver<Job>) -> (Vec<Write>, Vec<Reply>) {
     let mut events = first.write.events();
     let (mut writes, mut replies) = (vec![first.write], vec![first.reply]);
     while events < GROUP_EVENTS_MAX && writes.len() < GROUP_WRITES_MAX {
-        let Ok(Job { write, reply, .. }) = jobs.try_recv() else {
+        let next = match writes[..] {
+            [Write::Sent { .. }] => jobs.recv_timeout(SENT_WAITS).ok(),
+            _ => jobs.try_recv().ok(),
+        };
+        let Some(Job { write, reply, .. }) = next else {
             break;
         };
         events += write.events();
@@ -521,10 +541,8 @@ impl Writer {
 
     fn try_retain(&mut self) -> rusqlite::Result<()> {
         let now = self.clock.now().unix;
-        let transaction = self.access.begin(true)?;
-        let outcome = self.retention.advance(&transaction, now)?;
-        transaction.commit()?;
-        match outcome {
+        let advance = |conn: &Connection| self.retention.advance(conn, now);
+        match self.access.transact(true, advance)? {
             Outcome::Nothing => {}
             Outcome::Moved(topic, horizon) => self.sets.forget_before(topic, horizon),
             // Texts that were being split may be among what went.
@@ -549,10 +567,8 @@ impl Writer {
     }
 
     fn try_index(&mut self) -> rusqlite::Result<usize> {
-        let transaction = self.access.begin(true)?;
-        let posts = index::advance(&transaction, &mut self.splitting)?;
-        transaction.commit()?;
-        Ok(posts)
+        let advance = |conn: &Connection| index::advance(conn, &mut self.splitting);
+        self.access.transact(true, advance)
     }
 
     /// All changes in one transaction, or none.
@@ -567,9 +583,8 @@ impl Writer {
 
     fn try_commit(&mut self, writes: &[Write]) -> rusqlite::Result<Vec<Written>> {
         let is_normal = !writes.iter().any(Write::is_promised);
-        let transaction = self.access.begin(is_normal)?;
-        let applied = apply::all(&transaction, writes, &self.sets)?;
-        transaction.commit()?;
+        let apply = |conn: &Connection| apply::all(conn, writes, &self.sets);
+        let applied = self.access.transact(is_normal, apply)?;
         self.shows_secrets |= writes.iter().any(Write::forgets);
         self.sets.note(&applied.changes);
         for total in &applied.totals {

@@ -93,6 +93,20 @@ fn what_waits_forms_one_group_up_to_its_size() {
     assert_eq!(writes.len(), 1);
 }
 
+#[test]
+fn the_note_that_a_post_was_sent_waits_for_another_change() {
+    let (_sender, jobs) = mpsc::channel();
+    let sent = Write::Sent {
+        topic: TOPIC,
+        ids: Vec::new(),
+        neighbours: 1,
+    };
+    let began = Instant::now();
+    let (writes, _) = group(job(sent).0, &jobs);
+    assert!(began.elapsed() >= SENT_WAITS);
+    assert_eq!(writes.len(), 1, "none came, so it is committed alone");
+}
+
 #[tokio::test]
 async fn a_caller_that_finds_the_queue_full_waits_for_the_writer() {
     let (jobs, arriving) = mpsc::channel();
@@ -267,12 +281,7 @@ fn batches_whose_texts_are_split_ahead_lose_and_repeat_nothing() {
     execute(&writer, &rename("indexed", "elsewhere"));
     writer.index();
     assert!(writer.splitting.is_none());
-    writer
-        .access
-        .begin(true)
-        .expect("connects")
-        .rollback()
-        .expect("nothing to undo");
+    writer.access.transact(true, |_| Ok(())).expect("connects");
     execute(&writer, &rename("elsewhere", "indexed"));
 
     writer.resume_pending_work();
