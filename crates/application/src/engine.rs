@@ -31,7 +31,7 @@ use kukuri_domain::{
 };
 use thiserror::Error;
 use tokio::{
-    sync::{OnceCell, broadcast},
+    sync::{Notify, OnceCell, broadcast},
     task::{JoinHandle, JoinSet},
     time::timeout,
 };
@@ -53,6 +53,7 @@ use actor::{Actor, GroupLink, Setup};
 use audience::{Audience, NAMES_MAX};
 use group::Group;
 
+pub use audience::EventFilter;
 pub use entries::{Condition, EntryWrite};
 pub use group::{GroupError, GroupHandle, Roster};
 pub use private::PrivateError;
@@ -169,6 +170,7 @@ impl Engine {
             .sources
             .retain(|kind| kinds.contains(kind));
         let (store, identity) = (ports.store.clone(), ports.identity.clone());
+        let own = identity.author();
         let notes = Notes::new(store, identity, ports.clock.clone());
         Self {
             inner: Arc::new(Inner {
@@ -177,7 +179,7 @@ impl Engine {
                 ports,
                 settings,
                 topics: Mutex::default(),
-                audience: Arc::new(Audience::new()),
+                audience: Arc::new(Audience::new(own)),
                 has_audience: OnceCell::new(),
                 schedule: Arc::default(),
                 changing: tokio::sync::Mutex::default(),
@@ -315,7 +317,10 @@ impl Engine {
         // The audience hears of all later changes, since no other process writes beside a node.
         let load = async || {
             let names = ports.store.names(NAMES_MAX).await?;
-            self.inner.audience.load(ports.store.muted().await?, names);
+            let (audience, own) = (&self.inner.audience, ports.identity.author());
+            audience.load(ports.store.muted().await?, names);
+            let told = ports.store.profile(own).await?;
+            audience.set_name(own, told.as_ref().and_then(|told| told.profile.name()));
             Ok::<_, StoreError>(())
         };
         self.inner.has_audience.get_or_try_init(load).await?;
@@ -476,6 +481,12 @@ impl Engine {
     /// What happens in all topics from now on, joining and leaving included.
     pub fn subscribe(&self) -> broadcast::Receiver<NodeEvent> {
         self.inner.audience.subscribe()
+    }
+
+    /// Notifies `wake` of each event that passes `filter`, until `wake` is dropped. A subscriber would
+    /// wake for every post, and get a copy of it.
+    pub fn notify_on(&self, filter: EventFilter, wake: &Arc<Notify>) {
+        self.inner.audience.notify_on(filter, wake);
     }
 
     /// Tells every topic that the machine's network, or the reach of a source, has changed.

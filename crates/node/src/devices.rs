@@ -21,7 +21,7 @@ use kukuri_application::{
     ports::{
         BookmarkNote, EntryPage, GroupAnswer, GroupLog, GroupQuestion, JoinedTopic, StoredEntry,
     },
-    views::{NodeEvent, Standing, TopicEvent},
+    views::{Standing, TopicEvent},
 };
 use kukuri_domain::{
     AuthorId, DeviceId, EntryKey, EntryValue, EventId, EventOrder, PeerId, SignedEvent, TopicId,
@@ -31,7 +31,7 @@ use kukuri_domain::{
 };
 use serde::{Serialize, de::DeserializeOwned};
 use tokio::{
-    sync::{Mutex, Notify, broadcast::error::RecvError},
+    sync::{Mutex, Notify},
     time::sleep,
 };
 
@@ -69,7 +69,7 @@ const TRY_AGAIN_AFTER_MAX: Duration = Duration::from_secs(5 * 60);
 pub(crate) struct Devices {
     engine: Engine,
     ports: Ports,
-    /// Something changed here that no event tells.
+    /// There may be something to follow or to tell.
     changed: Arc<Notify>,
     /// Held during a look, so that nothing is done twice.
     looking: Arc<Mutex<()>>,
@@ -115,7 +115,7 @@ impl Devices {
 
     /// Follows the other devices, and tells them what happens here, until it is dropped.
     pub(crate) async fn run(self) {
-        let mut events = self.engine.subscribe();
+        self.engine.notify_on(concerns, &self.changed);
         let mut again = TRY_AGAIN_AFTER;
         loop {
             let is_in_step = self.agree().await.unwrap_or_else(|failure| {
@@ -126,22 +126,9 @@ impl Devices {
                 true => TRY_AGAIN_AFTER,
                 false => TRY_AGAIN_AFTER_MAX.min(again * 2),
             };
-            let changed = async {
-                loop {
-                    match events.recv().await {
-                        Ok(event) if !concerns(&event) => {}
-                        Ok(_) | Err(RecvError::Lagged(_)) => return true,
-                        Err(RecvError::Closed) => return false,
-                    }
-                }
-            };
-            let goes_on = tokio::select! {
-                () = self.changed.notified() => true,
-                () = sleep(again), if !is_in_step => true,
-                goes_on = changed => goes_on,
-            };
-            if !goes_on {
-                return;
+            tokio::select! {
+                () = self.changed.notified() => {}
+                () = sleep(again), if !is_in_step => {}
             }
             sleep(GATHER).await;
         }
@@ -550,11 +537,9 @@ fn acts(roster: &Roster) -> impl Iterator<Item = &Act> {
 }
 
 /// Whether there may be something to follow or to tell.
-fn concerns(event: &NodeEvent) -> bool {
-    match event.event {
-        TopicEvent::Entry { .. } | TopicEvent::PeerJoined { .. } => {
-            event.topic.as_ref().is_some_and(TopicName::is_of_devices)
-        }
+fn concerns(topic: &TopicName, event: &TopicEvent) -> bool {
+    match event {
+        TopicEvent::Entry { .. } | TopicEvent::PeerJoined { .. } => topic.is_of_devices(),
         TopicEvent::TopicJoined
         | TopicEvent::TopicLeft
         | TopicEvent::Standing { .. }

@@ -14,14 +14,14 @@ use kukuri_application::{
     members,
     membership::{Command, Done},
     ports::Page,
-    views::{NodeEvent, Standing, TopicEvent},
+    views::{Standing, TopicEvent},
 };
 use kukuri_domain::{
     AuthorId, EventId, TopicId, TopicName, UnixMs,
     limits::{ASKED_PER_DAY_MAX, INVITATION_MS, TOPIC_PERSONS_MAX},
     roster::Ticket,
 };
-use tokio::sync::{Mutex, broadcast::error::RecvError};
+use tokio::sync::{Mutex, Notify};
 use zeroize::Zeroizing;
 
 use crate::{
@@ -72,18 +72,13 @@ impl Talks {
 
     /// Does what follows from the requests of others, until it is dropped.
     pub(crate) async fn run(self) {
-        let mut events = self.engine.subscribe();
+        let changed = Arc::new(Notify::new());
+        self.engine.notify_on(concerns, &changed);
         loop {
             if let Err(failure) = self.settle().await {
                 tracing::info!(why = %failure.in_one_line(), "a talk is not settled yet");
             }
-            loop {
-                match events.recv().await {
-                    Ok(event) if !concerns(&event) => {}
-                    Ok(_) | Err(RecvError::Lagged(_)) => break,
-                    Err(RecvError::Closed) => return,
-                }
-            }
+            changed.notified().await;
         }
     }
 
@@ -469,9 +464,9 @@ async fn connected(topic: &TopicHandle) -> Result<BTreeSet<AuthorId>, Failure> {
 }
 
 /// Whether there may be something to settle.
-fn concerns(event: &NodeEvent) -> bool {
+fn concerns(_topic: &TopicName, event: &TopicEvent) -> bool {
     matches!(
-        event.event,
+        event,
         TopicEvent::Invited { .. } | TopicEvent::Standing { .. } | TopicEvent::Resync
     )
 }

@@ -6,11 +6,11 @@
 
 use std::{
     collections::{HashMap, HashSet},
-    sync::{Arc, Mutex, PoisonError, RwLock},
+    sync::{Arc, Mutex, PoisonError, RwLock, Weak},
 };
 
 use kukuri_domain::{AuthorId, PeerId, TopicName};
-use tokio::sync::{OwnedMutexGuard, broadcast};
+use tokio::sync::{Notify, OwnedMutexGuard, broadcast};
 
 use crate::views::{AuthorView, NodeEvent, TopicEvent};
 
@@ -23,9 +23,16 @@ pub(super) const NAMES_MAX: u32 = 20_000;
 /// Peers whose authors are kept at hand.
 const PEERS_MAX: usize = 4_096;
 
+/// Chooses among the events of all topics.
+pub type EventFilter = fn(&TopicName, &TopicEvent) -> bool;
+
 /// The listeners of all topics of a node.
 pub(super) struct Audience {
+    /// The author of this node, whose name always has room.
+    own: AuthorId,
     news: broadcast::Sender<NodeEvent>,
+    /// Tasks that sleep until an event passes their filter.
+    sleepers: RwLock<Vec<(EventFilter, Weak<Notify>)>>,
     muted: RwLock<HashSet<AuthorId>>,
     names: RwLock<HashMap<AuthorId, String>>,
     peers: RwLock<HashMap<PeerId, AuthorId>>,
@@ -34,9 +41,11 @@ pub(super) struct Audience {
 }
 
 impl Audience {
-    pub(super) fn new() -> Self {
+    pub(super) fn new(own: AuthorId) -> Self {
         Self {
+            own,
             news: broadcast::channel(NEWS_CAPACITY).0,
+            sleepers: RwLock::default(),
             muted: RwLock::default(),
             names: RwLock::default(),
             peers: RwLock::default(),
@@ -47,6 +56,14 @@ impl Audience {
     /// What happens in all topics from now on.
     pub(super) fn subscribe(&self) -> broadcast::Receiver<NodeEvent> {
         self.news.subscribe()
+    }
+
+    /// Notifies `wake` of each event that passes `filter`, until `wake` is dropped.
+    pub(super) fn notify_on(&self, filter: EventFilter, wake: &Arc<Notify>) {
+        let sleepers = self.sleepers.write();
+        let mut sleepers = sleepers.unwrap_or_else(PoisonError::into_inner);
+        sleepers.retain(|(_, wake)| wake.strong_count() > 0);
+        sleepers.push((filter, Arc::downgrade(wake)));
     }
 
     /// Takes over what the store knows.
@@ -71,7 +88,7 @@ impl Audience {
             names.remove(&author);
             return;
         };
-        if names.len() < NAMES_MAX as usize || names.contains_key(&author) {
+        if names.len() < NAMES_MAX as usize || author == self.own || names.contains_key(&author) {
             names.insert(author, name.to_owned());
         }
     }
@@ -106,6 +123,11 @@ impl Audience {
         turn.lock_owned().await
     }
 
+    /// The author of this node, by name.
+    pub(super) fn own_author(&self) -> AuthorView {
+        self.named(self.own)
+    }
+
     fn named(&self, pubkey: AuthorId) -> AuthorView {
         let names = self.names.read().unwrap_or_else(PoisonError::into_inner);
         let name = names.get(&pubkey).cloned();
@@ -128,6 +150,11 @@ impl Audience {
 
     /// Tells those who listen to all topics.
     pub(super) fn tell(&self, topic: &TopicName, event: &TopicEvent) {
+        let sleepers = self.sleepers.read().unwrap_or_else(PoisonError::into_inner);
+        let concerned = sleepers.iter().filter(|(filter, _)| filter(topic, event));
+        for wake in concerned.filter_map(|(_, wake)| wake.upgrade()) {
+            wake.notify_one();
+        }
         if self.news.receiver_count() > 0 {
             let (topic, event) = (Some(topic.clone()), event.clone());
             // An error means that the last one stopped listening just now.
@@ -143,5 +170,43 @@ fn doer(event: &mut TopicEvent) -> Option<&mut AuthorView> {
         | TopicEvent::Member { author, .. }
         | TopicEvent::Invited { author } => Some(author),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures_util::FutureExt as _;
+
+    use super::*;
+
+    const OWN: AuthorId = AuthorId([0xff; 32]);
+
+    #[test]
+    fn the_own_name_has_room_among_too_many() {
+        let audience = Audience::new(OWN);
+        let author = |n: u32| AuthorId(*blake3::hash(&n.to_le_bytes()).as_bytes());
+        for n in 0..=NAMES_MAX {
+            audience.set_name(author(n), Some("Ken"));
+        }
+        audience.set_name(OWN, Some("Aoi"));
+        assert_eq!(audience.named(author(NAMES_MAX)).name, None);
+        assert_eq!(audience.own_author().name.as_deref(), Some("Aoi"));
+    }
+
+    #[test]
+    fn only_an_event_that_passes_the_filter_wakes_a_sleeper() {
+        let (audience, wake) = (Audience::new(OWN), Arc::new(Notify::new()));
+        let topic: TopicName = "cats".parse().expect("a name");
+        let is_woken = || wake.notified().now_or_never().is_some();
+        audience.notify_on(|_, event| *event == TopicEvent::Read, &wake);
+
+        audience.tell(&topic, &TopicEvent::TopicJoined);
+        assert!(!is_woken());
+
+        // The sleeper is busy while both come, and wakes once for them.
+        audience.tell(&topic, &TopicEvent::Read);
+        audience.tell(&topic, &TopicEvent::Read);
+        assert!(is_woken());
+        assert!(!is_woken());
     }
 }

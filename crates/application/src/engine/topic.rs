@@ -31,8 +31,8 @@ use crate::{
     ports::{BookmarkNote, IdentityError, Page, PostState, StoreError, StoredEvent},
     session::Agreement,
     views::{
-        AttemptView, Counters, ExplainView, FlowView, InStepView, PeerView, PostView, SourceView,
-        StalledView, TopicEvent, TopicView,
+        AttemptView, AuthorView, Counters, ExplainView, FlowView, InStepView, PeerView, PostView,
+        SourceView, StalledView, TopicEvent, TopicView,
     },
 };
 
@@ -153,6 +153,11 @@ impl TopicHandle {
     /// Name, id and, in a public topic, keys. Those of a private one change.
     pub fn keys(&self) -> &TopicKeys {
         &self.keys
+    }
+
+    /// The author of what is posted here, by name.
+    pub fn own_author(&self) -> AuthorView {
+        self.audience.own_author()
     }
 
     /// Signs and stores a post, and hands it to the neighbours. When it returns `Ok`, the post is

@@ -157,9 +157,8 @@ impl Running {
         let writes: Vec<EntryWrite> = writes.collect::<Result<_, _>>()?;
         check_count(writes.len())?;
         let handle = self.handle(topic).await?;
-        // Both to their ends: an error of the name must not cut the writing off.
-        let (posted, author) = tokio::join!(handle.write_entries(writes), self.stored.own_author());
-        let (posted, name, now) = (posted?, author?.name, self.stored.now());
+        let posted = handle.write_entries(writes).await?;
+        let (name, now) = (handle.own_author().name, self.stored.now());
         let views = posted.into_iter().filter_map(|posted| {
             let stored = StoredEntry {
                 event: posted.event,

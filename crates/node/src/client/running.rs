@@ -67,15 +67,11 @@ impl Running {
         reply_to: Option<EventId>,
     ) -> Result<PostView, Failure> {
         let handle = self.handle(topic).await?;
-        let posting = async {
-            match reply_to {
-                None => handle.post(text).await,
-                Some(to) => handle.reply(to, text).await,
-            }
+        let posted = match reply_to {
+            None => handle.post(text).await?,
+            Some(to) => handle.reply(to, text).await?,
         };
-        // The name is read while the disk flushes the post. An error of the name must not cut the post off.
-        let (posted, author) = tokio::join!(posting, self.stored.own_author());
-        let (posted, author) = (posted?, author?);
+        let author = handle.own_author();
         let post = PostView::bare(posted.event, self.stored.now(), posted.state);
         Ok(PostView { author, ..post })
     }
