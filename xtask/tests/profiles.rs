@@ -27,7 +27,7 @@ fn packagers_inherit_no_low_level_from_the_release_build() -> anyhow::Result<()>
         .filter(|(package, level)| *level != "2" && !dist.contains_key(package))
         .map(|(package, _)| package)
         .collect();
-    // No program calls it.
-    assert_eq!(inherited, ["syn"]);
+    // No program calls them.
+    assert_eq!(inherited, ["proc-macro2", "quote", "syn", "unicode-ident"]);
     Ok(())
 }
