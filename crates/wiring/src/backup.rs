@@ -300,12 +300,13 @@ fn of_backup(file: &Path, error: &BackupError) -> Failure {
 }
 
 fn open_file(file: &Path) -> Result<(File, u64), BackupError> {
-    let opened = File::open(file)?;
-    let metadata = opened.metadata()?;
-    match metadata.is_file() {
-        true => Ok((opened, metadata.len())),
-        false => Err(io::Error::other("it is not a regular file").into()),
+    // Before the file is opened: a named pipe would wait for a writer there.
+    if !file.metadata()?.is_file() {
+        return Err(BackupError::NotABackup);
     }
+    let opened = File::open(file)?;
+    let bytes = opened.metadata()?.len();
+    Ok((opened, bytes))
 }
 
 async fn blocking<T: Send + 'static>(
