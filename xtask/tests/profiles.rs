@@ -1,4 +1,4 @@
-//! The profiles in `.cargo/config.toml`.
+//! What keeps the first build short: the profiles in `.cargo/config.toml`, and a version in `Cargo.lock`.
 
 use std::collections::BTreeMap;
 
@@ -29,5 +29,15 @@ fn packagers_inherit_no_low_level_from_the_release_build() -> anyhow::Result<()>
         .collect();
     // No program calls them.
     assert_eq!(inherited, ["proc-macro2", "quote", "syn", "unicode-ident"]);
+    Ok(())
+}
+
+#[test]
+fn host_names_are_checked_without_icu() -> anyhow::Result<()> {
+    let lock = std::fs::read_to_string(Workspace::here().root().join("Cargo.lock"))?;
+    assert!(
+        lock.contains("name = \"idna_adapter\"\nversion = \"1.1."),
+        "run `cargo update idna_adapter --precise 1.1.0` (ADR 0050)"
+    );
     Ok(())
 }
