@@ -347,6 +347,10 @@ fn authors_have_the_names_that_they_give_themselves() {
         assert_eq!(name(&[])["author"]["name"], "Mika K.");
         let status = scene.json(&["status"]);
         assert_eq!(status["author"]["name"], "Mika K.");
+        let post = scene.json(&["post", "lobby", "hello", "--wait", "0"]);
+        assert_eq!(post["author"]["name"], "Mika K.");
+        let entry = scene.json(&["kv", "put", "lobby", "colour", "blue", "--wait", "0"]);
+        assert_eq!(entry["author"]["name"], "Mika K.");
         assert_eq!(scene.json(&["identity", "show"])["name"], "Mika K.");
         let said = words(&scene, &["identity", "show"]);
         assert!(
