@@ -55,7 +55,8 @@ pub async fn open(args: &ProfileArgs, need: Need, screen: &LogScreen) -> Result<
         Role::Beside if args.log.is_none() => Ok(()),
         Role::Beside | Role::Holder => start_log(args, place, screen),
     };
-    Access::open(&place, need, &log).await
+    // Its future holds the start of a node, and would be part of each command's future on the stack.
+    Box::pin(Access::open(&place, need, &log)).await
 }
 
 /// The same, until the user asks for the end of the command.

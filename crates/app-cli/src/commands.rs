@@ -33,13 +33,15 @@ use crate::{access, args::ProfileArgs};
 
 /// Runs one command with a client that can do what it needs, and ends what was begun for it.
 /// Ctrl-C ends the command wherever it is.
+///
+/// The work is boxed: unoptimised, `run` has room on its stack for the futures of all commands.
 pub async fn with_client<F>(args: &ProfileArgs, need: Need, work: F) -> Result<(), Failure>
 where
     F: AsyncFnOnce(&Access, Console) -> Result<(), Failure>,
 {
     if need == Need::Read {
         let access = access::open(args, need, &LogScreen::default()).await?;
-        let done = work(&access, Console::of_process(args.json)).await;
+        let done = Box::pin(work(&access, Console::of_process(args.json))).await;
         return access.close().await.and(done);
     }
     with_guard(args, need, async |access, console, guard| {
@@ -60,7 +62,7 @@ where
     let log = LogScreen::default();
     let guard = StopGuard::watch()?;
     let access = access::open_unless_ended(args, need, &log, &guard).await?;
-    let done = work(&access, console, &guard).await;
+    let done = Box::pin(work(&access, console, &guard)).await;
     let closed = access.close().await;
     done.and(closed)
 }
