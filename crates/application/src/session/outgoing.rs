@@ -80,11 +80,12 @@ impl Session {
             self.show(event, Arrival::Local, now);
         }
         if state.sent_to > 0 {
-            self.broadcast_own(id, frame);
             self.push(Effect::NoteSent {
                 ids: vec![id],
                 neighbours: state.sent_to,
             });
+            // Last, since the runtime goes on with the task that it woke last.
+            self.broadcast_own(id, frame);
         }
     }
 

@@ -25,8 +25,8 @@ fn draft(topic: &str, kind: u16, at: u64) -> Draft {
 #[case::alone(draft("lobby", 1, START.0), &[], true,
     &["commit 1 local", "done 7 sent 0 held 0", "emit hello Local"])]
 #[case::among_two(draft("lobby", 1, START.0), &[1, 2], true,
-    &["commit 1 local", "done 7 sent 2 held 0", "emit hello Local", "broadcast event hello",
-      "note 1 sent 2"])]
+    &["commit 1 local", "done 7 sent 2 held 0", "emit hello Local", "note 1 sent 2",
+      "broadcast event hello"])]
 #[case::not_stored(draft("lobby", 1, START.0), &[1], false,
     &["commit 1 local", "done 7 NotStored"])]
 #[case::other_topic(draft("kitchen", 1, START.0), &[1], true, &["done 7 NotAdmitted(OtherTopic)"])]
@@ -62,8 +62,8 @@ fn nothing_is_said_while_the_commit_is_under_way() {
         [
             "done 7 sent 1 held 0",
             "emit hello Local",
-            "broadcast event hello",
-            "note 1 sent 1"
+            "note 1 sent 1",
+            "broadcast event hello"
         ]
     );
     assert!(
@@ -96,7 +96,7 @@ fn a_post_that_was_not_stored_can_be_posted_again() {
 fn a_post_beyond_a_message_is_announced_by_its_id() {
     let mut bench = Bench::with_neighbours(&[1]);
     let post = Author::new(1).post(&"x".repeat(GOSSIP_PAYLOAD_BYTES_MAX), 0);
-    assert_eq!(bench.post(&post)[3], "broadcast have 1");
+    assert_eq!(bench.post(&post)[4], "broadcast have 1");
 }
 
 #[test]
