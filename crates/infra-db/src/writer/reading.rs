@@ -121,8 +121,9 @@ pub(super) fn count(
             to_column(clock.ms),
             clock.counter,
         ];
-        let gained = sql::rows(conn, GAIN, values, |row| Total::of(topic, row))?;
-        totals.extend(gained.into_iter().map(|total| Total {
+        sql::execute(conn, GAIN, values)?;
+        let gained = sql::first(conn, TOTAL, [topic.0], |row| Total::of(topic, row))?;
+        totals.extend(gained.map(|total| Total {
             clock: total.clock.filter(|_| gain.clock.is_some()),
             ..total
         }));
@@ -168,8 +169,10 @@ const GAIN: &str = "
         entry_ms = max(entry_ms, excluded.entry_ms),
         entry_counter = CASE
             WHEN (excluded.entry_ms, excluded.entry_counter) > (entry_ms, entry_counter)
-            THEN excluded.entry_counter ELSE entry_counter END
-    RETURNING bytes, entry_ms, entry_counter";
+            THEN excluded.entry_counter ELSE entry_counter END";
+
+// For `RETURNING` SQLite would make a temporary table in each commit.
+const TOTAL: &str = "SELECT bytes, entry_ms, entry_counter FROM topic_totals WHERE topic = ?1";
 
 const MARK: &str = "SELECT read_at, read_ms, read_id FROM topic_totals WHERE topic = ?1";
 
@@ -264,7 +267,7 @@ const WAITING: &str = "
     WHERE u.seq > ?1 ORDER BY u.seq LIMIT ?2";
 
 #[cfg(test)]
-pub(super) const QUERIES: &[&str] = &[MARK, RECOUNT, WAITING];
+pub(super) const QUERIES: &[&str] = &[TOTAL, MARK, RECOUNT, WAITING];
 
 /// The first of those that wait after a place in the queue.
 pub(super) fn waiting(
