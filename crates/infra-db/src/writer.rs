@@ -427,6 +427,7 @@ fn group(first: Job, jobs: &Receiver<Job>) -> (Vec<Write>, Vec<Reply>) {
     let mut events = first.write.events();
     let (mut writes, mut replies) = (vec![first.write], vec![first.reply]);
     while events < GROUP_EVENTS_MAX && writes.len() < GROUP_WRITES_MAX {
+        // An error means that no change waits. `Writer::next` notices that the senders are gone.
         let next = match writes[..] {
             [Write::Sent { .. }] => jobs.recv_timeout(SENT_WAITS).ok(),
             _ => jobs.try_recv().ok(),
