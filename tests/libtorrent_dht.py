@@ -5,9 +5,13 @@ sequence number they keep the first, and answer both puts alike (BEP 44).
 
     python3 tests/libtorrent_dht.py NODES PORT [--host ADDRESS] [--dead NODES]
 
-The nodes listen on 127.0.0.1 or another address of this machine, from PORT on; the first one is the
-bootstrap node of the others. One line of JSON says when they know each other. Then the dead ones, the
-last of them, end without a word. The others run until standard input ends.
+The nodes listen on PORT, on consecutive addresses from ADDRESS (127.0.0.1) on. This machine must have
+these addresses. The first node is the bootstrap node of the others. One line of JSON says when they
+know each other. Then the dead ones, the last of them, end without a word. The others run until
+standard input ends.
+
+Each node needs its own address. A client uses at most eight nodes of one public address (BEP 42), so
+two clients may use different nodes and never see each other's records.
 """
 
 import argparse
@@ -15,6 +19,7 @@ import json
 import sys
 import time
 import warnings
+from ipaddress import IPv4Address
 
 import libtorrent
 
@@ -36,8 +41,8 @@ QUIET = {
     "enable_outgoing_utp": False,
 }
 
-# All nodes and all who ask share one address, which a node of the public DHT would not put up with.
-ONE_ADDRESS = {
+# All nodes share one subnet, and clients may share an address. The public DHT would refuse both.
+ONE_SUBNET = {
     "dht_restrict_routing_ips": False,
     "dht_restrict_search_ips": False,
     "dht_enforce_node_id": False,
@@ -53,15 +58,15 @@ def start(host, port, bootstrap):
     return libtorrent.session(
         {
             **QUIET,
-            **ONE_ADDRESS,
+            **ONE_SUBNET,
             "enable_dht": True,
             "listen_interfaces": f"{host}:{port}",
-            "dht_bootstrap_nodes": f"{host}:{bootstrap}",
+            "dht_bootstrap_nodes": f"{bootstrap}:{port}",
         }
     )
 
 
-def introduce(nodes, host, first):
+def introduce(nodes, first, port):
     """Tells each node of some others until every table is filled."""
     count = len(nodes)
     enough = min(OTHERS_ENOUGH, count - 1)
@@ -71,7 +76,7 @@ def introduce(nodes, host, first):
             sys.exit("the nodes do not get to know each other")
         for place, node in enumerate(nodes):
             for step in (1, 3, 9, 27):
-                node.add_dht_node((host, first + (place + step) % count))
+                node.add_dht_node((str(first + (place + step) % count), port))
         time.sleep(0.25)
 
 
@@ -79,7 +84,7 @@ def main():
     parser = argparse.ArgumentParser(description="Real DHT nodes, for tests")
     parser.add_argument("nodes", type=int)
     parser.add_argument("port", type=int)
-    parser.add_argument("--host", default="127.0.0.1")
+    parser.add_argument("--host", type=IPv4Address, default="127.0.0.1")
     parser.add_argument("--dead", type=int, default=0)
     args = parser.parse_args()
     if args.nodes < 2:
@@ -87,7 +92,7 @@ def main():
     if not 0 <= args.dead < args.nodes:
         parser.error("one node has to live")
     nodes = [
-        start(args.host, args.port + place, args.port if place else args.port + 1)
+        start(args.host + place, args.port, args.host if place else args.host + 1)
         for place in range(args.nodes)
     ]
     introduce(nodes, args.host, args.port)

@@ -26,7 +26,7 @@ use tokio::time::sleep;
 /// The script, found from wherever this is started.
 const NODES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/libtorrent_dht.py");
 
-/// UDP port of the first node; the namespace has no others.
+/// UDP port of the DHT nodes; the namespace has no others.
 const PORT: u16 = 26_881;
 
 /// Members of the crowd, the time within which they start, and the neighbours that each must have.

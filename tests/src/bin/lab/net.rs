@@ -16,8 +16,8 @@ use kukuri_tests::{
 };
 use tempfile::TempDir;
 
-/// The DHT's nodes, and the UDP port of the first.
-const DHT_NODES: usize = 24;
+/// The DHT's nodes, and their UDP port.
+const DHT_NODES: u32 = 24;
 const DHT_PORT: u16 = 6_881;
 
 /// The script of the DHT's nodes, found from wherever this is started.
@@ -78,6 +78,12 @@ impl Net {
         core.forward()?;
         core.ip(&format!("addr add {NAME_SERVER}/32 dev lo"))?;
         let (dht, lines) = (Machine::at(&core, 1, "dht")?, 1);
+        // Each node of the DHT has its own address. Its script says why.
+        for node in 1..DHT_NODES {
+            let address = Ipv4Addr::from_bits(dht.address.to_bits() + node);
+            let add = format!("addr add {address}/24 dev wan0");
+            dht.namespace.ip(&add)?;
+        }
         Ok(Self {
             core,
             lines,

@@ -23,6 +23,9 @@ const CUT_LIMIT: Duration = Duration::from_secs(90);
 /// Within this after the healing all have the same.
 const HEALED_TARGET: Duration = Duration::from_secs(60);
 
+/// A client uses at most this many DHT nodes of one public address (BEP 42).
+const DHT_NODES_PER_ADDRESS: usize = 8;
+
 /// Posts of each node while something is wrong.
 const POSTS: usize = 20;
 
@@ -46,6 +49,11 @@ pub(super) async fn internet(dead: usize) -> anyhow::Result<Report> {
     let paths = paths(&nodes, &topic).await?;
     let are_direct = paths.iter().all(|path| *path == PathKind::Direct);
     report.check(Check::new("all paths are direct", are_direct));
+    for node in &nodes {
+        let known = node.client()?.status().await?.discovery.dht.table_nodes;
+        let text = format!("a node uses {known} DHT nodes (more than {DHT_NODES_PER_ADDRESS})");
+        report.check(Check::new(text, known > DHT_NODES_PER_ADDRESS));
+    }
     Ok(report)
 }
 
