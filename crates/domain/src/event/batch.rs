@@ -28,17 +28,15 @@ pub(super) struct Claim {
 
 /// Whether every signature is valid.
 pub(super) fn are_valid(claims: &[Claim]) -> bool {
-    terms(claims).is_some_and(|terms| {
-        ProjectivePoint::lincomb_vartime(terms.as_slice()) == ProjectivePoint::IDENTITY
-    })
+    weighted_sum(claims) == Some(ProjectivePoint::IDENTITY)
 }
 
-/// A signature is valid if `R + e·P - s·G` is zero. These are the terms of all those sums, each sum with a
+/// A signature is valid if `R + e·P - s·G` is zero. This adds all those points, each with a
 /// weight of its own, so that errors cannot cancel. `None` if a value is out of range.
-fn terms(claims: &[Claim]) -> Option<Vec<(ProjectivePoint, Scalar)>> {
+fn weighted_sum(claims: &[Claim]) -> Option<ProjectivePoint> {
     let tag = Sha256::digest("BIP0340/challenge");
     let challenge = Sha256::new().chain_update(tag).chain_update(tag);
-    let mut terms = Vec::with_capacity(claims.len() + 1);
+    let mut nonces = Vec::with_capacity(claims.len());
     let mut of_keys: BTreeMap<[u8; 32], Scalar> = BTreeMap::new();
     let mut of_generator = Scalar::ZERO;
     for (claim, weight) in claims.iter().zip(weights(claims)) {
@@ -48,19 +46,48 @@ fn terms(claims: &[Claim]) -> Option<Vec<(ProjectivePoint, Scalar)>> {
             .chain_update(claim.key)
             .chain_update(claim.message)
             .finalize();
-        terms.push((lift_x(claim.r)?, weight));
+        nonces.push((lift_x(claim.r)?, weight));
+        let weight = Scalar::from(weight);
         *of_keys.entry(claim.key).or_default() += weight * Scalar::reduce(&e);
         of_generator -= weight * s;
     }
+    let mut keys = vec![(ProjectivePoint::GENERATOR, of_generator)];
     for (key, factor) in of_keys {
-        terms.push((lift_x(key)?, factor));
+        keys.push((lift_x(key)?.into(), factor));
     }
-    terms.push((ProjectivePoint::GENERATOR, of_generator));
-    Some(terms)
+    Some(sum_of_multiples(&nonces) + ProjectivePoint::lincomb_vartime(keys.as_slice()))
+}
+
+/// Pippenger's bucket method. For 1,024 points it needs half the additions of `lincomb_vartime`, which
+/// makes tables for each point and expects factors of 256 bits.
+fn sum_of_multiples(terms: &[(AffinePoint, u128)]) -> ProjectivePoint {
+    // A wider digit saves passes over the points. Each bit doubles the buckets.
+    let digit_bits = terms.len().clamp(64, 8_192).ilog2() - 3;
+    let mut buckets = vec![ProjectivePoint::IDENTITY; 1 << digit_bits];
+    let mut sum = ProjectivePoint::IDENTITY;
+    for place in (0..u128::BITS.div_ceil(digit_bits)).rev() {
+        for _ in 0..digit_bits {
+            sum = sum.double();
+        }
+        buckets.fill(ProjectivePoint::IDENTITY);
+        for (point, factor) in terms {
+            let digit = (factor >> (place * digit_bits)) as usize % (1 << digit_bits);
+            if digit > 0 {
+                buckets[digit] += point;
+            }
+        }
+        // The bucket of digit d is part of d running sums.
+        let mut running = ProjectivePoint::IDENTITY;
+        for bucket in buckets[1..].iter().rev() {
+            running += bucket;
+            sum += running;
+        }
+    }
+    sum
 }
 
 /// Numbers of 128 bits from a hash of the whole batch: a forger cannot know them before choosing it.
-fn weights(claims: &[Claim]) -> impl Iterator<Item = Scalar> + use<> {
+fn weights(claims: &[Claim]) -> impl Iterator<Item = u128> + use<> {
     let mut hash = blake3::Hasher::new_derive_key(WEIGHTS_CONTEXT);
     for claim in claims {
         hash.update([claim.key, claim.message, claim.r, claim.s].as_flattened());
@@ -69,14 +96,13 @@ fn weights(claims: &[Claim]) -> impl Iterator<Item = Scalar> + use<> {
     std::iter::repeat_with(move || {
         let mut bytes = [0; 16];
         stream.fill(&mut bytes);
-        Scalar::from(u128::from_le_bytes(bytes))
+        u128::from_le_bytes(bytes)
     })
 }
 
 /// The point with this x and an even y.
-fn lift_x(x: [u8; 32]) -> Option<ProjectivePoint> {
-    let point = AffinePoint::decompact(&x.into()).into_option()?;
-    Some(point.into())
+fn lift_x(x: [u8; 32]) -> Option<AffinePoint> {
+    AffinePoint::decompact(&x.into()).into_option()
 }
 
 #[cfg(test)]
@@ -120,6 +146,27 @@ mod tests {
                 batch.insert(place, claim);
                 assert_eq!(are_valid(&batch), is_valid, "{claim:?} at {place}");
             }
+        }
+    }
+
+    #[test]
+    fn the_bucket_method_gives_the_sum_of_k256_for_each_width_of_a_digit() {
+        // Equal and opposite points meet in the buckets.
+        let points = valid().into_iter().filter_map(|claim| lift_x(claim.r));
+        let points: Vec<AffinePoint> = points.flat_map(|point| [point, -point]).collect();
+        let factors = [u128::MAX, 0, 1, 1 << 127].into_iter();
+        let factors = factors.chain(weights(&valid()));
+        let terms = points.into_iter().cycle().zip(factors);
+        let terms: Vec<(AffinePoint, u128)> = terms.take(8_192).collect();
+        let (mut expected, mut done) = (ProjectivePoint::IDENTITY, 0);
+        for count in [0, 1, 2, 3, 4, 64, 128, 256, 512, 1_024, 2_048, 4_096, 8_192] {
+            let wide =
+                |(point, factor): &(AffinePoint, u128)| (point.into(), Scalar::from(*factor));
+            let more: Vec<(ProjectivePoint, Scalar)> =
+                terms[done..count].iter().map(wide).collect();
+            expected += ProjectivePoint::lincomb_vartime(more.as_slice());
+            done = count;
+            assert_eq!(sum_of_multiples(&terms[..count]), expected, "{count}");
         }
     }
 
