@@ -10,13 +10,16 @@
 //! like), Hangul, whose words carry endings, and pictographs are found as any run of characters;
 //! for the index such a run is its single characters and its overlapping pairs.
 
-use std::{collections::HashSet, ops::Range};
+use std::{collections::HashSet, mem, ops::Range};
 
 use thiserror::Error;
 use unicode_normalization::{UnicodeNormalization as _, char::canonical_combining_class};
 
 /// Greatest length of a query in characters: far beyond what a person types.
 pub const QUERY_CHARS_MAX: usize = 256;
+
+/// Terms that [`index_text`] remembers. A Japanese post of 100 characters has about 150.
+const LATEST_TERMS: usize = 512;
 
 /// What is looked for: every phrase must occur. A phrase is what stands between white space.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -155,24 +158,37 @@ pub fn index_text(text: &str) -> String {
     if text.is_ascii() {
         // Its terms stand in it as they are.
         let folded = text.bytes().map(|byte| match byte {
-            byte if byte.is_ascii_alphanumeric() => char::from(byte.to_ascii_lowercase()),
-            _ => ' ',
+            byte if byte.is_ascii_alphanumeric() => byte.to_ascii_lowercase(),
+            _ => b' ',
         });
-        return folded.collect();
+        return String::from_utf8(folded.collect()).expect("ASCII is UTF-8");
     }
+    let chars = fold(text).chars;
     // A character of a run is in three terms.
     let mut terms = String::with_capacity(4 * text.len());
-    let mut add = |term: &[char]| {
-        terms.extend(term);
-        terms.push(' ');
+    // The latest term of each hash. It stops most repetitions, and costs less than a set.
+    let mut latest: [&[char]; LATEST_TERMS] = [&[]; LATEST_TERMS];
+    let mut add = |term| {
+        if mem::replace(&mut latest[slot_of(term)], term) != term {
+            for c in term {
+                terms.push(*c);
+            }
+            terms.push(' ');
+        }
     };
-    for piece in pieces(&fold(text).chars) {
+    for piece in pieces(&chars) {
         match class(piece[0]) {
             Class::Run => piece.chunks(1).chain(piece.windows(2)).for_each(&mut add),
             _ => add(piece),
         }
     }
     terms
+}
+
+/// Where [`index_text`] remembers a term.
+fn slot_of(term: &[char]) -> usize {
+    let slot = |slot: usize, c: &char| (31 * slot + *c as usize) % LATEST_TERMS;
+    term.iter().fold(0, slot)
 }
 
 /// Distinct terms in the order of their first appearance.
@@ -196,9 +212,13 @@ impl<'a> Terms<'a> {
 
 /// The words and runs among folded characters.
 fn pieces(chars: &[char]) -> impl Iterator<Item = &[char]> {
-    chars
-        .chunk_by(|a, b| class(*a) == class(*b))
-        .filter(|piece| class(piece[0]) != Class::Separator)
+    let mut rest = chars;
+    let pieces = std::iter::from_fn(move || {
+        let first = class(*rest.first()?);
+        let length = rest.iter().take_while(|c| class(**c) == first).count();
+        rest.split_off(..length)
+    });
+    pieces.filter(|piece| class(piece[0]) != Class::Separator)
 }
 
 /// NFKC of the case fold of the NFKC, with separators as single spaces.

@@ -37,7 +37,7 @@ pub(crate) fn place(order: &EventOrder) -> i64 {
 pub(crate) fn document(topic: &TopicId, kind: u16, content: &str) -> String {
     let mut terms = index_text(content);
     terms.push(' ');
-    terms.push_str(&topic_term(topic));
+    push_topic_term(&mut terms, topic);
     if kind == EDIT_KIND {
         terms.push(' ');
         terms.push(EDIT_MARK);
@@ -63,7 +63,16 @@ fn texts(topics: &[TopicId], query: &SearchQuery) -> String {
 }
 
 fn topic_term(topic: &TopicId) -> String {
-    format!("{TOPIC_MARK}{}", hex::encode(topic.0))
+    let mut term = String::new();
+    push_topic_term(&mut term, topic);
+    term
+}
+
+fn push_topic_term(text: &mut String, topic: &TopicId) {
+    let mut digits = [0; 64];
+    hex::encode_to_slice(topic.0, &mut digits).expect("two digits for each byte");
+    text.push(TOPIC_MARK);
+    text.push_str(str::from_utf8(&digits).expect("digits are ASCII"));
 }
 
 /// A string of FTS5's query language. No term holds a quotation mark.

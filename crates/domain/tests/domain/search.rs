@@ -170,6 +170,14 @@ fn every_character_is_folded_as_unicode_says() {
     }
 }
 
+#[test]
+fn a_long_run_keeps_each_term_and_drops_repetitions() {
+    assert_eq!(index_text("猫犬猫犬"), "猫 犬 猫犬 犬猫 ");
+    // More terms than `index_text` remembers.
+    let run: String = ('\u{4E00}'..).take(2_000).collect();
+    assert_eq!(index_terms(&run).len(), 2_000 + 1_999);
+}
+
 proptest! {
     #[test]
     fn what_is_found_is_in_the_index(text in texts(), query in texts()) {

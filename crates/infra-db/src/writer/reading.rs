@@ -277,11 +277,11 @@ pub(super) fn waiting(
 ) -> rusqlite::Result<Vec<Waiting>> {
     let read = |row: &Row<'_>| {
         Ok(Waiting {
-            seq: row.get("seq")?,
-            topic: TopicId(row.get("topic")?),
             order: event_order(row)?,
-            kind: row.get("kind")?,
-            content: row.get("content")?,
+            kind: row.get(3)?,
+            content: row.get(4)?,
+            topic: TopicId(row.get(5)?),
+            seq: row.get(6)?,
         })
     };
     sql::rows(conn, WAITING, params![after, to_column(limit as u64)], read)
