@@ -250,6 +250,7 @@ impl TestNode {
         if let Some(dht) = &dht {
             let config = AddressLookupConfig {
                 published: PublishedAddresses::Direct,
+                uses_relays: false,
                 ..AddressLookupConfig::default()
             };
             let lookup = DhtAddressLookup::new(dht.clone(), secret.clone(), config, &stop);

@@ -794,6 +794,28 @@ async fn a_relay_reaches_those_who_look_for_the_endpoint_already() {
 }
 
 #[tokio::test]
+async fn an_endpoint_without_relays_does_not_wait_for_the_relay_of_another() {
+    let dht = PrivateDht::start(10, None).await.expect("free ports");
+    let alice = lookup(&dht, 1, PublishedAddresses::All);
+    let config = AddressLookupConfig {
+        uses_relays: false,
+        ..AddressLookupConfig::default()
+    };
+    let (client, stop) = (client(&dht), CancellationToken::new());
+    let bob = DhtAddressLookup::new(client.clone(), secret(2), config, &stop);
+    alice.publish(&EndpointData::from_iter([direct(4001)]));
+    until("the packet", || async {
+        !resolve(&bob, 1).await.is_empty()
+    })
+    .await;
+
+    let lookups = || client.lookup_times().counts.iter().sum::<u64>();
+    let before = lookups();
+    assert_eq!(resolve(&bob, 1).await, BTreeSet::from([direct(4001)]));
+    assert_eq!(lookups() - before, 1);
+}
+
+#[tokio::test]
 async fn only_what_the_filter_lets_through_is_published() {
     let dht = PrivateDht::start(10, None).await.expect("free ports");
     let reader = lookup(&dht, 9, PublishedAddresses::None);

@@ -253,6 +253,7 @@ fn tracker_policy(settings: &Settings) -> TrackerPolicy {
 fn address_lookup_config(settings: &Settings, copies: &Copies) -> AddressLookupConfig {
     AddressLookupConfig {
         published: published_addresses(settings),
+        uses_relays: settings.network.mode == NetworkMode::Internet,
         timeout: Duration::from_millis(settings.discovery.dht.timeout_ms),
         copies: copies.clone(),
         ..AddressLookupConfig::default()

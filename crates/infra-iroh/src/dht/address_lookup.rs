@@ -84,6 +84,9 @@ impl PublishedAddresses {
 pub struct AddressLookupConfig {
     /// What to publish.
     pub published: PublishedAddresses,
+    /// Whether this endpoint can dial through a relay. If so, a lookup waits for the relay of an
+    /// endpoint that has just started.
+    pub uses_relays: bool,
     /// How often an unchanged packet is put again (plus or minus a tenth).
     pub republish: Duration,
     /// Limit of one put or one lookup.
@@ -96,6 +99,7 @@ impl Default for AddressLookupConfig {
     fn default() -> Self {
         Self {
             published: PublishedAddresses::default(),
+            uses_relays: true,
             republish: Duration::from_secs(60 * 60),
             timeout: Duration::from_secs(5),
             copies: Copies::default(),
@@ -112,6 +116,8 @@ struct Inner {
     client: DhtClient,
     filter: Option<AddrFilter>,
     timeout: Duration,
+    /// Pauses before the further lookups of an endpoint that has just started.
+    pauses: &'static [Duration],
     /// What iroh last told, filtered.
     data: watch::Sender<Option<EndpointData>>,
     /// Holds the publisher; dropping it aborts it.
@@ -152,6 +158,7 @@ impl DhtAddressLookup {
             client,
             filter,
             timeout: config.timeout,
+            pauses: if config.uses_relays { &AGAIN } else { &[] },
             data,
             _tasks: tasks,
         }))
@@ -180,11 +187,11 @@ impl AddressLookup for DhtAddressLookup {
         let looked_up = async move {
             match inner.look_up(endpoint_id).await {
                 Ok(values) => Resolving {
+                    pauses: inner.pauses.iter(),
                     inner,
                     endpoint_id,
                     values,
                     newest: None,
-                    pauses: AGAIN.iter(),
                 }
                 .stream(),
                 Err(error) => {

@@ -36,6 +36,7 @@ fn effects() -> Vec<Effect> {
         ("network.mode", "serverless", network, "mode: Serverless"),
         ("network.mode", "lan", network, "mode: Lan"),
         ("network.mode", "serverless", lookup, "Direct"),
+        ("network.mode", "serverless", lookup, "uses_relays: false"),
         (
             "network.bind",
             "127.0.0.1:7",
