@@ -1,8 +1,8 @@
 //! Words of a text, and whether a text has the words that are asked for.
 //!
 //! Owns how Japanese, English and mixed texts are split, so that an index and a reader agree:
-//! what [`SearchQuery::find`] finds in a text has every one of [`SearchQuery::terms`] in the
-//! text's [`index_text`]. Must never depend on a dictionary: which words a language has changes,
+//! what [`SearchQuery::find`] finds in a text has every one of [`SearchQuery::terms`] among
+//! those of [`push_index_terms`]. Must never depend on a dictionary: which words a language has changes,
 //! and an index that was made with another list finds nothing.
 //!
 //! Texts are compared by NFKC and case fold, so that ＴＯＫＹＯ, Tokyo and tokyo are one word. Words
@@ -18,7 +18,7 @@ use unicode_normalization::{UnicodeNormalization as _, char::canonical_combining
 /// Greatest length of a query in characters: far beyond what a person types.
 pub const QUERY_CHARS_MAX: usize = 256;
 
-/// Terms that [`index_text`] remembers. A Japanese post of 100 characters has about 150.
+/// Terms that [`push_index_terms`] remembers. A Japanese post of 100 characters has about 150.
 const LATEST_TERMS: usize = 512;
 
 /// What is looked for: every phrase must occur. A phrase is what stands between white space.
@@ -152,20 +152,19 @@ impl Phrase {
     }
 }
 
-/// The terms by which an index finds a text, with spaces between them: words as they are, and of a run
-/// each character and each pair of neighbours. A term may be there more than once.
-pub fn index_text(text: &str) -> String {
+/// Appends the terms by which an index finds a text, with spaces between them: words as they are, and
+/// of a run each character and each pair of neighbours. A term may be there more than once.
+pub fn push_index_terms(terms: &mut String, text: &str) {
     if text.is_ascii() {
         // Its terms stand in it as they are.
         let folded = text.bytes().map(|byte| match byte {
             byte if byte.is_ascii_alphanumeric() => byte.to_ascii_lowercase(),
             _ => b' ',
         });
-        return String::from_utf8(folded.collect()).expect("ASCII is UTF-8");
+        terms.push_str(&String::from_utf8(folded.collect()).expect("ASCII is UTF-8"));
+        return;
     }
     let chars = fold(text).chars;
-    // A character of a run is in three terms.
-    let mut terms = String::with_capacity(4 * text.len());
     // The latest term of each hash. It stops most repetitions, and costs less than a set.
     let mut latest: [&[char]; LATEST_TERMS] = [&[]; LATEST_TERMS];
     let mut add = |term| {
@@ -182,10 +181,9 @@ pub fn index_text(text: &str) -> String {
             _ => add(piece),
         }
     }
-    terms
 }
 
-/// Where [`index_text`] remembers a term.
+/// Where [`push_index_terms`] remembers a term.
 fn slot_of(term: &[char]) -> usize {
     let slot = |slot: usize, c: &char| (31 * slot + *c as usize) % LATEST_TERMS;
     term.iter().fold(0, slot)

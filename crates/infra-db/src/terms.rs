@@ -3,10 +3,12 @@
 //! Owns places (the order of time as one number) and the texts that FTS5 is given. Must never
 //! decide what a word is: that is `kukuri_domain::search`.
 
+use std::collections::BTreeSet;
+
 use kukuri_domain::{
     EventOrder, TopicId,
     event::EDIT_KIND,
-    search::{SearchQuery, index_text},
+    search::{SearchQuery, push_index_terms},
 };
 
 /// Bits of a place that tell posts of one millisecond apart: the first ones of their ids, so that
@@ -33,16 +35,24 @@ pub(crate) fn place(order: &EventOrder) -> i64 {
     i64::try_from(place).expect("it has 63 bits")
 }
 
-/// The terms of a text, and one for its topic.
-pub(crate) fn document(topic: &TopicId, kind: u16, content: &str) -> String {
-    let mut terms = index_text(content);
+/// Appends the terms of a text, and the [`topic_term`] of its topic.
+pub(crate) fn push_document(terms: &mut String, topic_term: &str, kind: u16, content: &str) {
+    push_index_terms(terms, content);
     terms.push(' ');
-    push_topic_term(&mut terms, topic);
+    terms.push_str(topic_term);
     if kind == EDIT_KIND {
         terms.push(' ');
         terms.push(EDIT_MARK);
     }
-    terms
+}
+
+/// The terms by which FTS5 deletes a text, each once. FTS5 subtracts their number from its total, and calls
+/// the file damaged below zero. Another version may have added the text with fewer repetitions.
+pub(crate) fn document_to_delete(topic: &TopicId, kind: u16, content: &str) -> String {
+    let mut terms = String::new();
+    push_document(&mut terms, &topic_term(topic), kind, content);
+    let distinct: BTreeSet<&str> = terms.split_ascii_whitespace().collect();
+    Vec::from_iter(distinct).join(" ")
 }
 
 /// The question for posts of any of these topics that may match by their first text.
@@ -62,17 +72,8 @@ fn texts(topics: &[TopicId], query: &SearchQuery) -> String {
     format!("({}) AND {}", topics.join(" OR "), terms.join(" AND "))
 }
 
-fn topic_term(topic: &TopicId) -> String {
-    let mut term = String::new();
-    push_topic_term(&mut term, topic);
-    term
-}
-
-fn push_topic_term(text: &mut String, topic: &TopicId) {
-    let mut digits = [0; 64];
-    hex::encode_to_slice(topic.0, &mut digits).expect("two digits for each byte");
-    text.push(TOPIC_MARK);
-    text.push_str(str::from_utf8(&digits).expect("digits are ASCII"));
+pub(crate) fn topic_term(topic: &TopicId) -> String {
+    format!("{TOPIC_MARK}{}", hex::encode(topic.0))
 }
 
 /// A string of FTS5's query language. No term holds a quotation mark.
@@ -122,7 +123,8 @@ mod tests {
     fn no_text_can_pass_for_a_topic() {
         let topic = TopicId([1; 32]);
         let text = format!("{TOPIC_MARK}{} {EDIT_MARK}", hex::encode(topic.0));
-        let document = document(&TopicId([2; 32]), 1, &text);
+        let mut document = String::new();
+        push_document(&mut document, &topic_term(&TopicId([2; 32])), 1, &text);
         for term in [topic_term(&topic), EDIT_MARK.to_string()] {
             assert!(document.split(' ').all(|found| found != term), "{document}");
         }

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use kukuri_domain::search::{QUERY_CHARS_MAX, SearchQuery, SearchQueryError, index_text};
+use kukuri_domain::search::{QUERY_CHARS_MAX, SearchQuery, SearchQueryError, push_index_terms};
 use proptest::prelude::*;
 use rstest::rstest;
 
@@ -17,6 +17,12 @@ fn found(text: &str, query: &str) -> Option<Vec<String>> {
             .map(|range| chars[range].iter().collect())
             .collect(),
     )
+}
+
+fn index_text(text: &str) -> String {
+    let mut terms = String::new();
+    push_index_terms(&mut terms, text);
+    terms
 }
 
 /// The distinct terms of a text, in their order.
@@ -173,7 +179,7 @@ fn every_character_is_folded_as_unicode_says() {
 #[test]
 fn a_long_run_keeps_each_term_and_drops_repetitions() {
     assert_eq!(index_text("猫犬猫犬"), "猫 犬 猫犬 犬猫 ");
-    // More terms than `index_text` remembers.
+    // More terms than it remembers.
     let run: String = ('\u{4E00}'..).take(2_000).collect();
     assert_eq!(index_terms(&run).len(), 2_000 + 1_999);
 }

@@ -6,11 +6,11 @@
 
 use std::{
     collections::{BTreeMap, HashSet},
+    ops::Range,
     panic::resume_unwind,
     thread::{self, JoinHandle},
 };
 
-use kukuri_domain::TopicId;
 use rusqlite::{Connection, ToSql, params, params_from_iter};
 
 use super::reading::{Waiting, waiting};
@@ -24,10 +24,46 @@ pub(super) const BATCH: usize = 1_024;
 const ROWS: [usize; 5] = [BATCH, 256, 32, 4, 1];
 
 /// A post as the index takes it.
-struct Document {
-    topic: TopicId,
-    id: [u8; 32],
+struct Document<'a> {
+    post: &'a Waiting,
+    terms: &'a str,
+}
+
+/// Posts with their terms. One text holds all terms, and the posts return to the thread that read them:
+/// the allocator takes a lock to free the memory of another thread.
+struct Split {
+    posts: Vec<Waiting>,
     terms: String,
+    /// Where the terms of each post are.
+    ranges: Vec<Range<usize>>,
+}
+
+impl Split {
+    fn of(posts: Vec<Waiting>) -> Self {
+        let (mut terms, mut ranges) = (String::new(), Vec::with_capacity(posts.len()));
+        for of_topic in posts.chunk_by(|a, b| a.topic == b.topic) {
+            let topic_term = terms::topic_term(&of_topic[0].topic);
+            for post in of_topic {
+                let start = terms.len();
+                terms::push_document(&mut terms, &topic_term, post.kind, &post.content);
+                ranges.push(start..terms.len());
+            }
+        }
+        Self {
+            posts,
+            terms,
+            ranges,
+        }
+    }
+
+    /// Each post with the place that it asks for.
+    fn documents(&self) -> Vec<(i64, Document<'_>)> {
+        let terms = self.ranges.iter().map(|range| &self.terms[range.clone()]);
+        let posts = self.posts.iter().zip(terms);
+        let placed =
+            posts.map(|(post, terms)| (terms::place(&post.order), Document { post, terms }));
+        placed.collect()
+    }
 }
 
 /// A batch whose texts are being split.
@@ -35,7 +71,7 @@ pub(super) struct Splitting {
     /// Its last post in the queue.
     last: i64,
     posts: usize,
-    documents: JoinHandle<Vec<(i64, Document)>>,
+    split: JoinHandle<Split>,
 }
 
 /// Moves one batch into the index; returns how many posts that were. The next batch, if it is a
@@ -53,9 +89,9 @@ pub(super) fn advance(conn: &Connection, ahead: &mut Option<Splitting>) -> rusql
     if batch.posts == BATCH {
         *ahead = split(conn, batch.last)?.filter(|b| b.posts == BATCH);
     }
-    let documents = batch.documents.join();
-    let documents = free_places(conn, documents.unwrap_or_else(|panic| resume_unwind(panic)))?;
-    insert(conn, &documents)?;
+    let split = batch.split.join();
+    let split = split.unwrap_or_else(|panic| resume_unwind(panic));
+    insert(conn, &free_places(conn, split.documents())?)?;
     let done = "DELETE FROM unindexed WHERE seq <= ?1";
     sql::execute(conn, done, [batch.last])?;
     Ok(batch.posts)
@@ -67,20 +103,8 @@ fn split(conn: &Connection, after: i64) -> rusqlite::Result<Option<Splitting>> {
     Ok(batch.last().map(|post| post.seq).map(|last| Splitting {
         last,
         posts: batch.len(),
-        documents: thread::spawn(|| documents(batch)),
+        split: thread::spawn(|| Split::of(batch)),
     }))
-}
-
-fn documents(batch: Vec<Waiting>) -> Vec<(i64, Document)> {
-    let document = |post: Waiting| {
-        let document = Document {
-            topic: post.topic,
-            id: post.order.id.0,
-            terms: terms::document(&post.topic, post.kind, &post.content),
-        };
-        (terms::place(&post.order), document)
-    };
-    batch.into_iter().map(document).collect()
 }
 
 const TAKEN: &str = "
@@ -91,11 +115,11 @@ pub(super) const QUERIES: &[&str] = &[TAKEN];
 
 /// Gives each document a place of its own: the next free one if its own is taken. In their
 /// order, since FTS5 writes out what it gathered whenever a place is lower than the last.
-fn free_places(
+fn free_places<'a>(
     conn: &Connection,
-    mut documents: Vec<(i64, Document)>,
-) -> rusqlite::Result<BTreeMap<i64, Document>> {
-    let mut placed: BTreeMap<i64, Document> = BTreeMap::new();
+    mut documents: Vec<(i64, Document<'a>)>,
+) -> rusqlite::Result<BTreeMap<i64, Document<'a>>> {
+    let mut placed: BTreeMap<i64, Document<'a>> = BTreeMap::new();
     while !documents.is_empty() {
         let wanted: Vec<String> = documents
             .iter()
@@ -118,12 +142,12 @@ fn free_places(
     Ok(placed)
 }
 
-fn insert(conn: &Connection, documents: &BTreeMap<i64, Document>) -> rusqlite::Result<()> {
-    for (place, document) in documents {
-        let values = params![place, document.topic.0, document.id];
-        sql::execute(conn, INSERT_PLACE, values)?;
+fn insert(conn: &Connection, documents: &BTreeMap<i64, Document<'_>>) -> rusqlite::Result<()> {
+    let mut insert_place = conn.prepare_cached(INSERT_PLACE)?;
+    for (place, Document { post, .. }) in documents {
+        insert_place.execute(params![place, post.topic.0, post.order.id.0])?;
     }
-    let documents: Vec<(&i64, &Document)> = documents.iter().collect();
+    let documents: Vec<(&i64, &Document<'_>)> = documents.iter().collect();
     for chunk in chunks(&documents) {
         let values = chunk
             .iter()

@@ -226,7 +226,7 @@ impl Removal<'_> {
         // In the order of places: FTS5 writes out what it gathered whenever one is lower.
         places.sort_unstable();
         let documents = places.iter().map(|(place, kind, text)| {
-            serde_json::json!([place, terms::document(&self.topic, *kind, text)])
+            serde_json::json!([place, terms::document_to_delete(&self.topic, *kind, text)])
         });
         let documents: serde_json::Value = documents.collect();
         let places: serde_json::Value = places.iter().map(|(place, ..)| *place).collect();

@@ -11,7 +11,7 @@ use kukuri_domain::{AuthorId, UnixMs, VerifiedEvent, event::Draft};
 use kukuri_infra_db::Database;
 use tokio::time::{Instant, sleep};
 
-use crate::{NOW, TOPIC, home, indexed, number, open, open_with};
+use crate::{NOW, TOPIC, change, home, indexed, number, open, open_with};
 
 /// Room for about 180 of the posts.
 const CEILING: u64 = 100_000;
@@ -99,6 +99,33 @@ async fn nothing_is_left_of_what_went() {
     db.close().await.expect("close");
     let now = number(&path, "PRAGMA page_count");
     assert!(now <= pages, "{now} pages after {pages}");
+}
+
+#[tokio::test]
+async fn posts_with_repeated_words_leave_an_index_that_got_each_word_once() {
+    let home = home();
+    let db = open_with(home.path(), u64::MAX).await;
+    let at = |n: u64| UnixMs(NOW.0 - n * 3_600_000);
+    let posts = (1..=600).map(|n| contract::event(0, "tick tock tick tock tick tock", at(n)));
+    db.commit(TOPIC, posts.collect(), Origin::Peer)
+        .await
+        .expect("stored");
+    indexed(&db).await;
+    db.close().await.expect("close");
+    let path = home.path().join("kukuri.db");
+    let each_word_once = "
+        INSERT INTO terms (terms) VALUES ('delete-all');
+        INSERT INTO terms (rowid, words)
+        SELECT place, 'tick tock \u{e000}' || lower(hex(topic)) FROM indexed";
+    change(&path, each_word_once);
+
+    let db = open_with(home.path(), CEILING).await;
+    settled(&db).await;
+    let left = db.count(TOPIC).await.expect("count");
+    db.check_integrity().await.expect("sound");
+    db.close().await.expect("close");
+    let found = number(&path, "SELECT COUNT(*) FROM terms WHERE terms MATCH 'tock'");
+    assert_eq!(found, i64::try_from(left).expect("small"));
 }
 
 #[tokio::test]
