@@ -14,6 +14,7 @@ mod m0007_edits;
 mod m0008_private_topics;
 mod m0009_bookmarks;
 mod m0010_quotes;
+mod m0011_tokenizer;
 
 use kukuri_application::ports::StoreError;
 use rusqlite::Connection;
@@ -24,7 +25,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 10] {
+fn all() -> [M<'static>; 11] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -46,6 +47,7 @@ fn all() -> [M<'static>; 10] {
         M::up_with_hook(m0010_quotes::SQL, |conn| {
             Ok(m0010_quotes::note_earlier(conn)?)
         }),
+        M::up(m0011_tokenizer::SQL),
     ]
 }
 
@@ -99,7 +101,7 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 /// first.
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     match schema {
-        10 => Some(&[]),
+        10 | 11 => Some(&[]),
         9 => Some(&[m0010_quotes::EMPTY]),
         8 => Some(&[m0009_bookmarks::EMPTY, m0010_quotes::EMPTY]),
         7 => Some(&[

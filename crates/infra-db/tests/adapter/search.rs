@@ -181,3 +181,18 @@ async fn a_reader_beside_the_writer_searches_all_that_is_committed() {
     let summary = reader.summary(TOPIC, author).await.expect("summary");
     assert_eq!((summary.posts, summary.unread), (1, 0));
 }
+
+#[tokio::test]
+async fn the_index_keeps_the_signs_that_unicode_calls_punctuation() {
+    let home = home();
+    let db = open(home.path()).await.expect("opens");
+    let signs = ["❨", "๚", "။"];
+    let post = contract::event(0, &signs.join(" "), NOW);
+    db.commit(TOPIC, vec![post], Origin::Peer)
+        .await
+        .expect("stored");
+    indexed(&db).await;
+    for sign in signs {
+        assert_eq!(found(&db, &[TOPIC], sign).await.len(), 1, "{sign}");
+    }
+}
