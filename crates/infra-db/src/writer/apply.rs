@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use kukuri_application::ports::{JoinedTopic, PostState};
 use kukuri_domain::{EventId, PeerId, TopicId, UnixMs};
-use rusqlite::{Connection, Params, Row, params};
+use rusqlite::{Connection, Row, params};
 
 use super::{
     Write, Written, aside, bookmarks, conversation, events, groups,
@@ -17,7 +17,7 @@ use super::{
     withdrawal,
 };
 use crate::{
-    convert::{event_id, ids_column, to_column, visibility_column},
+    convert::{event_id, to_column, visibility_column},
     sets::SyncSets,
     sql,
 };
@@ -121,9 +121,17 @@ pub(super) fn all(
     })
 }
 
-const SENT: &str = "
-    UPDATE own_events SET sent_to = ?3
-    WHERE topic = ?1 AND id IN (SELECT unhex(value) FROM json_each(?2))";
+// These statements take one event. For a list of ids and for `RETURNING`, SQLite would make temporary
+// tables, which cost more than the few events of a conversation.
+const SENT: &str = "UPDATE own_events SET sent_to = ?3 WHERE topic = ?1 AND id = ?2";
+
+const HELD: &str = "
+    INSERT OR IGNORE INTO receipts (topic, event, peer)
+    SELECT topic, id, ?3 FROM own_events WHERE topic = ?1 AND id = ?2";
+
+const GROW: &str = "UPDATE own_events SET held_by = held_by + 1 WHERE topic = ?1 AND id = ?2";
+
+const STATE: &str = "SELECT sent_to, held_by FROM own_events WHERE topic = ?1 AND id = ?2";
 
 fn sent(
     conn: &Connection,
@@ -131,20 +139,11 @@ fn sent(
     ids: &[EventId],
     neighbours: u32,
 ) -> rusqlite::Result<Written> {
-    sql::execute(conn, SENT, params![topic.0, ids_column(ids), neighbours])?;
+    for id in ids {
+        sql::execute(conn, SENT, params![topic.0, id.0, neighbours])?;
+    }
     Ok(Written::Done)
 }
-
-const HELD: &str = "
-    INSERT OR IGNORE INTO receipts (topic, event, peer)
-    SELECT topic, id, ?3 FROM own_events
-    WHERE topic = ?1 AND id IN (SELECT unhex(value) FROM json_each(?2))
-    RETURNING event";
-
-const GROWN: &str = "
-    UPDATE own_events SET held_by = held_by + 1
-    WHERE topic = ?1 AND id IN (SELECT unhex(value) FROM json_each(?2))
-    RETURNING id, sent_to, held_by";
 
 fn held(
     conn: &Connection,
@@ -152,7 +151,13 @@ fn held(
     peer: &PeerId,
     ids: &[EventId],
 ) -> rusqlite::Result<Written> {
-    note_held(conn, topic, HELD, params![topic.0, ids_column(ids), peer.0])
+    let mut new = Vec::new();
+    for id in ids {
+        if sql::execute(conn, HELD, [topic.0, id.0, peer.0])? > 0 {
+            new.push(*id);
+        }
+    }
+    count_holder(conn, topic, new)
 }
 
 // What it was noted for already is passed over by the index of receipts.
@@ -170,29 +175,29 @@ fn complete(
     written: &Range<UnixMs>,
 ) -> rusqlite::Result<Written> {
     let (start, end) = (to_column(written.start.0), to_column(written.end.0));
-    note_held(conn, topic, COMPLETE, params![topic.0, peer.0, start, end])
+    let values = params![topic.0, peer.0, start, end];
+    count_holder(conn, topic, sql::rows(conn, COMPLETE, values, event_id)?)
 }
 
-/// Counts what the statement inserts.
-fn note_held(
+/// Counts one more holder for each of these own events.
+fn count_holder(
     conn: &Connection,
     topic: &TopicId,
-    insert: &str,
-    values: impl Params,
+    ids: Vec<EventId>,
 ) -> rusqlite::Result<Written> {
-    let new = sql::rows(conn, insert, values, event_id)?;
-    if new.is_empty() {
-        return Ok(Written::Grown(Vec::new()));
-    }
-    let grown = |row: &Row<'_>| {
-        let state = PostState {
-            sent_to: row.get(1)?,
-            held_by: row.get(2)?,
-        };
-        Ok((event_id(row)?, state))
+    let state = |row: &Row<'_>| {
+        Ok(PostState {
+            sent_to: row.get(0)?,
+            held_by: row.get(1)?,
+        })
     };
-    let values = params![topic.0, ids_column(&new)];
-    sql::rows(conn, GROWN, values, grown).map(Written::Grown)
+    let mut grown = Vec::with_capacity(ids.len());
+    for id in ids {
+        sql::execute(conn, GROW, [topic.0, id.0])?;
+        let state = sql::first(conn, STATE, [topic.0, id.0], state)?;
+        grown.extend(state.map(|state| (id, state)));
+    }
+    Ok(Written::Grown(grown))
 }
 
 const JOIN: &str = "
