@@ -63,7 +63,7 @@ const OUTBOX_CAPACITY: usize = 1_024;
 const TASKS_MAX: usize = 256;
 
 /// Events of the network that one turn of the loop takes. Commands and ended tasks wait for so many.
-const NETWORK_EVENTS_PER_TURN: usize = 16;
+const NETWORK_EVENTS_PER_TURN: usize = 64;
 
 /// Events that are checked among other tasks: a thread for so few takes longer to wake than they
 /// take.
@@ -238,9 +238,11 @@ impl Actor {
         if self.group.is_none() {
             self.start_discovery();
         }
+        let mut arrived = Vec::new();
         loop {
             let next_timer = self.timers.next();
             let has_room = self.tasks.len() < TASKS_MAX;
+            let reads_network = has_room && !self.is_rejoining;
             tokio::select! {
                 biased;
                 () = cancel.cancelled() => break,
@@ -250,10 +252,13 @@ impl Actor {
                     self.tell_discovery(discovery::Input::Found { source, candidate });
                 }
                 Some(done) = self.tasks.join_next() => self.on_done(done),
-                event = self.link.events.recv(), if has_room && !self.is_rejoining => match event {
-                    Some(event) => self.on_network_events(event),
-                    None => break,
-                },
+                // A turn, and waking a sender that waits for room, each cost more than a duplicate.
+                count = self.link.events.recv_many(&mut arrived, NETWORK_EVENTS_PER_TURN), if reads_network => {
+                    if count == 0 {
+                        break;
+                    }
+                    self.on_network_events(std::mem::take(&mut arrived));
+                }
                 Ok(()) = self.horizon.changed() => self.tell_horizon(),
                 () = writers_changed(&mut self.group) => self.tell_writers(),
                 () = self.attention.notified() => self.on_looked_at(),
@@ -335,17 +340,12 @@ impl Actor {
         }
     }
 
-    /// Takes some waiting events along: a turn of the loop costs as much as a duplicate does.
-    fn on_network_events(&mut self, first: NetworkEvent) {
-        self.on_network(first);
-        for _ in 1..NETWORK_EVENTS_PER_TURN {
-            if self.tasks.len() >= TASKS_MAX || self.is_rejoining {
+    fn on_network_events(&mut self, events: Vec<NetworkEvent>) {
+        for event in events {
+            // The events of a link end with it.
+            if self.is_rejoining {
                 break;
             }
-            // The next turn notices a link that has ended.
-            let Ok(event) = self.link.events.try_recv() else {
-                break;
-            };
             self.on_network(event);
         }
     }
