@@ -14,6 +14,7 @@ use std::{
 
 use async_trait::async_trait;
 use bytes::Bytes;
+use futures_util::future::{BoxFuture, join_all};
 use iroh::{
     Endpoint, EndpointAddr, SecretKey, Watcher as _,
     address_lookup::AddressLookup,
@@ -109,7 +110,17 @@ impl Network {
     /// # Errors
     /// [`NetworkError::PortTaken`]; [`NetworkError::Other`] for a relay whose URL does not parse
     /// and for sockets that cannot be opened.
-    pub async fn start(
+    pub fn start(
+        secret: &[u8; 32],
+        config: NetworkConfig,
+        lookups: Vec<Box<dyn AddressLookup>>,
+        clock: Arc<dyn Clock>,
+    ) -> BoxFuture<'_, Result<Self, NetworkError>> {
+        // The box makes this crate compile the servers. The caller may be unoptimised (ADR 0050).
+        Box::pin(Self::open(secret, config, lookups, clock))
+    }
+
+    async fn open(
         secret: &[u8; 32],
         config: NetworkConfig,
         lookups: Vec<Box<dyn AddressLookup>>,
@@ -466,7 +477,7 @@ impl TopicNetwork for Network {
     }
 
     async fn paths(&self, peers: Vec<PeerId>) -> Vec<PeerPath> {
-        futures_util::future::join_all(peers.into_iter().map(|peer| self.path(peer))).await
+        join_all(peers.into_iter().map(|peer| self.path(peer))).await
     }
 
     async fn status(&self) -> NetworkStatus {
