@@ -18,7 +18,7 @@ use unicode_normalization::{UnicodeNormalization as _, char::canonical_combining
 /// Greatest length of a query in characters: far beyond what a person types.
 pub const QUERY_CHARS_MAX: usize = 256;
 
-/// Terms that [`push_index_terms`] remembers. A Japanese post of 100 characters has about 150.
+/// Terms that [`push_index_terms`] remembers. A Japanese post of 100 characters has under 200.
 const LATEST_TERMS: usize = 512;
 
 /// What is looked for: every phrase must occur. A phrase is what stands between white space.
