@@ -4,11 +4,9 @@
 //! checked), and their order. Must never let an unverified event pass for a verified one: only a
 //! [`Verifier`] makes a [`VerifiedEvent`].
 
-mod batch;
 mod draft;
 #[cfg(feature = "typescript")]
 mod form;
-mod id;
 mod invitation;
 mod meaning;
 pub mod membership;

@@ -3,10 +3,7 @@
 //! Owns the key derivation with its costs and limits, the salt, and the sealing with the key. Must
 //! never run a derivation whose cost a damaged header names before its limits were checked.
 
-use argon2_rust::{
-    Algorithm, Argon2, Params, Version,
-    params::{Memory, TagLen},
-};
+use argon2::{Algorithm, Argon2, Block, Params, Version};
 use chacha20poly1305::{
     KeyInit as _, XChaCha20Poly1305, XNonce,
     aead::{Aead as _, Payload},
@@ -102,22 +99,20 @@ pub(crate) struct PassphraseKey {
 }
 
 impl PassphraseKey {
-    /// Runs Argon2id: about a tenth of a second of one core, and the memory that `cost` names.
+    /// Runs Argon2id: a good part of a second of one core, and the memory that `cost` names.
     pub(crate) fn derive(
         passphrase: &[u8],
         cost: KdfCost,
         salt: [u8; SALT_BYTES],
     ) -> Result<Self, VaultError> {
         let mut key = Zeroizing::new([0; 32]);
-        let params = Params::builder()
-            .memory(Memory::kib(cost.memory_kib.into()))
-            .passes(cost.passes)
-            .lanes(cost.lanes)
-            .tag_len(TagLen::bytes(key.len() as u64))
-            .build()
+        let params = Params::new(cost.memory_kib, cost.passes, cost.lanes, Some(key.len()))
             .map_err(|e| VaultError::Corrupt(format!("its key derivation is impossible: {e}")))?;
+        // The key follows from the last blocks, and `argon2` would free its own buffer unwiped.
+        let mut memory =
+            Zeroizing::new(vec![Block::new(); params.block_count()].into_boxed_slice());
         Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
-            .hash_into(passphrase, &salt, key.as_mut())
+            .hash_password_into_with_memory(passphrase, &salt, key.as_mut(), &mut memory[..])
             .map_err(|e| VaultError::Access(e.to_string().into()))?;
         Ok(Self { cost, salt, key })
     }

@@ -14,7 +14,7 @@ use nostr::{
 
 use super::{
     AuthorId, CHAT_KIND, EDIT_KIND, ENDPOINT_KIND, ENDPOINT_TAG, EventId, MS_TAG, Meaning,
-    NOTE_KIND, Profile, Quoted, ShapeError, SignedEvent, TopicTag, id::id_of,
+    NOTE_KIND, Profile, Quoted, ShapeError, SignedEvent, TopicTag,
 };
 use crate::{limits::REPLY_AUTHORS_MAX, peer::PeerId, time::UnixMs};
 
@@ -188,22 +188,15 @@ impl Draft {
         sign: impl FnOnce(EventId) -> [u8; 64],
     ) -> Result<SignedEvent, ShapeError> {
         let unsigned = self.unsigned(author)?;
-        let (at, kind) = (unsigned.created_at, unsigned.kind);
-        let id = id_of(
-            &unsigned.pubkey,
-            at,
-            kind,
-            &unsigned.tags,
-            &unsigned.content,
-        );
+        let id = unsigned.compute_id();
         SignedEvent::new(Event::new(
-            nostr::event::EventId::from_byte_array(id.0),
+            id,
             unsigned.pubkey,
             unsigned.created_at,
             unsigned.kind,
             unsigned.tags,
             unsigned.content,
-            Signature::from_byte_array(sign(id)),
+            Signature::from_byte_array(sign(EventId(id.to_bytes()))),
         ))
     }
 

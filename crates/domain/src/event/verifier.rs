@@ -5,25 +5,17 @@
 //! never that an event was genuine.
 
 use std::{
-    collections::{HashMap, HashSet},
+    collections::HashMap,
     sync::{LazyLock, Mutex, PoisonError},
 };
 
 use secp256k1::{Secp256k1, VerifyOnly, XOnlyPublicKey, schnorr::Signature};
 
-use super::{
-    AuthorId, SignedEvent, VerifiedEvent, VerifyError,
-    batch::{self, Claim},
-    id::id_of,
-};
+use super::{AuthorId, SignedEvent, VerifiedEvent, VerifyError};
 
 /// Keys that are remembered; when there are more, all are forgotten and the active authors' soon
 /// come back. With their places in the table some 200 kB.
 const KEYS_MAX: usize = 1_024;
-
-/// A batch is faster than single checks from this many events on, with so many for each author.
-const BATCH_EVENTS_MIN: usize = 32;
-const BATCH_EVENTS_PER_AUTHOR_MIN: usize = 2;
 
 static CONTEXT: LazyLock<Secp256k1<VerifyOnly>> = LazyLock::new(Secp256k1::verification_only);
 
@@ -39,7 +31,7 @@ impl Verifier {
     /// # Errors
     /// [`VerifyError`] names which of the two is false.
     pub fn verify(&self, event: SignedEvent) -> Result<VerifiedEvent, VerifyError> {
-        if !has_true_id(&event) {
+        if !event.0.verify_id() {
             return Err(VerifyError::Id);
         }
         let key = self.key(event.author()).ok_or(VerifyError::Signature)?;
@@ -53,10 +45,6 @@ impl Verifier {
 
     /// The events that [`verify`](Self::verify) accepts, in their order.
     pub fn genuine(&self, events: Vec<SignedEvent>) -> Vec<VerifiedEvent> {
-        if is_worth_a_batch(&events) && are_genuine(&events) {
-            let verified = |event: SignedEvent| VerifiedEvent(event.0, event.1);
-            return events.into_iter().map(verified).collect();
-        }
         // Which check failed does not matter to the caller.
         let checked = events.into_iter().map(|event| self.verify(event));
         checked.filter_map(Result::ok).collect()
@@ -77,30 +65,6 @@ impl Verifier {
         keys.insert(author, key);
         Some(key)
     }
-}
-
-fn has_true_id(signed: &SignedEvent) -> bool {
-    let event = &signed.0;
-    let (at, kind) = (event.created_at, event.kind);
-    id_of(&event.pubkey, at, kind, &event.tags, &event.content) == signed.id()
-}
-
-fn is_worth_a_batch(events: &[SignedEvent]) -> bool {
-    let authors = || HashSet::<AuthorId>::from_iter(events.iter().map(SignedEvent::author)).len();
-    events.len() >= BATCH_EVENTS_MIN && events.len() >= BATCH_EVENTS_PER_AUTHOR_MIN * authors()
-}
-
-/// Whether all ids and all signatures are right.
-fn are_genuine(events: &[SignedEvent]) -> bool {
-    let claim = |event: &SignedEvent| {
-        let &[r, s] = event.0.sig.as_bytes().as_chunks().0 else {
-            return None;
-        };
-        let (key, message) = (event.author().0, event.id().0);
-        has_true_id(event).then_some(Claim { key, message, r, s })
-    };
-    let claims: Option<Vec<Claim>> = events.iter().map(claim).collect();
-    claims.is_some_and(|claims| batch::are_valid(&claims))
 }
 
 #[cfg(test)]
@@ -136,25 +100,11 @@ mod tests {
     }
 
     #[test]
-    fn the_id_is_the_one_that_nostr_computes() {
-        let ann = Keys::generate();
-        for text in [
-            "plain",
-            "\"\\/\n\r\t\u{8}\u{c}",
-            "\0\u{1f}\u{7f}\u{2028}",
-            "結び 🪢",
-        ] {
-            assert!(has_true_id(&post(&ann, text)), "{text:?}");
-        }
-    }
-
-    #[test]
-    fn a_batch_accepts_what_single_checks_accept() {
+    fn forged_events_are_dropped_and_the_others_keep_their_order() {
         let verifier = Verifier::default();
         let authors = [Keys::generate(), Keys::generate(), Keys::generate()];
-        let history = (0..BATCH_EVENTS_MIN).map(|n| post(&authors[n % 3], &n.to_string()));
+        let history = (0..32).map(|n| post(&authors[n % 3], &n.to_string()));
         let history: Vec<SignedEvent> = history.collect();
-        assert!(is_worth_a_batch(&history) && are_genuine(&history));
         let genuine = |events: Vec<SignedEvent>| -> Vec<SignedEvent> {
             let genuine = verifier.genuine(events).into_iter();
             genuine.map(VerifiedEvent::into_signed).collect()

@@ -5,10 +5,7 @@
 
 use std::{fmt, sync::LazyLock};
 
-use argon2_rust::{
-    Algorithm, Argon2, Params, Version,
-    params::{Memory, TagLen},
-};
+use argon2::{Algorithm, Argon2, Params, Version};
 
 use super::InviteKey;
 use crate::topic::GroupId;
@@ -21,7 +18,7 @@ const WORD_BITS: u32 = 11;
 const WORDS_SHOWN: usize = 5;
 
 /// 19 MiB and two passes. To find another invite with the same words takes some 2^55 tries.
-const MEMORY: Memory = Memory::mib(19);
+const MEMORY_KIB: u32 = 19 * 1_024;
 const PASSES: u32 = 2;
 const SALT: &[u8; 16] = b"kukuri v1 words.";
 
@@ -33,15 +30,10 @@ impl SafetyWords {
     /// The words of an invite. This takes tens of milliseconds on purpose.
     pub fn of(group: GroupId, invite: InviteKey) -> Self {
         let mut hash = [0; 8];
-        let params = Params::builder()
-            .memory(MEMORY)
-            .passes(PASSES)
-            .lanes(1)
-            .tag_len(TagLen::bytes(hash.len() as u64))
-            .build()
-            .expect("the numbers are within the limits of Argon2");
+        let params = Params::new(MEMORY_KIB, PASSES, 1, Some(hash.len()));
+        let params = params.expect("the numbers are within the limits of Argon2");
         Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
-            .hash_into(&[group.0, invite.0].concat(), SALT, &mut hash)
+            .hash_password_into(&[group.0, invite.0].concat(), SALT, &mut hash)
             .expect("the lengths are within the limits of Argon2");
         let bits = u64::from_be_bytes(hash);
         Self(std::array::from_fn(|n| {

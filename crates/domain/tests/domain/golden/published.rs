@@ -3,7 +3,7 @@
 //! Our functions fix labels, salts and associated data, so most vectors do not fit through them whole.
 //! Each test holds the library to the vector, and our function to the part that fits.
 
-use argon2_rust::{Algorithm, Argon2, Params, Version, params::Memory};
+use argon2::{Algorithm, Argon2, AssociatedData, ParamsBuilder, Version};
 use chacha20poly1305::{
     KeyInit as _, XChaCha20Poly1305,
     aead::{Aead as _, Payload},
@@ -133,15 +133,17 @@ fn bip_340() {
 /// From the specification of Argon2, version 0x13.
 #[test]
 fn argon2id() {
-    let params = Params::builder()
-        .memory(Memory::kib(32))
-        .passes(3)
-        .lanes(4)
+    let data = AssociatedData::new(&[4; 12]).expect("short");
+    let params = ParamsBuilder::new()
+        .m_cost(32)
+        .t_cost(3)
+        .p_cost(4)
+        .data(data)
         .build();
     let params = params.expect("within the limits");
     let mut tag = [0; 32];
-    Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
-        .hash_into_with_ad(&[1; 32], &[2; 16], &[3; 8], &[4; 12], &mut tag)
+    Argon2::new_with_secret(&[3; 8], Algorithm::Argon2id, Version::V0x13, params)
+        .and_then(|argon2| argon2.hash_password_into(&[1; 32], &[2; 16], &mut tag))
         .expect("within the limits");
     let published = "0d640df58d78766c08c037a34a8b53c9d01ef0452d75b65eb52520e96b01e659";
     assert_eq!(hex::encode(tag), published);
