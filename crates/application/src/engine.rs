@@ -10,7 +10,6 @@ mod entries;
 mod group;
 mod listeners;
 mod private;
-mod task_set;
 mod tasks;
 #[cfg(test)]
 mod tests;
@@ -347,7 +346,7 @@ impl Engine {
             },
             self.inner.audience.clone(),
         );
-        let task = spawn(actor, handle.clone(), group, cancel.clone());
+        let task = tokio::spawn(run(actor, handle.clone(), group, cancel.clone()));
         let joined = Joined {
             handle: handle.clone(),
             cancel,
@@ -521,17 +520,6 @@ impl Drop for Inner {
     fn drop(&mut self) {
         self.cancel.cancel();
     }
-}
-
-/// Starts [`run`]. Rust compiles an `async fn` in the crate that awaits it, with that crate's optimisation. This
-/// function is not `async`, so the topic's loop compiles here, and only once.
-fn spawn(
-    actor: Actor,
-    handle: TopicHandle,
-    group: Option<Group>,
-    cancel: CancellationToken,
-) -> JoinHandle<()> {
-    tokio::spawn(run(actor, handle, group, cancel))
 }
 
 /// Drives a topic until it ends. The membership of a private one ends last, because the session asks

@@ -14,7 +14,6 @@ use std::{
 
 use async_trait::async_trait;
 use bytes::Bytes;
-use futures_util::future::{BoxFuture, join_all};
 use iroh::{
     Endpoint, EndpointAddr, SecretKey, Watcher as _,
     address_lookup::AddressLookup,
@@ -110,17 +109,7 @@ impl Network {
     /// # Errors
     /// [`NetworkError::PortTaken`]; [`NetworkError::Other`] for a relay whose URL does not parse
     /// and for sockets that cannot be opened.
-    pub fn start(
-        secret: &[u8; 32],
-        config: NetworkConfig,
-        lookups: Vec<Box<dyn AddressLookup>>,
-        clock: Arc<dyn Clock>,
-    ) -> BoxFuture<'_, Result<Self, NetworkError>> {
-        // The box makes this crate compile the servers. The caller may be unoptimised (ADR 0050).
-        Box::pin(Self::open(secret, config, lookups, clock))
-    }
-
-    async fn open(
+    pub async fn start(
         secret: &[u8; 32],
         config: NetworkConfig,
         lookups: Vec<Box<dyn AddressLookup>>,
@@ -477,7 +466,7 @@ impl TopicNetwork for Network {
     }
 
     async fn paths(&self, peers: Vec<PeerId>) -> Vec<PeerPath> {
-        join_all(peers.into_iter().map(|peer| self.path(peer))).await
+        futures_util::future::join_all(peers.into_iter().map(|peer| self.path(peer))).await
     }
 
     async fn status(&self) -> NetworkStatus {

@@ -5,7 +5,6 @@
 
 use std::sync::{Arc, Mutex};
 
-use futures_util::{FutureExt as _, future::BoxFuture};
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
@@ -31,11 +30,6 @@ impl Tasks {
 
     /// Runs `task` until it ends or the network closes.
     pub(crate) fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
-        // Boxed, so that tokio's task machinery compiles once for all tasks.
-        self.spawn_boxed(task.boxed());
-    }
-
-    fn spawn_boxed(&self, task: BoxFuture<'static, ()>) {
         let shutdown = self.shutdown.clone();
         let mut set = self
             .set

@@ -22,7 +22,6 @@ mod talks;
 
 use std::sync::Arc;
 
-use futures_util::FutureExt as _;
 pub use kukuri_application::engine::EntryWrite;
 use kukuri_application::{
     ports::{Clock, EventStore, KeyStore, TopicBook},
@@ -310,8 +309,7 @@ fn apart<T: Send + 'static>(
     work: impl Future<Output = Result<T, Failure>> + Send + 'static,
 ) -> impl Future<Output = Result<T, Failure>> + Send {
     let mut task = JoinSet::new();
-    // Boxed, so that tokio's task machinery compiles once for each `T`.
-    task.spawn(work.boxed());
+    task.spawn(work);
     async move {
         match task.join_next().await {
             Some(Ok(done)) => done,

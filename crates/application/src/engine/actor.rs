@@ -31,7 +31,6 @@ use super::{
     audience::Audience,
     group::{FromTopic, GroupHandle},
     listeners::Listeners,
-    task_set::TaskSet,
     tasks::{
         Done, Outgoing, answer, ask_author, call, failed_note, find_partner, load_unsent, none_of,
         open_invitation, reconcile, rejoin, send_in_order, show_entries, show_profile,
@@ -125,7 +124,7 @@ pub(super) struct Actor {
     is_listened_to: bool,
     audience: Arc<Audience>,
     notes: Arc<Notes>,
-    tasks: TaskSet<Done>,
+    tasks: JoinSet<Done>,
     timers: Timers,
     intake: Intake,
     verifier: Arc<Verifier>,
@@ -206,7 +205,7 @@ impl Actor {
             is_listened_to: false,
             audience,
             notes,
-            tasks: TaskSet::new(),
+            tasks: JoinSet::new(),
             timers: Timers::default(),
             intake: Intake::default(),
             verifier: Arc::default(),
@@ -718,7 +717,7 @@ impl Actor {
             match events {
                 ..=VERIFY_HERE_EVENTS => self.tasks.spawn(async { check() }),
                 _ => self.tasks.spawn_blocking(check),
-            }
+            };
         }
         while let Some((peer, ids)) = self.intake.next_fetch() {
             self.call(peer, SyncRequest::Get(ids));

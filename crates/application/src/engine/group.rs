@@ -29,7 +29,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use super::{Ports, TopicHandle, actor::GroupLink, task_set::TaskSet};
+use super::{Ports, TopicHandle, actor::GroupLink};
 use crate::{
     membership::{
         Answer, AskToken, Command, CommandToken, Done, Effect, Input, Membership, News, Question,
@@ -151,7 +151,7 @@ impl Group {
             places,
             writers,
             standing,
-            tasks: TaskSet::new(),
+            tasks: JoinSet::new(),
             asked: HashMap::new(),
             next_ask: 0,
             waiting: HashMap::new(),
@@ -242,7 +242,7 @@ struct GroupActor {
     places: watch::Sender<Arc<BTreeSet<PeerId>>>,
     writers: watch::Sender<Arc<Writers>>,
     standing: watch::Sender<Stands>,
-    tasks: TaskSet<Ended>,
+    tasks: JoinSet<Ended>,
     /// Peers that wait for an answer.
     asked: HashMap<AskToken, (PeerId, oneshot::Sender<GroupReply>)>,
     next_ask: AskToken,
