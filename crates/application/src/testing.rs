@@ -10,3 +10,6 @@ pub mod contract_vault;
 pub mod network;
 pub mod store;
 pub mod vault;
+mod wait;
+
+pub use wait::{deadline, eventually, eventually_blocking, within};
