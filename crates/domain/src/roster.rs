@@ -27,9 +27,10 @@ use crate::{event::DeviceId, text_form::hex_id};
 
 pub use join::{CLAIM_KIND, Claim, Join, KeySignature};
 pub use log::{Added, Log};
-pub use owner_key::{NoOwnerKey, OWNER_KEY_PREFIX, OwnerKey, WayBack};
+pub use owner_key::{OWNER_KEY_PREFIX, OwnerKey, OwnerKeyError, WayBack};
 pub use pairing::{PAIRING_PREFIX, PairingTicket};
 pub use secret::{ContentKey, EpochKeys, EpochSecret, RecognitionKey};
+pub use secret_text::{SECRET_TEXT_BYTES_MAX, SecretKind};
 pub use signing::{InviteSecret, MemberSecret, OwnerSecret};
 pub use state::{GoodEpoch, Member, Place, State};
 pub use statement::{Act, STATEMENT_KIND, Statement, StatementError};

@@ -8,7 +8,7 @@ use std::{
     path::Path,
 };
 
-use kukuri_domain::{TopicRef, encoding::text_of, roster::NoOwnerKey};
+use kukuri_domain::{TopicRef, encoding::text_of, roster::OwnerKeyError};
 use kukuri_node::{
     Client, Code, Failure, Home,
     home::{private_options, sync_folder},
@@ -47,7 +47,7 @@ pub fn read_owner_key(path: &Path) -> Result<Zeroizing<String>, Failure> {
         let message = format!("failed to read {}: {error}", path.display());
         Failure::new(Code::NotFound, message)
     })?;
-    let text = text_of(&bytes).map_err(|_| NoOwnerKey)?;
+    let text = text_of(&bytes).map_err(|_| OwnerKeyError::Invalid)?;
     Ok(Zeroizing::new(text.trim().to_owned()))
 }
 

@@ -6,10 +6,12 @@
 use thiserror::Error;
 use zeroize::Zeroizing;
 
-use super::{Act, OwnerSecret, Statement, secret_text};
+use super::{
+    Act, OwnerSecret, Statement,
+    secret_text::{self, FindError, SECRET_TEXT_BYTES_MAX, SecretKind},
+};
 use crate::{
     PeerAddress, PeerId, TopicName, VerifiedEvent,
-    encoding::bech32_of,
     limits::{OWNER_KEY_PEERS_MAX, TICKET_ADDRESSES_MAX},
     peer::PeerSpec,
     topic::GroupId,
@@ -62,10 +64,33 @@ impl WayBack {
     }
 }
 
-/// The text is no owner key, or a part of it is missing or wrong.
+/// Why a text gives no owner key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
-#[error("this is no owner key, or it is damaged: it begins with '{OWNER_KEY_PREFIX}'")]
-pub struct NoOwnerKey;
+pub enum OwnerKeyError {
+    /// The text holds none, or a part of it is missing or wrong.
+    #[error("this is no owner key, or it is damaged: it begins with '{OWNER_KEY_PREFIX}'")]
+    Invalid,
+    /// The text holds a secret of another kind.
+    #[error("this is {0}, not an owner key")]
+    OtherKind(SecretKind),
+    /// The text holds different owner keys.
+    #[error("the text holds more than one owner key")]
+    Several,
+    /// The text around the key is too long.
+    #[error("a text with an owner key has at most {SECRET_TEXT_BYTES_MAX} bytes")]
+    TextTooLong,
+}
+
+impl From<FindError> for OwnerKeyError {
+    fn from(error: FindError) -> Self {
+        match error {
+            FindError::Missing | FindError::Damaged | FindError::TooLong => Self::Invalid,
+            FindError::OtherKind(found) => Self::OtherKind(found),
+            FindError::Several => Self::Several,
+            FindError::TextTooLong => Self::TextTooLong,
+        }
+    }
+}
 
 impl OwnerKey {
     /// The text to keep. It is a secret.
@@ -90,24 +115,22 @@ impl OwnerKey {
         }
     }
 
-    /// Reads the text, also with line breaks or in capitals.
+    /// Finds the owner key in a text, such as a file or a note.
     ///
     /// # Errors
-    /// [`NoOwnerKey`].
-    pub fn parse(text: &str) -> Result<Self, NoOwnerKey> {
-        let text = Zeroizing::new(bech32_of(text).into_owned());
-        let data = text.strip_prefix(OWNER_KEY_PREFIX).ok_or(NoOwnerKey)?;
-        let bytes = secret_text::decode(data).ok_or(NoOwnerKey)?;
-        let (group, rest) = bytes.split_first_chunk().ok_or(NoOwnerKey)?;
-        let (secret, rest) = rest.split_first_chunk().ok_or(NoOwnerKey)?;
+    /// [`OwnerKeyError`].
+    pub fn parse(text: &str) -> Result<Self, OwnerKeyError> {
+        let bytes = secret_text::find(SecretKind::OwnerKey, text)?;
+        let (group, rest) = bytes.split_first_chunk().ok_or(OwnerKeyError::Invalid)?;
+        let (secret, rest) = rest.split_first_chunk().ok_or(OwnerKeyError::Invalid)?;
         let key = Self {
             group: GroupId(*group),
-            secret: OwnerSecret::new(*secret).ok_or(NoOwnerKey)?,
+            secret: OwnerSecret::new(*secret).ok_or(OwnerKeyError::Invalid)?,
             way_back: WayBack::decode(rest),
         };
         match rest.is_empty() || key.name().is_some() {
             true => Ok(key),
-            false => Err(NoOwnerKey),
+            false => Err(OwnerKeyError::Invalid),
         }
     }
 }
@@ -145,7 +168,10 @@ mod tests {
         let secret = OwnerSecret::new([2; 32]).expect("a key");
         let group = GroupId([7; 32]);
         for mixed in [OwnerKey { secret, ..key() }, OwnerKey { group, ..key() }] {
-            assert_eq!(OwnerKey::parse(&mixed.encode()), Err(NoOwnerKey));
+            assert_eq!(
+                OwnerKey::parse(&mixed.encode()),
+                Err(OwnerKeyError::Invalid)
+            );
         }
     }
 
@@ -163,8 +189,12 @@ mod tests {
         for at in 0..text.len() {
             let other = if &text[at..=at] == "a" { "b" } else { "a" };
             let changed = format!("{}{other}{}", &text[..at], &text[at + 1..]);
-            assert_eq!(OwnerKey::parse(&changed), Err(NoOwnerKey), "{changed}");
-            assert_eq!(OwnerKey::parse(&text[..at]), Err(NoOwnerKey));
+            assert_eq!(
+                OwnerKey::parse(&changed),
+                Err(OwnerKeyError::Invalid),
+                "{changed}"
+            );
+            assert_eq!(OwnerKey::parse(&text[..at]), Err(OwnerKeyError::Invalid));
         }
         assert!(!format!("{:?}", key()).contains("0101"));
     }

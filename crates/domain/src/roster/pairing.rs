@@ -6,7 +6,10 @@
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, Zeroizing};
 
-use super::ticket::{self, TicketError, check_address};
+use super::{
+    SecretKind,
+    ticket::{self, TicketError, check_address},
+};
 use crate::{
     limits::PAIRING_ADDRESSES_MAX,
     peer::{PeerAddress, PeerId, PeerSpec},
@@ -66,14 +69,13 @@ impl PairingTicket {
         ticket::write(PAIRING_PREFIX, &body)
     }
 
-    /// Reads a ticket, also in the capitals of a QR code or with line breaks. Only a device that
-    /// `is_on_loopback` itself takes addresses there.
+    /// Finds the ticket in a text, such as a message or the output of a command. Only a device that
+    /// `is_on_loopback` itself accepts loopback addresses.
     ///
     /// # Errors
     /// [`TicketError`].
     pub fn parse(text: &str, is_on_loopback: bool) -> Result<Self, TicketError> {
-        let body: Option<Body> = ticket::read(PAIRING_PREFIX, text)?;
-        let mut body = body.ok_or(TicketError::DevicePrefix)?;
+        let mut body: Body = ticket::read(SecretKind::Pairing, text)?;
         let ticket = Self {
             secret: body.secret.into(),
             host: PeerSpec {

@@ -1,13 +1,94 @@
 //! Secrets as text that people pass on or keep: tickets and owner keys.
 //!
-//! Owns the form that both have: a prefix, then the bytes and the start of their hash in base32. Must
-//! never leave a copy of the bytes in memory.
+//! Owns their common form (a prefix, then the bytes and a checksum in base32) and the search for
+//! them in a longer text. Must never leave a copy of the bytes in memory.
+
+use std::fmt;
 
 use data_encoding::BASE32_NOPAD;
 use zeroize::Zeroizing;
 
-/// Bytes of the hash by which a reader notices a mistake in the text.
+use super::{OWNER_KEY_PREFIX, PAIRING_PREFIX, TICKET_PREFIX};
+use crate::limits::TICKET_BYTES_MAX;
+
+/// Greatest size of a text in which a ticket or an owner key is searched, in bytes.
+pub const SECRET_TEXT_BYTES_MAX: usize = 1024 * 1024;
+
+/// Length of the checksum, which is the start of the BLAKE3 hash of the bytes before it.
 pub(super) const CHECK_BYTES: usize = 4;
+
+/// Greatest size of an owner key before it becomes text, in bytes.
+const OWNER_KEY_BYTES_MAX: usize = 16 * 1024;
+
+/// A run of this many base32 characters after a prefix is part of a secret, not an ordinary word.
+const RUN_CHARS_MIN: usize = 24;
+
+/// The kinds of secrets that travel as text.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SecretKind {
+    /// A [`Ticket`](super::Ticket) for a private topic.
+    Ticket,
+    /// A [`PairingTicket`](super::PairingTicket) for another device of the same person.
+    Pairing,
+    /// An [`OwnerKey`](super::OwnerKey).
+    OwnerKey,
+}
+
+impl SecretKind {
+    const ALL: [Self; 3] = [Self::Ticket, Self::Pairing, Self::OwnerKey];
+
+    /// Returns the kind of the first secret in a text, even if it is damaged or truncated. A prefix
+    /// in an ordinary word, such as `kukuri100`, does not count. Takes linear time.
+    pub fn in_text(text: &str) -> Option<Self> {
+        let letters = Letters::of(text);
+        let secret = letters.candidates().find(Candidate::is_secret)?;
+        Some(secret.kind)
+    }
+
+    fn prefix(self) -> &'static str {
+        match self {
+            Self::Ticket => TICKET_PREFIX,
+            Self::Pairing => PAIRING_PREFIX,
+            Self::OwnerKey => OWNER_KEY_PREFIX,
+        }
+    }
+
+    /// Greatest number of characters after the prefix.
+    fn chars_max(self) -> usize {
+        BASE32_NOPAD.encode_len(match self {
+            Self::Ticket | Self::Pairing => TICKET_BYTES_MAX,
+            Self::OwnerKey => OWNER_KEY_BYTES_MAX,
+        })
+    }
+}
+
+/// A noun with its article, for error messages.
+impl fmt::Display for SecretKind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Ticket => "a ticket for a private topic",
+            Self::Pairing => "a ticket for a device",
+            Self::OwnerKey => "the owner key of a private topic",
+        })
+    }
+}
+
+/// Why [`find`] returns no secret.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum FindError {
+    /// The prefix does not occur.
+    Missing,
+    /// No checksum matches.
+    Damaged,
+    /// The secret is longer than its kind allows.
+    TooLong,
+    /// The text exceeds [`SECRET_TEXT_BYTES_MAX`].
+    TextTooLong,
+    /// The text holds different secrets of the wanted kind.
+    Several,
+    /// The text holds only a secret of another kind.
+    OtherKind(SecretKind),
+}
 
 /// Writes bytes as text.
 pub(super) fn encode(prefix: &str, bytes: &[u8]) -> Zeroizing<String> {
@@ -23,19 +104,256 @@ pub(super) fn encode(prefix: &str, bytes: &[u8]) -> Zeroizing<String> {
     text
 }
 
-/// Reads the bytes from the text behind the prefix; `None` if a part is missing or wrong.
-pub(super) fn decode(data: &str) -> Option<Zeroizing<Vec<u8>>> {
-    let data = Zeroizing::new(data.to_ascii_uppercase());
-    // Every mistake has the same cause: the text is damaged.
-    let mut bytes = Zeroizing::new(BASE32_NOPAD.decode(data.as_bytes()).ok()?);
-    let (body, check) = bytes.split_last_chunk::<CHECK_BYTES>()?;
-    let (length, is_whole) = (body.len(), check_of(body) == *check);
-    bytes.truncate(length);
-    is_whole.then_some(bytes)
+/// Finds the one secret of a kind in a text and returns its bytes, without the checksum.
+pub(super) fn find(kind: SecretKind, text: &str) -> Result<Zeroizing<Vec<u8>>, FindError> {
+    if text.len() > SECRET_TEXT_BYTES_MAX {
+        return Err(FindError::TextTooLong);
+    }
+    let letters = Letters::of(text);
+    let wanted = || letters.candidates().filter(|found| found.kind == kind);
+    let mut whole = wanted().filter_map(|found| found.decode());
+    if let Some(first) = whole.next() {
+        // A reply may quote the same secret again.
+        return match whole.all(|other| other == first) {
+            true => Ok(first),
+            false => Err(FindError::Several),
+        };
+    }
+    if let Some(damaged) = wanted().find(Candidate::has_long_run) {
+        return Err(
+            match damaged.run_lengths().next() > Some(kind.chars_max()) {
+                true => FindError::TooLong,
+                false => FindError::Damaged,
+            },
+        );
+    }
+    Err(match letters.candidates().find(Candidate::is_secret) {
+        Some(other) => FindError::OtherKind(other.kind),
+        None if wanted().any(|found| found.is_prefix_unbroken) => FindError::Damaged,
+        None => FindError::Missing,
+    })
+}
+
+/// The ASCII letters and digits of a text, in upper case. This drops whatever a mail or chat program
+/// puts into a long word: line breaks, quote marks, hyphens.
+struct Letters {
+    letters: Zeroizing<Vec<u8>>,
+    /// For each letter, whether a visible character or white space was dropped before it.
+    after_gap: Vec<bool>,
+}
+
+impl Letters {
+    fn of(text: &str) -> Self {
+        // Allocate once: a growing buffer would leave copies of the secret behind.
+        let mut letters = Zeroizing::new(Vec::with_capacity(text.len()));
+        let mut after_gap = Vec::new();
+        let mut is_gap = false;
+        for c in text.chars().filter(|c| !is_invisible(*c)) {
+            match ascii_alphanumeric(c) {
+                Some(letter) => {
+                    letters.push(letter.to_ascii_uppercase());
+                    after_gap.push(std::mem::take(&mut is_gap));
+                }
+                None => is_gap = true,
+            }
+        }
+        Self { letters, after_gap }
+    }
+
+    /// Every prefix with the base32 after it. Each prefix ends in `1`, which is not base32, so the
+    /// data of two candidates never overlap.
+    fn candidates(&self) -> impl Iterator<Item = Candidate<'_>> {
+        let is_base32 = |letter: &&u8| matches!(letter, b'A'..=b'Z' | b'2'..=b'7');
+        let starts = (0..self.letters.len()).filter(|at| self.letters[*at] == b'K');
+        starts.filter_map(move |at| {
+            let kind = SecretKind::ALL.into_iter().find(|kind| {
+                let prefix = kind.prefix().as_bytes();
+                let here = self.letters.get(at..at + prefix.len());
+                here.is_some_and(|here| here.eq_ignore_ascii_case(prefix))
+            })?;
+            let start = at + kind.prefix().len();
+            let end = start + self.letters[start..].iter().take_while(is_base32).count();
+            Some(Candidate {
+                kind,
+                is_prefix_unbroken: !self.after_gap[at + 1..start].contains(&true),
+                data: &self.letters[start..end],
+                after_gap: &self.after_gap[start..end],
+            })
+        })
+    }
+}
+
+/// A prefix and the base32 after it, which may run on into the words that follow the secret.
+struct Candidate<'a> {
+    kind: SecretKind,
+    is_prefix_unbroken: bool,
+    data: &'a [u8],
+    after_gap: &'a [bool],
+}
+
+impl Candidate<'_> {
+    fn is_secret(&self) -> bool {
+        self.has_long_run() || self.decode().is_some()
+    }
+
+    /// Whether a long run follows the prefix, at once or after one line break.
+    fn has_long_run(&self) -> bool {
+        let mut runs = self.run_lengths().take(2);
+        self.is_prefix_unbroken && runs.any(|length| length >= RUN_CHARS_MIN)
+    }
+
+    fn run_lengths(&self) -> impl Iterator<Item = usize> {
+        let runs = self.after_gap.chunk_by(|_, after_gap| !after_gap);
+        runs.map(<[bool]>::len)
+    }
+
+    /// Decodes the shortest start of the data that ends in its own checksum.
+    fn decode(&self) -> Option<Zeroizing<Vec<u8>>> {
+        let data = &self.data[..self.data.len().min(self.kind.chars_max())];
+        // Base32 of any length decodes once it is filled up to whole blocks.
+        let mut blocks = Zeroizing::new(vec![b'A'; data.len().next_multiple_of(8)]);
+        blocks[..data.len()].copy_from_slice(data);
+        let bytes = Zeroizing::new(BASE32_NOPAD.decode(&blocks).ok()?);
+        let mut hasher = blake3::Hasher::new();
+        let length = bytes.windows(CHECK_BYTES).position(|check| {
+            let is_end = hasher.finalize().as_bytes().starts_with(check);
+            hasher.update(&check[..1]);
+            is_end
+        })?;
+        // Decode again without the filling: the last character must be present and exact.
+        let exact = data.get(..BASE32_NOPAD.encode_len(length + CHECK_BYTES))?;
+        let mut bytes = Zeroizing::new(BASE32_NOPAD.decode(exact).ok()?);
+        bytes.truncate(length);
+        Some(bytes)
+    }
+}
+
+/// Soft hyphens, zero-width characters and direction marks.
+fn is_invisible(c: char) -> bool {
+    matches!(
+        c,
+        '\u{AD}' | '\u{200B}'..='\u{200F}' | '\u{2060}'..='\u{2069}' | '\u{FEFF}'
+    )
+}
+
+/// Returns an ASCII letter or digit, also for its full-width form.
+fn ascii_alphanumeric(c: char) -> Option<u8> {
+    let narrow = match c {
+        '０'..='ｚ' => u32::from(c) - u32::from('０') + u32::from('0'),
+        _ => u32::from(c),
+    };
+    u8::try_from(narrow).ok().filter(u8::is_ascii_alphanumeric)
 }
 
 fn check_of(bytes: &[u8]) -> [u8; CHECK_BYTES] {
     let mut check = [0; CHECK_BYTES];
     check.copy_from_slice(&blake3::hash(bytes).as_bytes()[..CHECK_BYTES]);
     check
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::{collection::vec, prelude::*, sample::select};
+
+    use super::*;
+    use crate::patterns::matching;
+
+    fn secret(kind: SecretKind, bytes: &[u8]) -> String {
+        encode(kind.prefix(), bytes).to_string()
+    }
+
+    fn found(kind: SecretKind, text: &str) -> Result<Vec<u8>, FindError> {
+        find(kind, text).map(|bytes| bytes.to_vec())
+    }
+
+    fn wrapped(text: &str, width: usize, gap: &str) -> String {
+        let lines = text.as_bytes().chunks(width).map(String::from_utf8_lossy);
+        lines.collect::<Vec<_>>().join(gap)
+    }
+
+    #[test]
+    fn a_secret_is_found_in_a_message() {
+        let bytes: Vec<u8> = (0..150).collect();
+        for kind in SecretKind::ALL {
+            let text = secret(kind, &bytes);
+            let wide = text.chars().flat_map(|c| char::from_u32(c as u32 + 0xFEE0));
+            for message in [
+                format!("Here is the ticket for kukuri1: {text}. See you\n-- \nAiko"),
+                format!("\"{text}\""),
+                format!("<kukuri:{text}>"),
+                format!("K{}", &text[1..]),
+                text.to_uppercase(),
+                format!("招待券です「{text}」よろしく。"),
+                wide.collect(),
+                format!("> > {}\r\nsee you at six", wrapped(&text, 72, "\r\n> > ")),
+                wrapped(&text, 76, "=\r\n"),
+                wrapped(&text, 4, " "),
+                wrapped(&text, 5, "\u{AD}\u{200B}"),
+                format!("{text}thanks"),
+                format!("{{\"ticket\":\"{text}\",\"link\":\"kukuri:{text}\"}}"),
+                format!("Subject: {}...\n\n{text}", &text[..60]),
+            ] {
+                assert_eq!(found(kind, &message), Ok(bytes.clone()), "{message}");
+                assert_eq!(SecretKind::in_text(&message), Some(kind), "{message}");
+            }
+        }
+    }
+
+    #[test]
+    fn each_refusal_has_its_reason() {
+        let [one, two] = [1, 2].map(|n| secret(SecretKind::Ticket, &[n; 100]));
+        let key = secret(SecretKind::OwnerKey, &[3; 64]);
+        let other = FindError::OtherKind(SecretKind::OwnerKey);
+        for (text, expected) in [
+            (format!("{one}\n{two}"), Err(FindError::Several)),
+            (format!("{key}\n{one}"), Ok(vec![1; 100])),
+            (format!("kukuri1 {key}"), Err(other)),
+            (key[..64].to_owned(), Err(other)),
+            (format!("{key} {}", &one[..64]), Err(FindError::Damaged)),
+            ("kukuri1abc".to_owned(), Err(FindError::Damaged)),
+            ("kukuri 1.0 is out".to_owned(), Err(FindError::Missing)),
+            (
+                one + &" ".repeat(SECRET_TEXT_BYTES_MAX),
+                Err(FindError::TextTooLong),
+            ),
+        ] {
+            assert_eq!(found(SecretKind::Ticket, &text), expected, "{text:.400}");
+        }
+    }
+
+    #[test]
+    fn a_truncated_secret_is_recognised_and_ordinary_words_are_not() {
+        for kind in SecretKind::ALL {
+            let text = secret(kind, &[7; 100]);
+            let broken = format!("{}\n> {}", &text[..16], &text[16..60]);
+            for part in [&text[..40], &text[..64], &broken] {
+                assert_eq!(SecretKind::in_text(part), Some(kind), "{part}");
+            }
+        }
+        for text in [
+            "kukuri1",
+            "kukuri100",
+            "kukuri1st anniversary",
+            "a ticket begins with kukuri1 and goes on for quite a while after that",
+            "kukuri1は招待券の先頭です",
+        ] {
+            assert_eq!(SecretKind::in_text(text), None, "{text}");
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn parser_finds_a_wrapped_secret_between_any_words(
+            kind in select(&SecretKind::ALL[..]),
+            bytes in vec(any::<u8>(), 64..120),
+            before in matching("\\PC{0,20}"),
+            after in matching("[a-z .]{0,20}"),
+            width in 1..90_usize,
+            gap in select(&["\n", "\r\n> ", " ", "\u{AD}", "-\n"][..]),
+        ) {
+            let text = format!("{before}{}{after}", wrapped(&secret(kind, &bytes), width, gap));
+            prop_assert_eq!(found(kind, &text), Ok(bytes));
+            prop_assert_eq!(SecretKind::in_text(&text), Some(kind));
+        }
+    }
 }

@@ -5,14 +5,16 @@
 
 use std::net::IpAddr;
 
-use data_encoding::BASE32_NOPAD;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use thiserror::Error;
 use zeroize::{Zeroize, Zeroizing};
 
-use super::{InviteSecret, pairing::PAIRING_PREFIX, secret_text};
+use super::{
+    InviteSecret,
+    pairing::PAIRING_PREFIX,
+    secret_text::{self, FindError, SECRET_TEXT_BYTES_MAX, SecretKind},
+};
 use crate::{
-    encoding::bech32_of,
     event::AuthorId,
     limits::{TICKET_ADDRESSES_MAX, TICKET_BYTES_MAX, TICKET_PEERS_MAX},
     peer::{PeerAddress, PeerId, PeerSpec},
@@ -56,6 +58,20 @@ pub enum TicketError {
     /// It does not begin as one for another device of the same person.
     #[error("a ticket for a device begins with '{PAIRING_PREFIX}'")]
     DevicePrefix,
+    /// The text holds a secret of another kind.
+    #[error("this is {found}, not {wanted}")]
+    OtherKind {
+        /// What the text holds.
+        found: SecretKind,
+        /// What the caller asked for.
+        wanted: SecretKind,
+    },
+    /// The text holds different tickets.
+    #[error("the text holds more than one ticket")]
+    Several,
+    /// The text around the ticket is too long.
+    #[error("a text with a ticket has at most {SECRET_TEXT_BYTES_MAX} bytes")]
+    TextTooLong,
     /// A part is missing or was changed on the way.
     #[error("the ticket is damaged or incomplete")]
     Damaged,
@@ -110,13 +126,13 @@ impl Ticket {
         write(TICKET_PREFIX, &body)
     }
 
-    /// Reads a ticket, also in the capitals of a QR code, in the lines of a mail program or in a
-    /// link. Only a node that `is_on_loopback` itself takes addresses there.
+    /// Finds the ticket in a text, such as a mail, a link or the output of a command. Only a node
+    /// that `is_on_loopback` itself accepts loopback addresses.
     ///
     /// # Errors
     /// [`TicketError`].
     pub fn parse(text: &str, is_on_loopback: bool) -> Result<Self, TicketError> {
-        let mut body: Body = read(TICKET_PREFIX, in_link(text))?.ok_or(TicketError::Prefix)?;
+        let mut body: Body = read(SecretKind::Ticket, text)?;
         let peers = std::mem::take(&mut body.peers).into_iter();
         let ticket = Self {
             secret: InviteSecret::new(body.secret).ok_or(TicketError::Malformed)?,
@@ -157,34 +173,19 @@ pub(super) fn write(prefix: &str, body: &impl Serialize) -> Result<Zeroizing<Str
     Ok(secret_text::encode(prefix, bytes))
 }
 
-/// The fields of a ticket; `None` if the text does not begin as one.
-pub(super) fn read<B: DeserializeOwned>(
-    prefix: &str,
-    text: &str,
-) -> Result<Option<B>, TicketError> {
-    let text = Zeroizing::new(bech32_of(text).into_owned());
-    let Some(data) = text.strip_prefix(prefix) else {
-        return Ok(None);
-    };
-    if data.len() > BASE32_NOPAD.encode_len(TICKET_BYTES_MAX) {
-        return Err(TicketError::TooLong);
-    }
-    if data.contains(|c: char| c.is_ascii_uppercase()) {
-        return Err(TicketError::Damaged);
-    }
-    let bytes = secret_text::decode(data).ok_or(TicketError::Damaged)?;
+/// Finds a ticket of the `wanted` kind in a text and decodes its fields.
+pub(super) fn read<B: DeserializeOwned>(wanted: SecretKind, text: &str) -> Result<B, TicketError> {
+    let bytes = secret_text::find(wanted, text).map_err(|error| match error {
+        FindError::Missing if wanted == SecretKind::Pairing => TicketError::DevicePrefix,
+        FindError::Missing => TicketError::Prefix,
+        FindError::Damaged => TicketError::Damaged,
+        FindError::TooLong => TicketError::TooLong,
+        FindError::TextTooLong => TicketError::TextTooLong,
+        FindError::Several => TicketError::Several,
+        FindError::OtherKind(found) => TicketError::OtherKind { found, wanted },
+    })?;
     // `decode_body` has only this one error.
-    let body = decode_body(&bytes).map_err(|_| TicketError::Malformed)?;
-    Ok(Some(body))
-}
-
-/// What a link leads to; any other text as it is.
-fn in_link(text: &str) -> &str {
-    let text = text.trim_start();
-    match text.split_at_checked(LINK_SCHEME.len()) {
-        Some((scheme, rest)) if scheme.eq_ignore_ascii_case(LINK_SCHEME) => rest,
-        _ => text,
-    }
+    decode_body(&bytes).map_err(|_| TicketError::Malformed)
 }
 
 pub(super) fn check_address(
@@ -319,7 +320,7 @@ mod tests {
         assert_eq!(many.encode(false).err(), Some(TicketError::TooLong));
         let long = ticket(&[&format!("https://{}", "x".repeat(2_000))]);
         assert_eq!(long.encode(false).err(), Some(TicketError::TooLong));
-        let endless = format!("{TICKET_PREFIX}{}", "a".repeat(10_000_000));
+        let endless = format!("{TICKET_PREFIX}{}", "a".repeat(10_000));
         assert_eq!(Ticket::parse(&endless, false), Err(TicketError::TooLong));
     }
 

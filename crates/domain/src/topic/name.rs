@@ -6,7 +6,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use thiserror::Error;
 use unicode_normalization::UnicodeNormalization;
 
-use crate::{event::AuthorId, limits::TOPIC_NAME_CHARS_MAX};
+use crate::{event::AuthorId, limits::TOPIC_NAME_CHARS_MAX, roster::SecretKind};
 
 /// The `#` that a Japanese keyboard types.
 const WIDE_HASH: char = '＃';
@@ -35,6 +35,9 @@ pub enum TopicNameError {
     /// A control character, one that changes the direction of writing, or one that nobody sees.
     #[error("a topic name must not contain the control character U+{:04X}", *.0 as u32)]
     Control(char),
+    /// A ticket or an owner key, whole or truncated.
+    #[error("this is {0}, not a topic name")]
+    Secret(SecretKind),
 }
 
 /// The name of the private topic that the devices of one person share.
@@ -112,11 +115,10 @@ impl TopicName {
     /// A name as it was typed, in the earlier form, so that a topic that was joined by it is found.
     /// To join another one, take [`Self::current`].
     pub(super) fn typed(text: &str) -> Result<Self, TopicNameError> {
-        let earlier = earlier_form(text)?;
-        match earlier.chars().count() <= TOPIC_NAME_CHARS_MAX {
-            true => limited(earlier),
-            false => text.parse(),
-        }
+        // A name that was joined may be a truncated ticket, so only `from_str` refuses those.
+        earlier_form(text)
+            .and_then(limited)
+            .or_else(|_| text.parse())
     }
 
     /// The same name in the form of today, by which others join it.
@@ -130,8 +132,14 @@ impl FromStr for TopicName {
     type Err = TopicNameError;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
+        refuse_secret(text)?;
         limited(current_form(&earlier_form(text)?))
     }
+}
+
+/// Refuses a ticket or an owner key as the name of a new topic.
+pub(super) fn refuse_secret(text: &str) -> Result<(), TopicNameError> {
+    SecretKind::in_text(text).map_or(Ok(()), |kind| Err(TopicNameError::Secret(kind)))
 }
 
 /// The name as the first versions read it.

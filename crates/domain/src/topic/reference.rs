@@ -4,7 +4,7 @@ use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use super::{TopicId, TopicName, TopicNameError};
+use super::{TopicId, TopicName, TopicNameError, name::refuse_secret};
 
 /// Before the hexadecimal digits of a topic id.
 const ID_PREFIX: &str = "id:";
@@ -69,7 +69,8 @@ impl TopicRef {
     /// and otherwise the form of today.
     ///
     /// # Errors
-    /// [`TopicNameError`] for the whole id of a topic that is not joined: no name is as long.
+    /// [`TopicNameError`] for the whole id of a topic that is not joined (no name is as long), and
+    /// for a truncated ticket or owner key that is not the name of a joined topic.
     pub fn to_join<'a>(
         &self,
         joined: impl IntoIterator<Item = (&'a TopicName, &'a TopicId)>,
@@ -78,7 +79,9 @@ impl TopicRef {
         let exact = joined.find(|(name, id)| self.is_exactly(name, id));
         match (exact, self) {
             (Some((name, _)), _) => Ok(name.clone()),
-            (None, TopicRef::Name(typed)) => Ok(typed.current()),
+            (None, TopicRef::Name(typed)) => {
+                refuse_secret(typed.as_str()).map(|()| typed.current())
+            }
             (None, TopicRef::IdPrefix(digits)) => format!("{ID_PREFIX}{digits}").parse(),
         }
     }
@@ -206,6 +209,24 @@ mod tests {
         assert_eq!(name("☕", &joined), "☕");
         assert_eq!(name("☕\u{FE0F}", &[]), "☕");
         assert_eq!(name("＃Lobby", &joined), "lobby");
+    }
+
+    #[test]
+    fn a_secret_names_no_new_topic_but_one_that_is_joined() {
+        let whole = format!("kukuri1{}", "l4wp".repeat(60));
+        let cut = &whole[..64];
+        let refused = TopicNameError::Secret(crate::roster::SecretKind::Ticket);
+        for text in [whole.clone(), format!("Hello,\n{cut}"), format!("#{whole}")] {
+            assert_eq!(text.parse::<TopicRef>(), Err(refused));
+            assert_eq!(text.parse::<TopicName>(), Err(refused));
+        }
+        assert_eq!(cut.parse::<TopicName>(), Err(refused));
+        let reference: TopicRef = cut.parse().expect("it may be joined");
+        assert_eq!(reference.to_join([]), Err(refused));
+        let keys = TopicKeys::public(TopicName::kept(cut).expect("a stored name"));
+        let joined = reference.to_join([(&keys.name, &keys.id)]);
+        assert_eq!(joined.as_ref(), Ok(&keys.name));
+        assert_eq!(meant(cut, &[cut, "kukuri100"]), [cut]);
     }
 
     #[test]

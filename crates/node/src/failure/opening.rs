@@ -33,8 +33,10 @@ impl Failure {
 
 impl From<TopicNameError> for Failure {
     fn from(error: TopicNameError) -> Self {
-        Failure::new(Code::Usage, error.to_string())
-            .hint("name the topic with 1 to 64 letters, for example: kukuri join lobby")
+        Failure::new(Code::Usage, error.to_string()).hint(match error {
+            TopicNameError::Secret(kind) => super::requests::command_for(kind),
+            _ => "name the topic with 1 to 64 letters, for example: kukuri join lobby",
+        })
     }
 }
 

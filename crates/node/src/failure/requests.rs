@@ -12,7 +12,8 @@ use kukuri_domain::{
     entry::{EntryKeyError, ValueError},
     event::{AdmissionError, ProfileError, ShapeError},
     limits::EVENT_BYTES_MAX,
-    roster::{NoOwnerKey, TicketError},
+    roster::{OwnerKeyError, SecretKind, TicketError},
+    topic::TopicNameError,
 };
 
 use super::{Code, Failure};
@@ -25,6 +26,9 @@ impl Failure {
 
     /// The topic is not joined.
     pub fn not_joined(topic: &TopicRef) -> Self {
+        if let Some(kind) = SecretKind::in_text(&topic.to_string()) {
+            return TopicNameError::Secret(kind).into();
+        }
         let message = format!("{topic} is not joined");
         let error = Self::new(Code::NotJoined, message.clone());
         match topic {
@@ -175,16 +179,38 @@ impl From<Refused> for Failure {
     }
 }
 
-impl From<NoOwnerKey> for Failure {
-    fn from(error: NoOwnerKey) -> Self {
-        Self::new(Code::Ticket, error.to_string()).hint("look for the file that has the owner key")
+/// Names the command that takes a secret of this kind.
+pub(super) fn command_for(kind: SecretKind) -> &'static str {
+    match kind {
+        SecretKind::Ticket => {
+            "to join the topic, run this and paste the ticket: kukuri topic accept"
+        }
+        SecretKind::Pairing => {
+            "on the new device, run this and paste the ticket: kukuri device accept"
+        }
+        SecretKind::OwnerKey => "to use the owner key, run: kukuri topic owner NAME --from FILE",
+    }
+}
+
+impl From<OwnerKeyError> for Failure {
+    fn from(error: OwnerKeyError) -> Self {
+        Self::new(Code::Ticket, error.to_string()).hint(match error {
+            OwnerKeyError::OtherKind(found) => command_for(found),
+            OwnerKeyError::Several => "copy only the one that you want to use",
+            _ => "look for the file that has the owner key",
+        })
     }
 }
 
 impl From<TicketError> for Failure {
     fn from(error: TicketError) -> Self {
-        Self::new(Code::Ticket, error.to_string())
-            .hint("copy the whole ticket, or ask for another one")
+        Self::new(Code::Ticket, error.to_string()).hint(match error {
+            TicketError::OtherKind { found, .. } => command_for(found),
+            TicketError::Several | TicketError::TextTooLong => {
+                "copy only the one that you want to use"
+            }
+            _ => "copy the whole ticket, or ask for another one",
+        })
     }
 }
 

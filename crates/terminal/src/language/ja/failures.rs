@@ -177,6 +177,22 @@ pub const FAILURES: &[(&str, &str)] = &[
         "非公開のトピックを作る: kukuri topic create 名前 --private",
     ),
     (
+        "to join the topic, run this and paste the ticket: kukuri topic accept",
+        "トピックに参加するには、次を実行して招待券を貼り付けてください: kukuri topic accept",
+    ),
+    (
+        "on the new device, run this and paste the ticket: kukuri device accept",
+        "新しい端末で次を実行して、招待券を貼り付けてください: kukuri device accept",
+    ),
+    (
+        "to use the owner key, run: kukuri topic owner NAME --from FILE",
+        "所有者の鍵を使う: kukuri topic owner 名前 --from ファイル",
+    ),
+    (
+        "copy only the one that you want to use",
+        "使いたいものを一つだけコピーしてください",
+    ),
+    (
         "look for the file that has the owner key",
         "所有者の鍵のあるファイルを探してください",
     ),
