@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, PeerId, UnixMs,
-    roster::{Act, InviteKey, Log, MemberKey, SignerKey, Statement},
+    roster::{Act, InviteKey, Log, MemberKey, SignerKey, State, Statement},
 };
 
 use crate::{
@@ -101,6 +101,14 @@ impl<'a> Keys<'a> {
 
 fn end_of(until: u64) -> Option<UnixMs> {
     (until != 0).then(|| UnixMs(until.saturating_mul(1_000)))
+}
+
+/// Whether `statement` is an invite that counts, is not withdrawn, and has not ended by `now`.
+pub(crate) fn is_open_invite(statement: &Statement, state: &State, now: UnixMs) -> bool {
+    let Act::Invite { until, .. } = statement.act() else {
+        return false;
+    };
+    state.open_invites.contains(&statement.id()) && end_of(*until).is_none_or(|end| now < end)
 }
 
 /// Who is in with a device. Names of people are not known here.
@@ -220,7 +228,7 @@ pub fn invites(roster: &Roster) -> Vec<InviteView> {
             return None;
         };
         let id = statement.id();
-        if !roster.state.open_invites.contains(&id) {
+        if !is_open_invite(statement, &roster.state, roster.at) {
             return None;
         }
         let joins = keys.statements().filter_map(|other| match other.act() {

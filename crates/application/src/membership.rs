@@ -8,8 +8,9 @@
 //!
 //! Each input may change what is due. So every input is followed by the same look at everything that
 //! time and the state ask for: `entering` (a newcomer asks to be admitted), `seeking` (secrets),
-//! `following` (epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach)
-//! and `closing` (invites that are used or over). `admission` answers peers, `commands` the user.
+//! `following` (epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach),
+//! `closing` (used invites) and `refresh` (commands that wait for other members' logs). `admission`
+//! answers peers, `commands` the user.
 
 mod admission;
 mod asking;
@@ -27,6 +28,7 @@ mod lots;
 mod news;
 mod ownership;
 mod presence;
+mod refresh;
 mod restoring;
 mod returning;
 mod seeking;
@@ -58,6 +60,7 @@ use founding::Claiming;
 use ledger::Ledger;
 use lots::Lots;
 use presence::Presence;
+use refresh::Refresh;
 use returning::Returning;
 use seeking::Seeking;
 use tries::Tries;
@@ -108,6 +111,7 @@ pub struct Membership {
     returning: Returning,
     admission: Admission,
     closing: Closing,
+    refreshes: Vec<Refresh>,
     /// Who is known to write more than one key may.
     exceeding: BTreeSet<SignerKey>,
     /// The user left. What remains is to tell the others.
@@ -148,6 +152,7 @@ impl Membership {
             returning: Returning::default(),
             admission: Admission::default(),
             closing: Closing::default(),
+            refreshes: Vec::new(),
             exceeding: BTreeSet::new(),
             has_left: false,
             wakes_at_ms: None,
@@ -258,6 +263,7 @@ impl Membership {
     /// Does what is due. Each part says when it wants to be asked again.
     fn look_at_everything(&mut self, now: Now) {
         let wakes = [
+            self.poll_refreshes(now),
             self.keep_entering(now),
             self.ask_former_peers(now),
             self.return_to_others(now),

@@ -3,12 +3,12 @@
 //! Owns who is let in, and who is told the log or a secret. The state decides, not a shared key. Must
 //! never tell anything to an endpoint without a place.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
 
 use kukuri_domain::{
     EventId, Now, PeerId, VerifiedEvent,
     limits::TOPIC_PERSONS_MAX,
-    roster::{Act, Statement},
+    roster::{Act, Claim, Log, SignerKey, State, Statement},
     wire::GroupRefusal,
 };
 
@@ -122,13 +122,62 @@ impl Membership {
             let statements = events.iter();
             let statements = statements.filter(|event| !self.events.contains_key(&event.id()));
             joined.add_all(statements.filter_map(|event| Statement::read(event, self.group).ok()));
-            if !joined.state().has_place(peer) {
+            if !self.admits_shown(peer, &joined, now) {
                 return Err(GroupRefusal::Unknown);
             }
         }
         let held: Vec<EventId> = events.iter().map(VerifiedEvent::id).collect();
         self.hear(Some(peer), Way::Stream, events);
         Ok(self.log_beyond(&held))
+    }
+
+    /// Whether `peer` has a place in `joined`, the union of both logs. A place that rests on a `Join`
+    /// that is new here must pass the checks of `Enter`, unless a member has accepted that `Join`.
+    fn admits_shown(&self, peer: PeerId, joined: &Log, now: Now) -> bool {
+        let state = joined.state();
+        let places = state.places.iter().filter(|place| place.endpoint == peer);
+        let keys: HashSet<SignerKey> = places.map(|place| SignerKey(place.member.0)).collect();
+        if keys.is_empty() {
+            return false;
+        }
+        let endorsed = self.endorsed(joined, &state);
+        let mut statements = joined.statements().filter(|one| keys.contains(&one.by()));
+        statements.any(|one| {
+            let Act::Join(join) = one.act() else {
+                return false;
+            };
+            let check = || self.check_invite(joined, &state, one.by(), &join.claim, now);
+            self.events.contains_key(&one.id()) || endorsed.contains(&one.id()) || check().is_ok()
+        })
+    }
+
+    /// The statements of `joined` on which the owner key, an admin, or a member or device with a place
+    /// here has built.
+    fn endorsed(&self, joined: &Log, state: &State) -> HashSet<EventId> {
+        let owner = joined.statements().next().map(|found| found.by().0);
+        let admins = state.members.iter().filter(|(_, member)| member.is_admin);
+        let places = self.state.places.iter();
+        let trusted: HashSet<[u8; 32]> = places
+            .flat_map(|place| [place.member.0, place.device.0])
+            .chain(admins.map(|(key, _)| key.0))
+            .chain(owner)
+            .collect();
+        let mut unvisited: HashMap<EventId, &[EventId]> = HashMap::new();
+        let mut stack: Vec<EventId> = Vec::new();
+        for statement in joined.statements() {
+            unvisited.insert(statement.id(), statement.parents());
+            if trusted.contains(&statement.by().0) {
+                stack.push(statement.id());
+            }
+        }
+        let mut endorsed = HashSet::new();
+        while let Some(id) = stack.pop() {
+            if let Some(parents) = unvisited.remove(&id) {
+                endorsed.insert(id);
+                stack.extend(parents);
+            }
+        }
+        endorsed
     }
 
     /// Lets a newcomer in, if the invite is open.
@@ -147,7 +196,7 @@ impl Membership {
         if join.claim.endpoint != peer {
             return Err(GroupRefusal::Unknown);
         }
-        let (invite, person, by) = (join.claim.invite, join.claim.person, statement.by());
+        let (invite, by) = (join.claim.invite, statement.by());
         if log.contains(event.id()) && self.state.has_place(peer) {
             return Ok(());
         }
@@ -155,23 +204,46 @@ impl Membership {
         if log.statements().any(|one| is_removal(one.act())) {
             return Err(GroupRefusal::Unknown);
         }
-        let invites = log.statements().filter_map(|one| match one.act() {
-            Act::Invite { key, once, until } if *key == invite => Some((one.id(), *once, *until)),
-            _ => None,
-        });
-        let mut invites: Vec<(EventId, bool, u64)> = invites.collect();
-        if invites.is_empty() {
+        let is_invite = |act: &Act| matches!(act, Act::Invite { key, .. } if *key == invite);
+        if !log.statements().any(|one| is_invite(one.act())) {
             return Err(GroupRefusal::Unknown);
         }
         let entering = self.admission.entering.entry(invite.0).or_default();
         if !entering.take(ENTERING_PER_MINUTE_MAX, now) {
             return Err(GroupRefusal::Busy);
         }
+        self.check_invite(log, &self.state, by, &join.claim, now)?;
+        let id = event.id();
+        self.hear(Some(peer), Way::Stream, vec![event]);
+        let is_taken = self.log.as_ref().is_some_and(|log| log.contains(id));
+        match is_taken {
+            true => Ok(()),
+            // As many came by it as can.
+            false => Err(GroupRefusal::Used),
+        }
+    }
+
+    /// Checks that the invite of `claim` admits the member key `by` now. `state` is that of `log`.
+    fn check_invite(
+        &self,
+        log: &Log,
+        state: &State,
+        by: SignerKey,
+        claim: &Claim,
+        now: Now,
+    ) -> Result<(), GroupRefusal> {
+        let invites = log.statements().filter_map(|one| match one.act() {
+            Act::Invite { key, once, until } if *key == claim.invite => {
+                Some((one.id(), *once, *until))
+            }
+            _ => None,
+        });
+        let mut invites: Vec<(EventId, bool, u64)> = invites.collect();
         let is_used = log.statements().any(|one| match one.act() {
-            Act::Join(join) => join.claim.invite == invite && one.by() != by,
+            Act::Join(join) => join.claim.invite == claim.invite && one.by() != by,
             _ => false,
         });
-        // Admins withdraw a used or ended invite by themselves, so those reasons come first.
+        // Admins withdraw a used invite by themselves, so that reason comes first.
         invites.retain(|(_, once, _)| !(is_used && *once));
         if invites.is_empty() {
             return Err(GroupRefusal::Used);
@@ -182,7 +254,7 @@ impl Membership {
         if invites.is_empty() {
             return Err(GroupRefusal::Ended);
         }
-        invites.retain(|(id, ..)| self.state.open_invites.contains(id));
+        invites.retain(|(id, ..)| state.open_invites.contains(id));
         if invites.is_empty() {
             return Err(GroupRefusal::Withdrawn);
         }
@@ -192,16 +264,9 @@ impl Membership {
             .values()
             .flat_map(|member| &member.people);
         let people: BTreeSet<_> = people.collect();
-        if people.len() >= TOPIC_PERSONS_MAX && !people.contains(&person) {
+        if people.len() >= TOPIC_PERSONS_MAX && !people.contains(&claim.person) {
             return Err(GroupRefusal::Full);
         }
-        let id = event.id();
-        self.hear(Some(peer), Way::Stream, vec![event]);
-        let is_taken = self.log.as_ref().is_some_and(|log| log.contains(id));
-        match is_taken {
-            true => Ok(()),
-            // As many came by it as can.
-            false => Err(GroupRefusal::Used),
-        }
+        Ok(())
     }
 }

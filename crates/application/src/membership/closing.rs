@@ -1,7 +1,9 @@
-//! Invites that are used or over: somebody withdraws them, so that nobody can come by them any more.
+//! Withdrawing invites that are used up.
 //!
-//! Owns when. The inviter's first device does it at once, those of other admins a day later. Must never
-//! close an invite in a way that shuts out somebody whom this device has seen come.
+//! Owns when. The inviter's first device does it at once, those of other admins a day later. A
+//! `Withdraw` shuts out every newcomer whom it does not know. So this must never write one before the
+//! device has caught up with the others, nor for an invite that has ended: members refuse that by the
+//! clock.
 
 use std::collections::BTreeMap;
 
@@ -12,12 +14,14 @@ use kukuri_domain::{
 };
 
 use super::{Effect, Membership, News};
+use crate::members::is_open_invite;
 
 const DAY_MS: u64 = 24 * 60 * 60_000;
 
-/// The open invites that are to be closed, and when.
+/// The used invites that are to be withdrawn.
 #[derive(Debug, Default)]
 pub(super) struct Closing {
+    /// By the monotonic clock, so that none falls due while the device sleeps and its log ages.
     due: BTreeMap<EventId, u64>,
     /// The state is another one since they were looked at.
     is_stale: bool,
@@ -41,20 +45,26 @@ impl Membership {
         if std::mem::take(&mut self.closing.is_stale) {
             self.note_closings(now);
         }
-        let due = self.closing.due.iter();
-        let due = due.filter(|(_, at_ms)| **at_ms <= now.unix.0);
-        let due: Vec<EventId> = due.map(|(id, _)| *id).collect();
+        if !self.returning.is_up_to_date() {
+            return None;
+        }
+        let due = self
+            .closing
+            .due
+            .extract_if(.., |_, at_ms| *at_ms <= now.mono_ms);
+        let due: Vec<EventId> = due.map(|(id, _)| id).collect();
         for id in due {
-            self.closing.due.remove(&id);
+            let is_open = self.log.as_ref().is_some_and(|log| {
+                let invite = log.statements().find(|one| one.id() == id);
+                invite.is_some_and(|invite| is_open_invite(invite, &self.state, now.unix))
+            });
             let withdraw = Act::Withdraw(Some(id));
             // Who has written too much to close it leaves that to others.
-            if self.write_as_member(&withdraw, None, now).is_ok() {
+            if is_open && self.write_as_member(&withdraw, None, now).is_ok() {
                 self.look_anew();
             }
         }
-        let next_ms = self.closing.due.values().min()?;
-        let after_ms = next_ms.saturating_sub(now.unix.0).max(1);
-        Some(now.mono_ms.saturating_add(after_ms))
+        self.closing.due.values().min().copied()
     }
 
     fn note_closings(&mut self, now: Now) {
@@ -74,7 +84,7 @@ impl Membership {
         }
         let mut due = BTreeMap::new();
         for statement in log.statements() {
-            let Act::Invite { key, once, until } = statement.act() else {
+            let Act::Invite { key, once, .. } = statement.act() else {
                 continue;
             };
             if !self.state.open_invites.contains(&statement.id()) {
@@ -90,13 +100,10 @@ impl Membership {
                 false => DAY_MS,
             };
             let is_used = count >= if *once { 1 } else { INVITE_JOINS_MAX };
-            let at_ms = match (is_used, until) {
-                (true, _) => now.unix.0 + patience_ms,
-                (false, 0) => continue,
-                (false, until) => until
-                    .saturating_mul(1_000)
-                    .saturating_add(DAY_MS + patience_ms),
-            };
+            if !is_used || !is_open_invite(statement, &self.state, now.unix) {
+                continue;
+            }
+            let at_ms = now.mono_ms + patience_ms;
             let before = self.closing.due.get(&statement.id()).copied();
             due.insert(statement.id(), before.map_or(at_ms, |at| at.min(at_ms)));
         }

@@ -9,14 +9,27 @@ use kukuri_domain::{
     AuthorId, DeviceId, EventId, Now, PeerId,
     limits::{MEMBER_DEVICES_AT_ONCE_MAX, OPEN_INVITES_MAX, TICKET_PEERS_MAX},
     peer::PeerSpec,
-    roster::{Act, MemberKey, Ticket},
+    roster::{Act, Log, MemberKey, Ticket},
 };
 
 use super::{Command, CommandToken, Done, Effect, Membership, News, Refused, founding::Claimant};
-use crate::ports::GroupSecretName;
+use crate::{members::is_open_invite, ports::GroupSecretName};
 
 impl Membership {
     pub(super) fn command(&mut self, token: CommandToken, command: Command, now: Now) {
+        // A command that will be refused does not wait.
+        match command {
+            Command::Withdraw { invite, since } if self.check_withdrawal(invite, since).is_ok() => {
+                self.refresh_before(token, command, None, now);
+            }
+            Command::Remove { person, since } if self.plan_removal(person, since).is_ok() => {
+                self.refresh_before(token, command, Some(person), now);
+            }
+            _ => self.execute(token, command, now),
+        }
+    }
+
+    pub(super) fn execute(&mut self, token: CommandToken, command: Command, now: Now) {
         let outcome = match command {
             Command::Accept(ticket) => match self.accept(token, ticket) {
                 Ok(()) => return,
@@ -27,6 +40,9 @@ impl Membership {
                 Err(refused) => Err(refused),
             },
             Command::Rotate if self.is_in() => return self.begin_epoch(Some(token), now),
+            // The owner key outlasts the membership.
+            Command::CopyOwnerKey if self.owner.is_some() => self.copy_owner_key(now),
+            Command::ForgetOwnerKey if self.owner.is_some() => self.forget_owner_key(),
             _ if !self.is_in() => Err(Refused::NotAMember),
             Command::Rotate => Err(Refused::NotAMember),
             Command::Invite { once, until } => self.invite(once, until, now).map(Done::Invited),
@@ -35,8 +51,7 @@ impl Membership {
             Command::NameAdmin(person) => self.name_admin(person, now),
             Command::AddDevice { device, endpoint } => self.add_device(device, endpoint, now),
             Command::PutOut(device) => self.put_out(device, now),
-            Command::CopyOwnerKey => self.copy_owner_key(now),
-            Command::ForgetOwnerKey => self.forget_owner_key(),
+            Command::CopyOwnerKey | Command::ForgetOwnerKey => Err(Refused::NotTheOwner),
             Command::TakeOwnerKey(key) => self.take_owner_key(key.secret),
             Command::CopyMemberKey => self.copy_member_key(),
             Command::TakeMemberKey(member) => self.take_member_key(member),
@@ -62,7 +77,9 @@ impl Membership {
 
     fn invite(&mut self, once: bool, until: u64, now: Now) -> Result<Ticket, Refused> {
         self.admin().ok_or(Refused::NotAnAdmin)?;
-        if self.state.open_invites.len() >= OPEN_INVITES_MAX {
+        let statements = self.log.iter().flat_map(Log::statements);
+        let open = statements.filter(|statement| is_open_invite(statement, &self.state, now.unix));
+        if open.count() >= OPEN_INVITES_MAX {
             return Err(Refused::Full);
         }
         let name = self.name().cloned().ok_or(Refused::NotAMember)?;
@@ -117,24 +134,32 @@ impl Membership {
         since: Option<EventId>,
         now: Now,
     ) -> Result<Done, Refused> {
-        self.admin().ok_or(Refused::NotAnAdmin)?;
-        self.check_there(since)?;
-        if invite.is_some_and(|id| !self.state.open_invites.contains(&id)) {
-            return Err(Refused::NoSuchThing);
-        }
+        self.check_withdrawal(invite, since)?;
         let parents = since.as_ref().map(std::slice::from_ref);
         self.write_as_member(&Act::Withdraw(invite), parents, now)?;
         self.look_anew();
         Ok(Done::Stored)
     }
 
-    /// Old tickets could bring the person back, so all invites are withdrawn first.
-    fn remove(
-        &mut self,
+    fn check_withdrawal(
+        &self,
+        invite: Option<EventId>,
+        since: Option<EventId>,
+    ) -> Result<(), Refused> {
+        self.admin().ok_or(Refused::NotAnAdmin)?;
+        self.check_there(since)?;
+        match invite.is_some_and(|id| !self.state.open_invites.contains(&id)) {
+            true => Err(Refused::NoSuchThing),
+            false => Ok(()),
+        }
+    }
+
+    /// The member keys to remove, and whether the owner key must sign.
+    fn plan_removal(
+        &self,
         person: AuthorId,
         since: Option<EventId>,
-        now: Now,
-    ) -> Result<Done, Refused> {
+    ) -> Result<(Vec<MemberKey>, bool), Refused> {
         let keys = self.keys_of(person)?;
         self.check_there(since)?;
         let is_admin = |key: &MemberKey| self.state.members[key].is_admin;
@@ -145,6 +170,18 @@ impl Membership {
                 None => Refused::NotAnAdmin,
             });
         }
+        Ok((keys, by_owner))
+    }
+
+    /// Old tickets could bring the person back, so all invites are withdrawn first. That includes ended
+    /// ones, which a member with a wrong clock would still accept.
+    fn remove(
+        &mut self,
+        person: AuthorId,
+        since: Option<EventId>,
+        now: Now,
+    ) -> Result<Done, Refused> {
+        let (keys, by_owner) = self.plan_removal(person, since)?;
         if self.admin().is_none() && !self.state.open_invites.is_empty() {
             // The owner key cannot withdraw invites, so its holder becomes an admin.
             let own = self.member().ok_or(Refused::NotTheFirstDevice)?.key();
@@ -207,7 +244,7 @@ impl Membership {
     }
 
     /// The others begin a new epoch without this person. A further device has no key to say that it
-    /// leaves; the first one puts it out.
+    /// leaves; the first one puts it out. The owner key stays: it may be the only copy.
     fn leave_topic(&mut self, now: Now) -> Result<Done, Refused> {
         if let Ok(devices) = self.own_devices() {
             for device in devices {
@@ -216,9 +253,6 @@ impl Membership {
         }
         for member in std::mem::take(&mut self.members) {
             self.ledger.forget(GroupSecretName::Member(member.key()));
-        }
-        if self.owner.take().is_some() {
-            self.ledger.forget(GroupSecretName::Owner);
         }
         self.has_left = true;
         self.look_anew();

@@ -110,6 +110,7 @@ impl Membership {
         self.ledger.add(&join);
         let member = claiming.member.key();
         self.members.push(claiming.member);
+        self.has_left = false;
         match claiming.claimant {
             Claimant::Newcomer(token, ticket) => {
                 let name = GroupSecretName::Ticket(ticket.secret.key());

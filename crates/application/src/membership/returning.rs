@@ -107,6 +107,7 @@ impl Membership {
     /// The logs of both are equal now, as far as one exchange can do that.
     pub(super) fn compared(&mut self, peer: PeerId, now: Now) {
         self.returning.compared_at_ms = Some(now.mono_ms);
+        self.refreshed_by(peer, now);
         let mut persons = self.persons_at(peer).peekable();
         if persons.peek().is_none() {
             return;

@@ -3,8 +3,10 @@
 mod coming;
 mod crashes;
 mod crowd;
+mod ended;
 mod floods;
 mod halves;
+mod leaving;
 mod limits;
 mod removing;
 mod restoring;

@@ -217,7 +217,7 @@ impl World {
         world
     }
 
-    fn now(&self) -> Now {
+    pub fn now(&self) -> Now {
         Now {
             unix: UnixMs(START.0 + self.now_ms + self.slept_ms),
             mono_ms: self.now_ms,

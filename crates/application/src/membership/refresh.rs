@@ -1,0 +1,101 @@
+//! Comparing logs before a command that withdraws invites.
+//!
+//! A `Withdraw` shuts out every newcomer whose `Join` it does not know, so the command waits until
+//! another member has given its log. Must never hold a command for longer than [`WAIT_MS_MAX`]: a
+//! removal has to work while everybody else is offline.
+
+use std::{collections::BTreeSet, mem};
+
+use kukuri_domain::{AuthorId, Now, PeerId};
+use rand::seq::IteratorRandom as _;
+
+use super::{Command, CommandToken, Membership, tries::Tries};
+
+/// Longest wait for a first answer, in milliseconds. A node that has just started must look the
+/// members up first.
+const WAIT_MS_MAX: u64 = 10_000;
+
+/// Wait for the other peers after the first answer, in milliseconds. That peer may be behind, too.
+const STRAGGLERS_MS: u64 = 2_000;
+
+/// Devices that are asked in addition to the neighbours.
+const DIALLED_MAX: usize = 8;
+
+/// A command that waits for other members' logs.
+#[derive(Debug)]
+pub(super) struct Refresh {
+    token: CommandToken,
+    command: Command,
+    /// The devices whose logs count.
+    sources: BTreeSet<PeerId>,
+    /// The devices that are asked and have not answered yet.
+    pending: Tries,
+    deadline_ms: u64,
+}
+
+impl Membership {
+    /// Runs `command` after a comparison of logs, or at once if there is nobody to ask. It does not ask
+    /// the person who is being `removed`, who could delay it or add statements.
+    pub(super) fn refresh_before(
+        &mut self,
+        token: CommandToken,
+        command: Command,
+        removed: Option<AuthorId>,
+        now: Now,
+    ) {
+        let excluded = removed.into_iter();
+        let excluded = excluded.flat_map(|person| self.state.places_of(person));
+        let mut excluded: BTreeSet<PeerId> = excluded.map(|place| place.endpoint).collect();
+        excluded.insert(self.me.endpoint);
+        let endpoints = self.state.places.iter().map(|place| place.endpoint);
+        let sources: BTreeSet<PeerId> = endpoints.filter(|peer| !excluded.contains(peer)).collect();
+        if sources.is_empty() {
+            return self.execute(token, command, now);
+        }
+        let neighbours = self.presence.neighbours();
+        let mut asked: Vec<PeerId> = sources.intersection(&neighbours).copied().collect();
+        if asked.is_empty() || !self.returning.is_up_to_date() {
+            let others = sources.difference(&neighbours).copied();
+            asked.extend(others.choose_multiple(&mut self.rng, DIALLED_MAX));
+        }
+        let mut pending = Tries::eager();
+        for peer in asked {
+            pending.add(peer, now.mono_ms);
+        }
+        self.refreshes.push(Refresh {
+            token,
+            command,
+            sources,
+            pending,
+            deadline_ms: now.mono_ms + WAIT_MS_MAX,
+        });
+    }
+
+    /// Records that `peer` has given its log.
+    pub(super) fn refreshed_by(&mut self, peer: PeerId, now: Now) {
+        for refresh in &mut self.refreshes {
+            if refresh.sources.contains(&peer) {
+                refresh.pending.retain(|other| *other != peer);
+                refresh.deadline_ms = refresh.deadline_ms.min(now.mono_ms + STRAGGLERS_MS);
+            }
+        }
+    }
+
+    /// Runs the commands whose wait is over, and asks the peers that are due for the others.
+    pub(super) fn poll_refreshes(&mut self, now: Now) -> Option<u64> {
+        for mut refresh in mem::take(&mut self.refreshes) {
+            if refresh.pending.next_ms().is_none() || refresh.deadline_ms <= now.mono_ms {
+                self.execute(refresh.token, refresh.command, now);
+                continue;
+            }
+            let pending = &mut refresh.pending;
+            for peer in pending.take_due(now.mono_ms, usize::MAX, &mut self.rng) {
+                self.compare_with(peer);
+            }
+            self.refreshes.push(refresh);
+        }
+        let refreshes = self.refreshes.iter();
+        let wakes = refreshes.flat_map(|one| [one.pending.next_ms(), Some(one.deadline_ms)]);
+        wakes.flatten().min()
+    }
+}
