@@ -38,32 +38,62 @@ use crate::{
 // The joins are written as CROSS JOIN where the order matters: SQLite then keeps it. Without
 // statistics it might walk a whole topic to find two ids.
 
-const NEWEST: &str = "
+/// Whether the event in `e`, `t` and `o` is live at a time. See `EventStore::get_live`.
+macro_rules! is_live {
+    ($now:literal) => {
+        concat!(
+            "(t.until IS NULL OR (t.until > ",
+            $now,
+            " AND NOT (o.id IS NOT NULL AND NOT t.keyed AND e.kind <> 5 AND EXISTS (
+                SELECT 1 FROM taken_back b
+                WHERE b.topic = t.topic AND b.target = t.id AND b.author = e.author
+                    AND b.at >= t.created_at * 1000 + t.ms))))"
+        )
+    };
+}
+
+const NEWEST: &str = concat!(
+    "
     SELECT e.*, o.sent_to, o.held_by
     FROM topic_events t
     CROSS JOIN events e ON e.id = t.id
     LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
-    WHERE t.topic = ?1 AND (t.until IS NULL OR t.until > ?3)
+    WHERE t.topic = ?1 AND ",
+    is_live!("?3"),
+    "
     ORDER BY t.created_at DESC, t.ms DESC, t.id DESC
-    LIMIT ?2";
+    LIMIT ?2"
+);
 
-const NEWEST_BEFORE: &str = "
+const NEWEST_BEFORE: &str = concat!(
+    "
     SELECT e.*, o.sent_to, o.held_by
     FROM topic_events t
     CROSS JOIN events e ON e.id = t.id
     LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
-    WHERE t.topic = ?1 AND (t.until IS NULL OR t.until > ?3)
-        AND (t.created_at, t.ms, t.id) < (?4, ?5, ?6)
+    WHERE t.topic = ?1 AND (t.created_at, t.ms, t.id) < (?4, ?5, ?6) AND ",
+    is_live!("?3"),
+    "
     ORDER BY t.created_at DESC, t.ms DESC, t.id DESC
-    LIMIT ?2";
+    LIMIT ?2"
+);
 
-const GET: &str = "
+/// The events of a topic with the ids in a list.
+macro_rules! by_ids {
+    () => {
+        "
     SELECT e.*, o.sent_to, o.held_by
     FROM json_each(?2) wanted
     CROSS JOIN events e ON e.id = unhex(wanted.value)
     CROSS JOIN topic_events t
         ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
-    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id";
+    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id"
+    };
+}
+
+const GET: &str = by_ids!();
+
+const GET_LIVE: &str = concat!(by_ids!(), " WHERE ", is_live!("?3"));
 
 const HELD: &str = "
     SELECT e.id
@@ -112,13 +142,19 @@ const AUTHORS_WITHIN: &str = "
     ORDER BY author
     LIMIT ?4";
 
-const UNSENT: &str = "
+const UNSENT: &str = concat!(
+    "
     SELECT e.*, o.sent_to, o.held_by
     FROM own_events o INDEXED BY own_events_unsent
     CROSS JOIN events e ON e.id = o.id
-    WHERE o.topic = ?1 AND o.sent_to = 0
+    CROSS JOIN topic_events t
+        ON t.topic = o.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
+    WHERE o.topic = ?1 AND o.sent_to = 0 AND ",
+    is_live!("?3"),
+    "
     ORDER BY e.created_at, e.ms, e.id
-    LIMIT ?2";
+    LIMIT ?2"
+);
 
 #[async_trait::async_trait]
 impl EventStore for Database {
@@ -165,6 +201,20 @@ impl EventStore for Database {
         self.read(move |conn| {
             let values = params![topic.0, ids_column(&ids)];
             sql::rows(conn, GET, values, stored_event)
+        })
+        .await
+    }
+
+    async fn get_live(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<StoredEvent>, StoreError> {
+        let ids: BTreeSet<EventId> = ids.into_iter().collect();
+        let now = self.now();
+        self.read(move |conn| {
+            let values = params![topic.0, ids_column(&ids), now];
+            sql::rows(conn, GET_LIVE, values, stored_event)
         })
         .await
     }
@@ -221,7 +271,8 @@ impl EventStore for Database {
     }
 
     async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError> {
-        self.read(move |conn| sql::rows(conn, UNSENT, params![topic.0, limit], stored_event))
+        let now = self.now();
+        self.read(move |conn| sql::rows(conn, UNSENT, params![topic.0, limit, now], stored_event))
             .await
     }
 
@@ -594,6 +645,7 @@ mod tests {
             NEWEST_BEFORE,
             sets::MEMBERS,
             GET,
+            GET_LIVE,
             HELD,
             COUNT,
             expiry::COUNTED,

@@ -341,7 +341,7 @@ async fn get_some(
     let mut answer = Growing::new();
     while !ids.is_empty() && !answer.is_full() {
         let (piece, rest) = ids.split_at(answer.next_piece().min(ids.len()));
-        answer.add(store.get(topic, piece.to_vec()).await?);
+        answer.add(store.get_live(topic, piece.to_vec()).await?);
         ids = rest;
     }
     let (events, more) = (answer.events, !ids.is_empty());

@@ -406,9 +406,8 @@ pub trait EventStore: Send + Sync {
         origin: Origin,
     ) -> Result<Vec<Commit>, StoreError>;
 
-    /// Up to `limit` newest events before `before` (all when `None`) that have not ended, newest
-    /// first: every kind,
-    /// of all authors. For what a person reads see [`posts`](Self::posts).
+    /// Up to `limit` newest events before `before` (all when `None`) that are [live](Self::get_live),
+    /// newest first: every kind, of all authors. For what a person reads see [`posts`](Self::posts).
     ///
     /// # Errors
     /// [`StoreError`].
@@ -424,6 +423,19 @@ pub trait EventStore: Send + Sync {
     /// # Errors
     /// [`StoreError`].
     async fn get(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<StoredEvent>, StoreError>;
+
+    /// Those of `ids` that are live, in any order. Peers get no others.
+    ///
+    /// An event is live until it ends: it is deleted, expires or is replaced. An event that was written
+    /// here is not live once its deletion is stored, even if the deletion's time lies ahead.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn get_live(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<StoredEvent>, StoreError>;
 
     /// Those of `ids` that the topic does not hold, in the order given.
     ///
@@ -460,7 +472,8 @@ pub trait EventStore: Send + Sync {
         ids: Vec<EventId>,
     ) -> Result<Vec<(EventId, PostState)>, StoreError>;
 
-    /// Own events that were stored but never broadcast to anyone, oldest first, at most `limit`.
+    /// Own [live](Self::get_live) events that were never broadcast to anyone, oldest first, at most
+    /// `limit`.
     ///
     /// # Errors
     /// [`StoreError`].

@@ -8,6 +8,7 @@
 mod book;
 mod bookmarks;
 mod conversation;
+mod deletions;
 mod edits;
 mod entries;
 mod expiry;
@@ -81,6 +82,7 @@ where
     reading::check(&make).await;
     conversation::check(&make).await;
     edits::check(&make).await;
+    deletions::check(&make).await;
     entries::check(&make).await;
     expiry::what_expired_is_not_seen(&*make().await).await;
     inbox::check(&*make().await).await;

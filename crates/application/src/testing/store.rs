@@ -383,7 +383,7 @@ impl EventStore for MemoryStore {
                 .rows
                 .iter()
                 .rev()
-                .filter(|(order, row)| before.is_none_or(|b| **order < b) && !t.has_ended(row));
+                .filter(|(order, row)| before.is_none_or(|b| **order < b) && t.is_live(row));
             newest
                 .take(limit as usize)
                 .map(|(_, row)| row.stored())
@@ -399,6 +399,18 @@ impl EventStore for MemoryStore {
                 .filter_map(|place| t.rows.get(place))
                 .map(Row::stored)
                 .collect()
+        })
+    }
+
+    async fn get_live(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<StoredEvent>, StoreError> {
+        let ids: BTreeSet<EventId> = ids.into_iter().collect();
+        self.read(topic, |t| {
+            let rows = ids.iter().filter_map(|id| t.rows.get(t.places.get(id)?));
+            rows.filter(|row| t.is_live(row)).map(Row::stored).collect()
         })
     }
 
@@ -451,7 +463,7 @@ impl EventStore for MemoryStore {
             let unsent = t
                 .rows
                 .values()
-                .filter(|r| r.own.as_ref().is_some_and(|o| o.sent_to == 0));
+                .filter(|r| r.own.as_ref().is_some_and(|o| o.sent_to == 0) && t.is_live(r));
             unsent.take(limit as usize).map(Row::stored).collect()
         })
     }

@@ -14,6 +14,7 @@ use super::{
 use crate::{
     ports::{BookmarkNote, EventStore, Origin, Page, horizon_max},
     sync_set::SyncSet,
+    testing::deadline,
 };
 
 /// Room for about a third of what is written.
@@ -23,9 +24,6 @@ const CEILING: u64 = 60_000;
 const LAST: UnixMs = UnixMs(BASE.0 + 3_600_000);
 
 const HOUR_MS: u64 = 3_600_000;
-
-/// How long a store may take to keep to its ceiling.
-const PATIENCE: Duration = Duration::from_secs(20);
 
 /// Post `n` of 300, the last of them an hour ago.
 fn post(n: u64) -> VerifiedEvent {
@@ -81,7 +79,7 @@ async fn settled(store: &impl EventStore) -> UnixMs {
             sleep(Duration::from_millis(2)).await;
         }
     };
-    let horizon = timeout(PATIENCE, settles)
+    let horizon = timeout(deadline(), settles)
         .await
         .expect("it keeps to the ceiling");
     let told = store.horizon(TOPIC).await.expect("a horizon");
@@ -253,7 +251,7 @@ async fn own_events_wait_until_they_are_sent(store: &impl EventStore) {
         let later = horizon.wait_for(|horizon| *horizon > first).await;
         drop(later.expect("the store is open"));
     };
-    timeout(PATIENCE, moved).await.expect("it moves on");
+    timeout(deadline(), moved).await.expect("it moves on");
     settled(store).await;
     assert_eq!(held(store, &[own]).await, [false]);
 }
@@ -284,7 +282,7 @@ async fn a_bookmark_keeps_its_post(store: &impl EventStore) {
     let stored = store.commit(TOPIC, more.collect(), Origin::Peer).await;
     stored.expect("stored");
     let mut horizon = store.horizon(TOPIC).await.expect("a horizon");
-    let moved = timeout(PATIENCE, horizon.wait_for(|horizon| *horizon > first));
+    let moved = timeout(deadline(), horizon.wait_for(|horizon| *horizon > first));
     drop(moved.await.expect("it moves on").expect("open"));
     settled(store).await;
     assert_eq!(held(store, &kept).await, [false; 3]);
@@ -305,7 +303,7 @@ async fn what_is_new_stays_whatever_the_ceiling(store: &impl EventStore) {
         .await
         .expect("stored");
     let mut horizon = store.horizon(TOPIC).await.expect("a horizon");
-    let reached = timeout(PATIENCE, horizon.wait_for(|horizon| *horizon > at(99)));
+    let reached = timeout(deadline(), horizon.wait_for(|horizon| *horizon > at(99)));
     let reached = *reached.await.expect("in time").expect("open");
     assert!(reached <= now, "{reached:?}");
     assert_eq!(held(store, &new).await, [true; 100]);

@@ -29,9 +29,20 @@ impl State {
 }
 
 impl Topic {
-    pub(super) fn has_ended(&self, row: &Row) -> bool {
+    /// See [`crate::ports::EventStore::get_live`].
+    pub(super) fn is_live(&self, row: &Row) -> bool {
+        let (id, author) = (row.event.id(), row.event.author());
+        let deletes = |other: &Row| {
+            other.event.author() == author
+                && other.event.order().at() >= row.event.order().at()
+                && matches!(other.event.meaning(), Meaning::Deletion { targets } if targets.contains(&id))
+        };
+        let is_deleted = || {
+            is_deletable(row.event.kind(), row.event.member().is_keyed())
+                && self.rows.values().any(deletes)
+        };
         let until = self.member(row).until;
-        until.is_some_and(|until| until <= self.now)
+        until.is_none_or(|until| until > self.now && !(row.own.is_some() && is_deleted()))
     }
 
     /// A row as the set sees it, with what others did to it.
