@@ -5,7 +5,6 @@ Version: %{kukuri_version}
 Release: 1
 Summary: Talk in topics without a server
 License: MIT OR Apache-2.0
-URL: %{kukuri_url}
 
 # The programs are ready, and the pages compressed.
 %global __os_install_post %{nil}

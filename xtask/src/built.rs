@@ -1,15 +1,13 @@
-//! The one build that all groups share: its programs and its warnings.
+//! The build that the ordinary tests and the system groups share, and its programs.
 
-use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::{Context as _, bail};
 use serde_json::Value;
 
-use crate::groups::Turn;
+use crate::desktop;
 use crate::workspace::{self, Workspace};
-use crate::{desktop, wrapper};
 
 /// Names the file to which a program of this build writes its coverage counters.
 pub const COUNTERS: &str = "LLVM_PROFILE_FILE";
@@ -17,10 +15,8 @@ pub const COUNTERS: &str = "LLVM_PROFILE_FILE";
 /// The file for counters that nobody reads.
 pub const NOWHERE: &str = "/dev/null";
 
-/// Unless the user says otherwise, the build keeps nothing for a next one and has no debug information. A
-/// panic names its line all the same.
-const QUICK_BUILD: [(&str, &str); 2] =
-    [("CARGO_INCREMENTAL", "0"), ("CARGO_PROFILE_DEV_DEBUG", "0")];
+/// Adds coverage counters to the measured crates.
+pub const INSTRUMENT: &str = "xtask/instrument.sh";
 
 /// Packages that are built together. Cargo would give the dependencies of any other choice other features, and
 /// build them again.
@@ -32,13 +28,18 @@ pub enum Packages {
     Xtask,
 }
 
-/// Who warned.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Linter {
-    /// Clippy, or the compiler in it.
-    Clippy,
-    /// Rustdoc.
-    Rustdoc,
+impl Packages {
+    /// The arguments that select them.
+    pub fn args(self, workspace: &Workspace) -> Vec<&'static str> {
+        match self {
+            Self::Product => [
+                &["--workspace", "--exclude", "xtask"],
+                desktop::unless_buildable(workspace),
+            ]
+            .concat(),
+            Self::Xtask => vec!["--package", "xtask"],
+        }
+    }
 }
 
 /// A file that cargo built and that can be started.
@@ -55,76 +56,23 @@ pub struct Executable {
 }
 
 /// A command of cargo that uses the shared build.
-///
-/// # Errors
-///
-/// When the wrapper cannot be installed.
-pub fn cargo(workspace: &Workspace, args: &[&str], packages: Packages) -> anyhow::Result<Command> {
-    let mut command = without_wrapper(workspace, args, packages);
-    command.env("RUSTC_WORKSPACE_WRAPPER", wrapper::install(workspace)?);
+pub fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
+    let mut command = workspace.cargo_with(args);
+    command.args(Packages::Product.args(workspace));
+    command.env("RUSTC_WORKSPACE_WRAPPER", workspace.root().join(INSTRUMENT));
     command.env(COUNTERS, NOWHERE);
-    Ok(command)
-}
-
-/// A command of cargo that shares the dependencies of that build, and compiles our crates without linters and
-/// coverage counters.
-pub fn without_wrapper(workspace: &Workspace, args: &[&str], packages: Packages) -> Command {
-    let mut command = workspace.cargo();
-    command.args(args);
-    for (key, value) in QUICK_BUILD {
-        if std::env::var_os(key).is_none() {
-            command.env(key, value);
-        }
-    }
-    match packages {
-        Packages::Product => command
-            .args(["--workspace", "--exclude", "xtask"])
-            .args(desktop::unless_buildable(workspace)),
-        Packages::Xtask => command.args(["--package", "xtask"]),
-    };
+    for_one_use(&mut command);
     command
 }
 
-/// Builds everything, and fails if this linter warned.
-///
-/// # Errors
-///
-/// When cargo fails, or there is a warning.
-pub fn deny_warnings(workspace: &Workspace, linter: Linter) -> anyhow::Result<()> {
-    for packages in [Packages::Product, Packages::Xtask] {
-        let build = cargo(workspace, &["test", "--no-run"], packages)?;
-        workspace::run(workspace::yielding(&build, Turn::Build.niceness()))?;
-        // Cargo repeats the warnings of crates that it need not build again.
-        let again = cargo(workspace, &["test", "--no-run", "--quiet"], packages)?;
-        let found = warnings(again, linter)?;
-        ensure!(
-            found.is_empty(),
-            "there are warnings\n{}",
-            String::from_iter(found)
-        );
+/// Turns off incremental compilation and debug information, unless the user has set them. A panic
+/// names its line all the same.
+pub fn for_one_use(cargo: &mut Command) {
+    for key in ["CARGO_INCREMENTAL", "CARGO_PROFILE_DEV_DEBUG"] {
+        if std::env::var_os(key).is_none() {
+            cargo.env(key, "0");
+        }
     }
-    Ok(())
-}
-
-/// Runs a command of cargo; the warnings of one linter, as a person reads them.
-///
-/// # Errors
-///
-/// When cargo fails.
-pub fn warnings(cargo: Command, linter: Linter) -> anyhow::Result<BTreeSet<String>> {
-    let warning = |message: &Value| {
-        let diagnostic = &message["message"];
-        let by = match diagnostic["code"]["code"].as_str() {
-            Some(code) if code.starts_with("rustdoc::") => Linter::Rustdoc,
-            _ => Linter::Clippy,
-        };
-        let text = diagnostic["rendered"].as_str()?;
-        (diagnostic["level"] == "warning" && by == linter).then(|| text.to_owned())
-    };
-    Ok(messages(cargo, "json")?
-        .iter()
-        .filter_map(warning)
-        .collect())
 }
 
 fn messages(mut cargo: Command, format: &str) -> anyhow::Result<Vec<Value>> {
@@ -143,7 +91,9 @@ fn messages(mut cargo: Command, format: &str) -> anyhow::Result<Vec<Value>> {
 ///
 /// When cargo fails.
 pub fn executables(workspace: &Workspace) -> anyhow::Result<Vec<Executable>> {
-    let build = cargo(workspace, &["test", "--no-run"], Packages::Product)?;
+    // The first command builds, and keeps the compiler's errors for the summary.
+    workspace::run(cargo(workspace, &["test", "--no-run"]))?;
+    let build = cargo(workspace, &["test", "--no-run", "--quiet"]);
     let messages = messages(build, "json-render-diagnostics")?;
     let found: Vec<Executable> = messages.iter().filter_map(executable).collect();
     if found.is_empty() {

@@ -120,8 +120,11 @@ fn make(workspace: &Workspace, profile: &str) -> anyhow::Result<Packages> {
     Ok(packages)
 }
 
-/// The folder with the programs.
-fn build(workspace: &Workspace, profile: &str) -> anyhow::Result<PathBuf> {
+/// Builds both programs, and returns their folder.
+///
+/// # Errors
+/// When the build fails.
+pub fn build(workspace: &Workspace, profile: &str) -> anyhow::Result<PathBuf> {
     desktop::build_front_end(workspace)?;
     if profile == DEV {
         return built::programs(workspace, PROGRAMS);

@@ -16,7 +16,7 @@ use anyhow::{Context as _, bail, ensure};
 use serde_json::Value;
 
 use crate::{
-    built,
+    built, runner,
     workspace::{self, Workspace},
 };
 use engine::Engine;
@@ -116,7 +116,7 @@ impl Project<'_> {
             name,
             container,
         };
-        eventually(&format!("{name} to be well"), PATIENCE, || {
+        eventually(&format!("{name} to be well"), || {
             let state = "{{.State.Status}} {{.State.Health.Status}}";
             match node.inspect(state)?.as_str() {
                 "running healthy" => Ok(Some(())),
@@ -182,7 +182,7 @@ impl Node<'_> {
     /// Waits until exactly these posts are in a topic.
     fn wait_for_posts(&self, topic: &str, expected: &[&str]) -> anyhow::Result<()> {
         let what = format!("{} to have {expected:?} in #{topic}", self.name);
-        eventually(&what, PATIENCE, || {
+        eventually(&what, || {
             let posts = self.posts(topic)?;
             Ok((posts == expected).then_some(()))
         })
@@ -191,7 +191,7 @@ impl Node<'_> {
     /// Waits until a key has this value.
     fn wait_for_entry(&self, key: &str, expected: &str) -> anyhow::Result<()> {
         let what = format!("{} to have {key} = {expected}", self.name);
-        eventually(&what, PATIENCE, || {
+        eventually(&what, || {
             let list = self.kukuri(&["kv", "list", TOPIC, key])?;
             Ok((list["entries"][0]["value"] == expected).then_some(()))
         })
@@ -201,7 +201,7 @@ impl Node<'_> {
     fn wait_for_member(&self, other: &Node<'_>) -> anyhow::Result<String> {
         let id = other.kukuri(&["status"])?["peer_id"].clone();
         let what = format!("{} to be connected with {}", self.name, other.name);
-        eventually(&what, PATIENCE, || {
+        eventually(&what, || {
             let found = self.kukuri(&["peers", TOPIC])?;
             let peers = found["peers"].as_array().context("no peers")?;
             let peer = peers.iter().find(|peer| peer["id"] == id);
@@ -268,9 +268,9 @@ fn scenario(project: &Project<'_>) -> anyhow::Result<()> {
 /// Waits until `look` finds something.
 fn eventually<T>(
     what: &str,
-    limit: Duration,
     mut look: impl FnMut() -> anyhow::Result<Option<T>>,
 ) -> anyhow::Result<T> {
+    let limit = PATIENCE.mul_f64(runner::time_scale());
     let end = Instant::now() + limit;
     loop {
         if let Some(found) = look()? {

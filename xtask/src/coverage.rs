@@ -1,7 +1,7 @@
-//! `cargo xtask coverage`: line coverage per crate, as rustc's own instrumentation counts it.
+//! Line coverage, as rustc's own instrumentation counts it.
 //!
-//! `wrapper` instruments the measured crates, and no others. The ordinary tests count.
-//! Of those that need root, only the tests of the local network count, where they can run.
+//! `xtask/instrument.sh` instruments the measured crates, and no others. The ordinary tests must cover each
+//! layer. Only tests with root reach multicast DNS, so a system group adds those and judges each crate.
 //! Test code is not counted, nor are blank lines and comments.
 //! Generic and async code has no counters where another crate compiles it, so the figures are a lower bound.
 
@@ -10,17 +10,22 @@ mod lines;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 use llvm_profparser::{CoverageMapping, CoverageReport, merge_profiles};
 
 use crate::built;
-use crate::groups;
+use crate::failure::{self, Failures};
+use crate::runner::{Selection, Tests};
+use crate::suite::Run;
 use crate::workspace::Workspace;
 
-/// The share of lines that R17 of the design asks for.
-pub const REQUIRED_PERCENT: f64 = 80.0;
+/// Marks counters to which every ordinary test has contributed.
+const COMPLETE: &str = "complete";
 
-/// The crates that the figure of the design is about, and where their source lies.
+/// The share of lines that the tests must reach.
+const REQUIRED_PERCENT: f64 = 80.0;
+
+/// The measured crates, and where their source lies.
 const MEASURED: &[(&str, &str)] = &[
     ("kukuri-domain", "crates/domain/src"),
     ("kukuri-application", "crates/application/src"),
@@ -29,12 +34,10 @@ const MEASURED: &[(&str, &str)] = &[
     ("kukuri-infra-keyring", "crates/infra-keyring/src"),
 ];
 
-/// Whether this package is compiled with counters.
-pub fn measures(package: &str) -> bool {
-    MEASURED.iter().any(|(measured, _)| *measured == package)
-}
+/// The lines of each crate or layer.
+type Table = BTreeMap<&'static str, Lines>;
 
-/// Lines of one crate.
+/// Lines of one crate or layer.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 struct Lines {
     covered: u64,
@@ -51,52 +54,141 @@ impl Lines {
     }
 }
 
-/// Measures and prints; false if a crate is below `min` percent.
+/// `cargo xtask coverage`: runs the ordinary tests and prints the coverage of each crate.
 ///
 /// # Errors
 ///
-/// When a test fails, or its counters cannot be read.
-pub fn run(workspace: &Workspace, min: Option<f64>) -> anyhow::Result<bool> {
-    let report = measure(workspace)?;
-    let mut good = true;
-    for (package, lines) in per_crate(&report, workspace.root())? {
-        let enough = min.is_none_or(|min| lines.percent() >= min);
-        good &= enough;
-        let mark = if enough { "ok" } else { "fails" };
-        let Lines { covered, coverable } = lines;
-        println!(
-            "{mark:<7}{package:<22}{:>6.1} %  {covered}/{coverable} lines",
-            lines.percent()
-        );
-    }
-    Ok(good)
+/// When a test fails, the counters cannot be read, or a crate is below `min` percent.
+pub fn run(workspace: &Workspace, min: Option<f64>) -> anyhow::Result<()> {
+    let objects = build(workspace)?;
+    count_ordinary_tests(workspace)?;
+    require(&measure(workspace, &objects)?, min.unwrap_or(0.0))
 }
 
-/// Runs the ordinary tests, and adds up what each of their processes counted.
-fn measure(workspace: &Workspace) -> anyhow::Result<CoverageReport> {
-    let raw = workspace.target().join("coverage");
-    if raw.exists() {
-        std::fs::remove_dir_all(&raw)
-            .with_context(|| format!("failed to empty {}", raw.display()))?;
+/// Runs the ordinary tests and judges each layer. If `only` names tests, their earlier run has met
+/// the gate, and just they are repeated.
+///
+/// # Errors
+///
+/// When a test fails, the counters cannot be read, or a layer is below the gate.
+pub fn test(workspace: &Workspace, only: &[String]) -> anyhow::Result<()> {
+    if !only.is_empty() {
+        let tests = Tests::new(Selection::Ordinary, only);
+        return tests.run(workspace, |verb| built::cargo(workspace, verb));
     }
     let objects = build(workspace)?;
-    // Four files for each program, shared under a lock by its processes.
-    let counted = [(built::COUNTERS, raw.join("%4m.profraw").into())];
-    groups::ordinary_tests(workspace, &counted)?;
-    groups::tests_of_the_local_network(workspace, &counted)?;
+    let tested = count_ordinary_tests(workspace);
+    let judged = measure(workspace, &objects)
+        .and_then(|crates| require(&per_layer(&crates), REQUIRED_PERCENT));
+    match (tested, judged) {
+        (Err(tests), Err(gate)) => {
+            Err(Failures([failure::of(&tests), failure::of(&gate)].concat()).into())
+        }
+        (tested, judged) => tested.and(judged),
+    }
+}
 
+/// Adds the tests of the local network to the counters of the ordinary tests, and judges each crate.
+///
+/// # Errors
+///
+/// When a test fails, the counters cannot be read, or a crate is below the gate.
+pub fn test_each_crate(run: &Run<'_>) -> anyhow::Result<()> {
+    let workspace = run.workspace;
+    let objects = build(workspace)?;
+    // A file that is missing has no time, which is older than any other.
+    let changed = |path: &PathBuf| path.metadata().and_then(|file| file.modified()).ok();
+    if changed(&counters(workspace).join(COMPLETE)) < objects.iter().filter_map(changed).max() {
+        count_ordinary_tests(workspace)?;
+    }
+    let tests = |only: &[String]| {
+        let within = "package(kukuri-infra-iroh)";
+        count(
+            workspace,
+            &Tests {
+                within,
+                ..Tests::new(Selection::Marked("netns"), only)
+            },
+        )
+    };
+    // Each test must count, also when `--failed` names only some.
+    run.with_retry(|only| tests(if only == run.only { &[] } else { only }))?;
+    require(&measure(workspace, &objects)?, REQUIRED_PERCENT)
+}
+
+fn counters(workspace: &Workspace) -> PathBuf {
+    workspace.target().join("coverage")
+}
+
+fn count_ordinary_tests(workspace: &Workspace) -> anyhow::Result<()> {
+    let folder = counters(workspace);
+    let failed = || format!("failed to write {}", folder.display());
+    if folder.exists() {
+        std::fs::remove_dir_all(&folder).with_context(failed)?;
+    }
+    std::fs::create_dir_all(&folder).with_context(failed)?;
+    let tested = count(workspace, &Tests::new(Selection::Ordinary, &[]));
+    std::fs::write(folder.join(COMPLETE), "").with_context(failed)?;
+    tested
+}
+
+fn count(workspace: &Workspace, tests: &Tests<'_>) -> anyhow::Result<()> {
+    tests.run(workspace, |verb| {
+        let mut command = built::cargo(workspace, verb);
+        // Four files for each program, shared under a lock by its processes.
+        command.env(built::COUNTERS, counters(workspace).join("%4m.profraw"));
+        command
+    })
+}
+
+/// Adds up what the processes of the tests counted, and prints it for each crate.
+fn measure(workspace: &Workspace, objects: &[PathBuf]) -> anyhow::Result<Table> {
     let mut profiles = Vec::new();
-    for entry in std::fs::read_dir(&raw).context("the tests left no counters")? {
+    for entry in std::fs::read_dir(counters(workspace)).context("the tests left no counters")? {
         let entry = entry?;
-        // A process that was killed while it wrote leaves an empty file.
+        // The mark is empty, and so is the file of a process that was killed while it wrote.
         if entry.metadata()?.len() > 0 {
             profiles.push(entry.path());
         }
     }
     let profile = merge_profiles(&profiles).context("failed to read the counters")?;
-    let mapping = CoverageMapping::new(&objects, &profile, true)?;
+    let mapping = CoverageMapping::new(objects, &profile, true)?;
     let ours = workspace.root().join("crates");
-    mapping.generate_subreport(|paths| paths.iter().any(|path| path.starts_with(&ours)))
+    let report =
+        mapping.generate_subreport(|paths| paths.iter().any(|path| path.starts_with(&ours)))?;
+    let crates = per_crate(&report, workspace.root())?;
+    for (package, lines) in &crates {
+        let Lines { covered, coverable } = lines;
+        println!(
+            "{package:<22}{:>6.1} %  {covered}/{coverable} lines",
+            lines.percent()
+        );
+    }
+    Ok(crates)
+}
+
+fn per_layer(crates: &Table) -> Table {
+    let mut layers = Table::new();
+    for (package, lines) in crates {
+        let layer = package.split('-').nth(1).unwrap_or(package);
+        let sum = layers.entry(layer).or_default();
+        sum.covered += lines.covered;
+        sum.coverable += lines.coverable;
+    }
+    layers
+}
+
+fn require(table: &Table, min: f64) -> anyhow::Result<()> {
+    let below = table.iter().filter(|(_, lines)| lines.percent() < min);
+    let below: Vec<String> = below
+        .map(|(name, lines)| format!("{name} has {:.1} %", lines.percent()))
+        .collect();
+    ensure!(
+        below.is_empty(),
+        "coverage is below {min} %: {}",
+        below.join(", ")
+    );
+    Ok(())
 }
 
 /// Builds the tests; the paths of all executables whose code is measured.
@@ -113,10 +205,7 @@ fn build(workspace: &Workspace) -> anyhow::Result<Vec<PathBuf>> {
 }
 
 /// Adds up the report's files by the crate that they belong to.
-fn per_crate(
-    report: &CoverageReport,
-    root: &Path,
-) -> anyhow::Result<BTreeMap<&'static str, Lines>> {
+fn per_crate(report: &CoverageReport, root: &Path) -> anyhow::Result<Table> {
     let mut sums: BTreeMap<_, _> = MEASURED
         .iter()
         .map(|(package, _)| (*package, Lines::default()))
@@ -169,6 +258,51 @@ mod tests {
             sums.values()
                 .all(|lines| lines.percent() < REQUIRED_PERCENT)
         );
+    }
+
+    #[test]
+    fn the_adapters_are_one_layer() {
+        let lines = |covered| Lines {
+            covered,
+            coverable: 100,
+        };
+        let crates = Table::from([
+            ("kukuri-domain", lines(80)),
+            ("kukuri-infra-db", lines(90)),
+            ("kukuri-infra-iroh", lines(70)),
+        ]);
+        require(&per_layer(&crates), 80.0).expect("both layers have 80 %");
+        let error = require(&crates, 80.0).expect_err("one crate has less");
+        assert_eq!(
+            error.to_string(),
+            "coverage is below 80 %: kukuri-infra-iroh has 70.0 %"
+        );
+    }
+
+    #[test]
+    fn only_the_measured_crates_get_counters() {
+        let workspace = Workspace::here();
+        let metadata = workspace.metadata().expect("cargo tells");
+        for package in metadata["packages"].as_array().expect("a list") {
+            let name = package["name"].as_str().expect("a name");
+            let mut wrapper = workspace.program(workspace.root().join(built::INSTRUMENT));
+            wrapper.args(["echo", "rustc"]).env("CARGO_PKG_NAME", name);
+            let has_counters =
+                workspace::capture(wrapper) == Ok("rustc -Cinstrument-coverage".into());
+            assert_eq!(
+                has_counters,
+                MEASURED.iter().any(|it| it.0 == name),
+                "{name}"
+            );
+        }
+    }
+
+    #[test]
+    fn the_wrapper_passes_on_the_paths_of_programs() {
+        const NAME: &str = "CARGO_BIN_EXE_kukuri-desktop";
+        let mut wrapper = Command::new(Workspace::here().root().join(built::INSTRUMENT));
+        wrapper.args(["printenv", NAME]).env(NAME, "here");
+        assert_eq!(workspace::capture(wrapper), Ok("here".into()));
     }
 
     /// What rustc and the reader of its counters make of a program whose every line we know.

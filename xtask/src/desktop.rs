@@ -10,8 +10,8 @@ use std::time::SystemTime;
 
 use anyhow::{Context as _, bail};
 
+use crate::install;
 use crate::prerequisite::{C_COMPILER, Install, NODE, Prerequisite, WEBKITGTK};
-use crate::suite;
 use crate::workspace::{self, Workspace};
 
 /// The package of the app.
@@ -226,7 +226,7 @@ fn provide(workspace: &Workspace, install: bool) -> anyhow::Result<bool> {
         );
         return Ok(false);
     }
-    suite::install_packages(workspace, &packages)?;
+    install::packages(workspace, &packages)?;
     let Some(needed) = NEEDED
         .iter()
         .find(|needed| (needed.check)(workspace).is_err())

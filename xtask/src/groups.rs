@@ -1,29 +1,28 @@
 //! The table of test groups: what each is called, needs and runs.
 //!
-//! A later stage of the product adds a row here. Which tests belong to a group follows from
-//! their names alone (see CONTRIBUTING.md); no list of tests is kept.
+//! Which tests belong to a group follows from their names alone (see CONTRIBUTING.md).
 
-use std::ffi::OsString;
 use std::process::Command;
 
-use anyhow::bail;
 use clap::builder::PossibleValuesParser;
 
-use crate::built::{self, Linter, Packages};
-use crate::bundle;
-use crate::compose;
-use crate::coverage;
-use crate::desktop;
-use crate::layers;
+use crate::built::{self, Packages};
 use crate::prerequisite::{
-    C_COMPILER, CHROMIUM, CJK_FONTS, CLIPPY, COMPOSE, DBUS, DEBOOTSTRAP, DOCKER, DPKG_DEV,
-    FAKETIME, GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY, LIBTORRENT, NETNS, NEXTEST, NODE, PIP,
-    PROMETHEUS, PYTHON, Prerequisite, RPM, RUSTFMT, STRACE, WEBDRIVER, WEBKITGTK, XDOTOOL, XVFB,
+    C_COMPILER, CARGO_DENY, CHROMIUM, CJK_FONTS, CLIPPY, COMPOSE, CXX_COMPILER, DBUS, DEBOOTSTRAP,
+    DOCKER, DPKG_DEV, FAKETIME, GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY, LIBTORRENT, NETNS,
+    NODE, PIP, PROMETHEUS, PYTHON, Prerequisite, RPM, RUSTFMT, STRACE, WEBDRIVER, WEBKITGTK,
+    XDOTOOL, XVFB,
 };
+use crate::runner::{Selection, Tests};
+use crate::suite::Run;
 use crate::workspace::{self, Workspace};
+use crate::{bundle, compose, coverage, desktop, layers, release};
 
 /// How many cases each property test of a parser must survive.
 const PARSER_CASES: &str = "100000";
+
+/// How many times the usual timeout a test gets that runs so many cases, or a thousand swarms.
+const LONG_TEST_PATIENCE: f64 = 12.0;
 
 /// One row: a set of checks that pass or fail together.
 pub struct Group {
@@ -34,174 +33,125 @@ pub struct Group {
     /// Without any of these it is skipped.
     pub needs: &'static [Prerequisite],
     /// When it runs.
-    pub turn: Turn,
+    pub stage: Stage,
     /// Runs it with its output visible; an error is a failure.
-    pub run: fn(&Workspace) -> anyhow::Result<()>,
+    pub run: fn(&Run<'_>) -> anyhow::Result<()>,
 }
 
-/// When a group runs. The groups of one turn run one after another, in the order of the table.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Turn {
-    /// Before all others.
-    First,
-    /// Compiles the shared build.
-    Build,
-    /// Beside the build, which yields to it.
-    BesideBuild,
-    /// After the build. Such a group keeps all cores busy.
-    Tests,
-    /// After those. Such a group mostly waits for the programs that it starts.
+/// When a group runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Stage {
+    /// Checks that run no test.
+    Lint,
+    /// Tests that need no root, Docker or screen. They get no retry.
+    Ordinary,
+    /// Tests that need something of the system. They get one retry.
     System,
-    /// Beside `System`, to which it yields. Its time limits must be generous.
-    BesideSystem,
-    /// Beside all turns after the first, on the processor time that they leave. Such a group must have
-    /// no time limit, and must not hold the lock of the shared build for long.
-    Background,
-    /// After all others, with only the background beside it, because it measures times.
-    Last,
+    /// Checks that are slow and that a change rarely affects.
+    Release,
 }
 
-impl Turn {
-    /// How much its programs yield to others, as `nice` takes it.
-    pub fn niceness(self) -> &'static str {
+const STAGES: [Stage; 4] = [Stage::Lint, Stage::Ordinary, Stage::System, Stage::Release];
+
+impl Stage {
+    /// What it is called on the command line.
+    pub fn name(self) -> &'static str {
         match self {
-            Self::Build | Self::BesideSystem => "5",
-            Self::Background => "19",
-            Self::First | Self::BesideBuild | Self::Tests | Self::System | Self::Last => "0",
+            Self::Lint => "lint",
+            Self::Ordinary => "ordinary",
+            Self::System => "system",
+            Self::Release => "release",
         }
     }
 }
 
-/// All groups, cheap ones first.
+/// All groups, in the order in which they run.
 pub const GROUPS: &[Group] = &[
     Group {
         name: "fmt",
         about: "the code is formatted",
         needs: &[RUSTFMT],
-        turn: Turn::First,
-        run: |workspace| cargo(workspace, &["fmt", "--all", "--check"]),
+        stage: Stage::Lint,
+        run: |run| workspace::run(run.workspace.cargo_with(&["fmt", "--all", "--check"])),
     },
     Group {
         name: "layers",
         about: "no crate knows a crate that it must not know",
         needs: &[],
-        turn: Turn::First,
-        run: |workspace| layers::check(&workspace.metadata()?),
-    },
-    Group {
-        name: "rules",
-        about: "no small history breaks the rules of private topics, and the search catches wrong \
-                rules",
-        needs: &[PYTHON],
-        turn: Turn::Background,
-        run: |workspace| {
-            let mut command = workspace.program("python3");
-            command.args(["crates/domain/tests/roster/roster_check.py", "quick"]);
-            workspace::run(command)
-        },
+        stage: Stage::Lint,
+        run: |run| layers::check(&run.workspace.metadata()?),
     },
     Group {
         name: "ui-build",
         about: "the front end of the desktop app has no type error, and builds",
         needs: &[NODE],
-        turn: Turn::First,
-        run: desktop::build_front_end,
+        stage: Stage::Lint,
+        run: |run| desktop::build_front_end(run.workspace),
     },
     Group {
-        name: "pictures",
-        about: "every screen of the front end looks as its reference picture, and the timeline stays \
-                where it should",
-        needs: &[NODE, CHROMIUM, CJK_FONTS],
-        turn: Turn::BesideBuild,
-        run: |workspace| {
-            desktop::install_libraries(workspace)?;
-            desktop::npm(workspace, &["run", "pictures"])
-        },
+        name: "ui-lint",
+        about: "the front end is formatted and has no warning of ESLint",
+        needs: &[NODE],
+        stage: Stage::Lint,
+        run: |run| front_end(run, "lint"),
     },
     Group {
         name: "clippy",
         about: "no compiler or clippy warning anywhere",
         needs: &[CLIPPY, C_COMPILER],
-        turn: Turn::Build,
-        run: |workspace| built::deny_warnings(workspace, Linter::Clippy),
+        stage: Stage::Lint,
+        run: clippy,
     },
     Group {
         name: "doc",
         about: "the documentation builds without a warning",
         needs: &[C_COMPILER],
-        turn: Turn::Build,
-        run: |workspace| built::deny_warnings(workspace, Linter::Rustdoc),
+        stage: Stage::Lint,
+        run: doc,
     },
     Group {
         name: "unit+integration",
-        about: "every test that an ordinary user can run; they reach four lines in five of \
-                domain, application and infra",
+        about: "the ordinary tests pass, and cover 80 % of domain, application and infra",
         needs: &[C_COMPILER],
-        turn: Turn::Tests,
-        run: |workspace| {
-            workspace::run(built::cargo(workspace, &["test"], Packages::Xtask)?)?;
-            match coverage::run(workspace, Some(coverage::REQUIRED_PERCENT))? {
-                true => Ok(()),
-                false => bail!("a crate is below {} %", coverage::REQUIRED_PERCENT),
-            }
-        },
+        stage: Stage::Ordinary,
+        run: |run| coverage::test(run.workspace, run.only),
     },
     Group {
         name: "doctests",
         about: "the examples in the documentation run",
         needs: &[C_COMPILER],
-        turn: Turn::Tests,
-        run: |workspace| {
-            workspace::run(built::cargo(
-                workspace,
-                &["test", "--doc"],
-                Packages::Product,
-            )?)
+        stage: Stage::Ordinary,
+        run: |run| workspace::run(built::cargo(run.workspace, &["test", "--doc"])),
+    },
+    Group {
+        name: "xtask",
+        about: "these commands pass their own tests",
+        needs: &[C_COMPILER],
+        stage: Stage::Ordinary,
+        run: |run| {
+            Tests::new(Selection::Ordinary, run.only).run(run.workspace, |verb| {
+                run.workspace
+                    .cargo_with(&[verb, &["--package=xtask"]].concat())
+            })
         },
     },
     Group {
-        name: "pkarr-build",
-        about: "the reference for the Pkarr relay builds",
-        needs: &[C_COMPILER],
-        turn: Turn::Background,
-        run: |workspace| pkarr_reference(workspace, &["--no-run"]),
+        name: "ui",
+        about: "the front end passes its tests",
+        needs: &[NODE],
+        stage: Stage::Ordinary,
+        run: |run| front_end(run, "test"),
     },
     Group {
-        name: "pkarr",
-        about: "the Pkarr relay answers as the reference does, and pkarr's own client works with it",
-        needs: &[C_COMPILER],
-        turn: Turn::Last,
-        run: |workspace| pkarr_reference(workspace, &[]),
-    },
-    Group {
-        name: "parsers",
-        about: "each parser survives 100,000 arbitrary inputs",
-        needs: &[C_COMPILER],
-        turn: Turn::Background,
-        run: |workspace| {
-            tests(
-                workspace,
-                &Selection::Containing("parser_"),
-                &[("PROPTEST_CASES", PARSER_CASES.into())],
-            )
+        name: "rules",
+        about: "no small history breaks the rules of private topics",
+        needs: &[PYTHON],
+        stage: Stage::Ordinary,
+        run: |run| {
+            let mut command = run.workspace.program("python3");
+            command.args(["crates/domain/tests/roster/roster_check.py", "quick"]);
+            workspace::run(command)
         },
-    },
-    Group {
-        name: "sim-build",
-        about: "the simulator builds with optimisation",
-        needs: &[C_COMPILER],
-        turn: Turn::Build,
-        run: |workspace| {
-            let build = simulation(workspace, &["--no-run"]);
-            workspace::run(workspace::yielding(&build, Turn::Build.niceness()))
-        },
-    },
-    Group {
-        name: "sim",
-        about: "1,000 simulated swarms with loss, cuts and kills end with everything everywhere",
-        needs: &[C_COMPILER],
-        turn: Turn::Background,
-        run: |workspace| workspace::run(simulation(workspace, &["--", "--ignored"])),
     },
     Group {
         name: "netns",
@@ -209,42 +159,49 @@ pub const GROUPS: &[Group] = &[
         needs: &[
             C_COMPILER, IPROUTE2, IPTABLES, NETNS, PIP, LIBTORRENT, FAKETIME, STRACE,
         ],
-        turn: Turn::System,
-        run: |workspace| tests(workspace, &Selection::Marked("netns"), &[]),
+        stage: Stage::System,
+        run: |run| system_tests(run, "netns"),
+    },
+    Group {
+        name: "crate-coverage",
+        about: "with the tests of the local network, each measured crate has 80 %",
+        needs: &[C_COMPILER, IPROUTE2, IPTABLES, NETNS],
+        stage: Stage::System,
+        run: coverage::test_each_crate,
     },
     Group {
         name: "lab",
-        about: "the program on machines of its own: a LAN, the internet, homes behind NAT, faults",
+        about: "the program on machines of its own: LAN, internet, NAT, faults",
         needs: &[
             C_COMPILER, IPROUTE2, IPTABLES, NETNS, PIP, LIBTORRENT, FAKETIME, IROH_RELAY,
         ],
-        turn: Turn::System,
-        run: |workspace| tests(workspace, &Selection::Marked("lab"), &[]),
+        stage: Stage::System,
+        run: |run| system_tests(run, "lab"),
     },
     Group {
         name: "trace",
         about: "what reaches the disk and the sockets, as seen by strace",
         needs: &[C_COMPILER, STRACE],
-        turn: Turn::System,
-        run: |workspace| tests(workspace, &Selection::Marked("strace"), &[]),
+        stage: Stage::System,
+        run: |run| system_tests(run, "strace"),
     },
     Group {
         name: "keyring",
         about: "the keys in a real gnome-keyring",
         needs: &[C_COMPILER, DBUS, GNOME_KEYRING],
-        turn: Turn::BesideSystem,
-        run: |workspace| tests(workspace, &Selection::Marked("keyring"), &[]),
+        stage: Stage::System,
+        run: |run| system_tests(run, "keyring"),
     },
     Group {
         name: "monitoring",
-        about: "Prometheus reads real nodes, and has an answer to each query of the dashboard",
+        about: "Prometheus reads real nodes, and answers each query of the dashboard",
         needs: &[C_COMPILER, PROMETHEUS],
-        turn: Turn::BesideSystem,
-        run: |workspace| tests(workspace, &Selection::Marked("prometheus"), &[]),
+        stage: Stage::System,
+        run: |run| system_tests(run, "prometheus"),
     },
     Group {
         name: "compose",
-        about: "nodes in containers find each other, talk, and keep everything when one stops",
+        about: "nodes in containers meet, talk, and keep everything when one stops",
         needs: &[
             C_COMPILER,
             DOCKER,
@@ -254,8 +211,8 @@ pub const GROUPS: &[Group] = &[
             IPTABLES,
             NETNS,
         ],
-        turn: Turn::BesideSystem,
-        run: compose::run,
+        stage: Stage::System,
+        run: |run| run.with_retry(|_| compose::run(run.workspace)),
     },
     Group {
         name: "desktop",
@@ -263,15 +220,83 @@ pub const GROUPS: &[Group] = &[
         needs: &[
             C_COMPILER, NODE, WEBKITGTK, WEBDRIVER, XDOTOOL, XVFB, CJK_FONTS, DBUS,
         ],
-        turn: Turn::System,
-        run: |workspace| {
-            desktop::build_front_end(workspace)?;
-            tests(workspace, &Selection::Marked("desktop"), &[])
+        stage: Stage::System,
+        run: |run| {
+            desktop::build_front_end(run.workspace)?;
+            system_tests(run, "desktop")
         },
     },
     Group {
+        name: "pictures",
+        about: "each screen looks like its picture, and the timeline keeps its place",
+        needs: &[NODE, CHROMIUM, CJK_FONTS],
+        stage: Stage::System,
+        run: |run| run.with_retry(|_| front_end(run, "pictures")),
+    },
+    Group {
+        name: "sim-fidelity",
+        about: "the simulator behaves like real nodes",
+        needs: &[C_COMPILER],
+        stage: Stage::System,
+        run: |run| system_tests(run, "alone"),
+    },
+    Group {
+        name: "deny",
+        about: "no dependency has an advisory, a wrong licence or an unknown source",
+        needs: &[CARGO_DENY],
+        stage: Stage::Release,
+        run: deny,
+    },
+    Group {
+        name: "fuzz",
+        about: "the fuzz targets build",
+        needs: &[C_COMPILER, CXX_COMPILER],
+        stage: Stage::Release,
+        run: |run| release::cargo_in(run.workspace, "fuzz", &["build"]),
+    },
+    Group {
+        name: "pkarr",
+        about: "the Pkarr relay answers as the reference does, and to pkarr's client",
+        needs: &[C_COMPILER],
+        stage: Stage::Release,
+        run: |run| {
+            let args = ["test", "--locked"];
+            run.with_retry(|_| {
+                release::cargo_in(run.workspace, "crates/pkarr-relay/reference", &args)
+            })
+        },
+    },
+    Group {
+        name: "sim",
+        about: "1,000 simulated swarms with loss, cuts and kills keep every rule",
+        needs: &[C_COMPILER],
+        stage: Stage::Release,
+        run: sim,
+    },
+    Group {
+        name: "parsers",
+        about: "each parser of the domain survives 100,000 arbitrary inputs",
+        needs: &[C_COMPILER],
+        stage: Stage::Release,
+        run: |run| parsers(run, "package(kukuri-domain)", release::optimised),
+    },
+    Group {
+        name: "other-parsers",
+        about: "each parser of the other crates survives 100,000 arbitrary inputs",
+        needs: &[C_COMPILER],
+        stage: Stage::Release,
+        run: |run| parsers(run, "not package(kukuri-domain)", built::cargo),
+    },
+    Group {
+        name: "versions",
+        about: "the program of each released commit shares a topic with this one",
+        needs: &[C_COMPILER, IPROUTE2, IPTABLES, NETNS, PIP, LIBTORRENT],
+        stage: Stage::Release,
+        run: release::versions,
+    },
+    Group {
         name: "bundle",
-        about: "the packages install on a clean Debian, and both programs start there",
+        about: "the packages (profile dist) install on a clean Debian, and start there",
         needs: &[
             C_COMPILER,
             NODE,
@@ -282,154 +307,115 @@ pub const GROUPS: &[Group] = &[
             IPROUTE2,
             NETNS,
         ],
-        turn: Turn::BesideSystem,
+        stage: Stage::Release,
         run: bundle::trial::run,
     },
     Group {
-        name: "ui",
-        about: "the front end of the desktop app: lint and tests",
-        needs: &[NODE],
-        turn: Turn::BesideSystem,
-        run: |workspace| {
-            desktop::build_front_end(workspace)?;
-            desktop::npm(workspace, &["run", "lint"])?;
-            desktop::npm(workspace, &["test"])
-        },
-    },
-    Group {
-        name: "sim-fidelity",
-        about: "the simulator behaves like real nodes",
-        needs: &[C_COMPILER],
-        turn: Turn::Last,
-        run: |workspace| tests(workspace, &Selection::Marked("alone"), &[]),
+        name: "long-lab",
+        about: "the packaged program passes every scenario and fault of the lab",
+        needs: &[
+            C_COMPILER,
+            IPROUTE2,
+            IPTABLES,
+            NETNS,
+            PIP,
+            LIBTORRENT,
+            FAKETIME,
+            IROH_RELAY,
+            NODE,
+            WEBKITGTK,
+            DBUS,
+            GNOME_KEYRING,
+        ],
+        stage: Stage::Release,
+        run: release::long_lab,
     },
 ];
 
-/// The names of the groups, for the command line.
+/// The names of the stages and groups, for the command line.
 pub fn names() -> PossibleValuesParser {
-    PossibleValuesParser::new(GROUPS.iter().map(|group| group.name))
+    let groups = GROUPS.iter().map(|group| group.name);
+    PossibleValuesParser::new(STAGES.map(Stage::name).into_iter().chain(groups))
 }
 
-/// Which tests of the workspace a group runs.
-enum Selection {
-    /// All that are not ignored.
-    Ordinary,
-    /// Those whose name contains this.
-    Containing(&'static str),
-    /// Ignored ones whose name, or that of a module around them, begins so; one at a time.
-    Marked(&'static str),
+fn front_end(run: &Run<'_>, script: &str) -> anyhow::Result<()> {
+    desktop::install_libraries(run.workspace)?;
+    desktop::npm(run.workspace, &["run", script])
 }
 
-impl Selection {
-    /// As arguments of nextest.
-    fn of_nextest(&self) -> Vec<String> {
-        match self {
-            Self::Ordinary => Vec::new(),
-            Self::Containing(part) => vec!["-E".to_owned(), format!("test({part})")],
-            Self::Marked(mark) => vec![
-                "--run-ignored=only".to_owned(),
-                "-E".to_owned(),
-                format!("test(/(^|::){mark}_/)"),
-            ],
-        }
+fn clippy(run: &Run<'_>) -> anyhow::Result<()> {
+    for packages in [Packages::Product, Packages::Xtask] {
+        let mut command = linter(run, &["clippy", "--all-targets"], packages);
+        command.args(["--", "-D", "warnings"]);
+        workspace::run(command)?;
     }
-
-    /// As arguments of the built-in harness, which knows substrings only.
-    fn of_harness(&self) -> Vec<String> {
-        match self {
-            Self::Ordinary => Vec::new(),
-            Self::Containing(part) => vec![(*part).to_owned()],
-            Self::Marked(mark) => {
-                let alone = ["--ignored", "--test-threads=1"].map(str::to_owned);
-                [format!("{mark}_")].into_iter().chain(alone).collect()
-            }
-        }
-    }
+    Ok(())
 }
 
-/// The tests that are not ignored.
-pub fn ordinary_tests(
-    workspace: &Workspace,
-    environment: &[(&str, OsString)],
-) -> anyhow::Result<()> {
-    tests(workspace, &Selection::Ordinary, environment)
+fn doc(run: &Run<'_>) -> anyhow::Result<()> {
+    // `--examples` gives the dependencies the features that they have for clippy, so cargo does not
+    // check them again. The program `xtask` would overwrite the pages of its library.
+    for (packages, targets) in [
+        (Packages::Product, &["--lib", "--bins", "--examples"][..]),
+        (Packages::Xtask, &["--lib"]),
+    ] {
+        let mut command = linter(run, &["doc", "--no-deps"], packages);
+        command.args(targets).env("RUSTDOCFLAGS", "-D warnings");
+        workspace::run(command)?;
+    }
+    Ok(())
 }
 
-/// The tests of the local network, which need interfaces of their own; none where those cannot be
-/// made. They alone reach what sends and receives there.
-pub fn tests_of_the_local_network(
-    workspace: &Workspace,
-    environment: &[(&str, OsString)],
-) -> anyhow::Result<()> {
-    let needs = [&NETNS, &IPROUTE2, &IPTABLES, &NEXTEST];
-    if needs
-        .iter()
-        .any(|needed| (needed.check)(workspace).is_err())
-    {
-        return Ok(());
-    }
-    let mut command = built::cargo(workspace, &["nextest", "run"], Packages::Product)?;
+fn linter(run: &Run<'_>, args: &[&str], packages: Packages) -> Command {
+    let mut command = run.workspace.cargo_with(args);
     command
-        .args(["--no-fail-fast", "--run-ignored=only", "-E"])
-        .arg("package(kukuri-infra-iroh) & test(/(^|::)netns_/)")
-        .envs(environment.iter().cloned());
-    workspace::run(command)
-}
-
-/// Runs tests with the runner of this machine. Nextest fails if no test is selected: a group whose
-/// prefix somebody mistyped would otherwise pass for ever.
-fn tests(
-    workspace: &Workspace,
-    selection: &Selection,
-    environment: &[(&str, OsString)],
-) -> anyhow::Result<()> {
-    let mut command;
-    if (NEXTEST.check)(workspace).is_ok() {
-        println!("runner: cargo-nextest");
-        command = built::cargo(workspace, &["nextest", "run"], Packages::Product)?;
-        command.arg("--no-fail-fast").args(selection.of_nextest());
-    } else {
-        let remedy = NEXTEST.install.remedy();
-        println!("runner: cargo test ({remedy} for the faster one)");
-        command = built::cargo(workspace, &["test", "--tests"], Packages::Product)?;
-        command.args(["--no-fail-fast", "--"]);
-        command.args(selection.of_harness());
-    }
-    command.envs(environment.iter().cloned());
-    workspace::run(command)
-}
-
-/// `cargo test` of the simulated swarms. It optimises our crates, and takes the others from the shared build.
-fn simulation(workspace: &Workspace, args: &[&str]) -> Command {
-    let mut command =
-        built::without_wrapper(workspace, &["test", "--test=rules"], Packages::Product);
-    for package in ["kukuri-domain", "kukuri-application", "kukuri-sim"] {
-        for setting in ["opt-level=2", "debug-assertions=false", "codegen-units=1"] {
-            command.arg(format!("--config=profile.dev.package.{package}.{setting}"));
-        }
-    }
-    command.args(args);
+        .arg("--keep-going")
+        .args(packages.args(run.workspace));
+    built::for_one_use(&mut command);
     command
 }
 
-/// `cargo test` in the workspace that has the reference for the Pkarr relay.
-fn pkarr_reference(workspace: &Workspace, args: &[&str]) -> anyhow::Result<()> {
-    let mut command = workspace.cargo();
-    command
-        .args(["test", "--locked", "--profile=reference", "--manifest-path"])
-        .arg("crates/pkarr-relay/reference/Cargo.toml")
-        .arg("--target-dir")
-        .arg(workspace.target())
-        // Cargo would warn of each package in `.cargo/config.toml` that this workspace lacks.
-        .arg("--quiet")
-        .args(args);
+fn system_tests(run: &Run<'_>, mark: &str) -> anyhow::Result<()> {
+    run.with_retry(|only| {
+        let tests = Tests::new(Selection::Marked(mark), only);
+        tests.run(run.workspace, |verb| built::cargo(run.workspace, verb))
+    })
+}
+
+fn deny(run: &Run<'_>) -> anyhow::Result<()> {
+    let mut command = run.workspace.cargo_with(&["deny", "--workspace", "check"]);
+    if run.no_fetch {
+        println!("the advisory database is not fetched: newer advisories are not checked");
+        command.arg("--disable-fetch");
+    }
     workspace::run(command)
 }
 
-fn cargo(workspace: &Workspace, args: &[&str]) -> anyhow::Result<()> {
-    let mut command = workspace.cargo();
-    command.args(args);
-    workspace::run(command)
+fn sim(run: &Run<'_>) -> anyhow::Result<()> {
+    let tests = Tests {
+        patience: LONG_TEST_PATIENCE,
+        ..Tests::new(Selection::Marked("a_thousand"), run.only)
+    };
+    tests.run(run.workspace, |verb| {
+        release::optimised(run.workspace, verb)
+    })
+}
+
+fn parsers(
+    run: &Run<'_>,
+    within: &str,
+    cargo: fn(&Workspace, &[&str]) -> Command,
+) -> anyhow::Result<()> {
+    let tests = Tests {
+        within,
+        patience: LONG_TEST_PATIENCE,
+        ..Tests::new(Selection::Containing("parser_"), run.only)
+    };
+    tests.run(run.workspace, |verb| {
+        let mut command = cargo(run.workspace, verb);
+        command.env("PROPTEST_CASES", PARSER_CASES);
+        command
+    })
 }
 
 #[cfg(test)]
@@ -489,14 +475,18 @@ mod tests {
     }
 
     #[test]
-    fn a_marked_selection_runs_what_is_ignored() {
-        let marked = Selection::Marked("netns");
-        assert!(
-            marked
-                .of_nextest()
-                .contains(&"--run-ignored=only".to_owned())
-        );
-        assert!(marked.of_harness().contains(&"--ignored".to_owned()));
-        assert!(Selection::Ordinary.of_nextest().is_empty());
+    fn the_stages_are_in_order_and_named_unlike_any_group() {
+        assert!(GROUPS.is_sorted_by_key(|group| group.stage));
+        let is_taken = |stage: &Stage| GROUPS.iter().any(|group| group.name == stage.name());
+        assert!(!STAGES.iter().any(is_taken));
+    }
+
+    #[test]
+    fn lint_and_ordinary_tests_need_no_root_docker_or_screen() {
+        let early = GROUPS.iter().filter(|group| group.stage <= Stage::Ordinary);
+        for needed in early.flat_map(|group| group.needs) {
+            let allowed = [RUSTFMT, CLIPPY, C_COMPILER, NODE, PYTHON].map(|it| it.name);
+            assert!(allowed.contains(&needed.name), "{}", needed.name);
+        }
     }
 }

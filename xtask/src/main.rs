@@ -4,10 +4,8 @@ use std::ffi::OsString;
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
-use xtask::suite::Skips;
 use xtask::workspace::{self, Workspace};
-use xtask::wrapper::Compilation;
-use xtask::{bundle, coverage, desktop, doctor, groups, suite};
+use xtask::{bundle, coverage, desktop, doctor, failure, quick, suite};
 
 /// Developer commands for kukuri.
 #[derive(Parser)]
@@ -19,14 +17,14 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Run every test group whose prerequisites are there, then say what was skipped and why
-    Test {
-        /// Only these groups, in the order of the table
-        #[arg(value_name = "GROUP", value_parser = groups::names())]
-        groups: Vec<String>,
-    },
-    /// Install the prerequisites, then run every test group; a skipped one is a failure
-    Ci,
+    /// Check format and layers, and run plain incremental tests: for every change
+    Quick(quick::Args),
+    /// Run lint and the ordinary tests; needs no root, and installs nothing
+    Test(suite::Args),
+    /// Install prerequisites, then run lint, the ordinary tests and the system groups; a skip fails
+    Ci(suite::Args),
+    /// Install prerequisites, then run the slow checks that precede a release; a skip fails
+    ReleaseCheck(suite::Args),
     /// Check this machine for what developing kukuri needs
     Doctor,
     /// Print line coverage per crate
@@ -63,11 +61,7 @@ struct Passed {
 }
 
 fn main() -> ExitCode {
-    let done = match Compilation::requested() {
-        Some(compilation) => compilation.run(),
-        None => run(Cli::parse().command),
-    };
-    match done {
+    match run(Cli::parse().command) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
         Err(error) => {
@@ -81,13 +75,21 @@ fn main() -> ExitCode {
 fn run(command: Command) -> anyhow::Result<bool> {
     let workspace = Workspace::here();
     match command {
-        Command::Test { groups } => Ok(suite::test(&workspace, &groups, Skips::Allowed)),
-        Command::Ci => Ok(suite::ci(&workspace)),
+        Command::Quick(args) => Ok(has_passed(quick::run(&workspace, &args))),
+        Command::Test(args) => suite::TEST.run(&workspace, &args),
+        Command::Ci(args) => suite::CI.run(&workspace, &args),
+        Command::ReleaseCheck(args) => suite::RELEASE_CHECK.run(&workspace, &args),
         Command::Doctor => doctor::run(&workspace),
-        Command::Coverage { min } => coverage::run(&workspace, min),
+        Command::Coverage { min } => Ok(has_passed(coverage::run(&workspace, min))),
         Command::Desktop(args) => desktop::run(&workspace, &args),
         Command::Bundle(args) => bundle::run(&workspace, &args),
-        Command::Compose => Ok(suite::provide_and_test(&workspace, "compose")),
+        Command::Compose => {
+            let args = suite::Args {
+                groups: vec!["compose".to_owned()],
+                ..suite::Args::default()
+            };
+            suite::CI.run(&workspace, &args)
+        }
         Command::Dht(passed) => workspace.become_test_binary("dht", "", &passed.args),
         Command::Sim(passed) => workspace::become_command(workspace.simulator(&passed.args)),
         Command::Lab(passed) => workspace.become_test_binary("lab", "", &passed.args),
@@ -99,4 +101,15 @@ fn run(command: Command) -> anyhow::Result<bool> {
             workspace.become_test_binary("bench", "", &passed.args)
         }
     }
+}
+
+/// Prints one line for each failure of a check.
+fn has_passed(check: anyhow::Result<()>) -> bool {
+    let Err(error) = check else {
+        return true;
+    };
+    for failure in failure::of(&error) {
+        eprintln!("FAILED  {}", failure.headline());
+    }
+    false
 }

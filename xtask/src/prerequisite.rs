@@ -64,6 +64,20 @@ pub const C_COMPILER: Prerequisite = Prerequisite {
     install: Install::Apt(&["build-essential"]),
 };
 
+/// A C++ compiler, which builds libFuzzer.
+pub const CXX_COMPILER: Prerequisite = Prerequisite {
+    name: "C++ compiler",
+    check: |workspace| version(workspace, "c++", &["--version"]),
+    install: Install::Apt(&["g++"]),
+};
+
+/// What checks the advisories, licences and sources of the dependencies.
+pub const CARGO_DENY: Prerequisite = Prerequisite {
+    name: "cargo-deny",
+    check: |workspace| cargo(workspace, &["deny", "--version"]),
+    install: Install::Command("cargo install cargo-deny --locked"),
+};
+
 /// The test runner. Without it the groups fall back to `cargo test`.
 pub const NEXTEST: Prerequisite = Prerequisite {
     name: "cargo-nextest",

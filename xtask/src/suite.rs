@@ -1,523 +1,383 @@
-//! Runs test groups and adds up what happened.
+//! Runs test groups one after another, stage by stage.
 //!
-//! A group that fails does not stop the others: one run tells everything that is wrong.
+//! A failed group does not stop its stage, so one run tells all that is wrong there. A failed stage
+//! stops the run.
 
-use std::fmt;
-use std::io::Write as _;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::thread;
-use std::time::{Duration, Instant};
+mod pending;
+mod report;
 
-use crate::groups::{GROUPS, Group, Turn};
-use crate::prerequisite::{Install, NEXTEST, Prerequisite};
-use crate::transcript::{self, Unsuccessful};
+use std::cell::RefCell;
+use std::time::Instant;
+
+use anyhow::Context as _;
+
+use crate::failure::{self, Failure};
+use crate::groups::{GROUPS, Group, Stage};
+use crate::install;
 use crate::workspace::{self, Workspace};
-use crate::wrapper;
+use pending::Pending;
+use report::{Missing, Outcome, Report, Verdict};
 
-/// What a skipped group means for the result.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Skips {
-    /// A developer's machine may lack something.
-    Allowed,
-    /// Continuous integration may not.
-    Fail,
-}
-
-/// What became of one group.
+/// A command that runs groups.
 #[derive(Debug)]
-enum Verdict {
-    Passed,
-    Failed {
-        why: String,
-        /// The end of what the failed program printed, if that was kept.
-        last_lines: Vec<String>,
-    },
-    Skipped(Vec<Missing>),
-}
-
-/// A prerequisite that is not there.
-#[derive(Debug)]
-struct Missing {
+pub struct Suite {
+    /// The subcommand of `cargo xtask`.
     name: &'static str,
-    why: String,
-    install: Install,
+    /// What it runs unless groups are named.
+    stages: &'static [Stage],
+    /// Whether it installs prerequisites, and then takes a skipped group for a failure.
+    installs: bool,
 }
 
-struct Outcome {
-    group: &'static str,
-    took: Duration,
-    verdict: Verdict,
+/// `cargo xtask test`.
+pub const TEST: Suite = Suite {
+    name: "test",
+    stages: &[Stage::Lint, Stage::Ordinary],
+    installs: false,
+};
+
+/// `cargo xtask ci`.
+pub const CI: Suite = Suite {
+    name: "ci",
+    stages: &[Stage::Lint, Stage::Ordinary, Stage::System],
+    installs: true,
+};
+
+/// `cargo xtask release-check`.
+pub const RELEASE_CHECK: Suite = Suite {
+    name: "release-check",
+    stages: &[Stage::Release],
+    installs: true,
+};
+
+/// What a suite was asked for.
+#[derive(Debug, Default, clap::Args)]
+pub struct Args {
+    /// Only these groups or stages, in the order of the table
+    #[arg(value_name = "GROUP", value_parser = crate::groups::names())]
+    pub groups: Vec<String>,
+    /// Repeat what failed in the last run, and go on with what it did not reach
+    #[arg(long, conflicts_with = "groups")]
+    pub failed: bool,
+    /// Let the group `deny` use the advisory database on the disk, however old it is
+    #[arg(long)]
+    pub no_fetch: bool,
 }
 
-/// Runs the named groups, or all of them, and prints the report. True if nothing failed.
-pub fn test(workspace: &Workspace, only: &[String], skips: Skips) -> bool {
-    let started = Instant::now();
-    let outcomes = schedule(
-        &chosen(only).collect::<Vec<_>>(),
-        |group| run_in_foreground(workspace, group),
-        |group| run_in_background(workspace, group),
-    );
-    let report = Report { outcomes };
-    println!("\nall groups took {}", seconds(started.elapsed()));
-    println!("\n{report}");
-    report.good(skips)
+/// One run of one group.
+pub struct Run<'a> {
+    /// The checkout.
+    pub workspace: &'a Workspace,
+    /// The tests that `--failed` repeats. Empty for all tests of the group.
+    pub only: &'a [String],
+    /// Whether the advisory database must not be fetched.
+    pub no_fetch: bool,
+    flaky: RefCell<Vec<Failure>>,
 }
 
-/// Runs each group once, at its [`Turn`].
-fn schedule<T: Send>(
-    groups: &[&'static Group],
-    foreground: impl Fn(&'static Group) -> T,
-    background: impl Fn(&'static Group) -> T + Sync,
-) -> Vec<T> {
-    let at = |turn: Turn| -> Vec<&'static Group> {
-        let groups = groups.iter().copied();
-        groups.filter(|group| group.turn == turn).collect()
-    };
-    let in_order = |turn: Turn| -> Vec<T> { at(turn).into_iter().map(&foreground).collect() };
-    // Runs `main`, and the groups of `turn` beside it. The foreground takes those that have not begun
-    // when `main` is done: all of them if it has no group.
-    let beside = |turn: Turn, main_turns: &[Turn], main: &dyn Fn() -> Vec<T>| -> Vec<T> {
-        let (waiting, taken) = (at(turn), AtomicUsize::new(0));
-        let next = || waiting.get(taken.fetch_add(1, Ordering::Relaxed)).copied();
-        let has_main = groups.iter().any(|group| main_turns.contains(&group.turn));
-        thread::scope(|scope| {
-            let work = || Vec::from_iter(std::iter::from_fn(next).map(&background));
-            let worker = (has_main && !waiting.is_empty()).then(|| scope.spawn(work));
-            let mut outcomes = main();
-            outcomes.extend(std::iter::from_fn(next).map(&foreground));
-            if let Some(worker) = worker {
-                if !worker.is_finished() {
-                    println!("\nwaiting for the group in the background");
-                }
-                outcomes.extend(worker.join().expect("a group fails without a panic"));
+impl Run<'_> {
+    /// Runs system tests, and those that fail once more. A test that passes then is reported as flaky.
+    /// `attempt` gets the names of the tests to run, or none for all.
+    ///
+    /// # Errors
+    ///
+    /// When the second attempt fails, too.
+    pub fn with_retry(
+        &self,
+        attempt: impl Fn(&[String]) -> anyhow::Result<()>,
+    ) -> anyhow::Result<()> {
+        let Err(error) = attempt(self.only) else {
+            return Ok(());
+        };
+        let mut first = failure::of(&error);
+        let names = failure::tests(&first);
+        println!("\nretrying what failed");
+        let second = attempt(if names.is_empty() { self.only } else { &names });
+        if let Err(error) = &second {
+            let again = failure::tests(&failure::of(error));
+            let has_passed = |test: &String| !again.is_empty() && !again.contains(test);
+            first.retain(|failure| failure.test.as_ref().is_some_and(has_passed));
+        }
+        for failure in &first {
+            println!("FLAKY   {}", failure.headline());
+        }
+        self.flaky.borrow_mut().extend(first);
+        second
+    }
+}
+
+impl Suite {
+    /// Runs the groups and prints the report. True if the run is good.
+    ///
+    /// # Errors
+    ///
+    /// When the list for `--failed` cannot be read or written.
+    pub fn run(&self, workspace: &Workspace, args: &Args) -> anyhow::Result<bool> {
+        let started = Instant::now();
+        let path = workspace
+            .target()
+            .join(format!("failed-{}.json", self.name));
+        let mut pending = match (args.failed, args.groups.is_empty()) {
+            (true, _) => pending::load(&path)?.context("there is no earlier run to repeat")?,
+            (false, true) => Pending::new(),
+            (false, false) => pending::load(&path)?.unwrap_or_default(),
+        };
+        let groups = self.choose(GROUPS, args, &mut pending);
+        if groups.is_empty() {
+            println!("nothing failed in the last run");
+            return Ok(true);
+        }
+        if self.installs {
+            provide(workspace, &groups);
+        }
+        let save = |pending: &Pending| pending::save(&path, pending);
+        let report = self.run_groups(workspace, &groups, args, pending, save)?;
+        let is_good = !report.outcomes.iter().any(|it| self.fails(&it.verdict));
+        if self.installs {
+            tell_room(workspace);
+        }
+        println!("\n{report}");
+        let minutes = started.elapsed().as_secs_f64() / 60.0;
+        match is_good {
+            true => println!("took {minutes:.1} minutes"),
+            false => println!(
+                "took {minutes:.1} minutes; go on with cargo xtask {} --failed",
+                self.name
+            ),
+        }
+        Ok(is_good)
+    }
+
+    /// The groups to run. Each of them is pending afterwards.
+    fn choose<'a>(&self, table: &'a [Group], args: &Args, pending: &mut Pending) -> Vec<&'a Group> {
+        let is_chosen = |group: &&Group| match &args.groups[..] {
+            _ if args.failed => pending.contains_key(group.name),
+            [] => self.stages.contains(&group.stage),
+            names => names
+                .iter()
+                .any(|it| it == group.name || it == group.stage.name()),
+        };
+        let groups: Vec<&Group> = table.iter().filter(is_chosen).collect();
+        if !args.failed {
+            pending.extend(
+                groups
+                    .iter()
+                    .map(|group| (group.name.to_owned(), Vec::new())),
+            );
+        }
+        groups
+    }
+
+    /// Saves what is pending after each group, so that `--failed` also resumes an interrupted run.
+    fn run_groups(
+        &self,
+        workspace: &Workspace,
+        groups: &[&Group],
+        args: &Args,
+        mut pending: Pending,
+        mut save: impl FnMut(&Pending) -> anyhow::Result<()>,
+    ) -> anyhow::Result<Report> {
+        let mut outcomes = Vec::new();
+        let mut failed_stage = None;
+        save(&pending)?;
+        for group in groups {
+            let started = Instant::now();
+            let only = pending.get(group.name).cloned().unwrap_or_default();
+            let run = Run {
+                workspace,
+                only: &only,
+                no_fetch: args.no_fetch,
+                flaky: RefCell::default(),
+            };
+            let verdict = match failed_stage {
+                Some(stage) if stage != group.stage => Verdict::NotReached,
+                _ => run_group(group, &run),
+            };
+            if let Verdict::Failed(failures) = &verdict {
+                pending.insert(group.name.to_owned(), failure::tests(failures));
+                failed_stage = Some(group.stage);
+            } else if !self.fails(&verdict) {
+                pending.remove(group.name);
             }
-            outcomes
+            save(&pending)?;
+            let outcome = Outcome {
+                group: group.name,
+                took: started.elapsed(),
+                verdict,
+                flaky: run.flaky.take(),
+            };
+            println!("{outcome}");
+            outcomes.push(outcome);
+        }
+        Ok(Report { outcomes })
+    }
+
+    fn fails(&self, verdict: &Verdict) -> bool {
+        match verdict {
+            Verdict::Passed => false,
+            Verdict::Skipped(_) => self.installs,
+            Verdict::Failed(_) | Verdict::NotReached => true,
+        }
+    }
+}
+
+fn run_group(group: &Group, run: &Run<'_>) -> Verdict {
+    println!("\n== {}: {}", group.name, group.about);
+    let missing = group.needs.iter().filter_map(|needed| {
+        Some(Missing {
+            name: needed.name,
+            why: (needed.check)(run.workspace).err()?,
+            install: needed.install,
         })
-    };
-    let build = || in_order(Turn::Build);
-    let system = || in_order(Turn::System);
-    let others = || {
-        let mut outcomes = beside(Turn::BesideBuild, &[Turn::Build], &build);
-        outcomes.extend(in_order(Turn::Tests));
-        outcomes.extend(beside(Turn::BesideSystem, &[Turn::System], &system));
-        outcomes.extend(in_order(Turn::Last));
-        outcomes
-    };
-    let mut outcomes = in_order(Turn::First);
-    let long_turns = [Turn::Build, Turn::Tests, Turn::System, Turn::Last];
-    outcomes.extend(beside(Turn::Background, &long_turns, &others));
-    outcomes
+    });
+    let missing: Vec<Missing> = missing.collect();
+    if !missing.is_empty() {
+        return Verdict::Skipped(missing);
+    }
+    match (group.run)(run) {
+        Ok(()) => Verdict::Passed,
+        Err(error) => Verdict::Failed(failure::of(&error)),
+    }
 }
 
-/// The named groups, or all of them.
-fn chosen(only: &[String]) -> impl Iterator<Item = &'static Group> {
-    let is_chosen = |group: &&Group| only.is_empty() || only.iter().any(|name| name == group.name);
-    GROUPS.iter().filter(is_chosen)
-}
-
-/// Installs what is missing, then runs everything. True if nothing failed and nothing was skipped.
-pub fn ci(workspace: &Workspace) -> bool {
-    provide(workspace, &[]);
-    tell_room(workspace);
-    let is_good = test(workspace, &[], Skips::Fail);
-    tell_room(workspace);
-    is_good
-}
-
-/// Installs what one group needs, then runs it. True if it passed.
-pub fn provide_and_test(workspace: &Workspace, group: &str) -> bool {
-    let only = [group.to_owned()];
-    provide(workspace, &only);
-    test(workspace, &only, Skips::Fail)
-}
-
-/// Installs what the named groups need, or all of them.
-fn provide(workspace: &Workspace, only: &[String]) {
-    heading("prerequisites", "what the groups need is installed");
-    let started = Instant::now();
-    // A failure here is not the end: the groups that cannot run are skipped, which fails later
-    // with the reason, after all the others have been run.
-    if let Err(error) = install(workspace, only) {
+fn provide(workspace: &Workspace, groups: &[&Group]) {
+    println!("\n== prerequisites: what the groups need is installed");
+    // The run goes on: a group that lacks something is skipped, which fails with the reason.
+    if let Err(error) = install::prerequisites(workspace, groups) {
         println!("failed to install everything: {error:#}");
     }
-    println!("took {}", seconds(started.elapsed()));
 }
 
-/// Says how much room the disk has: many failures of tests have this one cause.
+/// Prints the free disk space: a full disk fails many tests in misleading ways.
 fn tell_room(workspace: &Workspace) {
     let mut df = workspace.program("df");
     df.args(["-h", "."]);
     if let Err(error) = workspace::run(df) {
-        println!("how much room there is cannot be told: {error:#}");
+        println!("failed to read the free disk space: {error:#}");
     }
-}
-
-fn run_in_foreground(workspace: &Workspace, group: &Group) -> Outcome {
-    heading(group.name, group.about);
-    run_group(workspace, group, || (group.run)(workspace))
-}
-
-/// Runs the group in a process with the priority of its turn, which prints into a file.
-fn run_in_background(workspace: &Workspace, group: &Group) -> Outcome {
-    run_group(workspace, group, || {
-        let log = workspace.target().join(format!("{}.log", group.name));
-        println!(
-            "started {} in the background; see {}",
-            group.name,
-            log.display()
-        );
-        let mut command = workspace.program(wrapper::this_program()?);
-        command.args(["test", group.name]);
-        let command = workspace::yielding(&command, group.turn.niceness());
-        transcript::run(command, std::fs::File::create(log)?)
-    })
-}
-
-fn run_group(
-    workspace: &Workspace,
-    group: &Group,
-    run: impl FnOnce() -> anyhow::Result<()>,
-) -> Outcome {
-    let started = Instant::now();
-    let missing: Vec<Missing> = group
-        .needs
-        .iter()
-        .filter_map(|needed| missing(workspace, needed))
-        .collect();
-    let verdict = if !missing.is_empty() {
-        Verdict::Skipped(missing)
-    } else {
-        match run() {
-            Ok(()) => Verdict::Passed,
-            Err(error) => Verdict::Failed {
-                why: format!("{error:#}"),
-                last_lines: last_lines(&error),
-            },
-        }
-    };
-    let took = started.elapsed();
-    match &verdict {
-        Verdict::Passed => println!("passed  {} in {}", group.name, seconds(took)),
-        Verdict::Failed { why, .. } => {
-            println!("failed  {} in {}: {why}", group.name, seconds(took))
-        }
-        Verdict::Skipped(missing) => println!("skipped {}: {}", group.name, list(missing)),
-    }
-    Outcome {
-        group: group.name,
-        took,
-        verdict,
-    }
-}
-
-fn last_lines(error: &anyhow::Error) -> Vec<String> {
-    let failed = error
-        .chain()
-        .find_map(|cause| cause.downcast_ref::<Unsuccessful>());
-    failed.map_or_else(Vec::new, |failed| failed.last_lines().to_vec())
-}
-
-fn missing(workspace: &Workspace, needed: &Prerequisite) -> Option<Missing> {
-    let why = (needed.check)(workspace).err()?;
-    Some(Missing {
-        name: needed.name,
-        why,
-        install: needed.install,
-    })
-}
-
-fn heading(name: &str, about: &str) {
-    println!("\n== {name}: {about}");
-    // The programs we start write to the same terminal past our buffer. A standard output that
-    // is gone has nobody to read the heading either.
-    let _ = std::io::stdout().flush();
-}
-
-/// Checks what the groups need, and installs what is missing and can be installed.
-fn install(workspace: &Workspace, only: &[String]) -> anyhow::Result<()> {
-    let mut needs: Vec<&Prerequisite> = chosen(only).flat_map(|group| group.needs).collect();
-    needs.push(&NEXTEST);
-    needs.sort_by_key(|needed| needed.name);
-    needs.dedup_by_key(|needed| needed.name);
-
-    let mut packages: Vec<&str> = Vec::new();
-    let mut commands: Vec<&str> = Vec::new();
-    for needed in needs {
-        match (needed.check)(workspace) {
-            Ok(found) => println!("ok     {:<20}{found}", needed.name),
-            Err(why) => {
-                println!("warn   {:<20}{why}", needed.name);
-                match needed.install {
-                    Install::Apt(names) => packages.extend(names),
-                    Install::Command(line) => commands.push(line),
-                    // Said again by the group that is skipped for it.
-                    Install::ByHand(_) => {}
-                }
-            }
-        }
-    }
-    if !packages.is_empty() {
-        install_packages(workspace, &packages)?;
-    }
-    for line in commands {
-        let mut command = workspace.program("sh");
-        command.args(["-c", line]);
-        workspace::run(command)?;
-    }
-    Ok(())
-}
-
-/// Installs Debian packages.
-///
-/// # Errors
-///
-/// When apt-get fails.
-pub fn install_packages(workspace: &Workspace, packages: &[&str]) -> anyhow::Result<()> {
-    apt_get(workspace, &["update"])?;
-    let options = ["install", "-y", "--no-install-recommends"];
-    apt_get(workspace, &[&options, packages].concat())
-}
-
-fn apt_get(workspace: &Workspace, args: &[&str]) -> anyhow::Result<()> {
-    let mut command = workspace.program("apt-get");
-    command.args(args).env("DEBIAN_FRONTEND", "noninteractive");
-    workspace::run(command)
-}
-
-struct Report {
-    outcomes: Vec<Outcome>,
-}
-
-impl Report {
-    fn count(&self, which: fn(&Verdict) -> bool) -> usize {
-        self.outcomes
-            .iter()
-            .filter(|outcome| which(&outcome.verdict))
-            .count()
-    }
-
-    /// What to do about the skipped groups, all Debian packages in one command.
-    fn remedies(&self) -> Vec<String> {
-        let mut packages = Vec::new();
-        let mut others = Vec::new();
-        for Outcome { verdict, .. } in &self.outcomes {
-            let Verdict::Skipped(missing) = verdict else {
-                continue;
-            };
-            for Missing { install, .. } in missing {
-                match install {
-                    Install::Apt(names) => packages.extend_from_slice(names),
-                    other => others.push(other.remedy()),
-                }
-            }
-        }
-        packages.sort_unstable();
-        packages.dedup();
-        others.sort_unstable();
-        others.dedup();
-        if !packages.is_empty() {
-            others.insert(0, Install::Apt(&[]).remedy() + &packages.join(" "));
-        }
-        others
-    }
-
-    fn good(&self, skips: Skips) -> bool {
-        let skipped = self.count(|verdict| matches!(verdict, Verdict::Skipped(_)));
-        let failed = self.count(|verdict| matches!(verdict, Verdict::Failed { .. }));
-        failed == 0 && (skipped == 0 || skips == Skips::Allowed)
-    }
-}
-
-impl fmt::Display for Report {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for Outcome { group, verdict, .. } in &self.outcomes {
-            if let Verdict::Failed { last_lines, .. } = verdict
-                && !last_lines.is_empty()
-            {
-                writeln!(f, "== {group} failed; its last lines again")?;
-                writeln!(f, "{}\n", last_lines.join("\n"))?;
-            }
-        }
-        writeln!(f, "== summary")?;
-        for Outcome {
-            group,
-            took,
-            verdict,
-        } in &self.outcomes
-        {
-            let took = seconds(*took);
-            match verdict {
-                Verdict::Passed => writeln!(f, "passed  {group:<18}{took:>9}")?,
-                Verdict::Failed { why, .. } => {
-                    // Details were printed where they happened; this is the table.
-                    let why = why.lines().next().unwrap_or_default();
-                    writeln!(f, "failed  {group:<18}{took:>9}  {why}")?;
-                }
-                Verdict::Skipped(missing) => {
-                    writeln!(f, "skipped {group:<18}{:>9}  {}", "", list(missing))?;
-                }
-            }
-        }
-        for remedy in self.remedies() {
-            writeln!(f, "do      {remedy}")?;
-        }
-        write!(
-            f,
-            "{} passed, {} failed, {} skipped",
-            self.count(|verdict| matches!(verdict, Verdict::Passed)),
-            self.count(|verdict| matches!(verdict, Verdict::Failed { .. })),
-            self.count(|verdict| matches!(verdict, Verdict::Skipped(_))),
-        )
-    }
-}
-
-fn list(missing: &[Missing]) -> String {
-    let reasons = missing
-        .iter()
-        .map(|missing| format!("{} ({})", missing.name, missing.why));
-    reasons.collect::<Vec<_>>().join(", ")
-}
-
-fn seconds(took: Duration) -> String {
-    format!("{:.1} s", took.as_secs_f64())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::failure::Failures;
+    use crate::prerequisite::{Install, Prerequisite};
 
-    fn report(verdicts: Vec<Verdict>) -> Report {
-        let took = Duration::from_millis(1234);
-        let outcome = |verdict| Outcome {
-            group: "some",
-            took,
-            verdict,
+    const ABSENT: Prerequisite = Prerequisite {
+        name: "strace",
+        check: |_| Err("not installed".to_owned()),
+        install: Install::Apt(&["strace"]),
+    };
+
+    fn group(name: &'static str, stage: Stage, run: fn(&Run<'_>) -> anyhow::Result<()>) -> Group {
+        Group {
+            name,
+            about: "",
+            needs: &[],
+            stage,
+            run,
+        }
+    }
+
+    fn failing(tests: &[&str]) -> anyhow::Result<()> {
+        let failures = tests
+            .iter()
+            .map(|test| Failure::of_test(test, "Error: too late"));
+        Err(Failures(failures.collect()).into())
+    }
+
+    /// The lines of the report without times, and what is pending afterwards.
+    fn check(suite: &Suite, table: &[Group], failed: Option<Pending>) -> (Vec<String>, Pending) {
+        let args = Args {
+            failed: failed.is_some(),
+            ..Args::default()
         };
-        Report {
-            outcomes: verdicts.into_iter().map(outcome).collect(),
-        }
-    }
-
-    fn failed(why: &str, last_lines: &[&str]) -> Verdict {
-        Verdict::Failed {
-            why: why.into(),
-            last_lines: last_lines.iter().map(ToString::to_string).collect(),
-        }
-    }
-
-    fn skipped(package: &'static [&'static str]) -> Verdict {
-        let install = Install::Apt(package);
-        Verdict::Skipped(vec![Missing {
-            name: "strace",
-            why: "not installed".into(),
-            install,
-        }])
-    }
-
-    fn groups(names: &[&str]) -> Vec<&'static Group> {
-        let names: Vec<String> = names.iter().map(ToString::to_string).collect();
-        chosen(&names).collect()
+        let (mut pending, mut left) = (failed.unwrap_or_default(), Pending::new());
+        let groups = suite.choose(table, &args, &mut pending);
+        let save = |pending: &Pending| {
+            left.clone_from(pending);
+            Ok(())
+        };
+        let report = suite.run_groups(&Workspace::here(), &groups, &args, pending, save);
+        let text = report.expect("it runs").to_string();
+        let lines = text.lines().map(|line| match line.ends_with(" s") {
+            true => line
+                .split_whitespace()
+                .take(2)
+                .collect::<Vec<_>>()
+                .join(" "),
+            false => line.to_owned(),
+        });
+        (lines.collect(), left)
     }
 
     #[test]
-    fn a_group_runs_beside_its_turn() {
-        for (main, beside) in [
-            ("clippy", "pictures"),
-            ("netns", "keyring"),
-            ("netns", "sim"),
-        ] {
-            let (begun, begins) = std::sync::mpsc::channel();
-            let ran = schedule(
-                &groups(&["fmt", main, beside]),
-                |group| {
-                    if group.name == main {
-                        assert_eq!(begins.recv_timeout(Duration::from_secs(60)), Ok(beside));
-                    }
-                    group.name
-                },
-                |group| {
-                    begun.send(group.name).expect("the test listens");
-                    group.name
-                },
-            );
-            assert_eq!(ran, ["fmt", main, beside]);
-        }
-    }
-
-    #[test]
-    fn a_group_beside_a_turn_ends_before_the_next_turn() {
-        let names = [
-            "pictures",
-            "clippy",
-            "doctests",
-            "netns",
-            "keyring",
-            "sim-fidelity",
+    fn a_failed_stage_ends_and_stops_the_run_until_failed_resumes_it() {
+        let table = [
+            group("fmt", Stage::Lint, |_| Ok(())),
+            group("unit", Stage::Ordinary, |run| match run.only {
+                [only] if only == "a::b" => Ok(()),
+                _ => failing(&["a::b"]),
+            }),
+            group("ui", Stage::Ordinary, |_| Ok(())),
+            group("netns", Stage::System, |_| Ok(())),
+            group("deny", Stage::Release, |_| Ok(())),
         ];
-        let ran = schedule(&groups(&names), |group| group.name, |group| group.name);
-        assert_eq!(
-            ran,
-            [
-                "clippy",
-                "pictures",
-                "doctests",
-                "netns",
-                "keyring",
-                "sim-fidelity"
-            ]
-        );
-    }
-
-    #[test]
-    fn every_group_runs_once() {
-        let mut ran = schedule(&groups(&[]), |group| group.name, |group| group.name);
-        let mut all: Vec<&str> = GROUPS.iter().map(|group| group.name).collect();
-        ran.sort_unstable();
-        all.sort_unstable();
-        assert_eq!(ran, all);
-    }
-
-    #[test]
-    fn background_groups_run_in_the_foreground_when_no_other_is_chosen() {
-        let ran = schedule(&groups(&["rules", "sim"]), |_| "shown", |_| "hidden");
-        assert_eq!(ran, ["shown", "shown"]);
-    }
-
-    #[test]
-    fn a_failure_fails_and_a_skip_fails_only_in_ci() {
-        let passed = report(vec![Verdict::Passed]);
-        assert!(passed.good(Skips::Allowed) && passed.good(Skips::Fail));
-        let failed = report(vec![Verdict::Passed, failed("exit status: 1", &[])]);
-        assert!(!failed.good(Skips::Allowed) && !failed.good(Skips::Fail));
-        let with_skip = report(vec![Verdict::Passed, skipped(&["strace"])]);
-        assert!(with_skip.good(Skips::Allowed) && !with_skip.good(Skips::Fail));
-    }
-
-    #[test]
-    fn the_report_says_what_to_install_once_and_ends_with_the_sum() {
-        let verdicts = vec![
-            Verdict::Passed,
-            skipped(&["strace"]),
-            skipped(&["iptables", "strace"]),
-            failed("why\nmore", &["2 tests", "1 failed"]),
+        let (lines, pending) = check(&CI, &table, None);
+        let expected = [
+            "== FAILED unit: a::b",
+            "Error: too late",
+            "",
+            "== summary",
+            "passed fmt",
+            "failed unit",
+            "passed ui",
+            "not run netns",
+            "2 passed, 1 failed, 0 skipped, 1 not run",
+            "FAILED  unit: a::b: Error: too late",
         ];
-        let shown = report(verdicts).to_string();
-        let lines: Vec<&str> = shown.lines().collect();
-        assert_eq!(
-            lines,
-            [
-                "== some failed; its last lines again",
-                "2 tests",
-                "1 failed",
-                "",
-                "== summary",
-                "passed  some                  1.2 s",
-                "skipped some                         strace (not installed)",
-                "skipped some                         strace (not installed)",
-                "failed  some                  1.2 s  why",
-                "do      apt-get install -y --no-install-recommends iptables strace",
-                "1 passed, 1 failed, 2 skipped",
-            ]
-        );
+        assert_eq!(lines, expected);
+        let (lines, pending) = check(&CI, &table, Some(pending));
+        assert_eq!(lines[1..3], ["passed unit", "passed netns"]);
+        assert_eq!((lines.len(), pending.len()), (4, 0));
+    }
+
+    #[test]
+    fn test_runs_no_system_group_and_allows_the_skip_that_fails_ci() {
+        let table = [
+            Group {
+                needs: &[ABSENT],
+                ..group("rules", Stage::Ordinary, |_| Ok(()))
+            },
+            group("netns", Stage::System, |_| Ok(())),
+        ];
+        let (lines, pending) = check(&TEST, &table, None);
+        let expected = [
+            "skipped rules             strace (not installed)",
+            "do      apt-get install -y --no-install-recommends strace",
+            "0 passed, 0 failed, 1 skipped, 0 not run",
+        ];
+        assert_eq!(lines[1..], expected);
+        assert!(pending.is_empty());
+        assert!(check(&CI, &table, None).1.contains_key("rules"));
+    }
+
+    #[test]
+    fn a_test_that_passes_its_one_retry_is_flaky() {
+        let table = [group("netns", Stage::System, |run| {
+            run.with_retry(|only| match only.len() {
+                0 => failing(&["flaky", "broken"]),
+                2 => failing(&["broken"]),
+                _ => Ok(()),
+            })
+        })];
+        let (lines, pending) = check(&CI, &table, None);
+        assert_eq!(lines[..2], ["== FLAKY netns: flaky", "Error: too late"]);
+        let last = [
+            "FLAKY   netns: flaky: Error: too late",
+            "FAILED  netns: broken: Error: too late",
+        ];
+        assert_eq!(lines[lines.len() - 2..], last);
+        assert_eq!(pending["netns"], ["broken"]);
     }
 }

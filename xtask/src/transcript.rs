@@ -4,6 +4,7 @@
 use std::collections::VecDeque;
 use std::fmt;
 use std::io::{self, BufRead as _, BufReader, PipeReader, Write};
+use std::path::Path;
 use std::process::{Command, ExitStatus};
 use std::sync::mpsc::{self, Sender};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -12,8 +13,8 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 
-/// How many lines are kept: enough for the list of failed tests that a test runner ends with.
-const KEPT_LINES: usize = 60;
+/// How many lines are kept: enough for all failures of a run of tests.
+const KEPT_LINES: usize = 20_000;
 
 /// How long output may still arrive after the program has ended. A program that it left behind may
 /// hold the pipe for ever.
@@ -22,31 +23,32 @@ const LAST_OUTPUT: Duration = Duration::from_secs(2);
 /// A program that ended without success.
 #[derive(Debug)]
 pub struct Unsuccessful {
+    program: String,
     status: ExitStatus,
-    last_lines: Vec<String>,
+    lines: Vec<String>,
 }
 
 impl Unsuccessful {
     /// The end of what it printed.
-    pub fn last_lines(&self) -> &[String] {
-        &self.last_lines
+    pub fn lines(&self) -> &[String] {
+        &self.lines
     }
 }
 
 impl fmt::Display for Unsuccessful {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.status.fmt(f)
+        write!(f, "{} ended with {}", self.program, self.status)
     }
 }
 
 impl std::error::Error for Unsuccessful {}
 
-/// Runs a program, writes what it prints to `out`, and fails with the end of that if it fails.
+/// Runs a program, writes what it prints to `out`, and returns the last lines of that.
 ///
 /// # Errors
 ///
 /// When it cannot be started; [`Unsuccessful`] when it ends without success.
-pub fn run(mut command: Command, out: impl Write + Send + 'static) -> anyhow::Result<()> {
+pub fn run(mut command: Command, out: impl Write + Send + 'static) -> anyhow::Result<Vec<String>> {
     let (reader, writer) = io::pipe()?;
     command.stdout(writer.try_clone()?).stderr(writer);
     let name = command.get_program().to_owned();
@@ -62,15 +64,32 @@ pub fn run(mut command: Command, out: impl Write + Send + 'static) -> anyhow::Re
     let status = child.wait()?;
     // Too late is no failure: the last lines are then fewer.
     let _ = end.recv_timeout(LAST_OUTPUT);
+    let lines = std::mem::take(&mut *lines.lock().unwrap_or_else(PoisonError::into_inner)).into();
     if status.success() {
-        return Ok(());
+        return Ok(lines);
     }
-    let last_lines = std::mem::take(&mut *lines.lock().unwrap_or_else(PoisonError::into_inner));
+    let program = Path::new(&name)
+        .file_name()
+        .unwrap_or(&name)
+        .display()
+        .to_string();
     Err(Unsuccessful {
+        program,
         status,
-        last_lines: last_lines.into(),
+        lines,
     }
     .into())
+}
+
+/// A line without the sequences that colour it.
+fn plain(line: &str) -> String {
+    let mut parts = line.split('\x1b');
+    let first = parts.next().unwrap_or_default();
+    let rest = parts.map(|part| {
+        part.split_once(|c: char| c.is_ascii_alphabetic())
+            .map_or("", |(_, text)| text)
+    });
+    std::iter::once(first).chain(rest).collect()
 }
 
 /// Prints each line, and keeps the last ones.
@@ -85,7 +104,7 @@ fn pass_on(
     while matches!(reader.read_until(b'\n', &mut line), Ok(1..)) {
         // An output that is gone has nobody to read this.
         let _ = out.write_all(&line);
-        let text = String::from_utf8_lossy(&line).trim_end().to_owned();
+        let text = plain(String::from_utf8_lossy(&line).trim_end());
         let mut kept = kept.lock().unwrap_or_else(PoisonError::into_inner);
         if kept.len() == KEPT_LINES {
             kept.pop_front();
@@ -101,7 +120,7 @@ fn pass_on(
 mod tests {
     use super::*;
 
-    fn shell(script: &str) -> anyhow::Result<()> {
+    fn shell(script: &str) -> anyhow::Result<Vec<String>> {
         let mut command = Command::new("sh");
         command.args(["-c", script]);
         run(command, io::sink())
@@ -109,20 +128,18 @@ mod tests {
 
     #[test]
     fn a_failure_has_the_end_of_both_outputs() {
-        let script = "i=0; while [ $i -lt 100 ]; do echo line $i; i=$((i+1)); done; \
-                      echo the reason >&2; exit 3";
+        let script = r"seq 30000; printf '\033[31mthe reason\033[0m' >&2; exit 3";
         let error = shell(script).expect_err("it fails");
-        assert_eq!(error.to_string(), "exit status: 3");
+        assert_eq!(error.to_string(), "sh ended with exit status: 3");
         let failed: &Unsuccessful = error.downcast_ref().expect("it ran");
-        let lines = failed.last_lines();
+        let lines = failed.lines();
         assert_eq!(lines.len(), KEPT_LINES);
-        assert_eq!(lines[KEPT_LINES - 2..], ["line 99", "the reason"]);
+        assert_eq!(lines[KEPT_LINES - 2..], ["30000", "the reason"]);
     }
 
     #[test]
     fn a_program_left_behind_does_not_hold_up_the_next() {
-        let started = std::time::Instant::now();
-        shell("sleep 30 & true").expect("it succeeds");
-        assert!(started.elapsed() < Duration::from_secs(20));
+        let lines = shell("sleep 600 & echo $!").expect("it succeeds");
+        shell(&format!("kill {}", lines[0])).expect("it was still running");
     }
 }

@@ -4,7 +4,6 @@
 //! printed before they run, and never inherit what cargo told this process about itself.
 
 use std::ffi::{OsStr, OsString};
-use std::io::IsTerminal as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -60,6 +59,13 @@ impl Workspace {
     /// The cargo that started us, or the one on the path.
     pub fn cargo(&self) -> Command {
         self.program(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
+    }
+
+    /// Cargo with these arguments.
+    pub fn cargo_with(&self, args: &[&str]) -> Command {
+        let mut command = self.cargo();
+        command.args(args);
+        command
     }
 
     /// `cargo metadata` of the workspace members, without their dependencies' own metadata.
@@ -124,38 +130,16 @@ pub fn become_command(mut command: Command) -> anyhow::Result<bool> {
     Ok(status.success())
 }
 
-/// The same command under `nice`.
-pub fn yielding(command: &Command, niceness: &str) -> Command {
-    let mut nice = Command::new("nice");
-    nice.args(["-n", niceness]).arg(command.get_program());
-    nice.args(command.get_args());
-    for (key, value) in command.get_envs() {
-        match value {
-            Some(value) => nice.env(key, value),
-            None => nice.env_remove(key),
-        };
-    }
-    if let Some(folder) = command.get_current_dir() {
-        nice.current_dir(folder);
-    }
-    nice
+/// Prints the command and runs it with our own output. Anything but success is an error, which
+/// holds what it printed ([`transcript::Unsuccessful`]).
+pub fn run(command: Command) -> anyhow::Result<()> {
+    run_and_read(command).map(drop)
 }
 
-/// Prints the command and runs it with our own output; anything but success is an error. Where
-/// nobody watches, the error has the end of what it printed ([`transcript::Unsuccessful`]).
-pub fn run(mut command: Command) -> anyhow::Result<()> {
-    let line = line(&command);
-    println!("$ {line}");
-    if !std::io::stdout().is_terminal() {
-        return transcript::run(command, std::io::stdout());
-    }
-    let status = command
-        .status()
-        .with_context(|| format!("failed to start {line}"))?;
-    if !status.success() {
-        bail!("{status}");
-    }
-    Ok(())
+/// As [`run`], and returns the printed lines.
+pub fn run_and_read(command: Command) -> anyhow::Result<Vec<String>> {
+    println!("$ {}", line(&command));
+    transcript::run(command, std::io::stdout())
 }
 
 /// Prints the command and runs it with our own error output; its standard output.

@@ -10,7 +10,6 @@ use super::{PROGRAMS, UNITS, ZSH, open_to_all};
 use crate::workspace::{self, Workspace};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-const HOMEPAGE: &str = env!("CARGO_PKG_REPOSITORY");
 
 /// Where a distribution puts the units of packages.
 const PACKAGED_UNITS: &str = "lib/systemd/user";
@@ -66,7 +65,6 @@ impl Maker<'_> {
         let mut build = self.workspace.program("rpmbuild");
         for (name, value) in [
             ("kukuri_version", VERSION.as_ref()),
-            ("kukuri_url", HOMEPAGE.as_ref()),
             ("kukuri_files", files.as_os_str()),
             ("_topdir", work.as_os_str()),
             // Not the one of this machine.
@@ -102,7 +100,6 @@ impl Maker<'_> {
              Maintainer: the kukuri contributors\n\
              Section: net\n\
              Priority: optional\n\
-             Homepage: {HOMEPAGE}\n\
              Depends: {}\n\
              Recommends: fonts-noto-color-emoji, fonts-noto-cjk\n\
              Description: Talk in topics without a server\n \

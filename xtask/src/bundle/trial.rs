@@ -3,24 +3,29 @@
 
 use anyhow::{Context as _, ensure};
 
-use super::{DEV, PROGRAMS, Packages, make};
+use super::{PROGRAMS, Packages, make};
 use crate::{
-    debian,
+    debian, desktop,
+    suite::Run,
     workspace::{self, Workspace},
 };
 
 /// Makes the clean Debian, installs there, and has a user do what `user.sh` beside it says.
 const SCRIPT: &str = "xtask/src/bundle/trial/root.sh";
 
-/// Packs the programs of the tests, and tries the packages.
+/// Makes the packages as a packager does, and tries them.
 ///
 /// # Errors
 /// When a package lacks something, does not install, or a program does not start.
-pub fn run(workspace: &Workspace) -> anyhow::Result<()> {
-    let packages = make(workspace, DEV)?;
-    look_into_rpm(workspace, &packages)?;
+pub fn run(run: &Run<'_>) -> anyhow::Result<()> {
+    let packages = make(run.workspace, desktop::PACKAGED)?;
+    look_into_rpm(run.workspace, &packages)?;
+    run.with_retry(|_| install(run.workspace, &packages))
+}
+
+fn install(workspace: &Workspace, packages: &Packages) -> anyhow::Result<()> {
     let root = packages.deb.with_file_name("root");
-    std::fs::create_dir(&root).context("failed to make the folder of the trial")?;
+    std::fs::create_dir_all(&root).context("failed to make the folder of the trial")?;
     let mut trial = workspace.program("unshare");
     // Whatever happens, the processes and the mounts end with this one.
     trial.args(["--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]);

@@ -7,7 +7,6 @@ use std::{
     os::unix::process::CommandExt as _,
     path::PathBuf,
     process::{Child, Command, Stdio},
-    time::Duration,
 };
 
 use anyhow::{Context as _, bail};
@@ -17,9 +16,6 @@ use crate::{
     debian,
     workspace::{self, Workspace},
 };
-
-/// Longest that the engine may take to answer.
-const START_MAX: Duration = Duration::from_secs(60);
 
 /// What runs in the namespaces.
 const SCRIPT: &str = include_str!("engine.sh");
@@ -57,7 +53,7 @@ impl Engine {
             .process_group(0);
         let supervisor = command.spawn().context("failed to start bash")?;
         let mut engine = Self { supervisor, folder };
-        eventually("the engine to answer", START_MAX, || {
+        eventually("the engine to answer", || {
             if engine.supervisor.try_wait()?.is_some() {
                 bail!("Docker cannot run here; its last words are above");
             }

@@ -1,0 +1,172 @@
+//! The checks of `cargo xtask release-check` that need a build of their own.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::Context as _;
+
+use crate::suite::Run;
+use crate::workspace::{self, Workspace};
+use crate::{built, bundle, desktop};
+
+/// The released commits, whose programs must go on working with this one.
+const RELEASED: &[&str] = &["46bb2d7", "d49ef97"];
+
+/// Shorter than the lab's defaults, which are for measuring.
+const LAB_LENGTH: [&str; 4] = ["--seconds", "120", "--runs", "20"];
+
+/// A command of cargo for the domain and the simulator, optimised but with overflow checks.
+pub fn optimised(workspace: &Workspace, verb: &[&str]) -> Command {
+    let mut command = workspace.cargo_with(verb);
+    command.args([
+        "--release",
+        "--package=kukuri-domain",
+        "--package=kukuri-sim",
+    ]);
+    command.envs([
+        ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16"),
+        ("CARGO_PROFILE_RELEASE_OVERFLOW_CHECKS", "true"),
+    ]);
+    command
+}
+
+/// Runs cargo in a workspace beside the main one, with the main one's target folder.
+///
+/// # Errors
+///
+/// When cargo fails.
+pub fn cargo_in(workspace: &Workspace, folder: &str, args: &[&str]) -> anyhow::Result<()> {
+    let mut command = workspace.cargo_with(args);
+    command.arg(format!("--manifest-path={folder}/Cargo.toml"));
+    command.arg("--target-dir").arg(workspace.target());
+    workspace::run(command)
+}
+
+/// Runs every scenario and fault of the lab with the `kukuri` of the packages.
+///
+/// # Errors
+///
+/// When a build or a scenario fails.
+pub fn long_lab(run: &Run<'_>) -> anyhow::Result<()> {
+    let workspace = run.workspace;
+    let packaged = bundle::build(workspace, desktop::PACKAGED)?;
+    // The lab starts the `kukuri` that lies beside it.
+    let folder = emptied(workspace.target().join("long-lab"))?;
+    for (from, name) in [
+        (built::programs(workspace, &["lab"])?, "lab"),
+        (packaged, "kukuri"),
+    ] {
+        std::fs::copy(from.join(name), folder.join(name))
+            .with_context(|| format!("failed to copy {name}"))?;
+    }
+    run.with_retry(|only| {
+        let mut command = lab(workspace, &folder);
+        match only {
+            [] => command.arg("all"),
+            failed => command.args(failed),
+        };
+        command.args(LAB_LENGTH);
+        workspace::run(command)
+    })
+}
+
+/// Lets the program of each released commit share a topic with this one.
+///
+/// # Errors
+///
+/// When a commit is not in the repository, a build fails, or the programs disagree.
+pub fn versions(run: &Run<'_>) -> anyhow::Result<()> {
+    let workspace = run.workspace;
+    let folder = built::programs(workspace, &["lab", "kukuri"])?;
+    for commit in RELEASED {
+        let older = released_program(workspace, commit)?;
+        run.with_retry(|_| {
+            let mut command = lab(workspace, &folder);
+            command.args(["versions", "--older"]).arg(&older);
+            workspace::run(command)
+        })?;
+    }
+    Ok(())
+}
+
+fn lab(workspace: &Workspace, folder: &Path) -> Command {
+    let mut command = workspace.program(folder.join("lab"));
+    command.env(built::COUNTERS, built::NOWHERE);
+    command
+}
+
+/// Builds the `kukuri` of a commit, unless an earlier run has.
+fn released_program(workspace: &Workspace, commit: &str) -> anyhow::Result<PathBuf> {
+    let folder = workspace.target().join("released").join(commit);
+    let program = folder.join("debug/kukuri");
+    if program.exists() {
+        return Ok(program);
+    }
+    let source = emptied(folder.join("source"))?;
+    let archive = folder.join("source.tar");
+    let mut git = workspace.program("git");
+    git.args(["archive", "--output"]).arg(&archive).arg(commit);
+    workspace::run(git).with_context(|| format!("failed to read commit {commit}"))?;
+    let mut tar = workspace.program("tar");
+    tar.arg("-xf").arg(&archive).arg("-C").arg(&source);
+    workspace::run(tar)?;
+
+    let manifest = source.join("Cargo.toml");
+    let today = std::fs::read_to_string(workspace.root().join("Cargo.toml"))?;
+    let older = std::fs::read_to_string(&manifest)?;
+    std::fs::write(&manifest, with_profiles_of(&today, &older)?)?;
+
+    // Cargo knows a member by its path in the workspace, and would take today's crates for the older
+    // ones. It keeps the builds of different wrappers apart, so each commit gets one that does nothing.
+    let wrapper = source.join("env");
+    let mut link = workspace.program("ln");
+    link.args(["-s", "/usr/bin/env"]).arg(&wrapper);
+    workspace::run(link)?;
+
+    let mut build =
+        workspace.cargo_with(&["build", "--locked", "--package=kukuri-cli", "--bin=kukuri"]);
+    build.arg("--manifest-path").arg(&manifest);
+    // The dependencies are shared with today's build; the program goes into a folder of its own.
+    build.arg("--target-dir").arg(&folder);
+    build.env("CARGO_BUILD_BUILD_DIR", workspace.target());
+    build.env("RUSTC_WORKSPACE_WRAPPER", wrapper);
+    built::for_one_use(&mut build);
+    workspace::run(build)?;
+    Ok(program)
+}
+
+/// The older manifest with today's profiles. Both end with their profiles.
+fn with_profiles_of(today: &str, older: &str) -> anyhow::Result<String> {
+    let start = |text: &str| {
+        text.find("\n[profile.")
+            .context("a manifest has no profile")
+    };
+    Ok([&older[..start(older)?], &today[start(today)?..]].concat())
+}
+
+fn emptied(folder: PathBuf) -> anyhow::Result<PathBuf> {
+    let failed = || format!("failed to empty {}", folder.display());
+    if folder.exists() {
+        std::fs::remove_dir_all(&folder).with_context(failed)?;
+    }
+    std::fs::create_dir_all(&folder).with_context(failed)?;
+    Ok(folder)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_older_manifest_gets_only_the_profiles_of_today() {
+        let older = "[workspace]\n[profile.dev]\nopt-level = 3\n";
+        let merged = with_profiles_of(include_str!("../../Cargo.toml"), older).expect("profiles");
+        let mut tables = merged.lines().filter(|line| line.starts_with('['));
+        assert_eq!(tables.next(), Some("[workspace]"));
+        assert!(
+            tables.all(|table| table.starts_with("[profile.")),
+            "{merged}"
+        );
+        assert!(!merged.contains("[profile.dev]\nopt-level = 3"));
+    }
+}

@@ -1,0 +1,24 @@
+//! What `--failed` runs: the groups that failed or were not reached, kept in the target folder.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use anyhow::Context as _;
+
+/// The names of the groups, each with its failed tests. Without tests the whole group runs.
+pub(super) type Pending = BTreeMap<String, Vec<String>>;
+
+/// Returns `None` if no run has written the file.
+pub(super) fn load(path: &Path) -> anyhow::Result<Option<Pending>> {
+    if !path.exists() {
+        return Ok(None);
+    }
+    let failed = || format!("failed to read {}", path.display());
+    let text = std::fs::read(path).with_context(failed)?;
+    serde_json::from_slice(&text).map(Some).with_context(failed)
+}
+
+pub(super) fn save(path: &Path, pending: &Pending) -> anyhow::Result<()> {
+    std::fs::write(path, serde_json::to_vec(pending)?)
+        .with_context(|| format!("failed to write {}", path.display()))
+}
