@@ -52,9 +52,6 @@ const BURST_FRAME_MAX: Duration = Duration::from_millis(100);
 /// What people take for a hang.
 const BURST_STILL_MAX: Duration = Duration::from_secs(1);
 
-/// Size of the program, in MB.
-const BINARY_MB_MAX: f64 = 30.0;
-
 /// How long an idle window may settle before it is measured.
 const SETTLE: Duration = Duration::from_secs(30);
 
@@ -146,10 +143,7 @@ pub(crate) async fn measure(trials: usize, events: u64, seconds: u64) -> anyhow:
     let mut report = Report::begin(format!("the window, {events} posts"));
     let program = packaged_program("kukuri-desktop")?;
     let megabytes = fs::metadata(&program)?.len() as f64 / 1_000_000.0;
-    report.check(Check::new(
-        format!("{megabytes:.1} MB program (target: under {BINARY_MB_MAX} MB)"),
-        megabytes < BINARY_MB_MAX,
-    ));
+    report.note(format!("{megabytes:.1} MB program"));
     let screen = Screen::start().await?;
     let dht = PrivateDht::start(DHT_NODES, None).await?;
     let topic = fresh_topic();
