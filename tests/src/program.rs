@@ -14,7 +14,7 @@ use std::{
 };
 
 use anyhow::{Context as _, bail, ensure};
-use kukuri_application::views::PeerView;
+use kukuri_application::{testing::deadline, views::PeerView};
 use kukuri_domain::{EventId, TopicName, peer::PeerSpec};
 use kukuri_node::{Client, client::PAGE_POSTS_MAX, control, home::Home};
 use rustix::process::{Pid, Signal, kill_process};
@@ -29,16 +29,6 @@ use crate::{
     node::eventually,
     script::Killed,
 };
-
-/// How long a node may take until it answers: its build may be without optimisation, and the
-/// machine busy.
-const START: Duration = Duration::from_secs(60);
-
-/// How long it may take to stop.
-const STOP: Duration = Duration::from_secs(15);
-
-/// How long a command may take.
-const COMMAND: Duration = Duration::from_secs(120);
 
 /// What gives a program another clock. The system's loader knows the folder.
 const FAKE_CLOCK: &str = "/usr/$LIB/faketime/libfaketime.so.1";
@@ -224,8 +214,8 @@ impl Kukuri {
                 return Ok(started.elapsed());
             }
             ensure!(
-                started.elapsed() < START,
-                "kukuri up does not answer after {START:?}\n{}",
+                started.elapsed() < deadline(),
+                "kukuri up does not answer in time\n{}",
                 fs::read_to_string(said)?
             );
             sleep(POLL).await;
@@ -264,7 +254,7 @@ impl Kukuri {
         let pid = Pid::from_raw(pid).context("a process has an id")?;
         let mut node = self.node.take().context("the node does not run")?;
         kill_process(pid, Signal::INT)?;
-        let ended = timeout(STOP, node.child.0.wait()).await;
+        let ended = timeout(deadline(), node.child.0.wait()).await;
         let status = ended.context("the node does not stop")??;
         ensure!(status.success(), "the node stopped with {status}");
         Ok(())
@@ -373,7 +363,7 @@ impl Kukuri {
 /// When it cannot be started or does not end.
 pub async fn run(mut command: Command, name: &[&str]) -> anyhow::Result<Said> {
     let name = name.join(" ");
-    let ended = timeout(COMMAND, command.output()).await;
+    let ended = timeout(deadline(), command.output()).await;
     let output = ended
         .with_context(|| format!("{name} does not end"))?
         .with_context(|| format!("failed to start {name}"))?;
@@ -427,7 +417,7 @@ impl Served {
             local && words.nth(1) == Some(LISTEN)
         };
         let started = Instant::now();
-        while started.elapsed() < START {
+        while started.elapsed() < deadline() {
             if let Some(status) = child.try_wait()? {
                 bail!("it ended with {status}");
             }
@@ -440,6 +430,6 @@ impl Served {
             }
             sleep(POLL).await;
         }
-        bail!("it does not listen on port {port} after {START:?}");
+        bail!("it does not listen on port {port} in time");
     }
 }

@@ -24,7 +24,7 @@ use iroh_gossip::{
     Gossip,
     api::{Event, GossipReceiver, GossipSender},
 };
-use kukuri_application::sync_set::SyncSet;
+use kukuri_application::{sync_set::SyncSet, testing::deadline};
 use kukuri_domain::{
     EventId, EventOrder, PeerAddress, PeerId, TopicKeys, UnixMs,
     event::membership::{Member, Standing},
@@ -38,9 +38,6 @@ use crate::script::unix_ms;
 
 /// The gossip frame size of the stock crate, and of kukuri.
 pub const STOCK_MESSAGE_BYTES_MAX: usize = 4_096;
-
-/// How long becoming a neighbour may take.
-const NEIGHBOUR_LIMIT: Duration = Duration::from_secs(20);
 
 /// The peer.
 pub struct RawPeer {
@@ -179,7 +176,7 @@ impl RawPeer {
         let gossip = self.gossips.with(id);
         let topic = gossip.subscribe(keys.swarm.0.into(), vec![id]).await?;
         let (sender, mut receiver) = topic.split();
-        timeout(NEIGHBOUR_LIMIT, receiver.joined())
+        timeout(deadline(), receiver.joined())
             .await
             .context("not a neighbour in time")??;
         Ok(RawTopic { sender, receiver })

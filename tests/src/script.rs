@@ -14,7 +14,7 @@ use std::{
 };
 
 use anyhow::{Context as _, anyhow, bail};
-use kukuri_application::views::TopicEvent;
+use kukuri_application::{testing::deadline, views::TopicEvent};
 use kukuri_domain::{EntryValue, TopicKeys, TopicName, peer::PeerSpec, roster::Ticket};
 use kukuri_infra_iroh::{NetworkConfig, NetworkMode};
 use kukuri_node::{Client, TopicEvents, client::EntryWrite};
@@ -459,7 +459,6 @@ impl Process {
         program: &str,
         words: &[String],
     ) -> anyhow::Result<Self> {
-        const READY: Duration = Duration::from_secs(30);
         let command = match namespace {
             Some(namespace) => namespace.command(program),
             None => std::process::Command::new(program),
@@ -489,7 +488,7 @@ impl Process {
             ready: Value::Null,
         };
         process.ready = process
-            .wait_for(READY, |line| line["type"] == "ready")
+            .wait_for(deadline(), |line| line["type"] == "ready")
             .await?;
         Ok(process)
     }
@@ -533,8 +532,7 @@ impl Process {
     /// # Errors
     /// When the request failed, or the process ended.
     pub async fn ask(&mut self, request: &impl Serialize) -> anyhow::Result<Value> {
-        const ANSWER: Duration = Duration::from_secs(30);
-        self.ask_within(ANSWER, request).await
+        self.ask_within(deadline(), request).await
     }
 
     /// Like [`ask`](Self::ask), for a request that may take long.
@@ -638,13 +636,14 @@ impl Process {
     /// # Errors
     /// When it does not stop in time or stops badly.
     pub async fn stop(mut self) -> anyhow::Result<()> {
-        const STOP: Duration = Duration::from_secs(15);
         drop(self.input);
         let (output, child) = (&mut self.output, &mut self.child.0);
         // A process whose output is full cannot stop, so somebody has to read it.
         let said = async { while let Ok(Some(_)) = output.next_line().await {} };
         let stopped = async { tokio::join!(said, child.wait()).1 };
-        let status = timeout(STOP, stopped).await.context("it did not stop")??;
+        let status = timeout(deadline(), stopped)
+            .await
+            .context("it did not stop")??;
         if !status.success() {
             bail!("it stopped with {status}");
         }
@@ -657,8 +656,7 @@ pub(crate) struct Killed(pub(crate) Child);
 
 impl Drop for Killed {
     fn drop(&mut self) {
-        const GONE: Duration = Duration::from_secs(2);
-        let end = std::time::Instant::now() + GONE;
+        let end = std::time::Instant::now() + deadline();
         // One that has ended already cannot be killed, and that is what is wanted.
         let _ = self.0.start_kill();
         while matches!(self.0.try_wait(), Ok(None)) && std::time::Instant::now() < end {

@@ -124,6 +124,8 @@ pub struct Check {
     pub text: String,
     /// Whether it is enough.
     pub is_met: bool,
+    /// What was timed and how long it took, if this is a [`Check::time`].
+    timed: Option<(String, Duration)>,
 }
 
 impl Check {
@@ -137,6 +139,7 @@ impl Check {
                 millis(most)
             ),
             is_met: reached.is_some_and(|reached| reached <= most),
+            timed: None,
         }
     }
 
@@ -150,6 +153,16 @@ impl Check {
                 trials.len()
             ),
             is_met: failed <= allowed && !trials.is_empty(),
+            timed: None,
+        }
+    }
+
+    /// One time against the most it may be.
+    pub fn time(what: &str, took: Duration, most: Duration) -> Self {
+        Self {
+            text: format!("{what}: {} (at most {})", millis(took), millis(most)),
+            is_met: took <= most,
+            timed: Some((what.to_owned(), took)),
         }
     }
 
@@ -158,6 +171,7 @@ impl Check {
         Self {
             text: text.into(),
             is_met,
+            timed: None,
         }
     }
 }
@@ -208,6 +222,15 @@ impl Report {
         self.checks.push(check);
     }
 
+    /// Judges each [`Check::time`] by `deadline` instead of its own target.
+    pub fn replace_time_targets(&mut self, deadline: Duration) {
+        for check in &mut self.checks {
+            if let Some((what, took)) = &check.timed {
+                *check = Check::time(what, *took, deadline);
+            }
+        }
+    }
+
     /// Whether every target was met; a row without targets is not met.
     pub fn is_met(&self) -> bool {
         !self.checks.is_empty() && self.checks.iter().all(|check| check.is_met)
@@ -254,6 +277,21 @@ mod tests {
             trials.push(Err(format!("reason {number}")));
         }
         trials
+    }
+
+    #[test]
+    fn a_deadline_replaces_time_targets_and_nothing_else() {
+        let secs = Duration::from_secs;
+        let mut report = Report::begin("slow");
+        report.check(Check::time("met", secs(7), secs(5)));
+        assert!(!report.is_met());
+        report.replace_time_targets(secs(60));
+        assert!(report.is_met());
+        report.replace_time_targets(secs(6));
+        assert!(!report.is_met());
+        report.check(Check::new("all paths are local", false));
+        report.replace_time_targets(secs(60));
+        assert!(!report.is_met());
     }
 
     fn check(times_ms: &[u64], percent: u32, expected_ms: Option<u64>) {

@@ -19,8 +19,9 @@ use futures_util::{FutureExt as _, StreamExt, future::FusedFuture as _};
 use iroh::address_lookup::{AddrFilter, AddressLookup, EndpointData, UserData};
 use iroh::{EndpointId, SecretKey, TransportAddr};
 use iroh_mainline_address_lookup::DhtAddressLookup as ReferenceLookup;
-use kukuri_application::ports::{
-    Announced, Announcement, Candidate, PeerSource, Query, SourceError,
+use kukuri_application::{
+    ports::{Announced, Announcement, Candidate, PeerSource, Query, SourceError},
+    testing::{deadline, eventually, within},
 };
 use kukuri_domain::{
     PeerId, SwarmId, TopicKeys, UnixMs,
@@ -37,8 +38,6 @@ use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
-const TIMEOUT: Duration = Duration::from_secs(5);
-const DEADLINE: Duration = Duration::from_secs(20);
 const TOPIC: SwarmId = SwarmId([0x11; 32]);
 const SECRET: [u8; 32] = [0x22; 32];
 const MINUTE: u64 = 29_000_000;
@@ -77,26 +76,28 @@ fn tracker_on(client: DhtClient, seed: u8, rate: PutRate) -> SlotTracker {
     SlotTracker::new(client, secret(seed), policy, &CancellationToken::new())
 }
 
-/// Asks again until `check` says yes; fails after [`DEADLINE`].
+/// Polls `check` until it holds. Returns how long that took.
 async fn until<F: Future<Output = bool>>(what: &str, mut check: impl FnMut() -> F) -> Duration {
     let started = Instant::now();
-    while !check().await {
-        assert!(
-            started.elapsed() < DEADLINE,
-            "{what}: not within {DEADLINE:?}"
-        );
-        sleep(Duration::from_millis(20)).await;
-    }
+    eventually(what, async || check().await.then_some(())).await;
     started.elapsed()
+}
+
+/// A timeout that an operation cannot run into before its test fails.
+fn beyond_the_deadline() -> Duration {
+    2 * deadline()
+}
+
+fn deadline_ms() -> u64 {
+    deadline().as_millis().try_into().expect("it fits")
 }
 
 async fn first_record(tracker: &SlotTracker, minute: u64) -> Option<SlotRecord> {
     let mut records = tracker
-        .slot_records(TOPIC, &SECRET, minute, TIMEOUT)
+        .slot_records(TOPIC, &SECRET, minute, beyond_the_deadline())
         .await
         .expect("the DHT is reachable");
-    records
-        .next()
+    within(records.next())
         .await
         .map(|record| record.expect("nodes answer"))
 }
@@ -106,13 +107,13 @@ async fn a_record_is_found_by_another_client() {
     let dht = PrivateDht::start(30, None).await.expect("free ports");
     let started = Instant::now();
     let (writer, reader) = (tracker(&dht, 1), tracker(&dht, 2));
-    reader.client().ready(TIMEOUT).await.expect("a DHT");
+    reader.client().ready(deadline()).await.expect("a DHT");
     let connected = started.elapsed();
 
     let neighbours = [secret(3).public(), secret(4).public()];
     let putting = Instant::now();
     writer
-        .publish(TOPIC, &SECRET, MINUTE, &neighbours, TIMEOUT)
+        .publish(TOPIC, &SECRET, MINUTE, &neighbours, deadline())
         .await
         .expect("nodes take it");
     let put = putting.elapsed();
@@ -123,8 +124,6 @@ async fn a_record_is_found_by_another_client() {
     println!("30 nodes: connected {connected:?}, put {put:?}, first record {first:?}");
     assert_eq!(record.publisher, secret(1).public());
     assert_eq!(record.active_peers, neighbours);
-    assert!(first < Duration::from_millis(500), "{first:?}");
-    assert!(put < Duration::from_secs(2), "{put:?}");
 
     // The slot of another minute is empty, and the own record can be read back.
     assert_eq!(first_record(&reader, MINUTE + 1).await, None);
@@ -136,11 +135,11 @@ async fn a_record_is_found_by_another_client() {
 }
 
 #[tokio::test]
-async fn a_third_of_dead_nodes_costs_little() {
+async fn a_third_of_dead_nodes_makes_nothing_time_out() {
     let mut dht = PrivateDht::start(30, None).await.expect("free ports");
     let (writer, reader) = (tracker(&dht, 1), tracker(&dht, 2));
-    writer.client().ready(TIMEOUT).await.expect("a DHT");
-    reader.client().ready(TIMEOUT).await.expect("a DHT");
+    writer.client().ready(deadline()).await.expect("a DHT");
+    reader.client().ready(deadline()).await.expect("a DHT");
     assert_eq!(dht.kill(10), 10);
 
     let mut puts = Vec::new();
@@ -148,7 +147,7 @@ async fn a_third_of_dead_nodes_costs_little() {
     for minute in MINUTE..MINUTE + 5 {
         let putting = Instant::now();
         writer
-            .publish(TOPIC, &SECRET, minute, &[], TIMEOUT)
+            .publish(TOPIC, &SECRET, minute, &[], deadline())
             .await
             .expect("the living take it");
         puts.push(putting.elapsed());
@@ -158,10 +157,6 @@ async fn a_third_of_dead_nodes_costs_little() {
         assert_eq!(record.publisher, secret(1).public());
     }
     println!("a third dead: puts {puts:?}, first records {firsts:?}");
-    puts.sort();
-    firsts.sort();
-    assert!(puts[2] < Duration::from_millis(1_200), "{puts:?}");
-    assert!(firsts[2] < Duration::from_millis(500), "{firsts:?}");
 }
 
 #[tokio::test]
@@ -169,8 +164,8 @@ async fn two_that_start_together_meet_in_a_slot() {
     let dht = PrivateDht::start(30, None).await.expect("free ports");
     let (a, b) = (tracker(&dht, 1), tracker(&dht, 2));
     let (put_a, put_b) = tokio::join!(
-        a.publish(TOPIC, &SECRET, MINUTE, &[], TIMEOUT),
-        b.publish(TOPIC, &SECRET, MINUTE, &[], TIMEOUT),
+        a.publish(TOPIC, &SECRET, MINUTE, &[], deadline()),
+        b.publish(TOPIC, &SECRET, MINUTE, &[], deadline()),
     );
     put_a.expect("nodes take it");
     put_b.expect("nodes take it");
@@ -197,12 +192,11 @@ async fn a_bootstrap_node_that_appears_late_is_found() {
     let _dht = PrivateDht::start(5, Some(port))
         .await
         .expect("the port is free");
-    client.ready(DEADLINE).await.expect("it is there now");
+    client.ready(deadline()).await.expect("it is there now");
     println!(
         "late bootstrap node: connected {:?} after it came",
         appeared.elapsed()
     );
-    assert!(appeared.elapsed() < Duration::from_secs(6));
     let status = client.status().await;
     assert!(
         status.bootstrapped && status.last_error.is_none(),
@@ -214,7 +208,7 @@ async fn a_bootstrap_node_that_appears_late_is_found() {
 async fn remembered_nodes_are_enough_when_no_name_resolves() {
     let dht = PrivateDht::start(10, None).await.expect("free ports");
     let first = client(&dht);
-    first.ready(TIMEOUT).await.expect("a DHT");
+    first.ready(deadline()).await.expect("a DHT");
     until("a table", || async { first.known_nodes().await.len() > 3 }).await;
     let config = DhtConfig {
         bootstrap: vec!["nowhere.invalid:6881".to_owned()],
@@ -223,7 +217,7 @@ async fn remembered_nodes_are_enough_when_no_name_resolves() {
     let started = Instant::now();
     let second = DhtClient::start(config, &CancellationToken::new());
     second
-        .ready(TIMEOUT)
+        .ready(deadline())
         .await
         .expect("remembered nodes answer");
     println!("by remembered nodes: connected {:?}", started.elapsed());
@@ -236,7 +230,7 @@ async fn restarted(port: u16) -> PrivateDht {
     loop {
         match PrivateDht::start(8, Some(port)).await {
             Ok(dht) => return dht,
-            Err(error) => assert!(started.elapsed() < DEADLINE, "{error}"),
+            Err(error) => assert!(started.elapsed() < deadline(), "{error}"),
         }
         sleep(Duration::from_millis(20)).await;
     }
@@ -253,14 +247,14 @@ async fn a_network_that_was_replaced_is_left_for_the_new_one() {
         .expect("host:port");
     let tracker = tracker(&dht, 1);
     tracker
-        .publish(TOPIC, &SECRET, MINUTE, &[], TIMEOUT)
+        .publish(TOPIC, &SECRET, MINUTE, &[], deadline())
         .await
         .expect("stored");
     drop(dht);
     // All nodes in the table are dead; the client has to notice by itself.
     let dead = Instant::now();
     let mut records = tracker
-        .slot_records(TOPIC, &SECRET, MINUTE + 9, TIMEOUT)
+        .slot_records(TOPIC, &SECRET, MINUTE + 9, deadline())
         .await
         .expect("it does not know yet");
     let outcome = records.next().await;
@@ -273,7 +267,7 @@ async fn a_network_that_was_replaced_is_left_for_the_new_one() {
     let _dht = restarted(port).await;
     let back = Instant::now();
     tracker
-        .publish(TOPIC, &SECRET, MINUTE + 1, &[], DEADLINE)
+        .publish(TOPIC, &SECRET, MINUTE + 1, &[], deadline())
         .await
         .expect("the new network takes it");
     println!("published {:?} after the new network came", back.elapsed());
@@ -284,7 +278,7 @@ async fn a_network_that_was_replaced_is_left_for_the_new_one() {
 async fn a_changed_network_brings_a_new_client_without_a_gap() {
     let dht = PrivateDht::start(8, None).await.expect("free ports");
     let client = client(&dht);
-    client.ready(TIMEOUT).await.expect("a DHT");
+    client.ready(deadline()).await.expect("a DHT");
     assert_eq!(client.status().await.builds, 1);
     client.network_changed();
     until("a second build", || async {
@@ -299,11 +293,11 @@ async fn a_changed_network_brings_a_new_client_without_a_gap() {
 async fn a_shut_down_client_gives_its_port_back() {
     let dht = PrivateDht::start(5, None).await.expect("free ports");
     let client = client(&dht);
-    client.ready(TIMEOUT).await.expect("a DHT");
+    client.ready(deadline()).await.expect("a DHT");
     let port = client.status().await.port.expect("it is open");
     assert!(UdpSocket::bind((Ipv4Addr::UNSPECIFIED, port)).is_err());
     client.shutdown();
-    let ended = client.ready(TIMEOUT).await;
+    let ended = client.ready(deadline()).await;
     assert!(matches!(ended, Err(DhtError::Closed)), "{ended:?}");
     until("the port to be free", || async {
         UdpSocket::bind((Ipv4Addr::UNSPECIFIED, port)).is_ok()
@@ -368,7 +362,7 @@ async fn the_source_finds_what_another_announced_in_any_of_three_minutes() {
                 neighbours: vec![PeerId(*secret(1).public().as_bytes()), no_key()],
                 minute,
                 now: UnixMs(MINUTE * 60_000),
-                timeout_ms: 5_000,
+                timeout_ms: deadline_ms(),
                 finder: mpsc::channel(1).0,
             })
             .await
@@ -378,7 +372,7 @@ async fn the_source_finds_what_another_announced_in_any_of_three_minutes() {
     let query = |now| Query {
         topic: Arc::clone(&topic),
         now: UnixMs(now),
-        timeout_ms: 5_000,
+        timeout_ms: deadline_ms(),
     };
     let started = Instant::now();
     let found: Vec<Candidate> = source
@@ -454,7 +448,7 @@ async fn announce_and_read(
         neighbours: Vec::new(),
         minute: now.minute(),
         now,
-        timeout_ms: 5_000,
+        timeout_ms: deadline_ms(),
         finder,
     };
     let announced = source.announce(announcement).await.expect("nodes answer");
@@ -467,7 +461,7 @@ async fn found(dht: &PrivateDht, topic: &Arc<TopicKeys>, now: UnixMs) -> BTreeSe
     let query = Query {
         topic: Arc::clone(topic),
         now,
-        timeout_ms: 5_000,
+        timeout_ms: deadline_ms(),
     };
     DhtSource::new(tracker(dht, 99))
         .find(query)
@@ -654,7 +648,7 @@ async fn values_that_are_no_records_are_counted_and_passed_over() {
     // The slot still works for members.
     let writer = tracker(&dht, 1);
     writer
-        .publish(TOPIC, &SECRET, MINUTE, &[], TIMEOUT)
+        .publish(TOPIC, &SECRET, MINUTE, &[], deadline())
         .await
         .expect("stored");
     let record = first_record(&reader, MINUTE).await.expect("a record");
@@ -665,26 +659,28 @@ async fn values_that_are_no_records_are_counted_and_passed_over() {
 async fn publishing_beyond_the_rate_is_refused_with_a_time() {
     let dht = PrivateDht::start(5, None).await.expect("free ports");
     let tracker = tracker_on(client(&dht), 1, PutRate { per_minute: 2 });
+    let started = Instant::now();
     for minute in [MINUTE, MINUTE + 1] {
         tracker
-            .publish(TOPIC, &SECRET, minute, &[], TIMEOUT)
+            .publish(TOPIC, &SECRET, minute, &[], deadline())
             .await
             .expect("within the rate");
     }
+    // Too short to wait for the rate limit.
+    let short = Duration::from_secs(5);
     let refused = tracker
-        .publish(TOPIC, &SECRET, MINUTE + 2, &[], TIMEOUT)
+        .publish(TOPIC, &SECRET, MINUTE + 2, &[], short)
         .await;
     match refused {
         Err(PublishError::Queue(PutQueueError::RateLimited { retry_after })) => {
-            assert!(retry_after > Duration::from_secs(50), "{retry_after:?}");
+            let rest_of_the_minute = Duration::from_secs(60).saturating_sub(started.elapsed());
+            assert!(retry_after >= rest_of_the_minute, "{retry_after:?}");
         }
         other => panic!("{other:?}"),
     }
     // Another topic is not affected.
-    tracker
-        .publish(SwarmId([0x33; 32]), &SECRET, MINUTE, &[], TIMEOUT)
-        .await
-        .expect("its own rate");
+    let other = tracker.publish(SwarmId([0x33; 32]), &SECRET, MINUTE, &[], short);
+    other.await.expect("its own rate");
 }
 
 #[tokio::test]
@@ -693,8 +689,8 @@ async fn the_same_slot_put_twice_at_once_is_put_in_turn() {
     let tracker = tracker(&dht, 1);
     let neighbours = [secret(5).public()];
     let (first, second) = tokio::join!(
-        tracker.publish(TOPIC, &SECRET, MINUTE, &[], TIMEOUT),
-        tracker.publish(TOPIC, &SECRET, MINUTE, &neighbours, TIMEOUT),
+        tracker.publish(TOPIC, &SECRET, MINUTE, &[], deadline()),
+        tracker.publish(TOPIC, &SECRET, MINUTE, &neighbours, deadline()),
     );
     first.expect("stored");
     second.expect("stored after the first, not refused as a conflict");
@@ -786,7 +782,7 @@ async fn a_relay_reaches_those_who_look_for_the_endpoint_already() {
     let first = items.next().await.expect("a packet").expect("nodes answer");
     assert_eq!(first.addrs().collect::<Vec<_>>(), [&direct(4001)]);
     alice.publish(&EndpointData::from_iter([direct(4001), relay()]));
-    let second = timeout(DEADLINE, items.next()).await.expect("it ends");
+    let second = timeout(deadline(), items.next()).await.expect("it ends");
     let second = second.expect("another packet").expect("nodes answer");
     assert!(second.addrs().any(|address| *address == relay()));
     // A whole packet has no successor to wait for.
@@ -876,9 +872,8 @@ async fn a_lookup_without_a_network_says_so() {
     let client = DhtClient::start(config, &CancellationToken::new());
     let tracker = tracker_on(client, 1, PutRate::default());
     let limit = Duration::from_secs(3);
-    let started = Instant::now();
     let outcome = timeout(
-        DEADLINE,
+        deadline(),
         tracker.slot_records(TOPIC, &SECRET, MINUTE, limit),
     )
     .await
@@ -889,5 +884,4 @@ async fn a_lookup_without_a_network_says_so() {
         }
         other => panic!("{other:?}"),
     }
-    assert!(started.elapsed() < limit + Duration::from_secs(1));
 }

@@ -57,10 +57,7 @@ impl StopGuard {
                 }
             }
             first.cancel();
-            tokio::select! {
-                _ = signals.next() => {}
-                () = tokio::time::sleep(SHUTDOWN_MAX + MARGIN) => {}
-            }
+            grace_period(signals.next()).await;
             end_now();
         });
         Ok(Self {
@@ -94,6 +91,12 @@ impl StopGuard {
     }
 }
 
+/// Gives an orderly shutdown its time, unless a second signal comes first.
+async fn grace_period(second_signal: impl Future) {
+    // Either way the process exits next.
+    let _ = tokio::time::timeout(SHUTDOWN_MAX + MARGIN, second_signal).await;
+}
+
 fn take(part: &Part) -> Option<CancellationToken> {
     part.lock().unwrap_or_else(PoisonError::into_inner).take()
 }
@@ -102,4 +105,28 @@ fn take(part: &Part) -> Option<CancellationToken> {
 pub fn end_now() -> ! {
     screen::restore();
     std::process::exit(Exit::Interrupted as i32)
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::time::{Instant, sleep};
+
+    use super::*;
+
+    async fn check(second_signal: impl Future, expected: Duration) {
+        let started = Instant::now();
+        grace_period(second_signal).await;
+        assert_eq!(started.elapsed(), expected);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_second_signal_ends_the_grace_period_at_once() {
+        let after = Duration::from_secs(1);
+        check(sleep(after), after).await;
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn without_a_second_signal_the_grace_period_runs_out() {
+        check(std::future::pending::<()>(), Duration::from_millis(5_500)).await;
+    }
 }

@@ -1,17 +1,14 @@
 //! Answers, reactions, deletions and names, between real nodes.
 
-use std::time::Duration;
-
 use kukuri_application::{
     ports::PostState,
+    testing::deadline,
     views::{PostView, TopicEvent},
 };
 use kukuri_domain::{EventId, TopicName};
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_node::{Code, client::ReadQuery};
 use kukuri_tests::node::{NodeOptions, TestNode, eventually, fresh_topic, shutdown_all};
-
-use crate::LIMIT;
 
 /// Waits until a post is seen as it should be.
 async fn seen(
@@ -24,7 +21,7 @@ async fn seen(
         let posts = node.client().posts(topic, vec![id]).await?;
         Ok(posts.into_iter().find(&is_so))
     };
-    eventually(LIMIT, look).await
+    eventually(deadline(), look).await
 }
 
 fn reactions(post: &PostView) -> Vec<(&str, u32)> {
@@ -43,7 +40,7 @@ async fn two_people_answer_react_and_take_back() -> anyhow::Result<()> {
     // One has a name before there is any topic, the other gets it later.
     aya.client().set_profile("Aya", Some("weaver")).await?;
     aya.join(&topic).await?;
-    jonas.join_and_meet(&topic, LIMIT).await?;
+    jonas.join_and_meet(&topic, deadline()).await?;
     let asked = aya.post(&topic, "who brings the plates?").await?.id;
     // The name is another event than the post.
     let at_jonas = seen(&jonas, &topic, asked, |post| post.author.name.is_some()).await?;
@@ -74,7 +71,7 @@ async fn two_people_answer_react_and_take_back() -> anyhow::Result<()> {
         }
         false
     };
-    assert!(tokio::time::timeout(Duration::from_secs(5), told).await?);
+    assert!(tokio::time::timeout(deadline(), told).await?);
 
     // The answer stands in its thread, not in the timeline.
     let thread = aya.client().thread(&topic, asked).await?;

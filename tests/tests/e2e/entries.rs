@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_application::views::EntryView;
+use kukuri_application::{testing::deadline, views::EntryView};
 use kukuri_domain::{EntryKey, EntryValue, TopicName};
 use kukuri_node::client::{EntryQuery, EntryWrite};
 use kukuri_tests::{
@@ -13,7 +13,7 @@ use kukuri_tests::{
 use serde_json::Value;
 
 pub use crate::machines::dht;
-use crate::{LIMIT, machines::node};
+use crate::machines::node;
 
 async fn put(node: &mut Process, topic: &str, value: Option<&str>) -> anyhow::Result<Value> {
     let put = Request::Put {
@@ -29,7 +29,7 @@ async fn all_are_told(nodes: &mut [Process], but: usize, written: &Value) -> any
     for (n, node) in nodes.iter_mut().enumerate().filter(|(n, _)| *n != but) {
         let is_it =
             |line: &Value| line["type"] == "entry" && line["revision"] == written["revision"];
-        let told = node.wait_for(LIMIT, is_it).await;
+        let told = node.wait_for(deadline(), is_it).await;
         let told = told.map_err(|error| error.context(format!("node {n}")))?;
         assert_eq!(told["value"], written["value"]);
         assert_eq!(told["outcome"], written["outcome"]);
@@ -40,7 +40,7 @@ async fn all_are_told(nodes: &mut [Process], but: usize, written: &Value) -> any
 /// The others see each write, the last write counts, and a deletion deletes everywhere.
 async fn they_share_entries(mut nodes: Vec<Process>, topic: &str) -> anyhow::Result<()> {
     for node in &mut nodes {
-        node.wait_for(LIMIT, |line| line["type"] == "peer_joined")
+        node.wait_for(deadline(), |line| line["type"] == "peer_joined")
             .await?;
     }
     let last = nodes.len() - 1;
@@ -211,7 +211,7 @@ async fn writers_who_were_apart_end_with_the_same_entries() -> anyhow::Result<()
         }
         Ok(Some(()))
     };
-    eventually(LIMIT, have_all).await?;
+    eventually(deadline(), have_all).await?;
     let entries = all(&first, &topic).await?;
     assert_eq!(entries, all(&second, &topic).await?);
     // Those that the last round deleted are gone.

@@ -5,7 +5,10 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use kukuri_application::ports::{EventStore as _, StoreTrouble};
+use kukuri_application::{
+    ports::{EventStore as _, StoreTrouble},
+    testing::deadline,
+};
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_node::platform::SystemClock;
 use kukuri_tests::{
@@ -13,10 +16,7 @@ use kukuri_tests::{
     node::{NodeOptions, Profile, TestNode, eventually, fresh_topic, shutdown_all},
 };
 
-use crate::{
-    LIMIT,
-    history::{history, holding, wait_for_all},
-};
+use crate::history::{history, holding, wait_for_all};
 
 const HISTORY: u64 = 10_000;
 
@@ -48,15 +48,15 @@ async fn netns_a_disk_that_fills_up_during_a_sync_stops_it_and_loses_nothing() -
         ..NodeOptions::with_manual(vec![member.spec().await])
     })
     .await?;
-    small.join_and_meet(&topic, LIMIT).await?;
+    small.join_and_meet(&topic, deadline()).await?;
 
     // It says why nothing comes any more.
     let is_stalled = || async { Ok(small.client().topic(&topic).await?.stalled) };
-    let stalled = eventually(LIMIT, is_stalled).await?;
+    let stalled = eventually(deadline(), is_stalled).await?;
     anyhow::ensure!(stalled.reason == StoreTrouble::DiskFull, "{stalled:?}");
     // It may have found room for a few posts meanwhile, and stalls again with the next ones.
     let is_explained = || async { Ok(small.client().explain(&topic).await?.topic.stalled) };
-    eventually(LIMIT, is_explained).await?;
+    eventually(deadline(), is_explained).await?;
 
     // It does not fetch for nothing: once what was under way has come, a few are tried now and
     // then, and no others come.
@@ -72,7 +72,7 @@ async fn netns_a_disk_that_fills_up_during_a_sync_stops_it_and_loses_nothing() -
         let steps: Vec<u64> = refused.windows(2).map(|two| two[1] - two[0]).collect();
         Ok(steps.ends_with(&[TRIED, TRIED]).then_some(()))
     };
-    eventually(LIMIT, trials_only).await?;
+    eventually(deadline(), trials_only).await?;
     let refused = refused.into_inner().expect("nobody panicked");
     println!("{} posts found room; refused: {refused:?}", first.posts);
     anyhow::ensure!(refused.last() < Some(&HISTORY), "{refused:?}");

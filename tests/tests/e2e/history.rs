@@ -1,6 +1,9 @@
 //! A member gets missed posts from any other member, and both know when their sets are the same.
 
-use kukuri_application::ports::{EventStore as _, Origin};
+use kukuri_application::{
+    ports::{EventStore as _, Origin},
+    testing::deadline,
+};
 use kukuri_domain::{EventId, SignedEvent, TopicKeys, TopicName, UnixMs, event::Draft};
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_infra_iroh::testnet::PrivateDht;
@@ -10,8 +13,6 @@ use kukuri_tests::{
     node::{NodeOptions, Profile, TestNode, eventually, fresh_topic, shutdown_all},
     script::unix_ms,
 };
-
-use crate::LIMIT;
 
 /// More than a member is asked for as the newest, and more than fits into one request.
 const HISTORY: u64 = 2_500;
@@ -63,7 +64,7 @@ pub(crate) async fn wait_for_all(
         let posts = node.client().topic(topic).await?.posts;
         Ok((posts >= ids.len() as u64).then_some(()))
     };
-    eventually(LIMIT, has_all).await?;
+    eventually(deadline(), has_all).await?;
     for id in ids {
         anyhow::ensure!(node.holds(topic, id).await?, "{id:?} is missing");
     }
@@ -80,7 +81,7 @@ async fn wait_until_in_step(
         let topic = node.client().topic(topic).await?;
         Ok((topic.complete_with >= Some(members)).then_some(()))
     };
-    eventually(2 * LIMIT, in_step).await
+    eventually(2 * deadline(), in_step).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -91,7 +92,7 @@ async fn a_newcomer_gets_the_whole_history_from_one_member() -> anyhow::Result<(
     let member = start(holding(&topic, &events).await?, &dht).await?;
     member.join(&topic).await?;
     let newcomer = TestNode::start(NodeOptions::on(&dht)).await?;
-    newcomer.join_and_meet(&topic, LIMIT).await?;
+    newcomer.join_and_meet(&topic, deadline()).await?;
     wait_for_all(&newcomer, &topic, &events).await?;
     // The next summary says so to both.
     wait_until_in_step(&newcomer, &topic, 1).await?;
@@ -109,11 +110,11 @@ async fn two_members_with_different_histories_end_with_both() -> anyhow::Result<
     let a = start(holding(&topic, &events[..rest]).await?, &dht).await?;
     a.join(&topic).await?;
     let b = start(holding(&topic, &events[third..]).await?, &dht).await?;
-    b.join_and_meet(&topic, LIMIT).await?;
+    b.join_and_meet(&topic, deadline()).await?;
     wait_for_all(&a, &topic, &events).await?;
     wait_for_all(&b, &topic, &events).await?;
     let live = a.post(&topic, "and now?").await?;
-    b.wait_for_event(&topic, live.id, LIMIT).await?;
+    b.wait_for_event(&topic, live.id, deadline()).await?;
     shutdown_all([a, b]).await
 }
 
@@ -128,9 +129,9 @@ async fn what_was_missed_while_away_comes_through_the_first_member_that_is_met()
         start(holding(&topic, &events[..300]).await?, &dht).await?,
     ];
     members[0].join(&topic).await?;
-    members[1].join_and_meet(&topic, LIMIT).await?;
+    members[1].join_and_meet(&topic, deadline()).await?;
     let back = start(holding(&topic, &events[..150]).await?, &dht).await?;
-    back.join_and_meet(&topic, LIMIT).await?;
+    back.join_and_meet(&topic, deadline()).await?;
     for node in members.iter().chain([&back]) {
         wait_for_all(node, &topic, &events).await?;
     }
@@ -150,13 +151,13 @@ async fn members_with_different_ceilings_agree_on_what_both_keep_and_rest() -> a
         ..NodeOptions::on(&dht)
     })
     .await?;
-    small.join_and_meet(&topic, LIMIT).await?;
+    small.join_and_meet(&topic, deadline()).await?;
     let kept = || async {
         let topic = small.client().topic(&topic).await?;
         let fits = topic.stored_bytes <= 600_000 && topic.complete_since.is_some();
         Ok(fits.then_some(topic.complete_since).flatten())
     };
-    eventually(LIMIT, kept).await?;
+    eventually(deadline(), kept).await?;
     wait_until_in_step(&member, &topic, 1).await?;
     wait_until_in_step(&small, &topic, 1).await?;
 
@@ -172,7 +173,7 @@ async fn members_with_different_ceilings_agree_on_what_both_keep_and_rest() -> a
             .any(|one| one.last > seen)
             .then_some(()))
     };
-    eventually(3 * LIMIT, seen_again).await?;
+    eventually(2 * deadline(), seen_again).await?;
     let after = small.client().topic(&topic).await?;
     anyhow::ensure!(
         after.counters.outdated == before.counters.outdated,
@@ -185,6 +186,6 @@ async fn members_with_different_ceilings_agree_on_what_both_keep_and_rest() -> a
         anyhow::ensure!(small.holds(&topic, event.id()).await? == is_kept);
     }
     let live = small.post(&topic, "and now?").await?;
-    member.wait_for_event(&topic, live.id, LIMIT).await?;
+    member.wait_for_event(&topic, live.id, deadline()).await?;
     shutdown_all([member, small]).await
 }

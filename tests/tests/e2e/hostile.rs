@@ -1,7 +1,10 @@
 //! A peer that lies: what it sends is counted, never stored, shown or remembered, and nobody
 //! else is hurt.
 
-use kukuri_application::ports::{Identity as _, SecretBytes};
+use kukuri_application::{
+    ports::{Identity as _, SecretBytes},
+    testing::deadline,
+};
 use kukuri_domain::{
     EventId, SignedEvent, TopicKeys, TopicName, UnixMs,
     event::Draft,
@@ -13,8 +16,6 @@ use kukuri_tests::{
     raw::{RawPeer, STOCK_MESSAGE_BYTES_MAX},
     script::unix_ms,
 };
-
-use crate::LIMIT;
 
 /// How often each forgery is sent.
 const TIMES: u64 = 3;
@@ -35,7 +36,7 @@ impl Scene {
         victim.join(&topic).await?;
         let manual = NodeOptions::with_manual(vec![victim.spec().await]);
         let friend = TestNode::start(manual).await?;
-        friend.join_and_meet(&topic, LIMIT).await?;
+        friend.join_and_meet(&topic, deadline()).await?;
         let liar = RawPeer::start(message_bytes_max).await?;
         let keys = TopicKeys::public(topic.clone());
         Ok(Self {
@@ -51,7 +52,8 @@ impl Scene {
     async fn check_alive(&self) -> anyhow::Result<()> {
         for (from, to) in [(&self.friend, &self.victim), (&self.victim, &self.friend)] {
             let posted = from.post(&self.topic, "still here").await?;
-            to.wait_for_event(&self.topic, posted.id, LIMIT).await?;
+            to.wait_for_event(&self.topic, posted.id, deadline())
+                .await?;
         }
         Ok(())
     }
@@ -119,7 +121,7 @@ async fn forged_events_are_never_stored_shown_or_remembered() -> anyhow::Result<
             expected += 1;
             let counted = scene
                 .victim
-                .wait_for_counters(&scene.topic, LIMIT, |c| c.forged >= expected);
+                .wait_for_counters(&scene.topic, deadline(), |c| c.forged >= expected);
             let counted = counted.await?;
             assert_eq!(counted.forged, expected, "{what}, time {time}");
             assert_eq!(
@@ -142,7 +144,7 @@ async fn forged_events_are_never_stored_shown_or_remembered() -> anyhow::Result<
         .await?;
     scene
         .victim
-        .wait_for_event(&scene.topic, true_event.id(), LIMIT)
+        .wait_for_event(&scene.topic, true_event.id(), deadline())
         .await?;
     scene.end().await
 }
@@ -165,11 +167,11 @@ async fn forged_history_is_refused_too() -> anyhow::Result<()> {
     let forged = forgeries.len() as u64;
     scene
         .victim
-        .wait_for_counters(&scene.topic, LIMIT, |c| c.forged >= forged)
+        .wait_for_counters(&scene.topic, deadline(), |c| c.forged >= forged)
         .await?;
     scene
         .victim
-        .wait_for_event(&scene.topic, honest.id(), LIMIT)
+        .wait_for_event(&scene.topic, honest.id(), deadline())
         .await?;
     let ids: Vec<EventId> = forgeries.iter().map(|(_, forgery)| forgery.id).collect();
     scene.check_absent(&ids).await?;
@@ -192,7 +194,7 @@ async fn what_the_topic_does_not_take_is_refused_and_counted() -> anyhow::Result
         let least = number as u64 + 1;
         scene
             .victim
-            .wait_for_counters(&scene.topic, LIMIT, |c| c.refused >= least)
+            .wait_for_counters(&scene.topic, deadline(), |c| c.refused >= least)
             .await?;
     }
     scene.check_absent(&[elsewhere.id(), tomorrow.id()]).await?;
@@ -202,13 +204,13 @@ async fn what_the_topic_does_not_take_is_refused_and_counted() -> anyhow::Result
     liar.send(other_version).await?;
     scene
         .victim
-        .wait_for_counters(&scene.topic, LIMIT, |c| c.other_version >= 1)
+        .wait_for_counters(&scene.topic, deadline(), |c| c.other_version >= 1)
         .await?;
 
     liar.send(&b"what a stock program says"[..]).await?;
     scene
         .victim
-        .wait_for_counters(&scene.topic, LIMIT, |c| c.foreign >= 1)
+        .wait_for_counters(&scene.topic, deadline(), |c| c.foreign >= 1)
         .await?;
 
     let [k0, k1] = GOSSIP_MAGIC;
@@ -216,7 +218,7 @@ async fn what_the_topic_does_not_take_is_refused_and_counted() -> anyhow::Result
         .await?;
     scene
         .victim
-        .wait_for_counters(&scene.topic, LIMIT, |c| c.malformed >= 1)
+        .wait_for_counters(&scene.topic, deadline(), |c| c.malformed >= 1)
         .await?;
 
     scene.check_alive().await?;
@@ -271,11 +273,11 @@ async fn a_hundred_thousand_tags_and_an_oversized_event_do_no_harm() -> anyhow::
     topic.send(lying).await?;
     scene
         .victim
-        .wait_for_counters(&scene.topic, LIMIT, |c| c.malformed > malformed)
+        .wait_for_counters(&scene.topic, deadline(), |c| c.malformed > malformed)
         .await?;
     scene
         .victim
-        .wait_for_event(&scene.topic, honest.id(), LIMIT)
+        .wait_for_event(&scene.topic, honest.id(), deadline())
         .await?;
     scene.check_alive().await?;
     // A node asks a new neighbour for its events some time after the join, so this comes last.

@@ -5,7 +5,10 @@
 
 use std::time::Duration;
 
-use kukuri_application::ports::{Identity as _, SecretBytes};
+use kukuri_application::{
+    ports::{Identity as _, SecretBytes},
+    testing::deadline,
+};
 use kukuri_domain::{UnixMs, event::Draft, wire::GossipFrame};
 use kukuri_infra_keyring::LocalIdentity;
 use kukuri_tests::{
@@ -17,8 +20,10 @@ use kukuri_tests::{
 };
 use serde_json::Value;
 
-/// How long the stock driver may take; half a minute is not rare.
-const STOCK_LIMIT: Duration = Duration::from_secs(120);
+/// The stock driver often pauses for half a minute, so it gets the deadline twice.
+fn stock_deadline() -> Duration {
+    2 * deadline()
+}
 
 /// The node of ours, the stock one, and what keeps them running.
 struct Pair {
@@ -79,11 +84,11 @@ impl Pair {
     async fn wait_until_neighbours(&mut self) -> anyhow::Result<()> {
         let (ours, stock) = (self.ours.peer().to_owned(), self.stock.peer().to_owned());
         let is_stock = |line: &Value| line["type"] == "peer_joined" && line["peer"] == stock;
-        if let Err(error) = self.ours.wait_for(STOCK_LIMIT, is_stock).await {
+        if let Err(error) = self.ours.wait_for(stock_deadline(), is_stock).await {
             return Err(error.context(self.ours.story(&self.topic).await?));
         }
         let is_ours = |line: &Value| line["type"] == "neighbour_up" && line["peer"] == ours;
-        self.stock.wait_for(STOCK_LIMIT, is_ours).await?;
+        self.stock.wait_for(stock_deadline(), is_ours).await?;
         Ok(())
     }
 
@@ -103,7 +108,7 @@ impl Pair {
             let frame = bytes.and_then(|bytes| GossipFrame::decode(&bytes).ok());
             matches!(frame, Some(GossipFrame::Event(wire)) if wire.id.to_string() == id)
         };
-        self.stock.wait_for(STOCK_LIMIT, carries_it).await?;
+        self.stock.wait_for(stock_deadline(), carries_it).await?;
 
         let author = LocalIdentity::from_secret(&SecretBytes::new([9; 32]))?;
         let draft = Draft::post(&topic.parse()?, "by way of a stock node", UnixMs(unix_ms()));
@@ -116,7 +121,7 @@ impl Pair {
             .await?;
         let sent = event.id().to_string();
         let is_it = |line: &Value| line["type"] == "post" && line["id"] == sent;
-        self.ours.wait_for(STOCK_LIMIT, is_it).await?;
+        self.ours.wait_for(stock_deadline(), is_it).await?;
 
         self.stock
             .ask(&stock::Request::Send {
@@ -125,7 +130,7 @@ impl Pair {
             .await?;
         let counters = script::Request::Counters { topic };
         let is_counted = |counted: &Value| counted["foreign"].as_u64() >= Some(1);
-        let counted = self.ours.ask_until(STOCK_LIMIT, &counters, is_counted);
+        let counted = self.ours.ask_until(stock_deadline(), &counters, is_counted);
         counted.await.map(drop)
     }
 

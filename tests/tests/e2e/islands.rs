@@ -2,16 +2,14 @@
 
 use std::time::Duration;
 
+use kukuri_application::testing::deadline;
 use kukuri_infra_iroh::testnet::{PrivateDht, port_for_later};
 use kukuri_tests::node::{
     NodeOptions, TestNode, dht_config, eventually, fresh_topic, shutdown_all,
 };
 
-use crate::LIMIT;
-
-/// One rendezvous tick of a small topic (a minute) and a fifth, twice, is the worst case; the
-/// figure for ten nodes is 120 s.
-const HEALED: Duration = Duration::from_secs(120);
+/// Two rendezvous ticks of a small topic: the longest that the nodes wait by design.
+const TWO_TICKS: Duration = Duration::from_secs(120);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn two_islands_heal_once_they_share_a_dht() -> anyhow::Result<()> {
@@ -33,11 +31,13 @@ async fn two_islands_heal_once_they_share_a_dht() -> anyhow::Result<()> {
             ..NodeOptions::default()
         };
         let second = TestNode::start(options).await?;
-        second.join_and_meet(&topic, LIMIT).await?;
+        second.join_and_meet(&topic, deadline()).await?;
         islands.push([first, second]);
     }
     let apart = islands[0][0].post(&topic, "who is there").await?.id;
-    islands[0][1].wait_for_event(&topic, apart, LIMIT).await?;
+    islands[0][1]
+        .wait_for_event(&topic, apart, deadline())
+        .await?;
     assert!(
         !islands[1][0].holds(&topic, apart).await?,
         "the islands are not apart"
@@ -45,18 +45,15 @@ async fn two_islands_heal_once_they_share_a_dht() -> anyhow::Result<()> {
 
     let _dht = PrivateDht::start(10, Some(port)).await?;
 
-    eventually(HEALED, || async {
-        let posted = islands[0][1].post(&topic, "and now").await?.id;
-        let heard = eventually(Duration::from_secs(1), || async {
-            let mut all = true;
-            for node in islands.iter().flatten() {
-                all &= node.holds(&topic, posted).await?;
-            }
-            Ok(all.then_some(()))
-        });
-        // A node that did not hear this post may hear the next one.
-        Ok(heard.await.ok())
-    })
-    .await?;
+    let has_healed = || async {
+        let peers = islands[0][0].client().peers(&topic).await?.len();
+        let more = islands[0][1].client().peers(&topic).await?.len();
+        Ok((peers + more > 2).then_some(()))
+    };
+    eventually(TWO_TICKS + deadline(), has_healed).await?;
+    let posted = islands[0][1].post(&topic, "and now").await?.id;
+    for node in islands.iter().flatten() {
+        node.wait_for_event(&topic, posted, deadline()).await?;
+    }
     shutdown_all(islands.into_iter().flatten()).await
 }

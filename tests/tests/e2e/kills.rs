@@ -2,7 +2,10 @@
 
 use std::{path::Path, sync::Arc, time::Duration};
 
-use kukuri_application::ports::{EventStore as _, Origin};
+use kukuri_application::{
+    ports::{EventStore as _, Origin},
+    testing::deadline,
+};
 use kukuri_domain::{
     EventId, SignedEvent, TopicKeys, TopicName, UnixMs, limits::EVENT_FUTURE_MS_MAX,
 };
@@ -17,7 +20,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 use tokio::time::sleep;
 
-use crate::{LIMIT, history::history};
+use crate::history::history;
 
 /// Kills of each pair, in turn of either side; two pairs run at once.
 const KILLS: u64 = 25;
@@ -128,7 +131,7 @@ async fn a_pair_survives(seed: u64) -> anyhow::Result<()> {
         posted.push(id.parse::<EventId>()?);
         // It comes with the first of what is fetched: the newest.
         let has_come = |line: &Value| line["type"] == "post" && line["id"] == id;
-        victim.process().wait_for(LIMIT, has_come).await?;
+        victim.process().wait_for(deadline(), has_come).await?;
         // The kill comes in the middle of the sync.
         sleep(Duration::from_millis(rng.random_range(0..120))).await;
         victim.process = None;
@@ -142,7 +145,7 @@ async fn a_pair_survives(seed: u64) -> anyhow::Result<()> {
     let has_all = |posts: &Value| posts.as_u64() >= Some(all);
     for member in &mut members {
         let process = member.process();
-        if let Err(error) = process.ask_until(2 * LIMIT, &posts, has_all).await {
+        if let Err(error) = process.ask_until(2 * deadline(), &posts, has_all).await {
             let story = process.story(topic.as_str()).await?;
             let what = format!("the last sync did not bring {all} posts\n{story}");
             return Err(error.context(what));

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use kukuri_application::testing::deadline;
 use kukuri_tests::{
     netns::{self, Lan},
     node::fresh_topic,
@@ -10,7 +11,7 @@ use kukuri_tests::{
 use serde_json::Value;
 
 use crate::{
-    LIMIT,
+    half_deadline,
     machines::{dht, node},
 };
 
@@ -33,8 +34,8 @@ async fn netns_a_member_is_found_by_mdns_alone() -> anyhow::Result<()> {
     let mut second = node(&lan.machines[1], &args).await?;
 
     let (one, other) = tokio::join!(
-        first.wait_for(LIMIT, is_joined),
-        second.wait_for(LIMIT, is_joined)
+        first.wait_for(deadline(), is_joined),
+        second.wait_for(deadline(), is_joined)
     );
 
     assert_eq!(one?["peer"], second.peer());
@@ -62,7 +63,7 @@ async fn netns_a_member_is_found_by_mdns_alone() -> anyhow::Result<()> {
     };
     let posted = first.ask(&post).await?;
     second
-        .wait_for(LIMIT, |line| {
+        .wait_for(deadline(), |line| {
             line["type"] == "post" && line["id"] == posted["id"]
         })
         .await?;
@@ -89,8 +90,8 @@ async fn netns_a_node_whose_clock_is_a_day_off_is_told_to_check_it() -> anyhow::
         story.as_str().is_some_and(|story| story.contains(told))
     };
     let explain = Request::Explain { topic };
-    right.ask_until(LIMIT, &explain, is_told).await?;
-    wrong.ask_until(LIMIT, &explain, is_told).await?;
+    right.ask_until(deadline(), &explain, is_told).await?;
+    wrong.ask_until(deadline(), &explain, is_told).await?;
     right.stop().await?;
     wrong.stop().await
 }
@@ -107,8 +108,8 @@ async fn netns_two_nodes_on_one_machine_find_each_other_by_mdns() -> anyhow::Res
     };
     let mut first = node(&machine, &args).await?;
     let mut second = node(&machine, &args).await?;
-    first.wait_for(LIMIT, is_joined).await?;
-    second.wait_for(LIMIT, is_joined).await?;
+    first.wait_for(deadline(), is_joined).await?;
+    second.wait_for(deadline(), is_joined).await?;
     first.stop().await?;
     second.stop().await
 }
@@ -116,8 +117,6 @@ async fn netns_two_nodes_on_one_machine_find_each_other_by_mdns() -> anyhow::Res
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs root and network namespaces: cargo xtask test netns"]
 async fn netns_a_node_without_a_network_joins_once_it_has_one() -> anyhow::Result<()> {
-    /// What it may take from the moment on which route and names are there.
-    const TARGET: Duration = Duration::from_secs(10);
     let lan = Lan::new(2)?;
     let host = lan.address(0);
     let _dht = dht(&lan, 0).await?;
@@ -137,7 +136,7 @@ async fn netns_a_node_without_a_network_joins_once_it_has_one() -> anyhow::Resul
     lan.connect(1)?;
     lan.machines[1].set_hosts(&[(host, "bootstrap.lab")])?;
 
-    if let Err(error) = late.wait_for(TARGET, is_joined).await {
+    if let Err(error) = late.wait_for(half_deadline(), is_joined).await {
         return Err(error.context(late.story(&topic).await?));
     }
     late.stop().await?;

@@ -8,10 +8,13 @@ use std::{collections::BTreeSet, sync::Arc};
 use anyhow::Context as _;
 use bytes::Bytes;
 use futures_util::{StreamExt as _, future::join_all};
-use kukuri_application::ports::{
-    Announcement, Clock as _, DialReport, GroupError, GroupLog, GroupQuestion, GroupSecretName,
-    NetworkError, NetworkEvent, PeerSource as _, Query, StoredGroup, SyncRequest, TopicBook as _,
-    TopicNetwork as _,
+use kukuri_application::{
+    ports::{
+        Announcement, Clock as _, DialReport, GroupError, GroupLog, GroupQuestion, GroupSecretName,
+        NetworkError, NetworkEvent, PeerSource as _, Query, StoredGroup, SyncRequest,
+        TopicBook as _, TopicNetwork as _,
+    },
+    testing::deadline,
 };
 use kukuri_domain::{
     EventId, PeerId, TopicName, UnixMs,
@@ -31,7 +34,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use crate::{LIMIT, private::member_at};
+use crate::private::member_at;
 
 const TOPIC: &str = "family";
 
@@ -118,7 +121,7 @@ impl Changed {
         is_so: impl FnMut(&Heard) -> bool,
     ) -> anyhow::Result<()> {
         let mut heard = self.heard.clone();
-        timeout(LIMIT, heard.wait_for(is_so))
+        timeout(deadline(), heard.wait_for(is_so))
             .await
             .context(what.to_owned())??;
         Ok(())
@@ -252,7 +255,7 @@ async fn who_was_removed_learns_nothing_more() -> anyhow::Result<()> {
     let first = later[0];
     removed.check_sync_is_refused(&owner, first).await;
     removed.replay().await?;
-    stays.wait_for_event(&topic, first, LIMIT).await?;
+    stays.wait_for_event(&topic, first, deadline()).await?;
     later.push(stays.post(&topic, "an answer").await?.id);
     removed.check_sync_is_refused(&stays, first).await;
     let (new, new_keys) = epoch_of(&stored(&owner).await?)?;
@@ -281,7 +284,7 @@ async fn who_was_removed_learns_nothing_more() -> anyhow::Result<()> {
     let shows = async |keys: &EpochKeys, peer: PeerId| {
         let look =
             || async { Ok(Some(found(&source, keys).await).filter(|all| all.contains(&peer))) };
-        eventually(LIMIT, look).await
+        eventually(deadline(), look).await
     };
     let in_new = shows(&new_keys, newcomer.peer_id())
         .await
@@ -289,7 +292,9 @@ async fn who_was_removed_learns_nothing_more() -> anyhow::Result<()> {
     assert!(!in_new.contains(&removed.node.peer_id()));
     let look =
         || async { Ok(Some(found(&source, &removed.keys).await).filter(|all| !all.is_empty())) };
-    let in_old = eventually(LIMIT, look).await.context("the old slots")?;
+    let in_old = eventually(deadline(), look)
+        .await
+        .context("the old slots")?;
     assert!(!in_old.contains(&newcomer.peer_id()));
     stop.cancel();
     newcomer.shutdown().await?;
@@ -316,7 +321,7 @@ async fn who_was_removed_learns_nothing_more() -> anyhow::Result<()> {
             let posts = member.client().topic(&topic).await?.posts;
             Ok((posts == 1 + LATER as u64).then_some(()))
         };
-        eventually(LIMIT, has_all)
+        eventually(deadline(), has_all)
             .await
             .context("the members talk")?;
         assert_eq!(member.client().members(&topic).await?.members.len(), 3);
@@ -340,7 +345,7 @@ async fn the_present_secret_without_a_place_fetches_nothing() -> anyhow::Result<
     let stranger = Changed::start(NodeOptions::default(), keys).await?;
     let keys_fit =
         || async { Ok((stranger.dial(&owner).await? != DialReport::NotAMember).then_some(())) };
-    eventually(LIMIT, keys_fit).await?;
+    eventually(deadline(), keys_fit).await?;
     stranger.check_sync_is_refused(&owner, post).await;
     shutdown_all([owner, stranger.node]).await
 }

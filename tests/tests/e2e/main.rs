@@ -3,6 +3,7 @@
 //! Owns one test binary, because linking is what takes long. Must never reach the internet.
 
 mod conversation;
+mod deletion;
 mod desktop;
 mod desktop_burst;
 mod desktop_faults;
@@ -37,3 +38,9 @@ use std::time::Duration;
 
 /// Far more than anything takes, for a machine that builds something else meanwhile.
 const LIMIT: Duration = Duration::from_secs(30);
+
+/// The deadline of tests in which a node must not wait for its next rendezvous tick or the next
+/// minute's slot. Unless it is scaled, it is shorter than both.
+fn half_deadline() -> Duration {
+    kukuri_application::testing::deadline() / 2
+}

@@ -1,11 +1,9 @@
 //! Posts that were written while nobody was there, and what is known of who holds them.
 
-use kukuri_application::ports::PostState;
+use kukuri_application::{ports::PostState, testing::deadline};
 use kukuri_domain::{EventId, TopicName};
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_tests::node::{NodeOptions, TestNode, eventually, fresh_topic, shutdown_all};
-
-use crate::LIMIT;
 
 async fn state(node: &TestNode, topic: &TopicName, id: EventId) -> anyhow::Result<PostState> {
     let posts = node.posts(topic).await?;
@@ -21,7 +19,7 @@ async fn wait_for_state(
     expected: PostState,
 ) -> anyhow::Result<()> {
     let is_so = || async { Ok((state(node, topic, id).await? == expected).then_some(())) };
-    let reached = eventually(LIMIT, is_so).await;
+    let reached = eventually(deadline(), is_so).await;
     let now = state(node, topic, id).await?;
     reached.map_err(|error| error.context(format!("it is {now:?}, not {expected:?}")))
 }
@@ -56,7 +54,7 @@ async fn what_was_posted_alone_goes_out_after_a_restart() -> anyhow::Result<()> 
 
     let other = TestNode::start(NodeOptions::on(&dht)).await?;
     other.join(&topic).await?;
-    other.wait_for_event(&topic, posted.id, LIMIT).await?;
+    other.wait_for_event(&topic, posted.id, deadline()).await?;
     wait_for_state(&again, &topic, posted.id, reached(1, 1)).await?;
     shutdown_all([again, other]).await
 }
@@ -75,13 +73,13 @@ async fn more_posts_than_are_sent_at_once_all_arrive_in_the_end() -> anyhow::Res
     let other = TestNode::start(NodeOptions::on(&dht)).await?;
     other.join(&topic).await?;
     let has_all = || async { Ok((other.ids(&topic).await?.len() == POSTS).then_some(())) };
-    eventually(LIMIT, has_all).await?;
+    eventually(deadline(), has_all).await?;
     let all_are_held = || async {
         let posts = alone.posts(&topic).await?;
         let are_held = posts.iter().all(|post| post.state == reached(1, 1));
         Ok(are_held.then_some(()))
     };
-    eventually(LIMIT, all_are_held).await?;
+    eventually(deadline(), all_are_held).await?;
     shutdown_all([alone, other]).await
 }
 
@@ -94,8 +92,8 @@ async fn who_holds_a_post_is_remembered_and_counted_once() -> anyhow::Result<()>
         TestNode::start(NodeOptions::on(&dht))
     )?;
     author.join(&topic).await?;
-    reader.join_and_meet(&topic, LIMIT).await?;
-    author.wait_for_neighbours(&topic, 1, LIMIT).await?;
+    reader.join_and_meet(&topic, deadline()).await?;
+    author.wait_for_neighbours(&topic, 1, deadline()).await?;
     let posted = author.post(&topic, "hold this").await?;
     assert_eq!(posted.state, reached(1, 0));
     wait_for_state(&author, &topic, posted.id, reached(1, 1)).await?;
@@ -104,21 +102,21 @@ async fn who_holds_a_post_is_remembered_and_counted_once() -> anyhow::Result<()>
     let author = restart(author, &dht).await?;
     author.join(&topic).await?;
     assert_eq!(state(&author, &topic, posted.id).await?, reached(1, 1));
-    author.wait_for_neighbours(&topic, 1, LIMIT).await?;
+    author.wait_for_neighbours(&topic, 1, deadline()).await?;
 
     // A member that had it from somebody else while the author was away is a second one.
     let profile = author.profile();
     author.shutdown().await?;
     let late = TestNode::start(NodeOptions::on(&dht)).await?;
     late.join(&topic).await?;
-    late.wait_for_event(&topic, posted.id, LIMIT).await?;
+    late.wait_for_event(&topic, posted.id, deadline()).await?;
     let author = TestNode::start(NodeOptions {
         profile: Some(profile),
         ..NodeOptions::on(&dht)
     })
     .await?;
     author.join(&topic).await?;
-    author.wait_for_neighbours(&topic, 2, LIMIT).await?;
+    author.wait_for_neighbours(&topic, 2, deadline()).await?;
     wait_for_state(&author, &topic, posted.id, reached(1, 2)).await?;
     // Another post changes nothing about it: nobody is counted twice.
     let thanks = author.post(&topic, "thank you").await?;

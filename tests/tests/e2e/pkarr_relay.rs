@@ -2,14 +2,15 @@
 
 use std::{net::SocketAddr, sync::Arc};
 
-use kukuri_application::ports::{NetworkEvent, TopicNetwork as _};
+use kukuri_application::{
+    ports::{NetworkEvent, TopicNetwork as _},
+    testing::deadline,
+};
 use kukuri_domain::TopicKeys;
 use kukuri_infra_iroh::{Network, NetworkConfig, NetworkMode, dht::PublishedAddresses};
 use kukuri_node::platform::SystemClock;
 use kukuri_pkarr_relay::{Config, Relay};
 use tokio::time::{sleep, timeout};
-
-use crate::LIMIT;
 
 async fn node(relay: &str, secret: u8, published: PublishedAddresses) -> Network {
     let config = NetworkConfig {
@@ -36,7 +37,7 @@ async fn a_member_is_reached_by_its_id_through_our_pkarr_relay() {
     let url = format!("http://{}", relay.address());
 
     let alice = node(&url, 0xa1, PublishedAddresses::Direct).await;
-    let published = timeout(LIMIT, async {
+    let published = timeout(deadline(), async {
         while relay.kept().0 == 0 {
             sleep(std::time::Duration::from_millis(20)).await;
         }
@@ -48,7 +49,7 @@ async fn a_member_is_reached_by_its_id_through_our_pkarr_relay() {
     let mut at_alice = alice.join(keys.clone()).await.expect("open");
     let dialled = bob.dial(keys.swarm, alice.local_peer(), Vec::new(), true);
     dialled.await.expect("the relay knows where");
-    let met = timeout(LIMIT, async {
+    let met = timeout(deadline(), async {
         while let Some(event) = at_alice.events.recv().await {
             if matches!(event, NetworkEvent::NeighborUp { peer, .. } if peer == bob.local_peer()) {
                 return;

@@ -3,7 +3,10 @@
 
 use std::{net::UdpSocket, time::Duration};
 
-use kukuri_application::views::{LogWhat, Role};
+use kukuri_application::{
+    testing::deadline,
+    views::{LogWhat, Role},
+};
 use kukuri_domain::TopicName;
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_tests::{
@@ -13,7 +16,7 @@ use kukuri_tests::{
     tickets::{Says, enter, hears, post},
 };
 
-use crate::{LIMIT, entries::dht};
+use crate::entries::dht;
 
 const TOPIC: &str = "family";
 
@@ -29,9 +32,9 @@ async fn they_meet(machines: [&Namespace; 2], args: NodeArgs, ticket: Says) -> a
     };
     let mut founder = node(machines[0], &args).await?;
     let mut newcomer = node(machines[1], &args).await?;
-    enter(&mut founder, &mut newcomer, TOPIC, ticket, LIMIT).await?;
+    enter(&mut founder, &mut newcomer, TOPIC, ticket, deadline()).await?;
     let thanks = post(&mut newcomer, TOPIC, "thank you").await?;
-    hears(&mut founder, &thanks, LIMIT).await?;
+    hears(&mut founder, &thanks, deadline()).await?;
     founder.stop().await?;
     newcomer.stop().await
 }
@@ -81,7 +84,7 @@ pub(crate) async fn member_at(options: NodeOptions, ticket: &str) -> anyhow::Res
         let view = node.client().topic(&topic).await?;
         Ok((view.complete_with > Some(0)).then_some(()))
     };
-    eventually(LIMIT, is_complete).await?;
+    eventually(deadline(), is_complete).await?;
     Ok(node)
 }
 
@@ -110,7 +113,7 @@ async fn who_comes_back_after_many_epochs_goes_on() -> anyhow::Result<()> {
         let view = member.client().topic(&topic).await?;
         Ok((view.complete_with > Some(0)).then_some(()))
     };
-    eventually(LIMIT, is_complete).await?;
+    eventually(deadline(), is_complete).await?;
     member.shutdown().await?;
 
     for _ in 0..EPOCHS {
@@ -127,21 +130,18 @@ async fn who_comes_back_after_many_epochs_goes_on() -> anyhow::Result<()> {
         let view = back.client().topic(&topic).await?;
         Ok((view.posts == 1).then_some(()))
     };
-    eventually(LIMIT, has_all).await?;
+    eventually(deadline(), has_all).await?;
     back.client().post(&topic, "I am back").await?;
     let hears = || async {
         let view = owner.client().topic(&topic).await?;
         Ok((view.posts == 2).then_some(()))
     };
-    eventually(LIMIT, hears).await?;
+    eventually(deadline(), hears).await?;
     shutdown_all([owner, back]).await
 }
 
-/// How long two halves may take to find each other once they share a DHT: two looks at it.
-const HEALED: Duration = Duration::from_secs(120);
-
-/// How long the members of both halves may then take to agree on one secret.
-const AGREED: Duration = Duration::from_secs(60);
+/// Two halves that share a DHT find each other within two rendezvous ticks.
+const TWO_TICKS: Duration = Duration::from_secs(120);
 
 /// Starts two members. They know each other's address, and find others through the DHT at `bootstrap`.
 async fn half(
@@ -162,7 +162,7 @@ async fn half(
     };
     let first = start(&profiles[0], Vec::new()).await?;
     let second = start(&profiles[1], vec![first.spec().await]).await?;
-    second.wait_for_neighbours(topic, 1, LIMIT).await?;
+    second.wait_for_neighbours(topic, 1, deadline()).await?;
     Ok([first, second])
 }
 
@@ -188,7 +188,7 @@ async fn halves_that_each_removed_somebody_become_one_topic() -> anyhow::Result<
             let has_admin = members.iter().any(|member| member.role == Role::Admin);
             Ok((members.len() == 6 && has_admin).then_some(()))
         };
-        eventually(LIMIT, knows_all).await?;
+        eventually(deadline(), knows_all).await?;
     }
     let profiles: Vec<Profile> = nodes.iter().map(TestNode::profile).collect();
     shutdown_all(nodes).await?;
@@ -216,13 +216,13 @@ async fn halves_that_each_removed_somebody_become_one_topic() -> anyhow::Result<
     };
     for node in [&one, &other] {
         let knows_its_own = || async { Ok((removals(node).await? > 0).then_some(())) };
-        eventually(LIMIT, knows_its_own).await?;
+        eventually(deadline(), knows_its_own).await?;
         assert_eq!(removals(node).await?, 1, "the halves are not apart");
     }
 
     let _dht = PrivateDht::start(10, Some(port)).await?;
     let knows_both = || async { Ok((removals(&one).await? == 2).then_some(())) };
-    eventually(HEALED, knows_both).await?;
+    eventually(TWO_TICKS + deadline(), knows_both).await?;
     // The other two go on without them.
     shutdown_all([owner, admin]).await?;
     let agree = || async {
@@ -236,13 +236,13 @@ async fn halves_that_each_removed_somebody_become_one_topic() -> anyhow::Result<
                 .all(|view| view.neighbours == 1 && view.posts == 2);
         Ok(are_together.then_some(()))
     };
-    eventually(AGREED, agree).await?;
+    eventually(deadline(), agree).await?;
     for node in [&one, &other] {
         let ids = node.ids(&topic).await?;
         assert!(posted.iter().all(|id| ids.contains(id)));
         assert_eq!(node.client().members(&topic).await?.members.len(), 4);
     }
     let again = one.post(&topic, "all together").await?.id;
-    other.wait_for_event(&topic, again, LIMIT).await?;
+    other.wait_for_event(&topic, again, deadline()).await?;
     shutdown_all([one, other]).await
 }

@@ -1,13 +1,16 @@
 //! Members find each other on real libtorrent nodes. The bench (`src/bin/bench/rendezvous.rs`)
 //! measures the same cases; here each only has to succeed, on a busy machine too.
 
+use std::time::Duration;
+
 use anyhow::ensure;
+use kukuri_application::testing::deadline;
 
-/// Half of what it would take if the next minute's slot had to be waited for.
-const LIMIT_S: &str = "30";
+use crate::half_deadline;
 
-async fn finds(case: &str, nodes: &str) -> anyhow::Result<()> {
-    let words = ["rendezvous", "--trials", "2", "--limit-s", LIMIT_S];
+async fn finds(case: &str, nodes: &str, limit: Duration) -> anyhow::Result<()> {
+    let limit_s = limit.as_secs().to_string();
+    let words = ["rendezvous", "--trials", "2", "--limit-s", &limit_s];
     let status = tokio::process::Command::new(env!("CARGO_BIN_EXE_bench"))
         .args(words)
         .args(["--case", case, "--nodes", nodes])
@@ -21,17 +24,17 @@ async fn finds(case: &str, nodes: &str) -> anyhow::Result<()> {
 #[tokio::test]
 #[ignore = "needs root and network namespaces: cargo xtask test netns"]
 async fn netns_a_dead_members_record_hides_nobody() -> anyhow::Result<()> {
-    finds("dead", "8").await
+    finds("dead", "8", half_deadline()).await
 }
 
 #[tokio::test]
 #[ignore = "needs root and network namespaces: cargo xtask test netns"]
 async fn netns_members_whose_clocks_are_apart_find_each_other() -> anyhow::Result<()> {
-    finds("clocks", "8").await
+    finds("clocks", "8", half_deadline()).await
 }
 
 #[tokio::test]
 #[ignore = "needs root and network namespaces: cargo xtask test netns"]
 async fn netns_thirty_who_start_together_spread_their_dials() -> anyhow::Result<()> {
-    finds("crowd", "30").await
+    finds("crowd", "30", deadline()).await
 }

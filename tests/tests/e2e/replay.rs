@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use kukuri_application::views::TopicEvent;
+use kukuri_application::{testing::deadline, views::TopicEvent};
 use kukuri_domain::{
     EventId, SignedEvent, TopicKeys, TopicName,
     limits::{IDS_PER_FRAME_MAX, IDS_PER_REQUEST_MAX},
@@ -17,10 +17,7 @@ use kukuri_tests::{
 };
 use tokio::task::JoinSet;
 
-use crate::{
-    LIMIT,
-    history::{history, holding, wait_for_all},
-};
+use crate::history::{history, holding, wait_for_all};
 
 /// Valid events that the node holds already.
 const HISTORY: u64 = 10_000;
@@ -86,7 +83,7 @@ async fn repeat(
                 .await?;
         }
         let all = before + part.len() as u64;
-        node.wait_for_counters(topic, LIMIT, |c| c.duplicates >= all)
+        node.wait_for_counters(topic, deadline(), |c| c.duplicates >= all)
             .await?;
     }
     Ok(())
@@ -134,9 +131,9 @@ async fn ten_thousand_old_events_are_no_news_whichever_way_they_come_again() -> 
     let mut offered = ids(&events[HISTORY as usize - IDS_PER_REQUEST_MAX + 1..]);
     offered.push(news.id());
     liar.offer(&keys, &member, offered).await?;
-    node.wait_for_event(&topic, news.id(), LIMIT).await?;
+    node.wait_for_event(&topic, news.id(), deadline()).await?;
     let is_told = || async { Ok((!listener.told().is_empty()).then_some(())) };
-    eventually(LIMIT, is_told).await?;
+    eventually(deadline(), is_told).await?;
 
     let after = node.client().topic(&topic).await?;
     assert_eq!(listener.told(), [news.id()], "and nothing else");
@@ -171,7 +168,7 @@ async fn what_comes_both_ways_at_once_is_told_and_counted_once() -> anyhow::Resu
     }
     wait_for_all(&newcomer, &topic, &events).await?;
     let all_told = || async { Ok((listener.told().len() as u64 >= HISTORY).then_some(())) };
-    eventually(LIMIT, all_told).await?;
+    eventually(deadline(), all_told).await?;
 
     let told = listener.told();
     let once: BTreeSet<EventId> = told.iter().copied().collect();

@@ -11,6 +11,7 @@ use std::{
 
 use futures_util::StreamExt as _;
 use iroh_gossip::api::{Event, GossipReceiver};
+use kukuri_application::testing::deadline;
 use kukuri_domain::{TopicKeys, TopicName};
 use kukuri_sim::{Plan, World, world::hops};
 use kukuri_tests::{
@@ -21,7 +22,6 @@ use tokio::{task::JoinSet, time::sleep};
 
 const NODES: usize = 50;
 const POSTS: usize = 100;
-const LIMIT: Duration = Duration::from_secs(60);
 
 /// The nodes rest if they use less than this share of a core for this time.
 const RESTING_CORES: f64 = 0.6;
@@ -124,7 +124,7 @@ async fn real() -> anyhow::Result<Seen> {
         nodes.push(node);
     }
     for node in &nodes {
-        node.wait_for_neighbours(&topic, 2, LIMIT).await?;
+        node.wait_for_neighbours(&topic, 2, deadline()).await?;
     }
 
     until_at_rest().await?;
@@ -144,7 +144,7 @@ async fn real() -> anyhow::Result<Seen> {
     let pause = post_all(&nodes, &topic).await?;
     let mut delays_us = Vec::new();
     for node in &nodes {
-        eventually(LIMIT, || async {
+        eventually(deadline(), || async {
             let held = node.ids(&topic).await?.len();
             Ok((held == POSTS).then_some(()))
         })
@@ -222,5 +222,5 @@ async fn until_at_rest() -> anyhow::Result<()> {
         let used = cpu_seconds(std::process::id())? - before;
         Ok((used < SAMPLE.as_secs_f64() * RESTING_CORES).then_some(()))
     };
-    eventually(LIMIT, is_at_rest).await
+    eventually(deadline(), is_at_rest).await
 }

@@ -1,7 +1,7 @@
 //! Each path of discovery dead or hung, alone and all but one: a node still joins by what is left,
 //! and `explain` says what is wrong with the others.
 
-use std::{sync::Arc, time::Duration};
+use std::sync::Arc;
 
 use async_trait::async_trait;
 use futures_util::{StreamExt as _, stream};
@@ -12,6 +12,7 @@ use kukuri_application::{
         SourceError, TopicBook as _,
     },
     reasons::Reason,
+    testing::deadline,
     views::ExplainView,
 };
 use kukuri_domain::{
@@ -24,8 +25,6 @@ use kukuri_node::platform::SystemClock;
 use kukuri_tests::node::{
     NodeOptions, Profile, TestNode, dht_config, eventually, fresh_topic, shutdown_all,
 };
-
-use crate::LIMIT;
 
 /// Every source that can be had on loopback; mDNS is a stand-in that hears nobody.
 const SOURCES: [SourceKind; 5] = [
@@ -95,7 +94,7 @@ impl Place {
         let member = TestNode::start(NodeOptions::on(&dht)).await?;
         let topic = fresh_topic();
         member.join(&topic).await?;
-        member.wait_until_announced(&topic, LIMIT).await?;
+        member.wait_until_announced(&topic, deadline()).await?;
         Ok(Self { dht, member, topic })
     }
 
@@ -163,7 +162,7 @@ fn is_named(told: &str, kind: SourceKind, fault: Fault) -> bool {
 async fn check(place: &Place, broken: &[SourceKind], fault: Fault) -> anyhow::Result<()> {
     let what = format!("{broken:?} {fault:?}");
     let joiner = place.joiner(broken, fault).await?;
-    let took = joiner.join_and_meet(&place.topic, LIMIT).await?;
+    let took = joiner.join_and_meet(&place.topic, deadline()).await?;
     let peers = joiner.client().peers(&place.topic).await?;
     println!("{what}: joined by {:?} in {took:?}", peers[0].found_by);
     assert_eq!(peers[0].id, place.member.peer_id(), "{what}");
@@ -178,7 +177,7 @@ async fn check(place: &Place, broken: &[SourceKind], fault: Fault) -> anyhow::Re
             let unneeded = *kind == SourceKind::Bootstrap && told.contains("not needed");
             Ok((unneeded || is_named(&told, *kind, fault)).then_some(()))
         };
-        if let Err(error) = eventually(Duration::from_secs(10), is_told).await {
+        if let Err(error) = eventually(deadline(), is_told).await {
             let story = joiner.story(&place.topic).await;
             return Err(error.context(format!("{what}: {kind:?} is not explained\n{story}")));
         }
@@ -220,9 +219,9 @@ async fn a_restarted_node_finds_its_last_neighbour_without_any_other_source() ->
     )?;
     let topic = fresh_topic();
     member.join(&topic).await?;
-    before.join_and_meet(&topic, LIMIT).await?;
+    before.join_and_meet(&topic, deadline()).await?;
     let id = TopicKeys::public(topic.clone()).id;
-    eventually(LIMIT, || async {
+    eventually(deadline(), || async {
         let known = before.database.known_peers(id, 10).await?;
         Ok(known
             .iter()
@@ -241,7 +240,7 @@ async fn a_restarted_node_finds_its_last_neighbour_without_any_other_source() ->
     let after = TestNode::start(options).await?;
 
     assert_eq!(after.peer_id(), peer, "the same keys");
-    after.join_and_meet(&topic, LIMIT).await?;
+    after.join_and_meet(&topic, deadline()).await?;
     let peers = after.client().peers(&topic).await?;
     assert_eq!(
         peers[0].found_by,

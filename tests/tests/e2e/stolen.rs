@@ -1,12 +1,15 @@
 //! Devices of a private topic in the wrong hands, with all that is on them: who they belong to comes
 //! back, and the thief stays out. And one device that runs twice.
 
-use kukuri_application::views::{Role, Standing};
+use kukuri_application::{
+    testing::deadline,
+    views::{Role, Standing},
+};
 use kukuri_domain::TopicName;
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_tests::node::{NodeOptions, Profile, TestNode, eventually, shutdown_all};
 
-use crate::{LIMIT, private::member_at};
+use crate::private::member_at;
 
 const TOPIC: &str = "family";
 
@@ -22,7 +25,7 @@ fn at(dht: &PrivateDht, profile: Profile) -> NodeOptions {
 
 async fn waits_for_posts(node: &TestNode, topic: &TopicName, posts: u64) -> anyhow::Result<()> {
     let has_all = || async { Ok((node.client().topic(topic).await?.posts == posts).then_some(())) };
-    eventually(LIMIT, has_all).await
+    eventually(deadline(), has_all).await
 }
 
 async fn waits_until_out(node: &TestNode, topic: &TopicName) -> anyhow::Result<()> {
@@ -30,7 +33,7 @@ async fn waits_until_out(node: &TestNode, topic: &TopicName) -> anyhow::Result<(
         let standing = node.client().topic(topic).await?.standing;
         Ok((standing == Some(Standing::Out)).then_some(()))
     };
-    eventually(LIMIT, is_out).await
+    eventually(deadline(), is_out).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -59,7 +62,7 @@ async fn a_stolen_first_device_stays_out_while_its_owner_comes_back() -> anyhow:
         let standing = thief.client().topic(&topic).await?.standing;
         Ok((standing == Some(Standing::InviteWithdrawn)).then_some(()))
     };
-    eventually(LIMIT, is_refused).await?;
+    eventually(deadline(), is_refused).await?;
 
     for number in 0..LATER {
         let writer = if number % 2 == 0 { &admin } else { &back };

@@ -7,7 +7,10 @@ use std::{
     time::{Duration, Instant},
 };
 
-use kukuri_application::views::{Arrival, TopicEvent};
+use kukuri_application::{
+    testing::deadline,
+    views::{Arrival, TopicEvent},
+};
 use kukuri_domain::{EventId, TopicKeys, TopicName, peer::PeerSpec, wire::WireEvent};
 use kukuri_tests::{
     node::{NodeOptions, TestNode, eventually, fresh_topic, next_where, shutdown_all},
@@ -17,8 +20,6 @@ use tokio::{
     task::JoinSet,
     time::{sleep, timeout},
 };
-
-use crate::LIMIT;
 
 /// As many as make a member stop looking for others.
 const SWALLOWERS: usize = 3;
@@ -112,9 +113,10 @@ async fn a_deaf_member_is_healed(claim: Claim) -> anyhow::Result<()> {
         let (speaker, deaf) = (speaker.spec().await, deaf.spec().await);
         swallowers.push(Swallower::between(&keys, &speaker, &deaf).await?);
     }
-    deaf.wait_for_neighbours(&topic, SWALLOWERS, LIMIT).await?;
+    deaf.wait_for_neighbours(&topic, SWALLOWERS, deadline())
+        .await?;
     speaker
-        .wait_for_neighbours(&topic, SWALLOWERS, LIMIT)
+        .wait_for_neighbours(&topic, SWALLOWERS, deadline())
         .await?;
     // Met before; with neighbours enough nobody is dialled for that.
     deaf.remember(&topic, &speaker.spec().await).await?;
@@ -140,7 +142,7 @@ async fn a_deaf_member_is_healed(claim: Claim) -> anyhow::Result<()> {
             }
         }
     };
-    let healed = timeout(HEALED, healing).await;
+    let healed = timeout(HEALED + deadline(), healing).await;
     let counters = deaf.counters(&topic).await?;
     let story = deaf.story(&topic).await;
     anyhow::ensure!(healed.is_ok(), "still deaf; {counters:?}\n{story}");
@@ -164,7 +166,7 @@ async fn a_deaf_member_is_healed(claim: Claim) -> anyhow::Result<()> {
         let posts = deaf.client().topic(&topic).await?.posts;
         Ok((posts == posted.len() as u64).then_some(()))
     };
-    eventually(LIMIT, all).await?;
+    eventually(deadline(), all).await?;
     for swallower in swallowers {
         swallower.peer.shutdown().await;
     }

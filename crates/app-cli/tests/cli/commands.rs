@@ -2,11 +2,12 @@
 
 use std::{collections::HashSet, time::Instant};
 
+use kukuri_application::testing::deadline;
 use serde_json::Value;
 
 use crate::{
     entries::peer_of,
-    program::{Home, PATIENCE, Running, Said, run, through_shell},
+    program::{Home, Running, Said, run, through_shell},
 };
 
 /// A profile whose commands go through a node, or find none.
@@ -332,12 +333,9 @@ fn what_was_read_is_no_longer_unread() {
         node: Some(taro),
     };
     taro.json(&["topic", "join", "lobby"]);
-    let deadline = std::time::Instant::now() + crate::program::PATIENCE;
+    let end = std::time::Instant::now() + deadline();
     while taro.json(&["topic", "show", "lobby"])["unread"] != 1 {
-        assert!(
-            std::time::Instant::now() < deadline,
-            "the post did not come"
-        );
+        assert!(std::time::Instant::now() < end, "the post did not come");
     }
     taro.json(&["read", "lobby"]);
     assert_eq!(taro.json(&["topic", "show", "lobby"])["unread"], 0);
@@ -377,9 +375,9 @@ fn a_node_waits_for_a_command_that_uses_the_profile_for_a_moment() {
     scene.json(&["topic", "join", "lobby"]);
     let home = &scene.home;
     let post = Running::start(&mut home.kukuri(&["post", "lobby", "hello", "--wait", "60"]));
-    let deadline = Instant::now() + PATIENCE;
+    let end = Instant::now() + deadline();
     while scene.json(&["status"])["pid"].is_null() {
-        assert!(Instant::now() < deadline, "the command has no node");
+        assert!(Instant::now() < end, "the command has no node");
     }
     let with_errors = "exec \"$0\" \"$@\" 2>&1";
     let mut node = Running::start(&mut through_shell(&home.kukuri(&["up"]), with_errors));

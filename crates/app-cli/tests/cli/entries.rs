@@ -6,6 +6,7 @@ use std::{
     process::{Command, Output},
 };
 
+use kukuri_application::testing::deadline;
 use kukuri_domain::{EntryKey, EntryValue, Hlc, event::Draft};
 use serde_json::{Value, json};
 
@@ -298,9 +299,9 @@ fn what_is_deleted_or_over_is_not_there() {
 }
 
 fn wait_until(is_so: impl Fn() -> bool) {
-    let deadline = std::time::Instant::now() + crate::program::PATIENCE;
+    let end = std::time::Instant::now() + deadline();
     while !is_so() {
-        assert!(std::time::Instant::now() < deadline, "it never was so");
+        assert!(std::time::Instant::now() < end, "it never was so");
     }
 }
 

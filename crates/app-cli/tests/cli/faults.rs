@@ -12,27 +12,17 @@ use std::{
     time::{Duration, Instant},
 };
 
+use kukuri_application::testing::deadline;
 use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::program::{Home, PATIENCE, Running, Said, check_integrity, run};
+use crate::program::{Home, Running, Said, check_integrity, run, up};
 
 /// Processes that post at the same time.
 const CLIENTS: usize = 4;
 
 /// Posts that were acknowledged when the node is killed, at least.
 const ACKNOWLEDGED_MIN: usize = 24;
-
-/// How much longer a start may take that finds what a killed node left behind: less than the time
-/// that a command waits for a profile in use.
-const LEFT_BEHIND_COST_MAX: Duration = Duration::from_secs(4);
-
-fn up(home: &Home) -> (Running, Duration) {
-    let started = Instant::now();
-    let mut node = Running::start(&mut home.kukuri(&["up"]));
-    node.wait_for("Ctrl-C stops the node");
-    (node, started.elapsed())
-}
 
 /// Posts one after the other until the node is gone; every text whose command ended with 0 is
 /// noted.
@@ -54,7 +44,7 @@ fn post_until_the_end(home: &Home, client: usize, is_over: &AtomicBool, done: &M
 fn a_node_that_is_killed_loses_nothing_that_it_acknowledged() {
     let home = Home::new();
     run(&mut home.kukuri(&["topic", "join", "lobby"]), "").check(0, &[]);
-    let (node, _) = up(&home);
+    let node = up(&home);
     let is_over = AtomicBool::new(false);
     let done = Mutex::new(Vec::new());
     std::thread::scope(|scope| {
@@ -62,8 +52,8 @@ fn a_node_that_is_killed_loses_nothing_that_it_acknowledged() {
             let (home, is_over, done) = (&home, &is_over, &done);
             scope.spawn(move || post_until_the_end(home, client, is_over, done));
         }
-        let deadline = Instant::now() + PATIENCE;
-        while done.lock().expect("no panic").len() < ACKNOWLEDGED_MIN && Instant::now() < deadline {
+        let end = Instant::now() + deadline();
+        while done.lock().expect("no panic").len() < ACKNOWLEDGED_MIN && Instant::now() < end {
             std::thread::sleep(Duration::from_millis(2));
         }
         // What is under way is the last; a client that comes too late posts by itself.
@@ -76,7 +66,7 @@ fn a_node_that_is_killed_loses_nothing_that_it_acknowledged() {
     assert!(acknowledged.len() >= ACKNOWLEDGED_MIN, "{acknowledged:?}");
     check_integrity(&home.path());
 
-    let (node, _) = up(&home);
+    let node = up(&home);
     let said = run(
         &mut home.kukuri(&["--json", "read", "lobby", "--limit", "1000"]),
         "",
@@ -101,20 +91,19 @@ fn a_node_that_is_killed_loses_nothing_that_it_acknowledged() {
 fn what_a_killed_node_leaves_behind_holds_up_nobody() {
     let home = Home::new();
     run(&mut home.kukuri(&["topic", "join", "lobby"]), "").check(0, &[]);
-    let (node, first_start) = up(&home);
+    let node = up(&home);
     node.signal(Signal::KILL);
     node.end();
     for left in ["control.sock", "lock"] {
         assert!(home.path().join(left).exists(), "{left} is left behind");
     }
-    let (node, next_start) = up(&home);
-    assert!(
-        next_start < first_start + LEFT_BEHIND_COST_MAX,
-        "{next_start:?} instead of {first_start:?}"
-    );
+    let node = up(&home);
     run(&mut home.kukuri(&["post", "lobby", "again"]), "").check(0, &[]);
     node.signal(Signal::INT);
-    node.end().check(0, &[]);
+    let said = node.end();
+    said.check(0, &[]);
+    // A node that waits for the profile's lock says so.
+    assert!(!said.err.contains("waiting for"), "{said:#?}");
 }
 
 #[test]
@@ -206,14 +195,14 @@ fn netns_without_names_the_node_runs_and_explain_says_so() {
     let mut node = Running::start(&mut without_names(&command));
     node.wait_for("Ctrl-C stops the node");
     run(&mut home.kukuri(&["post", "lobby", "hello"]), "").check(0, &[]);
-    let deadline = Instant::now() + PATIENCE;
+    let end = Instant::now() + deadline();
     loop {
         let said = run(&mut home.kukuri(&["explain", "lobby"]), "");
         said.check(0, &[]);
         if said.out.contains("failed to resolve dht.example:6881") {
             break;
         }
-        assert!(Instant::now() < deadline, "{said:#?}");
+        assert!(Instant::now() < end, "{said:#?}");
     }
     node.signal(Signal::INT);
     node.end().check(0, &[]);

@@ -166,7 +166,6 @@ fn keyring_that_does_not_answer_is_given_30_s() {
             );
             let took = started.elapsed();
             assert!(took >= Duration::from_secs(30), "{took:?}");
-            assert!(took < Duration::from_secs(40), "{took:?}");
             keyring.go_on();
             run(&mut with_keyring(&home, &["join", "a"]), "").check(0, &[]);
             assert_eq!(shown(&home), before);

@@ -7,11 +7,12 @@ use std::{
     time::Instant,
 };
 
+use kukuri_application::testing::deadline;
 use kukuri_infra_iroh::testnet::PrivateDht;
 
 use crate::{
     commands::Scene,
-    program::{Home, PATIENCE, Running, until},
+    program::{Home, Running, until},
 };
 
 /// The arguments of a node that serves metrics.
@@ -132,13 +133,13 @@ fn a_node_tells_a_monitoring_system_what_it_does() {
     scene.json(&["topic", "join", "a\"b"]);
     scene.json(&["post", "a\"b", "hello"]);
     let posts = "kukuri_topic_posts{topic=\"a\\\"b\",visibility=\"public\"} 1";
-    let deadline = Instant::now() + PATIENCE;
+    let end = Instant::now() + deadline();
     let figures = loop {
         let figures = get("/metrics");
         if figures.contains(posts) {
             break figures;
         }
-        assert!(Instant::now() < deadline, "{figures}");
+        assert!(Instant::now() < end, "{figures}");
     };
     assert!(figures.starts_with("HTTP/1.1 200"), "{figures}");
     let stored = "kukuri_events_total{topic=\"a\\\"b\",visibility=\"public\",outcome=\"stored\"}";

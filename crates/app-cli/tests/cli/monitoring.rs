@@ -9,12 +9,13 @@ use std::{
     time::Instant,
 };
 
+use kukuri_application::testing::deadline;
 use serde_json::Value;
 
 use crate::{
     entries::peer_of,
     metrics::{figures_of, node},
-    program::{PATIENCE, Running, Said, run},
+    program::{Running, Said, run},
 };
 
 fn deployed(path: &str) -> PathBuf {
@@ -82,7 +83,7 @@ impl Prometheus {
     /// Waits until it has data for a query.
     #[track_caller]
     fn assert_answers(&self, query: &str) {
-        let deadline = Instant::now() + PATIENCE;
+        let end = Instant::now() + deadline();
         loop {
             let said = self.answer(query);
             if said.code == Some(0) && !said.out.trim().is_empty() {
@@ -90,7 +91,7 @@ impl Prometheus {
             }
             let is_wrong = said.err.contains("bad_data");
             assert!(
-                !is_wrong && Instant::now() < deadline,
+                !is_wrong && Instant::now() < end,
                 "{query} has no answer: {said:#?}"
             );
         }
@@ -125,9 +126,9 @@ fn prometheus_has_an_answer_to_each_query_of_the_dashboard() {
     for scene in [&aoi, &taro] {
         scene.json(&["topic", "join", "lobby"]);
     }
-    let deadline = Instant::now() + PATIENCE;
+    let end = Instant::now() + deadline();
     while taro.json(&["topic", "show", "lobby"])["neighbours"] != 1 {
-        assert!(Instant::now() < deadline, "they did not meet");
+        assert!(Instant::now() < end, "they did not meet");
     }
     // Only a post that arrives while both are connected has a time of delivery.
     aoi.json(&["post", "lobby", "hello"]);

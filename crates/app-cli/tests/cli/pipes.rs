@@ -3,13 +3,13 @@
 use std::{
     fs,
     path::Path,
-    process::{Child, Command, Stdio},
-    time::{Duration, Instant},
+    process::{Child, Command, ExitStatus, Stdio},
 };
 
+use kukuri_application::testing::eventually_blocking;
 use kukuri_infra_iroh::testnet::PrivateDht;
 
-use crate::program::{Home, PATIENCE, Running, run};
+use crate::program::{Home, Running, run};
 
 #[test]
 fn lines_are_stored_and_shown_as_history_the_next_time() {
@@ -103,14 +103,15 @@ fn a_signal_stops_it_cleanly_with_130() {
         let mut running = Running::start(&mut home.kukuri(&["join", "lobby"]));
         running.type_text("hello\n");
         running.wait_for("hello");
-        let started = Instant::now();
+        // Only an orderly shutdown clears this mark; the forced one exits with 130, too.
+        let is_marked_running = || {
+            let note = fs::read_to_string(home.path().join("lock")).expect("a lock file");
+            note.lines().any(|line| line == "running")
+        };
+        assert!(is_marked_running());
         running.signal(signal);
         running.end().check(130, &[]);
-        assert!(
-            started.elapsed() < Duration::from_secs(5),
-            "{:?}",
-            started.elapsed()
-        );
+        assert!(!is_marked_running(), "the shutdown was forced");
         let said = run(&mut home.kukuri(&["join", "lobby"]), "");
         assert!(said.out.contains("hello"), "{said:#?}");
     }
@@ -154,75 +155,82 @@ async fn strangers_find_each_other_by_the_name_alone_and_what_is_posted_arrives(
 
 /// A program that hangs: nobody reads what it prints, and its pipe is full.
 #[cfg(unix)]
-fn hanging(home: &Home) -> Child {
-    use std::{io::Write as _, sync::mpsc};
-    let mut command = home.kukuri(&["join", "lobby"]);
-    let mut child = command
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .expect("it starts");
-    let mut input = child.stdin.take().expect("piped");
-    let (sender, written) = mpsc::sync_channel(0);
-    std::thread::spawn(move || {
-        let line = format!("{}\n", "x".repeat(4_000));
-        while input.write_all(line.as_bytes()).is_ok() && sender.send(()).is_ok() {}
-    });
-    // Both pipes hold 64 KiB; when no more lines are taken for a while, it hangs.
-    written.recv_timeout(PATIENCE).expect("the first line");
-    while written.recv_timeout(Duration::from_secs(2)).is_ok() {}
-    assert!(child.try_wait().expect("a child").is_none(), "it runs");
-    child
+struct Hanging {
+    child: Child,
+    _unread: std::io::PipeReader,
 }
 
 #[cfg(unix)]
-fn ends_within(mut child: Child, most: Duration) {
-    let started = Instant::now();
-    let code = loop {
-        match child.try_wait().expect("a child") {
-            Some(status) => break status.code(),
-            None if started.elapsed() > PATIENCE => {
-                child.kill().expect("killed");
-                panic!("it did not end");
-            }
-            None => std::thread::sleep(Duration::from_millis(10)),
-        }
-    };
-    assert_eq!(code, Some(130));
-    assert!(started.elapsed() <= most, "{:?}", started.elapsed());
+impl Hanging {
+    fn start(home: &Home) -> Self {
+        use std::io::Write as _;
+
+        use rustix::event::{PollFd, PollFlags, Timespec, poll};
+
+        let (unread, output) = std::io::pipe().expect("a pipe");
+        let mut child = home
+            .kukuri(&["join", "lobby"])
+            .stdin(Stdio::piped())
+            .stdout(output.try_clone().expect("a second handle"))
+            .spawn()
+            .expect("it starts");
+        let mut input = child.stdin.take().expect("piped");
+        std::thread::spawn(move || {
+            let line = format!("{}\n", "x".repeat(4_000));
+            while input.write_all(line.as_bytes()).is_ok() {}
+        });
+        let mut hanging = Self {
+            child,
+            _unread: unread,
+        };
+        eventually_blocking("a full pipe", || {
+            let mut pipe = [PollFd::new(&output, PollFlags::OUT)];
+            let writable = poll(&mut pipe, Some(&Timespec::default())).expect("polled");
+            (writable == 0).then_some(())
+        });
+        assert_eq!(hanging.status(), None, "it runs");
+        hanging
+    }
+
+    fn interrupt(&self) {
+        let pid = rustix::process::Pid::from_child(&self.child);
+        rustix::process::kill_process(pid, rustix::process::Signal::INT).expect("it runs");
+    }
+
+    fn status(&mut self) -> Option<ExitStatus> {
+        self.child.try_wait().expect("a child")
+    }
 }
 
 #[cfg(unix)]
-fn interrupt(child: &Child) {
-    let pid = i32::try_from(child.id()).expect("a process id");
-    let pid = rustix::process::Pid::from_raw(pid).expect("a process id");
-    rustix::process::kill_process(pid, rustix::process::Signal::INT).expect("it runs");
+impl Drop for Hanging {
+    fn drop(&mut self) {
+        // It has exited already unless the test failed.
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
 }
 
+/// The tests of `kukuri_terminal::stopping` show that a second signal cuts the grace period short.
 #[test]
 #[cfg(unix)]
-fn what_hangs_is_ended_by_a_second_signal_at_once() {
+fn what_hangs_exits_with_130_under_repeated_signals() {
     let home = Home::new();
-    let mut child = hanging(&home);
-    let started = Instant::now();
-    // Signals of one kind that wait are one, so the second is sent until it was taken.
-    while child.try_wait().expect("a child").is_none() && started.elapsed() < PATIENCE {
-        interrupt(&child);
-        std::thread::sleep(Duration::from_millis(50));
-    }
-    assert!(
-        started.elapsed() < Duration::from_secs(3),
-        "{:?}",
-        started.elapsed()
-    );
-    ends_within(child, Duration::from_secs(1));
+    let mut hanging = Hanging::start(&home);
+    // Pending signals of one kind merge, so the second is repeated until it is taken.
+    let status = eventually_blocking("its exit", || {
+        hanging.interrupt();
+        hanging.status()
+    });
+    assert_eq!(status.code(), Some(130));
 }
 
 #[test]
 #[cfg(unix)]
 fn what_hangs_is_ended_by_one_signal_after_the_time_for_an_orderly_end() {
     let home = Home::new();
-    let child = hanging(&home);
-    interrupt(&child);
-    ends_within(child, Duration::from_secs(7));
+    let mut hanging = Hanging::start(&home);
+    hanging.interrupt();
+    let status = eventually_blocking("its exit", || hanging.status());
+    assert_eq!(status.code(), Some(130));
 }

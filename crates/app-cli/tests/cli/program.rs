@@ -9,7 +9,10 @@ use std::{
     time::{Duration, Instant},
 };
 
-use kukuri_application::ports::EventStore as _;
+use kukuri_application::{
+    ports::EventStore as _,
+    testing::{deadline, eventually_blocking},
+};
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_node::platform::SystemClock;
 use serde_json::Value;
@@ -19,9 +22,6 @@ use crate::key_file;
 
 /// Longest that anything may take here: builds without optimisation on a busy machine are slow.
 pub const PATIENCE: Duration = Duration::from_secs(90);
-
-/// How often a condition is looked at.
-const POLL: Duration = Duration::from_millis(100);
 
 /// A folder for one profile.
 pub struct Home {
@@ -222,9 +222,9 @@ impl Running {
     /// Waits for a line of its output that contains this.
     #[track_caller]
     pub fn wait_for(&mut self, part: &str) -> String {
-        let deadline = Instant::now() + PATIENCE;
+        let end = Instant::now() + deadline();
         loop {
-            let left = deadline.saturating_duration_since(Instant::now());
+            let left = end.saturating_duration_since(Instant::now());
             match self.lines.recv_timeout(left) {
                 Ok(line) => {
                     self.out.push(line.clone());
@@ -269,8 +269,8 @@ impl Running {
     /// Waits for its end.
     #[track_caller]
     pub fn wait(&mut self) -> ExitStatus {
-        let deadline = Instant::now() + PATIENCE;
-        while Instant::now() < deadline {
+        let end = Instant::now() + deadline();
+        while Instant::now() < end {
             if let Some(status) = self.child.try_wait().expect("a child") {
                 return status;
             }
@@ -314,9 +314,5 @@ pub fn up(home: &Home) -> Running {
 /// Waits until something is so.
 #[track_caller]
 pub fn until(what: &str, is_so: impl Fn() -> bool) {
-    let end = Instant::now() + PATIENCE;
-    while !is_so() {
-        assert!(Instant::now() < end, "not in time: {what}");
-        std::thread::sleep(POLL);
-    }
+    eventually_blocking(what, || is_so().then_some(()));
 }

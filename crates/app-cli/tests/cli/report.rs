@@ -5,11 +5,12 @@
 
 use std::{fs, path::Path, time::Instant};
 
+use kukuri_application::testing::deadline;
 use serde_json::Value;
 
 use crate::{
     identity::{NSEC, NSEC_HEX},
-    program::{Home, PATIENCE, Running, run, write_private},
+    program::{Home, Running, run, write_private},
 };
 
 const NAME: &str = "Zwirnhilde Quastel";
@@ -206,9 +207,9 @@ fn a_report_names_nobody_and_nothing() {
     run(&mut of_friend(&["topic", "join", TOPIC]), "").check(0, &[]);
     let mut other = Running::start(&mut of_friend(&["up"]));
     other.wait_for("Ctrl-C stops the node");
-    let deadline = Instant::now() + PATIENCE;
+    let end = Instant::now() + deadline();
     while json(&home, &["peers"])["peers"][0]["name"] != FRIEND {
-        assert!(Instant::now() < deadline, "the friend was not found");
+        assert!(Instant::now() < end, "the friend was not found");
     }
 
     let log = home.path().join(LOG_FILE);

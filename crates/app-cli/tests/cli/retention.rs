@@ -2,7 +2,10 @@
 
 use std::sync::Arc;
 
-use kukuri_application::ports::{EventStore as _, Identity as _, Origin, SecretBytes};
+use kukuri_application::{
+    ports::{EventStore as _, Identity as _, Origin, SecretBytes},
+    testing::deadline,
+};
 use kukuri_domain::{TopicKeys, UnixMs, event::Draft};
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_infra_keyring::LocalIdentity;
@@ -53,7 +56,7 @@ async fn fill(home: &Home) -> String {
     }
     let mut horizon = database.horizon(keys.id).await.expect("readable");
     let moved = horizon.wait_for(|horizon| horizon.0 > now - POSTS * HOUR_MS);
-    let moved = tokio::time::timeout(crate::program::PATIENCE, moved).await;
+    let moved = tokio::time::timeout(deadline(), moved).await;
     moved.expect("in time").expect("open");
     database.close().await.expect("closed");
     // It may have moved again before that.

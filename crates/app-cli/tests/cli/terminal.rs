@@ -9,13 +9,14 @@ use std::{
     time::{Duration, Instant},
 };
 
+use kukuri_application::testing::deadline;
 use rustix::{
     fs::{Mode, OFlags},
     pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt},
     termios::{LocalModes, Winsize, tcgetattr, tcsetwinsize},
 };
 
-use crate::program::{Home, PATIENCE, run};
+use crate::program::{Home, run};
 
 /// With this a program asks where the cursor is.
 const WHERE: &[u8] = b"\x1b[6n";
@@ -97,12 +98,12 @@ impl Terminal {
     /// Waits for this on the screen; what stood before it counts no more, and is returned with it.
     #[track_caller]
     pub fn wait_for(&mut self, part: &str) -> String {
-        let deadline = Instant::now() + PATIENCE;
+        let end = Instant::now() + deadline();
         loop {
             if let Some(at) = self.seen.find(part) {
                 return self.seen.drain(..at + part.len()).collect();
             }
-            let left = deadline.saturating_duration_since(Instant::now());
+            let left = end.saturating_duration_since(Instant::now());
             match self.bytes.recv_timeout(left) {
                 Ok(bytes) => self.seen.push_str(&String::from_utf8_lossy(&bytes)),
                 Err(_) => panic!("{part:?} did not come; on the screen: {:?}", self.seen),
@@ -120,11 +121,11 @@ impl Terminal {
     /// Waits for the end; the terminal must be as it was.
     #[track_caller]
     pub fn end(mut self) -> Option<i32> {
-        let deadline = Instant::now() + PATIENCE;
+        let end = Instant::now() + deadline();
         let status = loop {
             match self.child.try_wait().expect("a child") {
                 Some(status) => break status,
-                None if Instant::now() > deadline => panic!("it did not end: {:?}", self.seen),
+                None if Instant::now() > end => panic!("it did not end: {:?}", self.seen),
                 None => std::thread::sleep(Duration::from_millis(10)),
             }
         };
@@ -400,7 +401,7 @@ fn the_typed_line_stays_whole_while_a_message_comes_in() {
     while !terminal.seen.contains("\r\n") {
         let bytes = terminal
             .bytes
-            .recv_timeout(PATIENCE)
+            .recv_timeout(deadline())
             .expect("the rest of the line");
         terminal.seen.push_str(&String::from_utf8_lossy(&bytes));
     }

@@ -7,12 +7,13 @@ use std::{
     sync::mpsc,
 };
 
+use kukuri_application::testing::deadline;
 use serde_json::{Value, json};
 
 use crate::{
     commands::Scene,
     entries::put,
-    program::{PATIENCE, Running, run, through_shell},
+    program::{Running, run, through_shell},
 };
 
 #[test]
@@ -130,7 +131,7 @@ fn a_slow_reader_still_learns_what_every_key_holds() {
         }
     });
     let next = || {
-        let line = read.recv_timeout(PATIENCE).expect("it goes on");
+        let line = read.recv_timeout(deadline()).expect("it goes on");
         serde_json::from_str::<Value>(&line).expect("JSON")
     };
     let (mut held, mut clocks) = (BTreeMap::new(), BTreeMap::new());

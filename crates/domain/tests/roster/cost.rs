@@ -9,12 +9,6 @@ use crate::topic::{Founded, epoch, founded, invite};
 
 const LONG: usize = 4_096;
 
-/// A release build evaluates a long log in 20 ms. Other builds are slower by far.
-const EVALUATED_IN: Duration = Duration::from_millis(match cfg!(debug_assertions) {
-    true => 600,
-    false => 20,
-});
-
 fn processor_time() -> Duration {
     Duration::try_from(clock_gettime(ClockId::ThreadCPUTime)).expect("it is not negative")
 }
@@ -63,14 +57,15 @@ fn read(statements: &[Statement]) -> Log {
 }
 
 #[test]
-fn a_long_log_costs_little() {
+fn the_cost_of_a_log_grows_with_its_length_and_no_faster() {
     let all = long();
     let log = read(&all);
     assert_eq!(log.statements().count(), LONG);
-    let evaluated = best(|| log.state());
-    assert!(evaluated < EVALUATED_IN, "evaluated in {evaluated:?}");
 
     // Eight times as long takes eight times as long, and not 64 times.
     let (short, long) = (best(|| read(&all[..LONG / 8])), best(|| read(&all)));
     assert!(long < short * 24, "{short:?}, and {long:?} for all");
+    let start = read(&all[..LONG / 8]);
+    let (short, long) = (best(|| start.state()), best(|| log.state()));
+    assert!(long < short * 24, "evaluated in {short:?}, all in {long:?}");
 }

@@ -4,6 +4,7 @@ use std::{sync::Arc, time::Duration};
 
 use kukuri_application::{
     ports::{EventStore as _, Origin},
+    testing::deadline,
     testing::{clock::ManualClock, vault::FakeIdentity},
 };
 use kukuri_domain::{UnixMs, VerifiedEvent, event::Draft};
@@ -51,9 +52,9 @@ async fn what_expired_is_removed_and_does_not_come_back() {
     db.close().await.expect("close");
 
     let db = open_at(home.path(), UnixMs(NOW.0 + 3_600_000)).await;
-    let deadline = Instant::now() + Duration::from_secs(20);
+    let end = Instant::now() + deadline();
     while count(&db).await > 1 {
-        assert!(Instant::now() < deadline, "it was not removed");
+        assert!(Instant::now() < end, "it was not removed");
         sleep(Duration::from_millis(2)).await;
     }
     let again = db.commit(TOPIC, vec![short], Origin::Peer).await;

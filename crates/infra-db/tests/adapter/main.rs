@@ -14,6 +14,7 @@ use std::{ops::Deref, path::Path, sync::Arc, time::Duration};
 
 use kukuri_application::{
     ports::{EventStore as _, SecretBytes, StoreError},
+    testing::deadline,
     testing::{clock::ManualClock, contract},
 };
 use kukuri_domain::{TopicId, UnixMs};
@@ -135,7 +136,7 @@ async fn make(folder: &Path) {
 
 /// Waits until the search index knows every post.
 async fn indexed(db: &Database) {
-    let end = Instant::now() + Duration::from_secs(60);
+    let end = Instant::now() + deadline();
     loop {
         match db.unindexed().await.expect("a number") {
             0 => return,

@@ -9,6 +9,7 @@ use kukuri_application::{
         TopicBook as _,
     },
     testing::contract,
+    testing::{deadline, within},
 };
 use kukuri_domain::{EventId, topic::GroupId};
 use kukuri_infra_db::Database;
@@ -90,9 +91,9 @@ fn reading(home: &Path) -> Connection {
 
 /// Waits until none of the texts is in a file.
 async fn gone(home: &Path, texts: &[Vec<u8>]) {
-    let deadline = Instant::now() + Duration::from_secs(20);
+    let end = Instant::now() + deadline();
     while shown(home, texts).contains(&true) {
-        assert!(Instant::now() < deadline, "{:?}", shown(home, texts));
+        assert!(Instant::now() < end, "{:?}", shown(home, texts));
         sleep(Duration::from_millis(5)).await;
     }
 }
@@ -138,13 +139,14 @@ async fn a_reader_of_an_older_state_holds_up_nobody() {
     let kept = sealed(home.path(), &ids(&change.learned));
     let reader = reading(home.path());
 
-    let names = change.learned.iter().map(|secret| secret.name).collect();
-    let begun = Instant::now();
-    let forgetting = forgetting(change.group, names);
-    db.change_group(forgetting).await.expect("forgotten");
-    db.remember_dht_nodes(Vec::new()).await.expect("noted");
-    let took = begun.elapsed();
-    assert!(took < Duration::from_secs(3), "{took:?}");
+    // A writer that waited out its busy timeout after each of these would need five minutes.
+    within(async {
+        for secret in &change.learned {
+            let forgetting = forgetting(change.group, vec![secret.name]);
+            db.change_group(forgetting).await.expect("forgotten");
+        }
+    })
+    .await;
     assert!(shown(home.path(), &kept).contains(&true));
     reader.execute_batch("COMMIT").expect("it ends");
     gone(home.path(), &kept).await;

@@ -5,6 +5,7 @@ use std::{collections::BTreeSet, time::Duration};
 
 use kukuri_application::{
     ports::{EventStore as _, Identity as _, Origin},
+    testing::deadline,
     testing::{contract, vault::FakeIdentity},
 };
 use kukuri_domain::{AuthorId, UnixMs, VerifiedEvent, event::Draft};
@@ -44,13 +45,13 @@ fn reader() -> AuthorId {
 }
 
 async fn settled(db: &Database) {
-    let deadline = Instant::now() + Duration::from_secs(20);
+    let end = Instant::now() + deadline();
     loop {
         let summary = db.summary(TOPIC, reader()).await.expect("summary");
         if summary.horizon > UnixMs(0) && summary.bytes <= CEILING {
             return;
         }
-        assert!(Instant::now() < deadline, "{summary:?}");
+        assert!(Instant::now() < end, "{summary:?}");
         sleep(Duration::from_millis(2)).await;
     }
 }
@@ -196,14 +197,14 @@ async fn a_removal_that_was_cut_off_goes_on() {
         db.close().await.expect("close");
         let db = open_with(killed.path(), CEILING).await;
         settled(&db).await;
-        let deadline = Instant::now() + Duration::from_secs(20);
+        let end = Instant::now() + deadline();
         let kept = |horizon| posts.iter().filter(|p| p.order().at() >= horizon).count() as u64;
         loop {
             let summary = db.summary(TOPIC, reader()).await.expect("summary");
             if summary.events == kept(summary.horizon) {
                 break;
             }
-            assert!(Instant::now() < deadline, "{summary:?}");
+            assert!(Instant::now() < end, "{summary:?}");
             sleep(Duration::from_millis(2)).await;
         }
         db.check_integrity().await.expect("sound");

@@ -1,10 +1,9 @@
 //! Searches while the index is made, after it was made, and from beside the writer.
 
-use std::time::Duration;
-
 use kukuri_application::{
     ports::{EventStore as _, Found, Origin},
     testing::contract,
+    testing::deadline,
 };
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId, UnixMs, VerifiedEvent, search::SearchQuery,
@@ -97,7 +96,7 @@ async fn the_index_finds_what_the_texts_say_at_every_moment() {
             .expect("commit");
     }
     assert!(db.unindexed().await.expect("a number") > 0);
-    let end = Instant::now() + Duration::from_secs(60);
+    let end = Instant::now() + deadline();
     loop {
         let waiting = db.unindexed().await.expect("a number");
         check(db, &posts).await;

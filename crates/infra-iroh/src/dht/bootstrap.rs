@@ -112,7 +112,6 @@ mod tests {
 
     #[tokio::test]
     async fn literals_need_no_resolver_and_bad_names_are_reported() {
-        let started = Instant::now();
         let resolved = resolve(&[
             "127.0.0.1:6881".to_owned(),
             "no-port-here".to_owned(),
@@ -130,6 +129,5 @@ mod tests {
                 .contains(&"127.0.0.1:25401".parse().expect("a literal"))
         );
         assert!(resolved.error.is_some());
-        assert!(started.elapsed() < RESOLVE_TIMEOUT + Duration::from_secs(1));
     }
 }

@@ -193,11 +193,21 @@ async fn a_refused_device_sees_what_a_stranger_sees() {
             GroupRequest::Key(EventId([3; 32])),
         ];
         for request in requests {
-            for group in [GROUP, OTHER] {
+            let refused_at = async |group, ask_after| {
+                sleep(ask_after).await;
                 let (bytes, took) = seen(&connection, ends, group, request.clone()).await;
                 assert_eq!(bytes[4..], refusal, "{request:?}");
-                let is_in_time = (1_000..1_900).contains(&took.as_millis());
-                assert!(is_in_time, "{request:?} in {group:?}: {took:?}");
+                let is_delayed = took >= Duration::from_secs(1);
+                assert!(is_delayed, "{request:?} in {group:?}: {took:?}");
+                Instant::now()
+            };
+            // If the decision added to either delay, the later question would overtake the earlier.
+            for (earlier, later) in [(GROUP, OTHER), (OTHER, GROUP)] {
+                let (first, second) = tokio::join!(
+                    refused_at(earlier, Duration::ZERO),
+                    refused_at(later, Duration::from_millis(600))
+                );
+                assert!(first < second, "{request:?} in {earlier:?} was overtaken");
             }
         }
     };

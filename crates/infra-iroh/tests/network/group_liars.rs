@@ -1,14 +1,13 @@
 //! Questions about private topics to and from peers that stall, send too much or send garbage.
 
-use std::time::Duration;
-
 use futures_util::future::join_all;
 use iroh::{
     Endpoint,
     endpoint::{Connection, RecvStream, SendStream},
 };
-use kukuri_application::ports::{
-    GroupAnswer, GroupError, GroupLog, GroupQuestion, NetworkError, TopicNetwork as _,
+use kukuri_application::{
+    ports::{GroupAnswer, GroupError, GroupLog, GroupQuestion, NetworkError, TopicNetwork as _},
+    testing::deadline,
 };
 use kukuri_domain::{
     EventId, PeerId,
@@ -21,7 +20,7 @@ use tokio::time::timeout;
 
 use crate::{
     group::{GROUP, ask, serve_all, statement},
-    support::{DEADLINE, addresses, framed, node, raw_addr, raw_id, raw_peer, read_frame},
+    support::{addresses, framed, node, raw_addr, raw_id, raw_peer, read_frame},
 };
 
 /// A stream on which a test speaks by itself.
@@ -47,20 +46,20 @@ impl RawStream {
     }
 
     pub async fn next(&mut self) -> GroupFrame {
-        let frame = timeout(DEADLINE, read_frame(&mut self.recv)).await;
+        let frame = timeout(deadline(), read_frame(&mut self.recv)).await;
         let frame = frame.expect("in time");
         GroupFrame::decode(&frame).expect("a frame")
     }
 
     /// Everything up to the end.
     pub async fn rest(&mut self) -> Vec<u8> {
-        let rest = timeout(DEADLINE, self.recv.read_to_end(1 << 20)).await;
+        let rest = timeout(deadline(), self.recv.read_to_end(1 << 20)).await;
         rest.expect("in time").expect("it ends well")
     }
 
     /// Waits until the other side has given the exchange up.
     async fn given_up(&mut self) {
-        let reset = timeout(DEADLINE, self.recv.received_reset()).await;
+        let reset = timeout(deadline(), self.recv.received_reset()).await;
         let reset = reset.expect("in time").expect("connected");
         assert!(reset.is_some(), "it ended well");
     }
@@ -275,10 +274,7 @@ async fn a_peer_that_says_nothing_is_given_up() {
         connection.closed().await;
     };
     let question = GroupQuestion::Key(EventId([3; 32]));
-    let asking = timeout(
-        Duration::from_secs(15),
-        a.ask_group(GROUP, peer, at, question),
-    );
+    let asking = timeout(deadline(), a.ask_group(GROUP, peer, at, question));
     let answer = tokio::select! {
         answer = asking => answer.expect("in time"),
         () = silence => panic!("the connection is kept"),

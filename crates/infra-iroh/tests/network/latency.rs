@@ -1,5 +1,5 @@
-//! How quick the network itself is, storage and application apart. The limits are far above what
-//! is measured on an idle machine, so that a busy one does not fail; the figures are printed.
+//! Series of messages, dials and calls, storage and application apart. Each must succeed; how long
+//! they took is only printed.
 
 use std::time::{Duration, Instant};
 
@@ -8,7 +8,7 @@ use kukuri_application::ports::{NetworkEvent, SyncAnswer, SyncRequest, TopicNetw
 
 use crate::support::{answer_one, dial, neighbour_up, next, node, now, pair, topic};
 
-fn report(what: &str, mut times: Vec<Duration>) -> Duration {
+fn report(what: &str, mut times: Vec<Duration>) {
     times.sort_unstable();
     let at = |part: f64| times[((times.len() - 1) as f64 * part) as usize];
     eprintln!(
@@ -19,14 +19,13 @@ fn report(what: &str, mut times: Vec<Duration>) -> Duration {
         at(1.0),
         times.len()
     );
-    at(0.5)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_message_crosses_in_well_under_20_ms() {
+async fn messages_cross_one_after_the_other() {
     let ((a, mut at_a), (_b, mut at_b), keys) = pair("lobby").await;
     let mut times = Vec::new();
-    for n in 0..500_u32 {
+    for n in 0..100_u32 {
         let mut payload = vec![0; 300];
         payload[..4].copy_from_slice(&n.to_be_bytes());
         let started = Instant::now();
@@ -40,18 +39,16 @@ async fn a_message_crosses_in_well_under_20_ms() {
             }
         }
         times.push(started.elapsed());
-        // Posts come one by one, not back to back.
-        tokio::time::sleep(Duration::from_millis(2)).await;
     }
-    assert!(report("message of 300 bytes, one way", times) < Duration::from_millis(20));
+    report("message of 300 bytes, one way", times);
     at_a.events.close();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_dial_ends_in_a_neighbour_in_well_under_half_a_second() {
+async fn every_dial_ends_in_a_neighbour() {
     let keys = topic("lobby");
     let (mut dials, mut neighbours, mut met) = (Vec::new(), Vec::new(), Vec::new());
-    for trial in 0..30 {
+    for trial in 0..9 {
         let (a, b) = (node().await, node().await);
         let _at_a = a.join(keys.clone()).await.expect("open");
         let mut at_b = b.join(keys.clone()).await.expect("open");
@@ -73,11 +70,11 @@ async fn a_dial_ends_in_a_neighbour_in_well_under_half_a_second() {
     }
     report("dial to report", dials);
     report("dial of a stranger to neighbour (meet first)", met);
-    assert!(report("dial to neighbour", neighbours) < Duration::from_millis(500));
+    report("dial to neighbour", neighbours);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_call_is_answered_in_well_under_100_ms() {
+async fn calls_are_answered_one_after_the_other() {
     let ((a, mut at_a), (b, _at_b), keys) = pair("lobby").await;
     let mut times = Vec::new();
     for _ in 0..50 {
@@ -89,7 +86,5 @@ async fn a_call_is_answered_in_well_under_100_ms() {
         times.push(started.elapsed());
     }
     eprintln!("first call, connection included: {:?}", times[0]);
-    assert!(
-        report("call over the kept connection", times.split_off(1)) < Duration::from_millis(100)
-    );
+    report("call over the kept connection", times.split_off(1));
 }

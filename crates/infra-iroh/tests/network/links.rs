@@ -1,17 +1,20 @@
 //! Joining, dialling, messages, leaving.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::FutureExt as _;
-use kukuri_application::ports::{DialReport, NetworkError, NetworkEvent, TopicNetwork as _};
+use kukuri_application::{
+    ports::{DialReport, NetworkError, NetworkEvent, TopicNetwork as _},
+    testing::{deadline, within},
+};
 use kukuri_domain::{PeerAddress, PeerId, limits::GOSSIP_PAYLOAD_BYTES_MAX, peer::PathKind};
 use kukuri_infra_iroh::{Network, NetworkConfig};
 use tokio::time::timeout;
 
 use crate::support::{
-    DEADLINE, QUIET, addresses, dial, fresh_secret, message, neighbour_down, neighbour_up, next,
-    node, pair, raw_id, raw_peer, start, topic,
+    addresses, dial, fresh_secret, message, neighbour_down, neighbour_up, next, node, pair, raw_id,
+    raw_peer, start, topic,
 };
 
 #[tokio::test]
@@ -90,8 +93,17 @@ async fn a_dial_before_the_other_joined_is_lost_and_works_when_repeated() {
         let report = dial(&b, &keys, &a).await.expect("reachable");
         assert!(matches!(report, DialReport::Asked { .. }));
     }
-    let quiet = timeout(QUIET, at_b.events.recv()).await;
-    assert!(quiet.is_err(), "nobody is in the topic yet: {quiet:?}");
+    // Nobody is in the topic yet: the first neighbour is one that dials later.
+    let marker = node().await;
+    let _at_marker = marker.join(keys.clone()).await.expect("open");
+    dial(&marker, &keys, &b).await.expect("reachable");
+    let first = next(&mut at_b).await;
+    assert!(
+        matches!(first, NetworkEvent::NeighborUp { peer, .. } if peer == marker.local_peer()),
+        "{first:?}"
+    );
+    marker.shutdown().await;
+    neighbour_down(&mut at_b, &marker).await;
     let mut at_a = a.join(keys.clone()).await.expect("open");
     dial(&b, &keys, &a).await.expect("reachable");
     neighbour_up(&mut at_a, &b).await;
@@ -171,14 +183,11 @@ async fn the_unreachable_fail_in_bounded_time_and_say_why() {
         unknown.to_string().contains("no address is known"),
         "{unknown}"
     );
-    let started = Instant::now();
-    let dead = a
-        .dial(keys.swarm, peer, at, true)
+    let dead = within(a.dial(keys.swarm, peer, at, true))
         .await
         .expect_err("nobody there");
     assert!(matches!(&dead, NetworkError::Unreachable { peer: named, .. } if *named == peer));
-    assert!(dead.to_string().contains("no answer"), "{dead}");
-    assert!(started.elapsed() < Duration::from_secs(12));
+    assert!(dead.to_string().contains("no answer in 10 s"), "{dead}");
     let itself = dial(&a, &keys, &a).await.expect_err("not possible");
     assert!(itself.to_string().contains("it is this node"), "{itself}");
 }
@@ -221,7 +230,7 @@ async fn dropping_the_link_or_leaving_tells_the_neighbours() {
     neighbour_up(&mut at_b, &a).await;
     b.leave(keys.swarm).await.expect("open");
     neighbour_down(&mut at_a, &b).await;
-    let ended = timeout(DEADLINE, async {
+    let ended = timeout(deadline(), async {
         while at_b.events.recv().await.is_some() {}
     })
     .await;
@@ -291,7 +300,7 @@ async fn a_stock_peer_that_does_not_meet_is_dialled_in_a_public_topic() {
         .await
         .expect("reachable");
     assert!(matches!(report, DialReport::Asked { .. }));
-    timeout(DEADLINE, at_stock.joined())
+    timeout(deadline(), at_stock.joined())
         .await
         .expect("in time")
         .expect("open");
@@ -340,17 +349,11 @@ async fn a_taken_port_is_named() {
 }
 
 #[tokio::test]
-async fn shutdown_is_quick_tells_the_neighbours_and_closes_everything() {
+async fn shutdown_tells_the_neighbours_and_closes_everything() {
     let ((a, mut at_a), (b, mut at_b), keys) = pair("lobby").await;
-    let started = Instant::now();
-    b.shutdown().await;
-    assert!(
-        started.elapsed() < Duration::from_millis(2_500),
-        "{:?}",
-        started.elapsed()
-    );
+    within(b.shutdown()).await;
     neighbour_down(&mut at_a, &b).await;
-    let ended = timeout(DEADLINE, async {
+    let ended = timeout(deadline(), async {
         while at_b.events.recv().await.is_some() {}
     })
     .await;
@@ -375,7 +378,7 @@ async fn shutdown_is_quick_tells_the_neighbours_and_closes_everything() {
         }
     };
     assert!(
-        timeout(DEADLINE, freed).await.is_ok(),
+        timeout(deadline(), freed).await.is_ok(),
         "the socket is free again"
     );
 }
@@ -411,7 +414,7 @@ async fn a_dial_to_somebody_who_is_gone_does_not_hold_up_the_shutdown() {
         let (a, peer) = (a.clone(), gone.local_peer());
         async move { a.dial(keys.swarm, peer, vec![address], true).await }
     });
-    let first = timeout(DEADLINE, silent.recv(&mut [0; 2_048])).await;
+    let first = timeout(deadline(), silent.recv(&mut [0; 2_048])).await;
     first.expect("in time").expect("a packet of the handshake");
     a.shutdown().await;
     dialling
@@ -419,7 +422,7 @@ async fn a_dial_to_somebody_who_is_gone_does_not_hold_up_the_shutdown() {
         .expect("no panic")
         .expect_err("nobody is there");
     // It is told when a successor is not refused in its place.
-    let (closed, now) = (timeout(DEADLINE, a.closed()), a.closed().now_or_never());
+    let (closed, now) = (timeout(deadline(), a.closed()), a.closed().now_or_never());
     assert!(now.is_none(), "the handshake cannot have ended yet");
     closed.await.expect("in time");
 }

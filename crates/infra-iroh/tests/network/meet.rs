@@ -1,8 +1,9 @@
 //! Meeting: the topics that two nodes share, and nothing else.
 
-use std::time::{Duration, Instant};
-
-use kukuri_application::ports::{DialReport, NetworkError, TopicNetwork as _};
+use kukuri_application::{
+    ports::{DialReport, NetworkError, TopicNetwork as _},
+    testing::{deadline, within},
+};
 use kukuri_domain::{
     limits::{MEET_FRAME_BYTES_MAX, MEET_TAGS_PAD},
     wire::{MEET_ALPN, MeetFrame},
@@ -10,8 +11,8 @@ use kukuri_domain::{
 use tokio::time::timeout;
 
 use crate::support::{
-    DEADLINE, addresses, framed, neighbour_up, node, node_and_liar, raw_addr, raw_id, raw_peer,
-    read_frame, topic,
+    addresses, framed, neighbour_up, node, node_and_liar, raw_addr, raw_id, raw_peer, read_frame,
+    topic,
 };
 
 #[tokio::test]
@@ -106,7 +107,7 @@ async fn garbage_and_silence_end_only_their_own_meeting() {
         silent.push((connection, send, recv));
     }
     for (connection, _send, _recv) in &silent {
-        let closed = timeout(DEADLINE, connection.closed()).await;
+        let closed = timeout(deadline(), connection.closed()).await;
         assert!(
             closed.is_ok(),
             "the meeting is ended, at the latest by its deadline"
@@ -150,13 +151,13 @@ async fn a_peer_that_lies_or_hangs_is_reported_in_time() {
             .expect("a handshake");
         accepted.closed().await;
     };
-    let started = Instant::now();
-    let (error, _) = tokio::join!(a.dial(keys.swarm, peer, at, false), hangs);
+    let (error, _) = tokio::join!(within(a.dial(keys.swarm, peer, at, false)), hangs);
     assert!(
         matches!(error, Err(NetworkError::Unreachable { .. })),
         "{error:?}"
     );
-    assert!(started.elapsed() < Duration::from_secs(8));
+    let error = error.expect_err("it is unreachable").to_string();
+    assert!(error.contains("no answer in 5 s"), "{error}");
 }
 
 async fn send_frame(send: &mut iroh::endpoint::SendStream, frame: &[u8]) {

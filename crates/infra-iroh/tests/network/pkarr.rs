@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use kukuri_application::ports::TopicNetwork as _;
+use kukuri_application::{ports::TopicNetwork as _, testing::deadline};
 use kukuri_infra_iroh::{Network, NetworkConfig, NetworkMode, dht::PublishedAddresses};
 use tokio::{
     io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader},
@@ -14,7 +14,7 @@ use tokio::{
     time::timeout,
 };
 
-use crate::support::{DEADLINE, addresses, neighbour_up, start, topic};
+use crate::support::{addresses, neighbour_up, start, topic};
 
 type Packets = BTreeMap<String, Vec<u8>>;
 
@@ -51,7 +51,7 @@ impl Relay {
 
     /// Waits until something was put that was not there at the last look.
     async fn put(&mut self) -> Packets {
-        timeout(DEADLINE, self.packets.changed())
+        timeout(deadline(), self.packets.changed())
             .await
             .expect("in time")
             .expect("the relay runs");

@@ -1,6 +1,7 @@
 //! Relays of one's own. A relay server would bring many crates, so this looks at whom a node turns
 //! to, and at no more.
 
+use kukuri_application::testing::deadline;
 use kukuri_infra_iroh::{NetworkConfig, NetworkMode};
 use tokio::{
     io::{AsyncBufReadExt as _, BufReader},
@@ -8,7 +9,7 @@ use tokio::{
     time::timeout,
 };
 
-use crate::support::{DEADLINE, start};
+use crate::support::start;
 
 #[tokio::test]
 async fn a_node_turns_to_the_relay_that_is_named() {
@@ -20,11 +21,11 @@ async fn a_node_turns_to_the_relay_that_is_named() {
         ..NetworkConfig::loopback()
     })
     .await;
-    let asked = timeout(DEADLINE, relay.accept()).await.expect("in time");
+    let asked = timeout(deadline(), relay.accept()).await.expect("in time");
     let (stream, _) = asked.expect("a connection");
     let mut request = String::new();
     let mut stream = BufReader::new(stream);
-    let read = timeout(DEADLINE, stream.read_line(&mut request)).await;
+    let read = timeout(deadline(), stream.read_line(&mut request)).await;
     read.expect("in time").expect("text");
     assert!(request.starts_with("GET /"), "{request}");
 }

@@ -5,27 +5,24 @@ use std::{
         Arc,
         atomic::{AtomicU8, Ordering},
     },
-    time::{Duration, SystemTime, UNIX_EPOCH},
+    time::{SystemTime, UNIX_EPOCH},
 };
 
 use iroh::{
     Endpoint, EndpointAddr,
     endpoint::{PortmapperConfig, QuicTransportConfig, RecvStream, presets},
 };
-use kukuri_application::ports::{
-    Clock, NetworkError, NetworkEvent, SyncAnswer, SyncCall, TopicLink, TopicNetwork as _,
+use kukuri_application::{
+    ports::{
+        Clock, NetworkError, NetworkEvent, SyncAnswer, SyncCall, TopicLink, TopicNetwork as _,
+    },
+    testing::deadline,
 };
 use kukuri_domain::{
     AuthorId, EventId, Now, PeerAddress, PeerId, SignedEvent, TopicKeys, UnixMs, wire::WireEvent,
 };
 use kukuri_infra_iroh::{Network, NetworkConfig};
 use tokio::{io::AsyncReadExt as _, time::timeout};
-
-/// How long a test waits for what must happen.
-pub const DEADLINE: Duration = Duration::from_secs(20);
-
-/// How long a test watches for what must not happen.
-pub const QUIET: Duration = Duration::from_millis(300);
 
 #[derive(Debug)]
 pub struct MachineClock;
@@ -91,7 +88,7 @@ pub async fn dial(
 }
 
 pub async fn next(link: &mut TopicLink) -> NetworkEvent {
-    let event = timeout(DEADLINE, link.events.recv()).await;
+    let event = timeout(deadline(), link.events.recv()).await;
     event
         .expect("something happens in time")
         .expect("the link is open")

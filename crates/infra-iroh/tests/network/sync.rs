@@ -4,7 +4,10 @@ use std::{net::SocketAddr, sync::Arc, time::Duration};
 
 use futures_util::{FutureExt as _, future::select_all};
 use iroh::endpoint::{RecvStream, SendStream};
-use kukuri_application::ports::{NetworkError, SyncAnswer, SyncRequest, TopicNetwork as _};
+use kukuri_application::{
+    ports::{NetworkError, SyncAnswer, SyncRequest, TopicNetwork as _},
+    testing::deadline,
+};
 use kukuri_domain::{
     EventId, PeerAddress, UnixMs,
     limits::{IDS_PER_REQUEST_MAX, RECONCILE_BYTES_MAX, SYNC_FRAME_BYTES_MAX},
@@ -15,9 +18,9 @@ use kukuri_infra_iroh::{Network, NetworkConfig};
 use tokio::{runtime::Runtime, time::timeout};
 
 use crate::support::{
-    DEADLINE, MachineClock, addresses, answer_one, call, dial, event, framed, fresh_secret,
-    neighbour_up, node, node_and_liar, now, pair, raw_addr, raw_id, raw_peer, raw_peer_with_window,
-    read_frame, topic,
+    MachineClock, addresses, answer_one, call, dial, event, framed, fresh_secret, neighbour_up,
+    node, node_and_liar, now, pair, raw_addr, raw_id, raw_peer, raw_peer_with_window, read_frame,
+    topic,
 };
 
 #[tokio::test]
@@ -33,7 +36,7 @@ async fn each_request_is_answered_by_the_member() {
     let (got, asked) = tokio::join!(ask, answer_one(&mut at_a, answer.clone()));
     assert_eq!(got.expect("answered"), answer);
     assert_eq!((asked.peer, asked.request), (b.local_peer(), get));
-    assert!(asked.clock_skew_ms.abs() < 5_000);
+    assert!(u128::from(asked.clock_skew_ms.unsigned_abs()) < deadline().as_millis());
 
     let newest = SyncRequest::Newest {
         n: 2,
@@ -236,7 +239,7 @@ async fn garbage_from_an_asker_ends_only_its_own_exchange() {
         send.write_all(&bytes).await.expect("open");
         // The stream may have been stopped already, which is the point.
         let _ = send.finish();
-        let answer = timeout(DEADLINE, recv.read_to_end(1_000))
+        let answer = timeout(deadline(), recv.read_to_end(1_000))
             .await
             .expect("in time");
         assert!(answer.is_err() || answer.is_ok_and(|bytes| bytes.is_empty()));
@@ -377,7 +380,7 @@ async fn tell(
     // The asker may have hung up already, which is the point.
     let _ = send.finish();
     // Until the asker has seen it all, the stream must not be reset.
-    let _ = timeout(Duration::from_secs(2), send.stopped()).await;
+    let _ = timeout(deadline(), send.stopped()).await;
 }
 
 async fn send_frame(send: &mut SendStream, frame: &SyncFrame) {
@@ -406,7 +409,7 @@ async fn mortal(secret: [u8; 32], bind: Vec<SocketAddr>) -> (Runtime, Network) {
             }
         }
     };
-    let started = timeout(DEADLINE, runtime.spawn(start)).await;
+    let started = timeout(deadline(), runtime.spawn(start)).await;
     (runtime, started.expect("in time").expect("no panic"))
 }
 
@@ -517,11 +520,11 @@ async fn who_reads_nothing_of_its_answers_loses_them_and_not_a_place() {
         assert_eq!(first[..], refused[..4], "all places are taken");
         drop((send, recv));
         for (_, recv) in &mut streams {
-            let lost = timeout(DEADLINE, recv.received_reset()).await;
+            let lost = timeout(deadline(), recv.received_reset()).await;
             lost.expect("in time").expect("connected");
         }
         let (_send, mut recv) = asking(&connection, &keys, ids, &newest).await;
-        let read = timeout(DEADLINE, recv.read_to_end(4 << 20)).await;
+        let read = timeout(deadline(), recv.read_to_end(4 << 20)).await;
         let read = read.expect("in time").expect("an answer");
         assert!(read.len() > 1_000_000, "{} bytes", read.len());
     };
@@ -543,6 +546,7 @@ async fn who_asks_for_everything_for_ever_gets_a_share_and_others_are_served() {
         before: None,
     };
     let ids = (&asker, &a.local_peer());
+    let taken = tokio::sync::watch::Sender::new(0);
     // More than a newcomer's share, over as many connections as it may have.
     let flood = async {
         let began = std::time::Instant::now();
@@ -555,7 +559,7 @@ async fn who_asks_for_everything_for_ever_gets_a_share_and_others_are_served() {
             .connect(at.clone(), SYNC_ALPN)
             .await
             .expect("reachable");
-        timeout(DEADLINE, fifth.closed())
+        timeout(deadline(), fifth.closed())
             .await
             .expect("one too many");
         let takes = connections.iter().map(async |connection| {
@@ -563,33 +567,30 @@ async fn who_asks_for_everything_for_ever_gets_a_share_and_others_are_served() {
                 let (_send, mut recv) = asking(connection, &keys, ids, &newest).await;
                 let read = recv.read_to_end(4 << 20).await.expect("an answer");
                 assert!(read.len() > 1_000_000, "{} bytes", read.len());
+                taken.send_modify(|taken| *taken += 1);
             }
         });
         futures_util::future::join_all(takes).await;
         began.elapsed()
     };
     let honest = async {
-        let mut slowest = Duration::ZERO;
-        loop {
-            let began = std::time::Instant::now();
-            let request = SyncRequest::Newest {
-                n: 200,
-                before: None,
-            };
-            let got = b.call(keys.swarm, a.local_peer(), request, now()).await;
-            assert_eq!(got.expect("answered").into_events().0.len(), 10);
-            slowest = slowest.max(began.elapsed());
-            // Sixty of its own fit into its share.
-            if slowest > Duration::from_secs(5) {
-                return slowest;
-            }
-            tokio::time::sleep(Duration::from_millis(200)).await;
-        }
+        // By now the flooder has used up its burst.
+        let mut progress = taken.subscribe();
+        drop(progress.wait_for(|taken| *taken > 101).await);
+        let request = SyncRequest::Newest {
+            n: 200,
+            before: None,
+        };
+        let got = b.call(keys.swarm, a.local_peer(), request, now()).await;
+        assert_eq!(got.expect("answered").into_events().0.len(), 10);
+        assert!(
+            *taken.borrow() < 136,
+            "an honest member waited for the flood"
+        );
     };
     let mut answered = 0;
     let took = tokio::select! {
-        took = flood => took,
-        slowest = honest => panic!("an honest member waited {slowest:?}"),
+        (took, ()) = async { tokio::join!(flood, honest) } => took,
         () = answer_all(&mut at_a, &mut answered) => unreachable!("it goes on for ever"),
     };
     // 136 MB, of which 101 at once and the rest at 8.4 MB a second.

@@ -14,11 +14,10 @@ use std::{
     time::{Duration, Instant},
 };
 
+use kukuri_application::testing::deadline;
+
 /// Names the folder of the inner run.
 const INNER: &str = "KUKURI_TEST_KEYRING_FOLDER";
-
-/// Longest that a service may take to appear on the bus.
-const PATIENCE: Duration = Duration::from_secs(30);
 
 /// What gnome-keyring says before it aborts because a caller asks before it was taken note of, a
 /// fault of its own (<https://gitlab.gnome.org/GNOME/gnome-keyring/-/work_items/196>). Without a
@@ -182,7 +181,7 @@ impl Drop for Keyring {
 
 /// Waits until some program provides the Secret Service, or none does.
 pub fn wait_for_service(wanted: bool) {
-    let deadline = Instant::now() + PATIENCE;
+    let end = Instant::now() + deadline();
     let answer = format!("boolean {wanted}");
     loop {
         let said = Command::new("dbus-send")
@@ -194,7 +193,7 @@ pub fn wait_for_service(wanted: bool) {
         if String::from_utf8_lossy(&said.stdout).contains(&answer) {
             return;
         }
-        assert!(Instant::now() < deadline, "{answer} did not come: {said:?}");
+        assert!(Instant::now() < end, "{answer} did not come: {said:?}");
         std::thread::sleep(Duration::from_millis(20));
     }
 }

@@ -9,6 +9,7 @@ use std::{path::Path, sync::Arc, time::Duration};
 use kukuri_application::{
     engine,
     ports::{Clock, KeyStore},
+    testing::within,
     testing::{
         book::MemoryBook, clock::TokioClock, network::Hub, store::MemoryStore, vault::FakeIdentity,
     },
@@ -19,7 +20,6 @@ use tempfile::TempDir;
 use tokio::{
     io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader},
     net::{UnixListener, UnixStream},
-    time::timeout,
 };
 
 use super::*;
@@ -31,9 +31,6 @@ use crate::{
 };
 
 const START: UnixMs = UnixMs(1_795_252_400_000);
-
-/// Longest that anything here may take.
-const PATIENCE: Duration = Duration::from_secs(20);
 
 struct Served {
     node: Node,
@@ -84,10 +81,6 @@ fn served_at(clock: Arc<dyn Clock>) -> Served {
 async fn attached(home: &Home) -> Client {
     let client = within(attach(home)).await.expect("it answers");
     client.expect("a node runs")
-}
-
-async fn within<T>(work: impl Future<Output = T>) -> T {
-    timeout(PATIENCE, work).await.expect("it takes no longer")
 }
 
 fn lobby() -> TopicName {

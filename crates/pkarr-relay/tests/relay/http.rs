@@ -3,7 +3,6 @@
 use std::{
     io::{self, Read as _, Write as _},
     net::{SocketAddr, TcpStream},
-    time::Duration,
 };
 
 use pkarr::{Keypair, PublicKey, SignedPacket, Timestamp};
@@ -53,7 +52,7 @@ pub fn try_ask(
     };
     let head = format!("{method} {path} HTTP/1.1\r\nhost: relay\r\nconnection: close\r\n{length}");
     let mut stream = TcpStream::connect(relay)?;
-    stream.set_read_timeout(Some(Duration::from_secs(30)))?;
+    stream.set_read_timeout(Some(crate::deadline()))?;
     stream.write_all(format!("{head}{headers}\r\n").as_bytes())?;
     // A relay that refuses by the head alone may have closed already.
     let _ = stream.write_all(body);

@@ -241,9 +241,9 @@ async fn a_packet_that_nobody_saw_for_long_is_forgotten() {
     at(config, |relay| {
         let alice = Keypair::random();
         assert_eq!(put(relay, &packet(&alice, "hello", now())).status, 204);
-        let deadline = std::time::Instant::now() + std::time::Duration::from_secs(10);
+        let end = std::time::Instant::now() + crate::deadline();
         while get(relay, &alice).status != 404 {
-            assert!(std::time::Instant::now() < deadline, "it is still given");
+            assert!(std::time::Instant::now() < end, "it is still given");
             std::thread::sleep(std::time::Duration::from_millis(50));
         }
     })

@@ -2,7 +2,7 @@
 
 use std::{
     net::{Ipv4Addr, SocketAddr, SocketAddrV4},
-    time::{Duration, Instant},
+    time::Instant,
 };
 
 use kukuri_pkarr_relay::{Config, Relay};
@@ -93,9 +93,9 @@ async fn what_one_relay_takes_another_finds_in_the_dht() {
     };
     assert!(with("CacheFirst").await.packet(&key).is_same_as(&old));
     // A look-up that is still under way answers with what it has seen.
-    let deadline = Instant::now() + Duration::from_secs(20);
+    let end = Instant::now() + crate::deadline();
     while !with("NetworkOnly").await.packet(&key).is_same_as(&new) {
-        assert!(Instant::now() < deadline, "the DHT has a newer one");
+        assert!(Instant::now() < end, "the DHT has a newer one");
     }
     assert!(with("CacheOnly").await.packet(&key).is_same_as(&new));
     let stranger = Keypair::random();

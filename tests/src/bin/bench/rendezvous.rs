@@ -13,6 +13,7 @@ use std::{
 
 use anyhow::{Context as _, ensure};
 use futures_util::future::try_join_all;
+use kukuri_application::testing::deadline;
 use kukuri_domain::PeerId;
 use kukuri_tests::{
     netns::Namespace,
@@ -194,7 +195,6 @@ async fn process(dht: &[String], topic: &str, ahead: Option<&str>) -> anyhow::Re
 }
 
 async fn beside_the_dead(dht: &[String], limit: Duration) -> anyhow::Result<Duration> {
-    const ANNOUNCED: Duration = Duration::from_secs(20);
     let topic = fresh_topic();
     let mut member = process(dht, topic.as_str(), None).await?;
     let explain = Request::Explain {
@@ -204,7 +204,7 @@ async fn beside_the_dead(dht: &[String], limit: Duration) -> anyhow::Result<Dura
         let story = story.as_str();
         story.is_some_and(|story| story.contains("own record published"))
     };
-    member.ask_until(ANNOUNCED, &explain, is_announced).await?;
+    member.ask_until(deadline(), &explain, is_announced).await?;
     // Killed: nobody is told, and the record stays.
     drop(member);
     let started = Instant::now();

@@ -13,6 +13,7 @@ use std::{any::Any, time::Duration};
 
 use anyhow::{Context as _, ensure};
 use futures_util::future::LocalBoxFuture;
+use kukuri_application::testing::deadline;
 use kukuri_domain::TopicName;
 use kukuri_tests::{
     node::fresh_topic,
@@ -21,9 +22,6 @@ use kukuri_tests::{
 };
 use serde_json::Value;
 use tokio::time::{Instant, sleep};
-
-/// Until when a cause has to be named: members are dialled for ten seconds, and more than once.
-const NAMED_LIMIT: Duration = Duration::from_secs(60);
 
 /// Pause between two questions.
 const ASK_AGAIN: Duration = Duration::from_millis(500);
@@ -350,8 +348,8 @@ impl Teller {
                 break found;
             }
             ensure!(
-                started.elapsed() < NAMED_LIMIT,
-                "after {NAMED_LIMIT:?} it says {found:?}\n{}",
+                started.elapsed() < deadline(),
+                "at the deadline it says {found:?}\n{}",
                 scene.node.run(&args).await?.out
             );
             sleep(ASK_AGAIN).await;

@@ -18,6 +18,7 @@ use std::{
 use anyhow::{Context as _, ensure};
 use clap::Parser;
 use futures_util::future::LocalBoxFuture;
+use kukuri_application::testing::deadline;
 use kukuri_node::platform::StopSignals;
 use kukuri_tests::{netns, stats::Report, trace};
 
@@ -62,6 +63,10 @@ struct Args {
     /// List the scenarios and the faults
     #[arg(long)]
     list: bool,
+
+    /// Judge times by the deadline of the tests instead of their targets, as `ci` does
+    #[arg(long)]
+    eventually: bool,
 
     #[command(flatten)]
     options: Options,
@@ -188,9 +193,10 @@ fn chosen(args: &Args) -> Vec<Chosen> {
 /// Runs one after the other; one that fails does not stop the others.
 async fn run(args: &Args) -> anyhow::Result<bool> {
     let (mut passed, mut failed) = (0, Vec::new());
+    let is_test = args.eventually || args.names.iter().any(|name| name == CI);
     for chosen in chosen(args) {
         let name = chosen.name;
-        match one(chosen).await {
+        match one(chosen, is_test).await {
             true => passed += 1,
             false => failed.push(name),
         }
@@ -205,13 +211,16 @@ async fn run(args: &Args) -> anyhow::Result<bool> {
     Ok(failed.is_empty())
 }
 
-async fn one(chosen: Chosen) -> bool {
+async fn one(chosen: Chosen, is_test: bool) -> bool {
     println!("== {}: {}", chosen.name, chosen.about);
     let started = Instant::now();
     let ended = chosen.run.await;
     let took = seconds(started.elapsed());
     match ended {
-        Ok(report) => {
+        Ok(mut report) => {
+            if is_test {
+                report.replace_time_targets(deadline());
+            }
             println!("{report}");
             let word = if report.is_met() { "passed" } else { "FAILED" };
             println!("{word}  {} in {took}\n", chosen.name);

@@ -12,10 +12,11 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use futures_util::future::{LocalBoxFuture, join_all, try_join_all};
+use kukuri_application::testing::deadline;
 use kukuri_domain::{EventId, TopicName, peer::PathKind};
 use kukuri_tests::{
     program::Kukuri,
-    stats::{Check, Report, millis},
+    stats::{Check, Report},
 };
 
 use crate::{Options, VERSIONS, faults};
@@ -25,13 +26,17 @@ const FIND_TARGET: Duration = Duration::from_secs(5);
 
 /// When members have failed to find each other. Later than any target: how much too late it was is
 /// worth knowing.
-const FIND_LIMIT: Duration = Duration::from_secs(180);
+fn find_limit() -> Duration {
+    3 * deadline()
+}
 
 /// How long a post may take to all where nothing is in the way.
 const POST_TARGET: Duration = Duration::from_secs(1);
 
 /// When posts have failed to come.
-const POST_LIMIT: Duration = Duration::from_secs(300);
+fn post_limit() -> Duration {
+    5 * deadline()
+}
 
 /// One row: machines, what happens to them, and what has to be so.
 pub(crate) struct Scenario {
@@ -150,7 +155,7 @@ async fn up(nodes: &mut [Kukuri]) -> anyhow::Result<()> {
 async fn meet(nodes: &[Kukuri], topic: &TopicName, least: usize) -> anyhow::Result<Vec<Duration>> {
     let joining = nodes.iter().map(async |node| {
         node.join(topic).await?;
-        let peers = node.meets(topic, least, FIND_LIMIT).await?;
+        let peers = node.meets(topic, least, find_limit()).await?;
         let mut after: Vec<u64> = peers.iter().map(|peer| peer.found_after_ms).collect();
         after.sort_unstable();
         let after = after.get(least - 1).context("it met as many")?;
@@ -172,7 +177,9 @@ async fn all_hear(
     topic: &TopicName,
     ids: &[EventId],
 ) -> anyhow::Result<Duration> {
-    let hearing = nodes.iter().map(|node| node.hears(topic, ids, POST_LIMIT));
+    let hearing = nodes
+        .iter()
+        .map(|node| node.hears(topic, ids, post_limit()));
     let times = try_join_all(hearing).await?;
     Ok(times.into_iter().max().unwrap_or_default())
 }
@@ -187,15 +194,9 @@ async fn talk(nodes: &[Kukuri], topic: &TopicName) -> anyhow::Result<Duration> {
     Ok(longest)
 }
 
-/// A time with the longest that it may be.
-fn time(what: &str, took: Duration, most: Duration) -> Check {
-    let text = format!("{what}: {} (at most {})", millis(took), millis(most));
-    Check::new(text, took <= most)
-}
-
 /// The longest of several times with the longest that it may be.
 fn longest(what: &str, times: &[Duration], most: Duration) -> Check {
-    time(
+    Check::time(
         what,
         times.iter().max().copied().unwrap_or(Duration::MAX),
         most,

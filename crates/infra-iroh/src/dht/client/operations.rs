@@ -236,6 +236,7 @@ impl Values {
 
 #[cfg(test)]
 mod tests {
+    use kukuri_application::testing::deadline;
     use n0_mainline::SigningKey;
     use tokio::net::UdpSocket;
     use tokio::task::JoinSet;
@@ -244,8 +245,6 @@ mod tests {
     use super::*;
     use crate::dht::bencode::{entry, string};
     use crate::dht::client::DhtConfig;
-
-    const TIMEOUT: Duration = Duration::from_secs(5);
 
     /// A DHT node that answers every question but those about one target.
     async fn answer_but(silent: Id, socket: UdpSocket) {
@@ -273,11 +272,11 @@ mod tests {
             known_nodes: Vec::new(),
         };
         let client = DhtClient::start(config, &CancellationToken::new());
-        client.ready(TIMEOUT).await.expect("the node answers");
-        let deadline = Instant::now() + TIMEOUT;
-        let connected = client.connected(deadline).await.expect("it is ready");
+        client.ready(deadline()).await.expect("the node answers");
+        let end = Instant::now() + deadline();
+        let connected = client.connected(end).await.expect("it is ready");
         for is_silent in [false, true] {
-            let mut values = client.get(&[1; 32], None, TIMEOUT).await.expect("ready");
+            let mut values = client.get(&[1; 32], None, deadline()).await.expect("ready");
             if !is_silent {
                 let nodes = connected.dht.get_closest_nodes(Id::random()).await;
                 nodes.expect("it runs");
@@ -324,10 +323,10 @@ mod tests {
             known_nodes: Vec::new(),
         };
         let client = DhtClient::start(config, &CancellationToken::new());
-        client.ready(TIMEOUT).await.expect("the node answers");
+        client.ready(deadline()).await.expect("the node answers");
         let item = MutableItem::new(&SigningKey::from_bytes(&[1; 32]), b"x", 1, None);
         for _ in 0..3 {
-            let refused = client.put(item.clone(), None, TIMEOUT).await;
+            let refused = client.put(item.clone(), None, deadline()).await;
             assert!(
                 matches!(&refused, Err(DhtError::Refused(why)) if why == "203 Bad token"),
                 "{refused:?}"
@@ -337,7 +336,7 @@ mod tests {
 
         // The same without an answer is a dead network.
         tasks.shutdown().await;
-        let silent = client.put(item, None, TIMEOUT).await;
+        let silent = client.put(item, None, deadline()).await;
         assert!(matches!(silent, Err(DhtError::NoNodes)), "{silent:?}");
     }
 }

@@ -5,17 +5,14 @@ use std::{
     io::Write as _,
     path::Path,
     process::{Child, Command, Stdio},
-    time::Duration,
 };
 
 use anyhow::{Context as _, ensure};
+use kukuri_application::testing::deadline;
 use kukuri_tests::{netns::Namespace, node::eventually};
 use tempfile::TempDir;
 
 use super::{Scene, machine::offline};
-
-/// How long a service may take to appear.
-const START: Duration = Duration::from_secs(30);
 
 /// A bus on which nothing is started by being asked for, as its configuration goes on after the address.
 const BUS: &str = r#"
@@ -67,7 +64,7 @@ impl Session {
             address,
             folder,
         };
-        eventually(START, || async { Ok(socket.exists().then_some(())) }).await?;
+        eventually(deadline(), || async { Ok(socket.exists().then_some(())) }).await?;
         Ok(session)
     }
 
@@ -89,7 +86,7 @@ impl Session {
         input.write_all(password.unwrap_or_default().as_bytes())?;
         drop(input);
         let is_there = || async { Ok(self.has_keyring()?.then_some(())) };
-        eventually(START, is_there).await?;
+        eventually(deadline(), is_there).await?;
         Ok(daemon)
     }
 
@@ -132,7 +129,7 @@ pub(super) async fn locked() -> anyhow::Result<Scene> {
     let node = session.used(&machine).await?;
     drop(open);
     let is_gone = || async { Ok((!session.has_keyring()?).then_some(())) };
-    eventually(START, is_gone).await?;
+    eventually(deadline(), is_gone).await?;
     let locked = session.keyring(None).await?;
     Ok(Scene::new(node).with(locked).with(session).with(machine))
 }

@@ -1,9 +1,7 @@
 //! Faults of people: clocks, names, secrets, and members who are not there.
 
-use std::time::Duration;
-
 use anyhow::Context as _;
-use kukuri_application::views::Standing;
+use kukuri_application::{testing::deadline, views::Standing};
 use kukuri_domain::{AuthorId, TopicName};
 use kukuri_tests::{
     netns::Lan,
@@ -13,9 +11,6 @@ use kukuri_tests::{
 
 use super::Scene;
 use crate::net::{Machine, Net};
-
-/// How long members may take to meet where nothing is wrong between them.
-const MEET: Duration = Duration::from_secs(30);
 
 /// A member that others dial: it runs, on a machine of its own.
 async fn member(net: &mut Net) -> anyhow::Result<(Machine, Kukuri, String)> {
@@ -54,7 +49,7 @@ async fn clocks(of_second: Option<&str>, of_third: Option<&str>) -> anyhow::Resu
     }
     third.up().await?;
     third.join(&topic).await?;
-    third.meets(&topic, 2, MEET).await?;
+    third.meets(&topic, 2, deadline()).await?;
     let scene = Scene::new(third).in_topic(topic).with(first).with(second);
     let machines = [first_machine, second_machine, third_machine];
     Ok(scene.with(machines).with(net))
@@ -76,7 +71,7 @@ async fn let_in(net: &mut Net, topic: &TopicName) -> anyhow::Result<[(Machine, K
     let (machine, mut node) = newcomer(net, &[spec])?;
     node.up().await?;
     node.client()?.accept(&ticket).await?;
-    node.meets(topic, 1, MEET).await?;
+    node.meets(topic, 1, deadline()).await?;
     Ok([(founders_machine, founder), (machine, node)])
 }
 
@@ -91,7 +86,7 @@ pub(super) async fn removed() -> anyhow::Result<Scene> {
         let standing = client.topic(&topic).await?.standing;
         Ok((standing == Some(Standing::Out)).then_some(()))
     };
-    eventually(MEET, is_out).await?;
+    eventually(deadline(), is_out).await?;
     let scene = Scene::new(node).in_topic(topic).with(founder);
     Ok(scene.with([founders_machine, machine]).with(net))
 }
@@ -208,7 +203,7 @@ pub(super) async fn healthy() -> anyhow::Result<Scene> {
     }
     let other = nodes.pop();
     let node = nodes.pop().context("there are two")?;
-    node.meets(&topic, 1, MEET).await?;
+    node.meets(&topic, 1, deadline()).await?;
     let scene = Scene::new(node).in_topic(topic).with(other).with(relay);
     Ok(scene.with(machines).with(dht).with(net))
 }

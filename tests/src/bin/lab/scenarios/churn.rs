@@ -5,12 +5,12 @@ use std::time::Duration;
 use kukuri_domain::EventId;
 use kukuri_tests::{
     node::fresh_topic,
-    stats::{Report, millis},
+    stats::{Check, Report, millis},
 };
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IndexedRandom as _};
 use tokio::time::{Instant, sleep};
 
-use super::{all_hear, meet, time, up};
+use super::{all_hear, meet, up};
 use crate::net::Net;
 
 /// Machines, and the fewest of them that run.
@@ -84,6 +84,10 @@ pub(super) async fn churn(seconds: u64, seed: u64) -> anyhow::Result<Report> {
         report.note(format!("the last start took {}", millis(node.up().await?)));
     }
     let same = all_hear(&nodes, &topic, &ids).await?;
-    report.check(time("all are back, and have all posts", same, TARGET));
+    report.check(Check::time(
+        "all are back, and have all posts",
+        same,
+        TARGET,
+    ));
     Ok(report)
 }

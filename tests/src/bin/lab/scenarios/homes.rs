@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use kukuri_application::testing::deadline;
 use kukuri_domain::peer::PathKind;
 use kukuri_tests::{
     node::{eventually, fresh_topic},
@@ -10,7 +11,7 @@ use kukuri_tests::{
 };
 use tokio::time::sleep;
 
-use super::{FIND_TARGET, POST_TARGET, longest, meet, paths, talk, time, up};
+use super::{FIND_TARGET, POST_TARGET, longest, meet, paths, talk, up};
 use crate::net::{Home, Net};
 
 /// How long two that cannot meet are watched: longer than any attempt of theirs takes.
@@ -18,9 +19,6 @@ const WATCHED: Duration = Duration::from_secs(25);
 
 /// How long members may take to find each other by a relay: the first bootstrap by name alone.
 const RELAY_FIND_TARGET: Duration = Duration::from_secs(10);
-
-/// How long a router may take to open a port.
-const OPENED: Duration = Duration::from_secs(15);
 
 /// The machine of a home at which somebody sits.
 fn profile(net: &Net, home: &Home) -> anyhow::Result<Kukuri> {
@@ -46,7 +44,7 @@ pub(super) async fn hybrid() -> anyhow::Result<Report> {
     let found = meet(&nodes, &topic, 1).await?;
     report.check(longest("each has met somebody", &found, RELAY_FIND_TARGET));
     let heard = talk(&nodes, &topic).await?;
-    report.check(time("a post is with all", heard, POST_TARGET));
+    report.check(Check::time("a post is with all", heard, POST_TARGET));
     let paths = paths(&nodes[1..], &topic).await?;
     let is_local = paths.contains(&PathKind::Lan);
     report.check(Check::new(
@@ -66,7 +64,7 @@ async fn two_homes(
     let found = meet(nodes, &topic, 1).await?;
     report.check(longest("they have met", &found, most));
     let heard = talk(nodes, &topic).await?;
-    report.check(time("a post is there", heard, POST_TARGET));
+    report.check(Check::time("a post is there", heard, POST_TARGET));
     paths(nodes, &topic).await
 }
 
@@ -108,7 +106,7 @@ pub(super) async fn by_port_mapping() -> anyhow::Result<Report> {
         };
         Ok(addresses.iter().any(is_outer).then_some(()))
     };
-    eventually(OPENED, is_open).await?;
+    eventually(deadline(), is_open).await?;
     let paths = two_homes(&nodes, FIND_TARGET, &mut report).await?;
     let are_direct = paths.iter().all(|path| *path == PathKind::Direct);
     report.check(Check::new("the paths are direct", are_direct));

@@ -8,7 +8,7 @@ use kukuri_tests::{
     stats::{Check, Report},
 };
 
-use super::{FIND_TARGET, POST_TARGET, longest, meet, paths, talk, time, up};
+use super::{FIND_TARGET, POST_TARGET, longest, meet, paths, talk, up};
 
 pub(super) async fn lan() -> anyhow::Result<Report> {
     let lan = Lan::new(3)?;
@@ -21,7 +21,7 @@ pub(super) async fn lan() -> anyhow::Result<Report> {
     let found = meet(&nodes, &topic, 2).await?;
     report.check(longest("each has met both others", &found, FIND_TARGET));
     let heard = talk(&nodes, &topic).await?;
-    report.check(time("a post is with all", heard, POST_TARGET));
+    report.check(Check::time("a post is with all", heard, POST_TARGET));
     let paths = paths(&nodes, &topic).await?;
     let are_local = paths.iter().all(|path| *path == PathKind::Lan);
     report.check(Check::new("all paths are local", are_local));

@@ -7,7 +7,7 @@ use kukuri_tests::{
     stats::{Check, Report, millis},
 };
 
-use super::{all_hear, longest, meet, time, up};
+use super::{all_hear, longest, meet, up};
 use crate::net::Net;
 
 /// The share of packets that is lost on the way into every machine.
@@ -55,7 +55,7 @@ pub(super) async fn loss() -> anyhow::Result<Report> {
     }
     let heard = all_hear(&nodes, &topic, &ids).await?;
     let what = format!("all have all {POSTS} posts");
-    report.check(time(&what, heard, LOSSY_TARGET));
+    report.check(Check::time(&what, heard, LOSSY_TARGET));
     Ok(report)
 }
 
@@ -75,7 +75,7 @@ pub(super) async fn delay() -> anyhow::Result<Report> {
     report.check(longest("each has met somebody", &found, LATE_FIND_TARGET));
     let id = nodes[0].post(&topic, "it takes its time").await?;
     let heard = all_hear(&nodes[1..3], &topic, &[id]).await?;
-    report.check(time("a post is with all", heard, LATE_POST_TARGET));
+    report.check(Check::time("a post is with all", heard, LATE_POST_TARGET));
     let is_late = heard >= DELAY / 2;
     report.check(Check::new("the post did take its time", is_late));
 
@@ -91,6 +91,6 @@ pub(super) async fn delay() -> anyhow::Result<Report> {
     ));
     let caught_up = all_hear(&nodes[3..], &topic, &ids).await?;
     let what = format!("then it has {} posts", ids.len());
-    report.check(time(&what, caught_up, LATE_FIND_TARGET));
+    report.check(Check::time(&what, caught_up, LATE_FIND_TARGET));
     Ok(report)
 }

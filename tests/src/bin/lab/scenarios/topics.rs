@@ -11,7 +11,7 @@ use kukuri_tests::{
 };
 use tokio::time::{Instant, sleep};
 
-use super::{FIND_LIMIT, POST_TARGET, all_hear, longest, time, up};
+use super::{POST_TARGET, all_hear, find_limit, longest, up};
 use crate::{net::Net, seconds};
 
 /// In so many of them somebody else is.
@@ -68,12 +68,12 @@ pub(super) async fn topics(count: usize) -> anyhow::Result<Report> {
         .step_by(count.div_ceil(WITH_NEIGHBOURS).max(1))
     {
         nodes[1].join(topic).await?;
-        let peers = nodes[1].meets(topic, 1, FIND_LIMIT).await?;
+        let peers = nodes[1].meets(topic, 1, find_limit()).await?;
         let first = peers.iter().map(|peer| peer.found_after_ms).min();
         found.push(Duration::from_millis(first.unwrap_or(u64::MAX)));
         let id = nodes[1].post(topic, "is anybody there?").await?;
         let heard = all_hear(&nodes[..1], topic, &[id]).await?;
-        report.check(time("a post is there", heard, POST_TARGET));
+        report.check(Check::time("a post is there", heard, POST_TARGET));
     }
     let what = format!("somebody came to {} of them, the slowest", found.len());
     report.check(longest(&what, &found, FIND_TARGET));

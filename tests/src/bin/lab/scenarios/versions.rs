@@ -15,7 +15,7 @@ use kukuri_tests::{
 };
 use rusqlite::{Connection, OpenFlags};
 
-use super::{FIND_LIMIT, FIND_TARGET, POST_LIMIT, POST_TARGET, longest, meet, talk, time, up};
+use super::{FIND_TARGET, POST_TARGET, find_limit, longest, meet, post_limit, talk, up};
 use crate::net::Net;
 
 pub(super) async fn versions(older: Option<PathBuf>) -> anyhow::Result<Report> {
@@ -68,7 +68,11 @@ async fn share(
         FIND_TARGET,
     ));
     let heard = talk(pair, &topic).await?;
-    report.check(time(&format!("{way}: a post crosses"), heard, POST_TARGET));
+    report.check(Check::time(
+        &format!("{way}: a post crosses"),
+        heard,
+        POST_TARGET,
+    ));
 
     let edited = write(&nodes[0], &topic).await?;
     write(&nodes[1], &topic).await?;
@@ -81,7 +85,7 @@ async fn share(
 
     nodes[0].stop().await?;
     nodes[2].join(&topic).await?;
-    nodes[2].meets(&topic, 1, FIND_LIMIT).await?;
+    nodes[2].meets(&topic, 1, find_limit()).await?;
     let events = equal(&nodes[1..], &topic).await?;
     report.note(format!("{way}: the sets are equal, {events} events"));
 
@@ -128,7 +132,7 @@ async fn equal(nodes: &[Kukuri], topic: &TopicName) -> anyhow::Result<usize> {
             .filter(|set| sets.is_empty() && !set.is_empty());
         Ok(only.map(|set| set.len()))
     };
-    eventually(POST_LIMIT, look)
+    eventually(post_limit(), look)
         .await
         .context("the sets differ")
 }

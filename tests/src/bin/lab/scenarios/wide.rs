@@ -11,7 +11,7 @@ use kukuri_tests::{
 };
 use tokio::time::Instant;
 
-use super::{FIND_TARGET, POST_TARGET, all_hear, longest, meet, paths, talk, time, up};
+use super::{FIND_TARGET, POST_TARGET, all_hear, longest, meet, paths, talk, up};
 use crate::net::{Machine, Net};
 
 /// How long the halves are apart at least; QUIC gives a silent connection up after 15 s.
@@ -45,7 +45,7 @@ pub(super) async fn internet(dead: usize) -> anyhow::Result<Report> {
     let found = meet(&nodes, &topic, 1).await?;
     report.check(longest("each has met somebody", &found, FIND_TARGET));
     let heard = talk(&nodes, &topic).await?;
-    report.check(time("a post is with all", heard, POST_TARGET));
+    report.check(Check::time("a post is with all", heard, POST_TARGET));
     let paths = paths(&nodes, &topic).await?;
     let are_direct = paths.iter().all(|path| *path == PathKind::Direct);
     report.check(Check::new("all paths are direct", are_direct));
@@ -114,7 +114,11 @@ pub(super) async fn partition() -> anyhow::Result<Report> {
 
     net.heal()?;
     let healed = all_hear(&nodes, &topic, &ids).await?;
-    report.check(time("healed, all have the same", healed, HEALED_TARGET));
+    report.check(Check::time(
+        "healed, all have the same",
+        healed,
+        HEALED_TARGET,
+    ));
     Ok(report)
 }
 
@@ -136,7 +140,7 @@ pub(super) async fn restart() -> anyhow::Result<Report> {
     up(&mut nodes).await?;
     // The topic is joined by itself: people join once.
     let meeting = nodes.iter().map(|node| async {
-        let peers = node.meets(&topic, 1, super::FIND_LIMIT).await?;
+        let peers = node.meets(&topic, 1, super::find_limit()).await?;
         let first = peers.iter().map(|peer| peer.found_after_ms).min();
         anyhow::Ok(Duration::from_millis(first.unwrap_or(u64::MAX)))
     });
@@ -147,6 +151,6 @@ pub(super) async fn restart() -> anyhow::Result<Report> {
         report.check(Check::new("a node kept all posts", is_there));
     }
     let heard = talk(&nodes, &topic).await?;
-    report.check(time("a new post is with all", heard, POST_TARGET));
+    report.check(Check::time("a new post is with all", heard, POST_TARGET));
     Ok(report)
 }
