@@ -1,7 +1,9 @@
 //! How the file is made and opened.
 //!
 //! Owns the file's mode, SQLite's settings, and the two kinds of connection. Must never make a
-//! file that others can read: private topics' events are plain in it.
+//! file that others can read: private topics' events are plain in it. Must never open an
+//! existing database or its `-shm` file except through SQLite: closing any descriptor of a file drops
+//! all POSIX locks of the process on it (<https://www.sqlite.org/howtocorrupt.html>, 2.2).
 
 use std::{
     fmt::Write as _,
@@ -33,15 +35,47 @@ const STATEMENTS: usize = 128;
 /// Makes the file, or makes sure that it can be written, before SQLite touches it: SQLite would
 /// open a read-only file without a word, and gives its log files the mode of the file.
 pub(crate) fn prepare_file(path: &Path) -> io::Result<()> {
-    let mut options = fs::OpenOptions::new();
-    options.read(true).write(true).create(true);
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.open(path)?;
+    if path.try_exists()? {
+        check_access(path, true)?;
+    } else {
+        let mut options = fs::OpenOptions::new();
+        options.write(true).create(true);
+        #[cfg(unix)]
+        std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+        options.open(path)?;
+    }
     for file in [path.to_owned(), beside(path, "-wal"), beside(path, "-shm")] {
         restrict(&file)?;
     }
     Ok(())
+}
+
+/// Checks that the file can be read, without opening it. SQLite's own error would not say why not.
+pub(crate) fn check_readable(path: &Path) -> io::Result<()> {
+    check_access(path, false)
+}
+
+#[cfg(unix)]
+fn check_access(path: &Path, is_for_writing: bool) -> io::Result<()> {
+    use rustix::fs::{Access, access};
+
+    if path.is_dir() {
+        return Err(rustix::io::Errno::ISDIR.into());
+    }
+    let mut wanted = Access::READ_OK;
+    wanted.set(Access::WRITE_OK, is_for_writing);
+    Ok(access(path, wanted)?)
+}
+
+/// On other systems a lock belongs to its handle, so opening the file is harmless.
+#[cfg(not(unix))]
+fn check_access(path: &Path, is_for_writing: bool) -> io::Result<()> {
+    let mut options = fs::OpenOptions::new();
+    options
+        .read(true)
+        .write(is_for_writing)
+        .open(path)
+        .map(drop)
 }
 
 /// A file that SQLite keeps beside the database.

@@ -53,9 +53,8 @@ impl DatabaseCopy {
         key: &SecretBytes,
         go_on: &(dyn Fn(u64, u64) -> bool + Sync),
     ) -> Result<(Self, Vec<CopiedSecrets>), StoreError> {
-        let conn = File::open(path)
-            .map_err(file_error)
-            .and_then(|_| connection::reader(path, false).map_err(sqlite_error))?;
+        connection::check_readable(path).map_err(file_error)?;
+        let conn = connection::reader(path, false).map_err(sqlite_error)?;
         let schema = migrations::check(migrations::header(&conn).map_err(sqlite_error)?)?;
         let copy = Self::begin(path)?;
         copy.fill(&conn, go_on)?;

@@ -133,7 +133,7 @@ impl Database {
         ceiling: Option<u64>,
         clock: Arc<dyn Clock>,
     ) -> Result<Self, StoreError> {
-        std::fs::File::open(path).map_err(file_error)?;
+        connection::check_readable(path).map_err(file_error)?;
         let readers = match checked_readers(path, false).await {
             // A medium on which the lock files cannot be made; without a log nobody writes.
             Err(StoreError::ReadOnly(_)) if !connection::beside(path, "-wal").exists() => {
