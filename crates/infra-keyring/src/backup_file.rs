@@ -75,12 +75,15 @@ pub enum BackupError {
     /// A file cannot be read or written.
     #[error("{0}")]
     Access(#[from] io::Error),
+    /// The database that comes out of the backup cannot be written.
+    #[error("{0}")]
+    Output(io::Error),
 }
 
 /// Called with the number of bytes of the database that are done. An error ends the work.
 pub type Step<'a> = &'a mut dyn FnMut(u64) -> io::Result<()>;
 
-/// Writes a backup. `database` has exactly `database_bytes`, and at least one.
+/// Writes a backup and returns its length. `database` has exactly `database_bytes`, and at least one.
 ///
 /// # Errors
 /// [`BackupError::Access`]; what was written then is worthless.
@@ -90,12 +93,13 @@ pub fn write_backup(
     contents: &BackupContents,
     (database, database_bytes): (&mut impl Read, u64),
     step: Step<'_>,
-) -> Result<(), BackupError> {
+) -> Result<u64, BackupError> {
     let key = PassphraseKey::derive(passphrase.expose(), cost, salt(random()?))?;
     let (nonce, data_key) = (random()?, random()?.into());
     let head = head(&key, nonce, &contents.encode(&data_key), database_bytes);
     out.write_all(&head)?;
-    Pieces::new(&data_key, database_bytes).seal(database, out, step)
+    Pieces::new(&data_key, database_bytes).seal(database, out, step)?;
+    Ok(head.len() as u64 + sealed_bytes(database_bytes))
 }
 
 /// Everything before the database.
@@ -135,15 +139,36 @@ pub struct SealedBackup<R> {
     secrets: Vec<u8>,
     /// Of the database with its tags.
     sealed_bytes: u64,
-    rest: R,
+    rest: Rest<R>,
+}
+
+/// The part of a backup that has not been read yet.
+#[derive(Debug)]
+struct Rest<R> {
+    reader: io::Take<R>,
+    /// Length of the whole backup, according to its header.
+    file_bytes: u64,
+}
+
+impl<R: Read> Rest<R> {
+    fn read_exact(&mut self, buffer: &mut [u8]) -> Result<(), BackupError> {
+        let read = self.reader.read_exact(buffer);
+        read.map_err(|error| match error.kind() {
+            io::ErrorKind::UnexpectedEof => BackupError::CutShort {
+                found: self.file_bytes - self.reader.limit(),
+            },
+            _ => BackupError::Access(error),
+        })
+    }
 }
 
 impl<R: Read> SealedBackup<R> {
-    /// Reads the outside of a file that has `file_bytes`. Nobody is asked for a passphrase yet.
+    /// Reads the header and the sealed secrets; asks for no passphrase. `file_bytes` is the length
+    /// of a file, or `None` for a stream, whose early end shows only when it is reached.
     ///
     /// # Errors
     /// [`BackupError`], but not for a wrong passphrase.
-    pub fn read(mut from: R, file_bytes: u64) -> Result<Self, BackupError> {
+    pub fn read(mut from: R, file_bytes: Option<u64>) -> Result<Self, BackupError> {
         let mut header = Vec::with_capacity(HEADER_BYTES);
         from.by_ref()
             .take(HEADER_BYTES as u64)
@@ -155,7 +180,7 @@ impl<R: Read> SealedBackup<R> {
         if let Some(version) = header.get(MAGIC.len()).filter(|found| **found > VERSION) {
             return Err(BackupError::Newer(*version));
         }
-        let found = file_bytes;
+        let found = header.len() as u64;
         let Some((header, [])) = header.split_first_chunk::<HEADER_BYTES>() else {
             return Err(BackupError::CutShort { found });
         };
@@ -175,6 +200,7 @@ impl<R: Read> SealedBackup<R> {
         let secrets_bytes = u32::from_be_bytes(take(&mut fields)?);
         let before = HEADER_BYTES as u64 + u64::from(secrets_bytes);
         let sealed_bytes = whole.checked_sub(before).ok_or(BackupError::Damaged)?;
+        let found = file_bytes.unwrap_or(whole);
         if !cost.is_sane() || secrets_bytes > SECRETS_BYTES_MAX || found > whole {
             return Err(BackupError::Damaged);
         }
@@ -182,7 +208,11 @@ impl<R: Read> SealedBackup<R> {
             return Err(BackupError::CutShort { found });
         }
         let mut secrets = vec![0; secrets_bytes as usize];
-        from.read_exact(&mut secrets).map_err(of_reading)?;
+        let mut rest = Rest {
+            reader: from.take(whole - HEADER_BYTES as u64),
+            file_bytes: whole,
+        };
+        rest.read_exact(&mut secrets)?;
         if hash(&secrets) != secrets_sum {
             return Err(BackupError::Damaged);
         }
@@ -193,8 +223,13 @@ impl<R: Read> SealedBackup<R> {
             bound: *bound,
             secrets,
             sealed_bytes,
-            rest: from,
+            rest,
         })
+    }
+
+    /// Length of the whole backup.
+    pub fn file_bytes(&self) -> u64 {
+        self.rest.file_bytes
     }
 
     /// Opens the secrets; a person is asked for the passphrase as often as is worth it.
@@ -222,7 +257,7 @@ pub struct OpenBackup<R> {
     /// The secrets.
     pub contents: BackupContents,
     pieces: Pieces,
-    rest: R,
+    rest: Rest<R>,
 }
 
 impl<R: Read> OpenBackup<R> {
@@ -235,7 +270,8 @@ impl<R: Read> OpenBackup<R> {
     /// them came.
     ///
     /// # Errors
-    /// [`BackupError::Damaged`], [`BackupError::CutShort`], [`BackupError::Access`].
+    /// [`BackupError::Damaged`], [`BackupError::CutShort`], [`BackupError::Access`],
+    /// [`BackupError::Output`].
     pub fn copy_database(
         mut self,
         out: &mut impl Write,
@@ -249,14 +285,6 @@ fn take<const N: usize>(fields: &mut &[u8]) -> Result<[u8; N], BackupError> {
     let (field, rest) = fields.split_first_chunk().ok_or(BackupError::Damaged)?;
     *fields = rest;
     Ok(*field)
-}
-
-/// The file had this length a moment ago.
-fn of_reading(error: io::Error) -> BackupError {
-    match error.kind() {
-        io::ErrorKind::UnexpectedEof => BackupError::Damaged,
-        _ => BackupError::Access(error),
-    }
 }
 
 fn hash(bytes: &[u8]) -> [u8; HASH_BYTES] {

@@ -89,6 +89,11 @@ impl Passphrase {
         std::str::from_utf8(&self.plain).is_ok()
     }
 
+    /// Whether it is text that begins or ends with white space.
+    fn is_padded(&self) -> bool {
+        std::str::from_utf8(&self.plain).is_ok_and(|text| text.trim() != text)
+    }
+
     /// The form that seals.
     pub(crate) fn expose(&self) -> &[u8] {
         &self.plain
@@ -316,10 +321,13 @@ impl PassphraseSource {
     }
 
     /// The error for a passphrase of this source that opened nothing.
-    fn wrong(&self, passphrase: &Passphrase) -> VaultError {
+    pub fn wrong(&self, passphrase: &Passphrase) -> VaultError {
         match self {
             PassphraseSource::File(path) if !passphrase.is_text() => {
                 PassphraseError::NotUtf8 { path: path.clone() }.into()
+            }
+            PassphraseSource::File(path) if passphrase.is_padded() => {
+                VaultError::PaddedPassphrase(path.clone())
             }
             _ => VaultError::WrongPassphrase,
         }

@@ -2,16 +2,48 @@
 //!
 //! Must never ask where nobody can answer, and never show a secret that is typed.
 
-use std::io::{self, IsTerminal as _, Write as _};
+mod paste;
+
+use std::{
+    fs::File,
+    io::{self, IsTerminal as _, Write as _},
+};
 
 use kukuri_node::{Code, Failure};
 use zeroize::Zeroizing;
 
 use crate::screen;
 
+pub use paste::read_pasted;
+
 /// Whether there is somebody to ask.
 pub fn has_terminal() -> bool {
     io::stdin().is_terminal() && io::stderr().is_terminal()
+}
+
+/// Takes standard input as a stream of data. If the user is at a terminal, that becomes the new
+/// standard input, so that questions still work.
+///
+/// # Errors
+/// The system's error.
+#[cfg(unix)]
+pub fn take_standard_input() -> io::Result<File> {
+    let data = rustix::stdio::stdin().try_clone_to_owned()?;
+    // Without a controlling terminal nobody is asked.
+    if let (true, Ok(terminal)) = (io::stderr().is_terminal(), File::open("/dev/tty")) {
+        rustix::stdio::dup2_stdin(terminal)?;
+    }
+    Ok(data.into())
+}
+
+/// Takes standard input as a stream of data.
+///
+/// # Errors
+/// The system's error.
+#[cfg(windows)]
+pub fn take_standard_input() -> io::Result<File> {
+    let data = std::os::windows::io::AsHandle::as_handle(&io::stdin()).try_clone_to_owned()?;
+    Ok(data.into())
 }
 
 /// Asks on the terminal. No answer is an empty one.

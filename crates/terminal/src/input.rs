@@ -5,6 +5,7 @@
 
 use std::io::{self, BufRead, IsTerminal as _};
 
+use chrono::{DateTime, FixedOffset};
 use kukuri_domain::encoding::{self, NotText};
 use kukuri_node::{Code, Failure};
 use tokio::sync::mpsc;
@@ -20,6 +21,34 @@ const LINES_CAPACITY: usize = 64;
 /// Bytes of a line that are kept. It is more than a post or a value can have, so that a longer line
 /// is refused as a whole and never cut.
 const LINE_BYTES_MAX: usize = 256 * 1024;
+
+/// Parses a time with its UTC offset: RFC 3339, RFC 2822, and the forms of ISO 8601 that `date`,
+/// databases and programming languages write. Returns `None` for a time without an offset.
+pub fn parse_time(text: &str) -> Option<DateTime<FixedOffset>> {
+    if let Ok(time) = DateTime::parse_from_rfc2822(text.trim()) {
+        return Some(time);
+    }
+    let text = text.trim().to_ascii_uppercase().replace(',', ".");
+    let text = text
+        .replace("GMT", "UTC")
+        .replace("UTC+", "+")
+        .replace("UTC-", "-");
+    // Go writes the name of the zone after the offset.
+    let without_zone = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
+    let texts = [text.replace("UTC", "Z"), without_zone.trim_end().to_owned()];
+    let formats = [
+        "%Y-%m-%dT%H:%M:%S%.f %#z",
+        "%Y-%m-%d %H:%M:%S%.f %#z",
+        "%Y-%m-%dT%H:%M %#z",
+        "%Y-%m-%d %H:%M %#z",
+        "%Y%m%dT%H%M%S%.f %#z",
+    ];
+    texts.iter().find_map(|text| {
+        formats
+            .iter()
+            .find_map(|format| DateTime::parse_from_str(text, format).ok())
+    })
+}
 
 /// Reads on a thread of its own, which sleeps in the system and may end only with the process.
 pub fn read_lines() -> mpsc::Receiver<Typed> {

@@ -1,16 +1,17 @@
 //! A profile goes into one sealed file, and comes out of it on another machine.
 //!
 //! Owns the steps of a backup: copy the database, seal it with the secrets, read the file back, and only
-//! then give it its name. `restoring` has the way back. Must never replace a file that the caller did
-//! not allow to be replaced, and never leave half a file under its name.
+//! then give it its name. A pipe or a device is written directly. `restoring` has the way back. Must never
+//! replace a file that the caller did not allow to be replaced, and never leave half a file under its name.
 
+mod input;
 mod part;
 mod progress;
 mod restoring;
 
 use std::{
     fs::File,
-    io::{self, BufReader, BufWriter, Write as _},
+    io::{self, BufReader, BufWriter, IsTerminal as _, Seek as _, Write as _},
     path::{Path, PathBuf},
 };
 
@@ -26,21 +27,22 @@ use kukuri_infra_keyring::{
     write_backup,
 };
 use kukuri_node::{Code, Failure, home, platform::SystemClock};
-use tempfile::NamedTempFile;
 
 use crate::{
     Place,
     keys::{self, ProfileVault},
+    user_file::{self, StagedFile, not_written},
 };
 
+pub use input::{Input, check_file};
 pub(crate) use part::Part;
 pub use progress::{Progress, Stage};
-pub use restoring::{Restoring, check_file, check_unused};
+pub use restoring::{Restoring, check_unused};
 
 /// Where a backup goes.
 #[derive(Debug, Clone)]
 pub struct Target {
-    /// The file.
+    /// A file, a pipe, a device or [`user_file::STANDARD_OUTPUT`]. Links are followed.
     pub file: PathBuf,
     /// Whether a file that is there may be replaced.
     pub may_replace: bool,
@@ -64,8 +66,8 @@ pub async fn make(
         return Err(Failure::new(Code::NotFound, message)
             .hint("copy your key alone: kukuri identity export"));
     }
-    // A file that cannot be written is told before anybody types a passphrase.
-    drop(begin(&target.file)?);
+    // Fail before anybody types a passphrase.
+    check_target(place, &target)?;
     let found = open_or_create_keys(vault.as_ref(), false).await;
     let keys = found.map_err(|error| keys::of_setup(vault.kind(), &error))?;
     let device = keys::public_keys(&keys)?.device;
@@ -88,23 +90,28 @@ fn note(place: &Place, made: &BackupView) {
     }
 }
 
-/// A file beside the place of the backup, which only its user can read.
-fn begin(target: &Path) -> Result<NamedTempFile, Failure> {
-    let folder = target
-        .parent()
-        .filter(|folder| !folder.as_os_str().is_empty());
-    let part = tempfile::Builder::new()
-        .prefix(".kukuri-backup-")
-        .suffix(".part")
-        // `tempfile_in` would name the file beside the target in its errors, which nobody knows.
-        .make_in(folder.unwrap_or(Path::new(".")), |path| {
-            let mut options = File::options();
-            options.read(true).write(true).create_new(true);
-            #[cfg(unix)]
-            std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-            options.open(path)
-        });
-    part.map_err(|error| not_written(target, &error))
+fn check_target(place: &Place, target: &Target) -> Result<(), Failure> {
+    let file = &target.file;
+    let is_target = |own: &PathBuf| user_file::is_same_file(file, own);
+    if [place.home.database(), place.home.vault()]
+        .iter()
+        .any(is_target)
+    {
+        let message = format!("{} is a part of the profile itself", file.display());
+        return Err(Failure::new(Code::Usage, message).hint("name a new file"));
+    }
+    if !target.may_replace && user_file::is_occupied(file) {
+        return Err(is_there(file));
+    }
+    if user_file::is_standard_output(file) && io::stdout().is_terminal() {
+        return Err(is_terminal());
+    }
+    user_file::check_writable(file)
+}
+
+fn is_terminal() -> Failure {
+    Failure::new(Code::Usage, "kukuri does not write a backup to a terminal")
+        .hint("name a file, or use a pipe")
 }
 
 struct Making {
@@ -121,27 +128,49 @@ impl Making {
             .for_creating()
             .map_err(|error| keys::of_passphrase(&error, "the backup needs a passphrase"))?;
         let made_at = SystemClock::start().now().unix;
-        let mut part = begin(&self.target.file)?;
-        let contents = self.write(&mut part, &passphrase, made_at);
-        let contents = contents.map_err(|failure| self.progress.or_stopped(failure))?;
-        let checked = self.check(&part, passphrase, &contents);
-        let file_bytes = checked.map_err(|failure| self.progress.or_stopped(failure))?;
-        let file = self.target.file.display().to_string();
-        self.publish(part)?;
-        tracing::info!(file_bytes, "a backup was made and read back");
+        let written = match user_file::is_stream(&self.target.file) {
+            true => self.to_stream(&passphrase, made_at),
+            false => self.to_file(&passphrase, made_at),
+        };
+        let file_bytes = written.map_err(|failure| self.progress.or_stopped(failure))?;
+        tracing::info!(file_bytes, "a backup was made");
         Ok(BackupView {
-            file,
+            file: self.target.file.display().to_string(),
             file_bytes,
             made_at,
         })
     }
 
+    fn to_stream(&self, passphrase: &Passphrase, made_at: UnixMs) -> Result<u64, Failure> {
+        let path = &self.target.file;
+        let stream = user_file::open_stream(path).map_err(|error| not_written(path, &error))?;
+        if stream.is_terminal() {
+            return Err(is_terminal());
+        }
+        let (_, file_bytes) = self.write(&stream, passphrase, made_at)?;
+        Ok(file_bytes)
+    }
+
+    fn to_file(&self, passphrase: &Passphrase, made_at: UnixMs) -> Result<u64, Failure> {
+        let Target { file, may_replace } = &self.target;
+        let failed = |error: io::Error| match error.kind() {
+            io::ErrorKind::AlreadyExists => is_there(file),
+            _ => not_written(file, &error),
+        };
+        let staged = StagedFile::create(file).map_err(failed)?;
+        let (contents, file_bytes) = self.write(staged.file(), passphrase, made_at)?;
+        self.check(staged.file(), passphrase, &contents)?;
+        staged.publish(*may_replace).map_err(failed)?;
+        Ok(file_bytes)
+    }
+
+    /// Writes the backup, and returns its secrets and its length.
     fn write(
         &self,
-        part: &mut NamedTempFile,
+        file: &File,
         passphrase: &Passphrase,
         made_at: UnixMs,
-    ) -> Result<BackupContents, Failure> {
+    ) -> Result<(BackupContents, u64), Failure> {
         let progress = &self.progress;
         let copying = |done, all| progress.step(Stage::Copying, done, all).is_ok();
         let copied = DatabaseCopy::make(&self.database, &self.keys.database_key, &copying);
@@ -160,7 +189,7 @@ impl Making {
         let (mut database, bytes) = copy
             .open()
             .map_err(|error| of_copying(store_error(error)))?;
-        let mut out = BufWriter::new(part.as_file_mut());
+        let mut out = BufWriter::new(file);
         let written = write_backup(
             &mut out,
             (passphrase, KdfCost::PRODUCTION),
@@ -168,37 +197,36 @@ impl Making {
             (&mut database, bytes),
             &mut |done| progress.step(Stage::Writing, done, bytes),
         );
-        let written = written.and_then(|()| {
+        let written = written.and_then(|file_bytes| {
             out.flush()?;
-            // The memory of the machine must not say that all is well in place of the disk.
-            Ok(out.get_ref().sync_all()?)
+            // Some disks report an error only now.
+            user_file::if_supported(file.sync_all())?;
+            Ok((contents, file_bytes))
         });
         written.map_err(|error| match error {
             BackupError::Access(error) => not_written(&self.target.file, &error),
-            other => of_backup(&self.target.file, &other),
-        })?;
-        Ok(contents)
+            other => of_backup(&self.target.file.display().to_string(), &other),
+        })
     }
 
-    /// Opens what was written with the same passphrase, and reads all of it. Returns its length.
+    /// Opens what was written with the same passphrase, and reads all of it.
     fn check(
         &self,
-        part: &NamedTempFile,
-        passphrase: Passphrase,
+        mut file: &File,
+        passphrase: &Passphrase,
         contents: &BackupContents,
-    ) -> Result<u64, Failure> {
-        let read = || {
-            let file = part.reopen()?;
+    ) -> Result<(), Failure> {
+        let mut read = || {
+            file.rewind()?;
             let bytes = file.metadata()?.len();
-            let sealed = SealedBackup::read(BufReader::new(file), bytes)?;
+            let sealed = SealedBackup::read(BufReader::new(file), Some(bytes))?;
             let open = sealed.unlock(&PassphraseSource::Given(passphrase.clone()))?;
             if open.contents != *contents {
                 return Err(BackupError::Damaged);
             }
             let all = open.database_bytes();
             let step = &mut |done| self.progress.step(Stage::Checking, done, all);
-            open.copy_database(&mut io::sink(), step)?;
-            Ok(bytes)
+            open.copy_database(&mut io::sink(), step)
         };
         read().map_err(|error: BackupError| {
             let message = format!(
@@ -211,39 +239,12 @@ impl Making {
                 .hint("name a file on another disk")
         })
     }
-
-    /// Gives the file its name in one step.
-    fn publish(&self, part: NamedTempFile) -> Result<(), Failure> {
-        let Target { file, may_replace } = &self.target;
-        let named = match may_replace {
-            true => part.persist(file),
-            false => part.persist_noclobber(file),
-        };
-        named.map_err(|error| match error.error.kind() {
-            io::ErrorKind::AlreadyExists => is_there(file),
-            _ => not_written(file, &error.error),
-        })?;
-        home::sync_folder(file).map_err(|error| not_written(file, &error))
-    }
 }
 
 /// There is a file already where the backup should go.
 pub fn is_there(file: &Path) -> Failure {
     let message = format!("{} is there already", file.display());
     Failure::new(Code::Usage, message).hint("name a new file, or add --yes to replace this one")
-}
-
-fn not_written(file: &Path, error: &io::Error) -> Failure {
-    let code = match home::is_full(error) {
-        true => Code::DiskFull,
-        false => Code::ReadOnly,
-    };
-    let message = format!("failed to write {}: {error}", file.display());
-    let failure = Failure::new(code, message);
-    match code {
-        Code::DiskFull => failure.hint("make room on this disk, or name a file on another one"),
-        _ => failure.hint("name a file in a folder that you can write to"),
-    }
 }
 
 fn store_error(error: io::Error) -> StoreError {
@@ -266,8 +267,8 @@ fn of_copying(error: StoreError) -> Failure {
 }
 
 /// Why a backup does not open.
-fn of_backup(file: &Path, error: &BackupError) -> Failure {
-    let message = format!("{}: {error}", file.display());
+fn of_backup(name: &str, error: &BackupError) -> Failure {
+    let message = format!("{name}: {error}");
     match error {
         BackupError::NotABackup => {
             Failure::new(Code::Corrupt, message).hint("name a file that `kukuri backup` made")
@@ -282,14 +283,15 @@ fn of_backup(file: &Path, error: &BackupError) -> Failure {
             Failure::new(Code::NewerSchema, message).hint("use the newer version of kukuri")
         }
         BackupError::Passphrase(VaultError::WrongPassphrase) => {
-            let message = format!("the passphrase does not open {}", file.display());
+            let message = format!("the passphrase does not open {name}");
             Failure::new(Code::WrongPassphrase, message).detail("kukuri has changed nothing")
         }
         BackupError::Passphrase(error) => {
             keys::of_passphrase(error, "the backup needs its passphrase")
         }
+        BackupError::Output(error) => not_restored(error),
         BackupError::Access(error) => {
-            let message = format!("failed to read {}: {error}", file.display());
+            let message = format!("failed to read {name}: {error}");
             match error.kind() {
                 io::ErrorKind::NotFound => Failure::new(Code::NotFound, message)
                     .hint("name a file that `kukuri backup` made"),
@@ -299,14 +301,15 @@ fn of_backup(file: &Path, error: &BackupError) -> Failure {
     }
 }
 
-fn open_file(file: &Path) -> Result<(File, u64), BackupError> {
-    // Before the file is opened: a named pipe would wait for a writer there.
-    if !file.metadata()?.is_file() {
-        return Err(BackupError::NotABackup);
+/// The failure when the disk of the new profile does not take the database.
+fn not_restored(error: &io::Error) -> Failure {
+    let message = format!("failed to write the database of the profile: {error}");
+    match home::is_full(error) {
+        true => Failure::new(Code::DiskFull, message)
+            .hint("make room on the disk of the profile, then restore the same backup again"),
+        false => Failure::new(Code::ReadOnly, message)
+            .hint("make the profile's folder and files writable for this user"),
     }
-    let opened = File::open(file)?;
-    let bytes = opened.metadata()?.len();
-    Ok((opened, bytes))
 }
 
 async fn blocking<T: Send + 'static>(

@@ -18,6 +18,7 @@ mod place;
 pub mod report;
 pub mod secret_file;
 pub mod start;
+pub mod user_file;
 
 pub use access::{Access, Need, Role};
 pub use place::{Person, Place, Reason};

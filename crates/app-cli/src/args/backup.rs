@@ -31,7 +31,7 @@ Examples:
 /// What `kukuri backup` takes.
 #[derive(Debug, Args)]
 pub struct BackupArgs {
-    /// The file to write, which only you can read
+    /// The file to write, which only you can read; - is standard output
     pub file: PathBuf,
     /// Replace the file if it exists, without a question
     #[arg(long)]
@@ -44,7 +44,7 @@ pub struct BackupArgs {
 /// What `kukuri restore` takes.
 #[derive(Debug, Args)]
 pub struct RestoreArgs {
-    /// The backup
+    /// The backup; - is standard input
     pub file: PathBuf,
     /// Shut this lost device out of your private topics for ever: at least 8 digits of its key, 'all' or 'none'
     #[arg(long, value_name = "DEVICE")]

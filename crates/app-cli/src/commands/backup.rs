@@ -6,15 +6,17 @@
 use std::{
     collections::BTreeSet,
     io::{self, IsTerminal as _},
+    path::Path,
     pin::pin,
     time::Duration,
 };
 
-use kukuri_application::views::EarlierDeviceView;
+use kukuri_application::views::{BackupView, EarlierDeviceView};
 use kukuri_node::{Code, Failure, home::in_home_folder};
 use kukuri_terminal::{
-    asking::{ask, has_terminal, is_yes},
-    console::{Console, in_place},
+    asking::{ask, has_terminal, is_yes, take_standard_input},
+    console::{Console, aside, in_place},
+    input::STANDARD_INPUT,
     language::say,
     render, screen,
     stopping::StopGuard,
@@ -22,8 +24,10 @@ use kukuri_terminal::{
 };
 use kukuri_wiring::{
     Reason,
-    backup::{self, Progress, Restoring, Stage, Target},
+    backup::{self, Input, Progress, Restoring, Stage, Target},
+    user_file,
 };
+use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 use super::waiting::SHOWN_AFTER;
@@ -41,7 +45,11 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     let place = place_of(args)?;
     log_beside(args, &place)?;
     let console = Console::of_process(args.json);
-    let file = in_home_folder(&options.file);
+    let file = in_home_folder(user_file::dash_as_output(&options.file));
+    let (is_stream, is_output) = (
+        user_file::is_stream(&file),
+        user_file::is_standard_output(&file),
+    );
     let target = Target {
         may_replace: options.yes || may_replace(&file).await?,
         file,
@@ -54,7 +62,19 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     let progress = Progress::default();
     let making = backup::make(&place, target, source, progress.clone());
     let made = watched(making, &progress, console).await?;
-    console.answer(&made, render::backup)?;
+    let words = |made: &BackupView| match is_stream {
+        true => say!(
+            "the backup went to {file}; kukuri cannot read it back from there",
+            file = text::one_line(&made.file)
+        ),
+        false => render::backup(made),
+    };
+    // Standard output may hold the backup, and then nothing else.
+    match (is_output, console.is_json) {
+        (true, true) => aside(&json!(made).to_string()),
+        (true, false) => aside(&words(&made)),
+        (false, _) => console.answer(&made, words)?,
+    }
     console.remark(&say!(
         "Keep it on another disk, and keep its passphrase: without it nobody can open the file."
     ));
@@ -62,8 +82,8 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
 }
 
 /// Whether the user lets go of a file that is there; there is nothing to ask about a new one.
-async fn may_replace(file: &std::path::Path) -> Result<bool, Failure> {
-    if file.symlink_metadata().is_err() {
+async fn may_replace(file: &Path) -> Result<bool, Failure> {
+    if !user_file::is_occupied(file) {
         return Ok(false);
     }
     if !has_terminal() {
@@ -89,11 +109,22 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     let file = in_home_folder(&options.file);
     // Before anything is made for the profile.
     backup::check_unused(&place)?;
-    backup::check_file(&file)?;
+    let input = match file == Path::new("-") {
+        true => {
+            let stream = take_standard_input().map_err(|error| {
+                Failure::new(
+                    Code::Usage,
+                    format!("failed to read {STANDARD_INPUT}: {error}"),
+                )
+            })?;
+            Input::from_stream(STANDARD_INPUT, stream)?
+        }
+        false => Input::open(&file)?,
+    };
     let _lock = hold(args, &place).await?;
     let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
     let progress = Progress::default();
-    let opening = Restoring::begin(&place, &file, source, progress.clone());
+    let opening = Restoring::begin(&place, input, source, progress.clone());
     let restoring = watched(opening, &progress, console).await?;
     let devices = restoring.devices().await?;
     let lost = lost(&options.lost, &devices, console).await?;

@@ -4,7 +4,7 @@
 //! Owns the exit code. The looking is in `kukuri_wiring::checks`.
 
 use std::{
-    io::{self, Write as _},
+    io,
     path::{Path, PathBuf},
 };
 
@@ -12,10 +12,10 @@ use kukuri_application::views::{CheckResult, CheckView};
 use kukuri_node::{
     Code, Failure,
     config::{self, ConfigSources},
-    home::{in_home_folder, private_options},
+    home::in_home_folder,
 };
 use kukuri_terminal::{console::Console, language::say, render};
-use kukuri_wiring::{checks, report};
+use kukuri_wiring::{checks, report, user_file};
 use serde_json::json;
 
 use crate::{access::place_of, args::ProfileArgs};
@@ -34,21 +34,26 @@ pub async fn run(args: &ProfileArgs, bundle: Option<Bundle>) -> Result<(), Failu
     let console = Console::of_process(args.json);
     let place = place_of(args)?;
     let bundle = bundle.map(|bundle| Bundle {
-        path: in_home_folder(&bundle.path),
+        path: in_home_folder(user_file::dash_as_output(&bundle.path)),
         ..bundle
     });
     if let Some(bundle) = &bundle
         && !bundle.overwrite
-        && bundle.path.symlink_metadata().is_ok()
+        && user_file::is_occupied(&bundle.path)
     {
         return Err(is_there(&bundle.path));
     }
-    let show = |check: &CheckView| match console.is_json {
+    // The report has the checks too, so on standard output it stands alone.
+    let is_report_only = bundle
+        .as_ref()
+        .is_some_and(|bundle| user_file::is_standard_output(&bundle.path));
+    let is_quiet = console.is_json || is_report_only;
+    let show = |check: &CheckView| match is_quiet {
         true => Ok(()),
         false => console.text(&render::check(check)),
     };
     let found = checks::run(&place, show).await?;
-    if !console.is_json {
+    if !is_quiet {
         console.text(&render::conclusion(&found).join("\n"))?;
     }
     if let Some(bundle) = &bundle {
@@ -57,6 +62,7 @@ pub async fn run(args: &ProfileArgs, bundle: Option<Bundle>) -> Result<(), Failu
         write(bundle, &report)?;
     }
     match (&bundle, console.is_json) {
+        _ if is_report_only => {}
         (None, true) => console.json(&found.clone().in_english())?,
         (Some(bundle), true) => {
             let mut answer = json!(found.clone().in_english());
@@ -81,21 +87,10 @@ pub async fn run(args: &ProfileArgs, bundle: Option<Bundle>) -> Result<(), Failu
 
 /// Only the user can read the file, until they decide otherwise.
 fn write(bundle: &Bundle, report: &str) -> Result<(), Failure> {
-    let mut options = private_options();
-    options.write(true);
-    match bundle.overwrite {
-        true => options.create(true).truncate(true),
-        // It may have been made meanwhile.
-        false => options.create_new(true),
-    };
-    let file = options.open(&bundle.path);
-    let written = file.and_then(|mut file| file.write_all(report.as_bytes()));
+    let written = user_file::write(&bundle.path, report, bundle.overwrite);
     written.map_err(|error| match error.kind() {
         io::ErrorKind::AlreadyExists => is_there(&bundle.path),
-        _ => {
-            let message = format!("failed to write {}: {error}", bundle.path.display());
-            Failure::new(Code::Unexpected, message).hint("name a file in a folder that is yours")
-        }
+        _ => user_file::not_written(&bundle.path, &error),
     })
 }
 

@@ -4,6 +4,7 @@
 
 use std::io::{self, Read as _};
 
+use kukuri_application::ports::VaultError;
 use kukuri_application::{keys::Imported, ports::SecretBytes};
 use kukuri_domain::{AuthorId, encoding::text_of};
 use kukuri_infra_keyring::{KeyTextError, PassphraseSource, SealedKey, WrittenKey};
@@ -128,13 +129,14 @@ async fn read_key(options: &ImportArgs) -> Result<SecretBytes, Failure> {
 fn open_sealed(sealed: &SealedKey, source: &PassphraseSource) -> Result<SecretBytes, Failure> {
     let mut attempt = 1;
     loop {
-        let opened = source
-            .for_opening(attempt)
-            .map_err(|error| keys::of_passphrase(&error, "the sealed key needs its passphrase"))
-            .map(|passphrase| sealed.open(&passphrase));
-        match opened? {
+        let failed = |error| keys::of_passphrase(&error, "the sealed key needs its passphrase");
+        let passphrase = source.for_opening(attempt).map_err(failed)?;
+        match sealed.open(&passphrase) {
             Err(KeyTextError::WrongPassphrase) if attempt < source.attempts_max() => attempt += 1,
             Err(KeyTextError::WrongPassphrase) => {
+                if let error @ VaultError::PaddedPassphrase(_) = source.wrong(&passphrase) {
+                    return Err(failed(error));
+                }
                 return Err(Failure::new(
                     Code::WrongPassphrase,
                     "the passphrase of the sealed key is wrong",

@@ -152,13 +152,9 @@ fn a_backup_says_what_is_wrong_and_leaves_everything_as_it_is() {
     let new = Home::new();
     let nobody = new.path();
     restore(&new, &new.beside("missing"), &[]).check(8, &["missing", "do: name a file"]);
-    let (folder, pipe) = (new.beside("folder"), new.beside("pipe"));
+    let folder = new.beside("folder");
     fs::create_dir(&folder).expect("made");
-    let made = std::process::Command::new("mkfifo").arg(&pipe).status();
-    assert!(made.expect("mkfifo runs").success());
-    for no_file in [folder, pipe] {
-        restore(&new, &no_file, &[]).check(7, &["no backup of kukuri", "do: name a file"]);
-    }
+    restore(&new, &folder, &[]).check(7, &["no backup of kukuri", "do: name a file"]);
     let rubbish = new.beside("rubbish");
     fs::write(&rubbish, "rubbish").expect("written");
     restore(&new, &rubbish, &[]).check(7, &["no backup of kukuri"]);

@@ -87,6 +87,9 @@ pub enum VaultError {
     /// The passphrase does not open the vault.
     #[error("the passphrase is wrong")]
     WrongPassphrase,
+    /// The passphrase from this file does not open the vault, and it begins or ends with white space.
+    #[error("the passphrase is wrong")]
+    PaddedPassphrase(std::path::PathBuf),
     /// There is no such vault on this machine: no keyring runs here. Nothing can be in it.
     #[error("no keyring is available here")]
     Unavailable(#[source] Source),

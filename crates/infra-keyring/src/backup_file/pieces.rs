@@ -9,7 +9,7 @@ use std::io::{self, Read, Write};
 use chacha20poly1305::{AeadInPlace as _, KeyInit as _, XChaCha20Poly1305, XNonce};
 use zeroize::Zeroizing;
 
-use super::{BackupError, Step, of_reading};
+use super::{BackupError, Rest, Step};
 use crate::kdf::{NONCE_BYTES, TAG_BYTES};
 
 /// Bytes of the database in a piece.
@@ -74,7 +74,7 @@ impl Pieces {
 
     pub(super) fn open(
         &mut self,
-        from: &mut impl Read,
+        from: &mut Rest<impl Read>,
         out: &mut impl Write,
         step: Step<'_>,
     ) -> Result<(), BackupError> {
@@ -83,7 +83,7 @@ impl Pieces {
         while done < self.bytes {
             let length = self.next_length(done);
             piece.resize(length + TAG_BYTES, 0);
-            from.read_exact(&mut piece).map_err(of_reading)?;
+            from.read_exact(&mut piece)?;
             done += length as u64;
             let nonce = self.nonce(done == self.bytes)?;
             let opened = self
@@ -91,7 +91,7 @@ impl Pieces {
                 .decrypt_in_place(XNonce::from_slice(&nonce), b"", &mut piece);
             // There is one way to fail.
             opened.map_err(|_| BackupError::Damaged)?;
-            out.write_all(&piece)?;
+            out.write_all(&piece).map_err(BackupError::Output)?;
             step(done)?;
         }
         Ok(())

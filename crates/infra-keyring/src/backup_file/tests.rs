@@ -58,7 +58,7 @@ fn written(contents: &BackupContents, database: &[u8]) -> Vec<u8> {
 }
 
 fn read(file: &[u8], with: &str) -> Result<(BackupContents, Vec<u8>), BackupError> {
-    let sealed = SealedBackup::read(Cursor::new(file), file.len() as u64)?;
+    let sealed = SealedBackup::read(Cursor::new(file), Some(file.len() as u64))?;
     let open = sealed.unlock(&passphrase(with))?;
     let (contents, mut database) = (open.contents.clone(), Vec::new());
     assert!(open.database_bytes() < file.len() as u64);
@@ -149,7 +149,7 @@ fn pieces_cannot_change_places() {
 #[test]
 fn the_progress_can_end_it() {
     let file = written(&contents(), &vec![1; 200_000]);
-    let sealed = SealedBackup::read(&file[..], file.len() as u64).expect("in order");
+    let sealed = SealedBackup::read(&file[..], Some(file.len() as u64)).expect("in order");
     let open = sealed.unlock(&passphrase("swordfish")).expect("right");
     let mut out = Vec::new();
     let mut end = |done| match done > 100_000 {

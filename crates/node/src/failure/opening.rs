@@ -2,7 +2,7 @@
 
 use std::error::Error;
 
-use kukuri_application::{keys::KeySetupError, ports::VaultError};
+use kukuri_application::{advice::Advice, keys::KeySetupError, ports::VaultError};
 use kukuri_domain::topic::TopicNameError;
 
 use super::{Code, Failure};
@@ -160,6 +160,9 @@ impl From<&VaultError> for Failure {
                 .code(Code::WrongPassphrase)
                 .detail("kukuri has not changed the vault")
                 .hint("try again, or check the file that keyring.passphrase_file names"),
+            VaultError::PaddedPassphrase(file) => failure.code(Code::WrongPassphrase).hint(
+                Advice::from("the first line of {file} begins or ends with blanks, which count as part of the passphrase: remove them").with("file", file.display()),
+            ),
             VaultError::Corrupt(_) => failure
                 .code(Code::VaultDamaged)
                 .detail("kukuri has not changed the file")

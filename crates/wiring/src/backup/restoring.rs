@@ -6,7 +6,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
-    io::{BufReader, BufWriter, Write as _},
+    io::{BufWriter, Write as _},
     path::Path,
     sync::Arc,
 };
@@ -24,11 +24,11 @@ use kukuri_domain::{
     topic::{GroupId, Visibility},
 };
 use kukuri_infra_db::{Database, OpenOptions, bring_up_to_date};
-use kukuri_infra_keyring::{BackupContents, BackupError, PassphraseSource, SealedBackup};
+use kukuri_infra_keyring::{BackupContents, BackupError, PassphraseSource};
 use kukuri_node::{Code, Failure, home, platform::SystemClock};
 use rand::{TryRngCore as _, rngs::OsRng};
 
-use super::{Part, Progress, Stage, blocking, not_written, note, of_backup, open_file};
+use super::{Input, Part, Progress, Stage, blocking, not_restored, note, of_backup};
 use crate::{
     Place,
     author_key::{Import, author_of, database_is_unused},
@@ -62,16 +62,6 @@ pub fn check_unused(place: &Place) -> Result<(), Failure> {
     }
 }
 
-/// Looks at the outside of a backup, which needs no passphrase.
-///
-/// # Errors
-/// [`Code::NotFound`], [`Code::Corrupt`], [`Code::CutShort`], [`Code::NewerSchema`].
-pub fn check_file(file: &Path) -> Result<(), Failure> {
-    let looked = open_file(file)
-        .and_then(|(opened, bytes)| SealedBackup::read(BufReader::new(opened), bytes));
-    looked.map(drop).map_err(|error| of_backup(file, &error))
-}
-
 fn is_used(place: &Place) -> Failure {
     let message = format!("profile \"{}\" is there already", place.home.profile());
     Failure::new(Code::ProfileExists, message)
@@ -90,12 +80,12 @@ impl Restoring {
     /// [`Failure`]; then nothing has changed.
     pub async fn begin(
         place: &Place,
-        file: &Path,
+        input: Input,
         source: PassphraseSource,
         progress: Progress,
     ) -> Result<Self, Failure> {
         check_unused(place)?;
-        let restoring = Self::open(place, file, source, progress).await?;
+        let restoring = Self::open(place, input, source, progress).await?;
         // A restore that was interrupted after it had made the keys.
         let known = keys::recorded(place)?.and_then(|file| file.keys);
         if known.is_some_and(|known| known.author != restoring.author) {
@@ -117,21 +107,22 @@ impl Restoring {
         if !database_is_unused(place).await? {
             return Err(is_used(place));
         }
-        Self::open(place, file, source, progress).await
+        let file = file.to_owned();
+        let input = blocking(move || Input::open(&file)).await?;
+        Self::open(place, input, source, progress).await
     }
 
     async fn open(
         place: &Place,
-        file: &Path,
+        input: Input,
         source: PassphraseSource,
         progress: Progress,
     ) -> Result<Self, Failure> {
-        let shown = file.display().to_string();
-        let file_bytes = file.metadata().map_or(0, |metadata| metadata.len());
+        let (shown, file_bytes) = (input.name.clone(), input.sealed.file_bytes());
         let part = Part::beside(&place.home.database());
-        let (file, into) = (file.to_owned(), part.path().to_owned());
+        let into = part.path().to_owned();
         let opened = blocking(move || {
-            let opened = extract(&file, &into, &source, &progress);
+            let opened = extract(input, &into, &source, &progress);
             opened.map_err(|failure| progress.or_stopped(failure))
         });
         let contents = opened.await?;
@@ -307,14 +298,13 @@ fn shown(name: &TopicName) -> Option<TopicName> {
 
 /// Checks the whole file, and writes the database that is in it.
 fn extract(
-    file: &Path,
+    input: Input,
     into: &Path,
     source: &PassphraseSource,
     progress: &Progress,
 ) -> Result<BackupContents, Failure> {
-    let failed = |error: BackupError| of_backup(file, &error);
-    let (opened, bytes) = open_file(file).map_err(failed)?;
-    let sealed = SealedBackup::read(BufReader::new(opened), bytes).map_err(failed)?;
+    let Input { name, sealed } = input;
+    let failed = |error: BackupError| of_backup(&name, &error);
     let open = sealed.unlock(source).map_err(failed)?;
     let contents = open.contents.clone();
     let all = open.database_bytes();
@@ -323,11 +313,11 @@ fn extract(
         .create(true)
         .truncate(true)
         .open(into);
-    let mut out = BufWriter::new(part.map_err(|error| not_written(into, &error))?);
+    let mut out = BufWriter::new(part.map_err(|error| not_restored(&error))?);
     let step = &mut |done| progress.step(Stage::Restoring, done, all);
     open.copy_database(&mut out, step).map_err(failed)?;
     let kept = out.flush().and_then(|()| out.get_ref().sync_all());
-    kept.map_err(|error| not_written(into, &error))?;
+    kept.map_err(|error| not_restored(&error))?;
     drop(out);
     bring_up_to_date(into)?;
     Ok(contents)

@@ -61,6 +61,7 @@ pub fn of_vault(store: KeyStore, error: &VaultError) -> Failure {
             .hint("try again"),
         VaultError::PassphraseNeeded
         | VaultError::WrongPassphrase
+        | VaultError::PaddedPassphrase(_)
         | VaultError::Exists
         | VaultError::Changed
         | VaultError::Corrupt(_) => error.into(),

@@ -30,8 +30,8 @@ pub const HELP: Pairs = &[
          もう一度招待してもらってください。",
     ),
     (
-        "The file to write, which only you can read",
-        "書き出すファイル。自分だけが読める",
+        "The file to write, which only you can read; - is standard output",
+        "書き出すファイル。自分だけが読める。- は標準出力",
     ),
     (
         "Replace the file if it exists, without a question",
@@ -91,7 +91,10 @@ pub const HELP: Pairs = &[
         "端末は読んだものを持ち続けますが、非公開のトピックの新しいものは読めません。あなたの身元の鍵は残ります。\n\
          盗まれたときは、管理者に頼んで、あなたをいったん外し、もう一度招待してもらってください。",
     ),
-    ("The backup", "バックアップのファイル"),
+    (
+        "The backup; - is standard input",
+        "バックアップのファイル。- は標準入力",
+    ),
     (
         "Shut this lost device out of your private topics for ever: at least 8 digits of its key, 'all' or 'none'",
         "なくした端末を非公開のトピックからずっと締め出す。鍵の 8 桁以上、all、または none",
@@ -116,6 +119,14 @@ pub const SAID: Pairs = &[
     (
         "{file} is there already. Replace it? [y/N] ",
         "{file} はもうあります。置き換えますか? [y/N] ",
+    ),
+    (
+        "the backup went to {file}; kukuri cannot read it back from there",
+        "バックアップを {file} に送りました。ここからは読み返して確かめることができません",
+    ),
+    (
+        "paste the rest, or press Enter: ",
+        "続きを貼り付けるか、Enter を押してください: ",
     ),
     ("copying the database", "データベースを写しています"),
     ("writing the backup", "バックアップを書いています"),

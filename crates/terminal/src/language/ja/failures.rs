@@ -165,8 +165,8 @@ pub const FAILURES: &[(&str, &str)] = &[
         "鍵の最初の数桁を指定してください",
     ),
     (
-        "join it: kukuri topic join NAME; or add --private for one that only invited people join",
-        "参加する: kukuri topic join 名前。招待した人だけのトピックなら --private を付けてください",
+        "add --private for one that only invited people join; a public one needs only its name",
+        "招待した人だけのトピックなら --private を付けてください。公開トピックは名前だけで参加できます",
     ),
     (
         "keep your node running, it goes on asking: kukuri up",
@@ -210,8 +210,24 @@ pub const FAILURES: &[(&str, &str)] = &[
         "別のファイルを指定するか、--overwrite で置き換えてください",
     ),
     (
-        "name a file in a folder that is yours",
-        "自分のフォルダーのファイルを指定してください",
+        "name a file on a disk, or add --copy to keep the key on this device too",
+        "ディスク上のファイルを指定するか、--copy を付けて鍵をこの端末にも残してください",
+    ),
+    (
+        "name a file, or use a pipe",
+        "ファイルを指定するか、パイプを使ってください",
+    ),
+    (
+        "check the program that reads from the pipe",
+        "パイプから読むプログラムを確かめてください",
+    ),
+    (
+        "make room on the disk of the profile, then restore the same backup again",
+        "プロファイルのディスクに空きを作ってから、同じバックアップをもう一度復元してください",
+    ),
+    (
+        "the first line of {file} begins or ends with blanks, which count as part of the passphrase: remove them",
+        "{file} の最初の行の先頭か末尾に空白があります。空白もパスフレーズの一部になるので、取り除いてください",
     ),
     (
         "see what is wrong: kukuri doctor",
@@ -514,8 +530,16 @@ pub const FAILURES: &[(&str, &str)] = &[
         "参加しているトピックの一覧: kukuri topic list",
     ),
     (
-        "give more digits, or the name",
-        "桁数を増やすか、名前で指定してください",
+        "name one of them by its id",
+        "どれか一つを ID で指定してください",
+    ),
+    (
+        "see your topics: kukuri topic list; to come back, ask for a ticket: kukuri topic accept",
+        "トピックの一覧: kukuri topic list。戻るには、チケットをもらって: kukuri topic accept",
+    ),
+    (
+        "begin a talk: kukuri talk PERSON",
+        "会話を始めるには: kukuri talk 相手",
     ),
     ("start one: kukuri up", "起動してください: kukuri up"),
     (

@@ -7,7 +7,6 @@ use std::{
     io::BufRead,
 };
 
-use chrono::DateTime;
 use data_encoding::BASE64;
 use kukuri_application::views::EntryView;
 use kukuri_domain::{EntryKey, EntryValue, UnixMs, encoding::text_of};
@@ -183,8 +182,9 @@ fn line_of(form: Form) -> Result<Line, String> {
     let expires_at = match form.expires_at {
         None => None,
         Some(text) => {
-            let at = DateTime::parse_from_rfc3339(&text);
-            let at = at.map_err(|error| format!("'expires_at' is not a time: {error}"))?;
+            let at = input::parse_time(&text).ok_or(
+                "'expires_at' is not a time with its offset, such as 2026-11-21T09:20:00Z",
+            )?;
             let ms = u64::try_from(at.timestamp_millis()).unwrap_or(0);
             Some(UnixMs(ms.div_ceil(1_000).saturating_mul(1_000)))
         }
@@ -224,6 +224,40 @@ mod tests {
                 (Some(EntryValue::Text("hi".into())), end)
             ]
         );
+    }
+
+    #[test]
+    fn the_usual_spellings_of_a_time_mean_the_same() {
+        let end = |time: &str| {
+            let line = format!(r#"{{"key":"a","value":"1","expires_at":"{time}"}}"#);
+            let line = parsed(&line).and_then(line_of);
+            line.map(|line| line.expires_at)
+        };
+        for time in [
+            "2026-11-21T09:20:00+0000",
+            "2026-11-21T09:20:00.000+0000",
+            "2026-11-21t09:20:00z",
+            "2026-11-21T18:20:00+09:00",
+            "2026-11-21T03:50:00-0530",
+            "2026-11-21 18:20:00+09",
+            "2026-11-21 18:20:00 +0900 JST",
+            "2026-11-21 09:20:00 +0000 UTC",
+            "2026-11-21 18:20:00 GMT+0900",
+            "2026-11-21 09:20:00 UTC",
+            "2026-11-21T09:20:00,000000000+00:00",
+            "2026-11-21T09:20Z",
+            "20261121T092000Z",
+            "Sat, 21 Nov 2026 09:20:00 GMT",
+        ] {
+            assert_eq!(end(time), Ok(Some(UnixMs(1_795_252_800_000))), "{time}");
+        }
+        for time in [
+            "2026-11-21T09:20:00",
+            "2026-11-21 09:20:00 CST",
+            "2026-11-21",
+        ] {
+            assert!(end(time).is_err(), "{time}");
+        }
     }
 
     #[test]

@@ -1,0 +1,216 @@
+//! Files that a user names: links are followed, and pipes and devices are written into.
+//!
+//! Must never replace a link, a pipe or a device, and never leave an incomplete new file behind.
+
+use std::{
+    fs::{self, File},
+    io::{self, Write as _},
+    path::{Path, PathBuf},
+};
+
+use kukuri_node::{
+    Code, Failure,
+    home::{is_full, private_options, sync_folder},
+};
+use tempfile::NamedTempFile;
+
+/// The name of standard output. It works also where the system has no such file.
+pub const STANDARD_OUTPUT: &str = "/dev/stdout";
+
+/// Longest chain of symbolic links that is followed; Linux has the same limit.
+const LINKS_MAX: usize = 40;
+
+/// Returns [`STANDARD_OUTPUT`] for `-`, and any other path as it is.
+pub fn dash_as_output(path: &Path) -> &Path {
+    match path == Path::new("-") {
+        true => Path::new(STANDARD_OUTPUT),
+        false => path,
+    }
+}
+
+/// Whether writing to `path` writes to the standard output of this process.
+pub fn is_standard_output(path: &Path) -> bool {
+    #[cfg(unix)]
+    if is_same_file(path, Path::new(STANDARD_OUTPUT)) {
+        return true;
+    }
+    path == Path::new(STANDARD_OUTPUT)
+}
+
+/// Whether `path` leads to a pipe, a device or standard output, which cannot be read back.
+pub fn is_stream(path: &Path) -> bool {
+    let is_special = |found: fs::Metadata| !found.is_file() && !found.is_dir();
+    is_standard_output(path) || path.metadata().is_ok_and(is_special)
+}
+
+/// Whether writing to `path` would destroy data: it leads to a file, a folder or a disk.
+pub fn is_occupied(path: &Path) -> bool {
+    let Ok(found) = path.metadata() else {
+        return false;
+    };
+    #[cfg(unix)]
+    if std::os::unix::fs::FileTypeExt::is_block_device(&found.file_type()) {
+        return true;
+    }
+    (found.is_file() || found.is_dir()) && !is_standard_output(path)
+}
+
+/// Checks that `path` can be written, so that a command fails before it asks or changes anything.
+///
+/// # Errors
+/// [`Code::ReadOnly`], [`Code::DiskFull`].
+pub fn check_writable(path: &Path) -> Result<(), Failure> {
+    // Opening and closing a pipe would end its reader.
+    if !is_stream(path) {
+        StagedFile::create(path).map_err(|error| not_written(path, &error))?;
+    }
+    Ok(())
+}
+
+/// Writes a short text. A new file is readable only by its owner, and is on the disk on success.
+///
+/// # Errors
+/// [`io::ErrorKind::AlreadyExists`] if the path [is occupied](is_occupied) and not `may_replace`,
+/// or the system's error. A file that this call created is removed again.
+pub fn write(path: &Path, text: &str, may_replace: bool) -> io::Result<()> {
+    let fill = |mut file: File| {
+        file.write_all(text.as_bytes())?;
+        if_supported(file.sync_all())
+    };
+    match is_occupied(path) {
+        true if may_replace => fill(File::create(path)?),
+        true => Err(io::ErrorKind::AlreadyExists.into()),
+        false if is_stream(path) => fill(open_stream(path)?),
+        false => {
+            let path = follow_links(path)?;
+            let file = private_options().write(true).create_new(true).open(&path)?;
+            let written = fill(file).and_then(|()| if_supported(sync_folder(&path)));
+            written.inspect_err(|_| discard(&path))
+        }
+    }
+}
+
+/// The failure for a file that could not be written.
+pub fn not_written(path: &Path, error: &io::Error) -> Failure {
+    let message = format!("failed to write {}: {error}", path.display());
+    if is_full(error) {
+        return Failure::new(Code::DiskFull, message)
+            .hint("make room on this disk, or name a file on another one");
+    }
+    let failure = Failure::new(Code::ReadOnly, message);
+    match error.kind() {
+        io::ErrorKind::BrokenPipe => failure.hint("check the program that reads from the pipe"),
+        _ => failure.hint("name a file in a folder that you can write to"),
+    }
+}
+
+/// Opens a [stream](is_stream) for writing. Blocks until a named pipe has a reader.
+pub(crate) fn open_stream(path: &Path) -> io::Result<File> {
+    if !is_standard_output(path) {
+        return File::options().write(true).open(path);
+    }
+    #[cfg(unix)]
+    let output = std::os::fd::AsFd::as_fd(&io::stdout()).try_clone_to_owned();
+    #[cfg(windows)]
+    let output = std::os::windows::io::AsHandle::as_handle(&io::stdout()).try_clone_to_owned();
+    output.map(File::from)
+}
+
+/// Ignores the error of a pipe, a device or a file system that has no `fsync`.
+pub(crate) fn if_supported(synced: io::Result<()>) -> io::Result<()> {
+    use io::ErrorKind::{InvalidInput, Unsupported};
+    match synced {
+        Err(error) if matches!(error.kind(), InvalidInput | Unsupported) => Ok(()),
+        synced => synced,
+    }
+}
+
+/// Whether both paths lead to the same existing file. Opens neither.
+#[cfg(unix)]
+pub(crate) fn is_same_file(one: &Path, other: &Path) -> bool {
+    use std::os::unix::fs::MetadataExt as _;
+    let id = |path: &Path| path.metadata().map(|found| (found.dev(), found.ino()));
+    matches!((id(one), id(other)), (Ok(one), Ok(other)) if one == other)
+}
+
+/// Whether both paths lead to the same existing file.
+#[cfg(not(unix))]
+pub(crate) fn is_same_file(one: &Path, other: &Path) -> bool {
+    matches!((one.canonicalize(), other.canonicalize()), (Ok(one), Ok(other)) if one == other)
+}
+
+/// Whether `path` is an open SQLite database or its `-shm` file. Reading one by mistake would drop
+/// the locks that SQLite holds on it in this process.
+pub(crate) fn is_open_database(path: &Path) -> bool {
+    path.canonicalize().is_ok_and(|path| {
+        let mut index = path.into_os_string();
+        let is_index = index.as_encoded_bytes().ends_with(b".db-shm");
+        index.push("-shm");
+        is_index || Path::new(&index).exists()
+    })
+}
+
+/// A temporary file beside its destination. Dropping it removes it.
+pub(crate) struct StagedFile {
+    part: NamedTempFile,
+    /// With all links followed.
+    destination: PathBuf,
+}
+
+impl StagedFile {
+    pub(crate) fn create(path: &Path) -> io::Result<Self> {
+        let destination = follow_links(path)?;
+        if destination.is_dir() {
+            return Err(io::ErrorKind::IsADirectory.into());
+        }
+        let folder = destination.parent().unwrap_or(Path::new("."));
+        let mut options = private_options();
+        options.read(true).write(true).create_new(true);
+        let part = tempfile::Builder::new()
+            .prefix(".kukuri-")
+            .suffix(".part")
+            // `tempfile_in` would put the temporary name into its errors.
+            .make_in(folder, |path| options.open(path))?;
+        Ok(Self { part, destination })
+    }
+
+    pub(crate) fn file(&self) -> &File {
+        self.part.as_file()
+    }
+
+    /// Renames the file to its destination.
+    pub(crate) fn publish(self, may_replace: bool) -> io::Result<()> {
+        let Self { part, destination } = self;
+        if may_replace {
+            part.persist(&destination)?;
+        } else if let Err(refused) = part.persist_noclobber(&destination) {
+            // Some file systems, such as exFAT on FUSE, have neither RENAME_NOREPLACE nor hard
+            // links. Reserve the name, which fails if it is taken, and replace the placeholder.
+            File::create_new(&destination)?;
+            let renamed = refused.file.persist(&destination);
+            renamed.inspect_err(|_| discard(&destination))?;
+        }
+        if_supported(sync_folder(&destination))
+    }
+}
+
+/// Follows a chain of symbolic links to its end, which need not exist.
+fn follow_links(path: &Path) -> io::Result<PathBuf> {
+    let mut path = path.to_owned();
+    for _ in 0..=LINKS_MAX {
+        if !path.is_symlink() {
+            return Ok(path);
+        }
+        // A relative target starts at the folder of the link.
+        let target = path.read_link()?;
+        path.pop();
+        path.push(target);
+    }
+    Err(io::Error::other("too many levels of symbolic links"))
+}
+
+fn discard(path: &Path) {
+    if let Err(error) = fs::remove_file(path) {
+        tracing::warn!(%error, "failed to remove an incomplete file");
+    }
+}
