@@ -6,6 +6,7 @@ use std::{fs, path::Path, time::Duration};
 
 use anyhow::{Context as _, ensure};
 use kukuri_application::ports::{EventStore as _, Origin};
+use kukuri_application::testing::deadline;
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicKeys, TopicName, UnixMs, VerifiedEvent, event::Draft,
 };
@@ -20,7 +21,7 @@ use tokio::time::Instant;
 
 use crate::{
     node::{NodeOptions, TestNode, eventually},
-    window::{AppProfile, PATIENCE, Screen, Window},
+    window::{AppProfile, Screen, Window},
 };
 
 /// Posts that come at once.
@@ -153,7 +154,7 @@ pub async fn into_window(app: &Path) -> anyhow::Result<Burst> {
             .as_u64()
             .with_context(|| format!("{count} is no number"))
     };
-    let before = eventually(PATIENCE, async || {
+    let before = eventually(deadline(), async || {
         Ok(Some(count().await?).filter(|count| *count > 0))
     });
     let (before, began) = (before.await?, Instant::now());
@@ -163,7 +164,7 @@ pub async fn into_window(app: &Path) -> anyhow::Result<Burst> {
         if have == POSTS {
             break Instant::now();
         }
-        ensure!(began.elapsed() < PATIENCE, "{have} of {POSTS} posts came");
+        ensure!(began.elapsed() < deadline(), "{have} of {POSTS} posts came");
         composer.send_keys("m").await?;
         typed.push('m');
     };

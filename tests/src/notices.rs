@@ -20,7 +20,7 @@ use tokio::{
 };
 use zbus::zvariant::OwnedValue;
 
-use crate::window::PATIENCE;
+use kukuri_application::testing::deadline;
 
 /// What a desktop was told.
 #[derive(Debug, Clone)]
@@ -81,7 +81,7 @@ impl Desktop {
             .context("failed to start dbus-daemon")?;
         let printed = bus.stdout.take().context("no standard output")?;
         let mut lines = BufReader::new(printed).lines();
-        let Some(address) = timeout(PATIENCE, lines.next_line())
+        let Some(address) = timeout(deadline(), lines.next_line())
             .await
             .context("dbus-daemon does not say its address")??
         else {

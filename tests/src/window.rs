@@ -15,6 +15,7 @@ use std::{
 
 use anyhow::{Context as _, bail, ensure};
 use fantoccini::{Client, ClientBuilder, Locator, elements::Element};
+use kukuri_application::testing::deadline;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use tokio::{
@@ -22,9 +23,6 @@ use tokio::{
     process::{Child, Command},
     time::{sleep, timeout},
 };
-
-/// Longest that anything may take to be seen: two windows without optimisation on a busy machine.
-pub const PATIENCE: Duration = Duration::from_secs(60);
 
 /// Stands between Japanese phrases, and nobody sees it.
 pub const PHRASE_END: char = '\u{200b}';
@@ -92,7 +90,7 @@ impl Screen {
             .context("failed to start Xvfb")?;
         let told = server.stdout.take().context("Xvfb has no output")?;
         let mut lines = BufReader::new(told).lines();
-        let number = timeout(PATIENCE, lines.next_line())
+        let number = timeout(deadline(), lines.next_line())
             .await
             .context("Xvfb did not come up")??
             .context("Xvfb ended")?;
@@ -129,7 +127,7 @@ impl Screen {
     pub async fn type_into_dialog(&self, title: &str, text: &str) -> anyhow::Result<()> {
         let title = format!("^{title}$");
         let search = ["search", "--sync", "--onlyvisible", "--name", &title];
-        let found = timeout(PATIENCE, self.xdotool(&search)).await;
+        let found = timeout(deadline(), self.xdotool(&search)).await;
         let found = found.with_context(|| format!("no dialog {title}"))??;
         let window = found.lines().next().context("it has no window")?;
         // Without a window manager nobody else gives it the focus.
@@ -382,7 +380,7 @@ impl Window {
     }
 
     async fn locate(&self, by: Locator<'_>, what: &str) -> anyhow::Result<Element> {
-        let end = Instant::now() + PATIENCE;
+        let end = Instant::now() + deadline();
         loop {
             match self.client.find(by).await {
                 Ok(found) => return Ok(found),
@@ -432,7 +430,7 @@ impl Window {
     /// # Errors
     /// When it does not; what it shows instead is in the error.
     pub async fn wait_for_text(&self, text: &str) -> anyhow::Result<()> {
-        let end = Instant::now() + PATIENCE;
+        let end = Instant::now() + deadline();
         loop {
             // A number and what it counts stand on one line, by a space that does not break.
             let shown = self.text().await?.replace('\u{a0}', " ");
@@ -452,7 +450,7 @@ impl Window {
     /// # Errors
     /// When it does not.
     pub async fn wait_for(&self, script: &str) -> anyhow::Result<()> {
-        let end = Instant::now() + PATIENCE;
+        let end = Instant::now() + deadline();
         while self.run(script, vec![]).await? != Value::Bool(true) {
             ensure!(Instant::now() < end, "it stays false: {script}");
             sleep(POLL).await;
@@ -508,9 +506,17 @@ impl Window {
     ///
     /// # Errors
     /// When the app does not end.
-    pub async fn quit(mut self) -> anyhow::Result<()> {
+    pub async fn quit(self) -> anyhow::Result<()> {
         terminate(self.app)?;
-        let end = Instant::now() + PATIENCE;
+        self.wait_for_end().await
+    }
+
+    /// Waits until the app has ended, and ends the driver.
+    ///
+    /// # Errors
+    /// When the app does not end.
+    pub async fn wait_for_end(mut self) -> anyhow::Result<()> {
+        let end = Instant::now() + deadline();
         while is_running(self.app) {
             ensure!(Instant::now() < end, "the app did not end");
             sleep(POLL).await;
@@ -520,7 +526,7 @@ impl Window {
             .id()
             .context("the driver ended before its app")?;
         terminate(driver)?;
-        timeout(PATIENCE, self.driver.wait())
+        timeout(deadline(), self.driver.wait())
             .await
             .context("the driver did not end")??;
         Ok(())
@@ -570,7 +576,7 @@ impl<'a> UndrivenApp<'a> {
         };
         let search = process.to_string();
         let search = ["search", "--sync", "--onlyvisible", "--pid", &search];
-        timeout(PATIENCE, screen.xdotool(&search))
+        timeout(deadline(), screen.xdotool(&search))
             .await
             .context("the app did not open its window")??;
         Ok(opened)
@@ -601,7 +607,7 @@ impl<'a> UndrivenApp<'a> {
     /// When it does not end.
     pub async fn quit(mut self) -> anyhow::Result<()> {
         terminate(self.process)?;
-        timeout(PATIENCE, self.app.wait())
+        timeout(deadline(), self.app.wait())
             .await
             .context("the app did not end")??;
         Ok(())
@@ -629,7 +635,7 @@ fn free_port() -> anyhow::Result<u16> {
 }
 
 async fn wait_for_port(port: u16) -> anyhow::Result<()> {
-    let end = Instant::now() + PATIENCE;
+    let end = Instant::now() + deadline();
     while tokio::net::TcpStream::connect((Ipv4Addr::LOCALHOST, port))
         .await
         .is_err()

@@ -10,12 +10,10 @@ use std::{
         linux::net::SocketAddrExt as _,
         unix::net::{SocketAddr, UnixStream},
     },
-    time::Duration,
 };
 
 use anyhow::{Context as _, ensure};
-
-const TIMEOUT: Duration = Duration::from_secs(10);
+use kukuri_application::testing::deadline;
 
 /// The fixed part of every answer.
 const HEAD_BYTES: usize = 32;
@@ -48,7 +46,7 @@ impl Connection {
         // As programs do. The file of this name may be that of another network namespace.
         let address = SocketAddr::from_abstract_name(&path)?;
         let mut stream = UnixStream::connect_addr(&address).with_context(|| path.clone())?;
-        stream.set_read_timeout(Some(TIMEOUT))?;
+        stream.set_read_timeout(Some(deadline()))?;
         // Little-endian numbers, version 11.0, no proof of who this is.
         stream.write_all(&[b'l', 0, 11, 0, 0, 0, 0, 0, 0, 0, 0, 0])?;
         let mut head = [0; 8];

@@ -1,8 +1,11 @@
 // How pictures are compared, the feed is tried and scrolling is measured: in Debian's Chromium, on
 // the mock build.
+import { fileURLToPath } from "node:url";
 import { defineConfig } from "@playwright/test";
+import { DEADLINE_MS, TEST_TIMEOUT_MS } from "./src/testing/deadline";
 
 const PORT = 4179;
+const FONTS = fileURLToPath(new URL("tests/fonts.conf", import.meta.url));
 
 export default defineConfig({
   testDir: "tests",
@@ -10,14 +13,14 @@ export default defineConfig({
   workers: 1,
   retries: 0,
   reporter: "list",
-  timeout: 60_000,
+  timeout: TEST_TIMEOUT_MS,
   globalTeardown: "./tests/pack.ts",
   snapshotPathTemplate: "pictures/{arg}{ext}",
   webServer: {
     command: `npx vite build --mode mock --logLevel warn && npx vite preview --mode mock --host 127.0.0.1 --port ${PORT} --strictPort`,
     url: `http://127.0.0.1:${PORT}/mock.html`,
     reuseExistingServer: false,
-    timeout: 60_000,
+    timeout: TEST_TIMEOUT_MS,
   },
   use: {
     baseURL: `http://127.0.0.1:${PORT}`,
@@ -26,6 +29,7 @@ export default defineConfig({
     contextOptions: { reducedMotion: "reduce" },
     launchOptions: {
       executablePath: "/usr/bin/chromium",
+      env: { ...process.env, FONTCONFIG_FILE: FONTS },
       args: [
         "--no-sandbox",
         "--disable-gpu",
@@ -41,7 +45,7 @@ export default defineConfig({
     },
   },
   expect: {
-    timeout: 15_000,
+    timeout: DEADLINE_MS,
     toHaveScreenshot: {
       animations: "disabled",
       // A colour may be off by what packing moves it (tests/pack.ts), and a few dots by more, as

@@ -1,6 +1,7 @@
 // How the unit tests run: in jsdom, in one time zone.
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
+import { DEADLINE_MS, TEST_TIMEOUT_MS } from "./src/testing/deadline.ts";
 
 export default defineConfig({
   plugins: [react()],
@@ -14,8 +15,8 @@ export default defineConfig({
     pool: "vmForks",
     vmMemoryLimit: "1GB",
     maxWorkers: 2,
-    // They end a test that hangs, and say nothing of speed: a busy machine is many times slower.
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
+    expect: { poll: { timeout: DEADLINE_MS } },
+    testTimeout: TEST_TIMEOUT_MS,
+    hookTimeout: TEST_TIMEOUT_MS,
   },
 });

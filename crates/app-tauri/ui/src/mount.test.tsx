@@ -17,6 +17,7 @@ vi.mock("./App", () => ({
 }));
 
 it("draws the window once its first posts are there", async () => {
+  vi.useFakeTimers();
   const { transport } = freshMock();
   connect({
     ...transport,
@@ -32,8 +33,7 @@ it("draws the window once its first posts are there", async () => {
   root.id = "root";
   document.body.append(root);
   mount();
-  await vi.waitFor(() => {
-    expect(drawn).not.toHaveLength(0);
-  });
+  while (drawn.length === 0) await vi.advanceTimersByTimeAsync(10);
+  vi.useRealTimers();
   expect(drawn[0]).toBe(true);
 });

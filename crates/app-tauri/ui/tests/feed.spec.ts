@@ -9,10 +9,17 @@ test("what is read does not move while posts come in below", async ({ page }) =>
   await page.getByRole("navigation").first().getByRole("button", { name: "global" }).click();
   await page.locator(".feed-row").nth(5).waitFor();
   const feed = page.locator(".feed-scroll");
-  await feed.evaluate((element) => {
+  await feed.evaluate(async (element) => {
     element.scrollTop -= 3000;
+    // The rows that come into view are measured in the next frames, which moves the others.
+    let [before, stillFrames] = ["", 0];
+    while (stillFrames < 10) {
+      await new Promise(requestAnimationFrame);
+      const now = `${String(element.scrollTop)} ${String(element.scrollHeight)}`;
+      stillFrames = now === before ? stillFrames + 1 : 0;
+      before = now;
+    }
   });
-  await page.waitForTimeout(500);
   const place = () =>
     feed.evaluate((element) => {
       const frame = element.getBoundingClientRect();

@@ -137,8 +137,8 @@ const quotes = inOrder(quoteDialog, async (page) => {
   await page.mouse.move(640, 10);
 });
 const homeAnswer = inOrder(home, async (page) => {
-  await page.keyboard.press("Tab");
-  await page.locator(".home article").nth(1).focus();
+  await page.locator(".home article").nth(0).focus();
+  await page.keyboard.press("ArrowDown");
   await page.keyboard.press("r");
   await page.locator(".home-answer textarea").fill("See you there.");
 });

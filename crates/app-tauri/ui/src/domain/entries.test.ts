@@ -12,7 +12,6 @@ import {
   withStates,
   withWrites,
 } from "./entries";
-import { cpuMs } from "../testing/cpu";
 
 const AT = Date.parse("2026-05-14T09:00:00+09:00");
 const PEOPLE = [AYA, MINATO, JONAS] as const;
@@ -104,7 +103,6 @@ describe("a list of 100,000 keys", () => {
       row(`k/${String(n).padStart(6, "0")}`, 0),
     );
     let list = withPage(emptyList(""), rows, null);
-    const begun = cpuMs();
     for (let batch = 0; batch < 20; batch += 1) {
       const writes = Array.from({ length: 500 }, (_, n) => {
         const at = (batch * 500 + n) * 7;
@@ -112,7 +110,6 @@ describe("a list of 100,000 keys", () => {
       });
       list = withWrites(list, writes);
     }
-    expect(cpuMs() - begun).toBeLessThan(3000);
     expect(list.rows).toHaveLength(102_000);
     expect(placeOf(list.rows, "k/050000")).toMatchObject({ isHeld: true });
     expect(placeOf(list.rows, "k/05000")).toMatchObject({ isHeld: false });

@@ -4,6 +4,7 @@ import "@testing-library/jest-dom/vitest";
 import { cleanup, configure, prettyDOM } from "@testing-library/react";
 import { afterEach, beforeEach } from "vitest";
 import { loadLanguage } from "../i18n/catalogues";
+import { DEADLINE_MS } from "./deadline";
 
 await loadLanguage("ja");
 
@@ -11,8 +12,7 @@ const VIEW = { width: 800, height: 600 };
 const ROW_HEIGHT = 60;
 
 configure({
-  // How long a test waits for what must come, on a busy machine too.
-  asyncUtilTimeout: 20_000,
+  asyncUtilTimeout: DEADLINE_MS,
   // The default prints the page for each look of a wait. `afterEach` prints it once, for a failure.
   getElementError: (message) => new Error(message ?? ""),
 });
