@@ -64,6 +64,9 @@ pub enum Command {
     Join {
         /// Name of the topic, with or without #
         topic: String,
+        /// Join the public topic of this name, also if the name is or was private here, or has an @
+        #[arg(long)]
+        public: bool,
     },
     /// Run a node in the foreground; the other commands use it
     #[command(after_help = UP_EXAMPLES)]
@@ -244,6 +247,9 @@ pub enum Command {
     Leave {
         /// Name of the topic, or id: and the beginning of its id
         topic: String,
+        /// Do not ask the owner or the last admin whether to leave
+        #[arg(long)]
+        yes: bool,
     },
     /// Join, leave and list topics; make private ones and decide who belongs to them
     #[command(subcommand, after_help = topics::TOPIC_EXAMPLES)]

@@ -20,13 +20,13 @@ use crate::{access, args::ProfileArgs};
 ///
 /// # Errors
 /// [`Failure`] with its exit code; Ctrl-C and signals are [`kukuri_node::Code::Interrupted`].
-pub async fn run(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
+pub async fn run(args: &ProfileArgs, topic: &str, is_public: bool) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
     let guard = StopGuard::watch()?;
     let log = LogScreen::default();
     let access = access::open_unless_ended(args, Need::LastingNode, &log, &guard).await?;
     let joined = tokio::select! {
-        joined = access.client().join(&topic) => joined,
+        joined = access.client().join_topic(&topic, is_public) => joined,
         () = guard.asked() => Err(Failure::interrupted()),
     };
     let begun = joined.and_then(|joined| Ok((joined, open_terminal(&log)?)));
@@ -34,7 +34,7 @@ pub async fn run(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
         Ok(begun) => begun,
         Err(failure) => return access.close().await.and(Err(failure)),
     };
-    let (client, topic) = (access.client().clone(), joined.name.clone());
+    let (client, topic) = (access.client().clone(), joined.named());
     let mut chat = Chat::new(client, topic, output.clone(), has_commands);
     let ended = chat.run(&joined, &mut typed, &guard).await;
     log.show_on(None);

@@ -83,7 +83,7 @@ fn restore_terminal_on_panic() {
 async fn run(cli: Cli) -> Result<(), Failure> {
     let args = &cli.profile;
     match cli.command {
-        Command::Join { topic } => join::run(args, &topic).await,
+        Command::Join { topic, public } => join::run(args, &topic, public).await,
         Command::Up { port, metrics } => up::run(args, port, metrics).await,
         Command::Post {
             topic,
@@ -165,8 +165,10 @@ async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Mute { author } => authors::mute(args, author.as_deref()).await,
         Command::Unmute { author } => authors::unmute(args, &author).await,
         Command::Topic(command) => topics::run(args, &command).await,
-        Command::Topics => topics::run(args, &TopicCommand::List).await,
-        Command::Leave { topic } => topics::run(args, &TopicCommand::Leave { topic }).await,
+        Command::Topics => topics::run(args, &TopicCommand::List { left: false }).await,
+        Command::Leave { topic, yes } => {
+            topics::run(args, &TopicCommand::Leave { topic, yes }).await
+        }
         Command::Peers { topic } => state::peers(args, topic.as_deref()).await,
         Command::Status => state::status(args).await,
         Command::Top { once } => top::run(args, once).await,

@@ -13,7 +13,8 @@ use std::{
     time::Duration,
 };
 
-use kukuri_domain::{TopicName, TopicRef};
+use kukuri_application::views::NamedTopic;
+use kukuri_domain::TopicRef;
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
 use kukuri_terminal::{console::Console, language::say, render};
 use kukuri_wiring::{Access, Need};
@@ -73,9 +74,9 @@ struct Shell<'a> {
     args: &'a ProfileArgs,
     access: &'a Access,
     console: Console,
-    topic: Option<TopicName>,
+    topic: Option<NamedTopic>,
     /// What was written last, to see it off.
-    last: Option<(TopicName, Sent)>,
+    last: Option<(NamedTopic, Sent)>,
     /// Whether members are looked for before it is said who is there.
     looks_for_members: bool,
 }
@@ -92,14 +93,14 @@ impl<'a> Shell<'a> {
         }
         let client = access.client();
         let topic = match topic {
-            Some(topic) => Some(client.topic(topic).await?.name),
+            Some(topic) => Some(client.topic(topic).await?.named()),
             None => {
                 let mut joined = client.topics().await?.into_iter();
                 // Of several none is meant more than another.
                 joined
                     .next()
                     .filter(|_| joined.next().is_none())
-                    .map(|topic| topic.name)
+                    .map(|topic| topic.named())
             }
         };
         Ok(Self {
@@ -117,7 +118,7 @@ impl<'a> Shell<'a> {
     }
 
     /// The topic in use.
-    fn topic(&self) -> Result<&TopicName, Failure> {
+    fn topic(&self) -> Result<&NamedTopic, Failure> {
         self.topic.as_ref().ok_or_else(|| {
             Failure::new(Code::Usage, "no topic is chosen")
                 .hint("choose one of your topics ('topics' lists them): use TOPIC")
@@ -210,7 +211,7 @@ impl<'a> Shell<'a> {
     async fn use_topic(&mut self, topic: &str) -> Result<(), Failure> {
         let topic: TopicRef = topic.parse()?;
         let view = self.client().topic(&topic).await?;
-        self.topic = Some(view.name.clone());
+        self.topic = Some(view.named());
         self.console.answer(&view, render::topic_intro)
     }
 

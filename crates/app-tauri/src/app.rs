@@ -3,14 +3,18 @@
 //! Owns where the app stands. Must never start two nodes of a profile: opening waits its turn.
 
 mod backups;
+mod deletions;
 mod keys;
 mod lacks;
 mod owner_keys;
 mod pairing;
 
-use std::sync::{
-    Arc,
-    atomic::{AtomicBool, Ordering},
+use std::{
+    path::PathBuf,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
 };
 
 use kukuri_application::{
@@ -18,7 +22,7 @@ use kukuri_application::{
     ports::KeyStore,
     views::{AuthorView, ChecksView, StatusView},
 };
-use kukuri_domain::{TopicName, TopicRef};
+use kukuri_domain::{TopicName, TopicRef, roster::SecretKind};
 use kukuri_node::{
     Client, Code, Failure, Home, Settings,
     logs::{self, LogOptions},
@@ -41,6 +45,7 @@ use crate::{
     tray::Tray,
 };
 
+use deletions::PendingDeletions;
 pub use keys::KeyStep;
 pub use lacks::BackupLacks;
 pub use owner_keys::{OwnerAct, OwnerKeyView};
@@ -76,7 +81,7 @@ pub enum AppState {
         status: Box<StatusView>,
         /// The process that runs the node, if that is another one.
         attached_to: Option<u32>,
-        /// The topic that was named when the program was started.
+        /// The topic that was named when the program was started. The page joins it.
         topic: Option<TopicName>,
     },
 }
@@ -103,6 +108,10 @@ pub struct App {
     pub notifier: Notifier,
     /// The icon in the tray.
     pub tray: Tray,
+    /// The posts to delete when the program ends.
+    pub deletions: PendingDeletions,
+    /// The file that was dropped on the window last, until the page has asked for it.
+    pub dropped: Mutex<Option<PathBuf>>,
     at_login: AtLogin,
     flags: Vec<String>,
     log: Option<String>,
@@ -152,6 +161,8 @@ impl App {
             home,
             notifier: Notifier::default(),
             tray: Tray::default(),
+            deletions: PendingDeletions::default(),
+            dropped: Mutex::default(),
             at_login,
             flags,
             log,
@@ -311,13 +322,6 @@ impl App {
             });
         }
         let topic = self.named.lock().await.take();
-        let status = match &topic {
-            Some(topic) if !status.topics.iter().any(|known| known.name == *topic) => {
-                client.join(topic).await?;
-                client.status().await?
-            }
-            _ => status,
-        };
         let attached_to = status.pid.filter(|pid| *pid != std::process::id());
         Ok(AppState::Ready {
             status: Box::new(status),
@@ -396,7 +400,16 @@ impl App {
     /// A later start of the program named something: has the window show it.
     pub async fn open_named(&self, named: Named) {
         match named {
-            Named::Topic(topic) => self.open_topic(topic).await,
+            Named::Topic(topic) => {
+                // Before the window listens, it learns the topic as if it had been named at first.
+                if self
+                    .named_later
+                    .send(NamedLater::Topic(topic.clone()))
+                    .is_err()
+                {
+                    *self.named.lock().await = Some(topic);
+                }
+            }
             Named::Link(link) => {
                 *self.link.lock().await = Some(link);
                 // A window that does not listen yet asks when it does.
@@ -408,32 +421,6 @@ impl App {
     /// The link by which the program was opened, once.
     pub async fn take_link(&self) -> Option<Link> {
         self.link.lock().await.take()
-    }
-
-    /// Joins a topic, and has the window open it.
-    async fn open_topic(&self, topic: TopicName) {
-        let joined = match self.client().await {
-            Ok(client) => client.join(&topic).await.map(drop).map_err(AppError::from),
-            Err(error) => Err(error),
-        };
-        match joined {
-            Ok(()) => {
-                // Before the window listens, it learns the topic as if it had been named at first.
-                if self
-                    .named_later
-                    .send(NamedLater::Topic(topic.clone()))
-                    .is_err()
-                {
-                    *self.named.lock().await = Some(topic);
-                }
-            }
-            Err(error) => {
-                tracing::warn!(
-                    error = error.message,
-                    "a topic that was named was not opened"
-                );
-            }
-        }
     }
 
     /// What later starts name from now on.
@@ -451,9 +438,17 @@ impl App {
         topics: Vec<String>,
     ) -> Result<AppState, AppError> {
         let client = self.client().await?;
+        if let Some(kind) = SecretKind::in_text(name) {
+            return Err(AppError::new(
+                "usage",
+                format!("this is {kind}, not a name"),
+            ));
+        }
+        let topics = topics.iter().map(|topic| topic.parse::<TopicRef>());
+        let topics: Result<Vec<_>, _> = topics.collect();
+        let topics = topics.map_err(Failure::from)?;
         client.set_profile(name, None).await?;
         for topic in topics {
-            let topic: TopicRef = topic.parse().map_err(Failure::from)?;
             client.join(&topic).await?;
         }
         self.begin().await?;
@@ -525,13 +520,19 @@ impl App {
         window.notifications.then_some(window.language)
     }
 
-    /// Ends the node, if it is ours.
+    /// Carries out the pending deletions, and ends the node if it is ours.
     pub async fn close(&self) {
         self.is_closing.store(true, Ordering::Release);
         self.stop_pairing().await;
-        if let Some(opened) = self.opened.lock().await.take()
-            && let Err(failure) = opened.access.close().await
-        {
+        // The lock stays taken, so that a second call does not end the program meanwhile.
+        let mut guard = self.opened.lock().await;
+        let Some(opened) = guard.take() else {
+            return;
+        };
+        if let Err(failure) = self.deletions.flush(opened.access.client()).await {
+            tracing::warn!(error = failure.in_one_line(), "failed to delete posts");
+        }
+        if let Err(failure) = opened.access.close().await {
             tracing::warn!(
                 error = failure.in_one_line(),
                 "the node did not end cleanly"
@@ -716,6 +717,13 @@ mod tests {
         };
         let names: Vec<String> = suggested.iter().map(ToString::to_string).collect();
         assert_eq!(names, ["weaving", "東京"]);
+        let ticket = format!("kukuri1{}", "a2b3c4d5".repeat(20));
+        for (name, topics) in [("Mika", vec![ticket.clone()]), (&ticket[..64], Vec::new())] {
+            let refused = app.finish_first_start(name, topics).await;
+            refused.expect_err("a ticket is no name");
+        }
+        let state = app.open().await.expect("it is open");
+        assert!(matches!(state, AppState::FirstStart { .. }), "{state:?}");
         let chosen = names[1..].to_vec();
         let state = app.finish_first_start("Mika", chosen).await;
         let AppState::Ready { status, .. } = state.expect("it begins") else {

@@ -20,9 +20,9 @@ use kukuri_application::{
     causes::Conclusion,
     views::{
         AuthorView, BackupView, BookmarkView, ChecksView, DeviceRemovedView, DiscoveryView,
-        EntryView, ExplainView, FoundView, InboxItemView, InviteView, LogView, MembersView,
-        OpenedBackupView, OwnDevicesView, PeerView, PersonView, PostView, ProfileView, RequestView,
-        SentView, StatusView, TicketView, TopicView,
+        EntryView, ExplainView, FoundView, InboxItemView, InviteView, LeavePreview, LogView,
+        MembersView, OpenedBackupView, OwnDevicesView, PeerView, PersonView, PostView, ProfileView,
+        RequestView, SentView, StatusView, TicketView, TopicView,
     },
 };
 use kukuri_domain::{AuthorId, EntryKey, EventId, PeerId, TopicRef};
@@ -43,6 +43,7 @@ use crate::{
     },
     error::AppError,
     news::NewsBatch,
+    secret::DroppedFile,
     settings::{SettingsChange, SettingsView},
 };
 
@@ -89,6 +90,7 @@ impl Types {
         types.visit::<Conclusion>();
         types.visit::<DeviceRemovedView>();
         types.visit::<DiscoveryView>();
+        types.visit::<DroppedFile>();
         types.visit::<OpenedBackupView>();
         types.visit::<Entries>();
         types.visit::<EntryForm>();
@@ -104,6 +106,7 @@ impl Types {
         types.visit::<InboxQuery>();
         types.visit::<InviteClaims>();
         types.visit::<InviteView>();
+        types.visit::<LeavePreview>();
         types.visit::<LogView>();
         types.visit::<MembersView>();
         types.visit::<NewsBatch>();

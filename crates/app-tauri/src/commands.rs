@@ -11,7 +11,7 @@ use kukuri_application::{
     causes::{Cause, Conclusion},
     views::{ChecksView, DiscoveryView, PostView, TopicView},
 };
-use kukuri_domain::{EventId, TopicName, TopicRef};
+use kukuri_domain::{EventId, TopicRef};
 use kukuri_node::Failure;
 use tauri::{AppHandle, Manager as _, State, ipc::Channel};
 use tauri_plugin_opener::OpenerExt as _;
@@ -100,11 +100,15 @@ pub async fn finish_first_start(
     app.finish_first_start(&name, topics).await
 }
 
-/// Joins a public topic and begins to look for its members.
+/// Joins a topic by name. Without `public` it refuses a name that could mean a private topic.
 #[tauri::command]
-pub async fn join_topic(app: State<'_, App>, name: String) -> Answer<TopicView> {
+pub async fn join_topic(app: State<'_, App>, name: String, public: bool) -> Answer<TopicView> {
     let name: TopicRef = name.parse().map_err(Failure::from)?;
-    Ok(app.client().await?.join(name).await?)
+    let client = app.client().await?;
+    Ok(match public {
+        true => client.join_public(name).await?,
+        false => client.join(name).await?,
+    })
 }
 
 /// Gives an own post another text. Returns the post anew.
@@ -136,6 +140,18 @@ pub async fn react(
         None => client.react(&topic, id, &content).await?,
     };
     one(client.posts(&topic, vec![id]).await?, id)
+}
+
+/// Has Rust delete an own post if the program ends before the page does that, or cancels this.
+#[tauri::command]
+pub fn delete_at_close(
+    app: State<'_, App>,
+    topic: TopicRef,
+    id: EventId,
+    is_pending: bool,
+) -> Answer<()> {
+    app.deletions.set(topic, id, is_pending);
+    Ok(())
 }
 
 fn one(posts: Vec<PostView>, id: EventId) -> Answer<PostView> {
@@ -227,7 +243,7 @@ pub async fn subscribe(app: State<'_, App>, channel: Channel<NewsBatch>) -> Answ
 pub async fn notify(
     app: State<'_, App>,
     handle: AppHandle,
-    topic: TopicName,
+    topic: TopicRef,
     id: EventId,
     is_for_me: bool,
 ) -> Answer<()> {
@@ -241,8 +257,11 @@ pub async fn notify(
     if is_looked_at || !app.notifier.is_due(std::time::Instant::now()) {
         return Ok(());
     }
-    let reference = TopicRef::from(topic.clone());
-    let post = one(app.client().await?.posts(&reference, vec![id]).await?, id)?;
-    notify::show(&post, &topic, is_for_me, language).await;
+    let client = app.client().await?;
+    let post = one(client.posts(&topic, vec![id]).await?, id)?;
+    let topics = topic.meant(client.topics().await?, |view| (&view.name, &view.id));
+    if let Some(view) = topics.first() {
+        notify::show(&post, &view.name, is_for_me, language).await;
+    }
     Ok(())
 }

@@ -10,7 +10,11 @@ use std::{
     str::FromStr,
 };
 
-use kukuri_domain::{TopicName, roster::LINK_SCHEME, topic::TopicNameError};
+use kukuri_domain::{
+    TopicName,
+    roster::{LINK_SCHEME, SecretKind},
+    topic::TopicNameError,
+};
 use zeroize::Zeroizing;
 
 /// More than any invite has.
@@ -33,7 +37,9 @@ impl FromStr for Named {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let scheme = text.get(..LINK_SCHEME.len());
-        if scheme.is_some_and(|scheme| scheme.eq_ignore_ascii_case(LINK_SCHEME)) {
+        if scheme.is_some_and(|scheme| scheme.eq_ignore_ascii_case(LINK_SCHEME))
+            || SecretKind::in_text(text) == Some(SecretKind::Ticket)
+        {
             return Ok(Self::Link(Link::new(text)));
         }
         text.parse().map(Self::Topic)
@@ -102,7 +108,8 @@ mod tests {
     #[test]
     fn a_start_names_a_topic_or_a_link() {
         let named = |text: &str| text.parse::<Named>();
-        for text in ["kukuri:kukuri1abc", "KUKURI:KUKURI1ABC", "kukuri:"] {
+        let bare = format!("kukuri1{}", "a2b3c4d5".repeat(20));
+        for text in ["kukuri:kukuri1abc", "KUKURI:KUKURI1ABC", "kukuri:", &bare] {
             let Ok(Named::Link(link)) = named(text) else {
                 panic!("{text} is a link");
             };

@@ -19,6 +19,7 @@ mod notify;
 mod painting;
 mod person;
 mod screen;
+mod secret;
 mod settings;
 #[cfg_attr(not(target_os = "linux"), path = "tray/none.rs")]
 mod tray;
@@ -30,7 +31,7 @@ use kukuri_node::{
     Home,
     platform::{self, StopSignals},
 };
-use tauri::{Manager as _, RunEvent, WebviewUrl, WebviewWindowBuilder, WindowEvent};
+use tauri::{DragDropEvent, Manager as _, RunEvent, WebviewUrl, WebviewWindowBuilder, WindowEvent};
 use tauri_plugin_window_state::StateFlags;
 
 use app::App;
@@ -182,8 +183,10 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             commands::devices::choose_file,
             commands::count_inbox,
             commands::members::create_private_topic,
+            commands::delete_at_close,
             commands::edit_post,
             commands::export_key,
+            commands::members::find_secret,
             commands::finish_first_start,
             commands::get_peer_count,
             commands::import_key,
@@ -205,6 +208,7 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             commands::devices::pairing_progress,
             commands::react,
             commands::members::read_invite,
+            commands::members::rename_topic,
             commands::requests::request,
             commands::devices::restore_backup,
             commands::members::rotate_topic_secret,
@@ -213,6 +217,7 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             commands::devices::stop_backup,
             commands::devices::stop_pairing,
             commands::subscribe,
+            commands::members::take_dropped,
             commands::members::take_link,
             commands::unlock,
             commands::devices::use_owner_key,
@@ -233,7 +238,6 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
                 // The page says which topic is open, and who was named.
                 .on_document_title_changed(frame::name)
                 .data_directory(webview_data)
-                .disable_drag_drop_handler()
                 // Nothing but the app itself is ever shown in the window.
                 .on_navigation(|url| url.scheme() == "tauri" || url.host_str() == Some("tauri.localhost"))
                 .build()?;
@@ -305,6 +309,14 @@ fn on_event(handle: &tauri::AppHandle, event: RunEvent) {
         screen::keep_size(handle);
         api.prevent_close();
         tauri::async_runtime::spawn(screen::leave(handle.clone()));
+    }
+    if let RunEvent::WindowEvent {
+        event: WindowEvent::DragDrop(DragDropEvent::Drop { ref paths, .. }),
+        ..
+    } = event
+        && let Some(path) = paths.first()
+    {
+        tauri::async_runtime::spawn(secret::announce_drop(handle.clone(), path.clone()));
     }
     if let RunEvent::ExitRequested { api, code, .. } = event
         && code.is_none()

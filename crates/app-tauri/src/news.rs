@@ -125,10 +125,7 @@ async fn forward(mut events: NodeEvents, window: Channel<NewsBatch>) {
 }
 
 fn resync() -> NodeEvent {
-    NodeEvent {
-        topic: None,
-        event: TopicEvent::Resync,
-    }
+    NodeEvent::without_topic(TopicEvent::Resync)
 }
 
 #[cfg(test)]

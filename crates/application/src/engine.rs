@@ -8,6 +8,7 @@ mod actor;
 mod audience;
 mod entries;
 mod group;
+mod leaving;
 mod listeners;
 mod private;
 mod tasks;
@@ -18,7 +19,10 @@ mod topic;
 
 use std::{
     collections::HashMap,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{
+        Arc, Mutex, PoisonError,
+        atomic::{AtomicBool, Ordering},
+    },
     time::Duration,
 };
 
@@ -46,6 +50,7 @@ use crate::{
         StoredEvent, StoredGroup, TopicBook, TopicLink, TopicNetwork,
     },
     schedule::Schedule,
+    topic_names,
     views::{NodeEvent, TopicEvent},
 };
 use actor::{Actor, GroupLink, Setup};
@@ -135,6 +140,8 @@ struct Inner {
     audience: Arc<Audience>,
     /// Set when the audience knows what the store knows.
     has_audience: OnceCell<()>,
+    /// Set when no two private topics in the book share a name.
+    has_distinct_names: AtomicBool,
     schedule: Arc<Mutex<Schedule>>,
     notes: Arc<Notes>,
     attempts: Arc<AttemptMeter>,
@@ -180,6 +187,7 @@ impl Engine {
                 topics: Mutex::default(),
                 audience: Arc::new(Audience::new(own)),
                 has_audience: OnceCell::new(),
+                has_distinct_names: AtomicBool::new(false),
                 schedule: Arc::default(),
                 changing: tokio::sync::Mutex::default(),
                 coming: tokio::sync::RwLock::default(),
@@ -212,14 +220,7 @@ impl Engine {
         let _coming = self.inner.coming.write().await;
         let mut groups = self.note_found_topics().await?;
         let mut first_error = None;
-        for topics in self
-            .inner
-            .ports
-            .book
-            .joined()
-            .await?
-            .chunks(RESUMED_AT_ONCE)
-        {
+        for topics in self.noted_topics().await?.chunks(RESUMED_AT_ONCE) {
             let _one_at_a_time = self.inner.changing.lock().await;
             let resumed = topics.iter().map(|topic| {
                 let group = groups.remove(&topic.id);
@@ -243,7 +244,17 @@ impl Engine {
     /// [`JoinError`].
     pub async fn resume(&self, id: TopicId) -> Result<Option<TopicHandle>, JoinError> {
         let _one_at_a_time = self.inner.changing.lock().await;
+        if !self.inner.has_distinct_names.load(Ordering::Acquire) {
+            self.noted_topics().await?;
+        }
         self.resume_now(id, None).await
+    }
+
+    /// The topics that are noted as joined. Private ones that share a name get their own first.
+    async fn noted_topics(&self) -> Result<Vec<JoinedTopic>, StoreError> {
+        let topics = topic_names::store_distinct(self.inner.ports.book.as_ref()).await?;
+        self.inner.has_distinct_names.store(true, Ordering::Release);
+        Ok(topics)
     }
 
     /// The same while nobody else changes which topics are joined. `group` is what is stored of a
@@ -353,9 +364,7 @@ impl Engine {
             task,
         };
         self.lock_topics().insert(keys.id, joined);
-        self.inner
-            .audience
-            .tell(&keys.name, &TopicEvent::TopicJoined);
+        self.inner.audience.tell(&keys, &TopicEvent::TopicJoined);
         self.take_invites(&handle, &newest).await?;
         if handle.group().is_none() {
             introduce(&handle).await?;
@@ -426,32 +435,8 @@ impl Engine {
             .filter(|joined| is_wanted(joined.handle.keys()))
             .map(|joined| joined.handle.clone())
             .collect();
-        wanted.sort_by(|a, b| a.keys().name.cmp(&b.keys().name));
+        wanted.sort_by_cached_key(TopicHandle::name);
         wanted
-    }
-
-    /// Leaves a topic; its events stay in the store. Returns whether it had been joined.
-    ///
-    /// # Errors
-    /// [`StoreError`] when the topic book cannot be written; the topic is left all the same.
-    pub async fn leave(&self, id: TopicId) -> Result<bool, StoreError> {
-        let _one_at_a_time = self.inner.changing.lock().await;
-        let topic = self.topic(&id);
-        let is_public = topic.as_ref().is_some_and(|topic| topic.group().is_none());
-        if let Some(topic) = topic {
-            topic.say_goodbye().await;
-        }
-        let joined = self.lock_topics().remove(&id);
-        if let Some(joined) = joined {
-            joined.handle.tell(TopicEvent::TopicLeft);
-            let name = &joined.handle.keys().name;
-            self.inner.audience.tell(name, &TopicEvent::TopicLeft);
-            finish(joined).await;
-        }
-        if !is_public {
-            self.forget_group(id).await?;
-        }
-        self.inner.ports.book.leave(id).await
     }
 
     /// Leaves an author out of everything that is shown, from now on and in every topic; its

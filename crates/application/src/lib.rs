@@ -23,6 +23,7 @@ pub mod reasons;
 pub mod schedule;
 pub mod session;
 pub mod sync_set;
+pub mod topic_names;
 pub mod views;
 
 #[cfg(any(test, feature = "testing"))]

@@ -17,6 +17,7 @@ mod inbox;
 mod json;
 mod members;
 mod people;
+mod topics;
 
 use std::{net::SocketAddr, ops::Range};
 
@@ -51,6 +52,7 @@ pub use members::{
     MemberWarning, MembersView, RemovalView, Role, Standing, TicketView,
 };
 pub use people::PersonView;
+pub use topics::{LeavePreview, LeftTopicView, NamedTopic};
 
 /// How an event reached this node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -191,9 +193,32 @@ pub struct NodeEvent {
     /// Where; `None` for [`TopicEvent::Resync`] of a subscription to all topics, and for
     /// [`TopicEvent::Read`] of the inbox.
     pub topic: Option<TopicName>,
+    /// The id of that topic.
+    #[serde(default)]
+    pub topic_id: Option<TopicId>,
     /// What.
     #[serde(flatten)]
     pub event: TopicEvent,
+}
+
+impl NodeEvent {
+    /// An event of one topic.
+    pub fn of(topic: NamedTopic, event: TopicEvent) -> Self {
+        Self {
+            topic: Some(topic.name),
+            topic_id: Some(topic.id),
+            event,
+        }
+    }
+
+    /// An event that concerns no single topic.
+    pub fn without_topic(event: TopicEvent) -> Self {
+        Self {
+            topic: None,
+            topic_id: None,
+            event,
+        }
+    }
 }
 
 /// An author, as others know them. JSON adds `npub`, the key in its form for people (NIP-19).
@@ -446,6 +471,9 @@ pub struct ProfileView {
 pub struct FoundView {
     /// In which topic.
     pub topic: TopicName,
+    /// The id of that topic.
+    #[serde(default = "topics::unknown_id")]
+    pub topic_id: TopicId,
     /// The post.
     #[serde(flatten)]
     pub post: PostView,
@@ -478,6 +506,9 @@ pub struct PeerView {
     pub found_after_ms: u64,
     /// Topics that are shared with it.
     pub topics: Vec<TopicName>,
+    /// The ids of those topics, in the same order.
+    #[serde(default)]
+    pub topic_ids: Vec<TopicId>,
     /// Since when.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]

@@ -3,7 +3,7 @@
 use kukuri_application::ports::{
     GroupChange, JoinedTopic, KnownPeer, PeerContact, StoreError, StoredGroup, TopicBook,
 };
-use kukuri_domain::{PeerId, TopicId, UnixMs};
+use kukuri_domain::{PeerId, TopicId, TopicName, UnixMs};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
 };
@@ -12,8 +12,11 @@ use crate::{
     convert,
     database::Database,
     entities::{self, dht_node, known_peer, topic},
+    sql,
     writer::{Write, Written},
 };
+
+const PRIVATE_NAMES: &str = "SELECT topic, name FROM private_names ORDER BY position";
 
 #[async_trait::async_trait]
 impl TopicBook for Database {
@@ -46,6 +49,20 @@ impl TopicBook for Database {
         self.read(move |conn| {
             let topic = entities::all(conn, &topic)?.into_iter().next();
             topic.map(convert::joined_topic).transpose()
+        })
+        .await
+    }
+
+    async fn name_private(&self, topic: TopicId, name: TopicName) -> Result<(), StoreError> {
+        self.write(Write::NamePrivate(topic, name)).await.map(drop)
+    }
+
+    async fn private_names(&self) -> Result<Vec<(TopicId, TopicName)>, StoreError> {
+        self.read(|conn| {
+            sql::rows(conn, PRIVATE_NAMES, [], |row| {
+                let name = TopicName::kept(&row.get::<_, String>(1)?).map_err(sql::damaged)?;
+                Ok((TopicId(row.get(0)?), name))
+            })
         })
         .await
     }

@@ -15,6 +15,7 @@ mod m0008_private_topics;
 mod m0009_bookmarks;
 mod m0010_quotes;
 mod m0011_tokenizer;
+mod m0012_private_names;
 
 use kukuri_application::ports::StoreError;
 use rusqlite::Connection;
@@ -25,7 +26,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 11] {
+fn all() -> [M<'static>; 12] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -48,6 +49,7 @@ fn all() -> [M<'static>; 11] {
             Ok(m0010_quotes::note_earlier(conn)?)
         }),
         M::up(m0011_tokenizer::SQL),
+        M::up(m0012_private_names::SQL),
     ]
 }
 
@@ -100,21 +102,22 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 /// everything else is found as in the known one. `None` where the file has to be brought up to date
 /// first.
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
-    match schema {
-        10 | 11 => Some(&[]),
-        9 => Some(&[m0010_quotes::EMPTY]),
-        8 => Some(&[m0009_bookmarks::EMPTY, m0010_quotes::EMPTY]),
-        7 => Some(&[
-            m0008_private_topics::EMPTY,
-            m0009_bookmarks::EMPTY,
-            m0010_quotes::EMPTY,
-        ]),
-        6 => Some(&[
-            m0007_edits::EMPTY,
-            m0008_private_topics::EMPTY,
-            m0009_bookmarks::EMPTY,
-            m0010_quotes::EMPTY,
-        ]),
-        _ => None,
-    }
+    // The newest first: an older file lacks a longer start of the list.
+    const ADDED: &[&str] = &[
+        m0012_private_names::TEMPORARY,
+        m0010_quotes::EMPTY,
+        m0009_bookmarks::EMPTY,
+        m0008_private_topics::EMPTY,
+        m0007_edits::EMPTY,
+    ];
+    let missing = match schema {
+        12 => 0,
+        10 | 11 => 1,
+        9 => 2,
+        8 => 3,
+        7 => 4,
+        6 => 5,
+        _ => return None,
+    };
+    Some(&ADDED[..missing])
 }

@@ -42,7 +42,7 @@ use kukuri_application::{
     },
 };
 use kukuri_domain::{
-    AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
+    AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, TopicName, UnixMs, VerifiedEvent,
     event::Profile, topic::GroupId,
 };
 use rusqlite::Connection;
@@ -110,6 +110,8 @@ pub(crate) enum Write {
     },
     /// A topic was joined.
     Join(JoinedTopic),
+    /// A private topic got a name.
+    NamePrivate(TopicId, TopicName),
     /// A topic was left.
     Leave(TopicId),
     /// A peer was tried.
@@ -158,6 +160,7 @@ impl Write {
             Write::Commit { origin, .. } => *origin == Origin::Local,
             Write::Group { .. }
             | Write::Join(_)
+            | Write::NamePrivate(..)
             | Write::Leave(_)
             | Write::Mute { .. }
             | Write::Bookmark(_)

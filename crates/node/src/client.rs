@@ -11,6 +11,8 @@ mod entries;
 mod events;
 mod local;
 mod members;
+mod names;
+mod owner_keys;
 mod people;
 mod quotes;
 mod remote;
@@ -27,7 +29,7 @@ use kukuri_application::{
     ports::{Clock, EventStore, KeyStore, TopicBook},
     views::{PeerView, PostView, TopicView},
 };
-use kukuri_domain::{AuthorId, EventId, PeerId, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, EventId, PeerId, TopicName, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
 
@@ -201,6 +203,39 @@ impl Client {
         Self {
             way: Way::Remote(Arc::new(remote)),
         }
+    }
+
+    /// Joins a public topic by its name, or opens the private topic that has the name; see
+    /// [`join_topic`](Self::join_topic).
+    ///
+    /// # Errors
+    /// Those of [`join_topic`](Self::join_topic).
+    pub async fn join(&self, topic: impl Into<TopicRef>) -> Result<TopicView, Failure> {
+        self.join_topic(topic, false).await
+    }
+
+    /// Joins the public topic of this name, also if a private topic has or had the name.
+    ///
+    /// # Errors
+    /// Those of [`join_topic`](Self::join_topic).
+    pub async fn join_public(&self, topic: impl Into<TopicRef>) -> Result<TopicView, Failure> {
+        self.join_topic(topic, true).await
+    }
+
+    /// [`create_as`](Self::create_as) under the default name.
+    ///
+    /// # Errors
+    /// Those of [`create_as`](Self::create_as).
+    pub async fn create_private(&self, name: TopicName) -> Result<TopicView, Failure> {
+        self.create_as(name, None).await
+    }
+
+    /// [`accept_as`](Self::accept_as) under the default name.
+    ///
+    /// # Errors
+    /// Those of [`accept_as`](Self::accept_as).
+    pub async fn accept(&self, ticket: &str) -> Result<TopicView, Failure> {
+        self.accept_as(ticket, None).await
     }
 
     /// Signs and stores a post and hands it to the members that are connected. When it returns

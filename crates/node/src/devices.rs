@@ -6,6 +6,7 @@
 mod bookmarks;
 mod keys;
 mod merge;
+mod names;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -38,6 +39,7 @@ use tokio::{
 use crate::{Code, Failure};
 use keys::{MEMBER, SealedKey};
 use merge::{SharedTopic, Step, Thing, Things, steps};
+use names::NAME;
 
 /// The entry in which each device keeps what it had when it looked last, before the device's key.
 const LAST: &str = "last/";
@@ -86,6 +88,8 @@ pub(crate) struct Shared {
 #[derive(Default)]
 struct Entries {
     things: Things,
+    /// The names that the user gave private topics by renaming them.
+    names: BTreeMap<TopicId, TopicName>,
     /// Up to where each topic was read.
     read: BTreeMap<TopicId, EventOrder>,
     /// Which posts are kept, or were once.
@@ -210,6 +214,7 @@ impl Devices {
         let put_out = self.share_places(&shared).await?;
         let Entries {
             things,
+            names,
             read,
             bookmarks,
             mut last,
@@ -230,7 +235,16 @@ impl Devices {
             match step {
                 // Nobody could follow there.
                 Step::Tell if unsettled.contains(&thing) => drop(here.remove(&thing)),
-                Step::Tell => writes.push(write(&thing.to_string(), here.get(&thing).cloned())?),
+                Step::Tell => {
+                    writes.push(write(&thing.to_string(), here.get(&thing).cloned())?);
+                    // A topic that is joined again gets a new name.
+                    if let Thing::Topic(id) = thing
+                        && !here.contains_key(&thing)
+                        && names.contains_key(&id)
+                    {
+                        writes.push(write(&format!("{NAME}{id}"), None)?);
+                    }
+                }
                 Step::Follow => match self.follow(thing, value, &shared).await {
                     Ok(()) => {
                         match value.cloned() {
@@ -245,6 +259,7 @@ impl Devices {
                 },
             }
         }
+        self.follow_names(&names).await?;
         writes.extend(self.exchange_member_keys(&member_keys, &shared).await?);
         writes.extend(self.compare_read_marks(&read, &shared).await?);
         writes.extend(self.compare_bookmarks(&bookmarks, &shared).await?);
@@ -277,6 +292,8 @@ impl Devices {
                 };
                 if let Some(thing) = Thing::of(&entry.key) {
                     all.things.insert(thing, value.to_string());
+                } else if let Some((topic, name)) = pair(NAME, &entry.key, value) {
+                    all.names.insert(topic, name);
                 } else if let Some((topic, mark)) = pair(READ, &entry.key, value) {
                     all.read.insert(topic, mark);
                 } else if let Some(note) = bookmarks::read(&entry.key, value) {
@@ -388,7 +405,7 @@ impl Devices {
                 continue;
             }
             let shared = SharedTopic {
-                name: keys.name.clone(),
+                name: topic.name(),
                 found: topic.group().map(|group| EventId(group.id().0)),
                 with: talks
                     .iter()
@@ -401,6 +418,14 @@ impl Devices {
                 unsettled.insert(thing);
             }
             things.insert(thing, json(&shared)?);
+        }
+        // A topic that does not run here was not left, and the other devices must not leave it.
+        for topic in self.ports.book.joined().await? {
+            let thing = Thing::Topic(topic.id);
+            if !topic.name.is_of_devices() && !things.contains_key(&thing) {
+                things.insert(thing, String::new());
+                unsettled.insert(thing);
+            }
         }
         Ok((things, unsettled))
     }
@@ -440,6 +465,12 @@ impl Devices {
             return Ok(());
         };
         let group = GroupId(found.0);
+        // The name must not join a public topic while this device waits for the log.
+        let reserved = self
+            .ports
+            .book
+            .name_private(group.local_id(), topic.name.clone());
+        reserved.await?;
         let log = self.log_of(group, shared).await?;
         if let Some(person) = topic.with {
             let talk = Talk {

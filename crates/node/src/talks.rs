@@ -14,6 +14,7 @@ use kukuri_application::{
     members,
     membership::{Command, Done},
     ports::Page,
+    topic_names::Naming,
     views::{Standing, TopicEvent},
 };
 use kukuri_domain::{
@@ -111,7 +112,7 @@ impl Talks {
             .find(|one| one.by == person && one.is_talk() && one.until > now);
         // Also one that was declined before.
         if let Some(theirs) = theirs.filter(|one| one.answer != Some(Answer::Accepted)) {
-            return Box::pin(self.join(theirs)).await;
+            return Box::pin(self.join(theirs, None)).await;
         }
         if self.topics_with(person).await?.is_empty() {
             let message =
@@ -128,7 +129,7 @@ impl Talks {
             return Err(Failure::new(Code::Refused, message).hint("ask again tomorrow"));
         }
         let (founded, name) = (TopicName::of_talk(person), self.name_for(person).await?);
-        let topic = Box::pin(self.engine.found_as(&founded, name)).await?;
+        let topic = Box::pin(self.engine.found_as(&founded, Naming::Like(name))).await?;
         let talk = Talk {
             topic: topic.keys().id,
             person,
@@ -142,10 +143,14 @@ impl Talks {
     }
 
     /// Joins the topic to which a request invites.
-    pub(crate) async fn accept(&self, id: EventId) -> Result<TopicHandle, Failure> {
+    pub(crate) async fn accept(
+        &self,
+        id: EventId,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicHandle, Failure> {
         let _one_at_a_time = self.beginning.lock().await;
         let received = self.received(id).await?;
-        Box::pin(self.join(&received)).await
+        Box::pin(self.join(&received, local_name)).await
     }
 
     /// Declines a request. The sender is not told.
@@ -171,7 +176,8 @@ impl Talks {
     /// it invited, and whether they are connected now.
     pub(crate) async fn found_from(
         &self,
-        name: TopicName,
+        name: &TopicName,
+        naming: Naming,
         from: &TopicHandle,
         without: &[AuthorId],
     ) -> Result<(TopicHandle, Vec<(AuthorId, bool)>), Failure> {
@@ -179,11 +185,11 @@ impl Talks {
         people.retain(|person| !without.contains(person));
         people.truncate(TOPIC_PERSONS_MAX - 1);
         if people.is_empty() {
-            let message = format!("you know nobody else in #{}", from.keys().name);
+            let message = format!("you know nobody else in #{}", from.name());
             return Err(Failure::new(Code::NotFound, message)
                 .hint("make the topic alone: kukuri topic create NAME --private"));
         }
-        let topic = Box::pin(self.engine.found(name)).await?;
+        let topic = Box::pin(self.engine.found_as(name, naming)).await?;
         let group = topic.group().cloned().ok_or_else(Failure::closed)?;
         let (ticket, until) = self.ticket(&group, false).await?;
         for person in &people {
@@ -279,7 +285,7 @@ impl Talks {
     ) -> Result<(), Failure> {
         let through = self.topics_with(talk.person).await?;
         if through.is_empty() {
-            tracing::info!(topic = %topic.keys().name, "the other one shares no topic any more");
+            tracing::info!(topic = %topic.name(), "the other one shares no topic any more");
             return Ok(());
         }
         let (ticket, until) = self.ticket(group, true).await?;
@@ -330,7 +336,11 @@ impl Talks {
         Ok(found.map(|(_, _, topic)| topic).collect())
     }
 
-    async fn join(&self, received: &Received) -> Result<TopicHandle, Failure> {
+    async fn join(
+        &self,
+        received: &Received,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicHandle, Failure> {
         let ticket = self.notes().ticket(received).await?;
         let ticket = ticket.ok_or_else(|| {
             Failure::new(
@@ -345,7 +355,8 @@ impl Talks {
             true => self.name_for(received.by).await?,
             false => ticket.name.clone(),
         };
-        let topic = Box::pin(self.engine.accept_as(ticket, name)).await?;
+        let naming = Naming::chosen_or(local_name, &name);
+        let topic = Box::pin(self.engine.accept_as(ticket, naming)).await?;
         if received.is_talk() {
             let talk = Talk {
                 topic: topic.keys().id,
@@ -377,7 +388,7 @@ impl Talks {
                 match is_in {
                     true => self.notes().answer(theirs, Answer::Accepted).await?,
                     // The earlier invite had ended.
-                    false => drop(Box::pin(self.join(theirs)).await?),
+                    false => drop(Box::pin(self.join(theirs, None)).await?),
                 }
                 continue;
             }
@@ -395,7 +406,7 @@ impl Talks {
             }
             let old = topic.keys().id;
             Box::pin(self.engine.leave(old)).await?;
-            let joined = Box::pin(self.join(theirs)).await?;
+            let joined = Box::pin(self.join(theirs, None)).await?;
             let moved = Talk {
                 topic: joined.keys().id,
                 person: theirs.by,

@@ -15,8 +15,10 @@ mod shown;
 use std::{collections::BTreeSet, time::Duration};
 
 use chrono::Local;
-use kukuri_application::views::{Arrival, AuthorView, PeerView, TopicEvent, TopicView};
-use kukuri_domain::{EventId, EventOrder, PeerId, TopicName, UnixMs, peer::ConnectionState};
+use kukuri_application::views::{Arrival, AuthorView, NamedTopic, PeerView, TopicEvent, TopicView};
+use kukuri_domain::{
+    EventId, EventOrder, PeerId, UnixMs, peer::ConnectionState, roster::SecretKind,
+};
 use kukuri_node::{Client, Code, Failure, TopicEvents};
 use tokio::{
     sync::mpsc,
@@ -60,7 +62,7 @@ pub enum Ended {
 /// One conversation.
 pub struct Chat {
     client: Client,
-    topic: TopicName,
+    topic: NamedTopic,
     output: Output,
     render: Render<Local>,
     has_commands: bool,
@@ -85,6 +87,8 @@ pub struct Chat {
     clock: ClockWatch,
     /// Whether it was said that another process uses the keys of this profile.
     is_copy_told: bool,
+    /// The last line, if it was not posted because it has a ticket or a key in it.
+    held_back: Option<String>,
     refused: u64,
     leaving_by: Option<Instant>,
 }
@@ -99,7 +103,7 @@ enum Step {
 
 impl Chat {
     /// A conversation in a topic. `has_commands` says that a person types, who can name posts.
-    pub fn new(client: Client, topic: TopicName, output: Output, has_commands: bool) -> Self {
+    pub fn new(client: Client, topic: NamedTopic, output: Output, has_commands: bool) -> Self {
         let render = Render {
             zone: Local,
             own: client.author(),
@@ -135,6 +139,7 @@ impl Chat {
             alone_at: Some(Instant::now() + ALONE_AFTER),
             clock: ClockWatch::new(),
             is_copy_told: false,
+            held_back: None,
             refused: 0,
             leaving_by: None,
         }
@@ -270,6 +275,13 @@ impl Chat {
         }
         if !self.has_commands {
             self.post(line).await?;
+        } else if let Some(kind) = self.hold_back(text) {
+            let failure = Failure::secret_in_post(kind);
+            self.output.complain(failure::shown(&failure).trim_end());
+            self.remark(&say!(
+                "to give it to everybody in #{topic}, send the same line again",
+                topic = self.topic
+            ));
         } else if let Some(rest) = text.strip_prefix("//") {
             self.post(&format!("/{rest}")).await?;
         } else if text.starts_with('/') {
@@ -278,6 +290,14 @@ impl Chat {
             self.post(line).await?;
         }
         Ok(None)
+    }
+
+    /// The secret in a typed line, unless the user sends that line for the second time in a row.
+    fn hold_back(&mut self, text: &str) -> Option<SecretKind> {
+        let is_repeated = self.held_back.take().as_deref() == Some(text);
+        let kind = SecretKind::in_text(text).filter(|_| !is_repeated)?;
+        self.held_back = Some(text.to_owned());
+        Some(kind)
     }
 
     /// Posts. What is wrong with this post alone is told; a database that takes no posts ends a
@@ -388,7 +408,9 @@ impl Chat {
             }
             TopicEvent::Invited { author } => self.remark(&render::invited(&author)),
             TopicEvent::Standing { standing } => self.remark(&language::standing(standing)),
-            TopicEvent::Progress { .. } | TopicEvent::Read | TopicEvent::TopicJoined => {}
+            TopicEvent::Progress { .. } | TopicEvent::Read => {}
+            // It was renamed.
+            TopicEvent::TopicJoined => self.topic = self.client.topic(&self.topic).await?.named(),
             TopicEvent::TopicLeft => self.has_left = true,
             TopicEvent::Resync => self.catch_up().await?,
         }

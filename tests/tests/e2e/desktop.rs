@@ -7,8 +7,10 @@
 mod backup;
 mod devices;
 mod frame;
+mod names;
 mod secrets;
 mod tray;
+mod typing;
 
 use std::{collections::BTreeSet, path::PathBuf, process::Stdio, sync::Arc};
 

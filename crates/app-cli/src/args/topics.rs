@@ -12,7 +12,11 @@ use super::entries::ttl_ms;
 #[derive(Debug, Subcommand)]
 pub enum TopicCommand {
     /// List the topics that you have joined
-    List,
+    List {
+        /// List the private topics that you have left, and whether their owner keys are here
+        #[arg(long)]
+        left: bool,
+    },
     /// Show one of your topics
     Show {
         /// Name of the topic, or id: and the beginning of its id
@@ -25,11 +29,26 @@ pub enum TopicCommand {
     Join {
         /// Name of the topic, with or without #
         topic: String,
+        /// Join the public topic of this name, also if the name is or was private here, or has an @
+        #[arg(long)]
+        public: bool,
     },
     /// Leave a topic; its posts stay in the database
+    #[command(after_help = LEAVE_EXAMPLES)]
     Leave {
         /// Name of the topic, or id: and the beginning of its id
         topic: String,
+        /// Do not ask the owner or the last admin whether to leave
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Give a private topic another name, for you alone
+    #[command(after_help = RENAME_EXAMPLES)]
+    Rename {
+        /// Name of the topic, or id: and the beginning of its id
+        topic: String,
+        /// Its new name
+        name: String,
     },
     /// Make a private topic: only people with a ticket of yours can find it, read it and post in it
     #[command(after_help = CREATE_EXAMPLES)]
@@ -45,6 +64,9 @@ pub enum TopicCommand {
         /// Do not invite this person; may be given several times
         #[arg(long, value_name = "PERSON", requires = "from")]
         without: Vec<String>,
+        /// Your own name for the topic; by default its name, with a number if you have another of that name
+        #[arg(long = "as", value_name = "NAME")]
+        local_name: Option<String>,
     },
     /// Print a ticket with which somebody can join a private topic
     #[command(after_help = INVITE_EXAMPLES)]
@@ -146,6 +168,9 @@ pub struct AcceptArgs {
     /// Join by a request in your inbox: at least the first 8 digits of its id
     #[arg(long, value_name = "ID", conflicts_with = "from")]
     pub request: Option<String>,
+    /// Your own name for the topic; by default its name, with a number if you have another of that name
+    #[arg(long = "as", value_name = "NAME")]
+    pub local_name: Option<String>,
     /// Do not ask whether to join
     #[arg(long)]
     pub yes: bool,
@@ -212,6 +237,23 @@ Examples:
   kukuri topic create family --private
   kukuri topic members family";
 
+const LEAVE_EXAMPLES: &str = "\
+You leave on all your devices. To come back to a private topic you need a new ticket, or its owner
+key. Leaving never deletes an owner key: kukuri topic owner still moves it to a file afterwards.
+
+Examples:
+  kukuri topic create family --private
+  kukuri topic leave family --yes
+  kukuri topic list --left";
+
+const RENAME_EXAMPLES: &str = "\
+Your other devices get the new name. The other members keep theirs, and tickets carry the name that
+the founder gave.
+
+Examples:
+  kukuri topic create club --private
+  kukuri topic rename club choir";
+
 const CREATE_EXAMPLES: &str = "\
 You own the topic. Only members can find it, read it and post in it. A member can copy what they
 read, and their database is not encrypted.
@@ -243,6 +285,7 @@ online, your node asks again whenever it runs.
 
 Examples:
   kukuri topic accept family.ticket
+  kukuri topic accept family.ticket --as in-laws
   kukuri topic accept --yes - < family.ticket
   kukuri topic accept --request 3f3f3f3f";
 

@@ -12,8 +12,11 @@ mod watching;
 
 use std::time::Duration;
 
-use kukuri_application::{engine::Condition, views::EntryView};
-use kukuri_domain::{EntryKey, TopicName, TopicRef};
+use kukuri_application::{
+    engine::Condition,
+    views::{EntryView, NamedTopic},
+};
+use kukuri_domain::{EntryKey, TopicRef};
 use kukuri_node::{
     Client, Failure,
     client::{EntryQuery, EntryWrite},
@@ -131,7 +134,7 @@ pub struct KvTopic<'a> {
     /// Where is printed.
     pub console: Console,
     /// In which topic.
-    pub topic: TopicName,
+    pub topic: NamedTopic,
 }
 
 impl<'a> KvTopic<'a> {
@@ -142,7 +145,7 @@ impl<'a> KvTopic<'a> {
         console: Console,
         topic: &TopicRef,
     ) -> Result<Self, Failure> {
-        let topic = client.topic(topic).await?.name;
+        let topic = client.topic(topic).await?.named();
         Ok(Self {
             client,
             console,
@@ -202,7 +205,7 @@ impl<'a> KvTopic<'a> {
     /// An entry as JSON has it.
     fn with_topic(&self, entry: &EntryView) -> Value {
         let mut form = json!(entry);
-        form["topic"] = json!(self.topic);
+        form["topic"] = json!(self.topic.name);
         form
     }
 

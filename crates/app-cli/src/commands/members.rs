@@ -37,7 +37,7 @@ const LOOK_EVERY: Duration = Duration::from_millis(200);
 
 /// Does something with a private topic, by a node that has joined its topics. A name that is none is
 /// refused before a node starts.
-async fn with_topic<F>(args: &ProfileArgs, topic: &str, work: F) -> Result<(), Failure>
+pub(super) async fn with_topic<F>(args: &ProfileArgs, topic: &str, work: F) -> Result<(), Failure>
 where
     F: AsyncFnOnce(&Access, Console, &TopicRef) -> Result<(), Failure>,
 {
@@ -56,16 +56,19 @@ pub(super) async fn create(
     args: &ProfileArgs,
     name: &str,
     is_private: bool,
+    local_name: Option<TopicName>,
 ) -> Result<(), Failure> {
     let name: TopicName = name.parse()?;
     if !is_private {
         let message = "a public topic need not be made: it is there as soon as somebody joins it";
         return Err(Failure::new(Code::Usage, message).hint(
-            "join it: kukuri topic join NAME; or add --private for one that only invited people join",
+            "add --private for one that only invited people join; a public one needs only its name",
         ));
     }
     with_client(args, Need::Node, async |access, console| {
-        let topic = access.client().create_private(name).await?;
+        let asked = local_name.clone().unwrap_or_else(|| name.clone());
+        let topic = access.client().create_as(name, local_name).await?;
+        remark_on_number(console, &asked, &topic);
         console.answer(&topic, render::created)
     })
     .await
@@ -77,6 +80,7 @@ pub(super) async fn create_from(
     name: &str,
     from: &str,
     without: &[String],
+    local_name: Option<TopicName>,
 ) -> Result<(), Failure> {
     let name: TopicName = name.parse()?;
     with_topic(args, from, async |access, console, from| {
@@ -86,11 +90,20 @@ pub(super) async fn create_from(
             left_out.push(author_of(client, who).await?.pubkey);
         }
         waiting::until_connected(access, console, from).await;
-        let founded = client.create_from(name, from, left_out).await?;
+        let asked = local_name.clone().unwrap_or_else(|| name.clone());
+        let founded = client.create_from(name, from, left_out, local_name).await?;
+        remark_on_number(console, &asked, &founded.topic);
         let render = console.render(client.author());
         console.answer(&founded, |founded| render.founded(founded))
     })
     .await
+}
+
+/// Says so if a new topic did not get the name that was `asked` for.
+fn remark_on_number(console: Console, asked: &TopicName, topic: &TopicView) {
+    if topic.name != *asked {
+        console.remark(&render::names::numbered(asked, &topic.name));
+    }
 }
 
 /// `kukuri topic invite`
@@ -125,17 +138,34 @@ fn json_time(made: &TicketView) -> serde_json::Value {
 }
 
 /// `kukuri topic accept`
-pub(super) async fn accept(args: &ProfileArgs, options: &AcceptArgs) -> Result<(), Failure> {
+pub(super) async fn accept(
+    args: &ProfileArgs,
+    options: &AcceptArgs,
+    local_name: Option<TopicName>,
+) -> Result<(), Failure> {
     let text = read_ticket(options.from.as_deref())?;
     // Whether it is on loopback the node knows; here it is only shown.
     let ticket = Ticket::parse(&text, true)?;
     with_client(args, Need::Node, async |access, console| {
         let client = access.client();
         confirm(client, &ticket, options.yes).await?;
-        let topic = client.accept(&text).await?;
-        let id = TopicRef::IdPrefix(topic.id.to_string());
-        let view =
-            wait_to_be_let_in(client, &id, console, Duration::from_secs(options.wait)).await?;
+        let id = TopicRef::IdPrefix(ticket.group.local_id().to_string());
+        let known = client.topic(&id).await;
+        let is_new = known.is_err_and(|failure| failure.code == Code::NotJoined);
+        let asked = local_name.clone().unwrap_or_else(|| ticket.name.clone());
+        let topic = client.accept_as(&text, local_name).await?;
+        if is_new {
+            remark_on_number(console, &asked, &topic);
+        }
+        let wait = Duration::from_secs(options.wait);
+        let view = wait_to_be_let_in(client, &id, console, wait).await?;
+        if let Some(refusal) = view.standing.and_then(Failure::of_standing) {
+            // A topic that the profile had before keeps its posts and keys.
+            if is_new {
+                client.leave(&id).await?;
+            }
+            return Err(refusal);
+        }
         let members = client.members(&id).await?.members;
         let own = console.render(client.author());
         console.answer(&view, |view| own.entered(view, &members))
@@ -165,7 +195,7 @@ async fn confirm(client: &Client, ticket: &Ticket, is_agreed: bool) -> Result<()
     }
 }
 
-/// Waits until a member lets this device in and the topic can be read.
+/// Waits until a member lets this device in and the topic can be read, or refuses it.
 async fn wait_to_be_let_in(
     client: &Client,
     topic: &TopicRef,
@@ -178,10 +208,8 @@ async fn wait_to_be_let_in(
     loop {
         let view = client.topic(topic).await?;
         let standing = view.standing.unwrap_or(Standing::In);
-        if let Some(failure) = Failure::of_standing(standing) {
-            // What cannot come about is not kept.
-            client.leave(topic).await?;
-            return Err(failure);
+        if Failure::of_standing(standing).is_some() {
+            return Ok(view);
         }
         // Then this device has what the members hold, and they know who came.
         if standing == Standing::In && view.complete_with > Some(0) {
@@ -244,7 +272,8 @@ pub(super) async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Res
             None => None,
             Some(id) => Some(one_of(open.iter().map(|invite| invite.id), id, "invite")?),
         };
-        client.revoke(topic, meant, None).await?;
+        let revoked = client.revoke(topic, meant, None);
+        waiting::announced(console, waiting::comparing_logs(), revoked).await?;
         waiting::until_heard(access, console, from_ref(topic)).await;
         let closed = meant.map_or(open.len(), |_| 1);
         console.answer(&json!({ "closed": closed }), |_| {
@@ -304,7 +333,8 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
                 return Err(Failure::new(Code::Refused, "nobody was removed"));
             }
         }
-        client.remove_member(topic, person.pubkey, since).await?;
+        let removed = client.remove_member(topic, person.pubkey, since);
+        waiting::announced(console, waiting::comparing_logs(), removed).await?;
         waiting::until_heard(access, console, from_ref(topic)).await;
         console.answer(&json!({ "removed": person }), |_| {
             say!(

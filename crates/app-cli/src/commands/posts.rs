@@ -229,7 +229,7 @@ async fn show_page(
 ) -> Result<(), Failure> {
     let mut posts = page.posts;
     posts.reverse();
-    learn(client, &page.topic.name, &posts, render).await?;
+    learn(client, &page.topic.named(), &posts, render).await?;
     if posts.is_empty() {
         console.remark(&say!("no posts in #{topic}", topic = page.topic.name));
         return Ok(());
@@ -250,10 +250,10 @@ async fn show_page(
 /// The page, then what happens. In JSON every line is an object with a `type`.
 async fn follow(access: &Access, console: Console, query: &ReadQuery) -> Result<(), Failure> {
     let client = access.client();
-    let mut events = client.subscribe(&query.topic).await?;
-    let name = client.topic(&query.topic).await?.name;
+    let topic = client.topic(&query.topic).await?.named();
+    let mut events = client.subscribe(&topic).await?;
     let mut render = console.render(client.author());
-    cut_long(console, &name, &mut render);
+    cut_long(console, &topic.name, &mut render);
     let page = client.read(query).await?;
     let newest = page.posts.first().map(|post| post.event.id());
     // A post that came since the subscription is on the page, and comes as an event too.
@@ -262,7 +262,8 @@ async fn follow(access: &Access, console: Console, query: &ReadQuery) -> Result<
         for post in page.posts.iter().rev() {
             let mut line = json!(post);
             line["type"] = json!("post");
-            line["topic"] = json!(name);
+            line["topic"] = json!(topic.name);
+            line["topic_id"] = json!(topic.id);
             console.json(&line)?;
         }
     } else {
@@ -277,13 +278,10 @@ async fn follow(access: &Access, console: Console, query: &ReadQuery) -> Result<
     while let Some(event) = events.next().await {
         match event {
             TopicEvent::Post { ref post, .. } if !is_wanted(post) => {}
-            event if console.is_json => console.json(&NodeEvent {
-                topic: Some(name.clone()),
-                event,
-            })?,
+            event if console.is_json => console.json(&NodeEvent::of(topic.clone(), event))?,
             TopicEvent::Post { post, .. } => {
-                let post = with_quote(client, &name, post).await;
-                learn(client, &name, [&post], &mut render).await?;
+                let post = with_quote(client, &topic, post).await;
+                learn(client, &topic, [&post], &mut render).await?;
                 let state = Some(post.state);
                 console.text(&render.post(&post, state, console.columns()))?;
             }
@@ -293,13 +291,13 @@ async fn follow(access: &Access, console: Console, query: &ReadQuery) -> Result<
                     "some posts were skipped because the output was too slow"
                 ));
             }
-            TopicEvent::TopicLeft => console.remark(&say!("you left #{topic}", topic = name)),
+            TopicEvent::TopicLeft => console.remark(&say!("you left #{topic}", topic = topic)),
             _ => {}
         }
     }
     Err(Failure::new(
         Code::Unexpected,
-        format!("kukuri has stopped following #{name}"),
+        format!("kukuri has stopped following #{topic}"),
     )
     .detail("you left the topic, or the node stopped"))
 }

@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use kukuri_application::views::{AuthorView, RequestView, Standing, TopicEvent, TopicView};
-use kukuri_domain::{EventId, EventRef, TopicRef};
+use kukuri_domain::{EventId, EventRef, TopicName, TopicRef};
 use kukuri_node::{Client, Code, Failure, client::NodeEvents};
 use kukuri_terminal::{console::Console, references::author_of};
 use kukuri_wiring::{Access, Need};
@@ -30,13 +30,17 @@ pub async fn talk(args: &ProfileArgs, who: &str) -> Result<(), Failure> {
 }
 
 /// `kukuri topic accept --request`
-pub async fn accept(args: &ProfileArgs, request: &str) -> Result<(), Failure> {
+pub async fn accept(
+    args: &ProfileArgs,
+    request: &str,
+    local_name: Option<TopicName>,
+) -> Result<(), Failure> {
     let request = request_ref(request)?;
     with_requests(args, async |access, console| {
         let client = access.client();
         let request = one_of(&client.requests().await?, request)?;
         let mut events = client.subscribe_all().await?;
-        let topic = client.accept_request(request).await?;
+        let topic = client.accept_request(request, local_name).await?;
         show(access, console, topic, &mut events).await
     })
     .await

@@ -1,38 +1,51 @@
 //! `kukuri topic`: which function does what, and the commands that are not about private topics alone.
 
-use kukuri_domain::{TopicKeys, TopicName, TopicRef};
-use kukuri_node::{Client, Code, Failure};
+mod leaving;
+
+use kukuri_domain::{TopicKeys, TopicName, TopicRef, topic::Visibility};
+use kukuri_node::{Client, Failure};
 use kukuri_terminal::{console::Console, language::say, render};
 use kukuri_wiring::Need;
 use serde_json::json;
 
-use super::{members, talks, waiting, with_client};
+use super::{members, talks, with_client};
 use crate::args::{AcceptArgs, AdminCommand, InvitesCommand, ProfileArgs, TopicCommand};
 
 /// Runs the command.
 pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failure> {
     match command {
-        TopicCommand::List => list(args).await,
+        TopicCommand::List { left: false } => list(args).await,
+        TopicCommand::List { left: true } => leaving::list(args).await,
         TopicCommand::Show {
             topic,
             tracker: true,
         } => show_tracker(args, topic),
         TopicCommand::Show { topic, .. } => show(args, topic).await,
-        TopicCommand::Join { topic } => join(args, topic).await,
-        TopicCommand::Leave { topic } => leave(args, topic).await,
+        TopicCommand::Join { topic, public } => join(args, topic, *public).await,
+        TopicCommand::Leave { topic, yes } => leaving::leave(args, topic, *yes).await,
+        TopicCommand::Rename { topic, name } => rename(args, topic, name).await,
         TopicCommand::Create {
             name,
             from: Some(from),
             without,
+            local_name,
             ..
-        } => members::create_from(args, name, from, without).await,
-        TopicCommand::Create { name, private, .. } => members::create(args, name, *private).await,
+        } => members::create_from(args, name, from, without, parsed(local_name)?).await,
+        TopicCommand::Create {
+            name,
+            private,
+            local_name,
+            ..
+        } => members::create(args, name, *private, parsed(local_name)?).await,
         TopicCommand::Invite(options) => members::invite(args, options).await,
         TopicCommand::Accept(AcceptArgs {
             request: Some(request),
+            local_name,
             ..
-        }) => talks::accept(args, request).await,
-        TopicCommand::Accept(options) => members::accept(args, options).await,
+        }) => talks::accept(args, request, parsed(local_name)?).await,
+        TopicCommand::Accept(options) => {
+            members::accept(args, options, parsed(&options.local_name)?).await
+        }
         TopicCommand::Invites {
             command: Some(InvitesCommand::Revoke { topic, invite }),
             ..
@@ -49,6 +62,11 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
         TopicCommand::Rotate { topic } => members::rotate(args, topic).await,
         TopicCommand::Log { topic } => members::log(args, topic).await,
     }
+}
+
+/// The value of `--as`.
+fn parsed(local_name: &Option<String>) -> Result<Option<TopicName>, Failure> {
+    Ok(local_name.as_deref().map(str::parse).transpose()?)
 }
 
 async fn list(args: &ProfileArgs) -> Result<(), Failure> {
@@ -101,39 +119,40 @@ fn show_tracker(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
     ))
 }
 
-async fn join(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
+async fn join(args: &ProfileArgs, topic: &str, is_public: bool) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
     with_client(args, Need::Note, async |access, console| {
-        let view = access.client().join(&topic).await?;
+        let client = access.client();
+        let view = client.join_topic(&topic, is_public).await?;
+        if is_public && client.topic(&view.name).await?.id != view.id {
+            console.remark(&render::names::shadowed(&view));
+        }
         // A node of our own ends with this command.
-        let has_node = access.client().has_node() && access.own_node().is_none();
+        let has_node = client.has_node() && access.own_node().is_none();
         console.answer(&view, |view| render::joined(view, has_node))
     })
     .await
 }
 
-async fn leave(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
-    let topic: TopicRef = topic.parse()?;
-    match leave_with(args, Need::Note, &topic).await {
-        // The members of a private topic are told.
-        Err(failure) if failure.code == Code::NoNode => leave_with(args, Need::Node, &topic).await,
-        done => done,
-    }
-}
-
-async fn leave_with(args: &ProfileArgs, need: Need, topic: &TopicRef) -> Result<(), Failure> {
-    with_client(args, need, async |access, console| {
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
-            waiting::until_heard(access, console, std::slice::from_ref(topic)).await;
-        }
-        let left = access.client().leave(topic).await?;
-        console.answer(&json!({ "left": left }), |_| {
-            say!(
-                "left {topic}; its posts stay in the database",
-                topic = topic
-            )
-        })
+async fn rename(args: &ProfileArgs, topic: &str, name: &str) -> Result<(), Failure> {
+    let name: TopicName = name.parse()?;
+    members::with_topic(args, topic, async |access, console, topic| {
+        let client = access.client();
+        let old = client.topic(topic).await?.named();
+        let view = client.rename(&old, name).await?;
+        console.answer(&view, |view| render::names::renamed(&old.name, view))?;
+        warn_if_public_now(client, console, &old.name).await;
+        Ok(())
     })
     .await
+}
+
+/// Warns if the former name of a private topic now means a joined public topic.
+async fn warn_if_public_now(client: &Client, console: Console, name: &TopicName) {
+    // Mostly the name means nothing now, which is an error.
+    if let Ok(meant) = client.topic(name).await
+        && meant.visibility == Visibility::Public
+    {
+        console.remark(&render::names::public_now(name));
+    }
 }

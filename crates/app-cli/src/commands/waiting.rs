@@ -96,6 +96,11 @@ pub fn asking_to_be_let_in() -> String {
     )
 }
 
+/// The line of a command that closes invites, and must know first who has used them.
+pub fn comparing_logs() -> String {
+    say!("asking the other members who has joined, for up to 10 seconds")
+}
+
 /// Waits for `wait` for a limited time, unless the node goes on running after the command.
 async fn for_member(access: &Access, console: Console, wait: impl Future) {
     if access.own_node().is_none() {

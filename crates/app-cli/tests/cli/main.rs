@@ -14,15 +14,21 @@ mod entries;
 mod errors;
 #[cfg(unix)]
 mod examples;
+mod family;
 #[cfg(unix)]
 mod faults;
+#[cfg(unix)]
+mod files;
 mod identity;
 mod key_file;
 #[cfg(target_os = "linux")]
 mod keyring;
 mod language;
+#[cfg(unix)]
+mod leaving;
 mod metrics;
 mod monitoring;
+mod names;
 mod outside;
 mod pipes;
 mod private;
@@ -40,6 +46,8 @@ mod storage;
 mod talks;
 #[cfg(unix)]
 mod terminal;
+mod tickets;
 mod transfer;
+mod twice;
 #[cfg(unix)]
 mod watching;

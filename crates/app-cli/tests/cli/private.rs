@@ -4,19 +4,15 @@ use std::{path::Path, time::UNIX_EPOCH};
 
 use serde_json::{Value, json};
 
-use crate::program::{Home, Running, Said, json_of, run, says, until, up, write_private};
+use crate::{
+    family::{named, texts},
+    program::{Home, Running, Said, json_of, run, says, until, up, write_private},
+};
 
 /// Somebody with a node that stays up.
 struct Person {
     home: Home,
     _node: Running,
-}
-
-/// The profile of somebody who has a name.
-fn named(name: &str) -> Home {
-    let home = Home::new();
-    run(&mut home.kukuri(&["identity", "name", name]), "").check(0, &[]);
-    home
 }
 
 impl Person {
@@ -40,10 +36,7 @@ impl Person {
     }
 
     fn texts(&self) -> Vec<String> {
-        let read = self.json(&["read", "family"]);
-        let posts = read["posts"].as_array().expect("posts").iter();
-        let text = |post: &Value| post["event"]["content"].as_str().map(str::to_owned);
-        posts.filter_map(text).collect()
+        texts(&self.home, "family")
     }
 }
 

@@ -114,9 +114,8 @@ mod tests {
         let made = app.make_backup(&file, "correct horse battery".to_owned());
         let made_at = made.await.expect("it is made").made_at;
         // The log of a topic counts in seconds.
-        while client.now().0 / 1_000 <= made_at.0 / 1_000 {
-            tokio::time::sleep(std::time::Duration::from_millis(20)).await;
-        }
+        let is_later = async || (client.now().0 / 1_000 > made_at.0 / 1_000).then_some(());
+        kukuri_application::testing::eventually("the next second", is_later).await;
         let after = found("after", PAGE + 1).await;
         let lacks = app.backup_lacks().await.expect("it is counted");
         assert_eq!(

@@ -3,7 +3,7 @@
 //! Must never give a key to the window, and never keep one that a file has only lent.
 
 use kukuri_application::views::{Role, Standing};
-use kukuri_domain::{AuthorId, TopicName, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, TopicId, TopicName, TopicRef, UnixMs};
 use kukuri_node::{Client, Code, Failure, home::in_home_folder};
 use kukuri_wiring::secret_file;
 use serde::{Deserialize, Serialize};
@@ -15,8 +15,12 @@ use crate::error::AppError;
 #[derive(Debug, Clone, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OwnerKeyView {
-    /// The topic.
+    /// The name of the topic.
     pub topic: TopicName,
+    /// Its id.
+    pub topic_id: TopicId,
+    /// Whether this person has left the topic, or was removed from it.
+    pub is_left: bool,
     /// Whether this device has the key.
     pub is_here: bool,
     /// When it last moved from this device to a file, in milliseconds since the Unix epoch.
@@ -36,7 +40,8 @@ pub enum OwnerAct {
 }
 
 impl App {
-    /// The topics that this person has founded, or whose key is here. A talk of two needs no admin.
+    /// The topics that this person has founded, or whose key is here, also after leaving.
+    /// A talk of two needs no admin.
     ///
     /// # Errors
     /// As the client's.
@@ -45,18 +50,35 @@ impl App {
         let moved = self.home.moved_owner_keys();
         let mut keys = Vec::new();
         for view in client.topics().await? {
-            if view.standing != Some(Standing::In) || view.talk.is_some() {
+            if view.standing.is_none() || view.talk.is_some() {
                 continue;
             }
+            let is_left = matches!(view.standing, Some(Standing::Left | Standing::Out));
             let topic = TopicRef::IdPrefix(view.id.to_string());
             let is_here = has_key(&client, &topic).await?;
-            let members = client.members(&topic).await?.members;
+            let members = match view.standing {
+                Some(Standing::In) => client.members(&topic).await?.members,
+                _ => Vec::new(),
+            };
             let mut owners = members.iter().filter(|member| member.role == Role::Owner);
             if is_here || owners.any(|owner| owner.author.pubkey == client.author()) {
                 keys.push(OwnerKeyView {
                     topic: view.name,
+                    topic_id: view.id,
+                    is_left,
                     is_here,
                     moved_at: moved.get(&view.id).copied(),
+                });
+            }
+        }
+        for left in client.left_topics().await? {
+            if left.has_owner_key && keys.iter().all(|key| key.topic_id != left.id) {
+                keys.push(OwnerKeyView {
+                    topic: left.name,
+                    topic_id: left.id,
+                    is_left: true,
+                    is_here: true,
+                    moved_at: moved.get(&left.id).copied(),
                 });
             }
         }
@@ -108,10 +130,37 @@ async fn has_key(client: &Client, topic: &TopicRef) -> Result<bool, Failure> {
 
 #[cfg(test)]
 mod tests {
-    use std::time::Duration;
+    use kukuri_application::testing::eventually;
 
     use super::*;
     use crate::app::tests::app;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn the_key_of_a_topic_that_was_left_is_listed_and_moves_into_a_file() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let app = app(&folder, &[]);
+        app.open().await.expect("it opens");
+        let client = app.client().await.expect("it is open");
+        let founded = client.create_private("family".parse().expect("a name"));
+        let id = founded.await.expect("it is founded").id;
+        let topic = TopicRef::IdPrefix(id.to_string());
+        client.leave(&topic).await.expect("it is left");
+        let keys = app.owner_keys().await.expect("a list");
+        let keys: Vec<_> = keys
+            .iter()
+            .map(|key| (key.topic_id, key.is_left, key.is_here))
+            .collect();
+        assert_eq!(keys, [(id, true, true)]);
+
+        let file = folder.path().join("key");
+        let moved = app
+            .move_owner_key(&topic, &file.display().to_string())
+            .await;
+        moved.expect("it moves");
+        secret_file::read_owner_key(&file).expect("the file has it");
+        assert!(app.owner_keys().await.expect("a list").is_empty());
+        app.close().await;
+    }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_key_moves_into_its_file_and_is_only_borrowed_from_there() {
@@ -131,12 +180,7 @@ mod tests {
             let members = owner.members(&topic).await.expect("members").members;
             members.get(1).map(|member| member.role)
         };
-        let came = tokio::time::timeout(Duration::from_secs(60), async {
-            while role().await.is_none() {
-                tokio::time::sleep(Duration::from_millis(20)).await;
-            }
-        });
-        came.await.expect("the guest comes");
+        eventually("the guest comes", role).await;
         assert!(ken.owner_keys().await.expect("a list").is_empty());
 
         let is_here = async || mika.owner_keys().await.expect("a list")[0].is_here;

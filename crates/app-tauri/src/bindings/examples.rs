@@ -351,6 +351,7 @@ fn requests() -> Vec<RequestView> {
         id: EventId([5; 32]),
         by: author(Some("a name")),
         topic: "lobby".parse().expect("a name"),
+        topic_id: TopicId([3; 32]),
         invited_to: invited_to.map(|name| name.parse().expect("a name")),
         at: AT,
         expires_at: AT,
@@ -419,6 +420,7 @@ fn peers() -> Vec<PeerView> {
             found_by,
             found_after_ms: 1,
             topics: vec!["lobby".parse().expect("a name")],
+            topic_ids: vec![TopicId([3; 32])],
             connected_at: AT,
         }
     };
@@ -481,6 +483,7 @@ fn inbox() -> Vec<InboxItemView> {
     use InboxReason::{Answer, Mention, Quote, Reaction, Thread};
     let item = |reason| InboxItemView {
         topic: "lobby".parse().expect("a name"),
+        topic_id: TopicId([3; 32]),
         reason,
         at: AT,
         by: author(Some("Mika")),
@@ -493,6 +496,7 @@ fn inbox() -> Vec<InboxItemView> {
 fn bookmarks() -> Vec<BookmarkView> {
     let bookmark = |post| BookmarkView {
         topic: "lobby".parse().expect("a name"),
+        topic_id: TopicId([3; 32]),
         id: EventId([8; 32]),
         at: AT,
         post,
@@ -503,6 +507,7 @@ fn bookmarks() -> Vec<BookmarkView> {
 fn found() -> FoundView {
     FoundView {
         topic: "lobby".parse().expect("a name"),
+        topic_id: TopicId([3; 32]),
         post: full_post(),
         matches: vec![0..2, 3..5],
     }
@@ -650,6 +655,7 @@ fn persons() -> Vec<PersonView> {
         author: author(Some("a name")),
         about: about.map(str::to_owned),
         topics: vec!["lobby".parse().expect("a name")],
+        topic_ids: vec![TopicId([3; 32])],
         is_muted: about.is_some(),
     };
     vec![person(None), person(Some("words"))]
@@ -740,11 +746,13 @@ fn events() -> Vec<NodeEvent> {
     }));
     let of_lobby = |event| NodeEvent {
         topic: Some("lobby".parse().expect("a name")),
+        topic_id: Some(TopicId([3; 32])),
         event,
     };
     let mut events: Vec<NodeEvent> = events.into_iter().map(of_lobby).collect();
     events.push(NodeEvent {
         topic: None,
+        topic_id: None,
         event: TopicEvent::Resync,
     });
     events

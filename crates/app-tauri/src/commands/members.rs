@@ -19,9 +19,14 @@ use kukuri_node::{
 };
 use serde::Serialize;
 use tauri::{AppHandle, Manager as _, State};
+use zeroize::Zeroizing;
 
 use super::Answer;
-use crate::{app::App, error::AppError};
+use crate::{
+    app::App,
+    error::AppError,
+    secret::{DroppedFile, Secret},
+};
 
 /// Files of one name, before another folder is asked for.
 const SAME_NAME_MAX: u32 = 1_000;
@@ -47,6 +52,13 @@ pub struct InviteClaims {
 pub async fn create_private_topic(app: State<'_, App>, name: String) -> Answer<TopicView> {
     let name: TopicName = name.parse().map_err(Failure::from)?;
     Ok(app.client().await?.create_private(name).await?)
+}
+
+/// Renames a private topic for this person alone.
+#[tauri::command]
+pub async fn rename_topic(app: State<'_, App>, topic: TopicRef, name: String) -> Answer<TopicView> {
+    let name: TopicName = name.parse().map_err(Failure::from)?;
+    Ok(app.client().await?.rename(topic, name).await?)
 }
 
 /// Makes an invite that lasts for this time. Its text is a secret.
@@ -127,6 +139,31 @@ pub async fn read_invite(app: State<'_, App>, ticket: String) -> Answer<InviteCl
             .map_err(|error| AppError::new("unexpected", error.to_string()))?
             .to_string(),
     })
+}
+
+/// The kind of the first secret in a text, even if it is damaged. It needs no open profile.
+#[tauri::command(async)]
+pub fn find_secret(text: String) -> Answer<Option<Secret>> {
+    Ok(Secret::in_text(&Zeroizing::new(text)))
+}
+
+/// The file that was dropped on the window, once.
+#[tauri::command]
+pub async fn take_dropped(app: State<'_, App>) -> Answer<Option<DroppedFile>> {
+    let Some(path) = app.dropped.lock().await.take() else {
+        return Ok(None);
+    };
+    let read = tokio::task::spawn_blocking(move || {
+        DroppedFile::read(&path).map_err(|error| {
+            AppError::new(
+                "not_found",
+                format!("failed to read {}: {error}", path.display()),
+            )
+        })
+    });
+    let read = read.await;
+    read.map_err(|error| AppError::new("unexpected", error.to_string()))?
+        .map(Some)
 }
 
 /// The link by which the program was opened, once. Its text may be an invite, which is a secret.

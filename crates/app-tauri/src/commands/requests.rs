@@ -47,6 +47,7 @@ pub const ALLOWED: &[&str] = &[
     "topic.admin",
     "topic.invites",
     "topic.leave",
+    "topic.leave_preview",
     "topic.list",
     "topic.log",
     "topic.members",

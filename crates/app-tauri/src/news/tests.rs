@@ -54,6 +54,7 @@ impl Told {
 fn numbered(number: u64) -> NodeEvent {
     NodeEvent {
         topic: Some("lobby".parse().expect("a name")),
+        topic_id: Some(kukuri_domain::TopicId([3; 32])),
         event: TopicEvent::Fetched {
             peer: PeerId([7; 32]),
             new: number,

@@ -1,6 +1,6 @@
 // The entry of the page with invented people. The address says which scene is played.
 import { connect } from "./ipc";
-import { newMock, SCENE } from "./ipc/mock";
+import { newMock, SCENE, topicId } from "./ipc/mock";
 import { REQUESTS } from "./ipc/mock/talks";
 import { arriveWrite, written } from "./ipc/mock/entries";
 import { arrive } from "./ipc/mock/world";
@@ -55,7 +55,7 @@ if (wanted.has("hostile")) {
 
 localStorage.setItem("kukuri.theme", mock.world.settings.theme);
 window.dispatchEvent(new Event("kukuri:theme"));
-rememberSeen("mesh-lab", {
+rememberSeen(topicId("mesh-lab"), {
   writtenAt: Date.parse("2026-05-14T09:05:00+09:00"),
   id: "",
   at: Date.parse("2026-05-14T08:55:00+09:00"),
@@ -81,7 +81,12 @@ Object.assign(window, {
       post.bookmarked_at = at(index);
       if (index === 0) post.deleted_at = at(9);
     });
-    const missing = { topic: "rust-jp", id: "ab".repeat(32), post: null };
+    const missing = {
+      topic: "rust-jp",
+      topic_id: topicId("rust-jp"),
+      id: "ab".repeat(32),
+      post: null,
+    };
     mock.world.lackingBookmarks.push({ ...missing, at: "2026-05-11T12:00:00.000Z" });
   },
   showTook: (tookMs: number) => {

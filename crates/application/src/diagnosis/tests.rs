@@ -103,6 +103,7 @@ fn connected() -> ExplainView {
         found_by: FoundBy::Dht,
         found_after_ms: 900,
         topics: Vec::new(),
+        topic_ids: Vec::new(),
         connected_at: UnixMs(0),
     };
     ExplainView {

@@ -775,7 +775,7 @@ impl Actor {
         let Some(event) = self.audience.shown(event) else {
             return;
         };
-        self.audience.tell(&self.keys.name, &event);
+        self.audience.tell(&self.keys, &event);
         self.listeners.tell(event);
     }
 }

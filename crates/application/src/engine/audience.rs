@@ -1,7 +1,7 @@
 //! The listeners of a node, and the events that they are shown.
 //!
-//! Owns a copy in memory of the muted authors, the names of authors, and the authors of endpoints:
-//! a notice cannot wait for a query. Must never keep an event from being stored or passed on: a
+//! Owns a copy in memory of the muted authors, the names of authors and topics, and the authors of
+//! endpoints: a notice cannot wait for a query. Must never keep an event from being stored or passed on: a
 //! node holds the events of muted authors for other members.
 
 use std::{
@@ -9,10 +9,10 @@ use std::{
     sync::{Arc, Mutex, PoisonError, RwLock, Weak},
 };
 
-use kukuri_domain::{AuthorId, PeerId, TopicName};
+use kukuri_domain::{AuthorId, PeerId, TopicId, TopicKeys, TopicName};
 use tokio::sync::{Notify, OwnedMutexGuard, broadcast};
 
-use crate::views::{AuthorView, NodeEvent, TopicEvent};
+use crate::views::{AuthorView, NamedTopic, NodeEvent, TopicEvent};
 
 /// Events of all topics that a subscriber may lag behind before it is told to read again.
 const NEWS_CAPACITY: usize = 4_096;
@@ -35,6 +35,8 @@ pub(super) struct Audience {
     sleepers: RwLock<Vec<(EventFilter, Weak<Notify>)>>,
     muted: RwLock<HashSet<AuthorId>>,
     names: RwLock<HashMap<AuthorId, String>>,
+    /// Private topics that were renamed after they started.
+    renamed: RwLock<HashMap<TopicId, TopicName>>,
     peers: RwLock<HashMap<PeerId, AuthorId>>,
     /// Peers that are being asked whose they are.
     asking: Mutex<HashMap<PeerId, Arc<tokio::sync::Mutex<()>>>>,
@@ -48,6 +50,7 @@ impl Audience {
             sleepers: RwLock::default(),
             muted: RwLock::default(),
             names: RwLock::default(),
+            renamed: RwLock::default(),
             peers: RwLock::default(),
             asking: Mutex::default(),
         }
@@ -91,6 +94,21 @@ impl Audience {
         if names.len() < NAMES_MAX as usize || author == self.own || names.contains_key(&author) {
             names.insert(author, name.to_owned());
         }
+    }
+
+    /// Gives a topic another name than the one in its keys, or with `None` that one again.
+    pub(super) fn rename_topic(&self, topic: TopicId, name: Option<TopicName>) {
+        let mut renamed = self.renamed.write().unwrap_or_else(PoisonError::into_inner);
+        match name {
+            Some(name) => renamed.insert(topic, name),
+            None => renamed.remove(&topic),
+        };
+    }
+
+    /// The current name of a topic.
+    pub(super) fn topic_name(&self, topic: &TopicKeys) -> TopicName {
+        let renamed = self.renamed.read().unwrap_or_else(PoisonError::into_inner);
+        renamed.get(&topic.id).unwrap_or(&topic.name).clone()
     }
 
     /// Notes the author of a peer, which has proved it. Returns the author with their name.
@@ -149,16 +167,17 @@ impl Audience {
     }
 
     /// Tells those who listen to all topics.
-    pub(super) fn tell(&self, topic: &TopicName, event: &TopicEvent) {
+    pub(super) fn tell(&self, topic: &TopicKeys, event: &TopicEvent) {
+        let (id, name) = (topic.id, self.topic_name(topic));
         let sleepers = self.sleepers.read().unwrap_or_else(PoisonError::into_inner);
-        let concerned = sleepers.iter().filter(|(filter, _)| filter(topic, event));
+        let concerned = sleepers.iter().filter(|(filter, _)| filter(&name, event));
         for wake in concerned.filter_map(|(_, wake)| wake.upgrade()) {
             wake.notify_one();
         }
         if self.news.receiver_count() > 0 {
-            let (topic, event) = (Some(topic.clone()), event.clone());
+            let event = NodeEvent::of(NamedTopic { id, name }, event.clone());
             // An error means that the last one stopped listening just now.
-            let _ = self.news.send(NodeEvent { topic, event });
+            let _ = self.news.send(event);
         }
     }
 }
@@ -196,7 +215,7 @@ mod tests {
     #[test]
     fn only_an_event_that_passes_the_filter_wakes_a_sleeper() {
         let (audience, wake) = (Audience::new(OWN), Arc::new(Notify::new()));
-        let topic: TopicName = "cats".parse().expect("a name");
+        let topic = TopicKeys::public("cats".parse().expect("a name"));
         let is_woken = || wake.notified().now_or_never().is_some();
         audience.notify_on(|_, event| *event == TopicEvent::Read, &wake);
 

@@ -1,22 +1,20 @@
-//! Founding, entering, coming back to and leaving private topics.
+//! Founding, entering, renaming and coming back to private topics.
 //!
-//! Owns what has to be on the disk before a topic is there, and that its keys go with it. Must never
-//! lose the keys of a topic whose user did not leave it.
+//! Owns what has to be on the disk before a topic is there, and its name on this profile. Must never
+//! delete a key that the profile had before a command that fails.
 
 use std::{
     collections::{HashMap, HashSet},
     sync::Arc,
-    time::Duration,
 };
 
 use kukuri_domain::{
     DeviceId, Epoch, SignedEvent, TopicId, TopicKeys, TopicName,
     peer::SourceKind,
-    roster::{Act, OwnerKey, Statement, Ticket},
+    roster::{OwnerKey, Ticket},
     topic::{GroupId, Visibility},
 };
 use thiserror::Error;
-use tokio::time::timeout;
 
 use super::{
     Engine, JoinError, Ports, TopicHandle,
@@ -25,13 +23,11 @@ use super::{
 use crate::{
     membership::{Command, Me, Membership, Refused},
     ports::{GroupChange, GroupSecretName, JoinedTopic, StoreError, StoredGroup},
-    views::Standing,
+    topic_names::{self, NameTaken, Naming, founded_name},
+    views::{Standing, TopicEvent},
 };
 
-/// How long the others may take to hear that somebody leaves.
-const GOODBYE_PATIENCE: Duration = Duration::from_secs(5);
-
-/// Why a private topic was not founded or entered.
+/// Why a private topic was not founded, entered or renamed.
 #[derive(Debug, Error)]
 pub enum PrivateError {
     /// As in a public topic.
@@ -40,6 +36,9 @@ pub enum PrivateError {
     /// The rules of private topics do not allow it, or it could not be stored.
     #[error(transparent)]
     Group(#[from] GroupError),
+    /// Another private topic has the name.
+    #[error(transparent)]
+    Name(#[from] NameTaken),
 }
 
 impl From<StoreError> for PrivateError {
@@ -55,7 +54,7 @@ impl Engine {
     /// # Errors
     /// [`PrivateError`]; then there is no topic.
     pub async fn found(&self, name: TopicName) -> Result<TopicHandle, PrivateError> {
-        self.found_as(&name.clone(), name).await
+        self.found_as(&name.clone(), Naming::Like(name)).await
     }
 
     /// The same, where the topic has another name on this device.
@@ -65,13 +64,15 @@ impl Engine {
     pub async fn found_as(
         &self,
         founded: &TopicName,
-        name: TopicName,
+        naming: Naming,
     ) -> Result<TopicHandle, PrivateError> {
         let _one_at_a_time = self.inner.changing.lock().await;
         let ports = &self.inner.ports;
         let founded = Membership::found(me(ports), founded, &drawn(), ports.clock.now());
         let membership = founded.ok_or(GroupError::from(Refused::Full))?;
-        let joined = self.noted(membership.group().local_id(), name.clone());
+        let id = membership.group().local_id();
+        let name = self.choose_name(id, naming).await?;
+        let joined = self.noted(id, name.clone());
         let begun = self.begin_private(membership, Vec::new(), name, Some(joined), true);
         let handle = begun.await?;
         match settled(&handle).await {
@@ -90,20 +91,20 @@ impl Engine {
     /// # Errors
     /// [`PrivateError`]; then nothing has changed.
     pub async fn accept(&self, ticket: Ticket) -> Result<TopicHandle, PrivateError> {
-        let name = ticket.name.clone();
-        self.accept_as(ticket, name).await
+        let naming = Naming::Like(ticket.name.clone());
+        self.accept_as(ticket, naming).await
     }
 
-    /// The same, where the topic has another name on this device.
+    /// The same, where the topic has another name on this device. A joined topic keeps its name.
     ///
     /// # Errors
     /// Those of [`accept`](Self::accept).
     pub async fn accept_as(
         &self,
         ticket: Ticket,
-        name: TopicName,
+        naming: Naming,
     ) -> Result<TopicHandle, PrivateError> {
-        self.enter(ticket.group, name, Command::Accept(ticket))
+        self.enter(ticket.group, naming, Command::Accept(ticket))
             .await
     }
 
@@ -117,23 +118,50 @@ impl Engine {
         key: Box<OwnerKey>,
         name: TopicName,
     ) -> Result<TopicHandle, PrivateError> {
-        self.enter(key.group, name, Command::TakeOwnerKey(key))
+        self.enter(key.group, Naming::Like(name), Command::TakeOwnerKey(key))
             .await
+    }
+
+    /// Gives a joined private topic another name on this profile.
+    ///
+    /// # Errors
+    /// [`NameTaken`], [`StoreError`]; then it keeps its name.
+    pub async fn rename(&self, topic: &TopicHandle, name: TopicName) -> Result<(), PrivateError> {
+        let _one_at_a_time = self.inner.changing.lock().await;
+        let id = topic.keys().id;
+        let name = self.choose_name(id, Naming::Exact(name)).await?;
+        self.inner.ports.book.name_private(id, name.clone()).await?;
+        self.inner.audience.rename_topic(id, Some(name));
+        // Listeners read a topic's view again when it is joined.
+        topic.announce(TopicEvent::TopicJoined);
+        Ok(())
+    }
+
+    async fn choose_name(&self, id: TopicId, naming: Naming) -> Result<TopicName, PrivateError> {
+        Ok(topic_names::choose(
+            &self.noted_topics().await?,
+            id,
+            naming,
+        )?)
     }
 
     async fn enter(
         &self,
         group: GroupId,
-        name: TopicName,
+        naming: Naming,
         by: Command,
     ) -> Result<TopicHandle, PrivateError> {
         let _one_at_a_time = self.inner.changing.lock().await;
         let id = group.local_id();
-        let is_new = self.topic(&id).is_none();
-        let handle = match self.topic(&id) {
+        let name = self.choose_name(id, naming).await?;
+        let stored = self.stored_group(id).await?;
+        // A node that has just started does not run all the topics that the profile is in.
+        let is_new = !stored.as_ref().is_some_and(is_member)
+            && self.inner.ports.book.joined_topic(id).await?.is_none();
+        let handle = match self.resume_now(id, stored.clone()).await? {
             Some(handle) => handle,
+            None if let Some(handle) = self.topic(&id) => handle,
             None => {
-                let stored = self.stored_group(id).await?;
                 let (membership, statements) = match stored {
                     // It was here before.
                     Some(stored) => self.membership_of(stored)?,
@@ -147,6 +175,7 @@ impl Engine {
                 begun.await?
             }
         };
+        handle.look_at();
         let accepted = match handle.group() {
             Some(group) => group.command(by).await,
             None => Err(Refused::OtherTopic.into()),
@@ -166,21 +195,24 @@ impl Engine {
     /// that it has given.
     ///
     /// # Errors
-    /// [`JoinError`].
+    /// [`PrivateError`].
     pub async fn enter_as_device(
         &self,
         group: GroupId,
         name: TopicName,
         log: Vec<SignedEvent>,
-    ) -> Result<(), JoinError> {
+    ) -> Result<(), PrivateError> {
+        let _one_at_a_time = self.inner.changing.lock().await;
         let (id, book) = (group.local_id(), &self.inner.ports.book);
+        let name = self.choose_name(id, Naming::Like(name)).await?;
         let change = GroupChange {
             statements: log,
             ..GroupChange::new(group)
         };
         book.change_group(change).await?;
         book.join(self.noted(id, name)).await?;
-        self.resume(id).await.map(drop)
+        self.resume_now(id, None).await?;
+        Ok(())
     }
 
     /// Comes back to a private topic after a start; `group` is what is stored of it, if that was read.
@@ -223,25 +255,13 @@ impl Engine {
         for (id, group) in &groups {
             if !joined.contains(id)
                 && is_member(group)
-                && let Some(name) = name_of(group)
+                && let Some(name) = founded_name(group)
             {
                 tracing::info!(topic = %name, "a private topic was founded or entered, and is noted now");
                 book.join(self.noted(*id, name)).await?;
             }
         }
         Ok(groups)
-    }
-
-    /// Deletes the keys of a topic that was left. What was written stays, as in public topics.
-    pub(super) async fn forget_group(&self, id: TopicId) -> Result<(), StoreError> {
-        let Some(stored) = self.stored_group(id).await? else {
-            return Ok(());
-        };
-        let change = GroupChange {
-            forgotten: stored.secrets.iter().map(|secret| secret.name).collect(),
-            ..GroupChange::new(stored.group)
-        };
-        self.inner.ports.book.change_group(change).await.map(drop)
     }
 
     async fn begin_private(
@@ -257,6 +277,7 @@ impl Engine {
         }
         membership.rotate_after(self.inner.settings.rotate_days);
         let keys = Arc::new(TopicKeys::without_epoch(name, membership.group()));
+        self.inner.audience.rename_topic(keys.id, None);
         let ports = self.inner.ports.clone();
         let (group, ends) = Group::new(membership, ports.clone(), statements, joined);
         // The session sees one topic, whatever its epoch.
@@ -282,7 +303,7 @@ impl Engine {
             super::finish(joined).await;
         }
         let forgotten = async {
-            self.forget_group(id).await?;
+            self.forget_membership(id).await?;
             self.inner.ports.book.leave(id).await
         };
         if let Err(error) = forgotten.await {
@@ -291,13 +312,16 @@ impl Engine {
         }
     }
 
-    async fn stored_group(&self, id: TopicId) -> Result<Option<StoredGroup>, StoreError> {
+    pub(super) async fn stored_group(
+        &self,
+        id: TopicId,
+    ) -> Result<Option<StoredGroup>, StoreError> {
         let groups = self.inner.ports.book.groups().await?;
         let mut groups = groups.into_iter();
         Ok(groups.find(|group| group.group.local_id() == id))
     }
 
-    fn membership_of(
+    pub(super) fn membership_of(
         &self,
         stored: StoredGroup,
     ) -> Result<(Membership, Vec<SignedEvent>), StoreError> {
@@ -315,23 +339,6 @@ impl Engine {
             visibility: Visibility::Private,
             epoch: Epoch(0),
             joined_at: self.inner.ports.clock.now().unix,
-        }
-    }
-}
-
-impl TopicHandle {
-    /// Tells the others that this person leaves, if it is a private topic.
-    pub(super) async fn say_goodbye(&self) {
-        let Some(group) = self.group() else { return };
-        match group.command(Command::Leave).await {
-            Ok(_) => {
-                if timeout(GOODBYE_PATIENCE, group.told()).await.is_err() {
-                    tracing::info!("a member did not answer in time to who leaves");
-                }
-            }
-            // A device that is not in leaves without a word.
-            Err(GroupError::Refused(Refused::NotAMember) | GroupError::Closed(_)) => {}
-            Err(error) => tracing::warn!(%error, "the others were not told"),
         }
     }
 }
@@ -365,13 +372,4 @@ fn me(ports: &Ports) -> Me {
 fn is_member(group: &StoredGroup) -> bool {
     let mut names = group.secrets.iter().map(|secret| secret.name);
     names.any(|name| matches!(name, GroupSecretName::Member(_)))
-}
-
-/// The name that the founder gave; `None` while only a ticket says one.
-fn name_of(group: &StoredGroup) -> Option<TopicName> {
-    let found = group.statements.first()?.clone().verify().ok()?;
-    match Statement::read(&found, group.group).ok()?.act() {
-        Act::Found { name, .. } => Some(name.clone()),
-        _ => None,
-    }
 }

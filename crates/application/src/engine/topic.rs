@@ -11,7 +11,7 @@ use std::{
 
 use kukuri_domain::{
     AuthorId, ClockView, EntryKey, Epoch, EventId, EventOrder, PeerId, SignedEvent, TopicKeys,
-    UnixMs, VerifiedEvent,
+    TopicName, UnixMs, VerifiedEvent,
     event::{
         AdmissionError, Draft, EDIT_KIND, Meaning, Profile, Quoted, ShapeError, is_post,
         next_own_at,
@@ -150,7 +150,12 @@ impl TopicHandle {
         self.group.as_ref()
     }
 
-    /// Name, id and, in a public topic, keys. Those of a private one change.
+    /// The current name of the topic on this profile.
+    pub fn name(&self) -> TopicName {
+        self.audience.topic_name(&self.keys)
+    }
+
+    /// The id and, in a public topic, the keys. The keys and the [`name`](Self::name) of a private one change.
     pub fn keys(&self) -> &TopicKeys {
         &self.keys
     }
@@ -241,20 +246,42 @@ impl TopicHandle {
     /// reaction.
     ///
     /// # Errors
-    /// [`PostError`]; then nothing has changed.
+    /// [`PostError`]; then some or all of it stays.
     pub async fn delete(&self, id: EventId) -> Result<Posted, PostError> {
         let event = self.event_of(id).await?;
         if event.author() != self.ports.identity.author() {
             return Err(PostError::NotYours);
         }
-        // One that is older than what it deletes ends nothing.
-        let at = self.next_own_time().max(event.order().at());
-        let edits = match is_post(event.kind()) {
-            true => self.ports.store.edits_of(self.keys.id, id).await?,
-            false => Vec::new(),
+        let edits = async || match is_post(event.kind()) {
+            true => self.ports.store.edits_of(self.keys.id, id).await,
+            false => Ok(Vec::new()),
         };
-        let edits = edits.into_iter().map(|edit| (edit, EDIT_KIND));
-        let targets: Vec<(EventId, u16)> = iter::once((id, event.kind())).chain(edits).collect();
+        let mut deleted = edits().await?;
+        let posted = self.publish_deletion(&event, &deleted).await?;
+        // One deletion names only so many edits, and each edit has a text of the post.
+        loop {
+            let rest = edits().await?;
+            if rest.is_empty() || rest == deleted {
+                return Ok(posted);
+            }
+            self.publish_deletion(&event, &rest).await?;
+            deleted = rest;
+        }
+    }
+
+    async fn publish_deletion(
+        &self,
+        event: &SignedEvent,
+        edits: &[EventId],
+    ) -> Result<Posted, PostError> {
+        // A deletion ends no event that is later than itself, and the clock may have gone back.
+        let stored = self.ports.store.get(self.keys.id, edits.to_vec()).await?;
+        let ended = stored.iter().map(|edit| &edit.event).chain([event]);
+        let at = ended.fold(self.next_own_time(), |at, ended| at.max(ended.order().at()));
+        let edits = edits.iter().map(|edit| (*edit, EDIT_KIND));
+        let targets: Vec<(EventId, u16)> = iter::once((event.id(), event.kind()))
+            .chain(edits)
+            .collect();
         self.publish(Draft::deletion(self.keys.tag(), &targets, at))
             .await
     }
@@ -465,7 +492,7 @@ impl TopicHandle {
     /// Tells those who listen to the topic and those who listen to all.
     pub(super) fn announce(&self, event: TopicEvent) {
         if let Some(event) = self.audience.shown(event) {
-            self.audience.tell(&self.keys.name, &event);
+            self.audience.tell(&self.keys, &event);
             self.tell(event);
         }
     }
@@ -497,7 +524,7 @@ impl TopicHandle {
         let reader = self.ports.identity.author();
         let summary = self.ports.store.summary(self.keys.id, reader).await?;
         Ok(TopicView {
-            name: self.keys.name.clone(),
+            name: self.name(),
             id: self.keys.id,
             visibility: self.keys.visibility,
             epoch: snapshot.epoch,
@@ -542,7 +569,8 @@ impl TopicHandle {
                 clock_skew_ms: told.or_else(|| path?.clock_skew_ms),
                 found_by: neighbour.found_by,
                 found_after_ms: neighbour.found_after_ms,
-                topics: vec![self.keys.name.clone()],
+                topics: vec![self.name()],
+                topic_ids: vec![self.keys.id],
                 connected_at: neighbour.since.unix,
             }
         };

@@ -15,17 +15,22 @@ use super::{CommandToken, Done, Membership, Question, Refused, asking::About, fo
 use crate::ports::GroupSecretName;
 
 impl Membership {
-    /// The owner key, for a file.
-    pub(super) fn copy_owner_key(&self, now: Now) -> Result<Done, Refused> {
-        let secret = self.owner.clone().ok_or(Refused::NotTheOwner)?;
+    /// The owner key for a file, if this device has it.
+    pub fn owner_key(&self, now: Now) -> Option<OwnerKey> {
+        let secret = self.owner.clone()?;
         let found = self.events.get(&EventId(self.group.0)).cloned();
         let everybody = self.state.places.iter().map(|place| place.endpoint);
         let peers = self.whom_to_ask(everybody, OWNER_KEY_PEERS_MAX, now);
-        Ok(Done::OwnerKey(Box::new(OwnerKey {
+        Some(OwnerKey {
             group: self.group,
             secret,
             way_back: found.map(|found| WayBack { found, peers }),
-        })))
+        })
+    }
+
+    pub(super) fn copy_owner_key(&self, now: Now) -> Result<Done, Refused> {
+        let key = self.owner_key(now).ok_or(Refused::NotTheOwner)?;
+        Ok(Done::OwnerKey(Box::new(key)))
     }
 
     /// From now on the key is elsewhere. A thief of this device cannot use it.

@@ -46,7 +46,8 @@ pub enum PeerContact {
 /// Topics and peers of one profile.
 #[async_trait]
 pub trait TopicBook: Send + Sync {
-    /// Notes that the topic was joined. Joining again changes nothing.
+    /// Notes that the topic was joined. Joining again changes nothing. The name of a private topic is
+    /// added to [`private_names`](Self::private_names).
     ///
     /// # Errors
     /// [`StoreError`].
@@ -69,6 +70,20 @@ pub trait TopicBook: Send + Sync {
     /// # Errors
     /// [`StoreError`].
     async fn joined_topic(&self, topic: TopicId) -> Result<Option<JoinedTopic>, StoreError>;
+
+    /// Adds `name` to the [`private_names`](Self::private_names) of a private topic, and renames the topic
+    /// if it is joined.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn name_private(&self, topic: TopicId, name: TopicName) -> Result<(), StoreError>;
+
+    /// Every name that a private topic has or had on this profile, in the order in which they were last
+    /// given. Leaving a topic removes none.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn private_names(&self) -> Result<Vec<(TopicId, TopicName)>, StoreError>;
 
     /// Notes how an attempt to reach `peer` for `topic` ended at `at`. A peer is remembered when
     /// it was reached, and forgotten when it was not reached for 30 days or failed 20 times in a

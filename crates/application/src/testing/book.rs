@@ -11,8 +11,9 @@ use std::{
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    EventId, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent, limits::PEER_ADDRESSES_MAX,
-    topic::GroupId,
+    EventId, PeerId, SignedEvent, TopicId, TopicName, UnixMs, VerifiedEvent,
+    limits::PEER_ADDRESSES_MAX,
+    topic::{GroupId, Visibility},
 };
 
 use super::{
@@ -57,12 +58,21 @@ impl Default for MemoryBook {
 #[derive(Debug, Default)]
 struct State {
     topics: Vec<JoinedTopic>,
+    private_names: Vec<(TopicId, TopicName)>,
     peers: HashMap<TopicId, Vec<Remembered>>,
     dht_nodes: Vec<String>,
     groups: HashMap<GroupId, StoredGroup>,
     fault: Option<StoreFault>,
     /// How often all topics were asked for.
     listed: usize,
+}
+
+impl State {
+    fn add_private_name(&mut self, topic: TopicId, name: TopicName) {
+        let named = (topic, name);
+        self.private_names.retain(|known| *known != named);
+        self.private_names.push(named);
+    }
 }
 
 impl MemoryBook {
@@ -108,12 +118,26 @@ impl TopicBook for MemoryBook {
     async fn join(&self, topic: JoinedTopic) -> Result<(), StoreError> {
         let mut state = self.writable()?;
         if state.topics.iter().all(|t| t.id != topic.id) {
+            if topic.visibility == Visibility::Private {
+                state.add_private_name(topic.id, topic.name.clone());
+            }
             state.topics.push(topic);
-            state
-                .topics
-                .sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
         }
         Ok(())
+    }
+
+    async fn name_private(&self, topic: TopicId, name: TopicName) -> Result<(), StoreError> {
+        let mut state = self.writable()?;
+        let is_meant = |t: &&mut JoinedTopic| t.id == topic && t.visibility == Visibility::Private;
+        if let Some(joined) = state.topics.iter_mut().find(is_meant) {
+            joined.name = name.clone();
+        }
+        state.add_private_name(topic, name);
+        Ok(())
+    }
+
+    async fn private_names(&self) -> Result<Vec<(TopicId, TopicName)>, StoreError> {
+        Ok(self.state().private_names.clone())
     }
 
     async fn leave(&self, topic: TopicId) -> Result<bool, StoreError> {
@@ -132,7 +156,9 @@ impl TopicBook for MemoryBook {
     async fn joined(&self) -> Result<Vec<JoinedTopic>, StoreError> {
         let mut state = self.state();
         state.listed += 1;
-        Ok(state.topics.clone())
+        let mut topics = state.topics.clone();
+        topics.sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
+        Ok(topics)
     }
 
     async fn note_contact(

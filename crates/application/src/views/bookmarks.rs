@@ -1,9 +1,9 @@
 //! The posts that a reader keeps.
 
-use kukuri_domain::{EventId, TopicName, UnixMs};
+use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
-use super::{PostView, json};
+use super::{PostView, json, topics};
 use crate::ports::StoredBookmark;
 
 /// A post that the reader keeps.
@@ -12,6 +12,9 @@ use crate::ports::StoredBookmark;
 pub struct BookmarkView {
     /// In which topic, which may have been left.
     pub topic: TopicName,
+    /// The id of that topic.
+    #[serde(default = "topics::unknown_id")]
+    pub topic_id: TopicId,
     /// Which post.
     pub id: EventId,
     /// Since when.
@@ -26,6 +29,7 @@ impl From<StoredBookmark> for BookmarkView {
     fn from(StoredBookmark { note, post }: StoredBookmark) -> Self {
         Self {
             topic: note.name,
+            topic_id: note.topic,
             id: note.post,
             at: note.at,
             post: post.map(PostView::from),

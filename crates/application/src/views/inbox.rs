@@ -1,9 +1,9 @@
 //! What others wrote for the reader.
 
-use kukuri_domain::{EventId, TopicName, UnixMs};
+use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
-use super::{AuthorView, PostView, TopicView, json};
+use super::{AuthorView, PostView, TopicView, json, topics};
 use crate::ports::{InboxItem, InboxReason};
 
 /// Something in the inbox.
@@ -12,6 +12,9 @@ use crate::ports::{InboxItem, InboxReason};
 pub struct InboxItemView {
     /// In which topic.
     pub topic: TopicName,
+    /// The id of that topic.
+    #[serde(default = "topics::unknown_id")]
+    pub topic_id: TopicId,
     /// Why it is there.
     pub reason: InboxReason,
     /// When it was written, by its author's clock; of several reactions the latest.
@@ -31,6 +34,7 @@ impl InboxItemView {
     pub fn of(item: InboxItem, topic: TopicName) -> Self {
         Self {
             topic,
+            topic_id: item.topic,
             reason: item.reason,
             at: item.at,
             by: AuthorView {
@@ -53,6 +57,9 @@ pub struct RequestView {
     pub by: AuthorView,
     /// The topic that both share, through which it came.
     pub topic: TopicName,
+    /// The id of that topic.
+    #[serde(default = "topics::unknown_id")]
+    pub topic_id: TopicId,
     /// To which topic; `None` for a talk between the two.
     pub invited_to: Option<TopicName>,
     /// When it came.

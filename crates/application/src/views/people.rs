@@ -1,6 +1,6 @@
 //! A person, as others in the same topics see them.
 
-use kukuri_domain::TopicName;
+use kukuri_domain::{TopicId, TopicName};
 use serde::{Deserialize, Serialize};
 
 use super::AuthorView;
@@ -15,6 +15,9 @@ pub struct PersonView {
     pub about: Option<String>,
     /// The reader's topics in which this person is or was seen, by name.
     pub topics: Vec<TopicName>,
+    /// The ids of those topics, in the same order.
+    #[serde(default)]
+    pub topic_ids: Vec<TopicId>,
     /// Whether the reader has muted them.
     pub is_muted: bool,
 }

@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use kukuri_application::ports::{JoinedTopic, PostState};
-use kukuri_domain::{EventId, PeerId, TopicId, UnixMs};
+use kukuri_domain::{EventId, PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
 use rusqlite::{Connection, Row, params};
 
 use super::{
@@ -82,6 +82,7 @@ pub(super) fn all(
                 Written::Changed(has_moved)
             }
             Write::Join(topic) => join(conn, topic)?,
+            Write::NamePrivate(topic, name) => name_private(conn, topic, name)?,
             Write::Leave(topic) => leave(conn, topic)?,
             Write::Contact {
                 topic,
@@ -212,7 +213,21 @@ fn join(conn: &Connection, topic: &JoinedTopic) -> rusqlite::Result<Written> {
         to_column(topic.epoch.0),
         to_column(topic.joined_at.0),
     ];
-    sql::execute(conn, JOIN, values)?;
+    let is_new = sql::execute(conn, JOIN, values)? > 0;
+    if is_new && topic.visibility == Visibility::Private {
+        return name_private(conn, &topic.id, &topic.name);
+    }
+    Ok(Written::Done)
+}
+
+const RENAME: &str = "UPDATE topics SET name = ?2 WHERE id = ?1 AND visibility = 'private'";
+
+const ADD_NAME: &str = "INSERT OR REPLACE INTO private_names (topic, name) VALUES (?1, ?2)";
+
+fn name_private(conn: &Connection, topic: &TopicId, name: &TopicName) -> rusqlite::Result<Written> {
+    for statement in [RENAME, ADD_NAME] {
+        sql::execute(conn, statement, params![topic.0, name.as_str()])?;
+    }
     Ok(Written::Done)
 }
 

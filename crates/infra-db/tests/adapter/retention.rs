@@ -5,8 +5,8 @@ use std::{collections::BTreeSet, time::Duration};
 
 use kukuri_application::{
     ports::{EventStore as _, Identity as _, Origin},
-    testing::deadline,
     testing::{contract, vault::FakeIdentity},
+    testing::{deadline, eventually},
 };
 use kukuri_domain::{AuthorId, UnixMs, VerifiedEvent, event::Draft};
 use kukuri_infra_db::Database;
@@ -166,13 +166,22 @@ async fn a_removal_that_was_cut_off_goes_on() {
     indexed(&db).await;
     db.close().await.expect("close");
     let mut states = BTreeSet::new();
-    for wait_ms in (0..500).step_by(25) {
+    let kept = |horizon| posts.iter().filter(|p| p.order().at() >= horizon).count() as u64;
+    // Each round cuts the removal off one step later. A busy machine may miss steps: then the
+    // rounds start over.
+    let (mut fewer_than, mut passes) = (u64::MAX, 0);
+    while passes == 0 || states.len() < 3 {
+        assert!(passes < 10, "cut off at {states:?}");
         let copy = home();
         let file = copy.path().join("kukuri.db");
         std::fs::copy(original.path().join("kukuri.db"), &file).expect("copied");
         let db = open_with(copy.path(), CEILING).await;
-        // The moment is arbitrary: whatever it is, what follows has to hold.
-        sleep(Duration::from_millis(wait_ms)).await;
+        let is_finished = eventually("a step of the removal", async || {
+            let summary = db.summary(TOPIC, reader()).await.expect("summary");
+            let is_finished = summary.bytes <= CEILING && summary.events == kept(summary.horizon);
+            (is_finished || summary.events < fewer_than).then_some(is_finished)
+        })
+        .await;
         // A copy of the files as they are is what a kill leaves.
         let killed = home();
         for name in ["kukuri.db", "kukuri.db-wal"] {
@@ -194,11 +203,16 @@ async fn a_removal_that_was_cut_off_goes_on() {
             "what went lies before the horizon: {last_gone:?}, {summary:?}"
         );
         states.insert(summary.events);
+        passes += usize::from(is_finished);
+        fewer_than = if is_finished {
+            u64::MAX
+        } else {
+            summary.events
+        };
         db.close().await.expect("close");
         let db = open_with(killed.path(), CEILING).await;
         settled(&db).await;
         let end = Instant::now() + deadline();
-        let kept = |horizon| posts.iter().filter(|p| p.order().at() >= horizon).count() as u64;
         loop {
             let summary = db.summary(TOPIC, reader()).await.expect("summary");
             if summary.events == kept(summary.horizon) {
@@ -209,7 +223,6 @@ async fn a_removal_that_was_cut_off_goes_on() {
         }
         db.check_integrity().await.expect("sound");
     }
-    assert!(states.len() >= 3, "cut off at {states:?}");
 }
 
 #[tokio::test]

@@ -30,7 +30,7 @@ const CONVERSATION: TopicId = TopicId([4; 32]);
 const EDITS: TopicId = TopicId([5; 32]);
 
 /// The newest schema, of which there is no fixture.
-const KNOWN: i64 = 11;
+const KNOWN: i64 = 12;
 
 fn fixture_of(schema: i64) -> PathBuf {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");

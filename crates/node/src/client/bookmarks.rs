@@ -4,7 +4,10 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_application::{ports::BookmarkNote, views::BookmarkView};
+use kukuri_application::{
+    ports::{BookmarkNote, StoredBookmark},
+    views::BookmarkView,
+};
 use kukuri_domain::{EventId, EventRef, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 
@@ -65,7 +68,15 @@ impl Stored {
         let limit = query.limit.min(PAGE_POSTS_MAX);
         let reader = self.profile.author;
         let kept = self.store.bookmarks(reader, limit, query.before).await?;
-        Ok(kept.into_iter().map(BookmarkView::from).collect())
+        let joined = self.joined().await?;
+        let view = |mut kept: StoredBookmark| {
+            // The topic may have been renamed since.
+            if let Some(topic) = joined.iter().find(|topic| topic.id == kept.note.topic) {
+                kept.note.name = topic.name.clone();
+            }
+            BookmarkView::from(kept)
+        };
+        Ok(kept.into_iter().map(view).collect())
     }
 
     /// The note that keeps a post; `None` if it is kept already.

@@ -61,7 +61,7 @@ impl Running {
                     .last_seen
                     .max(known.and_then(|device| device.last_seen));
                 if !topic.keys().is_of_devices() {
-                    device.topics.push(topic.keys().name.clone());
+                    device.topics.push(topic.name());
                 }
             }
         }
@@ -111,7 +111,7 @@ impl Running {
             let places = self.own_places(&roster);
             let devices = places.filter(|place| place.endpoint == peer_id);
             let devices: Vec<DeviceId> = devices.map(|place| place.device).collect();
-            let (name, is_hidden) = (&topic.keys().name, topic.keys().is_of_devices());
+            let (name, is_hidden) = (topic.name(), topic.keys().is_of_devices());
             for device in devices {
                 is_known = true;
                 match group.command(Command::PutOut(device)).await {

@@ -84,10 +84,7 @@ impl NodeEvents {
             let is_of_window = |key: &str| key == INBOX || key.starts_with(MUTED_TOPIC);
             if matches!(&event.event, TopicEvent::Entry { entry } if is_of_window(entry.key.as_str()))
             {
-                return Some(NodeEvent {
-                    topic: None,
-                    event: TopicEvent::Read,
-                });
+                return Some(NodeEvent::without_topic(TopicEvent::Read));
             }
         }
     }
@@ -108,10 +105,7 @@ async fn local<E: Clone>(receiver: &mut broadcast::Receiver<E>, lagged: fn() -> 
 }
 
 fn resync() -> NodeEvent {
-    NodeEvent {
-        topic: None,
-        event: TopicEvent::Resync,
-    }
+    NodeEvent::without_topic(TopicEvent::Resync)
 }
 
 /// Events that come over the control socket.

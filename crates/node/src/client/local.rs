@@ -35,10 +35,14 @@ impl Local {
         }
     }
 
-    pub(super) async fn join(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
+    pub(super) async fn join(
+        &self,
+        topic: &TopicRef,
+        is_public: bool,
+    ) -> Result<TopicView, Failure> {
         match self {
-            Self::Running(node) => node.join(topic).await,
-            Self::Stored(stored) => stored.join(topic).await,
+            Self::Running(node) => node.join(topic, is_public).await,
+            Self::Stored(stored) => stored.join(topic, is_public).await,
         }
     }
 

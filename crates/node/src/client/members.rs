@@ -11,35 +11,22 @@ use kukuri_application::{
     members,
     membership::{Command, Done},
     ports::TopicNetwork,
+    topic_names::Naming,
     views::{
-        AuthorView, InviteView, LogView, LogWhat, MemberWarning, MembersView, RemovalView,
-        TicketView, TopicView,
+        AuthorView, InviteView, LeavePreview, LogView, LogWhat, MemberWarning, MembersView,
+        RemovalView, TicketView, TopicView,
     },
 };
 use kukuri_domain::{
     AuthorId, PeerAddress, TopicName, TopicRef, UnixMs,
     limits::TICKET_ADDRESSES_MAX,
     peer::PeerSpec,
-    roster::{Act, OwnerKey, SafetyWords, Ticket},
+    roster::{Act, SafetyWords, Ticket},
     topic::Visibility,
 };
-use zeroize::Zeroizing;
 
-use super::{Client, Local, Running, apart};
+use super::{Local, Running, apart, names::check_name};
 use crate::{Code, Failure};
-
-impl Client {
-    /// The owner key of a private topic, for a file. It is a secret.
-    ///
-    /// # Errors
-    /// Those of [`remove_member`](Self::remove_member).
-    pub async fn owner_key(
-        &self,
-        topic: impl Into<TopicRef>,
-    ) -> Result<Zeroizing<String>, Failure> {
-        self.owner_key_text(topic).await.map(Zeroizing::new)
-    }
-}
 
 impl Local {
     pub(super) async fn removals(
@@ -70,63 +57,41 @@ impl Local {
 }
 
 impl Running {
-    pub(super) async fn create_private(&self, name: TopicName) -> Result<TopicView, Failure> {
-        check_name(&name)?;
-        let engine = self.engine.clone();
-        let founded = apart(async move { Ok(engine.found(name).await?) });
+    pub(super) async fn create_private(
+        &self,
+        name: TopicName,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicView, Failure> {
+        let (engine, naming) = (self.engine.clone(), naming(&name, local_name)?);
+        let founded = apart(async move { Ok(engine.found_as(&name, naming).await?) });
         Ok(founded.await?.view().await?)
     }
 
-    pub(super) async fn accept(&self, ticket: &str) -> Result<TopicView, Failure> {
+    pub(super) async fn accept(
+        &self,
+        ticket: &str,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicView, Failure> {
         let ticket = Ticket::parse(ticket, self.is_on_loopback().await)?;
-        check_name(&ticket.name)?;
+        let naming = naming(&ticket.name, local_name.clone())?;
         let engine = self.engine.clone();
-        let accepted = apart(async move { Ok(engine.accept(ticket).await?) });
-        Ok(accepted.await?.view().await?)
+        let topic = apart(async move { Ok(engine.accept_as(ticket, naming).await?) }).await?;
+        // Somebody who was removed still has the topic under its old name.
+        if let Some(name) = local_name.filter(|name| *name != topic.name()) {
+            self.devices.rename(&topic, name).await?;
+        }
+        Ok(topic.view().await?)
+    }
+
+    pub(super) async fn leave_preview(&self, topic: &TopicRef) -> Result<LeavePreview, Failure> {
+        let topic = self.handle(topic).await?;
+        Ok(self.engine.leave_preview(&topic).await?)
     }
 
     pub(super) async fn do_in(&self, topic: &TopicRef, command: Command) -> Result<(), Failure> {
         let topic = self.handle(topic).await?;
         group_of(&topic)?.command(command).await?;
         Ok(())
-    }
-
-    pub(super) async fn owner_key(&self, topic: &TopicRef) -> Result<String, Failure> {
-        let topic = self.handle(topic).await?;
-        let group = group_of(&topic)?;
-        match group.command(Command::CopyOwnerKey).await? {
-            Done::OwnerKey(mut key) => {
-                if let Some(way) = &mut key.way_back {
-                    let is_on_loopback = self.is_on_loopback().await;
-                    add_addresses(self.network.as_ref(), &mut way.peers, is_on_loopback).await;
-                }
-                // The buffer moves, so no copy of the secret stays behind.
-                Ok(std::mem::take(&mut *key.encode()))
-            }
-            _ => Err(Failure::new(Code::Unexpected, "there is no owner key")),
-        }
-    }
-
-    /// A profile that does not have the topic enters it.
-    pub(super) async fn take_owner_key(&self, topic: &TopicRef, key: &str) -> Result<(), Failure> {
-        let mut key = Box::new(OwnerKey::parse(key)?);
-        let is_on_loopback = self.is_on_loopback().await;
-        for spec in key.way_back.iter_mut().flat_map(|way| &mut way.peers) {
-            spec.addresses
-                .retain(|address| Ticket::may_name(address, is_on_loopback));
-        }
-        let taken = self.do_in(topic, Command::TakeOwnerKey(key.clone())).await;
-        let of_key = Vec::from_iter(key.name().map(|name| (name, key.group.local_id())));
-        match (taken, topic.meant(of_key, |(name, id)| (name, id)).pop()) {
-            (Err(failure), Some((name, _)))
-                if matches!(failure.code, Code::NotJoined | Code::NotPrivate) =>
-            {
-                check_name(&name)?;
-                let engine = self.engine.clone();
-                apart(async move { Ok(engine.reclaim(key, name).await.map(drop)?) }).await
-            }
-            (taken, _) => taken,
-        }
     }
 
     pub(super) async fn invite(
@@ -139,7 +104,7 @@ impl Running {
         let group = group_of(&topic)?;
         let talks = all_talks(self.stored.store.as_ref()).await?;
         if talks.iter().any(|talk| talk.topic == topic.keys().id) {
-            let message = format!("{} is for two people", topic.keys().name);
+            let message = format!("{} is for two people", topic.name());
             return Err(Failure::new(Code::Refused, message)
                 .hint("make another topic: kukuri topic create NAME --private"));
         }
@@ -251,10 +216,10 @@ pub(crate) async fn is_on_loopback(network: &dyn TopicNetwork) -> bool {
     !listen.is_empty() && listen.iter().all(|socket| socket.ip().is_loopback())
 }
 
-fn group_of(topic: &TopicHandle) -> Result<&GroupHandle, Failure> {
+pub(super) fn group_of(topic: &TopicHandle) -> Result<&GroupHandle, Failure> {
     topic
         .group()
-        .ok_or_else(|| Failure::not_private(&topic.keys().name))
+        .ok_or_else(|| Failure::not_private(&topic.name()))
 }
 
 impl From<PrivateError> for Failure {
@@ -262,20 +227,15 @@ impl From<PrivateError> for Failure {
         match error {
             PrivateError::Join(error) => error.into(),
             PrivateError::Group(error) => error.into(),
+            PrivateError::Name(error) => error.into(),
         }
     }
 }
 
-/// Some names are kukuri's own: that of the topic that the devices of a person share, and those of talks.
-pub(super) fn check_name(name: &TopicName) -> Result<(), Failure> {
-    match name.is_of_devices() || name.invited_to_talk().is_some() {
-        true => Err(Failure::new(
-            Code::Refused,
-            format!("kukuri itself uses the name #{name}"),
-        )
-        .hint("choose another name")),
-        false => Ok(()),
-    }
+/// The name on this profile for a topic that its founder calls `name`.
+pub(super) fn naming(name: &TopicName, local_name: Option<TopicName>) -> Result<Naming, Failure> {
+    local_name.iter().chain([name]).try_for_each(check_name)?;
+    Ok(Naming::chosen_or(local_name, name))
 }
 
 /// At most so many addresses for a ticket: the first one is for somebody nearby, and the second one for

@@ -22,7 +22,7 @@ impl Running {
         let mut topics = Vec::new();
         for topic in self.engine.all_topics().await {
             if !topic.keys().is_of_devices() && self.is_in(&topic, author).await? {
-                topics.push(topic.keys().name.clone());
+                topics.push((topic.name(), topic.keys().id));
             }
         }
         self.stored.person_in(author, topics).await
@@ -45,9 +45,9 @@ impl Running {
 impl Stored {
     async fn person(&self, author: AuthorId) -> Result<PersonView, Failure> {
         let mut topics = Vec::new();
-        for topic in self.book.joined().await? {
+        for topic in self.joined().await? {
             if !topic.name.is_of_devices() && self.was_in(topic.id, author).await? {
-                topics.push(topic.name);
+                topics.push((topic.name, topic.id));
             }
         }
         self.person_in(author, topics).await
@@ -62,14 +62,16 @@ impl Stored {
     async fn person_in(
         &self,
         author: AuthorId,
-        mut topics: Vec<TopicName>,
+        mut topics: Vec<(TopicName, TopicId)>,
     ) -> Result<PersonView, Failure> {
         topics.sort();
+        let (topics, topic_ids) = topics.into_iter().unzip();
         let told = self.profile_of(author).await?;
         Ok(PersonView {
             author: told.author,
             about: told.about,
             topics,
+            topic_ids,
             is_muted: self.store.muted().await?.contains(&author),
         })
     }

@@ -8,9 +8,9 @@ use kukuri_application::{
     membership::Command,
     views::{
         AuthorView, BookmarkView, DeviceRemovedView, EntryView, ExplainView, FoundView,
-        FoundedView, InboxItemView, InviteView, LogView, MembersView, OwnDevicesView, PeerView,
-        PersonView, PostView, ProfileView, RemovalView, RequestView, SentView, StatusView,
-        TicketView, TopicView,
+        FoundedView, InboxItemView, InviteView, LeavePreview, LeftTopicView, LogView, MembersView,
+        OwnDevicesView, PeerView, PersonView, PostView, ProfileView, RemovalView, RequestView,
+        SentView, StatusView, TicketView, TopicView,
     },
 };
 use kukuri_domain::{
@@ -33,19 +33,35 @@ requests! {
     // Topics
 
     /// Joins a public topic and begins to look for its members. Joining again changes nothing.
-    /// Without a node it is noted, and the next node joins.
+    /// Without a node it is noted, and the next node joins. Without `public`, the name of a joined
+    /// private topic means that one.
     ///
     /// # Errors
+    /// [`Code::Refused`] without `public` for a name that was private here or has an `@`;
     /// [`Code::Network`], [`Code::Database`] and its kin, [`Code::Closed`].
-    "topic.join" TopicJoin { topic: TopicRef } -> TopicView,
-    pub fn join = local.join(&topic);
+    "topic.join" TopicJoin { topic: TopicRef, #[serde(default)] public: bool } -> TopicView,
+    pub fn join_topic = local.join(&topic, public);
 
-    /// Leaves a topic; its posts stay in the database.
+    /// Leaves a topic; its posts and its owner key stay in the database.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`] and its kin.
     "topic.leave" TopicLeave { topic: TopicRef } -> bool,
     pub fn leave = local.leave(&topic);
+
+    /// What the others lose if this person leaves a topic.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`].
+    "topic.leave_preview" TopicLeavePreview { topic: TopicRef } -> LeavePreview,
+    pub fn leave_preview = local.node()?.leave_preview(&topic);
+
+    /// The private topics that were left, by name; without talks.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::Database`].
+    "topic.left" TopicLeft -> Vec<LeftTopicView>,
+    pub fn left_topics = local.node()?.left_topics();
 
     /// The joined topics, by name.
     ///
@@ -63,32 +79,49 @@ requests! {
 
     // Private topics
 
-    /// Founds a private topic. When it returns `Ok`, the topic and its keys are on the disk.
+    /// Founds a private topic. When it returns `Ok`, the topic and its keys are on the disk. This
+    /// profile calls it `local_name`; by default `name`, with a number if another private topic has that.
     ///
     /// # Errors
-    /// [`Code::NoNode`], [`Code::DiskFull`] and its kin; then there is no topic.
-    "topic.create" TopicCreate { name: TopicName } -> TopicView,
-    pub fn create_private = local.node()?.create_private(name);
+    /// [`Code::Refused`] if another private topic has `local_name`; [`Code::NoNode`],
+    /// [`Code::DiskFull`] and its kin; then there is no topic.
+    "topic.create" TopicCreate {
+        name: TopicName,
+        #[serde(default)] local_name: Option<TopicName>,
+    } -> TopicView,
+    pub fn create_as = local.node()?.create_private(name, local_name);
+
+    /// Gives a private topic another name, for this person alone.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if another private topic has the name; [`Code::NotPrivate`],
+    /// [`Code::NotJoined`], [`Code::NoNode`].
+    "topic.rename" TopicRename { topic: TopicRef, name: TopicName } -> TopicView,
+    pub fn rename = local.node()?.rename(&topic, name);
 
     /// Founds a private topic and invites everybody who is in `from`, but those `without`.
     ///
     /// # Errors
     /// [`Code::NotFound`] if nobody else is known there; those of
-    /// [`create_private`](Self::create_private).
+    /// [`create_as`](Self::create_as).
     "topic.create_from" TopicCreateFrom {
         name: TopicName,
         from: TopicRef,
         #[serde(default)] without: Vec<AuthorId>,
+        #[serde(default)] local_name: Option<TopicName>,
     } -> FoundedView,
-    pub fn create_from = local.node()?.create_from(name, &from, &without);
+    pub fn create_from = local.node()?.create_from(name, &from, &without, local_name);
 
     /// Asks the members of a private topic to let this device in. Whether they do, the topic's view and
-    /// events say.
+    /// events say. `local_name` is as in `topic.create`.
     ///
     /// # Errors
     /// [`Code::Ticket`], [`Code::Refused`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
-    "topic.accept" TopicAccept { ticket: String } -> TopicView,
-    pub fn accept = local.node()?.accept(&Zeroizing::new(ticket));
+    "topic.accept" TopicAccept {
+        ticket: String,
+        #[serde(default)] local_name: Option<TopicName>,
+    } -> TopicView,
+    pub fn accept_as = local.node()?.accept(&Zeroizing::new(ticket), local_name);
 
     /// Makes a ticket for a private topic.
     ///
@@ -148,7 +181,7 @@ requests! {
     "topic.admin" TopicAdmin { topic: TopicRef, person: AuthorId } -> (),
     pub fn name_admin = local.node()?.do_in(&topic, Command::NameAdmin(person));
 
-    /// The owner key of a private topic. It is a secret.
+    /// The owner key of a private topic, also of one that was left. It is a secret.
     "topic.owner_key" TopicOwnerKey { topic: TopicRef } -> String,
     pub(super) fn owner_key_text = local.node()?.owner_key(&topic);
 
@@ -165,7 +198,7 @@ requests! {
     /// # Errors
     /// Those of [`remove_member`](Self::remove_member).
     "topic.forget_owner_key" TopicForgetOwnerKey { topic: TopicRef } -> (),
-    pub fn forget_owner_key = local.node()?.do_in(&topic, Command::ForgetOwnerKey);
+    pub fn forget_owner_key = local.node()?.forget_owner_key(&topic);
 
     /// Gives a private topic a new secret.
     ///
@@ -236,8 +269,11 @@ requests! {
     /// # Errors
     /// [`Code::NotFound`] if it has ended, [`Code::NoNode`], and
     /// those of the disk.
-    "request.accept" TalkAccept { id: EventId } -> TopicView,
-    pub fn accept_request = local.node()?.accept_request(id);
+    "request.accept" TalkAccept {
+        id: EventId,
+        #[serde(default)] local_name: Option<TopicName>,
+    } -> TopicView,
+    pub fn accept_request = local.node()?.accept_request(id, local_name);
 
     /// Declines a request. The sender is not told.
     ///

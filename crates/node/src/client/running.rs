@@ -8,9 +8,9 @@ use kukuri_application::{
     ports::{PeerSource, TopicNetwork},
     views::{DiscoveryView, ExplainView, PeerView, PostView, SentView, StatusView, TopicView},
 };
-use kukuri_domain::{EventId, TopicKeys, TopicName, TopicRef, topic::Visibility};
+use kukuri_domain::{EventId, TopicId, TopicRef};
 
-use super::{NodeEvents, Stored, TopicEvents, stored::private_first};
+use super::{NodeEvents, Stored, TopicEvents, names::JoinTarget};
 use crate::{Failure, devices::Devices, platform, talks::Talks};
 
 /// Topics that are looked at together: each waits for its actor and for the database.
@@ -28,15 +28,17 @@ pub(crate) struct Running {
 }
 
 impl Running {
-    pub(super) async fn join(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        // A name does not let anybody into a private topic, but a member may open the topic by it.
-        if let Ok(noted) = self.stored.find(topic).await
-            && noted.visibility == Visibility::Private
-        {
-            return self.topic(topic).await;
+    pub(super) async fn join(
+        &self,
+        topic: &TopicRef,
+        is_public: bool,
+    ) -> Result<TopicView, Failure> {
+        match self.stored.join_target(topic, is_public).await? {
+            JoinTarget::Private(joined) => {
+                self.topic(&TopicRef::IdPrefix(joined.id.to_string())).await
+            }
+            JoinTarget::Public(name) => Ok(self.engine.join(name).await?.view().await?),
         }
-        let name = self.stored.name_to_join(topic).await?;
-        Ok(self.engine.join(name).await?.view().await?)
     }
 
     pub(super) async fn leave(&self, topic: &TopicRef) -> Result<bool, Failure> {
@@ -54,7 +56,11 @@ impl Running {
     }
 
     pub(super) async fn topic(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        let mut view = [self.handle(topic).await?.view().await?];
+        self.view(&self.handle(topic).await?).await
+    }
+
+    pub(super) async fn view(&self, topic: &TopicHandle) -> Result<TopicView, Failure> {
+        let mut view = [topic.view().await?];
         self.name_talks(&mut view).await?;
         let [view] = view;
         Ok(view)
@@ -129,6 +135,7 @@ impl Running {
                     None => all.push(peer),
                     Some(known) => {
                         known.topics.extend(peer.topics);
+                        known.topic_ids.extend(peer.topic_ids);
                         if peer.connected_at < known.connected_at {
                             known.connected_at = peer.connected_at;
                             known.found_by = peer.found_by;
@@ -179,39 +186,27 @@ impl Running {
         })
     }
 
-    /// The joined topic that is meant. A node that has just started may not have come to it yet.
-    /// Each request for a topic counts as a look at it.
+    /// The joined topic that is meant. Each request for a topic counts as a look at it.
+    ///
+    /// The book says what a name means. A node that has just started may already run the public topic
+    /// of a name, and not yet the private one.
     pub(super) async fn handle(&self, topic: &TopicRef) -> Result<TopicHandle, Failure> {
-        let handle = match self.joined(topic)? {
-            Some(handle) => handle,
+        let whole_id = match topic {
+            TopicRef::IdPrefix(digits) => digits.parse::<TopicId>().ok(),
+            TopicRef::Name(_) => None,
+        };
+        let handle = match whole_id.and_then(|id| self.engine.topic(&id)) {
+            Some(handle) => Some(handle),
             None => {
-                let noted = self.stored.find(topic).await?;
-                let handle = self.engine.resume(noted.id).await?;
-                handle.ok_or_else(|| Failure::not_joined(topic))?
+                let id = self.stored.find(topic).await?.id;
+                match self.engine.topic(&id) {
+                    None => self.engine.resume(id).await?,
+                    running => running,
+                }
             }
         };
+        let handle = handle.ok_or_else(|| Failure::not_joined(topic))?;
         handle.look_at();
         Ok(handle)
-    }
-
-    fn joined(&self, topic: &TopicRef) -> Result<Option<TopicHandle>, Failure> {
-        // Most requests name a topic exactly, and need neither a copy of each handle nor a look at
-        // each name's Unicode forms.
-        let is_named = |keys: &TopicKeys| topic.is_exactly(&keys.name, &keys.id);
-        let mut meant = self.engine.topics_with(is_named);
-        if meant.is_empty() {
-            meant = topic.meant(self.engine.topics(), |handle| {
-                (&handle.keys().name, &handle.keys().id)
-            });
-        }
-        let mut meant = private_first(topic, meant, |handle| handle.keys().visibility);
-        if meant.len() > 1 {
-            let names: Vec<TopicName> = meant
-                .iter()
-                .map(|handle| handle.keys().name.clone())
-                .collect();
-            return Err(Failure::ambiguous(topic, &names));
-        }
-        Ok(meant.pop())
     }
 }

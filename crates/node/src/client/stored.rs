@@ -13,11 +13,11 @@ use kukuri_application::{
     },
 };
 use kukuri_domain::{
-    AuthorId, ClockView, EventId, EventOrder, EventRef, TopicId, TopicKeys, TopicName, TopicRef,
-    UnixMs, event, search::SearchQuery, topic::Visibility,
+    AuthorId, ClockView, EventId, EventOrder, EventRef, TopicId, TopicKeys, TopicRef, UnixMs,
+    event, search::SearchQuery, topic::Visibility,
 };
 
-use super::{Before, FindQuery, InboxQuery, Profile, ReadQuery};
+use super::{Before, FindQuery, InboxQuery, Profile, ReadQuery, names::JoinTarget};
 use crate::{Code, Failure};
 
 /// Most posts of one page.
@@ -45,7 +45,7 @@ pub(crate) struct Stored {
 impl Stored {
     pub(super) async fn topics(&self) -> Result<Vec<TopicView>, Failure> {
         let mut views = Vec::new();
-        for topic in self.book.joined().await? {
+        for topic in self.joined().await? {
             let is_private = topic.visibility == Visibility::Private;
             if !(is_private && topic.name.is_of_devices()) {
                 views.push(self.view(topic).await?);
@@ -60,18 +60,6 @@ impl Stored {
         self.name_talks(&mut view).await?;
         let [view] = view;
         Ok(view)
-    }
-
-    /// The joined topic that is meant.
-    pub(super) async fn find(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
-        let joined: Vec<JoinedTopic> = self.book.joined().await?;
-        let meant = topic.meant(joined, |joined| (&joined.name, &joined.id));
-        let mut meant = private_first(topic, meant, |joined| joined.visibility);
-        if meant.len() > 1 {
-            let names: Vec<TopicName> = meant.into_iter().map(|joined| joined.name).collect();
-            return Err(Failure::ambiguous(topic, &names));
-        }
-        meant.pop().ok_or_else(|| Failure::not_joined(topic))
     }
 
     /// The topic that is meant for reading: a joined one, or one that was left and whose posts are
@@ -105,22 +93,16 @@ impl Stored {
         self.view(self.find_kept(topic).await?).await
     }
 
-    /// The name by which a topic is joined: a topic of an earlier version keeps its own.
-    pub(super) async fn name_to_join(&self, topic: &TopicRef) -> Result<TopicName, Failure> {
-        let joined = self.book.joined().await?;
-        let joined = joined.iter().map(|topic| (&topic.name, &topic.id));
-        let name = topic.to_join(joined);
-        name.map_err(|error| Failure::new(Code::Request, error.to_string()))
-    }
-
-    /// Notes that the topic is joined; the next node joins it.
-    pub(super) async fn join(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        if let Ok(noted) = self.find(topic).await
-            && noted.visibility == Visibility::Private
-        {
-            return self.view(noted).await;
-        }
-        let keys = TopicKeys::public(self.name_to_join(topic).await?);
+    /// Notes that a topic is joined; the next node joins it.
+    pub(super) async fn join(
+        &self,
+        topic: &TopicRef,
+        is_public: bool,
+    ) -> Result<TopicView, Failure> {
+        let keys = match self.join_target(topic, is_public).await? {
+            JoinTarget::Private(joined) => return self.view(joined).await,
+            JoinTarget::Public(name) => TopicKeys::public(name),
+        };
         let topic = JoinedTopic {
             id: keys.id,
             name: keys.name.clone(),
@@ -240,7 +222,7 @@ impl Stored {
             .map_err(|error| Failure::new(Code::Query, error.to_string()).hint(QUERY_HINT))?;
         let topics = match &query.topic {
             Some(topic) => vec![self.find_kept(topic).await?],
-            None => self.book.joined().await?,
+            None => self.joined().await?,
         };
         let before = query.before.map(order_at);
         let ids = topics.iter().map(|topic| topic.id).collect();
@@ -254,6 +236,7 @@ impl Stored {
         let view = |found: Found| {
             Some(FoundView {
                 topic: name_of(found.topic)?,
+                topic_id: found.topic,
                 post: found.stored.into(),
                 matches: found.matches,
             })
@@ -262,7 +245,7 @@ impl Stored {
     }
 
     pub(super) async fn inbox(&self, query: InboxQuery) -> Result<Vec<InboxItemView>, Failure> {
-        let topics = self.book.joined().await?;
+        let topics = self.joined().await?;
         let ids: Vec<TopicId> = topics.iter().map(|topic| topic.id).collect();
         let limit = query.limit.min(PAGE_POSTS_MAX);
         let (reader, before) = (self.profile.author, query.before);
@@ -418,20 +401,6 @@ impl Stored {
             flow: FlowView::default(),
         })
     }
-}
-
-/// If a private and a public topic have the same name, the name means the private one: a post for a
-/// few people must not go to everybody. The id names the public one.
-pub(super) fn private_first<T>(
-    topic: &TopicRef,
-    mut meant: Vec<T>,
-    of: impl Fn(&T) -> Visibility,
-) -> Vec<T> {
-    let is_private = |topic: &T| of(topic) == Visibility::Private;
-    if matches!(topic, TopicRef::Name(_)) && meant.iter().any(is_private) {
-        meant.retain(is_private);
-    }
-    meant
 }
 
 fn mention(found: Found) -> InboxItem {

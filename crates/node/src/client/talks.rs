@@ -3,30 +3,30 @@
 //! Owns what is shown of them. Must never show a request of somebody who is muted.
 
 use kukuri_application::{
-    engine::TopicHandle,
     invitations::{all_received, all_talks},
     views::{FoundedView, InvitedView, RequestView, TalkView, TopicView},
 };
 use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef};
 
-use super::{Running, Stored, apart};
+use super::{Running, Stored, apart, members::naming, names::check_name};
 use crate::Failure;
-
-fn by_id(topic: &TopicHandle) -> TopicRef {
-    TopicRef::IdPrefix(topic.keys().id.to_string())
-}
 
 impl Running {
     pub(super) async fn talk(&self, person: AuthorId) -> Result<TopicView, Failure> {
         let talks = self.talks.clone();
         let topic = apart(async move { talks.open(person).await }).await?;
-        self.topic(&by_id(&topic)).await
+        self.view(&topic).await
     }
 
-    pub(super) async fn accept_request(&self, id: EventId) -> Result<TopicView, Failure> {
+    pub(super) async fn accept_request(
+        &self,
+        id: EventId,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicView, Failure> {
+        local_name.iter().try_for_each(check_name)?;
         let talks = self.talks.clone();
-        let topic = apart(async move { talks.accept(id).await }).await?;
-        self.topic(&by_id(&topic)).await
+        let topic = apart(async move { talks.accept(id, local_name).await }).await?;
+        self.view(&topic).await
     }
 
     pub(super) async fn decline_request(&self, id: EventId) -> Result<(), Failure> {
@@ -40,11 +40,12 @@ impl Running {
         name: TopicName,
         from: &TopicRef,
         without: &[AuthorId],
+        local_name: Option<TopicName>,
     ) -> Result<FoundedView, Failure> {
-        super::members::check_name(&name)?;
+        let naming = naming(&name, local_name)?;
         let from = self.handle(from).await?;
         let (talks, without) = (self.talks.clone(), without.to_vec());
-        let founded = apart(async move { talks.found_from(name, &from, &without).await });
+        let founded = apart(async move { talks.found_from(&name, naming, &from, &without).await });
         let (topic, people) = founded.await?;
         let mut invited = Vec::new();
         for (person, is_here) in people {
@@ -92,7 +93,7 @@ impl Stored {
 
     pub(super) async fn requests(&self) -> Result<Vec<RequestView>, Failure> {
         let (now, muted) = (self.now(), self.store.muted().await?);
-        let joined = self.book.joined().await?;
+        let joined = self.joined().await?;
         let mut requests = Vec::new();
         for received in all_received(self.store.as_ref()).await? {
             let through = joined.iter().find(|topic| topic.id == received.through);
@@ -107,6 +108,7 @@ impl Stored {
                 id: received.id,
                 by: self.profile_of(received.by).await?.author,
                 topic: through.name.clone(),
+                topic_id: through.id,
                 invited_to: (!received.is_talk()).then(|| received.name.clone()),
                 at: received.at,
                 expires_at: received.until,

@@ -8,8 +8,8 @@ use std::{sync::Arc, time::Duration};
 
 use futures_util::StreamExt as _;
 use interprocess::local_socket::tokio::{Listener, Stream, prelude::*};
-use kukuri_application::views::NodeEvent;
-use kukuri_domain::{TopicName, TopicRef};
+use kukuri_application::views::{NamedTopic, NodeEvent};
+use kukuri_domain::TopicRef;
 use serde_json::{Value, json};
 use tokio::{
     io::{AsyncWriteExt as _, ReadHalf, WriteHalf},
@@ -278,8 +278,9 @@ impl Connection {
         let feed = match topic {
             None => Feed::All(self.client.subscribe_all().await?),
             Some(topic) => {
-                let name = self.client.topic(&topic).await?.name;
-                Feed::One(name, self.client.subscribe(topic).await?)
+                let topic = self.client.topic(&topic).await?.named();
+                let events = self.client.subscribe(&topic).await?;
+                Feed::One(topic, events)
             }
         };
         let task = self
@@ -302,7 +303,7 @@ impl Connection {
 /// What a subscription listens to.
 enum Feed {
     All(NodeEvents),
-    One(TopicName, TopicEvents),
+    One(NamedTopic, TopicEvents),
 }
 
 impl Feed {
@@ -311,8 +312,7 @@ impl Feed {
             Feed::All(events) => events.next().await,
             Feed::One(topic, events) => {
                 let event = events.next().await?;
-                let topic = Some(topic.clone());
-                Some(NodeEvent { topic, event })
+                Some(NodeEvent::of(topic.clone(), event))
             }
         }
     }

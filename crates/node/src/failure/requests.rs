@@ -76,12 +76,10 @@ impl Failure {
         }
     }
 
-    /// More than one topic is meant.
-    pub(crate) fn ambiguous(topic: &TopicRef, names: &[TopicName]) -> Self {
-        let names: Vec<String> = names.iter().map(|name| format!("#{name}")).collect();
-        let mut error = Self::new(Code::Ambiguous, format!("{topic} fits more than one topic"));
-        error.details = names;
-        error.hint("give more digits, or the name")
+    /// A line that was to be posted has a ticket or a key in it.
+    pub fn secret_in_post(kind: SecretKind) -> Self {
+        let message = "this line has a ticket or a key in it, and was not posted";
+        Self::new(Code::Refused, message).hint(command_for(kind))
     }
 
     /// The topic does not hold this event.

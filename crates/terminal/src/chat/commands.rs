@@ -12,6 +12,7 @@ use kukuri_node::{
 
 use super::{Chat, Ended};
 use crate::{
+    asking::is_yes,
     failure,
     language::say,
     references::{APPROVAL, PostName, author_of, learn, post_ref},
@@ -58,20 +59,7 @@ impl Chat {
         let (name, rest) = split(text);
         match name {
             "/quit" => return Ok(Some(Ended::Left)),
-            "/leave" => {
-                let visibility = self.client.topic(&self.topic).await?.visibility;
-                self.client.leave(&self.topic).await?;
-                self.has_left = true;
-                self.remark(&match visibility {
-                    Visibility::Public => say!(
-                        "you left #{topic}; its posts stay here: kukuri read {topic}",
-                        topic = self.topic
-                    ),
-                    // Its posts cannot be read by its name.
-                    Visibility::Private => say!("you left #{topic}", topic = self.topic),
-                });
-                return Ok(Some(Ended::Left));
-            }
+            "/leave" => return self.leave(is_yes(rest)).await,
             "/help" => self.output.print(&render::help()),
             "/status" => self.status().await?,
             "/peers" => {
@@ -183,9 +171,33 @@ impl Chat {
         self.output.complete(typed, start, &found);
     }
 
+    /// Leaves the topic. The owner and the last admin first hear what the others lose.
+    async fn leave(&mut self, is_agreed: bool) -> Result<Option<Ended>, Failure> {
+        let visibility = self.client.topic(&self.topic).await?.visibility;
+        if visibility == Visibility::Private && !is_agreed {
+            let preview = self.client.leave_preview(&self.topic).await?;
+            if preview.needs_confirmation() {
+                self.remark_plainly(&render::leaving::losses(&self.topic.name, &preview));
+                self.remark_plainly(&say!("To leave all the same: /leave yes"));
+                return Ok(None);
+            }
+        }
+        self.client.leave(&self.topic).await?;
+        self.has_left = true;
+        self.remark(&match visibility {
+            Visibility::Public => say!(
+                "you left #{topic}; its posts stay here: kukuri read {topic}",
+                topic = self.topic
+            ),
+            // Its posts cannot be read by its name.
+            Visibility::Private => say!("you left #{topic}", topic = self.topic),
+        });
+        Ok(Some(Ended::Left))
+    }
+
     async fn status(&self) -> Result<(), Failure> {
         let status = self.client.status().await?;
-        if let Some(topic) = status.topics.iter().find(|view| view.name == self.topic) {
+        if let Some(topic) = status.topics.iter().find(|view| view.id == self.topic.id) {
             let peers = self.client.peers(&self.topic).await?;
             let status = render::status(&status, topic, &peers, self.client.now());
             self.output.print(&status);

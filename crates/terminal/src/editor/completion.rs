@@ -9,7 +9,7 @@ use std::{
 };
 
 use clap::Command;
-use kukuri_domain::TopicName;
+use kukuri_application::views::NamedTopic;
 use kukuri_node::{Client, client::EntryQuery};
 use reedline::{Completer, CompletionResult, Span, Suggestion};
 use tokio::{runtime::Handle, time::timeout};
@@ -24,11 +24,11 @@ const PATIENCE: Duration = Duration::from_millis(500);
 
 /// The topic in use, as the keyboard's thread sees it.
 #[derive(Debug, Clone, Default)]
-pub struct TopicInUse(Arc<Mutex<Option<TopicName>>>);
+pub struct TopicInUse(Arc<Mutex<Option<NamedTopic>>>);
 
 impl TopicInUse {
     /// The topic, if one is chosen.
-    pub fn get(&self) -> Option<TopicName> {
+    pub fn get(&self) -> Option<NamedTopic> {
         self.0
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
@@ -36,7 +36,7 @@ impl TopicInUse {
     }
 
     /// Notes which topic is in use now.
-    pub fn set(&self, topic: Option<TopicName>) {
+    pub fn set(&self, topic: Option<NamedTopic>) {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = topic;
     }
 }
@@ -137,7 +137,7 @@ impl LineCompleter {
                     return Vec::new();
                 };
                 let query = EntryQuery {
-                    topic: topic.into(),
+                    topic: (&topic).into(),
                     prefix: wanted.begin.clone(),
                     after: None,
                     limit: KEYS_MAX,

@@ -9,8 +9,7 @@ use std::{
 };
 
 use chrono::Local;
-use kukuri_application::views::TopicEvent;
-use kukuri_domain::TopicName;
+use kukuri_application::views::{NamedTopic, TopicEvent};
 use kukuri_node::{Client, Failure};
 use tokio::{sync::watch, time::sleep};
 
@@ -22,7 +21,7 @@ const RETRY: Duration = Duration::from_millis(100);
 /// Prints what others post in the topic in use, until that is dropped.
 pub async fn print(
     client: Client,
-    mut topic: watch::Receiver<Option<TopicName>>,
+    mut topic: watch::Receiver<Option<NamedTopic>>,
     mut render: Render<Local>,
     columns: usize,
     printer: SyncSender<String>,
@@ -51,7 +50,7 @@ pub async fn print(
 
 async fn follow(
     client: &Client,
-    topic: &TopicName,
+    topic: &NamedTopic,
     render: &mut Render<Local>,
     columns: usize,
     printer: &SyncSender<String>,

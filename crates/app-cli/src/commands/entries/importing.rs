@@ -242,7 +242,7 @@ impl<'a> Import<'a> {
             }
         }
         let form = json!({
-            "topic": topic,
+            "topic": topic.name,
             "written": self.written,
             "unchanged": self.unchanged,
             "expired": self.expired,

@@ -67,7 +67,7 @@ impl KvTopic<'_> {
         };
         if console.is_json {
             let mut form = json!(page);
-            form["topic"] = json!(self.topic);
+            form["topic"] = json!(self.topic.name);
             return console.json(&form);
         }
         if page.entries.is_empty() {
@@ -187,6 +187,6 @@ impl KvTopic<'_> {
         });
         let writes: Vec<Value> = writes.collect();
         self.console
-            .json(&json!({ "topic": self.topic, "key": key, name: writes }))
+            .json(&json!({ "topic": self.topic.name, "key": key, name: writes }))
     }
 }

@@ -88,7 +88,7 @@ impl KvTopic<'_> {
                 Some(TopicEvent::Resync) => self.catch_up(&mut watch, Some(&mut render)).await?,
                 Some(TopicEvent::TopicLeft) => {
                     if self.console.is_json {
-                        let left = json!({ "type": "topic_left", "topic": self.topic });
+                        let left = json!({ "type": "topic_left", "topic": self.topic.name });
                         self.console.json(&left)?;
                     }
                     break;
@@ -168,10 +168,8 @@ impl KvTopic<'_> {
             return Ok(());
         }
         if self.console.is_json {
-            return self.console.json(&NodeEvent {
-                topic: Some(self.topic.clone()),
-                event: TopicEvent::Entry { entry },
-            });
+            let event = NodeEvent::of(self.topic.clone(), TopicEvent::Entry { entry });
+            return self.console.json(&event);
         }
         render.seen.name(&entry.author);
         self.console.text(&render.entry(&entry, self.client.now()))

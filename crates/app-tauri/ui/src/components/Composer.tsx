@@ -2,7 +2,6 @@
 // word is being composed. An error stands in place and the text stays.
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type Ref } from "react";
 import { AtSign, Lock, Smile } from "lucide-react";
-import { isInvite, isOwnerKey, isPairingText } from "../domain/invite";
 import { meant, wantedAt } from "../domain/mention";
 import { useLanguage, useText } from "../i18n";
 import { meaningOf } from "../i18n/errors";
@@ -10,6 +9,7 @@ import * as ipc from "../ipc";
 import type { PostView } from "../ipc/bindings";
 import { draftKey, useDrafts, type Place } from "../stores/drafts";
 import { useHasFocus } from "../screens/timeline/useMarkRead";
+import { openInvite } from "../stores/secrets";
 import { useSettings } from "../stores/settings";
 import { useToasts } from "../stores/toasts";
 import { useView } from "../stores/view";
@@ -19,7 +19,7 @@ import { isComposing } from "./focus";
 import { typeInto } from "./insert";
 import { MentionList } from "./MentionList";
 import { ErrorNotice } from "./Notice";
-import { PastedSecret } from "./PastedSecret";
+import { SecretNotice } from "./SecretNotice";
 
 type ComposerProps = {
   place: Place;
@@ -53,13 +53,14 @@ export function Composer(props: ComposerProps) {
   const key = draftKey(place);
   const text = useDrafts((store) => store.texts[key] ?? "");
   const error = useDrafts((store) => store.errors[key]);
-  const isSending = useDrafts((store) => store.sending[key] === true);
+  const isSending = useDrafts((store) => key in store.unsent);
+  const question = useDrafts((store) => store.questions[key]);
   const enterPosts = useSettings((store) => store.settings.enter_posts);
-  const { write, post } = useDrafts.getState();
+  const { write, post, checkPasted, answer } = useDrafts.getState();
   const [isEmptyTold, setEmptyTold] = useState(false);
   const [isPicking, setPicking] = useState(false);
-  /** A secret that is not put into the text unasked: a reader of the post could use it. */
-  const [pasted, setPasted] = useState<string | null>(null);
+  /** The clipboard's text, between a paste and the change that it causes. */
+  const pasted = useRef<string | null>(null);
   const [cursor, setCursor] = useState(0);
   const [chosen, setChosen] = useState(0);
   /** The `@` whose offers were closed. */
@@ -90,14 +91,14 @@ export function Composer(props: ComposerProps) {
   const at = Math.min(chosen, offers.length - 1);
 
   const submit = async () => {
+    // Not after the answer: by then the user may be somewhere else.
+    field.current?.focus();
     if (text.trim() === "") {
       setEmptyTold(true);
-      field.current?.focus();
       return;
     }
     const done = await post(place, replyTo);
     if (done !== null) props.onPosted?.(done);
-    field.current?.focus();
   };
   const take = (name: string) => {
     if (field.current === null || wanted === null) return;
@@ -171,13 +172,30 @@ export function Composer(props: ComposerProps) {
           }
         />
       )}
-      {pasted === null ? null : (
-        <PastedSecret
-          text={pasted}
-          onEnd={(text) => {
-            setPasted(null);
-            if (text !== null && field.current !== null) typeInto(field.current, text);
-            else field.current?.focus();
+      {question === undefined ? null : (
+        <SecretNotice
+          secret={question.secret}
+          onOpen={() => {
+            answer(place, null);
+            write(place, text.replace(question.text, ""));
+            void openInvite(question.text);
+          }}
+          {...(question.heldAt === "paste"
+            ? {
+                onPaste: () => {
+                  answer(place, question.text);
+                  if (field.current !== null) typeInto(field.current, question.text);
+                },
+              }
+            : {
+                onSend: () => {
+                  answer(place, text);
+                  void submit();
+                },
+              })}
+          onClose={() => {
+            answer(place, null);
+            field.current?.focus();
           }}
         />
       )}
@@ -216,16 +234,15 @@ export function Composer(props: ComposerProps) {
               setChosen(0);
               setCursor(event.target.selectionStart);
               write(place, event.target.value);
+              if (pasted.current !== null) void checkPasted(place, pasted.current);
+              pasted.current = null;
             }}
             onSelect={(event) => {
               setCursor(event.currentTarget.selectionStart);
             }}
             onKeyDown={onKeyDown}
             onPaste={(event) => {
-              const secret = event.clipboardData.getData("text");
-              if (![isInvite, isOwnerKey, isPairingText].some((is) => is(secret))) return;
-              event.preventDefault();
-              setPasted(secret);
+              pasted.current = event.clipboardData.getData("text");
             }}
           />
         </div>

@@ -4,7 +4,7 @@ import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import { X } from "lucide-react";
 import { useText } from "../i18n";
 import { Button, IconButton } from "./Button";
-import { borrowFocus, moveFocus, isTyping, trapTab } from "./focus";
+import { holdFocus, moveFocus, isTyping, trapTab } from "./focus";
 
 type DialogProps = {
   title: ReactNode;
@@ -28,7 +28,7 @@ export function Dialog(props: DialogProps) {
   const stay = useRef<HTMLButtonElement>(null);
   const written = useRef<HTMLElement | null>(null);
   useEffect(() => {
-    const giveBack = borrowFocus(box.current);
+    const giveBack = holdFocus(box.current);
     const wanted = box.current?.querySelector<HTMLElement>("[data-first-focus]");
     moveFocus(wanted ?? box.current);
     return giveBack;

@@ -3,18 +3,24 @@ import { useText } from "../i18n";
 import { useTopic } from "../stores/topics";
 import { TopicIcon } from "./signs/TopicIcon";
 
-type TopicNameProps = { name: string; title?: string; onOpen?: () => void };
+type TopicNameProps = {
+  id: string;
+  /** Shown if the topic is not joined. */
+  name?: string | undefined;
+  title?: string;
+  onOpen?: () => void;
+};
 
-export function TopicName({ name, title, onOpen }: TopicNameProps) {
+export function TopicName({ id, name, title, onOpen }: TopicNameProps) {
   const t = useText();
-  const topic = useTopic(name);
+  const topic = useTopic(id);
   const isPrivate = topic?.visibility === "private";
   const look = isPrivate ? "topic-name topic-name-private" : "topic-name";
   const inside = (
     <>
       {topic === undefined ? null : <TopicIcon topic={topic} size={12} />}
       {isPrivate ? <span className="hidden-text">{t.private.title}</span> : null}
-      <bdi className="ellipsis">{name}</bdi>
+      <bdi className="ellipsis">{topic?.name ?? name}</bdi>
     </>
   );
   if (onOpen === undefined) return <span className={look}>{inside}</span>;

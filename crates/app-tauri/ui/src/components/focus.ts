@@ -47,13 +47,20 @@ export function isPrintable(event: {
 
 const MOVING = /^(?:Tab|F6|Escape|Arrow\w+|Home|End|PageUp|PageDown)$/;
 
+/** Keys that keep a selection, besides the arrows, J and K: the letters that act, and modifiers. */
+const KEEPS_SELECTION = /^(?:[retb? ]|Shift|Control|Alt|Meta|Home|End|PageUp|PageDown)$/;
+
 let isMoving = false;
+let isSelecting = false;
+
+/** Whether the keyboard moved the focus last. Then J and K move it on. */
+export const isChosenByKeys = (): boolean => isMoving;
 
 /**
- * Whether what has the focus was chosen by the keyboard. Only then single letters act on it;
- * otherwise they go to the composer.
+ * Whether the user selected the focused item with J, K or an arrow. Only then do other letters act
+ * on it; after Escape or Tab alone they go to the composer.
  */
-export const isChosenByKeys = (): boolean => isMoving;
+export const isSelectedByKeys = (): boolean => isSelecting;
 
 /** Gives an element the focus, with its ring if the keyboard did that: WebKit would leave it out. */
 export function moveFocus(element: HTMLElement | null | undefined, preventScroll = false): void {
@@ -63,11 +70,16 @@ export function moveFocus(element: HTMLElement | null | undefined, preventScroll
 
 /** Notes by what the focus is moved, until the returned function is called. */
 export function watchHands(): () => void {
-  const onKey = (event: { key: string }) => {
-    if (MOVING.test(event.key)) isMoving = true;
+  const onKey = ({ key, target, altKey, ctrlKey, metaKey }: globalThis.KeyboardEvent) => {
+    if (MOVING.test(key)) isMoving = true;
+    const isStep = key.startsWith("Arrow") || (isMoving && (key === "j" || key === "k"));
+    if (isTyping(target)) isSelecting = false;
+    else if (isStep) isSelecting = !altKey && !ctrlKey && !metaKey;
+    else if (!KEEPS_SELECTION.test(key)) isSelecting = false;
   };
   const onPointer = () => {
     isMoving = false;
+    isSelecting = false;
   };
   window.addEventListener("keydown", onKey, true);
   window.addEventListener("pointerdown", onPointer, true);
@@ -125,5 +137,26 @@ export function borrowFocus(box: HTMLElement | null): () => void {
   const before = document.activeElement;
   return () => {
     if (box?.isConnected !== true) giveBackFocus(before);
+  };
+}
+
+/** Like `borrowFocus`, for a modal dialog: until it closes, nothing behind it can keep the focus. */
+export function holdFocus(box: HTMLElement | null): () => void {
+  const giveBack = borrowFocus(box);
+  let last = box;
+  const hold = ({ target }: Event) => {
+    if (box?.isConnected !== true || !(target instanceof HTMLElement)) return;
+    if (box.contains(target)) last = target;
+    else if (target.closest("[aria-modal=true]") === null) {
+      (last?.isConnected === true ? last : box).focus();
+    }
+  };
+  window.addEventListener("focusin", hold);
+  // The focused control may have left the page, which fires no focus event.
+  window.addEventListener("keydown", hold, true);
+  return () => {
+    window.removeEventListener("focusin", hold);
+    window.removeEventListener("keydown", hold, true);
+    giveBack();
   };
 }

@@ -111,7 +111,22 @@ export const JAPANESE: ReadonlyMap<string, string> = new Map([
   ],
   ["end one of them", "どれか一つの接続を終えてください"],
   ["give more digits of the id", "ID の桁をもっと多く指定してください"],
-  ["give more digits, or the name", "桁数を増やすか、名前で指定してください"],
+  ["name one of them by its id", "どれか一つを ID で指定してください"],
+  ["name a new file", "新しいファイルを指定してください"],
+  ["name a file, or use a pipe", "ファイルを指定するか、パイプを使ってください"],
+  [
+    "name a file on a disk, or add --copy to keep the key on this device too",
+    "ディスク上のファイルを指定するか、--copy を付けて鍵をこの端末にも残してください",
+  ],
+  ["check the program that reads from the pipe", "パイプから読むプログラムを確かめてください"],
+  [
+    "make room on the disk of the profile, then restore the same backup again",
+    "プロファイルのディスクに空きを作ってから、同じバックアップをもう一度復元してください",
+  ],
+  [
+    "the first line of {file} begins or ends with blanks, which count as part of the passphrase: remove them",
+    "{file} の最初の行の先頭か末尾に空白があります。空白もパスフレーズの一部になるので、取り除いてください",
+  ],
   [
     "give the id of a post that `kukuri read` shows, or a time",
     "`kukuri read` で見られる投稿の ID か、時刻を指定してください",

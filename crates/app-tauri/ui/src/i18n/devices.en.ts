@@ -25,7 +25,6 @@ export const devicesEn = {
   endsWhen: "It ends after one use, after 10 minutes, or when you leave this page.",
   waits: (minutes: number) =>
     `Waits for the other device, ${minutes === 1 ? "1 more minute" : `${String(minutes)} more minutes`}`,
-  pasted: "This text makes its reader you. It was not pasted.",
   notAdded: "No device was added",
   nobodyCame:
     "Nobody came in time, or the connection broke. Both devices need a network; the same Wi-Fi is enough.",
@@ -77,6 +76,7 @@ export const devicesEn = {
     title: "Owner keys",
     help: "The holder of an owner key decides about its topic, for ever.",
     here: "On this device. A thief with this device would own the topic.",
+    left: "On this device. You have left the topic.",
     inFileSince: (day: string) =>
       `In a file since ${day}, not here and not in later backups. Keep the file.`,
     elsewhere: "In a file or on another device, not here and not in later backups. Keep the file.",

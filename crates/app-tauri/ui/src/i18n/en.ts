@@ -237,6 +237,7 @@ export const en = {
   emptyPost: "Write something first.",
   openDataFolder: "Open data folder",
   folderNotOpened: "The folder was not opened",
+  notEdited: "Your edit was not saved.",
   notPosted: {
     disk_full: "Not posted: the disk is full",
     other: (why: string) => `Not posted: ${why}`,

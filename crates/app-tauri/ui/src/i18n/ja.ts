@@ -226,6 +226,7 @@ export const ja: Text = {
   emptyPost: "先に何か書いてください。",
   openDataFolder: "データフォルダーを開く",
   folderNotOpened: "フォルダーを開けませんでした",
+  notEdited: "編集を保存できませんでした。",
   notPosted: {
     disk_full: "投稿できません。ディスクの空きがありません",
     other: (why) => `投稿できませんでした：${why}`,

@@ -25,6 +25,8 @@ export const privateEn = {
   topics: "Private topics",
   /** Before the name of one, for readers. */
   title: "Private topic",
+  /** In a list that has a public topic of the same name. */
+  named: (name: string) => `${name} (private)`,
   invites: "Invites",
   waitsFor: (name: string | null) => (name === null ? "waits" : `waits for ${name}`),
   ended: "ended",
@@ -39,16 +41,25 @@ export const privateEn = {
     experimental: "Private topics are experimental: nobody outside has reviewed them yet.",
     make: "Make the topic",
     making: "Making the topic",
-    taken: "You have a topic of this name already. Take another name.",
+    isPrivate: (name: string) =>
+      `${name} is a private topic of yours. A public topic of this name is another place, which anyone can read.`,
+    maybePrivate: (name: string) =>
+      `${name} could mean a private topic or a talk. A public topic of this name is another place, which anyone can read.`,
+    openPrivate: "Open the private topic",
+    joinPublic: "Join the public topic",
+    notAtStart:
+      "One of these names could mean a private topic or a talk. Untick it. You can still join it as a public topic later, with “Join a topic”.",
+    inviteWaits:
+      "This is an invite to a private topic. kukuri shows it to you as soon as it opens.",
     inviteLabel: "Text of the invite",
-    inviteHelp: "Paste it here, or drop the file of the invite here.",
+    inviteHelp: "Paste it here, or drop the file of the invite on the window.",
     chooseFile: "Choose a file",
     check: "Check the invite",
     textError:
       "The text is cut short or mistyped. Copy it again from its first to its last letter.",
     fileError: "This file holds no invite.",
     linkError: "The link holds no whole invite. Ask for it again.",
-    linkFailed: "The invite of the link was not opened.",
+    notOpened: "The invite was not opened.",
   },
 
   // Devices.
@@ -105,10 +116,30 @@ export const privateEn = {
   composerUnknown: "Private: for the members, and those who join later",
   awaySince: (at: Moment | null) =>
     at === null ? "away, gets it when back" : `away since ${since(at)}, gets it when back`,
-  pasted: "This is an invite. Anyone who reads it could use it.",
-  pastedOpen: "Open it",
-  pastedText: "Paste as text",
-  pastedOwner: "This text makes its reader the owner of a topic. It was not pasted.",
+  secret: {
+    is: {
+      ticket: "This is an invite. Anyone who reads it could use it.",
+      pairing:
+        "This text adds a device, and makes its reader you. Enter it at the first start of the new device, under “I already use kukuri on another device”.",
+      owner_key:
+        "This is an owner key, and makes its reader the owner of a topic. Its file belongs in Settings, “Devices and backup”, “Use the file”.",
+    },
+    inviteAtStart:
+      "This is an invite to a private topic. Once kukuri is open, use it under “Join a topic”, “Use an invite”.",
+    open: "Open it",
+    paste: "Paste as text",
+    send: "Post anyway",
+  },
+
+  rename: {
+    do: "Rename",
+    title: (name: string) => `Rename ${name}`,
+    label: "New name",
+    help: "Only you see this name. The other members keep theirs.",
+    failed: "The topic was not renamed",
+    keptAs: (taken: string, kept: string) =>
+      `The name ${taken} is taken, so this topic is called ${kept} for you.`,
+  },
 
   // Making an invite.
   invite: {
@@ -186,8 +217,6 @@ export const privateEn = {
     joinUnchecked: "Join without checking",
     otherWords: (name: string | null) =>
       `Other words than ${name === null ? "theirs" : `${name}’s`}: do not join. Somebody may have put another invite in its place.`,
-    twin: (name: string) =>
-      `You are in a public topic that is also called ${name}. To keep the two apart, you leave the public one when you join.`,
     expired: (name: string | null, at: Moment) =>
       `This invite expired ${at.isToday ? `at ${at.clock}` : `on ${at.date}`}. ${name === null ? "Ask for another." : `Ask ${name} for another.`}`,
     notJoined: (why: string) => `You have not joined: ${why}`,
@@ -285,10 +314,15 @@ export const privateEn = {
 
   // Leaving.
   leave: {
-    text: "This device deletes its keys for the topic. The posts that you have stay here.",
+    text: "You can no longer read new posts or write here. The posts that you have stay on this device.",
     cannot: "You can come back only with a new invite.",
-    owner:
-      "You own this topic. If no file has its owner key, nobody can name or remove an admin any more.",
+    owner: (others: number) =>
+      others === 0
+        ? "You own this topic, and nobody else is in it. Once you leave, nobody can invite you back."
+        : `You own this topic. ${others === 1 ? "The other member" : `The other ${grouped(others)} members`} cannot name or remove an admin without the owner key.`,
+    lastAdmin: "You are the last admin. Nobody who stays can invite or remove people.",
+    keyStays:
+      "The owner key stays on this device. Settings, “Devices and backup” moves it to a file.",
   },
 
   // What changed: the log.

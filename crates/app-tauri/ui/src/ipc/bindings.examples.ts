@@ -1073,6 +1073,9 @@ export const explainView: ExplainView = {
       "topics": [
         "lobby"
       ],
+      "topic_ids": [
+        "0303030303030303030303030303030303030303030303030303030303030303"
+      ],
       "connected_at": "2026-11-21T09:26:41.114Z"
     },
     {
@@ -1090,6 +1093,9 @@ export const explainView: ExplainView = {
       "found_after_ms": 1,
       "topics": [
         "lobby"
+      ],
+      "topic_ids": [
+        "0303030303030303030303030303030303030303030303030303030303030303"
       ],
       "connected_at": "2026-11-21T09:26:41.114Z"
     },
@@ -1109,6 +1115,9 @@ export const explainView: ExplainView = {
       "topics": [
         "lobby"
       ],
+      "topic_ids": [
+        "0303030303030303030303030303030303030303030303030303030303030303"
+      ],
       "connected_at": "2026-11-21T09:26:41.114Z"
     },
     {
@@ -1122,6 +1131,9 @@ export const explainView: ExplainView = {
       "found_after_ms": 1,
       "topics": [
         "lobby"
+      ],
+      "topic_ids": [
+        "0303030303030303030303030303030303030303030303030303030303030303"
       ],
       "connected_at": "2026-11-21T09:26:41.114Z"
     },
@@ -1141,6 +1153,9 @@ export const explainView: ExplainView = {
       "topics": [
         "lobby"
       ],
+      "topic_ids": [
+        "0303030303030303030303030303030303030303030303030303030303030303"
+      ],
       "connected_at": "2026-11-21T09:26:41.114Z"
     },
     {
@@ -1158,6 +1173,9 @@ export const explainView: ExplainView = {
       "found_after_ms": 1,
       "topics": [
         "lobby"
+      ],
+      "topic_ids": [
+        "0303030303030303030303030303030303030303030303030303030303030303"
       ],
       "connected_at": "2026-11-21T09:26:41.114Z"
     },
@@ -1177,6 +1195,9 @@ export const explainView: ExplainView = {
       "topics": [
         "lobby"
       ],
+      "topic_ids": [
+        "0303030303030303030303030303030303030303030303030303030303030303"
+      ],
       "connected_at": "2026-11-21T09:26:41.114Z"
     },
     {
@@ -1191,6 +1212,9 @@ export const explainView: ExplainView = {
       "topics": [
         "lobby"
       ],
+      "topic_ids": [
+        "0303030303030303030303030303030303030303030303030303030303030303"
+      ],
       "connected_at": "2026-11-21T09:26:41.114Z"
     }
   ],
@@ -1201,6 +1225,7 @@ export const explainView: ExplainView = {
 export const foundView: FoundView[] = [
   {
     "topic": "lobby",
+    "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
     "event": {
       "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
       "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
@@ -1326,6 +1351,7 @@ export const foundView: FoundView[] = [
 export const inboxItemView: InboxItemView[] = [
   {
     "topic": "lobby",
+    "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
     "reason": "mention",
     "at": "2026-11-21T09:26:41.114Z",
     "by": {
@@ -1448,6 +1474,7 @@ export const inboxItemView: InboxItemView[] = [
   },
   {
     "topic": "lobby",
+    "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
     "reason": "answer",
     "at": "2026-11-21T09:26:41.114Z",
     "by": {
@@ -1570,6 +1597,7 @@ export const inboxItemView: InboxItemView[] = [
   },
   {
     "topic": "lobby",
+    "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
     "reason": "thread",
     "at": "2026-11-21T09:26:41.114Z",
     "by": {
@@ -1692,6 +1720,7 @@ export const inboxItemView: InboxItemView[] = [
   },
   {
     "topic": "lobby",
+    "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
     "reason": "quote",
     "at": "2026-11-21T09:26:41.114Z",
     "by": {
@@ -1814,6 +1843,7 @@ export const inboxItemView: InboxItemView[] = [
   },
   {
     "topic": "lobby",
+    "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
     "reason": "reaction",
     "at": "2026-11-21T09:26:41.114Z",
     "by": {
@@ -1939,12 +1969,14 @@ export const inboxItemView: InboxItemView[] = [
 export const bookmarkView: BookmarkView[] = [
   {
     "topic": "lobby",
+    "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
     "id": "0808080808080808080808080808080808080808080808080808080808080808",
     "at": "2026-11-21T09:26:41.114Z",
     "post": null
   },
   {
     "topic": "lobby",
+    "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
     "id": "0808080808080808080808080808080808080808080808080808080808080808",
     "at": "2026-11-21T09:26:41.114Z",
     "post": {
@@ -2336,6 +2368,7 @@ export const newsBatch: NewsBatch = {
   "events": [
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "post",
       "event": {
         "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
@@ -2450,6 +2483,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "post",
       "event": {
         "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
@@ -2564,6 +2598,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "post",
       "event": {
         "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
@@ -2678,11 +2713,13 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "post_changed",
       "id": "0404040404040404040404040404040404040404040404040404040404040404"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "profile",
       "author": {
         "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
@@ -2692,6 +2729,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "post_state",
       "id": "0404040404040404040404040404040404040404040404040404040404040404",
       "state": {
@@ -2702,6 +2740,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "peer_joined",
       "peer": "0202020202020202020202020202020202020202020202020202020202020202",
       "found_by": "dht",
@@ -2709,6 +2748,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "peer_author",
       "peer": "0202020202020202020202020202020202020202020202020202020202020202",
       "author": {
@@ -2719,17 +2759,20 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "peer_left",
       "peer": "0202020202020202020202020202020202020202020202020202020202020202"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "sync",
       "peer": "0202020202020202020202020202020202020202020202020202020202020202",
       "new": 1
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "progress",
       "peer": "0202020202020202020202020202020202020202020202020202020202020202",
       "fetched": 1,
@@ -2737,15 +2780,18 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "storage",
       "stalled": null
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "read"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "member",
       "author": {
         "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
@@ -2756,6 +2802,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "invited",
       "author": {
         "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
@@ -2765,23 +2812,28 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "standing",
       "standing": "in"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "topic_joined"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "topic_left"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "resync"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "entry",
       "key": "config/colour",
       "value": "indigo",
@@ -2807,6 +2859,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "entry",
       "key": "config/colour",
       "value_base64": "/wA=",
@@ -2832,6 +2885,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "entry",
       "key": "config/colour",
       "revision": "0404040404040404040404040404040404040404040404040404040404040404",
@@ -2856,41 +2910,49 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "state",
       "state": "starting"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "state",
       "state": "listening"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "state",
       "state": "discovering"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "state",
       "state": "connecting"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "state",
       "state": "joined"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "state",
       "state": "syncing"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "state",
       "state": "alone"
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "storage",
       "stalled": {
         "reason": "disk_full",
@@ -2899,6 +2961,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "storage",
       "stalled": {
         "reason": "read_only",
@@ -2907,6 +2970,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "storage",
       "stalled": {
         "reason": "database",
@@ -2915,6 +2979,7 @@ export const newsBatch: NewsBatch = {
     },
     {
       "topic": null,
+      "topic_id": null,
       "type": "resync"
     }
   ],
@@ -2981,6 +3046,9 @@ export const peerView: PeerView[] = [
     "topics": [
       "lobby"
     ],
+    "topic_ids": [
+      "0303030303030303030303030303030303030303030303030303030303030303"
+    ],
     "connected_at": "2026-11-21T09:26:41.114Z"
   },
   {
@@ -2998,6 +3066,9 @@ export const peerView: PeerView[] = [
     "found_after_ms": 1,
     "topics": [
       "lobby"
+    ],
+    "topic_ids": [
+      "0303030303030303030303030303030303030303030303030303030303030303"
     ],
     "connected_at": "2026-11-21T09:26:41.114Z"
   },
@@ -3017,6 +3088,9 @@ export const peerView: PeerView[] = [
     "topics": [
       "lobby"
     ],
+    "topic_ids": [
+      "0303030303030303030303030303030303030303030303030303030303030303"
+    ],
     "connected_at": "2026-11-21T09:26:41.114Z"
   },
   {
@@ -3030,6 +3104,9 @@ export const peerView: PeerView[] = [
     "found_after_ms": 1,
     "topics": [
       "lobby"
+    ],
+    "topic_ids": [
+      "0303030303030303030303030303030303030303030303030303030303030303"
     ],
     "connected_at": "2026-11-21T09:26:41.114Z"
   },
@@ -3049,6 +3126,9 @@ export const peerView: PeerView[] = [
     "topics": [
       "lobby"
     ],
+    "topic_ids": [
+      "0303030303030303030303030303030303030303030303030303030303030303"
+    ],
     "connected_at": "2026-11-21T09:26:41.114Z"
   },
   {
@@ -3066,6 +3146,9 @@ export const peerView: PeerView[] = [
     "found_after_ms": 1,
     "topics": [
       "lobby"
+    ],
+    "topic_ids": [
+      "0303030303030303030303030303030303030303030303030303030303030303"
     ],
     "connected_at": "2026-11-21T09:26:41.114Z"
   },
@@ -3085,6 +3168,9 @@ export const peerView: PeerView[] = [
     "topics": [
       "lobby"
     ],
+    "topic_ids": [
+      "0303030303030303030303030303030303030303030303030303030303030303"
+    ],
     "connected_at": "2026-11-21T09:26:41.114Z"
   },
   {
@@ -3098,6 +3184,9 @@ export const peerView: PeerView[] = [
     "found_after_ms": 1,
     "topics": [
       "lobby"
+    ],
+    "topic_ids": [
+      "0303030303030303030303030303030303030303030303030303030303030303"
     ],
     "connected_at": "2026-11-21T09:26:41.114Z"
   }
@@ -3345,6 +3434,9 @@ export const personView: PersonView[] = [
     "topics": [
       "lobby"
     ],
+    "topic_ids": [
+      "0303030303030303030303030303030303030303030303030303030303030303"
+    ],
     "is_muted": false
   },
   {
@@ -3356,6 +3448,9 @@ export const personView: PersonView[] = [
     "about": "words",
     "topics": [
       "lobby"
+    ],
+    "topic_ids": [
+      "0303030303030303030303030303030303030303030303030303030303030303"
     ],
     "is_muted": true
   }
@@ -3370,6 +3465,7 @@ export const requestView: RequestView[] = [
       "name": "a name"
     },
     "topic": "lobby",
+    "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
     "invited_to": null,
     "at": "2026-11-21T09:26:41.114Z",
     "expires_at": "2026-11-21T09:26:41.114Z",
@@ -3383,6 +3479,7 @@ export const requestView: RequestView[] = [
       "name": "a name"
     },
     "topic": "lobby",
+    "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
     "invited_to": "den",
     "at": "2026-11-21T09:26:41.114Z",
     "expires_at": "2026-11-21T09:26:41.114Z",

@@ -48,7 +48,7 @@ export type AppState =
     status: StatusView;
     /** The process that runs the node, if that is another one. */
     attached_to: number | null;
-    /** The topic that was named when the program was started. */
+    /** The topic that was named when the program was started. The page joins it. */
     topic: TopicName | null;
   };
 
@@ -149,6 +149,8 @@ export type BookmarkQuery = {
 export type BookmarkView = {
   /** In which topic, which may have been left. */
   topic: TopicName;
+  /** The id of that topic. */
+  topic_id: TopicId;
   /** Which post. */
   id: EventId;
   /** Since when. */
@@ -328,6 +330,14 @@ export type DiscoveryView = {
   mdns: MdnsView;
   /** The relays. */
   relay: RelayView;
+};
+
+/** The content of a file that was dropped on the window. */
+export type DroppedFile = {
+  /** The secret in it, if any. */
+  secret: Secret | null;
+  /** Its text, if the secret is an invite. */
+  ticket: string | null;
 };
 
 /** An earlier device of the person whose profile comes out of a backup. */
@@ -727,6 +737,8 @@ export type FoundBy = "ticket" | "known" | "mdns" | "dht" | "manual" | "bootstra
 export type FoundView = {
   /** In which topic. */
   topic: TopicName;
+  /** The id of that topic. */
+  topic_id: TopicId;
   /** The parts of its text that match, in characters: begin, and end exclusive. */
   matches: [number, number][];
   /** The event. */
@@ -778,6 +790,8 @@ export type InStepView = {
 export type InboxItemView = {
   /** In which topic. */
   topic: TopicName;
+  /** The id of that topic. */
+  topic_id: TopicId;
   /** Why it is there. */
   reason: InboxReason;
   /** When it was written, by its author's clock; of several reactions the latest. */
@@ -851,6 +865,18 @@ export type KeyStore = "os" | "file" | "memory";
 
 /** The language of the window. */
 export type Language = "en" | "ja";
+
+/** What the others lose if this person leaves a topic. All false in a public topic and in a talk. */
+export type LeavePreview = {
+  /** Whether this person founded the topic, or has its owner key here. */
+  is_owner: boolean;
+  /** Whether this device has the owner key. It keeps the key after leaving. */
+  has_owner_key: boolean;
+  /** Whether this person is the only one who can invite and remove people. */
+  is_last_admin: boolean;
+  /** How many other people are members. */
+  others: number;
+};
 
 /** A statement. */
 export type LogEntryView = {
@@ -992,6 +1018,8 @@ export type NodeEvent = {
    * `TopicEvent::Read` of the inbox.
    */
   topic: TopicName | null;
+  /** The id of that topic. */
+  topic_id: TopicId | null;
 } & (
   | {
     "type": "post";
@@ -1203,8 +1231,12 @@ export type OwnerAct = "name_admin" | "remove";
 
 /** Where the owner key of a topic is. */
 export type OwnerKeyView = {
-  /** The topic. */
+  /** The name of the topic. */
   topic: TopicName;
+  /** Its id. */
+  topic_id: TopicId;
+  /** Whether this person has left the topic, or was removed from it. */
+  is_left: boolean;
   /** Whether this device has the key. */
   is_here: boolean;
   /** When it last moved from this device to a file, in milliseconds since the Unix epoch. */
@@ -1261,6 +1293,8 @@ export type PeerView = {
   found_after_ms: number;
   /** Topics that are shared with it. */
   topics: Array<TopicName>;
+  /** The ids of those topics, in the same order. */
+  topic_ids: Array<TopicId>;
   /** Since when. */
   connected_at: string;
 };
@@ -1273,6 +1307,8 @@ export type PersonView = {
   about: string | null;
   /** The reader's topics in which this person is or was seen, by name. */
   topics: Array<TopicName>;
+  /** The ids of those topics, in the same order. */
+  topic_ids: Array<TopicId>;
   /** Whether the reader has muted them. */
   is_muted: boolean;
 };
@@ -1590,6 +1626,8 @@ export type RequestView = {
   by: AuthorView;
   /** The topic that both share, through which it came. */
   topic: TopicName;
+  /** The id of that topic. */
+  topic_id: TopicId;
   /** To which topic; `None` for a talk between the two. */
   invited_to: TopicName | null;
   /** When it came. */
@@ -1602,6 +1640,9 @@ export type RequestView = {
 
 /** What somebody may do in a private topic. */
 export type Role = "owner" | "admin" | "member";
+
+/** The kind of a secret. */
+export type Secret = "ticket" | "pairing" | "owner_key";
 
 /** An own event that is shown with another one, or takes it back: a reaction, an edit or a deletion. */
 export type SentView = {
@@ -1966,10 +2007,14 @@ export type Commands = {
   count_inbox: { args: { count: number }; result: null };
   /** Founds a private topic, which only invited people find. */
   create_private_topic: { args: { name: string }; result: TopicView };
+  /** Has Rust delete an own post if the program ends before the page does that, or cancels this. */
+  delete_at_close: { args: { topic: TopicRef; id: EventId; is_pending: boolean }; result: null };
   /** Gives an own post another text. Returns the post anew. */
   edit_post: { args: { topic: TopicRef; id: EventId; text: string }; result: PostView };
   /** The author's key, sealed with this passphrase (ncryptsec). */
   export_key: { args: { passphrase: string }; result: string };
+  /** The kind of the first secret in a text, even if it is damaged. It needs no open profile. */
+  find_secret: { args: { text: string }; result: Secret | null };
   /** Gives the new author a name and joins the first topics. */
   finish_first_start: { args: { name: string; topics: Array<string> }; result: AppState };
   /** How many peers are connected in one topic, or in any. */
@@ -1983,8 +2028,8 @@ export type Commands = {
   init_dht_discovery: { args: Record<string, never>; result: DiscoveryView };
   /** Opens the profile: starts the node, or attaches to the one that runs. Again after `blocked`. */
   init_p2p: { args: Record<string, never>; result: AppState };
-  /** Joins a public topic and begins to look for its members. */
-  join_topic: { args: { name: string }; result: TopicView };
+  /** Joins a topic by name. Without `public` it refuses a name that could mean a private topic. */
+  join_topic: { args: { name: string; public: boolean }; result: TopicView };
   /**
    * Keeps the keys of a new profile in a file in place of the keyring, and goes on. Without a
    * passphrase kukuri makes one and keeps it on this device.
@@ -2000,7 +2045,7 @@ export type Commands = {
    * Tells the desktop of a post, which is meant for the user or for everybody. Does nothing
    * while the window is looked at, while notifications are off, and a moment after the last one.
    */
-  notify: { args: { topic: TopicName; id: EventId; is_for_me: boolean }; result: null };
+  notify: { args: { topic: TopicRef; id: EventId; is_for_me: boolean }; result: null };
   /** Makes a ticket with which another device becomes this person, for ten minutes. */
   offer_pairing: { args: Record<string, never>; result: PairingOffer };
   /** Opens a backup at the first start. Nothing changes yet. */
@@ -2021,6 +2066,8 @@ export type Commands = {
   react: { args: { topic: TopicRef; id: EventId; content: string }; result: PostView };
   /** Reads an invite. Nothing is sent, and nothing changes. */
   read_invite: { args: { ticket: string }; result: InviteClaims };
+  /** Renames a private topic for this person alone. */
+  rename_topic: { args: { topic: TopicRef; name: string }; result: TopicView };
   /** Makes a request with the method and parameters of the control socket. */
   request: { args: { method: string; params: unknown }; result: unknown };
   /** Brings back the profile of the opened backup. The lost devices are shut out. */
@@ -2038,6 +2085,8 @@ export type Commands = {
   stop_backup: { args: Record<string, never>; result: null };
   /** Ends the ticket, or the search for the other device. */
   stop_pairing: { args: Record<string, never>; result: null };
+  /** The file that was dropped on the window, once. */
+  take_dropped: { args: Record<string, never>; result: DroppedFile | null };
   /** The link by which the program was opened, once. Its text may be an invite, which is a secret. */
   take_link: { args: Record<string, never>; result: string | null };
   /** Opens the file with the keys by its passphrase, and goes on. */
@@ -2116,7 +2165,7 @@ export type Requests = {
   /** Posts of a topic, newest first; also of one that was left, as long as they are here. */
   "read": { args: ReadQuery; result: Posts };
   /** Joins the topic to which a request invites. */
-  "request.accept": { args: { id: EventId }; result: TopicView };
+  "request.accept": { args: { id: EventId; local_name: TopicName | null }; result: TopicView };
   /** Declines a request. The sender is not told. */
   "request.decline": { args: { id: EventId }; result: null };
   /**
@@ -2145,15 +2194,17 @@ export type Requests = {
   "thread": { args: { topic: TopicRef; id: EventId }; result: Array<PostView> };
   /**
    * Asks the members of a private topic to let this device in. Whether they do, the topic's view and
-   * events say.
+   * events say. `local_name` is as in `topic.create`.
    */
-  "topic.accept": { args: { ticket: string }; result: TopicView };
+  "topic.accept": { args: { ticket: string; local_name: TopicName | null }; result: TopicView };
   /** Names an admin of a private topic. */
   "topic.admin": { args: { topic: TopicRef; person: AuthorId }; result: null };
   /** The open invites of a private topic. */
   "topic.invites": { args: { topic: TopicRef }; result: Array<InviteView> };
-  /** Leaves a topic; its posts stay in the database. */
+  /** Leaves a topic; its posts and its owner key stay in the database. */
   "topic.leave": { args: { topic: TopicRef }; result: boolean };
+  /** What the others lose if this person leaves a topic. */
+  "topic.leave_preview": { args: { topic: TopicRef }; result: LeavePreview };
   /** The joined topics, by name. */
   "topic.list": { args: Record<string, never>; result: Array<TopicView> };
   /** What was written about who belongs to a private topic. */
@@ -2207,6 +2258,7 @@ export const METHODS: readonly string[] = [
   "topic.admin",
   "topic.invites",
   "topic.leave",
+  "topic.leave_preview",
   "topic.list",
   "topic.log",
   "topic.members",

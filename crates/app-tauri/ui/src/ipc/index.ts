@@ -13,6 +13,7 @@ import type {
   OwnerAct,
   ReadQuery,
   SettingsChange,
+  TopicId,
 } from "./bindings";
 import { tauri } from "./tauri";
 import { asAppError, type Args, type CommandName, type Result, type Transport } from "./transport";
@@ -46,6 +47,13 @@ async function call<K extends CommandName>(name: K, args: Args<K>): Promise<Resu
 
 export const subscribe = (onBatch: (batch: NewsBatch) => void) => transport.subscribe(onBatch);
 
+/** The topic that the user's devices share. It is in no list, so the page never learns its id. */
+export const DEVICES = "kukuri/devices";
+
+/** Requests name a topic by its id: two topics may share a name, and a name may change. */
+const ref = (topic: TopicId) => (topic === DEVICES ? topic : `id:${topic}`);
+const refOrAll = (topic: TopicId | null) => (topic === null ? null : ref(topic));
+
 export const initP2p = () => call("init_p2p", {});
 export const keepKeysInFile = (passphrase: string | null) =>
   call("keep_keys_in_file", { passphrase });
@@ -54,63 +62,82 @@ export const importKey = (key: string, passphrase: string | null) =>
   call("import_key", { key, passphrase });
 export const exportKey = (passphrase: string) => call("export_key", { passphrase });
 export const initDhtDiscovery = () => call("init_dht_discovery", {});
-export const getPeerCount = (topic: string | null) => call("get_peer_count", { topic });
+export const getPeerCount = (topic: TopicId | null) =>
+  call("get_peer_count", { topic: refOrAll(topic) });
 export const finishFirstStart = (name: string, topics: string[]) =>
   call("finish_first_start", { name, topics });
 export const status = () => call("status", {});
 export const topics = () => call("topic.list", {});
-export const joinTopic = (name: string) => call("join_topic", { name });
-export const leaveTopic = (topic: string) => call("topic.leave", { topic });
+export const joinTopic = (name: string, isPublic: boolean) =>
+  call("join_topic", { name, public: isPublic });
+export const renameTopic = (topic: TopicId, name: string) =>
+  call("rename_topic", { topic: ref(topic), name });
+export const leavePreview = (topic: TopicId) => call("topic.leave_preview", { topic: ref(topic) });
+export const leaveTopic = (topic: TopicId) => call("topic.leave", { topic: ref(topic) });
 export const createPrivateTopic = (name: string) => call("create_private_topic", { name });
-export const makeInvite = (topic: string, once: boolean, lasts_ms: number) =>
-  call("make_invite", { topic, once, lasts_ms });
+export const makeInvite = (topic: TopicId, once: boolean, lasts_ms: number) =>
+  call("make_invite", { topic: ref(topic), once, lasts_ms });
 export const saveInvite = (ticket: string) => call("save_invite", { ticket });
 export const readInvite = (ticket: string) => call("read_invite", { ticket });
+export const findSecret = (text: string) => call("find_secret", { text });
+export const takeDropped = () => call("take_dropped", {});
 export const takeLink = () => call("take_link", {});
-export const acceptInvite = (ticket: string) => call("topic.accept", { ticket });
-export const invites = (topic: string) => call("topic.invites", { topic });
-export const takeBackInvite = (topic: string, invite: string) =>
-  call("topic.revoke", { topic, invite, since: null });
-export const members = (topic: string) => call("topic.members", { topic });
-export const topicLog = (topic: string) => call("topic.log", { topic });
-export const removeMember = (topic: string, person: string) =>
-  call("topic.remove", { topic, person, since: null });
-export const nameAdmin = (topic: string, person: string) => call("topic.admin", { topic, person });
-export const rotateTopicSecret = (topic: string) => call("rotate_topic_secret", { topic });
-export const readPosts = (query: ReadQuery) => call("read", query);
-export const readThread = (topic: string, root: string) => call("thread", { topic, id: root });
-export const readSome = (topic: string, ids: string[]) => call("posts", { topic, ids });
-export const post = (topic: string, text: string, reply_to: string | null) =>
-  call("post", { topic, text, reply_to });
-export const quote = (topic: string, id: string, text: string, into: string | null) =>
-  call("quote", { topic, id, text, into });
-export const editPost = (topic: string, id: string, text: string) =>
-  call("edit_post", { topic, id, text });
-export const react = (topic: string, id: string, content: string) =>
-  call("react", { topic, id, content });
-export const deleteEvent = (topic: string, id: string) => call("delete", { topic, id });
-export const search = (query: FindQuery) => call("search", query);
+export const acceptInvite = (ticket: string) => call("topic.accept", { ticket, local_name: null });
+export const invites = (topic: TopicId) => call("topic.invites", { topic: ref(topic) });
+export const takeBackInvite = (topic: TopicId, invite: string) =>
+  call("topic.revoke", { topic: ref(topic), invite, since: null });
+export const members = (topic: TopicId) => call("topic.members", { topic: ref(topic) });
+export const topicLog = (topic: TopicId) => call("topic.log", { topic: ref(topic) });
+export const removeMember = (topic: TopicId, person: string) =>
+  call("topic.remove", { topic: ref(topic), person, since: null });
+export const nameAdmin = (topic: TopicId, person: string) =>
+  call("topic.admin", { topic: ref(topic), person });
+export const rotateTopicSecret = (topic: TopicId) =>
+  call("rotate_topic_secret", { topic: ref(topic) });
+export const readPosts = (query: ReadQuery) => call("read", { ...query, topic: ref(query.topic) });
+export const readThread = (topic: TopicId, root: string) =>
+  call("thread", { topic: ref(topic), id: root });
+export const readSome = (topic: TopicId, ids: string[]) =>
+  call("posts", { topic: ref(topic), ids });
+export const post = (topic: TopicId, text: string, reply_to: string | null) =>
+  call("post", { topic: ref(topic), text, reply_to });
+export const quote = (topic: TopicId, id: string, text: string, into: TopicId | null) =>
+  call("quote", { topic: ref(topic), id, text, into: refOrAll(into) });
+export const editPost = (topic: TopicId, id: string, text: string) =>
+  call("edit_post", { topic: ref(topic), id, text });
+export const react = (topic: TopicId, id: string, content: string) =>
+  call("react", { topic: ref(topic), id, content });
+export const deleteEvent = (topic: TopicId, id: string) =>
+  call("delete", { topic: ref(topic), id });
+export const deleteAtClose = (topic: TopicId, id: string, is_pending: boolean) =>
+  call("delete_at_close", { topic: ref(topic), id, is_pending });
+export const search = (query: FindQuery) =>
+  call("search", { ...query, topic: refOrAll(query.topic) });
 export const talk = (person: string) => call("talk", { person });
 export const requests = () => call("request.list", {});
-export const acceptRequest = (id: string) => call("request.accept", { id });
+export const acceptRequest = (id: string) => call("request.accept", { id, local_name: null });
 export const declineRequest = (id: string) => call("request.decline", { id });
 export const inbox = (query: InboxQuery) => call("inbox", query);
-export const addBookmark = (topic: string, id: string) => call("bookmark.add", { topic, id });
+export const addBookmark = (topic: TopicId, id: string) =>
+  call("bookmark.add", { topic: ref(topic), id });
 export const removeBookmark = (id: string) => call("bookmark.remove", { id });
 export const bookmarks = (query: BookmarkQuery) => call("bookmark.list", query);
 export const countInbox = (count: number) => call("count_inbox", { count });
-export const readEntries = (query: EntryQuery) => call("kv.list", query);
-export const readEntry = (topic: string, key: string) => call("kv.get", { topic, key });
-export const entryHistory = (topic: string, key: string, limit: number) =>
-  call("kv.history", { topic, key, limit });
-export const writeEntries = (topic: string, writes: EntryForm[]) =>
-  call("kv.write", { topic, writes });
-export const markRead = (topic: string, up_to: string) => call("mark_read", { topic, up_to });
+export const readEntries = (query: EntryQuery) =>
+  call("kv.list", { ...query, topic: ref(query.topic) });
+export const readEntry = (topic: TopicId, key: string) =>
+  call("kv.get", { topic: ref(topic), key });
+export const entryHistory = (topic: TopicId, key: string, limit: number) =>
+  call("kv.history", { topic: ref(topic), key, limit });
+export const writeEntries = (topic: TopicId, writes: EntryForm[]) =>
+  call("kv.write", { topic: ref(topic), writes });
+export const markRead = (topic: TopicId, up_to: string) =>
+  call("mark_read", { topic: ref(topic), up_to });
 export const mute = (author: string) => call("mute", { author });
 export const unmute = (author: string) => call("unmute", { author });
 export const muted = () => call("muted", {});
-export const peers = (topic: string | null) => call("peers", { topic });
-export const explain = (topic: string) => call("explain", { topic });
+export const peers = (topic: TopicId | null) => call("peers", { topic: refOrAll(topic) });
+export const explain = (topic: TopicId) => call("explain", { topic: ref(topic) });
 export const lookAgain = () => call("look_again", {});
 export const checkCause = (shown: Cause | null) => call("check_cause", { shown });
 export const checkDevice = () => call("check_device", {});
@@ -118,8 +145,8 @@ export const profile = (author: string) => call("profile", { author });
 export const person = (author: string) => call("person", { author });
 export const setProfile = (name: string, about: string | null) =>
   call("set_profile", { name, about });
-export const notify = (topic: string, id: string, is_for_me: boolean) =>
-  call("notify", { topic, id, is_for_me });
+export const notify = (topic: TopicId, id: string, is_for_me: boolean) =>
+  call("notify", { topic: ref(topic), id, is_for_me });
 export const ownDevices = () => call("device.list", {});
 export const removeDevice = (device: string) => call("device.remove", { peer_id: device });
 export const offerPairing = () => call("offer_pairing", {});
@@ -130,10 +157,10 @@ export const pairingProgress = () => call("pairing_progress", {});
 export const backups = () => call("backups", {});
 export const backupLacks = () => call("backup_lacks", {});
 export const ownerKeys = () => call("owner_keys", {});
-export const moveOwnerKey = (topic: string, file: string) =>
-  call("move_owner_key", { topic, file });
-export const withOwnerKey = (topic: string, file: string, act: OwnerAct, person: string) =>
-  call("use_owner_key", { topic, file, act, person });
+export const moveOwnerKey = (topic: TopicId, file: string) =>
+  call("move_owner_key", { topic: ref(topic), file });
+export const withOwnerKey = (topic: TopicId, file: string, act: OwnerAct, person: string) =>
+  call("use_owner_key", { topic: ref(topic), file, act, person });
 export const chooseFile = (title: string, purpose: FilePurpose, suggested: string) =>
   call("choose_file", { title, purpose, suggested });
 export const makeBackup = (file: string, passphrase: string) =>

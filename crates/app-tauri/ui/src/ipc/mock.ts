@@ -1,22 +1,32 @@
 // A back end in memory with invented people, for pictures, measurements and tests. Must never be
 // part of what is built for the window; a test looks for it there.
-import type { NewsBatch, NodeEvent } from "./bindings";
+import { DEVICES } from ".";
+import type { NewsBatch } from "./bindings";
 import { answersOf } from "./mock/commands";
-import { MockFailure, newWorld, SCENE, type Scene, type World } from "./mock/world";
+import { topicId } from "./mock/ids";
+import {
+  MockFailure,
+  newWorld,
+  SCENE,
+  withIds,
+  type Scene,
+  type World,
+  type WorldEvent,
+} from "./mock/world";
 import type { CommandName, Transport } from "./transport";
 
-export { SCENE, type Scene, type World };
+export { SCENE, topicId, type Scene, type World };
 
 export type Mock = {
   transport: Transport;
   world: World;
   /** Tells the window something at once. */
-  tell: (...events: NodeEvent[]) => void;
+  tell: (...events: WorldEvent[]) => void;
   /** A link is opened while the program runs. */
   open: (link: string) => void;
   /** The node ends, and tells nothing more. */
   end: () => void;
-  /** Commands that were called, in order. */
+  /** Commands that were called, in order, with the keys of their topics in place of ids. */
   calls: { name: CommandName; args: object }[];
   /** The next call of this command fails so. */
   failNext: (name: CommandName, code: string) => void;
@@ -24,7 +34,8 @@ export type Mock = {
 
 export function newMock(change: Partial<Scene> = {}): Mock {
   const listeners = new Set<(batch: NewsBatch) => void>();
-  const tell = (...events: NodeEvent[]) => {
+  const tell = (...told: WorldEvent[]) => {
+    const events = withIds(told);
     for (const listener of listeners) listener({ events });
   };
   const world = newWorld({ ...SCENE, ...change }, (...events) => {
@@ -36,11 +47,27 @@ export function newMock(change: Partial<Scene> = {}): Mock {
   const answers = answersOf(world);
   const calls: Mock["calls"] = [];
   const failing = new Map<string, string>();
+  /** Throws at a name, so that every test notices a request without an id. */
+  const keyOf = (ref: string): string => {
+    if (ref === DEVICES) return ref;
+    if (!/^id:[0-9a-f]{64}$/.test(ref)) throw new Error(`a request names the topic ${ref}`);
+    const keys = [...world.topics.keys(), ...world.posts.keys()];
+    return keys.find((key) => ref === `id:${topicId(key)}`) ?? ref;
+  };
+  const withKeys = <T extends object>(args: T): T => {
+    const entries = Object.entries(args).map(([field, value]: [string, unknown]) =>
+      ["topic", "into"].includes(field) && typeof value === "string"
+        ? [field, keyOf(value)]
+        : [field, value],
+    );
+    return Object.fromEntries(entries) as T;
+  };
   const transport: Transport = {
-    call: (name, args) => {
+    call: (name, sent) => {
+      const args = withKeys(sent);
       calls.push({ name, args });
       // The window asks its other devices at any time: that must not use up a failure.
-      const isMeant = failing.has(name) && !JSON.stringify(args).includes("kukuri/devices");
+      const isMeant = failing.has(name) && !JSON.stringify(args).includes(DEVICES);
       const code = isMeant ? failing.get(name) : undefined;
       if (isMeant) failing.delete(name);
       if (code !== undefined) {

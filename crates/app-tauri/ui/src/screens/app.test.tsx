@@ -12,6 +12,7 @@ import { useTopics } from "../stores/topics";
 import { useView } from "../stores/view";
 import { composer, openApp, openMeshLab, postWith, topics } from "../testing/app";
 import { peopleOf } from "./timeline/people";
+import { topicId } from "../ipc/mock/ids";
 
 const row = (name: string | RegExp) => topics().getByRole("button", { name });
 
@@ -178,7 +179,7 @@ describe("the timeline", () => {
     });
     await user.keyboard("t");
     expect(useView.getState().isThreadOpen).toBe(true);
-    expect(useThread.getState().topic).toBe("mesh-lab");
+    expect(useThread.getState().topic).toBe(topicId("mesh-lab"));
   });
 
   it("answers and reacts in a thread by the keyboard", async () => {
@@ -188,15 +189,15 @@ describe("the timeline", () => {
     await waitFor(() => {
       expect(document.activeElement?.tagName).toBe("ARTICLE");
     });
-    await user.keyboard("t");
+    await user.keyboard("jt");
     const thread = within(await screen.findByRole("region", { name: "Thread" }));
     const answer = (await thread.findAllByRole("article")).at(-1);
     answer?.focus();
-    await user.keyboard("e");
+    await user.keyboard("{ArrowDown}e");
     expect(thread.getByRole("dialog", { name: "React" })).toBeVisible();
     await user.keyboard("{Escape}");
     answer?.focus();
-    await user.keyboard("r");
+    await user.keyboard("{ArrowDown}r");
     expect(thread.getByRole("textbox")).toHaveFocus();
   });
 
@@ -229,7 +230,9 @@ describe("the timeline", () => {
       expect(view.container.querySelectorAll("article").length).toBeGreaterThan(5);
     });
     expect(view.container.querySelectorAll("article").length).toBeLessThanOrEqual(200);
-    expect(useTimeline.getState().timelines["global"]?.window.posts.length).toBeGreaterThan(100);
+    expect(
+      useTimeline.getState().timelines[topicId("global")]?.window.posts.length,
+    ).toBeGreaterThan(100);
   });
 });
 
@@ -383,7 +386,7 @@ describe("what a topic takes on the disk", () => {
     vi.spyOn(Date, "now").mockReturnValue(Date.parse("2026-05-14T09:42:09+09:00"));
     await openApp({ language });
     act(() => {
-      useView.getState().openTopic(topic);
+      useView.getState().openTopic(topicId(topic));
       useView.getState().openTab("connection");
     });
     await waitFor(() => {
@@ -399,7 +402,7 @@ describe("what a topic takes on the disk", () => {
     mock.world.topics.set("mesh-lab", { ...topic, ceiling_bytes: null, stored_bytes: 1 });
     act(() => {
       useTopics.getState().refresh();
-      useView.getState().openTopic("mesh-lab");
+      useView.getState().openTopic(topicId("mesh-lab"));
       useView.getState().openTab("connection");
     });
     expect(await screen.findByText(/This topic takes 1 KiB\. No ceiling is set\./)).toBeVisible();
@@ -416,7 +419,7 @@ describe("the line at the bottom", () => {
   ] as const)("says both who is in step and whose node it is, %s", async (language, said) => {
     await openApp({ language, attachedTo: 4121 });
     act(() => {
-      useView.getState().openTopic("mesh-lab");
+      useView.getState().openTopic(topicId("mesh-lab"));
     });
     await waitFor(() => {
       expect(document.querySelector(".network-middle")).toHaveTextContent(said);
@@ -426,7 +429,7 @@ describe("the line at the bottom", () => {
   it("says the one where the other is not so", async () => {
     await openApp({ attachedTo: 4121 });
     act(() => {
-      useView.getState().openTopic("global");
+      useView.getState().openTopic(topicId("global"));
     });
     await waitFor(() => {
       expect(document.querySelector(".network-middle")?.textContent).toMatch(
@@ -451,7 +454,7 @@ describe("the network", () => {
     act(() => {
       mock.tell({ topic: "mesh-lab", type: "peer_left", peer: "a".repeat(64) });
     });
-    expect(await screen.findByText(/^No network since/, {}, { timeout: 8000 })).toBeVisible();
+    expect(await screen.findByText(/^No network since/)).toBeVisible();
     expect(screen.getAllByText(/kukuri looks again when a network comes/)[0]).toBeVisible();
     vi.restoreAllMocks();
   });

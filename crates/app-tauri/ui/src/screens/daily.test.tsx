@@ -9,6 +9,7 @@ import { useMembers } from "../stores/members";
 import { useTopics } from "../stores/topics";
 import { useView } from "../stores/view";
 import { composer, openApp, openMeshLab, postWith, topics } from "../testing/app";
+import { topicId } from "../ipc/mock/ids";
 
 const row = (name: RegExp) => topics().getByRole("button", { name });
 const names = () =>
@@ -60,7 +61,7 @@ describe("a topic", () => {
     localStorage.setItem("kukuri.topic", JSON.stringify("rust-jp"));
     await openApp();
     await waitFor(() => {
-      expect(useView.getState().topic).toBe("rust-jp");
+      expect(useView.getState().topic).toBe(topicId("rust-jp"));
     });
   });
 
@@ -70,7 +71,7 @@ describe("a topic", () => {
     await user.type(screen.getByRole("textbox", { name: "Add a topic" }), "tea-club");
     await user.click(screen.getByRole("button", { name: "Open kukuri" }));
     await waitFor(() => {
-      expect(useView.getState().topic).toBe("tea-club");
+      expect(useView.getState().topic).toBe(topicId("tea-club"));
     });
     await waitFor(() => {
       expect(composer()).toHaveFocus();

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { useSettings } from "../stores/settings";
 import { useView } from "../stores/view";
 import { composer, openMeshLab, postWith, topics } from "../testing/app";
+import { topicId } from "../ipc/mock/ids";
 
 type User = Awaited<ReturnType<typeof openMeshLab>>["user"];
 
@@ -13,7 +14,7 @@ describe("the composer has the focus", () => {
     await user.click(topics().getByRole("button", { name: "Join a topic" }));
     await user.keyboard("tea-club{Enter}");
     await waitFor(() => {
-      expect(useView.getState().topic).toBe("tea-club");
+      expect(useView.getState().topic).toBe(topicId("tea-club"));
     });
     await waitFor(() => {
       expect(composer()).toHaveFocus();
@@ -114,7 +115,7 @@ describe("a letter", () => {
     await waitFor(() => {
       expect(document.activeElement?.tagName).toBe("ARTICLE");
     });
-    await user.keyboard("e");
+    await user.keyboard("ke");
     expect(screen.getByRole("dialog", { name: "React" })).toBeVisible();
   });
 });

@@ -5,8 +5,9 @@ import { isMeantFor } from "../domain/post";
 import * as ipc from "../ipc";
 import type { AppError, AppState, AuthorView, TopicView } from "../ipc/bindings";
 import { resumeDeletions } from "./deletions";
-import { showLink } from "./link";
+import { normalized, openByName } from "./joining";
 import { begin, listenAnew, onEnd, readAllAgain } from "./news";
+import { showWaitingInvite } from "./secrets";
 import { useView } from "./view";
 
 type Stage = { stage: "starting" } | AppState;
@@ -51,12 +52,12 @@ export const useApp = create<AppStore>((set, get) => {
         const own = ownAuthor(get().state);
         return own !== null && isMeantFor(post, own);
       });
+      if (state.topic !== null) await openByName(state.topic);
     }
     set({ state, isBusy: false, failure: null });
-    if (state.stage === "ready" && state.topic !== null) useView.getState().openTopic(state.topic);
     if (state.stage === "ready") {
       void resumeDeletions(state.status.author.pubkey);
-      void showLink();
+      void showWaitingInvite();
     }
   };
   const blocked = (error: AppError) => {
@@ -114,12 +115,9 @@ export const useApp = create<AppStore>((set, get) => {
   };
 });
 
-/** Rust writes names its own way: without `#`, in small letters. */
 function openNamed(topics: readonly TopicView[], named: string): void {
-  const folded = (name: string) =>
-    name.trim().replace(/^#/, "").trim().replace(/\s+/gu, " ").normalize("NFC").toLowerCase();
-  const topic = topics.find(({ name }) => folded(name) === folded(named));
-  if (topic !== undefined) useView.getState().openTopic(topic.name);
+  const topic = topics.find(({ name }) => normalized(name) === normalized(named));
+  if (topic !== undefined) useView.getState().openTopic(topic.id);
 }
 
 /** Oneself, once the keys are there. */

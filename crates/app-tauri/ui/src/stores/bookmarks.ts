@@ -18,7 +18,7 @@ type BookmarkStore = {
   more: () => Promise<void>;
 };
 
-export const placeOf = ({ topic, id }: BookmarkView): string => `${topic} ${id}`;
+export const placeOf = ({ topic_id, id }: BookmarkView): string => `${topic_id} ${id}`;
 
 export const useBookmarks = create<BookmarkStore>((set, get) => {
   const load = async () => {

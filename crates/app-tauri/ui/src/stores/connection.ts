@@ -53,7 +53,7 @@ export const useConnection = create<ConnectionStore>((set, get) => ({
         if (isWatched) set({ error: ipc.errorOf(thrown) });
       }
     };
-    if (get().explain?.topic.name !== topic) set({ explain: null });
+    if (get().explain?.topic.id !== topic) set({ explain: null });
     void ask();
     const timer = setInterval(() => void ask(), ASK_MS);
     return () => {

@@ -1,5 +1,5 @@
-// The own posts whose deletion is still to come: five seconds to think again. Kept in the storage
-// until Rust has answered, so that a deletion is not lost when the window closes before.
+// The own posts whose deletion is still to come: five seconds to think again. Rust carries them
+// out if the program ends first. They also stay in the storage until Rust has answered, in case of a crash.
 import { create } from "zustand";
 import * as ipc from "../ipc";
 import type { PostView } from "../ipc/bindings";
@@ -43,6 +43,8 @@ function setPending({ topic, id, author }: Deletion, isPending: boolean): void {
   useDeletions.setState({ pending });
   const others = keptDeletions().filter((one) => one.id !== id);
   keep("deletions", isPending ? [...others, { topic, id, author }] : others);
+  // If Rust does not hear of it, the next start still finds it in the storage.
+  ipc.deleteAtClose(topic, id, isPending).catch(() => undefined);
 }
 
 /** Ends the time in which it could be undone; false if that was over already. */
@@ -122,9 +124,7 @@ async function isDeleted({ topic, id }: Deletion): Promise<boolean> {
   }
 }
 
-// A user who goes to another topic or closes the window has thought again. A message sent while the
-// window closes may get lost; then the next start carries it out.
+// A user who goes to another topic has thought again.
 useView.subscribe((view, before) => {
   if (view.topic !== before.topic) flushDeletions();
 });
-window.addEventListener("pagehide", flushDeletions);

@@ -2,16 +2,20 @@
 // is done meanwhile, and is dropped when it is stored or given up.
 import { create } from "zustand";
 import { textOf } from "../domain/post";
+import type { Text } from "../i18n/en";
 import * as ipc from "../ipc";
-import type { AppError, PostView } from "../ipc/bindings";
+import type { AppError, PostView, Secret } from "../ipc/bindings";
 import { showCopies } from "./copies";
+import { enqueue } from "./outbox";
+import { useToasts } from "./toasts";
 
 export type Edit = {
   topic: string;
   id: string;
   text: string;
   error: AppError | null;
-  isSending: boolean;
+  /** Why the text was held back. */
+  secret: Secret | null;
 };
 
 type EditStore = {
@@ -19,8 +23,8 @@ type EditStore = {
   begin: (topic: string, post: PostView) => void;
   write: (text: string) => void;
   giveUp: () => void;
-  /** Stores the text; true when the post says it. */
-  send: () => Promise<boolean>;
+  /** Ends the edit at once and stores its text. The edit comes back if that fails. */
+  send: (allowsSecret: boolean) => Promise<void>;
 };
 
 export const useEdits = create<EditStore>((set, get) => ({
@@ -28,28 +32,42 @@ export const useEdits = create<EditStore>((set, get) => ({
   begin: (topic, post) => {
     const { id } = post.event;
     if (get().edit?.id === id) return;
-    set({ edit: { topic, id, text: textOf(post), error: null, isSending: false } });
+    set({ edit: { topic, id, text: textOf(post), error: null, secret: null } });
   },
   write: (text) => {
     const { edit } = get();
-    if (edit !== null) set({ edit: { ...edit, text, error: null } });
+    if (edit !== null) set({ edit: { ...edit, text, error: null, secret: null } });
   },
   giveUp: () => {
     set({ edit: null });
   },
-  send: async () => {
+  send: async (allowsSecret) => {
     const { edit } = get();
-    if (edit === null || edit.isSending || edit.text.trim() === "") return false;
-    const { topic, id, text } = edit;
-    set({ edit: { ...edit, error: null, isSending: true } });
-    try {
-      showCopies(topic, [await ipc.editPost(topic, id, text)]);
-      if (get().edit?.id === id) set({ edit: null });
-      return true;
-    } catch (thrown) {
-      const now = get().edit;
-      if (now?.id === id) set({ edit: { ...now, error: ipc.errorOf(thrown), isSending: false } });
-      return false;
+    if (edit === null || edit.text.trim() === "") return;
+    set({ edit: null });
+    const unsent = await enqueue(() => save(edit, allowsSecret));
+    if (unsent === null) return;
+    const resume = () => {
+      set({ edit: unsent });
+    };
+    if (get().edit === null) resume();
+    else {
+      const action = { label: (t: Text) => t.open, run: resume };
+      const { error } = unsent;
+      useToasts.getState().show({ kind: "error", text: (t) => t.notEdited, error, action });
     }
   },
 }));
+
+/** Returns the edit with the reason if it was not stored. */
+async function save(edit: Edit, allowsSecret: boolean): Promise<Edit | null> {
+  const { topic, id, text } = edit;
+  try {
+    const secret = allowsSecret ? null : await ipc.findSecret(text);
+    if (secret !== null) return { ...edit, error: null, secret };
+    showCopies(topic, [await ipc.editPost(topic, id, text)]);
+    return null;
+  } catch (thrown) {
+    return { ...edit, error: ipc.errorOf(thrown), secret: null };
+  }
+}

@@ -1,17 +1,29 @@
 // What the window shares with the other devices of this person: entries of a private topic that only
 // these devices are in. Without a second device there is no such topic, and each call fails.
 import * as ipc from "../ipc";
+import type { EntryForm } from "../ipc/bindings";
 
-const DEVICES = "kukuri/devices";
+const { DEVICES } = ipc;
 /** Entries that are read at once. */
 const PAGE = 200;
+
+/** The prefix of drafts that are shared under their topic's name; see `drafts-elsewhere.ts`. */
+export const DRAFT_BY_NAME = "draft/";
+const DRAFT_BY_NAME_TTL_MS = 30 * 24 * 60 * 60 * 1000;
+
+function formOf(key: string, text: string): EntryForm {
+  if (key.startsWith(DRAFT_BY_NAME)) return { key, value: text, ttl_ms: DRAFT_BY_NAME_TTL_MS };
+  return text === "" ? { key } : { key, value: text };
+}
 
 /** Tells the other devices; an empty text ends an entry. */
 export async function tellElsewhere(
   entries: readonly [key: string, text: string][],
 ): Promise<void> {
-  const writes = entries.map(([key, text]) => ({ key, ...(text === "" ? {} : { value: text }) }));
-  await ipc.writeEntries(DEVICES, writes);
+  await ipc.writeEntries(
+    DEVICES,
+    entries.map(([key, text]) => formOf(key, text)),
+  );
 }
 
 /** What any device told last; null if none did. */

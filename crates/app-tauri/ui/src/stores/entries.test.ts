@@ -1,19 +1,20 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { connect } from "../ipc";
-import type { EntryView, NodeEvent } from "../ipc/bindings";
+import type { EntryView } from "../ipc/bindings";
 import type { Mock } from "../ipc/mock";
 import { arriveWrite, generatedKey, written } from "../ipc/mock/entries";
 import { AYA, JONAS, MINATO } from "../ipc/mock/people";
 import { HUGE } from "../ipc/mock/posts";
 import type { CommandName } from "../ipc/transport";
 import { rowIn } from "../domain/entries";
-import { freshMock } from "../testing/app";
+import type { WorldEvent } from "../ipc/mock/world";
+import { applyEvents, freshMock } from "../testing/app";
 import { useApp } from "./app";
 import { PAGE, useEntries } from "./entries";
 import { change, unchanged, useEntry, writeEntry } from "./entry";
-import { applyBatch } from "./news";
 import { useToasts } from "./toasts";
 import { useView } from "./view";
+import { topicId } from "../ipc/mock/ids";
 
 let mock: Mock;
 
@@ -21,8 +22,8 @@ const NOW = Date.parse("2026-05-14T09:42:09+09:00");
 const rows = () => useEntries.getState().list.rows;
 const row = (key: string) => rowIn(rows(), key);
 const called = (name: CommandName) => mock.calls.filter((call) => call.name === name);
-const told = (topic: string, entry: EntryView): NodeEvent => ({ topic, type: "entry", ...entry });
-const open = (topic = "mesh-lab") => useEntries.getState().open(topic);
+const told = (topic: string, entry: EntryView): WorldEvent => ({ topic, type: "entry", ...entry });
+const open = (topic = topicId("mesh-lab")) => useEntries.getState().open(topic);
 
 /** The next read waits until it is let go. */
 function held(name: "kv.list" | "kv.history"): { go: () => void } {
@@ -58,7 +59,7 @@ afterEach(() => {
 
 describe("the entries of a topic", () => {
   it("are read by the page, as far as is asked, each key once", async () => {
-    await open("global");
+    await open(topicId("global"));
     expect(rows()).toHaveLength(PAGE);
     for (let n = 0; n < 3; n += 1) await useEntries.getState().more();
     expect(rows().map(({ key }) => key)).toEqual(
@@ -69,7 +70,7 @@ describe("the entries of a topic", () => {
   });
 
   it("are read to the end, and then no more", async () => {
-    await open("global");
+    await open(topicId("global"));
     useEntries.getState().setFilter("window/12");
     await vi.advanceTimersByTimeAsync(200);
     expect(rows()[0]?.key).toBe("window/12000/value");
@@ -84,7 +85,7 @@ describe("the entries of a topic", () => {
   });
 
   it("are filtered once for several letters, and a late answer is dropped", async () => {
-    await open("global");
+    await open(topicId("global"));
     const gate = held("kv.list");
     useEntries.getState().setFilter("m");
     await vi.advanceTimersByTimeAsync(200);
@@ -115,12 +116,12 @@ describe("the entries of a topic", () => {
     await open();
     const newer = written("channel", MINATO, NOW, "48");
     const older = written("channel", JONAS, NOW - 10, "40");
-    applyBatch({ events: [told("mesh-lab", newer), told("mesh-lab", older)] });
-    applyBatch({ events: [told("mesh-lab", older)] });
+    applyEvents([told("mesh-lab", newer), told("mesh-lab", older)]);
+    applyEvents([told("mesh-lab", older)]);
     expect(row("channel")?.preview).toBe("48");
-    applyBatch({ events: [told("global", written("channel", JONAS, NOW + 5, "no"))] });
+    applyEvents([told("global", written("channel", JONAS, NOW + 5, "no"))]);
     expect(row("channel")?.preview).toBe("48");
-    applyBatch({ events: [told("mesh-lab", written("brand/new", JONAS, NOW, "1"))] });
+    applyEvents([told("mesh-lab", written("brand/new", JONAS, NOW, "1"))]);
     expect(row("brand/new")?.preview).toBe("1");
   });
 
@@ -128,8 +129,8 @@ describe("the entries of a topic", () => {
     const gate = held("kv.list");
     const reading = open();
     await vi.advanceTimersByTimeAsync(0);
-    applyBatch({ events: [told("mesh-lab", written("channel", MINATO, NOW, "48"))] });
-    applyBatch({ events: [told("mesh-lab", written("rooftop/ip", MINATO, NOW, null))] });
+    applyEvents([told("mesh-lab", written("channel", MINATO, NOW, "48"))]);
+    applyEvents([told("mesh-lab", written("rooftop/ip", MINATO, NOW, null))]);
     gate.go();
     await reading;
     expect(row("channel")?.preview).toBe("48");
@@ -140,22 +141,20 @@ describe("the entries of a topic", () => {
     await open();
     const own = row("parts/poe-injector");
     const state = { stored: true as const, sent_to: 9, held_by: 8 };
-    applyBatch({
-      events: [
-        { topic: "mesh-lab", type: "post_state", id: own?.revision ?? "", state },
-        { topic: "mesh-lab", type: "profile", author: { ...MINATO, name: "湊" } },
-      ],
-    });
+    applyEvents([
+      { topic: "mesh-lab", type: "post_state", id: own?.revision ?? "", state },
+      { topic: "mesh-lab", type: "profile", author: { ...MINATO, name: "湊" } },
+    ]);
     expect(row("parts/poe-injector")?.state.held_by).toBe(8);
     expect(row("wiki/start")?.author.name).toBe("湊");
   });
 
   it("are read again as far as they were, after something was left out", async () => {
-    await open("global");
+    await open(topicId("global"));
     for (let n = 0; n < 4; n += 1) await useEntries.getState().more();
     const missed = written(generatedKey(700), AYA, NOW, "missed");
     mock.world.writes.set("global", [missed]);
-    applyBatch({ events: [{ topic: null, type: "resync" }] });
+    applyEvents([{ topic: null, type: "resync" }]);
     await vi.advanceTimersByTimeAsync(50);
     expect(row(missed.key)?.preview).toBe("missed");
     expect(rows().length).toBeGreaterThanOrEqual(5 * PAGE);
@@ -169,7 +168,7 @@ describe("the entries of a topic", () => {
     await useEntries.getState().retry();
     expect(useEntries.getState().error).toBeNull();
     expect(rows().length).toBeGreaterThan(10);
-    await open("global");
+    await open(topicId("global"));
     mock.failNext("kv.list", "busy");
     await useEntries.getState().more();
     expect(useEntries.getState().error?.code).toBe("busy");
@@ -185,17 +184,17 @@ describe("a write", () => {
   it("is made only if the key still holds what was shown", async () => {
     await open();
     const shown = (await mock.transport.call("kv.get", {
-      topic: "mesh-lab",
+      topic: `id:${topicId("mesh-lab")}`,
       key: "channel",
     })) as EntryView;
     expect(unchanged(shown)).toEqual({ revision: shown.revision });
     arriveWrite(mock.world, "mesh-lab", written("channel", MINATO, NOW - 5, "40"));
     const write = { key: "channel", value: "44", only_if: unchanged(shown) };
-    const refused = await writeEntry("mesh-lab", write);
+    const refused = await writeEntry(topicId("mesh-lab"), write);
     expect(refused).toMatchObject({ kind: "changed", current: { value: "40" } });
     expect(row("channel")?.preview).toBe("40");
     const current = refused.kind === "changed" ? refused.current : null;
-    const done = await writeEntry("mesh-lab", { ...write, only_if: unchanged(current) });
+    const done = await writeEntry(topicId("mesh-lab"), { ...write, only_if: unchanged(current) });
     expect(done).toMatchObject({ kind: "done", write: { value: "44" } });
     expect(row("channel")?.preview).toBe("44");
   });
@@ -203,14 +202,16 @@ describe("a write", () => {
   it("of a new key is refused where one is, and of a deleted one where it was written", async () => {
     expect(unchanged(null)).toBe("absent");
     const add = { key: "channel", value: "1", only_if: unchanged(null) };
-    expect(await writeEntry("mesh-lab", add)).toMatchObject({
+    expect(await writeEntry(topicId("mesh-lab"), add)).toMatchObject({
       kind: "changed",
       current: { value: "36" },
     });
-    const gone = await writeEntry("mesh-lab", { key: "channel" });
+    const gone = await writeEntry(topicId("mesh-lab"), { key: "channel" });
     expect(gone).toMatchObject({ kind: "done", write: { outcome: "deleted" } });
     expect(unchanged(gone.kind === "done" ? gone.write : null)).toBe("absent");
-    expect(await writeEntry("mesh-lab", { key: "channel", only_if: "present" })).toMatchObject({
+    expect(
+      await writeEntry(topicId("mesh-lab"), { key: "channel", only_if: "present" }),
+    ).toMatchObject({
       kind: "changed",
       current: { outcome: "deleted" },
     });
@@ -218,7 +219,7 @@ describe("a write", () => {
 
   it("that fails says why", async () => {
     mock.failNext("kv.write", "disk_full");
-    const written = await writeEntry("mesh-lab", { key: "channel", value: "1" });
+    const written = await writeEntry(topicId("mesh-lab"), { key: "channel", value: "1" });
     expect(written).toMatchObject({ kind: "failed", error: { code: "disk_full" } });
   });
 });
@@ -228,7 +229,7 @@ describe("the key that is looked at", () => {
   const values = () => useEntry.getState().writes.map(({ value }) => value?.slice(9, 14));
 
   it("has all its writes, that which counts first, and follows new ones", async () => {
-    await useEntry.getState().open("mesh-lab", key);
+    await useEntry.getState().open(topicId("mesh-lab"), key);
     expect(values()).toEqual(["13:00", "12:30", "14:00"]);
     expect(useEntry.getState().writes.map(({ outcome }) => outcome)).toEqual([
       "won",
@@ -238,17 +239,15 @@ describe("the key that is looked at", () => {
     arriveWrite(mock.world, "mesh-lab", written(key, MINATO, NOW, '{"time":"15:00"}'));
     await vi.advanceTimersByTimeAsync(400);
     expect(values()[0]).toBe("15:00");
-    applyBatch({
-      events: [{ topic: "mesh-lab", type: "profile", author: { ...JONAS, name: "J" } }],
-    });
+    applyEvents([{ topic: "mesh-lab", type: "profile", author: { ...JONAS, name: "J" } }]);
     expect(useEntry.getState().writes[1]?.author.name).toBe("J");
   });
 
   it("is read at most a few times a second, however often it is written", async () => {
-    await useEntry.getState().open("mesh-lab", key);
+    await useEntry.getState().open(topicId("mesh-lab"), key);
     const before = called("kv.history").length;
     for (let n = 0; n < 20; n += 1) {
-      applyBatch({ events: [told("mesh-lab", written(key, MINATO, NOW + n, String(n)))] });
+      applyEvents([told("mesh-lab", written(key, MINATO, NOW + n, String(n)))]);
       await vi.advanceTimersByTimeAsync(50);
     }
     expect(called("kv.history").length - before).toBeLessThanOrEqual(5);
@@ -260,7 +259,7 @@ describe("the key that is looked at", () => {
       const write = written("long", JONAS, NOW - 1000 + n, String(n));
       mock.world.writes.get("mesh-lab")?.push(write);
     }
-    await useEntry.getState().open("mesh-lab", "long");
+    await useEntry.getState().open(topicId("mesh-lab"), "long");
     expect(useEntry.getState()).toMatchObject({ hasMore: true });
     expect(useEntry.getState().writes).toHaveLength(50);
     await useEntry.getState().more();
@@ -270,8 +269,8 @@ describe("the key that is looked at", () => {
 
   it("is not the one before, however late the answer comes", async () => {
     const gate = held("kv.history");
-    const slow = useEntry.getState().open("mesh-lab", "channel");
-    await useEntry.getState().open("mesh-lab", key);
+    const slow = useEntry.getState().open(topicId("mesh-lab"), "channel");
+    await useEntry.getState().open(topicId("mesh-lab"), key);
     gate.go();
     await slow;
     expect(useEntry.getState().key).toBe(key);
@@ -280,10 +279,12 @@ describe("the key that is looked at", () => {
 
   it("keeps the state that is told while it is read", async () => {
     const gate = held("kv.history");
-    const reading = useEntry.getState().open("mesh-lab", key);
-    const id = (await mock.transport.call("kv.get", { topic: "mesh-lab", key }))?.revision ?? "";
+    const reading = useEntry.getState().open(topicId("mesh-lab"), key);
+    const id =
+      (await mock.transport.call("kv.get", { topic: `id:${topicId("mesh-lab")}`, key }))
+        ?.revision ?? "";
     const state = { stored: true, sent_to: 1, held_by: 1 };
-    applyBatch({ events: [{ topic: "mesh-lab", type: "post_state", id, state }] });
+    applyEvents([{ topic: "mesh-lab", type: "post_state", id, state }]);
     gate.go();
     await reading;
     expect(useEntry.getState().writes[0]).toMatchObject({ revision: id, state });
@@ -291,8 +292,8 @@ describe("the key that is looked at", () => {
 
   it("gives the panel back as it was", async () => {
     useView.getState().setPanel(false);
-    await useEntry.getState().open("mesh-lab", key);
-    await useEntry.getState().open("mesh-lab", "channel");
+    await useEntry.getState().open(topicId("mesh-lab"), key);
+    await useEntry.getState().open(topicId("mesh-lab"), "channel");
     expect(useView.getState().isPanelOpen).toBe(true);
     useEntry.getState().close();
     expect(useView.getState().isPanelOpen).toBe(false);
@@ -300,7 +301,7 @@ describe("the key that is looked at", () => {
 
   it("is not changed when it cannot be read", async () => {
     mock.failNext("kv.get", "busy");
-    await change("entry", "mesh-lab", key);
+    await change("entry", topicId("mesh-lab"), key);
     expect(useView.getState().overlay).toBeNull();
     expect(useToasts.getState().toasts.map((toast) => toast.error?.code)).toEqual(["busy"]);
   });

@@ -46,8 +46,8 @@ type HomeStore = {
 const isTime = (value: unknown): value is number => typeof value === "number";
 
 /** Whether a topic stands in Home, as posts or as one line. */
-export const isInHome = ({ name }: TopicView, muted: readonly string[]): boolean =>
-  !muted.includes(name);
+export const isInHome = ({ id }: TopicView, muted: readonly string[]): boolean =>
+  !muted.includes(id);
 
 const newestFirst = (a: PostView, b: PostView) => compared(b, a);
 
@@ -134,7 +134,7 @@ export const useHome = create<HomeStore>((set, get) => {
         const { muted } = useShelf.getState();
         const topics = useTopics.getState().topics.filter((topic) => isInHome(topic, muted));
         const read = await Promise.all(
-          topics.filter((topic) => topic.unread <= MANY).map((topic) => first(topic.name)),
+          topics.filter((topic) => topic.unread <= MANY).map((topic) => first(topic.id)),
         );
         set({ byTopic: Object.fromEntries(read) });
         await fill();

@@ -25,7 +25,7 @@ const writes = () => mock.calls.filter((call) => call.name === "kv.write").lengt
 /** The window of another device, which has the same posts, and marks of its own. */
 const beElsewhere = async () => {
   useInbox.setState({ marks: { until: 0, read: [] } });
-  applyBatch({ events: [{ topic: null, type: "read" }] });
+  applyBatch({ events: [{ topic: null, topic_id: null, type: "read" }] });
   await vi.advanceTimersByTimeAsync(2000);
 };
 

@@ -50,12 +50,12 @@ const isMarks = (value: unknown): value is InboxMarks =>
   value.read.every((key) => typeof key === "string");
 
 /** The same item for ever; another reaction to a post makes it a new one. */
-const keyOf = ({ topic, reason, at, post }: InboxItemView): string =>
-  [topic, post.event.id, ...(reason === "reaction" ? [at] : [])].join(" ");
+const keyOf = ({ topic_id, reason, at, post }: InboxItemView): string =>
+  [topic_id, post.event.id, ...(reason === "reaction" ? [at] : [])].join(" ");
 
 /** Its place in the list: all reactions to one post have one. */
-export const placeOf = ({ topic, reason, post }: InboxItemView): string =>
-  [topic, post.event.id, reason === "reaction" ? "reactions" : "post"].join(" ");
+export const placeOf = ({ topic_id, reason, post }: InboxItemView): string =>
+  [topic_id, post.event.id, reason === "reaction" ? "reactions" : "post"].join(" ");
 
 /** What came late counts as new, however long ago it was written. */
 const cameAt = ({ reason, at, post }: InboxItemView): number =>
@@ -155,7 +155,7 @@ export function readInTopic(topic: string): void {
   const { items, read } = useInbox.getState();
   read(
     items.filter(
-      (item) => item.topic === topic && item.reason === "mention" && item.post.reply === null,
+      (item) => item.topic_id === topic && item.reason === "mention" && item.post.reply === null,
     ),
   );
 }
@@ -168,7 +168,8 @@ function readInThread(): void {
   const { items, read } = useInbox.getState();
   read(
     items.filter(
-      (item) => item.topic === topic && item.reason !== "reaction" && shown.has(item.post.event.id),
+      (item) =>
+        item.topic_id === topic && item.reason !== "reaction" && shown.has(item.post.event.id),
     ),
   );
 }

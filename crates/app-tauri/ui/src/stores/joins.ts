@@ -35,7 +35,7 @@ export const useJoins = create<{ joins: readonly Join[]; refresh: Paced }>((set)
       .topics.filter((topic) => isMember(topic) && topic.talk === undefined);
     // A topic that was left meanwhile has no log.
     const read = await Promise.allSettled(
-      topics.map(async ({ name }) => joinsIn(name, (await ipc.topicLog(name)).log)),
+      topics.map(async ({ id }) => joinsIn(id, (await ipc.topicLog(id)).log)),
     );
     set({ joins: read.flatMap((one) => (one.status === "fulfilled" ? one.value : [])) });
   };

@@ -49,7 +49,7 @@ export async function forgetReadMentions(topic: string): Promise<void> {
   try {
     // In this order a post that comes in between keeps a mark too many, and never loses one.
     const posts = await newest(topic, LOOK_MAX);
-    const unread = (await ipc.topics()).find(({ name }) => name === topic)?.unread ?? 0;
+    const unread = (await ipc.topics()).find(({ id }) => id === topic)?.unread ?? 0;
     if (unread > posts.length) return;
     const stay = new Set(posts.slice(0, unread).map((post) => post.event.id));
     useMentions.getState().forget(
@@ -66,10 +66,10 @@ export async function lookForMentions(
   topics: readonly TopicView[],
   isForMe: (post: PostView) => boolean,
 ): Promise<void> {
-  for (const { name, unread } of topics) {
+  for (const { id, unread } of topics) {
     if (unread === 0) continue;
     // After an error only the mark is missing; the timeline says what is wrong.
-    const posts = await newest(name, Math.min(unread, LOOK_MAX)).catch(() => []);
-    useMentions.getState().note(name, posts.filter(isForMe));
+    const posts = await newest(id, Math.min(unread, LOOK_MAX)).catch(() => []);
+    useMentions.getState().note(id, posts.filter(isForMe));
   }
 }

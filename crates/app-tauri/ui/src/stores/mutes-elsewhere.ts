@@ -10,8 +10,8 @@ import { isUntold, setUntold, tellUntold } from "./untold";
 const PREFIX = "muted-topic/";
 
 /** Mutes a topic on all devices, or ends that. */
-export function muteTopic({ id, name }: TopicView, isMuted: boolean): void {
-  useShelf.getState().mute(name, isMuted);
+export function muteTopic({ id }: TopicView, isMuted: boolean): void {
+  useShelf.getState().mute(id, isMuted);
   setUntold(PREFIX + id, String(isMuted));
   void tellUntold();
 }
@@ -25,14 +25,14 @@ export async function agreeWithDevices(): Promise<void> {
     // There is no other device, or it is asked the next time.
     return;
   }
-  for (const { id, name } of useTopics.getState().topics) {
+  for (const { id } of useTopics.getState().topics) {
     const key = PREFIX + id;
     if (isUntold(key)) continue;
     const { muted, mute } = useShelf.getState();
-    const isMuted = muted.includes(name);
+    const isMuted = muted.includes(id);
     if (!told.has(key)) {
       if (isMuted) setUntold(key, "true");
-    } else if ((told.get(key) === "true") !== isMuted) mute(name, !isMuted);
+    } else if ((told.get(key) === "true") !== isMuted) mute(id, !isMuted);
   }
   await tellUntold();
 }

@@ -57,39 +57,39 @@ export function partsOf(batch: NewsBatch): NewsParts {
     return news;
   };
   for (const event of batch.events) {
-    if (event.topic === null) {
+    if (event.topic_id === null) {
       if (event.type === "resync") parts.resync.add(null);
       if (event.type === "read") parts.touchesInbox = true;
       continue;
     }
     switch (event.type) {
       case "post": {
-        const { type: _type, arrival, topic, ...post } = event;
+        const { type: _type, arrival, topic: _name, topic_id: topic, ...post } = event;
         of(topic).posts.push(post);
         if (arrival === "live") parts.live.push({ topic, post });
         parts.touchesTopics = true;
         break;
       }
       case "entry": {
-        const { type: _type, topic, ...entry } = event;
+        const { type: _type, topic: _name, topic_id: topic, ...entry } = event;
         of(topic).entries.push(entry);
         break;
       }
       case "post_state":
-        of(event.topic).states.set(event.id, event.state);
+        of(event.topic_id).states.set(event.id, event.state);
         break;
       case "post_changed":
-        of(event.topic).changed.add(event.id);
+        of(event.topic_id).changed.add(event.id);
         break;
       case "profile":
-        of(event.topic).authors.set(event.author.pubkey, event.author);
+        of(event.topic_id).authors.set(event.author.pubkey, event.author);
         parts.touchesPeers = true;
         break;
       case "resync":
-        parts.resync.add(event.topic);
+        parts.resync.add(event.topic_id);
         break;
       case "peer_joined":
-        parts.arrivals.push({ topic: event.topic, peer: event.peer, after_ms: event.after_ms });
+        parts.arrivals.push({ topic: event.topic_id, peer: event.peer, after_ms: event.after_ms });
         parts.touchesPeers = true;
         parts.touchesTopics = true;
         parts.touchesRosters = true;

@@ -3,21 +3,23 @@
 import { groupOf } from "../domain/groups";
 import { paced } from "../domain/pace";
 import * as ipc from "../ipc";
-import type { AuthorView, NewsBatch, PostView, TopicView } from "../ipc/bindings";
+import type { AuthorView, NewsBatch, NodeEvent, PostView, TopicView } from "../ipc/bindings";
 import { useBookmarks } from "./bookmarks";
 import { showCopies } from "./copies";
 import { useEntries } from "./entries";
 import { useEntry } from "./entry";
 import { useHome } from "./home";
 import { useInbox } from "./inbox";
+import { openByName } from "./joining";
 import { useJoins } from "./joins";
-import { showLink } from "./link";
 import { useMembers } from "./members";
 import { lookForMentions, useMentions } from "./mentions";
+import { migrateNamesToIds } from "./migration";
 import { agreeWithDevices } from "./mutes-elsewhere";
 import { partsOf, type NewsParts, type TopicNews } from "./news-parts";
 import { useRequests } from "./requests";
 import { useRoster } from "./roster";
+import { showWaitingInvite } from "./secrets";
 import { noticesOf, useShelf } from "./shelf";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
@@ -54,24 +56,25 @@ export async function begin(
   ownKey = own;
   onAuthor = tell;
   isForMe = isMeant;
+  migrateNamesToIds(topics);
   useTopics.getState().set(topics);
   const { topic, openTopic } = useView.getState();
   const last = lastTopic();
   const first =
-    topics.find((known) => known.name === last) ??
+    topics.find((known) => known.id === last) ??
     topics.find((known) => known.unread > 0) ??
     topics[0];
   const opens = topic === null ? first : undefined;
-  if (opens !== undefined) openTopic(opens.name);
+  if (opens !== undefined) openTopic(opens.id);
   stop ??= await ipc.subscribe(applyBatch);
   if (opens !== undefined && groupOf(opens) !== "invites") {
-    useTimeline.getState().openAhead(opens.name, opens.unread, own);
+    useTimeline.getState().openAhead(opens.id, opens.unread, own);
   }
   // The timeline comes first.
   useMembers.getState().refresh();
   const firstPosts = useTimeline.getState().readAhead();
   setTimeout(() => {
-    if (opens !== undefined) void firstPosts.then(() => useTimeline.getState().fill(opens.name));
+    if (opens !== undefined) void firstPosts.then(() => useTimeline.getState().fill(opens.id));
     void lookForMentions(useTopics.getState().topics, isForMe);
     useInbox.getState().refresh();
     useRequests.getState().refresh();
@@ -86,15 +89,22 @@ export function listenAnew(): void {
   lookAgain.cancel();
 }
 
+/** The node of an earlier release, to which the window may be attached, sends only the name. */
+function withTopicId(event: NodeEvent): NodeEvent {
+  if (event.topic === null || event.topic_id !== null) return event;
+  const topic = useTopics.getState().topics.find(({ name }) => name === event.topic);
+  return { ...event, topic_id: topic?.id ?? event.topic };
+}
+
 export function applyBatch(batch: NewsBatch): void {
   if (batch.is_over === true) {
     ended();
     return;
   }
-  if (batch.named !== undefined) useView.getState().openTopic(batch.named);
-  if (batch.has_link === true) void showLink();
+  if (batch.named !== undefined) void openByName(batch.named);
+  if (batch.has_link === true) void showWaitingInvite();
   if (batch.opens_inbox === true) useView.getState().setInbox(true);
-  const parts = partsOf(batch);
+  const parts = partsOf({ ...batch, events: batch.events.map(withTopicId) });
   useTimeline.getState().apply(parts.byTopic);
   useThread.getState().apply(parts.byTopic);
   useHome.getState().apply(parts.byTopic);
@@ -248,7 +258,7 @@ function greet(parts: NewsParts): void {
   const shown = useView.getState().topic;
   const arrival = parts.arrivals.find((one) => one.topic === shown);
   if (arrival === undefined) return;
-  const topic = useTopics.getState().topics.find((one) => one.name === shown);
+  const topic = useTopics.getState().topics.find((one) => one.id === shown);
   if (topic === undefined || topic.neighbours > 0) return;
   useMembers.getState().announce(arrival, ownKey);
 }

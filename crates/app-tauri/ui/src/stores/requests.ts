@@ -5,9 +5,9 @@ import { isolated, nameOf } from "../domain/names";
 import { paced, type Paced } from "../domain/pace";
 import * as ipc from "../ipc";
 import type { AuthorView, RequestView, TopicView } from "../ipc/bindings";
+import { openAdded } from "./joining";
 import { useToasts } from "./toasts";
 import { useTopics } from "./topics";
-import { useView } from "./view";
 
 const REFRESH_MS = 1000;
 
@@ -32,16 +32,16 @@ const forget = (id: string) => {
   useRequests.setState(({ requests }) => ({ requests: requests.filter((one) => one.id !== id) }));
 };
 
-function opened(topic: TopicView): void {
+function opened(topic: TopicView, wanted: string | null = null): void {
   useTopics.getState().refresh();
-  useView.getState().openTopic(topic.name);
+  openAdded(topic, wanted ?? topic.name);
 }
 
-export async function acceptRequest({ id }: RequestView): Promise<void> {
+export async function acceptRequest({ id, invited_to }: RequestView): Promise<void> {
   try {
     const topic = await ipc.acceptRequest(id);
     forget(id);
-    opened(topic);
+    opened(topic, invited_to);
   } catch (thrown) {
     useToasts.getState().show({
       kind: "error",

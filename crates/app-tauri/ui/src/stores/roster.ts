@@ -24,7 +24,7 @@ export type Roster = {
 };
 
 type RosterStore = {
-  /** By the names of topics. */
+  /** By topic id. */
   rosters: Readonly<Record<string, Roster>>;
   /** Asks about the topic on screen, if it is private. */
   refresh: Paced;
@@ -65,9 +65,9 @@ export const useRoster = create<RosterStore>((set, get) => {
   return {
     rosters: {},
     refresh: paced(REFRESH_MS, () => {
-      const { topic: name } = useView.getState();
-      const topic = useTopics.getState().topics.find((one) => one.name === name);
-      if (topic?.visibility === "private") void load(topic.name);
+      const { topic: id } = useView.getState();
+      const topic = useTopics.getState().topics.find((one) => one.id === id);
+      if (topic?.visibility === "private") void load(topic.id);
     }),
     load,
     change: async (topic, act) => {

@@ -24,12 +24,12 @@ type ShelfStore = Shelf & {
   setNotices: (topic: string, notices: Notices) => void;
 };
 
-const isNames = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.every((name) => typeof name === "string");
+const isIds = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every((id) => typeof id === "string");
 const isShelf = (value: unknown): value is Shelf =>
   typeof value === "object" &&
   value !== null &&
-  ["pinned", "muted", "order"].every((part) => isNames((value as Record<string, unknown>)[part]));
+  ["pinned", "muted", "order"].every((part) => isIds((value as Record<string, unknown>)[part]));
 
 /** Of a muted topic the desktop is never told. */
 export function noticesOf({ muted, notices }: Shelf, topic: string): Notices {
@@ -38,9 +38,9 @@ export function noticesOf({ muted, notices }: Shelf, topic: string): Notices {
   return chosen === "all" || chosen === "none" ? chosen : "mine";
 }
 
-const changed = (names: readonly string[], name: string, isIn: boolean) => {
-  const others = names.filter((one) => one !== name);
-  return isIn ? [...others, name] : others;
+const changed = (ids: readonly string[], id: string, isIn: boolean) => {
+  const others = ids.filter((one) => one !== id);
+  return isIn ? [...others, id] : others;
 };
 
 export const useShelf = create<ShelfStore>((set, get) => ({
@@ -65,38 +65,38 @@ useShelf.subscribe(({ pinned, muted, order, notices = {} }) => {
 
 const byName = new Intl.Collator("ja", { numeric: true });
 
-type Arranged = { name: string; visibility?: Visibility; standing?: Standing };
+type Arranged = { id: string; name: string; visibility?: Visibility; standing?: Standing };
 
 /**
  * By groups. In each pinned topics come first; in each part those that were moved as they stand, then
  * the others by name.
  */
 export function arranged<T extends Arranged>(topics: readonly T[], shelf: Shelf): T[] {
-  const rank = ({ name }: T) => {
-    const at = shelf.order.indexOf(name);
+  const rank = ({ id }: T) => {
+    const at = shelf.order.indexOf(id);
     return at === -1 ? shelf.order.length : at;
   };
   const part = (topic: T) =>
-    GROUPS.indexOf(groupOf(topic)) * 2 + (shelf.pinned.includes(topic.name) ? 0 : 1);
+    GROUPS.indexOf(groupOf(topic)) * 2 + (shelf.pinned.includes(topic.id) ? 0 : 1);
   return [...topics].sort(
     (a, b) => part(a) - part(b) || rank(a) - rank(b) || byName.compare(a.name, b.name),
   );
 }
 
-/** The names after one was moved up (-1) or down (1), but never out of its part. */
+/** The ids after one was moved up (-1) or down (1), but never out of its part. */
 export function moved(
-  names: readonly string[],
-  name: string,
+  ids: readonly string[],
+  id: string,
   by: number,
   pinned: readonly string[],
 ): readonly string[] {
-  const at = names.indexOf(name);
-  const other = names[at + by];
-  if (at < 0 || other === undefined || pinned.includes(other) !== pinned.includes(name)) {
-    return names;
+  const at = ids.indexOf(id);
+  const other = ids[at + by];
+  if (at < 0 || other === undefined || pinned.includes(other) !== pinned.includes(id)) {
+    return ids;
   }
-  const next = [...names];
+  const next = [...ids];
   next[at] = other;
-  next[at + by] = name;
+  next[at + by] = id;
   return next;
 }

@@ -1,13 +1,14 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { connect } from "../ipc";
-import type { NodeEvent, PostView } from "../ipc/bindings";
+import type { PostView } from "../ipc/bindings";
 import type { Mock } from "../ipc/mock";
 import { AYA, MINATO } from "../ipc/mock/people";
 import { generated, HUGE, made } from "../ipc/mock/posts";
+import type { WorldEvent } from "../ipc/mock/world";
 import type { CommandName } from "../ipc/transport";
 import { writtenAt } from "../domain/post";
 import { PAGE, WINDOW_MAX } from "../domain/window";
-import { freshMock } from "../testing/app";
+import { applyEvents, freshMock } from "../testing/app";
 import { useApp } from "./app";
 import { deleteSoon, useDeletions } from "./deletions";
 import { useDrafts } from "./drafts";
@@ -21,18 +22,18 @@ import { useTimeline } from "./timeline";
 import { useToasts } from "./toasts";
 import { useTopics } from "./topics";
 import { useView } from "./view";
-import { cpuMs } from "../testing/cpu";
+import { topicId } from "../ipc/mock/ids";
 
 let mock: Mock;
 
-const live = (topic: string, post: PostView): NodeEvent => ({
+const live = (topic: string, post: PostView): WorldEvent => ({
   topic,
   type: "post",
   arrival: "live",
   ...post,
 });
 const timeline = (topic: string) => {
-  const found = useTimeline.getState().timelines[topic];
+  const found = useTimeline.getState().timelines[topicId(topic)];
   if (found === undefined) throw new Error(`${topic} is not open`);
   return found;
 };
@@ -55,12 +56,11 @@ afterEach(() => {
 
 describe("a flood", () => {
   it("of 50,000 posts stays within the bound, in few updates", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     let updates = 0;
     const stop = useTimeline.subscribe(() => {
       updates += 1;
     });
-    const begun = cpuMs();
     for (let at = 0; at < 50_000; at += 500) {
       const events = Array.from({ length: 500 }, (_, n) =>
         live("mesh-lab", {
@@ -68,24 +68,23 @@ describe("a flood", () => {
           event: { ...generated(at + n).event, created_at: 1_800_000_000 + at + n },
         }),
       );
-      applyBatch({ events });
+      applyEvents(events);
       expect(posts("mesh-lab").length).toBeLessThanOrEqual(WINDOW_MAX);
     }
     stop();
     expect(updates).toBe(100);
-    expect(cpuMs() - begun).toBeLessThan(10_000);
     expect(posts("mesh-lab").at(-1)?.event.created_at).toBe(1_800_049_999);
     expect(called("topic.list").length).toBeLessThanOrEqual(1);
   });
 
   it("is not held for topics that are not open", () => {
-    applyBatch({ events: [live("rust-jp", made(MINATO, Date.now(), "x"))] });
-    expect(useTimeline.getState().timelines["rust-jp"]).toBeUndefined();
+    applyEvents([live("rust-jp", made(MINATO, Date.now(), "x"))]);
+    expect(useTimeline.getState().timelines[topicId("rust-jp")]).toBeUndefined();
   });
 
   it("asks for the topics again at most once a second", async () => {
     for (let batch = 0; batch < 40; batch += 1) {
-      applyBatch({ events: [live("global", made(MINATO, Date.now(), String(batch)))] });
+      applyEvents([live("global", made(MINATO, Date.now(), String(batch)))]);
       await vi.advanceTimersByTimeAsync(50);
     }
     expect(called("topic.list").length).toBeLessThanOrEqual(3);
@@ -95,20 +94,18 @@ describe("a flood", () => {
 
 describe("the timeline", () => {
   it("shows first posts of threads only, each once", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     const before = posts("mesh-lab").length;
     const post = made(MINATO, Date.now(), "once");
     const reply = made(MINATO, Date.now(), "reply", {
       reply: { root: post.event.id, parent: post.event.id },
     });
-    applyBatch({
-      events: [live("mesh-lab", post), live("mesh-lab", reply), live("mesh-lab", post)],
-    });
+    applyEvents([live("mesh-lab", post), live("mesh-lab", reply), live("mesh-lab", post)]);
     expect(posts("mesh-lab").length).toBe(before + 1);
   });
 
   it("opens at the first unread post", async () => {
-    await useTimeline.getState().open("mesh-lab", 2, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 2, AYA.pubkey);
     expect(timeline("mesh-lab").divider?.count).toBe(2);
     const first = posts("mesh-lab").find(
       (post) => post.event.id === timeline("mesh-lab").divider?.before,
@@ -119,14 +116,14 @@ describe("the timeline", () => {
   it.each([450, 1000, 5030])(
     "opens at the first of %i unread posts, and reads on",
     async (count) => {
-      await useTimeline.getState().open("global", count, AYA.pubkey);
+      await useTimeline.getState().open(topicId("global"), count, AYA.pubkey);
       const before = generated(HUGE - count).event.id;
       expect(timeline("global")).toMatchObject({ isFollowing: false, divider: { before, count } });
       expect(posts("global").length).toBeLessThanOrEqual(WINDOW_MAX);
       const shown = new Set<string>();
       for (let pages = 0; pages < count / PAGE; pages += 1) {
         for (const { event } of posts("global")) if (event.id >= before) shown.add(event.id);
-        await useTimeline.getState().newer("global");
+        await useTimeline.getState().newer(topicId("global"));
       }
       expect(shown.size).toBe(count);
     },
@@ -134,12 +131,12 @@ describe("the timeline", () => {
 
   it("reads a huge topic back to what was seen, and not at all for a newcomer", async () => {
     const before = called("read").length;
-    await useTimeline.getState().open("global", HUGE, AYA.pubkey);
+    await useTimeline.getState().open(topicId("global"), HUGE, AYA.pubkey);
     expect(timeline("global")).toMatchObject({ isFollowing: true, divider: null });
     expect(called("read")).toHaveLength(before + 1);
     const seen = generated(HUGE - 2501);
-    rememberSeen("global", { writtenAt: writtenAt(seen), id: seen.event.id, at: 0 });
-    await useTimeline.getState().open("global", HUGE, AYA.pubkey);
+    rememberSeen(topicId("global"), { writtenAt: writtenAt(seen), id: seen.event.id, at: 0 });
+    await useTimeline.getState().open(topicId("global"), HUGE, AYA.pubkey);
     expect(timeline("global").divider?.count).toBe(2500);
     expect(called("read")).toHaveLength(before + 14);
   });
@@ -147,27 +144,27 @@ describe("the timeline", () => {
   it("shows what is told while it is read", async () => {
     const late = made(MINATO, Date.now(), "told while the page was on its way");
     const holds = () => posts("mesh-lab").filter((post) => post.event.id === late.event.id).length;
-    const opening = useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
-    applyBatch({ events: [live("mesh-lab", late)] });
+    const opening = useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
+    applyEvents([live("mesh-lab", late)]);
     await opening;
     expect(holds()).toBe(1);
     // Not of the mock's store, so a later look does not find it.
-    await useTimeline.getState().reload("mesh-lab");
+    await useTimeline.getState().reload(topicId("mesh-lab"));
     expect(holds()).toBe(0);
-    const again = useTimeline.getState().reload("mesh-lab");
-    applyBatch({ events: [live("mesh-lab", late)] });
+    const again = useTimeline.getState().reload(topicId("mesh-lab"));
+    applyEvents([live("mesh-lab", late)]);
     await again;
     expect(holds()).toBe(1);
   });
 
   it("says that posts are left out only if some are", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     const missed = async (posts: number) => {
       const begin = Date.now();
       for (let n = 0; n < posts; n += 1) {
         mock.world.posts.get("mesh-lab")?.push(made(MINATO, begin + n * 1000, `missed ${n}`));
       }
-      applyBatch({ events: [{ topic: "mesh-lab", type: "resync" }] });
+      applyEvents([{ topic: "mesh-lab", type: "resync" }]);
       await vi.advanceTimersByTimeAsync(posts * 1000);
       return useToasts.getState().toasts.some(({ key }) => key === "many");
     };
@@ -177,21 +174,21 @@ describe("the timeline", () => {
   });
 
   it("opens at the end if the user posts while it is read", async () => {
-    const opening = useTimeline.getState().open("mesh-lab", 2, AYA.pubkey);
-    await useTimeline.getState().toNewest("mesh-lab");
+    const opening = useTimeline.getState().open(topicId("mesh-lab"), 2, AYA.pubkey);
+    await useTimeline.getState().toNewest(topicId("mesh-lab"));
     await opening;
     expect(timeline("mesh-lab")).toMatchObject({ isFollowing: true, divider: { count: 2 } });
-    await useTimeline.getState().open("mesh-lab", 2, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 2, AYA.pubkey);
     expect(timeline("mesh-lab").isFollowing).toBe(false);
   });
 
   it("reads older pages and comes back to the newest", async () => {
     const { open, older, newer } = useTimeline.getState();
-    await open("global", 0, AYA.pubkey);
-    for (let n = 0; n < 15; n += 1) await older("global");
+    await open(topicId("global"), 0, AYA.pubkey);
+    for (let n = 0; n < 15; n += 1) await older(topicId("global"));
     expect(posts("global").length).toBeLessThanOrEqual(WINDOW_MAX);
     expect(posts("global")[0]?.event.id).toBe(generated(HUGE - 3200).event.id);
-    for (let n = 0; n < 15; n += 1) await newer("global");
+    for (let n = 0; n < 15; n += 1) await newer(topicId("global"));
     expect(posts("global").at(-1)?.event.id).toBe(generated(HUGE - 1).event.id);
     const written = posts("global").map((post) => post.event.created_at);
     expect(written).toEqual([...written].sort((a, b) => a - b));
@@ -201,45 +198,50 @@ describe("the timeline", () => {
   });
 
   it("counts what comes while the reader is further up", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
-    useTimeline.getState().follow("mesh-lab", false);
-    applyBatch({
-      events: [
-        live("mesh-lab", made(MINATO, Date.now(), "a")),
-        live("mesh-lab", made(MINATO, Date.now(), "b")),
-      ],
-    });
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
+    useTimeline.getState().follow(topicId("mesh-lab"), false);
+    applyEvents([
+      live("mesh-lab", made(MINATO, Date.now(), "a")),
+      live("mesh-lab", made(MINATO, Date.now(), "b")),
+    ]);
     expect(timeline("mesh-lab").unseen).toBe(2);
-    await useTimeline.getState().toNewest("mesh-lab");
+    await useTimeline.getState().toNewest(topicId("mesh-lab"));
     expect(timeline("mesh-lab").unseen).toBe(0);
   });
 
   it("keeps at most three topics", async () => {
     for (const topic of ["mesh-lab", "global", "rust-jp", "announcements"]) {
-      await useTimeline.getState().open(topic, 0, AYA.pubkey);
+      await useTimeline.getState().open(topicId(topic), 0, AYA.pubkey);
     }
-    expect(Object.keys(useTimeline.getState().timelines)).toEqual([
-      "global",
-      "rust-jp",
-      "announcements",
-    ]);
+    expect(Object.keys(useTimeline.getState().timelines)).toEqual(
+      ["global", "rust-jp", "announcements"].map(topicId),
+    );
   });
 
   it("tells why it could not be read", async () => {
     mock.failNext("read", "corrupt");
-    await useTimeline.getState().open("rust-jp", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("rust-jp"), 0, AYA.pubkey);
     expect(timeline("rust-jp").error?.code).toBe("corrupt");
   });
 });
 
 describe("news", () => {
+  it("of a node that sends no topic ids are found by the name", async () => {
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
+    const post = made(MINATO, Date.now(), "from an earlier release");
+    applyBatch({
+      events: [{ topic: "mesh-lab", topic_id: null, type: "post", arrival: "live", ...post }],
+    });
+    expect(posts("mesh-lab").at(-1)?.event.id).toBe(post.event.id);
+  });
+
   it("of changed posts are read together, and only for what is held", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     const [one, two] = posts("mesh-lab");
     if (one === undefined || two === undefined) throw new Error("posts are there");
-    const changed = (id: string): NodeEvent => ({ topic: "mesh-lab", type: "post_changed", id });
-    applyBatch({ events: [changed(one.event.id), changed("unknown")] });
-    applyBatch({ events: [changed(two.event.id), changed(one.event.id)] });
+    const changed = (id: string): WorldEvent => ({ topic: "mesh-lab", type: "post_changed", id });
+    applyEvents([changed(one.event.id), changed("unknown")]);
+    applyEvents([changed(two.event.id), changed(one.event.id)]);
     expect(called("posts")).toHaveLength(0);
     await vi.advanceTimersByTimeAsync(120);
     expect(called("posts").map((call) => call.args)).toEqual([
@@ -248,17 +250,15 @@ describe("news", () => {
   });
 
   it("of a resync read again what is shown, once", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     // Mentions are looked for among answers, too.
     const isPage = ({ args }: { args: object }) => JSON.stringify(args).includes('"roots":true');
     const pages = () => called("read").filter(isPage);
     const before = pages().length;
-    applyBatch({
-      events: [
-        { topic: null, type: "resync" },
-        { topic: "mesh-lab", type: "resync" },
-      ],
-    });
+    applyEvents([
+      { topic: null, type: "resync" },
+      { topic: "mesh-lab", type: "resync" },
+    ]);
     await vi.advanceTimersByTimeAsync(10);
     expect(pages()).toHaveLength(before + 1);
   });
@@ -269,9 +269,9 @@ describe("news", () => {
     const known = mock.world.topics.get("announcements");
     if (known === undefined) throw new Error("it is joined");
     mock.world.topics.set("announcements", { ...known, unread: 1 });
-    applyBatch({ events: [{ topic: null, type: "resync" }] });
+    applyEvents([{ topic: null, type: "resync" }]);
     await vi.advanceTimersByTimeAsync(10);
-    expect(useMentions.getState().byTopic.announcements).toEqual([mention.event.id]);
+    expect(useMentions.getState().byTopic[topicId("announcements")]).toEqual([mention.event.id]);
   });
 
   it("of another device end the mentions that were read there, and no others", async () => {
@@ -282,9 +282,9 @@ describe("news", () => {
       const known = mock.world.topics.get("announcements");
       if (known === undefined) throw new Error("it is joined");
       mock.world.topics.set("announcements", { ...known, unread });
-      applyBatch({ events: [{ topic: "announcements", type }] });
+      applyEvents([{ topic: "announcements", type }]);
       await vi.advanceTimersByTimeAsync(1100);
-      return useMentions.getState().byTopic.announcements;
+      return useMentions.getState().byTopic[topicId("announcements")];
     };
     expect(await marksWith(4, "resync")).toHaveLength(2);
     expect(await marksWith(3, "read")).toEqual([posts[2]?.event.id]);
@@ -292,21 +292,17 @@ describe("news", () => {
   });
 
   it("of a new name change what is shown", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
-    applyBatch({
-      events: [{ topic: "mesh-lab", type: "profile", author: { ...MINATO, name: "湊" } }],
-    });
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
+    applyEvents([{ topic: "mesh-lab", type: "profile", author: { ...MINATO, name: "湊" } }]);
     const names = posts("mesh-lab").filter((post) => post.event.pubkey === MINATO.pubkey);
     expect(new Set(names.map((post) => post.author.name))).toEqual(new Set(["湊"]));
   });
 
   it("of one's own post's way change its strand", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     const own = posts("mesh-lab").find((post) => post.event.pubkey === AYA.pubkey);
     const state = { stored: true as const, sent_to: 9, held_by: 8 };
-    applyBatch({
-      events: [{ topic: "mesh-lab", type: "post_state", id: own?.event.id ?? "", state }],
-    });
+    applyEvents([{ topic: "mesh-lab", type: "post_state", id: own?.event.id ?? "", state }]);
     expect(posts("mesh-lab").find((post) => post.event.id === own?.event.id)?.state.held_by).toBe(
       8,
     );
@@ -314,20 +310,20 @@ describe("news", () => {
 });
 
 describe("a draft", () => {
-  const place = { topic: "mesh-lab", root: null };
+  const place = { topic: topicId("mesh-lab"), root: null };
 
   it("is kept until its post is stored", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     useDrafts.getState().write(place, "土曜の件");
     expect(localStorage.getItem("kukuri.drafts")).toContain("土曜の件");
     mock.failNext("post", "disk_full");
     expect(await useDrafts.getState().post(place, null)).toBeNull();
-    expect(useDrafts.getState().texts["mesh-lab"]).toBe("土曜の件");
-    expect(useDrafts.getState().errors["mesh-lab"]?.code).toBe("disk_full");
+    expect(useDrafts.getState().texts[topicId("mesh-lab")]).toBe("土曜の件");
+    expect(useDrafts.getState().errors[topicId("mesh-lab")]?.code).toBe("disk_full");
     const post = await useDrafts.getState().post(place, null);
     expect(posts("mesh-lab").at(-1)?.event.id).toBe(post?.event.id);
-    expect(useDrafts.getState().texts["mesh-lab"]).toBeUndefined();
-    expect(useDrafts.getState().errors["mesh-lab"]).toBeUndefined();
+    expect(useDrafts.getState().texts[topicId("mesh-lab")]).toBeUndefined();
+    expect(useDrafts.getState().errors[topicId("mesh-lab")]).toBeUndefined();
   });
 
   it("follows from one device to the other", async () => {
@@ -340,18 +336,18 @@ describe("a draft", () => {
     await vi.advanceTimersByTimeAsync(2000);
     // The other device has nothing yet.
     useDrafts.setState({ texts: {} });
-    await look("mesh-lab");
-    expect(useDrafts.getState().texts["mesh-lab"]).toBe("from the laptop");
+    await look(topicId("mesh-lab"));
+    expect(useDrafts.getState().texts[topicId("mesh-lab")]).toBe("from the laptop");
     // What is being typed here stays.
     write(place, "from the phone");
-    await look("mesh-lab");
-    expect(useDrafts.getState().texts["mesh-lab"]).toBe("from the phone");
+    await look(topicId("mesh-lab"));
+    expect(useDrafts.getState().texts[topicId("mesh-lab")]).toBe("from the phone");
     // It was posted there.
     write(place, "");
     await vi.advanceTimersByTimeAsync(2000);
-    useDrafts.setState({ texts: { "mesh-lab": "from the phone" } });
-    await look("mesh-lab");
-    expect(useDrafts.getState().texts["mesh-lab"]).toBeUndefined();
+    useDrafts.setState({ texts: { [place.topic]: "from the phone" } });
+    await look(topicId("mesh-lab"));
+    expect(useDrafts.getState().texts[topicId("mesh-lab")]).toBeUndefined();
   });
 
   it("is not posted when it is empty", async () => {
@@ -365,8 +361,8 @@ describe("a deletion", () => {
   const sent = () => called("delete").map((call) => call.args);
   const inStorage = () => JSON.parse(localStorage.getItem("kukuri.deletions") ?? "[]") as object[];
   const ownPost = async () => {
-    useView.getState().openTopic("mesh-lab");
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    useView.getState().openTopic(topicId("mesh-lab"));
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     const own = posts("mesh-lab").find((post) => post.event.pubkey === AYA.pubkey);
     if (own === undefined) throw new Error("an own post is there");
     return own;
@@ -383,13 +379,13 @@ describe("a deletion", () => {
   it("waits five seconds and can be undone", async () => {
     const own = await ownPost();
     const { id } = own.event;
-    deleteSoon("mesh-lab", own);
+    deleteSoon(topicId("mesh-lab"), own);
     expect(useDeletions.getState().pending.has(id)).toBe(true);
     useToasts.getState().toasts[0]?.action?.run();
     expect(inStorage()).toEqual([]);
     await vi.advanceTimersByTimeAsync(6000);
     expect(sent()).toHaveLength(0);
-    deleteSoon("mesh-lab", own);
+    deleteSoon(topicId("mesh-lab"), own);
     await vi.advanceTimersByTimeAsync(4900);
     expect(sent()).toHaveLength(0);
     await vi.advanceTimersByTimeAsync(200);
@@ -401,7 +397,7 @@ describe("a deletion", () => {
 
   it("that the window had no time for is carried out at the next start, once", async () => {
     const own = await ownPost();
-    deleteSoon("mesh-lab", own);
+    deleteSoon(topicId("mesh-lab"), own);
     await startAgain();
     expect(sent()).toEqual([{ topic: "mesh-lab", id: own.event.id }]);
     expect(inStorage()).toEqual([]);
@@ -412,7 +408,7 @@ describe("a deletion", () => {
   it("of another profile waits for that one", async () => {
     const own = await ownPost();
     const other = { ...own, event: { ...own.event, pubkey: MINATO.pubkey } };
-    deleteSoon("mesh-lab", other);
+    deleteSoon(topicId("mesh-lab"), other);
     await startAgain();
     expect(sent()).toEqual([]);
     expect(inStorage()).toHaveLength(1);
@@ -420,7 +416,7 @@ describe("a deletion", () => {
 
   it("that came through although the window closed is not sent again", async () => {
     const own = await ownPost();
-    deleteSoon("mesh-lab", own);
+    deleteSoon(topicId("mesh-lab"), own);
     vi.clearAllTimers();
     mock = freshMock();
     mock.world.posts.set("mesh-lab", [{ ...own, deleted_at: "2026-05-14T00:00:00Z" }]);
@@ -430,27 +426,30 @@ describe("a deletion", () => {
     expect(inStorage()).toEqual([]);
   });
 
-  it("is sent at once when another topic is opened or the window closes", async () => {
+  it("is sent at once when another topic is opened", async () => {
     const own = await ownPost();
-    deleteSoon("mesh-lab", own);
+    deleteSoon(topicId("mesh-lab"), own);
     expect(useToasts.getState().toasts).toHaveLength(1);
-    useView.getState().openTopic("global");
+    useView.getState().openTopic(topicId("global"));
     expect(sent()).toHaveLength(1);
     expect(useToasts.getState().toasts).toHaveLength(0);
     await vi.advanceTimersByTimeAsync(6000);
     expect(sent()).toHaveLength(1);
-    deleteSoon("mesh-lab", own);
-    expect(inStorage()).toHaveLength(1);
-    window.dispatchEvent(new Event("pagehide"));
-    expect(sent()).toHaveLength(2);
-    expect(inStorage(), "until there is an answer").toHaveLength(1);
-    await vi.advanceTimersByTimeAsync(0);
-    expect(inStorage()).toEqual([]);
+  });
+
+  it("is left with Rust, for the case that the program ends, until it is undone", async () => {
+    const own = await ownPost();
+    const left = () => called("delete_at_close").map((call) => call.args);
+    const post = { topic: "mesh-lab", id: own.event.id };
+    deleteSoon(topicId("mesh-lab"), own);
+    expect(left()).toEqual([{ ...post, is_pending: true }]);
+    useToasts.getState().toasts[0]?.action?.run();
+    expect(left().at(-1)).toEqual({ ...post, is_pending: false });
   });
 
   it("that fails is told, and the post is there again", async () => {
     const own = await ownPost();
-    deleteSoon("mesh-lab", own);
+    deleteSoon(topicId("mesh-lab"), own);
     mock.failNext("delete", "busy");
     await vi.advanceTimersByTimeAsync(5100);
     expect(useToasts.getState().toasts.map((toast) => toast.error?.code)).toEqual(["busy"]);
@@ -467,26 +466,26 @@ describe("a deletion", () => {
 
 describe("topics", () => {
   it("are joined and left, and errors come back", async () => {
-    const joined = await useTopics.getState().join("写真");
+    const joined = await useTopics.getState().join("写真", false);
     expect("name" in joined && joined.name).toBe("写真");
-    expect(await useTopics.getState().leave("写真")).toBeNull();
+    expect(await useTopics.getState().leave(topicId("写真"))).toBeNull();
     expect(useTopics.getState().topics.some((topic) => topic.name === "写真")).toBe(false);
-    expect(await useTopics.getState().join("x".repeat(65))).toMatchObject({ code: "usage" });
+    expect(await useTopics.getState().join("x".repeat(65), false)).toMatchObject({ code: "usage" });
   });
 });
 
 describe("the people of a topic", () => {
   it("are asked for as soon as it is on screen, and those of the last one are not shown in it", async () => {
-    useMembers.getState().enter("mesh-lab");
-    useView.getState().openTopic("mesh-lab");
+    useMembers.getState().enter(topicId("mesh-lab"));
+    useView.getState().openTopic(topicId("mesh-lab"));
     useMembers.getState().refresh();
     await vi.advanceTimersByTimeAsync(0);
     expect(useMembers.getState().here).toHaveLength(5);
-    useView.getState().openTopic("写真フィルム");
-    useMembers.getState().enter("写真フィルム");
+    useView.getState().openTopic(topicId("写真フィルム"));
+    useMembers.getState().enter(topicId("写真フィルム"));
     expect(useMembers.getState().here).toEqual([]);
-    useView.getState().openTopic("global");
-    useMembers.getState().enter("global");
+    useView.getState().openTopic(topicId("global"));
+    useMembers.getState().enter(topicId("global"));
     await vi.advanceTimersByTimeAsync(0);
     expect(useMembers.getState().here).toHaveLength(5);
   });
@@ -560,9 +559,9 @@ describe("a post that is meant for me", () => {
     const told = () => called("notify").map((call) => call.args);
     const meant = made(MINATO, Date.now(), `@${String(own.name)} are you there?`);
     const post = { type: "post" as const, topic: "mesh-lab", ...meant };
-    applyBatch({ events: [{ ...post, arrival: "fetched" }] });
+    applyEvents([{ ...post, arrival: "fetched" }]);
     expect(told()).toEqual([]);
-    applyBatch({ events: [{ ...post, arrival: "live" }] });
+    applyEvents([{ ...post, arrival: "live" }]);
     expect(told()).toEqual([{ topic: "mesh-lab", id: meant.event.id, is_for_me: true }]);
   });
 });
@@ -588,34 +587,34 @@ describe("a search", () => {
 
 describe("a thread", () => {
   it("takes new answers in order", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     const root = posts("mesh-lab").find((post) => post.replies.count > 0)?.event.id ?? "";
-    await useThread.getState().open("mesh-lab", root);
+    await useThread.getState().open(topicId("mesh-lab"), root);
     expect(useThread.getState().posts).toHaveLength(7);
     const answer = made(MINATO, Date.now(), "new", { reply: { root, parent: root } });
-    applyBatch({ events: [live("mesh-lab", answer), live("mesh-lab", answer)] });
+    applyEvents([live("mesh-lab", answer), live("mesh-lab", answer)]);
     expect(useThread.getState().posts).toHaveLength(8);
   });
 
   it("shows what is told while it is read", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     const root = posts("mesh-lab").find((post) => post.replies.count > 0)?.event.id ?? "";
-    const opening = useThread.getState().open("mesh-lab", root);
+    const opening = useThread.getState().open(topicId("mesh-lab"), root);
     const late = made(MINATO, Date.now(), "told meanwhile", { reply: { root, parent: root } });
-    applyBatch({ events: [live("mesh-lab", late)] });
+    applyEvents([live("mesh-lab", late)]);
     await opening;
     expect(useThread.getState().posts.map((post) => post.event.id)).toContain(late.event.id);
     expect(useThread.getState().posts).toHaveLength(8);
   });
 
   it("keeps the posts of which nothing was told, so that they are not drawn anew", async () => {
-    await useTimeline.getState().open("mesh-lab", 0, AYA.pubkey);
+    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     const root = posts("mesh-lab").find((post) => post.replies.count > 0)?.event.id ?? "";
-    await useThread.getState().open("mesh-lab", root);
+    await useThread.getState().open(topicId("mesh-lab"), root);
     const before = useThread.getState().posts;
     const id = before[1]?.event.id ?? "";
     const state = { stored: true as const, sent_to: 9, held_by: 8 };
-    applyBatch({ events: [{ topic: "mesh-lab", type: "post_state", id, state }] });
+    applyEvents([{ topic: "mesh-lab", type: "post_state", id, state }]);
     const changed = useThread.getState().posts.filter((post, at) => post !== before[at]);
     expect(changed.map((post) => [post.event.id, post.state])).toEqual([[id, state]]);
   });

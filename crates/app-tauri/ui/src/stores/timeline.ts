@@ -253,7 +253,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       const marked = divider?.since === seen.at ? divider.count : 0;
       if (missed <= marked) return false;
       // The reader may have read them on another device.
-      const unread = (await ipc.topics()).find(({ name }) => name === topic)?.unread ?? 0;
+      const unread = (await ipc.topics()).find(({ id }) => id === topic)?.unread ?? 0;
       if (unread <= marked) return false;
       if (Math.min(missed, unread) - marked <= IN_SIGHT) {
         put(topic, { divider: dividerIn(window.posts, topic, unread, own) });

@@ -3,7 +3,7 @@ import { create } from "zustand";
 import { paced, type Paced } from "../domain/pace";
 import { keptIfSame } from "../domain/same";
 import * as ipc from "../ipc";
-import type { AppError, AuthorView, TopicView } from "../ipc/bindings";
+import type { AppError, AuthorView, TopicId, TopicView } from "../ipc/bindings";
 import { rememberInviter } from "./inviters";
 import { readInTopic } from "./inbox";
 import { forgetReadMentions, useMentions } from "./mentions";
@@ -16,14 +16,16 @@ type TopicsStore = {
   isLoaded: boolean;
   set: (topics: readonly TopicView[]) => void;
   refresh: Paced;
-  /** Joins, and returns the topic or why it did not work. */
-  join: (name: string) => Promise<TopicView | AppError>;
+  /** Joins by name. Only `isPublic` joins the public topic of a name that could mean a private one. */
+  join: (name: string, isPublic: boolean) => Promise<TopicView | AppError>;
   /** Founds a private topic. */
   create: (name: string) => Promise<TopicView | AppError>;
   /** Asks the members of a private topic to let this device in. */
   accept: (ticket: string, inviter: AuthorView) => Promise<TopicView | AppError>;
-  leave: (name: string) => Promise<AppError | null>;
-  read: (name: string) => void;
+  /** Renames a private topic for this person alone. */
+  rename: (id: TopicId, name: string) => Promise<TopicView | AppError>;
+  leave: (id: TopicId) => Promise<AppError | null>;
+  read: (id: TopicId) => void;
 };
 
 const sorted = (topics: readonly TopicView[]) => arranged(topics, useShelf.getState());
@@ -55,15 +57,15 @@ export const useTopics = create<TopicsStore>((set, get) => {
       const topics = keptIfSame(before, sorted(told));
       if (topics !== before || !isLoaded) set({ topics, isLoaded: true });
       // Read on another device, or in a terminal. An answer from before a post came says nothing about it.
-      for (const { name, unread } of before) {
-        const left = told.find((topic) => topic.name === name)?.unread ?? unread;
+      for (const { id, unread } of before) {
+        const left = told.find((topic) => topic.id === id)?.unread ?? unread;
         if (left >= unread) continue;
-        if (left === 0) useMentions.getState().read(name);
-        else void forgetReadMentions(name);
+        if (left === 0) useMentions.getState().read(id);
+        else void forgetReadMentions(id);
       }
     },
     refresh,
-    join: (name) => added(() => ipc.joinTopic(name)),
+    join: (name, isPublic) => added(() => ipc.joinTopic(name, isPublic)),
     create: (name) => added(() => ipc.createPrivateTopic(name)),
     accept: (ticket, inviter) =>
       added(async () => {
@@ -71,23 +73,22 @@ export const useTopics = create<TopicsStore>((set, get) => {
         rememberInviter(topic.id, inviter);
         return topic;
       }),
-    leave: async (name) => {
+    rename: (id, name) => added(() => ipc.renameTopic(id, name)),
+    leave: async (id) => {
       try {
-        await ipc.leaveTopic(name);
-        set({ topics: get().topics.filter((topic) => topic.name !== name) });
+        await ipc.leaveTopic(id);
+        set({ topics: get().topics.filter((topic) => topic.id !== id) });
         return null;
       } catch (thrown) {
         return ipc.errorOf(thrown);
       }
     },
-    read: (name) => {
-      useMentions.getState().read(name);
-      readInTopic(name);
-      if (!get().topics.some((topic) => topic.name === name && topic.unread > 0)) return;
+    read: (id) => {
+      useMentions.getState().read(id);
+      readInTopic(id);
+      if (!get().topics.some((topic) => topic.id === id && topic.unread > 0)) return;
       set({
-        topics: get().topics.map((topic) =>
-          topic.name === name ? { ...topic, unread: 0 } : topic,
-        ),
+        topics: get().topics.map((topic) => (topic.id === id ? { ...topic, unread: 0 } : topic)),
       });
     },
   };
@@ -97,6 +98,11 @@ useShelf.subscribe(() => {
   useTopics.setState(({ topics }) => ({ topics: sorted(topics) }));
 });
 
-export function useTopic(name: string | null): TopicView | undefined {
-  return useTopics((store) => store.topics.find((topic) => topic.name === name));
+export function useTopic(id: TopicId | null): TopicView | undefined {
+  return useTopics((store) => store.topics.find((topic) => topic.id === id));
+}
+
+/** The name of a joined topic, for display. Empty for any other id. */
+export function useTopicName(id: TopicId | null): string {
+  return useTopics((store) => store.topics.find((topic) => topic.id === id)?.name ?? "");
 }

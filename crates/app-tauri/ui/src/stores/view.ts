@@ -1,6 +1,15 @@
 // What is on screen: topic, tab, panel, thread, search, overlay. Owns no data of these.
 import { create } from "zustand";
-import type { AuthorView, EntryView, InviteClaims, InviteView, PostView } from "../ipc/bindings";
+import type {
+  AppError,
+  AuthorView,
+  EntryView,
+  InviteClaims,
+  InviteView,
+  PostView,
+  Secret,
+  TopicId,
+} from "../ipc/bindings";
 import { keep, kept } from "./storage";
 
 export type Tab = "timeline" | "entries" | "connection";
@@ -16,33 +25,41 @@ export type SettingsGroup =
   | "about";
 /** How a topic comes into the list: by its name, newly made, or by an invite. */
 export type Adding = "public" | "private" | "invite";
+/** A quote that came back, with the reason. */
+export type UnsentQuote = {
+  words: string;
+  into: TopicId;
+  error: AppError | null;
+  secret: Secret | null;
+};
 export type Overlay =
-  | { kind: "join"; as?: Adding }
+  /** With `name` and `error` after a join by name has failed elsewhere. */
+  | { kind: "join"; as?: Adding; name?: string; error?: AppError }
   | { kind: "palette" }
   | { kind: "shortcuts" }
-  | { kind: "leave"; topic: string }
+  | { kind: "leave" | "rename"; topic: TopicId }
   /** An invite before it is used. Its text is a secret. */
   | { kind: "check-invite"; ticket: string; claims: InviteClaims }
   /** In a private topic: makes an invite, shows the open ones, and what was changed. */
-  | { kind: "invite"; topic: string }
-  | { kind: "invites" | "changes" | "new-key"; topic: string }
+  | { kind: "invite"; topic: TopicId }
+  | { kind: "invites" | "changes" | "new-key"; topic: TopicId }
   /** A member of a private topic, who is removed or made an admin. */
-  | { kind: "remove" | "admin"; topic: string; pubkey: string }
+  | { kind: "remove" | "admin"; topic: TopicId; pubkey: string }
   /** What became of a removal, by its entry in the log, with the invites that it ended. */
-  | { kind: "removed"; topic: string; id: string; invites: readonly InviteView[] }
+  | { kind: "removed"; topic: TopicId; id: string; invites: readonly InviteView[] }
   /** A post that is to be shown again. */
-  | { kind: "quote"; topic: string; post: PostView }
+  | { kind: "quote"; topic: TopicId; post: PostView; unsent?: UnsentQuote }
   /** The card of a person. */
   | { kind: "person"; author: AuthorView }
   /** A web address that a post names, before it is opened. */
   | { kind: "link"; address: string }
   /** Writes a key: one that is new, or one whose last write was read. */
-  | { kind: "entry"; topic: string; key: string; base: EntryView | null }
-  | { kind: "delete-entry"; topic: string; base: EntryView };
+  | { kind: "entry"; topic: TopicId; key: string; base: EntryView | null }
+  | { kind: "delete-entry"; topic: TopicId; base: EntryView };
 
 type ViewStore = {
   screen: "topic" | "home" | "bookmarks" | "search" | "settings";
-  topic: string | null;
+  topic: TopicId | null;
   tab: Tab;
   /** The right panel, where it stands beside the rest or was opened over it. */
   isPanelOpen: boolean;
@@ -55,7 +72,7 @@ type ViewStore = {
   overlay: Overlay | null;
   /** Grows whenever something was chosen or closed, and the composer is to have the focus. */
   turn: number;
-  openTopic: (topic: string | null) => void;
+  openTopic: (topic: TopicId | null) => void;
   openTab: (tab: Tab) => void;
   openSettings: (group?: SettingsGroup) => void;
   openSearch: () => void;
@@ -154,3 +171,20 @@ export const useView = create<ViewStore>((set, get) => ({
 useView.subscribe(({ topic }, before) => {
   if (topic !== null && topic !== before.topic) keep("topic", topic);
 });
+
+/** Delays `act` while a dialog is open, so that what the user typed there stays. */
+export function whenNoDialogIsOpen(act: () => void): void {
+  const isFree = () => useView.getState().overlay === null;
+  if (isFree()) {
+    act();
+    return;
+  }
+  const stop = useView.subscribe(() => {
+    if (!isFree()) return;
+    stop();
+    // The user may open a topic next, which closes every dialog.
+    setTimeout(() => {
+      whenNoDialogIsOpen(act);
+    });
+  });
+}

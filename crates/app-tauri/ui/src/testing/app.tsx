@@ -5,9 +5,11 @@ import { userEvent } from "@testing-library/user-event";
 import { App } from "../App";
 import { connect } from "../ipc";
 import { newMock, type Mock, type Scene } from "../ipc/mock";
+import { withIds, type WorldEvent } from "../ipc/mock/world";
+import type { CommandName } from "../ipc/transport";
 import { loadScreens } from "../screens/deferred";
 import { useApp } from "../stores/app";
-import { listenAnew } from "../stores/news";
+import { applyBatch, listenAnew } from "../stores/news";
 
 await loadScreens();
 
@@ -37,6 +39,31 @@ export function freshMock(scene: Partial<Scene> = {}): Mock {
   connect(mock.transport);
   return mock;
 }
+
+/** Hands events to the stores as one batch. */
+export function applyEvents(events: readonly WorldEvent[]): void {
+  applyBatch({ events: withIds(events) });
+}
+
+/** Holds back every call of a command until the returned function is called. */
+export function holdBack({ transport }: Mock, held: CommandName): () => void {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  connect({
+    ...transport,
+    call: async (name, args) => {
+      if (name === held) await released;
+      return transport.call(name, args);
+    },
+  });
+  return release;
+}
+
+/** The arguments of each call of a command. */
+export const argsOf = ({ calls }: Mock, name: CommandName): object[] =>
+  calls.filter((call) => call.name === name).map((call) => call.args);
 
 export async function openApp(scene: Partial<Scene> = {}) {
   const mock = freshMock(scene);

@@ -3,7 +3,7 @@
 use kukuri_domain::{EntryKey, EntryValue, Hlc, VerifiedEvent, limits::EVENT_FUTURE_MS_MAX};
 
 use super::*;
-use crate::ports::Page;
+use crate::ports::{EDITS_DELETED_MAX, Page};
 
 const HOUR_MS: i64 = 3_600_000;
 
@@ -163,4 +163,24 @@ async fn what_was_written_since_is_upheld_against_an_earlier_program() {
     send();
     sleep(Duration::from_secs(1)).await;
     assert_eq!(held(&b, &at_b).await, ("since".to_owned(), 3));
+}
+
+#[tokio::test(start_paused = true)]
+async fn deleting_a_post_ends_all_its_edits_also_one_of_a_wrong_clock() {
+    let a = node(&Hub::new(), 1, vec![]);
+    let topic = a.engine.join(lobby()).await.expect("joins");
+    let post = topic.post("door code").await.expect("posts").id;
+    let mut ids = vec![post];
+    for n in 0..=EDITS_DELETED_MAX {
+        if n == EDITS_DELETED_MAX {
+            a.clock.set_ahead_ms(9 * HOUR_MS);
+        }
+        let edit = topic.edit(post, &format!("door code {n}")).await;
+        ids.push(edit.expect("edits").id);
+    }
+    a.clock.set_ahead_ms(0);
+
+    topic.delete(post).await.expect("deletes");
+    let live = a.store.get_live(topic.keys().id, ids).await;
+    assert_eq!(live.expect("reads").len(), 0);
 }

@@ -359,3 +359,51 @@ async fn a_topic_that_cannot_be_stored_is_not_founded() {
     assert_eq!(a.engine.topics().len(), 0);
     assert_eq!(a.book.joined().await.expect("readable"), []);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_ticket_changes_nothing_in_a_topic_that_is_stored_but_not_running() {
+    for is_noted in [true, false] {
+        let hub = Hub::new();
+        let a = finding(&hub, 1, &[]);
+        let at_a = a.engine.found(home()).await.expect("founds");
+        let ticket = invite(&at_a, false).await;
+        let (ports, id) = (a.engine.inner.ports.clone(), at_a.keys().id);
+        a.engine.shutdown().await;
+        if !is_noted {
+            // As if the process had ended between the two writes.
+            assert!(a.book.leave(id).await.expect("written"));
+        }
+        let before = a.book.groups().await.expect("readable");
+
+        let again = Engine::start(ports, Settings::default());
+        let refused = again.accept(ticket).await.map(drop);
+        assert!(refused.is_err());
+        assert_eq!(a.book.groups().await.expect("readable"), before);
+        again.join_noted().await.expect("comes back");
+        assert_eq!(a.book.joined().await.expect("readable").len(), 1);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn leaving_keeps_the_owner_key_and_no_other_secret() {
+    let hub = Hub::new();
+    let ((a, at_a), _b) = two(&hub).await;
+    let id = at_a.keys().id;
+    let preview = a.engine.leave_preview(&at_a).await.expect("a preview");
+    let expected = crate::views::LeavePreview {
+        is_owner: true,
+        has_owner_key: true,
+        is_last_admin: true,
+        others: 1,
+    };
+    assert_eq!(preview, expected);
+
+    assert!(a.engine.leave(id).await.expect("leaves"));
+    let kept = a.book.groups().await.expect("readable");
+    let names: Vec<_> = kept[0].secrets.iter().map(|secret| secret.name).collect();
+    assert_eq!(names, [crate::ports::GroupSecretName::Owner]);
+
+    let forgotten = a.engine.forget_left_owner_key(id).await;
+    forgotten.expect("forgets");
+    assert_eq!(a.engine.stored_owner_key(id).await.expect("readable"), None);
+}

@@ -26,6 +26,7 @@ where
 {
     an_empty_book_answers(&*make().await).await;
     topics_are_joined_once_and_left(&*make().await).await;
+    private_names_outlast_renaming_and_leaving(&*make().await).await;
     a_reached_peer_is_remembered_with_its_addresses(&*make().await).await;
     a_stranger_that_failed_is_not_remembered(&*make().await).await;
     the_best_peers_come_first(&*make().await).await;
@@ -117,6 +118,25 @@ async fn topics_are_joined_once_and_left(book: &impl TopicBook) {
     };
     book.join(rejoined.clone()).await.expect("join");
     assert_eq!(book.joined().await.expect("joined")[0], rejoined);
+}
+
+async fn private_names_outlast_renaming_and_leaving(book: &impl TopicBook) {
+    let (public, family, home) = (topic(1, "lobby"), topic(2, "family"), topic(2, "home"));
+    let (id, unjoined) = (family.id, topic(4, "team"));
+    for topic in [&public, &family] {
+        book.join(topic.clone()).await.expect("join");
+    }
+    for topic in [&home, &unjoined] {
+        let named = book.name_private(topic.id, topic.name.clone());
+        named.await.expect("name_private");
+    }
+    assert_eq!(book.joined().await.expect("joined"), [home.clone(), public]);
+
+    let back = book.name_private(id, family.name.clone());
+    back.await.expect("name_private");
+    assert!(book.leave(id).await.expect("leave"));
+    let names = [home, unjoined, family].map(|topic| (topic.id, topic.name));
+    assert_eq!(book.private_names().await.expect("private_names"), names);
 }
 
 async fn a_reached_peer_is_remembered_with_its_addresses(book: &impl TopicBook) {

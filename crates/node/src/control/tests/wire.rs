@@ -278,10 +278,10 @@ async fn ask_about_talks(client: &Client) {
     let name = "den".parse().expect("a name");
     for error in [
         client.talk(stranger).await.map(drop),
-        client.accept_request(nothing).await.map(drop),
+        client.accept_request(nothing, None).await.map(drop),
         client.decline_request(nothing).await,
         client
-            .create_from(name, &lobby(), vec![stranger])
+            .create_from(name, &lobby(), vec![stranger], None)
             .await
             .map(drop),
     ] {

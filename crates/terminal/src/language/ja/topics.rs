@@ -28,9 +28,108 @@ pub const HELP: Pairs = &[
         "Leave a topic; its posts stay in the database",
         "トピックから抜ける。投稿はデータベースに残る",
     ),
+    (
+        "List the private topics that you have left, and whether their owner keys are here",
+        "抜けた非公開トピックと、その所有者の鍵がここにあるかどうかを表示する",
+    ),
+    (
+        "Join the public topic of this name, also if the name is or was private here, or has an @",
+        "非公開トピックに使った名前や @ を含む名前でも、その名前の公開トピックに参加する",
+    ),
+    (
+        "Do not ask the owner or the last admin whether to leave",
+        "所有者や最後の管理者でも、確認せずに抜ける",
+    ),
+    (
+        "You leave on all your devices. To come back to a private topic you need a new ticket, or its owner\n\
+         key. Leaving never deletes an owner key: kukuri topic owner still moves it to a file afterwards.",
+        "自分のすべての端末で抜けます。非公開トピックに戻るには、新しいチケットか所有者の鍵が必要です。\n\
+         抜けても所有者の鍵は消えません。あとから kukuri topic owner でファイルに移せます。",
+    ),
+    (
+        "Give a private topic another name, for you alone",
+        "非公開トピックに、自分だけの別の名前を付ける",
+    ),
+    ("Its new name", "新しい名前"),
+    (
+        "Your other devices get the new name. The other members keep theirs, and tickets carry the name that\n\
+         the founder gave.",
+        "自分のほかの端末でも新しい名前になります。ほかのメンバーの側では変わりません。\n\
+         チケットには、作った人が付けた名前が入ります。",
+    ),
+    (
+        "Your own name for the topic; by default its name, with a number if you have another of that name",
+        "自分だけが使うトピックの名前。既定は元の名前で、同じ名前のトピックがあれば番号が付く",
+    ),
 ];
 
 pub const SAID: Pairs = &[
+    (
+        "asking the other members who has joined, for up to 10 seconds",
+        "誰が参加したかをほかのメンバーに確認しています（最長 10 秒）",
+    ),
+    (
+        "#{old} is #{new} now, for you alone",
+        "#{old} の名前を #{new} にしました。変わるのは自分の側だけです",
+    ),
+    (
+        "you have another #{taken}, so this one is #{name} for you; change that: kukuri topic rename",
+        "#{taken} はすでにあるので、こちらは #{name} と呼びます。変えるには: kukuri topic rename",
+    ),
+    (
+        "#{topic} still means your private topic; name the public one as id:{id}",
+        "#{topic} は引き続き非公開トピックを指します。公開トピックは id:{id} で指定してください",
+    ),
+    (
+        "take care: #{topic} now means the public topic that you have joined, which strangers can read",
+        "注意: これからは #{topic} は参加中の公開トピックを指します。知らない人も読めます",
+    ),
+    ("You own #{topic}.", "あなたは #{topic} の所有者です。"),
+    (
+        "You are the last admin of #{topic}.",
+        "あなたは #{topic} の最後の管理者です。",
+    ),
+    (
+        "Nobody else is in it, so nobody can let you in again.",
+        "ほかにメンバーがいないので、招待し直してくれる人はいません。",
+    ),
+    (
+        "Without you, none of the others can invite or remove anybody.",
+        "あなたが抜けると、残るメンバーは誰も人を招待したり外したりできなくなります。",
+    ),
+    (
+        "Without you, none of the others can name or remove an admin.",
+        "あなたが抜けると、残るメンバーは誰も管理者を任命したり外したりできなくなります。",
+    ),
+    (
+        "To name an admin before you leave: kukuri topic admin add TOPIC PERSON",
+        "抜ける前に管理者を任命するには: kukuri topic admin add トピック 相手",
+    ),
+    (
+        "The owner key stays on this device. To keep it or pass it on: kukuri topic owner TOPIC --to FILE",
+        "所有者の鍵はこの端末に残ります。保管したり渡したりするには: kukuri topic owner トピック --to ファイル",
+    ),
+    (
+        "The owner key is not on this device, and stays where it is.",
+        "所有者の鍵はこの端末にはなく、今ある場所にそのまま残ります。",
+    ),
+    ("Leave #{topic}? [y/N] ", "#{topic} から抜けますか？ [y/N] "),
+    (
+        "To leave all the same: /leave yes",
+        "それでも抜けるには: /leave yes",
+    ),
+    (
+        "you have left no private topic",
+        "抜けた非公開トピックはありません",
+    ),
+    (
+        "{topic}  (the owner key is on this device)",
+        "{topic}  （所有者の鍵がこの端末にあります）",
+    ),
+    (
+        "to give it to everybody in #{topic}, send the same line again",
+        "#{topic} の全員に渡してよければ、同じ行をもう一度送ってください",
+    ),
     (
         "{stands}, complete: the same as {members}",
         "{stands}、{members}と同じ内容で揃っています",

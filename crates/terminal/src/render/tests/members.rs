@@ -76,6 +76,7 @@ fn explain_lists_sources_peers_and_attempts() {
             found_by: FoundBy::Dht,
             found_after_ms: 940,
             topics: Vec::new(),
+            topic_ids: Vec::new(),
             connected_at: UnixMs(NOW.0 - 240_000),
         }],
         conclusion: Conclusion::default(),

@@ -6,6 +6,7 @@ import { useEdits, type Edit } from "../../stores/edits";
 import { useSettings } from "../../stores/settings";
 import { Button } from "../Button";
 import { focusComposer, isComposing } from "../focus";
+import { SecretNotice } from "../SecretNotice";
 
 export function EditField({ edit }: { edit: Edit }) {
   const t = useText();
@@ -22,9 +23,10 @@ export function EditField({ edit }: { edit: Edit }) {
     giveUp();
     focusComposer();
   };
-  const submit = async () => {
-    if (await send()) focusComposer();
-    else field.current?.focus();
+  const submit = (allowsSecret = false) => {
+    if (edit.text.trim() === "") return;
+    focusComposer();
+    void send(allowsSecret);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     // No key of the timeline is meant here.
@@ -34,7 +36,7 @@ export function EditField({ edit }: { edit: Edit }) {
     if (event.key === "Escape") leave();
     else if (event.key === "Enter" && (isControl || (enterPosts && !event.shiftKey))) {
       event.preventDefault();
-      void submit();
+      submit();
     }
   };
   return (
@@ -52,6 +54,14 @@ export function EditField({ edit }: { edit: Edit }) {
           onKeyDown={onKeyDown}
         />
       </div>
+      {edit.secret === null ? null : (
+        <SecretNotice
+          secret={edit.secret}
+          onSend={() => {
+            submit(true);
+          }}
+        />
+      )}
       <div className="post-edit-tools">
         <span className="composer-note grow" role="status">
           {edit.error === null ? t.editNote : meaningOf(edit.error, language)}
@@ -62,8 +72,9 @@ export function EditField({ edit }: { edit: Edit }) {
         <Button
           size="small"
           look={edit.text.trim() === "" ? "quiet" : "main"}
-          aria-busy={edit.isSending}
-          onClick={() => void submit()}
+          onClick={() => {
+            submit();
+          }}
         >
           {t.save}
         </Button>

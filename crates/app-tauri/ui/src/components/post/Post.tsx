@@ -25,6 +25,8 @@ import { Reactions } from "./Reactions";
 
 export type PostProps = {
   topic: string;
+  /** For a topic that may have been left. */
+  topicName?: string;
   post: PostView;
   /** Who looks: oneself. */
   own: { pubkey: string; name: string | null };
@@ -154,7 +156,8 @@ export const Post = memo(function Post(props: PostProps) {
             {/* Who has no name is called by this already. */}
             {props.isTopicShown === true ? (
               <TopicName
-                name={topic}
+                id={topic}
+                name={props.topicName}
                 {...(onPlace === undefined
                   ? {}
                   : {

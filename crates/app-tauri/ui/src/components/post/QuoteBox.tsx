@@ -19,10 +19,14 @@ const LETTERS_MAX = 600;
 export function QuoteBox({ topic, quote }: { topic: string; quote: QuoteView }) {
   const t = useText();
   const { post, from } = quote;
+  // Only a post of a public topic is quoted elsewhere, and no two public topics share a name.
+  const source = useTopics(
+    (store) => store.topics.find((one) => one.visibility === "public" && one.name === from)?.id,
+  );
   if (post === null) {
     return <p className="quote quote-none">{quote.is_muted ? t.quote.muted : t.quote.missing}</p>;
   }
-  return <Quoted topic={from ?? topic} isForeign={from !== null} post={post} />;
+  return <Quoted topic={from === null ? topic : (source ?? "")} from={from} post={post} />;
 }
 
 /** Says that a post is shown again without words. */
@@ -36,13 +40,19 @@ export function Reposted() {
   );
 }
 
-type QuotedProps = { topic: string; isForeign: boolean; post: PostView; isFixed?: boolean };
+type QuotedProps = {
+  topic: string;
+  /** The name of its topic, if that is not the one of the quote. */
+  from: string | null;
+  post: PostView;
+  isFixed?: boolean;
+};
 
 /** A press leads to its place, unless it is fixed. */
-export function Quoted({ topic, isForeign, post, isFixed = false }: QuotedProps) {
+export function Quoted({ topic, from, post, isFixed = false }: QuotedProps) {
   const t = useText();
   const language = useLanguage();
-  const isJoined = useTopics((store) => store.topics.some((one) => one.name === topic));
+  const isJoined = useTopics((store) => store.topics.some((one) => one.id === topic));
   const at = writtenAt(post);
   const when = moment(at, Date.now(), language);
   const text = plainText([...textOf(post)].slice(0, LETTERS_MAX).join(""));
@@ -51,7 +61,7 @@ export function Quoted({ topic, isForeign, post, isFixed = false }: QuotedProps)
       <span className="quote-head">
         <Avatar pubkey={post.event.pubkey} size={16} />
         <Name author={post.author} />
-        {isForeign ? <TopicName name={topic} /> : null}
+        {from === null ? null : <TopicName id={topic} name={from} />}
         <time dateTime={new Date(at).toISOString()}>
           {when.isToday ? when.clock : `${when.date} ${when.clock}`}
         </time>

@@ -19,6 +19,7 @@ import { generated, generatedIndex, HUGE, made, nextId } from "./posts";
 import { peersIn, privateAnswers } from "./private";
 import { talkAnswers } from "./talks";
 import { fail, statusOf, topicOf, type World } from "./world";
+import { topicId } from "./ids";
 
 type Answers = {
   [K in keyof Calls]: (args: Calls[K]["args"]) => Calls[K]["result"] | Promise<Calls[K]["result"]>;
@@ -41,6 +42,10 @@ const BLOCKED = {
 export function answersOf(world: World): Answers {
   const topic = (name: string) =>
     world.topics.get(name) ?? fail("not_joined", `not in the topic ${name}`, "join it first");
+  const joined = (name: string) => {
+    topic(name);
+    return name;
+  };
   const own = (name: string) => world.posts.get(name) ?? [];
   const find = (name: string, id: string): PostView => {
     const index = name === "global" ? generatedIndex(id) : null;
@@ -145,17 +150,25 @@ export function answersOf(world: World): Answers {
       return state();
     },
     status: () => statusOf(world),
-    "topic.list": () => [...world.topics.values()],
-    join_topic: ({ name }) => {
+    "topic.list": () => statusOf(world).topics,
+    join_topic: ({ name, public: isPublic }) => {
       if ([...name].length > 64) fail("usage", "a topic name has at most 64 letters");
-      const joined = world.topics.get(name) ?? topicOf(name, { state: "discovering" });
-      world.topics.set(name, joined);
-      if (!world.posts.has(name)) world.posts.set(name, []);
-      world.emit({ topic: name, type: "topic_joined" });
-      return joined;
+      const named = [...world.topics.values()].filter((one) => one.name === name);
+      const known = named.find((one) => !isPublic || one.visibility === "public");
+      if (known !== undefined) return known;
+      if (!isPublic && (name.includes("@") || [...world.left.values()].includes(name))) {
+        fail("refused", `#${name} may be meant to be private`);
+      }
+      const free = world.topics.has(name) || world.left.has(name) ? `public ${name}` : name;
+      const added = topicOf(free, { name, state: "discovering" });
+      world.topics.set(free, added);
+      if (!world.posts.has(free)) world.posts.set(free, []);
+      world.emit({ topic: free, type: "topic_joined" });
+      return added;
     },
     "topic.leave": ({ topic: name }) => {
-      world.topics.delete(topic(name).name);
+      if (topic(name).visibility === "private") world.left.set(name, topic(name).name);
+      world.topics.delete(name);
       world.emit({ topic: name, type: "topic_left" });
       return true;
     },
@@ -206,7 +219,13 @@ export function answersOf(world: World): Answers {
       const quoted = find(name, id);
       const from = target === name ? null : name;
       const post = made(world.own, Date.now(), text, { sent: topic(target).neighbours, held: 0 });
-      post.quote = { id, words: text, from, post: shown(name, quoted), is_muted: false };
+      post.quote = {
+        id,
+        words: text,
+        from,
+        post: shown(name, quoted),
+        is_muted: false,
+      };
       own(target).push(post);
       world.emit({ topic: target, type: "post", arrival: "local", ...post });
       return post;
@@ -234,6 +253,7 @@ export function answersOf(world: World): Answers {
       changed(name, id);
       return { id, state: post.state };
     },
+    delete_at_close: () => null,
     search: (query) => found(world, query),
     inbox: (query) => inboxOf(world, query),
     count_inbox: () => null,
@@ -241,11 +261,10 @@ export function answersOf(world: World): Answers {
       topic(query.topic);
       return pageOfEntries(world, query);
     },
-    "kv.get": ({ topic: name, key }) => writesTo(world, topic(name).name, key)[0] ?? null,
+    "kv.get": ({ topic: name, key }) => writesTo(world, joined(name), key)[0] ?? null,
     "kv.history": ({ topic: name, key, limit }) =>
-      writesTo(world, topic(name).name, key).slice(0, limit),
-    "kv.write": ({ topic: name, writes }) =>
-      writes.map((one) => write(world, topic(name).name, one)),
+      writesTo(world, joined(name), key).slice(0, limit),
+    "kv.write": ({ topic: name, writes }) => writes.map((one) => write(world, joined(name), one)),
     notify: () => null,
     mark_read: ({ topic: name }) => {
       world.topics.set(name, { ...topic(name), unread: 0 });
@@ -277,6 +296,7 @@ export function answersOf(world: World): Answers {
               : [
                   {
                     topic: name,
+                    topic_id: topicId(name),
                     id: post.event.id,
                     at: post.bookmarked_at,
                     post: shown(name, post),
@@ -293,10 +313,12 @@ export function answersOf(world: World): Answers {
         all.filter((post) => post.event.pubkey === author).map((post) => ({ name, post })),
       );
       const known = OTHERS.find((one) => one.pubkey === author) ?? posts[0]?.post.author;
+      const topics = [...new Set(posts.map(({ name }) => name))].sort();
       return {
         author: known ?? fail("no_event", "nobody has this key"),
         about: ABOUTS[author] ?? null,
-        topics: [...new Set(posts.map(({ name }) => name))].sort(),
+        topics,
+        topic_ids: topics.map(topicId),
         is_muted: world.muted.has(author),
       };
     },
@@ -377,7 +399,15 @@ function inboxOf(world: World, { before, limit }: InboxQuery): InboxItemView[] {
         // Who reacted is not known here.
         const by = OTHERS[2];
         if (count > 0 && !world.muted.has(by.pubkey)) {
-          all.push({ topic, reason: "reaction", at, by, others: count - 1, post });
+          all.push({
+            topic,
+            topic_id: topicId(topic),
+            reason: "reaction",
+            at,
+            by,
+            others: count - 1,
+            post,
+          });
         }
       } else if (!world.muted.has(post.event.pubkey) && post.deleted_at === null) {
         const reason = isOwn(post.quote?.id)
@@ -389,7 +419,16 @@ function inboxOf(world: World, { before, limit }: InboxQuery): InboxItemView[] {
               : isMentioned(textOf(post), world.own.name)
                 ? "mention"
                 : null;
-        if (reason !== null) all.push({ topic, reason, at, by: post.author, others: 0, post });
+        if (reason !== null)
+          all.push({
+            topic,
+            topic_id: topicId(topic),
+            reason,
+            at,
+            by: post.author,
+            others: 0,
+            post,
+          });
       }
     }
   }
@@ -408,7 +447,12 @@ function found(world: World, { text, topic, before, limit }: FindQuery): FoundVi
       const at = textOf(post).toLowerCase().indexOf(words);
       if (at < 0 || writtenAt(post) >= (before ?? Infinity)) continue;
       const begin = [...textOf(post).slice(0, at)].length;
-      all.push({ topic: name, matches: [[begin, begin + [...words].length]], ...post });
+      all.push({
+        topic: name,
+        topic_id: topicId(name),
+        matches: [[begin, begin + [...words].length]],
+        ...post,
+      });
     }
   }
   return all.sort((a, b) => writtenAt(b) - writtenAt(a)).slice(0, limit);

@@ -4,6 +4,7 @@ import type { Calls } from "../transport";
 import { AYA, OWN_DEVICE } from "./people";
 import { privateAnswers } from "./private";
 import { fail, statusOf, type World } from "./world";
+import { topicId } from "./ids";
 
 const PHONE = "b".repeat(64);
 
@@ -109,6 +110,8 @@ export function deviceAnswers(world: World): Answers {
         .filter(([, { members }]) => members[0]?.author.pubkey === world.own.pubkey)
         .map(([topic]) => ({
           topic,
+          topic_id: topicId(topic),
+          is_left: world.left.has(topic),
           is_here: !moved.has(topic),
           moved_at: moved.get(topic)?.at ?? null,
         })),

@@ -1,5 +1,6 @@
 // The invented people of the pictures, and keys that give their cloths.
 import type { AuthorView, FoundBy, PathKind, PeerView } from "../bindings";
+import { topicId } from "./ids";
 
 /** A key of 64 digits: anything, then form, pattern and ground of the cloth. */
 const key = (digit: string, end: string) => digit.repeat(56) + end;
@@ -41,6 +42,7 @@ const peer = (
   found_by,
   found_after_ms,
   topics: ["mesh-lab"],
+  topic_ids: [topicId("mesh-lab")],
   connected_at,
 });
 

@@ -9,6 +9,7 @@ import type {
   MemberWarning,
   PeerView,
   Role,
+  Secret,
   TopicView,
 } from "../bindings";
 import type { Calls } from "../transport";
@@ -197,10 +198,17 @@ function rosterOf(world: World, topic: string): Roster {
 }
 
 /** As long as a real one. */
-const TICKET =
+export const TICKET =
   "kukuri1ptgz6jfebzsdoxrlgqnbqrmktsxfvyplp6rftastm23s34kotqcfc5r6vjme2m4rlw3umugdorphvls5bcwfsubusuj2esm4siqykvaxc5kxxsg4n3nhdddkjc7puchs2m6mp427co24p3n7mccqqpno2qjuduhzc7yf3nkvs6u2nrvz7ermczirdk56zynankaqhzyodmkv64bfch7qicxfatwef5yntyo7zg";
 const ticketFor = (invite: string) => `${TICKET}${invite.replace(/[^a-f2-7]/g, "")}`;
 const WORDS = "harbour maple ticket seven lantern";
+
+/** Stands in for the parser of Rust. */
+function secretIn(text: string): Secret | null {
+  const prefix = /kukuri(owner|device|)1[a-z2-7]{24}/.exec(text.toLowerCase())?.[1];
+  if (prefix === undefined) return null;
+  return prefix === "" ? "ticket" : prefix === "owner" ? "owner_key" : "pairing";
+}
 
 type PrivateCommands =
   | "create_private_topic"
@@ -208,6 +216,10 @@ type PrivateCommands =
   | "save_invite"
   | "read_invite"
   | "take_link"
+  | "find_secret"
+  | "take_dropped"
+  | "rename_topic"
+  | "topic.leave_preview"
   | "topic.accept"
   | "topic.invites"
   | "topic.revoke"
@@ -232,21 +244,19 @@ export function privateAnswers(world: World): Answers {
     world.emit({ topic: topic.name, type: "topic_joined" });
     return topic;
   };
+  const freeName = (name: string): string =>
+    [...world.topics.values()].some((one) => one.name === name) ? freeName(`${name}-2`) : name;
   const claimsOf = (ticket: string): InviteClaims => {
-    if (
-      !ticket
-        .trim()
-        .replace(/^kukuri:/, "")
-        .startsWith(TICKET)
-    )
+    if (!ticket.toLowerCase().includes(TICKET))
       fail("ticket", "the ticket is damaged or incomplete");
     const expires_at = Date.parse("2026-05-15T09:44:00+09:00");
     return { topic: "boat-share", inviter: MIKA, once: true, expires_at, words: WORDS };
   };
   return {
     create_private_topic: ({ name }) => {
-      world.rosters.set(name, founded(world.own));
-      return added(topicOf(name, { visibility: "private", standing: "in", state: "alone" }));
+      const free = freeName(name);
+      world.rosters.set(free, founded(world.own));
+      return added(topicOf(free, { visibility: "private", standing: "in", state: "alone" }));
     },
     make_invite: ({ topic, once, lasts_ms }) => {
       const expires_at = new Date(Date.now() + lasts_ms).toISOString();
@@ -256,6 +266,33 @@ export function privateAnswers(world: World): Answers {
     },
     save_invite: () => "~/Downloads/kukuri-kobo-homelab.invite",
     read_invite: ({ ticket }) => claimsOf(ticket),
+    find_secret: ({ text }) => secretIn(text),
+    take_dropped: () => {
+      const text = world.dropped;
+      world.dropped = null;
+      if (text === null) return null;
+      const secret = secretIn(text);
+      return { secret, ticket: secret === "ticket" ? text : null };
+    },
+    rename_topic: ({ topic, name }) => {
+      if (freeName(name) !== name) fail("usage", `you have a topic called ${name}`);
+      const renamed = { ...(world.topics.get(topic) ?? fail("not_joined", topic)), name };
+      world.topics.set(topic, renamed);
+      world.emit({ topic, type: "topic_joined" });
+      return renamed;
+    },
+    "topic.leave_preview": ({ topic }) => {
+      const members = world.rosters.get(topic)?.members ?? [];
+      const role = members.find(({ author }) => author.pubkey === world.own.pubkey)?.role;
+      const others = members.filter(({ author }) => author.pubkey !== world.own.pubkey);
+      const isAdmin = role === "owner" || role === "admin";
+      return {
+        is_owner: role === "owner",
+        has_owner_key: role === "owner",
+        is_last_admin: isAdmin && others.every((other) => other.role === "member"),
+        others: others.length,
+      };
+    },
     take_link: () => {
       const { link } = world;
       world.link = null;
@@ -263,7 +300,7 @@ export function privateAnswers(world: World): Answers {
     },
     "topic.accept": ({ ticket }) =>
       added(
-        topicOf(claimsOf(ticket).topic, {
+        topicOf(freeName(claimsOf(ticket).topic), {
           visibility: "private",
           standing: "waiting",
           state: "discovering",

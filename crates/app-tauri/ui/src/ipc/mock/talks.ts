@@ -3,6 +3,7 @@ import type { RequestView, TopicView } from "../bindings";
 import type { Calls } from "../transport";
 import { HENRIK, OTHERS, REN } from "./people";
 import { fail, topicOf, type World } from "./world";
+import { topicId } from "./ids";
 
 type TalkCommands = "talk" | "request.list" | "request.accept" | "request.decline";
 
@@ -19,6 +20,7 @@ export const REQUESTS: readonly RequestView[] = [
     id: idOf("1"),
     by: HENRIK,
     topic: "mesh-lab",
+    topic_id: topicId("mesh-lab"),
     invited_to: null,
     at: AT,
     expires_at: ENDS,
@@ -28,6 +30,7 @@ export const REQUESTS: readonly RequestView[] = [
     id: idOf("2"),
     by: REN,
     topic: "global",
+    topic_id: topicId("global"),
     invited_to: "den",
     at: AT,
     expires_at: ENDS,

@@ -19,6 +19,7 @@ import type {
 } from "../bindings";
 import { DEVICES } from "./devices";
 import { meshLabWrites } from "./entries";
+import { topicId } from "./ids";
 import { AYA, OWN_DEVICE } from "./people";
 import { generated, HUGE, made, meshLab } from "./posts";
 import { addPrivate, type Roster } from "./private";
@@ -70,11 +71,23 @@ const COUNTERS = {
   not_stored: 0,
 };
 
+/** An event of the world, which knows a topic by its key. The transport adds the id. */
+export type WorldEvent = { topic: string | null } & (NodeEvent extends infer Event
+  ? Event extends NodeEvent
+    ? Omit<Event, "topic" | "topic_id">
+    : never
+  : never);
+
+export const withIds = (events: readonly WorldEvent[]): NodeEvent[] =>
+  events.map((event) => ({
+    ...event,
+    topic_id: event.topic === null ? null : topicId(event.topic),
+  }));
+
 export function topicOf(name: string, change: Partial<TopicView> = {}): TopicView {
-  const id = [...name].reduce((sum, c) => (sum * 31 + (c.codePointAt(0) ?? 0)) % 0xffffffff, 7);
   return {
     name,
-    id: id.toString(16).padStart(64, "0"),
+    id: topicId(name),
     visibility: "public",
     epoch: 0,
     state: "joined",
@@ -105,7 +118,12 @@ export function topicOf(name: string, change: Partial<TopicView> = {}): TopicVie
 export type World = {
   scene: Scene;
   own: AuthorView;
+  /** By key: the name that a topic had first, unless that was taken. */
   topics: Map<string, TopicView>;
+  /** The keys of the private topics that were left, with their names. */
+  left: Map<string, string>;
+  /** The text of the file that was dropped on the window, until the page has it. */
+  dropped: string | null;
   /** Posts by topic, oldest first; the generated ones of `global` are not among them. */
   posts: Map<string, PostView[]>;
   /** Writes to entries by topic; the generated ones of `global` are not among them. */
@@ -131,7 +149,7 @@ export type World = {
   link: string | null;
   /** No interface of the device is up. */
   isOffline: boolean;
-  emit: (...events: NodeEvent[]) => void;
+  emit: (...events: WorldEvent[]) => void;
 };
 
 /** These devices hold the same as this one. */
@@ -184,6 +202,8 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
     scene,
     own: scene.stage === "first_start" ? { ...AYA, name: null } : AYA,
     topics: new Map(topics.map((topic) => [topic.name, topic])),
+    left: new Map(),
+    dropped: null,
     posts,
     writes: new Map(scene.isEmpty ? [] : [["mesh-lab", meshLabWrites()]]),
     lackingBookmarks: [],
@@ -243,7 +263,7 @@ export function statusOf(world: World): StatusView {
     uptime_ms: 2_900_000,
     listen: ["0.0.0.0:24001"],
     addresses: [world.isOffline ? "127.0.0.1:24001" : "192.168.1.20:24001"],
-    topics: [...world.topics.values()],
+    topics: [...world.topics.values()].filter(({ name }) => name !== "kukuri/devices"),
     discovery: {
       dht: { enabled: true, bootstrapped: true, table_nodes: 183 },
       mdns: { enabled: true },

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState, type KeyboardEvent } from "react";
 import { BookmarkX } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
-import { isChosenByKeys, moveFocus } from "../../components/focus";
+import { isSelectedByKeys, moveFocus } from "../../components/focus";
 import { ReadFailed } from "../../components/Notice";
 import { Divider } from "../../components/post/Divider";
 import { Post } from "../../components/post/Post";
@@ -40,7 +40,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
     refresh();
   }, [refresh]);
 
-  const isJoined = (name: string) => topics.some((topic) => topic.name === name);
+  const isJoined = (id: string) => topics.some((topic) => topic.id === id);
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
     const { key, target } = event;
     if (event.ctrlKey || event.metaKey || event.altKey) return;
@@ -48,12 +48,12 @@ export function BookmarksView({ own }: { own: AuthorView }) {
     const item = items.find((one) => one.id === target.dataset.id);
     if (item === undefined) return;
     if (key === "Delete") remove(target, item);
-    else if (item.post === null || !isJoined(item.topic)) return;
-    else if (key === "Enter") showInPlace(item.topic, item.post);
-    else if (!singleKeys || !isChosenByKeys()) return;
+    else if (item.post === null || !isJoined(item.topic_id)) return;
+    else if (key === "Enter") showInPlace(item.topic_id, item.post);
+    else if (!singleKeys || !isSelectedByKeys()) return;
     else if (key === "b") remove(target, item);
     else if (key === "e") setPickingId(item.id);
-    else if (key === "r" || key === "t") openThread(item.topic, item.post);
+    else if (key === "r" || key === "t") openThread(item.topic_id, item.post);
     else return;
     event.preventDefault();
   };
@@ -91,7 +91,8 @@ export function BookmarksView({ own }: { own: AuthorView }) {
                       <Missing item={item} />
                     ) : (
                       <Post
-                        topic={item.topic}
+                        topic={item.topic_id}
+                        topicName={item.topic}
                         post={item.post}
                         own={me}
                         names={people.names}
@@ -102,7 +103,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
                         onPick={setPickingId}
                         onReply={open}
                         onOpen={open}
-                        {...(isJoined(item.topic) ? { onPlace: showInPlace } : {})}
+                        {...(isJoined(item.topic_id) ? { onPlace: showInPlace } : {})}
                       />
                     )}
                     <IconButton
@@ -137,7 +138,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
 const open = (post: PostView) => {
   const { items } = useBookmarks.getState();
   const item = items.find((one) => one.id === post.event.id);
-  if (item !== undefined) openThread(item.topic, post);
+  if (item !== undefined) openThread(item.topic_id, post);
 };
 
 /** Removes a bookmark; the focus goes to the next one, or to the one before. */
@@ -155,7 +156,7 @@ function Missing({ item }: { item: BookmarkView }) {
     <article className="post" tabIndex={0} data-id={item.id} aria-label={t.bookmarks.missing}>
       <div className="post-side" />
       <div className="post-body">
-        <TopicName name={item.topic} />
+        <TopicName id={item.topic_id} name={item.topic} />
         <p className="post-deleted">{t.bookmarks.missing}</p>
       </div>
     </article>

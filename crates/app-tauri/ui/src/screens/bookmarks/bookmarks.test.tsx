@@ -6,6 +6,7 @@ import { made } from "../../ipc/mock/posts";
 import { arrive } from "../../ipc/mock/world";
 import { useView } from "../../stores/view";
 import { composer, openMeshLab, postWith, topics } from "../../testing/app";
+import { topicId } from "../../ipc/mock/ids";
 
 type User = Awaited<ReturnType<typeof openMeshLab>>["user"];
 
@@ -48,7 +49,7 @@ describe("bookmarks", () => {
   it("can be made and gone through by keys, the newest first", async () => {
     const { user } = await openMeshLab();
     expect(composer()).toHaveFocus();
-    await user.keyboard("{Escape}b{ArrowUp}b");
+    await user.keyboard("{Escape}jb{ArrowUp}b");
     await waitFor(() => {
       expect(screen.getAllByRole("img", { name: "bookmarked" })).toHaveLength(2);
     });
@@ -76,14 +77,20 @@ describe("bookmarks", () => {
     gone.bookmarked_at = new Date().toISOString();
     mock.world.posts.get("mesh-lab")?.push(gone);
     const at = "2026-05-01T00:00:00.000Z";
-    mock.world.lackingBookmarks.push({ topic: "left", id: "ab".repeat(32), at, post: null });
+    mock.world.lackingBookmarks.push({
+      topic: "left",
+      topic_id: topicId("left"),
+      id: "ab".repeat(32),
+      at,
+      post: null,
+    });
     const view = await openBookmarks(user);
     await view.findByText("to be deleted");
     gone.deleted_at = new Date().toISOString();
     act(() => {
       mock.tell({ topic: "mesh-lab", type: "post_changed", id: gone.event.id });
     });
-    await view.findByText("Deleted by its author", {}, { timeout: 3000 });
+    await view.findByText("Deleted by its author");
     view.getByText("This device does not have the post.");
     await user.click(view.getByRole("button", { name: /bookmark of the post by/ }));
     await user.click(view.getByRole("button", { name: "Remove the bookmark" }));

@@ -20,8 +20,8 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
   const t = useText();
   const { explain, error, at, isLooking, lookAgain, watch } = useConnection();
   const everywhere = useMembers((store) => store.everywhere);
-  useEffect(() => watch(topic.name), [topic.name, watch]);
-  const isHere = explain !== null && explain.topic.name === topic.name;
+  useEffect(() => watch(topic.id), [topic.id, watch]);
+  const isHere = explain !== null && explain.topic.id === topic.id;
   const axis = isHere ? lanesOf(explain, at) : null;
   const isAlone = !isHere || explain.peers.length === 0;
   const own = useOwn()?.pubkey ?? null;

@@ -169,7 +169,7 @@ it("says in Japanese what a check failed with", () => {
 it("advises an invite in a private topic, and not its name", async () => {
   await nodeWith("en", { explain: "nobody_else" });
   const topic = { ...ALONE, visibility: "private" } as const;
-  render(<CauseNotice explain={{ ...(await explain(ALONE.name)), topic }} />);
+  render(<CauseNotice explain={{ ...(await explain(ALONE.id)), topic }} />);
   render(<AdvicePanel topic={topic} onClose={() => undefined} />);
   await settled();
   expect(notice()).toContain("need an invite");

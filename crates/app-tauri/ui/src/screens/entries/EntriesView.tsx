@@ -47,14 +47,14 @@ function useNow(rows: readonly EntryRow[]): number {
 
 export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView }) {
   const t = useText();
-  const { name } = topic;
+  const { id } = topic;
   const store = useEntries();
-  const chosen = useEntry((entry) => (entry.topic === name ? entry.key : null));
+  const chosen = useEntry((entry) => (entry.topic === id ? entry.key : null));
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    void useEntries.getState().open(name);
-  }, [name]);
-  const isHere = store.topic === name;
+    void useEntries.getState().open(id);
+  }, [id]);
+  const isHere = store.topic === id;
   const { list, filter, isGoneShown, error } = store;
   const isLoaded = isHere && store.isLoaded;
   const now = useNow(list.rows);
@@ -68,7 +68,7 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
     [list.rows, isGoneShown, goneCount, now],
   );
   const add = () => {
-    useView.getState().setOverlay({ kind: "entry", topic: name, key: filter, base: null });
+    useView.getState().setOverlay({ kind: "entry", topic: id, key: filter, base: null });
   };
   const hasMore = list.next !== null;
   return (
@@ -154,11 +154,11 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
       {!isLoaded ? (
         <Placeholders isShown={error === null} />
       ) : rows.length === 0 && !hasMore ? (
-        <Nothing topic={name} prefix={list.prefix} onAdd={add} />
+        <Nothing name={topic.name} prefix={list.prefix} onAdd={add} />
       ) : (
         <EntryTable
-          key={`${name}\n${list.prefix}`}
-          topic={name}
+          key={`${id}\n${list.prefix}`}
+          topic={id}
           own={own.pubkey}
           rows={rows}
           hasMore={hasMore}
@@ -232,7 +232,7 @@ function Beginnings({ rows, prefix, isComplete, onChoose }: BeginningsProps) {
   );
 }
 
-function Nothing({ topic, prefix, onAdd }: { topic: string; prefix: string; onAdd: () => void }) {
+function Nothing({ name, prefix, onAdd }: { name: string; prefix: string; onAdd: () => void }) {
   const t = useText();
   const isFiltered = prefix !== "";
   return (
@@ -240,7 +240,7 @@ function Nothing({ topic, prefix, onAdd }: { topic: string; prefix: string; onAd
       <h2 className="heading">
         {isFiltered
           ? t.entries.nothingTitle(isolated(visibleKey(prefix)))
-          : t.entries.emptyTitle(isolated(topic))}
+          : t.entries.emptyTitle(isolated(name))}
       </h2>
       <p>{isFiltered ? t.entries.nothingText : t.entries.emptyText}</p>
       <div className="empty-actions">

@@ -56,16 +56,13 @@ export function EntryPanel({ topic, entryKey, own }: PanelProps) {
             <Copy size={18} strokeWidth={1.75} />
           </IconButton>
         ) : null}
-        <IconButton
-          label={t.entries.edit}
-          onClick={() => void change("entry", topic.name, entryKey)}
-        >
+        <IconButton label={t.entries.edit} onClick={() => void change("entry", topic.id, entryKey)}>
           <Pencil size={18} strokeWidth={1.75} />
         </IconButton>
         {isHolding ? (
           <IconButton
             label={t.entries.remove}
-            onClick={() => void change("delete-entry", topic.name, entryKey)}
+            onClick={() => void change("delete-entry", topic.id, entryKey)}
           >
             <Trash2 size={18} strokeWidth={1.75} />
           </IconButton>

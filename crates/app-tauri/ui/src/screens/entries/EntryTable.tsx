@@ -17,6 +17,7 @@ import { useEntries } from "../../stores/entries";
 import { EntryKey } from "./EntryKey";
 import { brief, moment } from "./sentences";
 import { inOneLine } from "./Value";
+import { useTopicName } from "../../stores/topics";
 
 const ROW_PX = 40;
 /** The names of the columns, which stay in sight. */
@@ -38,6 +39,7 @@ type TableProps = {
 
 export function EntryTable(props: TableProps) {
   const { topic, rows, chosen, hasMore } = props;
+  const topicName = useTopicName(topic);
   const t = useText();
   const scroller = useRef<HTMLDivElement>(null);
   const [active, setActive] = useState<string | null>(chosen);
@@ -126,7 +128,7 @@ export function EntryTable(props: TableProps) {
     <div
       className="entries-grid"
       role="grid"
-      aria-label={t.entries.of(isolated(topic))}
+      aria-label={t.entries.of(isolated(topicName))}
       aria-rowcount={hasMore ? -1 : rows.length + 1}
       onKeyDown={onKeyDown}
     >

@@ -9,13 +9,14 @@ import { useEntries } from "../../stores/entries";
 import { useView } from "../../stores/view";
 import { HOSTILE, HOSTILE_NAMES } from "../../testing/hostile";
 import { openApp } from "../../testing/app";
+import { topicId } from "../../ipc/mock/ids";
 
 type Started = Awaited<ReturnType<typeof openApp>>;
 
 async function openEntries(topic = "mesh-lab", scene: Parameters<typeof openApp>[0] = {}) {
   const app = await openApp(scene);
   act(() => {
-    useView.getState().openTopic(topic);
+    useView.getState().openTopic(topicId(topic));
     useView.getState().openTab("entries");
   });
   await waitFor(() => {
@@ -165,7 +166,7 @@ describe("the table of entries", () => {
     const app = await openApp();
     app.mock.failNext("kv.list", "corrupt");
     act(() => {
-      useView.getState().openTopic("mesh-lab");
+      useView.getState().openTopic(topicId("mesh-lab"));
       useView.getState().openTab("entries");
     });
     expect(await screen.findByRole("alert")).toHaveTextContent("The entries could not be read");

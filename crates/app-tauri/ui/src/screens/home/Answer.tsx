@@ -1,4 +1,5 @@
-// An answer that is written in Home, below the post that it answers. It names who can read it.
+// An answer that is written in Home, below the post that it answers. It names who can read it,
+// and stays open after a post, because the user may type on.
 import { useEffect, useMemo, useRef } from "react";
 import { Composer } from "../../components/Composer";
 import { isComposing } from "../../components/focus";
@@ -12,12 +13,12 @@ import { usePeople, type Me } from "../timeline/people";
 
 type AnswerProps = { topic: string; post: PostView; me: Me; onClose: () => void };
 
-export function Answer({ topic: name, post, me, onClose }: AnswerProps) {
+export function Answer({ topic: id, post, me, onClose }: AnswerProps) {
   const t = useText();
-  const topic = useTopic(name);
+  const topic = useTopic(id);
   const readers = useReaders(topic);
   const field = useRef<HTMLTextAreaElement>(null);
-  const held = useHome((store) => store.byTopic[name]?.posts);
+  const held = useHome((store) => store.byTopic[id]?.posts);
   const people = usePeople(
     useMemo(() => held ?? [], [held]),
     NOBODY,
@@ -37,16 +38,15 @@ export function Answer({ topic: name, post, me, onClose }: AnswerProps) {
       }}
     >
       <Composer
-        place={{ topic: name, root: post.reply?.root ?? post.event.id }}
+        place={{ topic: id, root: post.reply?.root ?? post.event.id }}
         replyTo={post.event.id}
         placeholder={t.replyToName(isolated(nameOf(post.author)))}
-        note={`${isolated(name)}${t.between}${readers}`}
+        note={`${isolated(topic?.name ?? "")}${t.between}${readers}`}
         isPrivate={topic?.visibility === "private"}
         verb={t.reply}
         names={people.names}
         keys={people.keys}
         fieldRef={field}
-        onPosted={onClose}
       />
     </div>
   );

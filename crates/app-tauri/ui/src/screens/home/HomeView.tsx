@@ -4,7 +4,7 @@ import { useCallback, useEffect, useMemo, useRef, useState, type KeyboardEvent }
 import { Inbox, Search } from "lucide-react";
 import { Beyond } from "../../components/Beyond";
 import { Button, IconButton } from "../../components/Button";
-import { isChosenByKeys, moveFocus } from "../../components/focus";
+import { isChosenByKeys, isSelectedByKeys, moveFocus } from "../../components/focus";
 import { ReadFailed } from "../../components/Notice";
 import { Divider } from "../../components/post/Divider";
 import { Post } from "../../components/post/Post";
@@ -69,12 +69,12 @@ export function HomeView({ own }: { own: AuthorView }) {
       groupOf(topic) !== "invites" &&
       (kind === "all" || topic.visibility === kind),
   );
-  const names = shownTopics.map((topic) => topic.name).join("\n");
+  const ids = shownTopics.map((topic) => topic.id).join("\n");
   const { posts, hasMore } = useMemo(() => {
-    const shown = new Set(names.split("\n"));
-    const chosen = Object.entries(byTopic).filter(([name]) => shown.has(name));
+    const shown = new Set(ids.split("\n"));
+    const chosen = Object.entries(byTopic).filter(([id]) => shown.has(id));
     return merged(Object.fromEntries(chosen), limit);
-  }, [byTopic, limit, names]);
+  }, [byTopic, limit, ids]);
   const people = usePeople(
     useMemo(() => posts.map(({ post }) => post), [posts]),
     NOBODY,
@@ -86,7 +86,7 @@ export function HomeView({ own }: { own: AuthorView }) {
       .filter(({ post }) => !isGone(post, now))
       .map((one) => ({ ...one, at: writtenAt(one.post) })),
     ...shownTopics
-      .filter((topic) => topic.unread > MANY && byTopic[topic.name] === undefined)
+      .filter((topic) => topic.unread > MANY && byTopic[topic.id] === undefined)
       .map((many) => ({ many, at: Date.parse(many.last_post_at ?? "") || 0 })),
   ].sort((a, b) => b.at - a.at);
   const shown = newest === null ? lines : lines.filter((line) => line.at <= newest);
@@ -108,7 +108,7 @@ export function HomeView({ own }: { own: AuthorView }) {
     if (key === "Enter") openThread(at.topic, at.post);
     else if (!singleKeys || !isChosenByKeys()) return;
     else if (key === "j" || key === "k") step(target, key === "j" ? 1 : -1);
-    else if (at.post.deleted_at !== null) return;
+    else if (at.post.deleted_at !== null || !isSelectedByKeys()) return;
     else if (key === "r") setAnswered(at.post.event.id);
     else if (key === "e") setPickingId(at.post.event.id);
     else if (key === "b") void toggleBookmark(at.topic, at.post);
@@ -183,7 +183,7 @@ export function HomeView({ own }: { own: AuthorView }) {
               const isRead =
                 seenAt !== null && before !== undefined && before.at > seenAt && line.at <= seenAt;
               return (
-                <li key={"many" in line ? line.many.name : `${line.topic} ${line.post.event.id}`}>
+                <li key={"many" in line ? line.many.id : `${line.topic} ${line.post.event.id}`}>
                   {isRead ? (
                     <Divider isNews>{t.home.readUpTo(clock(seenAt, language))}</Divider>
                   ) : null}
@@ -247,7 +247,7 @@ const NOBODY: readonly never[] = [];
 /** The same function for all posts, so that none is drawn anew. */
 const openAny = (post: PostView) => {
   const { byTopic } = useHome.getState();
-  const topic = Object.keys(byTopic).find((name) => byTopic[name]?.posts.includes(post));
+  const topic = Object.keys(byTopic).find((id) => byTopic[id]?.posts.includes(post));
   if (topic !== undefined) openThread(topic, post);
 };
 
@@ -275,7 +275,7 @@ function Many({ topic }: { topic: TopicView }) {
         className="link"
         aria-label={t.home.openTopic(isolated(topic.name))}
         onClick={() => {
-          useView.getState().openTopic(topic.name);
+          useView.getState().openTopic(topic.id);
         }}
       >
         {t.home.open}

@@ -11,6 +11,7 @@ import { useTopics } from "../../stores/topics";
 import { useRequests } from "../../stores/requests";
 import { useView } from "../../stores/view";
 import { composer, openApp, openMeshLab, topics } from "../../testing/app";
+import { topicId } from "../../ipc/mock/ids";
 
 /** The post itself, which the inbox may name, too. */
 const postWith = (text: RegExp): HTMLElement => {
@@ -52,7 +53,7 @@ describe("the inbox", () => {
     await waitFor(() => {
       expect(postWith(/the new version is out/)).toHaveClass("post-found");
     });
-    expect(useView.getState().topic).toBe("announcements");
+    expect(useView.getState().topic).toBe(topicId("announcements"));
     expect(place(/^Inbox/)).not.toHaveTextContent("new");
     await item(/Léa Fournier mentioned you/);
   });
@@ -123,7 +124,7 @@ describe("the inbox", () => {
     await waitFor(() => {
       expect(place(/^Inbox/)).toHaveTextContent("1 new");
     });
-    expect(useView.getState().topic).toBe("mesh-lab");
+    expect(useView.getState().topic).toBe(topicId("mesh-lab"));
     mock.world.muted.set(MINATO.pubkey, MINATO);
     act(() => {
       mock.tell({ topic: null, type: "resync" });
@@ -210,9 +211,9 @@ describe("home", () => {
     expect(field).toHaveFocus();
     screen.getByText(/mesh-lab.*Public/);
     await user.type(field, "See you then{Enter}");
-    await waitFor(() => {
-      expect(screen.queryByRole("textbox", { name: /Léa Fournier/ })).toBeNull();
-    });
+    expect(field).toHaveValue("");
+    await user.keyboard("{Escape}");
+    expect(screen.queryByRole("textbox", { name: /Léa Fournier/ })).toBeNull();
     const sent = mock.calls.find((call) => call.name === "post")?.args;
     expect(sent).toMatchObject({ topic: "mesh-lab", text: "See you then" });
     await within(postWith(/13:00 works/)).findByText("1 reply");

@@ -4,7 +4,7 @@ import { useEffect } from "react";
 import { CheckCheck, X } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { Button, IconButton } from "../../components/Button";
-import { isChosenByKeys } from "../../components/focus";
+import { isChosenByKeys, isSelectedByKeys } from "../../components/focus";
 import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
 import { TopicName } from "../../components/TopicName";
@@ -133,7 +133,7 @@ const EXCERPT = 200;
 function Item({ item, isNew }: { item: InboxItemView; isNew: boolean }) {
   const t = useText();
   const language = useLanguage();
-  const { topic, post, by } = item;
+  const { topic_id: topic, post, by } = item;
   const at = Date.parse(item.at);
   const text = shownTextOf(post);
   const read = () => {
@@ -150,7 +150,7 @@ function Item({ item, isNew }: { item: InboxItemView; isNew: boolean }) {
       onKeyDown={(event) => {
         if (event.ctrlKey || event.metaKey || event.altKey || !isChosenByKeys()) return;
         if (event.key === " ") read();
-        else if (event.key === "r") {
+        else if (event.key === "r" && isSelectedByKeys()) {
           read();
           useView.getState().openTopic(topic);
           openThread(topic, post);
@@ -166,7 +166,7 @@ function Item({ item, isNew }: { item: InboxItemView; isNew: boolean }) {
           </span>
           <time dateTime={item.at}>{clock(at, language)}</time>
         </span>
-        <TopicName name={topic} />
+        <TopicName id={topic} name={item.topic} />
         <span className="inbox-text" dir="auto" lang={langOf(text, language)}>
           {cleanText(plainText([...text].slice(0, EXCERPT).join("")))}
         </span>

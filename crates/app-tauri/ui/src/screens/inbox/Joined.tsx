@@ -26,7 +26,7 @@ export function Joined({ join: { topic, at, by, once } }: { join: Join }) {
           </span>
           <time dateTime={at}>{clock(Date.parse(at), language)}</time>
         </span>
-        <TopicName name={topic} />
+        <TopicName id={topic} />
         <span className="inbox-text">{t.inbox.joinedMeans(once)}</span>
       </span>
     </button>

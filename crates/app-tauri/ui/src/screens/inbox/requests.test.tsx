@@ -5,6 +5,7 @@ import { REQUESTS } from "../../ipc/mock/talks";
 import type { Mock } from "../../ipc/mock";
 import { useView } from "../../stores/view";
 import { openMeshLab, postWith, topics } from "../../testing/app";
+import { topicId } from "../../ipc/mock/ids";
 
 const inbox = () => within(screen.getByRole("complementary"));
 const place = () => topics().getByRole("button", { name: /^Inbox/ });
@@ -46,7 +47,7 @@ describe("requests in the inbox", () => {
     expect(mock.world.requests).toHaveLength(1);
     await user.click(inbox().getByRole("button", { name: "Talk" }));
     await waitFor(() => {
-      expect(useView.getState().topic).toBe("@henrik sørensen");
+      expect(useView.getState().topic).toBe(topicId("@henrik sørensen"));
     });
     expect(inbox().queryByText(/asks to talk/)).toBeNull();
   });
@@ -59,7 +60,7 @@ describe("a person", () => {
     await user.click(post.getByRole("button", { name: /About.*Léa Fournier/ }));
     await user.click(await screen.findByRole("button", { name: /^Talk to .*Léa Fournier/ }));
     await waitFor(() => {
-      expect(useView.getState().topic).toBe("@léa fournier");
+      expect(useView.getState().topic).toBe(topicId("@léa fournier"));
     });
     expect(screen.queryByRole("dialog")).toBeNull();
     await screen.findByText(/Léa Fournier.* is asked in. You can write already./);

@@ -1,33 +1,42 @@
 // Brings a topic into the list: a public one by its name, a private one that is made here, or one to
 // which somebody invites.
-import { useEffect, useRef, useState, type DragEvent } from "react";
+import { useEffect, useRef, useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { focusAfterPress, isComposing } from "../../components/focus";
 import { ErrorNotice, Notice } from "../../components/Notice";
-import { isInvite } from "../../domain/invite";
+import { onPastedSecret } from "../../components/onPastedSecret";
+import { SecretNotice } from "../../components/SecretNotice";
+import { isolated } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AppError } from "../../ipc/bindings";
+import type { Secret, TopicView } from "../../ipc/bindings";
+import { normalized, openAdded } from "../../stores/joining";
 import { useTopics } from "../../stores/topics";
-import { useView, type Adding } from "../../stores/view";
+import { useView, type Adding, type Overlay } from "../../stores/view";
 
-const NAME_CHARS_MAX = 64;
-/** More than any invite has. */
-const FILE_BYTES_MAX = 16 * 1024;
+/** More than any message with an invite has. Rust has the same limit for a dropped file. */
+const FILE_BYTES_MAX = 1024 * 1024;
 
 const KINDS: readonly Adding[] = ["public", "private", "invite"];
 
-export function JoinDialog({ as, onClose }: { as: Adding; onClose: () => void }) {
+type JoinProps = { opened: Extract<Overlay, { kind: "join" }>; onClose: () => void };
+
+export function JoinDialog({ opened, onClose }: JoinProps) {
   const t = useText();
   const p = t.private.add;
-  const [kind, setKind] = useState(as);
-  const [name, setName] = useState("");
+  const [kind, setKind] = useState(opened.as ?? "public");
+  const [name, setName] = useState(opened.name ?? "");
   const [ticket, setTicket] = useState("");
-  const [error, setError] = useState<AppError | null>(null);
+  const [error, setError] = useState(opened.error ?? null);
+  /** A secret that this dialog does not take. */
+  const [secret, setSecret] = useState<Secret | null>(null);
+  /** The user's private topic of the typed name. */
+  const [own, setOwn] = useState<TopicView | null>(null);
   const [why, setWhy] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const isByInvite = kind === "invite";
+  const isUnclear = kind === "public" && (error?.code === "refused" || error?.code === "ambiguous");
   useEffect(
     () => focusAfterPress(() => document.querySelector<HTMLElement>("[data-first-focus]")),
     [kind],
@@ -35,49 +44,69 @@ export function JoinDialog({ as, onClose }: { as: Adding; onClose: () => void })
   const forget = () => {
     setError(null);
     setWhy(null);
+    setSecret(null);
+    setOwn(null);
   };
   const choose = (next: Adding) => {
     setKind(next);
     forget();
   };
-  const joinOrMake = async () => {
-    const { topics, join, create } = useTopics.getState();
-    const wanted = name.trim();
-    if (kind === "private" && topics.some((topic) => isNamed(topic.name, wanted))) {
-      setWhy(p.taken);
-      return;
+  /** Moves an invite into its own field, and names any other secret. */
+  const takeSecret = (found: Secret, text: string) => {
+    setName("");
+    if (found === "ticket") {
+      choose("invite");
+      setTicket(text.trim());
+    } else {
+      setTicket("");
+      setSecret(found);
     }
-    const added = await (kind === "private" ? create : join)(wanted);
-    if ("code" in added) {
-      setError(added);
-      return;
-    }
-    onClose();
-    useView.getState().openTopic(added.name);
   };
-  const check = async () => {
+  const joinOrMake = async (isPublic: boolean) => {
+    const { join, create } = useTopics.getState();
+    const wanted = name.trim();
+    const added = await (kind === "private" ? create(wanted) : join(wanted, isPublic));
+    if ("code" in added) setError(added);
+    else if (kind === "private") openAdded(added, wanted);
+    else if (added.visibility === "private") setOwn(added);
+    else useView.getState().openTopic(added.id);
+  };
+  const attempt = async (act: () => Promise<void>) => {
+    if (isBusy) return;
+    setBusy(true);
+    forget();
     try {
-      const claims = await ipc.readInvite(ticket);
-      useView.getState().setOverlay({ kind: "check-invite", ticket, claims });
+      await act();
     } catch (thrown) {
       const failed = ipc.errorOf(thrown);
       if (failed.code === "ticket") setWhy(p.textError);
       else setError(failed);
     }
-  };
-  const submit = async () => {
-    if (isBusy || (isByInvite ? ticket : name).trim() === "") return;
-    setBusy(true);
-    forget();
-    await (isByInvite ? check() : joinOrMake());
     setBusy(false);
+  };
+  const submit = async (isPublic = false) => {
+    const text = isByInvite ? ticket : name;
+    if (text.trim() === "") return;
+    await attempt(async () => {
+      const found = await ipc.findSecret(text);
+      if (found === null && !isByInvite) {
+        await joinOrMake(isPublic);
+        return;
+      }
+      if (found !== null) takeSecret(found, text);
+      if (found !== null && found !== "ticket") return;
+      const claims = await ipc.readInvite(text);
+      useView.getState().setOverlay({ kind: "check-invite", ticket: text, claims });
+    });
   };
   const take = async (file: File | undefined) => {
     if (file === undefined) return;
-    const text = file.size > FILE_BYTES_MAX ? "" : await file.text();
-    choose("invite");
-    if (isInvite(text)) setTicket(text.trim());
-    else setWhy(p.fileError);
+    await attempt(async () => {
+      const text = file.size > FILE_BYTES_MAX ? "" : await file.text();
+      const found = await ipc.findSecret(text);
+      if (found === null) setWhy(p.fileError);
+      else takeSecret(found, text);
+    });
   };
   return (
     <Dialog
@@ -133,19 +162,12 @@ export function JoinDialog({ as, onClose }: { as: Adding; onClose: () => void })
             className="input input-large"
             data-first-focus
             value={name}
-            maxLength={NAME_CHARS_MAX}
             aria-describedby="join-help"
             onChange={(event) => {
               setName(event.target.value);
               forget();
             }}
-            onPaste={(event) => {
-              const text = event.clipboardData.getData("text");
-              if (!isInvite(text)) return;
-              event.preventDefault();
-              choose("invite");
-              setTicket(text.trim());
-            }}
+            onPaste={onPastedSecret(takeSecret)}
             onKeyDown={(event) => {
               if (event.key === "Enter" && !isComposing(event.nativeEvent)) {
                 event.preventDefault();
@@ -164,14 +186,32 @@ export function JoinDialog({ as, onClose }: { as: Adding; onClose: () => void })
           {why}
         </Notice>
       )}
-      {error === null ? null : <ErrorNotice error={error} />}
+      {secret === null ? null : <SecretNotice secret={secret} />}
+      {own !== null || isUnclear ? (
+        <Notice kind="warn" isAlert>
+          <p>{(own === null ? p.maybePrivate : p.isPrivate)(isolated(normalized(name)))}</p>
+          <div className="notice-actions">
+            {own === null ? null : (
+              <Button
+                size="small"
+                onClick={() => {
+                  useView.getState().openTopic(own.id);
+                }}
+              >
+                {p.openPrivate}
+              </Button>
+            )}
+            <Button size="small" onClick={() => void submit(true)}>
+              {p.joinPublic}
+            </Button>
+          </div>
+        </Notice>
+      ) : error === null ? null : (
+        <ErrorNotice error={error} />
+      )}
     </Dialog>
   );
 }
-
-/** Rust writes names in small letters and without `#`. */
-const isNamed = (name: string, wanted: string) =>
-  name === wanted.replace(/^#/, "").trim().replace(/\s+/gu, " ").normalize("NFC").toLowerCase();
 
 function verbOf(kind: Adding, isBusy: boolean, t: Text): string {
   const p = t.private.add;
@@ -190,22 +230,9 @@ type InviteFieldProps = {
 function InviteField({ text, onText, onFile, onSubmit }: InviteFieldProps) {
   const t = useText();
   const p = t.private.add;
-  const [isOver, setOver] = useState(false);
   const chooser = useRef<HTMLInputElement>(null);
-  const over = (isNow: boolean) => (event: DragEvent) => {
-    event.preventDefault();
-    setOver(isNow);
-  };
   return (
-    <div
-      className={isOver ? "invite-drop invite-drop-over" : "invite-drop"}
-      onDragOver={over(true)}
-      onDragLeave={over(false)}
-      onDrop={(event) => {
-        over(false)(event);
-        onFile(event.dataTransfer.files[0]);
-      }}
-    >
+    <div>
       <label className="setting-label" htmlFor="join-invite">
         {p.inviteLabel}
       </label>

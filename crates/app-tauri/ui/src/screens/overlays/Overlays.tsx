@@ -1,15 +1,5 @@
 // Whichever dialog is open. One at a time.
-import { useState } from "react";
-import { Button } from "../../components/Button";
-import { Dialog } from "../../components/Dialog";
-import { ErrorNotice, Notice } from "../../components/Notice";
-import { isolated } from "../../domain/names";
-import { useText } from "../../i18n";
-import type { AppError } from "../../ipc/bindings";
-import { useTimeline } from "../../stores/timeline";
-import { useOwn } from "../../stores/app";
-import { useRosterOf } from "../../stores/roster";
-import { useTopic, useTopics } from "../../stores/topics";
+import { useTopic } from "../../stores/topics";
 import { useView, type Overlay } from "../../stores/view";
 import { DeleteEntryDialog, EntryDialog } from "../entries/EntryDialog";
 import { PersonCard } from "../person/PersonCard";
@@ -19,8 +9,10 @@ import { InviteDialog } from "../private/InviteDialog";
 import { InvitesDialog } from "../private/InvitesDialog";
 import { RemovedDialog } from "../private/RemovedDialog";
 import { RemoveDialog } from "../private/RemoveDialog";
+import { RenameDialog } from "../private/RenameDialog";
 import { AdminDialog, NewKeyDialog } from "../private/StepDialog";
 import { JoinDialog } from "./JoinDialog";
+import { LeaveDialog } from "./LeaveDialog";
 import { LinkDialog } from "./LinkDialog";
 import { Palette } from "./Palette";
 import { QuoteDialog } from "./QuoteDialog";
@@ -35,7 +27,7 @@ export function Overlays() {
     case undefined:
       return null;
     case "join":
-      return <JoinDialog key={overlay.as} as={overlay.as ?? "public"} onClose={close} />;
+      return <JoinDialog key={overlay.as} opened={overlay} onClose={close} />;
     case "check-invite":
       return <CheckInvite ticket={overlay.ticket} claims={overlay.claims} onClose={close} />;
     case "invites":
@@ -44,23 +36,30 @@ export function Overlays() {
       return <ChangesDialog topic={overlay.topic} onClose={close} />;
     case "new-key":
       return <NewKeyDialog topic={overlay.topic} onClose={close} />;
+    case "leave":
+    case "rename":
     case "invite":
     case "remove":
     case "removed":
     case "admin":
-      return <GroupOverlay overlay={overlay} onClose={close} />;
+      return <TopicOverlay overlay={overlay} onClose={close} />;
     case "palette":
       return <Palette onClose={close} />;
     case "shortcuts":
       return <Shortcuts onClose={close} />;
     case "quote":
-      return <QuoteDialog topic={overlay.topic} post={overlay.post} onClose={close} />;
+      return (
+        <QuoteDialog
+          topic={overlay.topic}
+          post={overlay.post}
+          unsent={overlay.unsent}
+          onClose={close}
+        />
+      );
     case "person":
       return <PersonCard author={overlay.author} onClose={close} />;
     case "link":
       return <LinkDialog address={overlay.address} onClose={close} />;
-    case "leave":
-      return <LeaveDialog topic={overlay.topic} onClose={close} />;
     case "entry":
       return (
         <EntryDialog
@@ -75,16 +74,23 @@ export function Overlays() {
   }
 }
 
-type GroupOverlayProps = {
-  overlay: Extract<Overlay, { kind: "invite" | "remove" | "removed" | "admin" }>;
+type TopicOverlayProps = {
+  overlay: Extract<
+    Overlay,
+    { kind: "leave" | "rename" | "invite" | "remove" | "removed" | "admin" }
+  >;
   onClose: () => void;
 };
 
-/** What needs more of the private topic than its name. */
-function GroupOverlay({ overlay, onClose }: GroupOverlayProps) {
+/** The dialogs that need more of the topic than its id. */
+function TopicOverlay({ overlay, onClose }: TopicOverlayProps) {
   const topic = useTopic(overlay.topic);
   if (topic === undefined) return null;
   switch (overlay.kind) {
+    case "leave":
+      return <LeaveDialog topic={topic} onClose={onClose} />;
+    case "rename":
+      return <RenameDialog topic={topic} onClose={onClose} />;
     case "invite":
       return <InviteDialog topic={topic} onClose={onClose} />;
     case "remove":
@@ -96,46 +102,4 @@ function GroupOverlay({ overlay, onClose }: GroupOverlayProps) {
     case "admin":
       return <AdminDialog topic={topic} pubkey={overlay.pubkey} onClose={onClose} />;
   }
-}
-
-function LeaveDialog({ topic, onClose }: { topic: string; onClose: () => void }) {
-  const t = useText();
-  const isPrivate = useTopic(topic)?.visibility === "private";
-  const own = useOwn();
-  const isOwner = useRosterOf(topic)?.members.some(
-    ({ author, role }) => role === "owner" && author.pubkey === own?.pubkey,
-  );
-  const [error, setError] = useState<AppError | null>(null);
-  const leave = async () => {
-    const failed = await useTopics.getState().leave(topic);
-    if (failed !== null) {
-      setError(failed);
-      return;
-    }
-    useTimeline.getState().forget(topic);
-    useView.getState().openTopic(useTopics.getState().topics[0]?.name ?? null);
-    onClose();
-  };
-  return (
-    <Dialog
-      isNarrow
-      title={t.leaveTitle(isolated(topic))}
-      onClose={onClose}
-      footer={
-        <>
-          <Button data-first-focus onClick={onClose}>
-            {t.cancel}
-          </Button>
-          <Button look="danger" onClick={() => void leave()}>
-            {t.leaveDo}
-          </Button>
-        </>
-      }
-    >
-      <p className="dialog-text">{isPrivate ? t.private.leave.text : t.leaveText}</p>
-      {isPrivate ? <Notice kind="info">{t.private.leave.cannot}</Notice> : null}
-      {isOwner === true ? <Notice kind="warn">{t.private.leave.owner}</Notice> : null}
-      {error === null ? null : <ErrorNotice error={error} title={t.notLeft} />}
-    </Dialog>
-  );
 }

@@ -1,11 +1,15 @@
 // "Go to…": a topic by a part of its name, a new topic, or a search for the words.
 import { useEffect, useRef, useState } from "react";
 import { Hash, Lock, Plus, Search } from "lucide-react";
-import { borrowFocus, isComposing, trapTab } from "../../components/focus";
+import { holdFocus, isComposing, trapTab } from "../../components/focus";
+import { onPastedSecret } from "../../components/onPastedSecret";
 import { folded } from "../../domain/folded";
 import { isolated } from "../../domain/names";
 import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import { openByName } from "../../stores/joining";
 import { useSearch } from "../../stores/search";
+import { receiveSecret } from "../../stores/secrets";
 import { useTopics } from "../../stores/topics";
 import { useView } from "../../stores/view";
 
@@ -19,7 +23,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
   const box = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    const giveBack = borrowFocus(box.current);
+    const giveBack = holdFocus(box.current);
     field.current?.focus();
     return giveBack;
   }, []);
@@ -28,11 +32,11 @@ export function Palette({ onClose }: { onClose: () => void }) {
   const entries: Entry[] = topics
     .filter((topic) => folded(topic.name).includes(folded(words)))
     .map((topic) => ({
-      key: `topic ${topic.name}`,
+      key: `topic ${topic.id}`,
       icon: topic.visibility === "private" ? Lock : Hash,
       label: topic.name,
       run: () => {
-        view.openTopic(topic.name);
+        view.openTopic(topic.id);
       },
     }));
   if (words !== "") {
@@ -51,15 +55,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
         key: "join",
         icon: Plus,
         label: t.paletteJoin(isolated(words)),
-        run: () => {
-          void useTopics
-            .getState()
-            .join(words)
-            .then((joined) => {
-              if (!("code" in joined)) view.openTopic(joined.name);
-              else view.setOverlay({ kind: "join" });
-            });
-        },
+        run: () => void join(words),
       });
     }
   }
@@ -105,7 +101,10 @@ export function Palette({ onClose }: { onClose: () => void }) {
             aria-label={t.paletteLabel}
             placeholder={t.palettePlaceholder}
             value={text}
-            maxLength={64}
+            onPaste={onPastedSecret((secret, pasted) => {
+              setText("");
+              void receiveSecret(secret, pasted);
+            })}
             onChange={(event) => {
               setText(event.target.value);
               setChosen(0);
@@ -133,4 +132,10 @@ export function Palette({ onClose }: { onClose: () => void }) {
       </div>
     </div>
   );
+}
+
+async function join(words: string): Promise<void> {
+  // After a failure here, Rust still refuses a secret as a name.
+  const secret = await ipc.findSecret(words).catch(() => null);
+  await (secret === null ? openByName(words) : receiveSecret(secret, words));
 }

@@ -4,52 +4,38 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
 import { Quoted } from "../../components/post/QuoteBox";
+import { SecretNotice } from "../../components/SecretNotice";
 import { isMember } from "../../domain/groups";
 import { useText } from "../../i18n";
-import * as ipc from "../../ipc";
-import type { AppError, PostView } from "../../ipc/bindings";
+import type { PostView } from "../../ipc/bindings";
+import { sendQuote } from "../../stores/quotes";
 import { useTopic, useTopics } from "../../stores/topics";
-import { useToasts } from "../../stores/toasts";
-import { useView } from "../../stores/view";
+import type { UnsentQuote } from "../../stores/view";
 
-type QuoteDialogProps = { topic: string; post: PostView; onClose: () => void };
+type QuoteDialogProps = {
+  topic: string;
+  post: PostView;
+  unsent: UnsentQuote | undefined;
+  onClose: () => void;
+};
 
-export function QuoteDialog({ topic, post, onClose }: QuoteDialogProps) {
+export function QuoteDialog({ topic, post, unsent, onClose }: QuoteDialogProps) {
   const t = useText();
   const topics = useTopics((store) => store.topics);
-  const isPrivate = useTopic(topic)?.visibility === "private";
-  const [into, setInto] = useState(topic);
-  const [words, setWords] = useState("");
-  const [error, setError] = useState<AppError | null>(null);
-  const [isSending, setSending] = useState(false);
+  const source = useTopic(topic);
+  const isPrivate = source?.visibility === "private";
+  const [into, setInto] = useState(unsent?.into ?? topic);
+  const [words, setWords] = useState(unsent?.words ?? "");
   const target = useTopic(into);
   const isRepost = words.trim() === "";
   // What stands in a private topic stays there.
   const others = isPrivate
     ? []
-    : topics.filter((one) => one.name !== topic && (one.visibility === "public" || isMember(one)));
-  const send = async () => {
-    if (isSending) return;
-    setSending(true);
-    try {
-      await ipc.quote(topic, post.event.id, words.trim(), into === topic ? null : into);
-      onClose();
-      if (into !== topic) {
-        useToasts.getState().show({
-          kind: "done",
-          text: (text) => text.quote.sentTo(into),
-          action: {
-            label: (text) => text.open,
-            run: () => {
-              useView.getState().openTopic(into);
-            },
-          },
-        });
-      }
-    } catch (thrown) {
-      setError(ipc.errorOf(thrown));
-      setSending(false);
-    }
+    : topics.filter((one) => one.id !== topic && (one.visibility === "public" || isMember(one)));
+  const isShared = (name: string) => topics.filter((one) => one.name === name).length > 1;
+  const send = (allowsSecret = false) => {
+    onClose();
+    void sendQuote({ topic, post, words: words.trim(), into }, allowsSecret);
   };
   return (
     <Dialog
@@ -60,7 +46,12 @@ export function QuoteDialog({ topic, post, onClose }: QuoteDialogProps) {
       footer={(leave) => (
         <>
           <Button onClick={leave}>{t.cancel}</Button>
-          <Button look="main" aria-busy={isSending} onClick={() => void send()}>
+          <Button
+            look="main"
+            onClick={() => {
+              send();
+            }}
+          >
             {isRepost ? t.quote.repost : t.quote.quote}
           </Button>
         </>
@@ -69,12 +60,12 @@ export function QuoteDialog({ topic, post, onClose }: QuoteDialogProps) {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          void send();
+          send();
         }}
         onKeyDown={(event) => {
           if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
           event.preventDefault();
-          void send();
+          send();
         }}
       >
         <label className="setting-label" htmlFor="quote-words">
@@ -94,7 +85,12 @@ export function QuoteDialog({ topic, post, onClose }: QuoteDialogProps) {
         <p id="quote-words-help" className="help">
           {t.quote.wordsHelp}
         </p>
-        <Quoted topic={topic} isForeign={into !== topic} post={post} isFixed />
+        <Quoted
+          topic={topic}
+          from={into === topic ? null : (source?.name ?? null)}
+          post={post}
+          isFixed
+        />
         <label className="setting-label quote-into" htmlFor="quote-into">
           {t.quote.into}
         </label>
@@ -108,9 +104,11 @@ export function QuoteDialog({ topic, post, onClose }: QuoteDialogProps) {
             setInto(event.target.value);
           }}
         >
-          {[topic, ...others.map((one) => one.name)].map((name) => (
-            <option key={name} value={name}>
-              {name}
+          {[...(source === undefined ? [] : [source]), ...others].map((one) => (
+            <option key={one.id} value={one.id}>
+              {isShared(one.name) && one.visibility === "private"
+                ? t.private.named(one.name)
+                : one.name}
             </option>
           ))}
         </select>
@@ -122,7 +120,15 @@ export function QuoteDialog({ topic, post, onClose }: QuoteDialogProps) {
               : t.publicComposer}
         </p>
       </form>
-      {error === null ? null : <ErrorNotice error={error} title={t.quote.notSent} />}
+      {unsent?.error == null ? null : <ErrorNotice error={unsent.error} title={t.quote.notSent} />}
+      {unsent?.secret == null ? null : (
+        <SecretNotice
+          secret={unsent.secret}
+          onSend={() => {
+            send(true);
+          }}
+        />
+      )}
     </Dialog>
   );
 }

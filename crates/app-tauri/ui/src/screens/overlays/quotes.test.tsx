@@ -5,6 +5,7 @@ import { LEA } from "../../ipc/mock/people";
 import { made } from "../../ipc/mock/posts";
 import { useView } from "../../stores/view";
 import { openApp, openMeshLab, postWith } from "../../testing/app";
+import { topicId } from "../../ipc/mock/ids";
 
 type User = Awaited<ReturnType<typeof openMeshLab>>["user"];
 
@@ -43,7 +44,7 @@ describe("a quote", () => {
     dialog.getByText(/anyone who knows the name can read/);
     await user.click(dialog.getByRole("button", { name: "Repost" }));
     await user.click(await screen.findByRole("button", { name: "Open" }));
-    expect(useView.getState().topic).toBe("rust-jp");
+    expect(useView.getState().topic).toBe(topicId("rust-jp"));
     const repost = await quoting("reposted");
     repost.getByRole("button", { name: /mesh-lab/ });
     expect(mock.world.posts.get("rust-jp")?.at(-1)?.quote?.from).toBe("mesh-lab");

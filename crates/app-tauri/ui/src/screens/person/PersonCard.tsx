@@ -79,11 +79,12 @@ export function PersonCard({ author, onClose }: PersonCardProps) {
           </h3>
           {person.topics.length === 0 ? <p className="help">{t.person.sharesNothing}</p> : null}
           <ul>
-            {person.topics.map((topic) => (
+            {person.topic_ids.map((topic, at) => (
               <li key={topic}>
                 <TopicName
-                  name={topic}
-                  title={t.person.openTopic(isolated(topic))}
+                  id={topic}
+                  name={person.topics[at]}
+                  title={t.person.openTopic(isolated(person.topics[at] ?? ""))}
                   onOpen={() => {
                     useView.getState().openTopic(topic);
                   }}

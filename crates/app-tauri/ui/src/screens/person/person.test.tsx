@@ -3,6 +3,7 @@ import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { useView } from "../../stores/view";
 import { openMeshLab, postWith } from "../../testing/app";
+import { topicId } from "../../ipc/mock/ids";
 
 const card = async (name: string) => within(await screen.findByRole("dialog", { name }));
 
@@ -16,7 +17,7 @@ describe("the card of a person", () => {
     const shared = within(lea.getByRole("region", { name: "Topics that you share" }));
     await user.click(shared.getByRole("button", { name: "mesh-lab" }));
     expect(screen.queryByRole("dialog")).toBeNull();
-    expect(useView.getState().topic).toBe("mesh-lab");
+    expect(useView.getState().topic).toBe(topicId("mesh-lab"));
   });
 
   it("mutes the person, whose posts are then gone, and shows them again", async () => {

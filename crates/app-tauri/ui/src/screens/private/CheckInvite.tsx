@@ -13,8 +13,8 @@ import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import type { AppError, InviteClaims } from "../../ipc/bindings";
+import { openAdded } from "../../stores/joining";
 import { useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
 import { SafetyWords } from "./SafetyWords";
 
 type CheckProps = { ticket: string; claims: InviteClaims; onClose: () => void };
@@ -28,26 +28,21 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
   const [error, setError] = useState<AppError | null>(null);
   const { inviter, topic } = claims;
   const by = inviter.name === null ? null : isolated(nameOf(inviter));
-  // Posts are told by the name of their topic, so two of one name would be one here.
-  const twin = useTopics((store) =>
-    store.topics.find((one) => one.name === topic && one.visibility === "public"),
-  );
   const now = Date.now();
   const end = claims.expires_at === null ? null : moment(claims.expires_at, now, language);
   const isExpired = claims.expires_at !== null && claims.expires_at <= now;
   const join = async () => {
     if (isBusy) return;
     setBusy(true);
-    const { accept, leave } = useTopics.getState();
-    const left = twin === undefined ? null : await leave(twin.name);
-    const joined = left ?? (await accept(ticket, inviter));
+    const { accept, topics } = useTopics.getState();
+    const joined = await accept(ticket, inviter);
     setBusy(false);
     if ("code" in joined) {
       setError(joined);
       return;
     }
     onClose();
-    useView.getState().openTopic(joined.name);
+    openAdded(joined, topics.some(({ id }) => id === joined.id) ? joined.name : topic);
   };
   return (
     <Dialog
@@ -127,7 +122,6 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
       ) : (
         <Notice kind="info">{p.before}</Notice>
       )}
-      {twin === undefined ? null : <Notice kind="warn">{p.twin(isolated(topic))}</Notice>}
       {error === null ? null : (
         <ErrorNotice error={error} title={p.notJoined(meaningOf(error, language))} />
       )}

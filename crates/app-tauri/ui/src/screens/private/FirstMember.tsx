@@ -18,7 +18,7 @@ export function FirstMember({ topic, own }: { topic: TopicView; own: string }) {
   const t = useText();
   const key = `reminded.${topic.id}`;
   const [isOver, setOver] = useState(() => kept(key, isBoolean, false));
-  const members = useRosterOf(topic.name)?.members ?? [];
+  const members = useRosterOf(topic.id)?.members ?? [];
   const isOwner = members.some(({ role, author }) => role === "owner" && author.pubkey === own);
   const first = members.find(({ author }) => author.pubkey !== own);
   if (isOver || !isOwner || first === undefined || topic.talk !== undefined) return null;

@@ -41,7 +41,7 @@ type GroupPanelProps = { topic: TopicView; own: AuthorView; onClose: () => void 
 
 export function GroupPanel({ topic, own, onClose }: GroupPanelProps) {
   const t = useText();
-  const roster = useRosterOf(topic.name);
+  const roster = useRosterOf(topic.id);
   const persons = usePersons(topic);
   const ownRole = persons.find((person) => person.author.pubkey === own.pubkey)?.role ?? "member";
   const devices = persons.reduce((sum, person) => sum + person.devices.length, 0);
@@ -68,7 +68,7 @@ export function GroupPanel({ topic, own, onClose }: GroupPanelProps) {
               {group.persons.map((person) => (
                 <Member
                   key={person.author.pubkey}
-                  topic={topic.name}
+                  topic={topic.id}
                   person={person}
                   isOwn={person.author.pubkey === own.pubkey}
                   ownRole={ownRole}
@@ -79,7 +79,7 @@ export function GroupPanel({ topic, own, onClose }: GroupPanelProps) {
           </section>
         ))}
       </div>
-      <PanelFoot topic={topic.name} mayInvite={isMember(topic)} />
+      <PanelFoot topic={topic.id} mayInvite={isMember(topic)} />
     </>
   );
 }

@@ -37,7 +37,7 @@ export function InviteDialog({ topic, onClose }: InviteProps) {
   const persons = usePersons(topic);
   const me = persons.find((person) => person.author.pubkey === own?.pubkey);
   const title = (
-    <LockedTitle text={t.private.invite.title(isolated(topic.name))} topic={topic.name} />
+    <LockedTitle text={t.private.invite.title(isolated(topic.name))} name={topic.name} />
   );
   const why =
     me?.role === "member"
@@ -45,7 +45,7 @@ export function InviteDialog({ topic, onClose }: InviteProps) {
       : me?.devices[0]?.isOwn === false
         ? t.private.invite.otherDevice
         : null;
-  if (why === null) return <Making topic={topic.name} title={title} onClose={onClose} />;
+  if (why === null) return <Making topic={topic.id} title={title} onClose={onClose} />;
   return (
     <Dialog
       isNarrow

@@ -2,8 +2,8 @@
 import { Lock } from "lucide-react";
 import { isolated } from "../../domain/names";
 
-export function LockedTitle({ text, topic }: { text: string; topic: string }) {
-  const name = isolated(topic);
+export function LockedTitle({ text, name: plain }: { text: string; name: string }) {
+  const name = isolated(plain);
   const at = text.indexOf(name);
   if (at === -1) return text;
   return (

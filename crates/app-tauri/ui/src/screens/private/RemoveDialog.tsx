@@ -20,6 +20,7 @@ import { useRoster, useRosterOf } from "../../stores/roster";
 import { useView } from "../../stores/view";
 import { LockedTitle } from "./LockedTitle";
 import { called, deviceName, usePersons } from "./usePersons";
+import { useTopicName } from "../../stores/topics";
 
 type RemoveProps = { topic: TopicView; pubkey: string; onClose: () => void };
 
@@ -28,7 +29,7 @@ export function RemoveDialog({ topic, pubkey, onClose }: RemoveProps) {
   // Somebody else may remove them meanwhile.
   const [person] = useState(() => persons.find((one) => one.author.pubkey === pubkey));
   if (person === undefined) return null;
-  return <Removal topic={topic.name} person={person} persons={persons} onClose={onClose} />;
+  return <Removal topic={topic.id} person={person} persons={persons} onClose={onClose} />;
 }
 
 type RemovalProps = {
@@ -44,6 +45,7 @@ function Removal({ topic, person, persons, onClose }: RemovalProps) {
   const language = useLanguage();
   const own = useOwn();
   const roster = useRosterOf(topic);
+  const topicName = useTopicName(topic);
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<AppError | null>(null);
   const { author } = person;
@@ -77,7 +79,7 @@ function Removal({ topic, person, persons, onClose }: RemovalProps) {
   };
   return (
     <Dialog
-      title={<LockedTitle text={p.title(name, isolated(topic))} topic={topic} />}
+      title={<LockedTitle text={p.title(name, isolated(topicName))} name={topicName} />}
       onClose={onClose}
       footer={
         <>

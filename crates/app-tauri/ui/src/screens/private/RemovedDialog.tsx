@@ -33,18 +33,18 @@ export function RemovedDialog({ topic, id, ended, onClose }: RemovedProps) {
   const p = t.private.removal;
   const language = useLanguage();
   const own = useOwn();
-  const roster = useRosterOf(topic.name);
+  const roster = useRosterOf(topic.id);
   const persons = usePersons(topic);
   const entry = roster?.log.find((one) => one.id === id);
   const name = called(entry?.what === "removed" ? entry.member : null, t);
   const { have, all } = keysAfter(id, roster?.log ?? [], roster?.members ?? []);
   useEffect(() => {
     if (have === all) return;
-    const timer = setInterval(() => void useRoster.getState().load(topic.name), ASK_MS);
+    const timer = setInterval(() => void useRoster.getState().load(topic.id), ASK_MS);
     return () => {
       clearInterval(timer);
     };
-  }, [have, all, topic.name]);
+  }, [have, all, topic.id]);
 
   const devices = persons.flatMap((person) =>
     person.devices.map((device) => {
@@ -113,7 +113,7 @@ export function RemovedDialog({ topic, id, ended, onClose }: RemovedProps) {
               type="button"
               className="link"
               onClick={() => {
-                useView.getState().setOverlay({ kind: "invite", topic: topic.name });
+                useView.getState().setOverlay({ kind: "invite", topic: topic.id });
               }}
             >
               {p.newInvite}

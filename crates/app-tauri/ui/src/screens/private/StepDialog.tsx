@@ -16,6 +16,7 @@ import { useToasts } from "../../stores/toasts";
 import { LockedTitle } from "./LockedTitle";
 import { Fact } from "./RemoveDialog";
 import { called, usePersons } from "./usePersons";
+import { useTopicName } from "../../stores/topics";
 
 type StepProps = {
   topic: string;
@@ -38,6 +39,7 @@ function StepDialog(props: StepProps) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<AppError | null>(null);
   const { topic, verb, done, onClose } = props;
+  const topicName = useTopicName(topic);
   const act = async () => {
     if (isBusy) return;
     setBusy(true);
@@ -51,7 +53,7 @@ function StepDialog(props: StepProps) {
   return (
     <Dialog
       isNarrow
-      title={<LockedTitle text={props.title} topic={topic} />}
+      title={<LockedTitle text={props.title} name={topicName} />}
       onClose={onClose}
       footer={
         <>
@@ -100,7 +102,7 @@ export function AdminDialog({ topic, pubkey, onClose }: AdminProps) {
   const needsOwner = p.needsOwner(owner === undefined ? null : called(owner.author, t));
   return (
     <StepDialog
-      topic={topic.name}
+      topic={topic.id}
       title={p.title(name)}
       does={[
         { icon: UserPlus, text: p.can(name) },
@@ -108,7 +110,7 @@ export function AdminDialog({ topic, pubkey, onClose }: AdminProps) {
       ]}
       cannot={p.cannot}
       verb={isOwner ? p.do : null}
-      act={() => ipc.nameAdmin(topic.name, pubkey)}
+      act={() => ipc.nameAdmin(topic.id, pubkey)}
       done={(now) => now.private.admin.done(name)}
       failed={p.failed}
       ifRefused={t.devices.owner.ifInFile}
@@ -118,11 +120,12 @@ export function AdminDialog({ topic, pubkey, onClose }: AdminProps) {
 }
 
 export function NewKeyDialog({ topic, onClose }: { topic: string; onClose: () => void }) {
+  const topicName = useTopicName(topic);
   const p = useText().private.key;
   return (
     <StepDialog
       topic={topic}
-      title={p.title(isolated(topic))}
+      title={p.title(isolated(topicName))}
       does={[
         { icon: KeyRound, text: p.does },
         { icon: Eye, text: p.why },

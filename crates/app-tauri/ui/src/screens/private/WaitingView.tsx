@@ -23,7 +23,7 @@ export function WaitingView({ topic }: { topic: TopicView }) {
       <p className="heading" role="status">
         {sentence}
       </p>
-      {isWaiting && !isOffline ? <Why topic={topic.name} /> : null}
+      {isWaiting && !isOffline ? <Why topic={topic.id} /> : null}
       <div className="empty-actions">
         {isWaiting ? null : (
           <Button
@@ -37,7 +37,7 @@ export function WaitingView({ topic }: { topic: TopicView }) {
         )}
         <Button
           onClick={() => {
-            useView.getState().setOverlay({ kind: "leave", topic: topic.name });
+            useView.getState().setOverlay({ kind: "leave", topic: topic.id });
           }}
         >
           {p.discard}
@@ -51,7 +51,7 @@ export function WaitingView({ topic }: { topic: TopicView }) {
 function Why({ topic }: { topic: string }) {
   const { explain, watch } = useConnection();
   useEffect(() => watch(topic), [topic, watch]);
-  return explain?.topic.name === topic ? <CauseNotice explain={explain} /> : null;
+  return explain?.topic.id === topic ? <CauseNotice explain={explain} /> : null;
 }
 
 function sentenceOf({ standing }: TopicView, inviter: string | null, t: Text): string {

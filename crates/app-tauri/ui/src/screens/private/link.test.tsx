@@ -3,12 +3,13 @@ import { screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import * as ipc from "../../ipc";
 import { composer, openApp } from "../../testing/app";
+import { topicId } from "../../ipc/mock/ids";
 
 const dialog = (name: string) => screen.findByRole("dialog", { name });
 const CHECK = "Check this invite";
 
 async function linkOf(topic: string) {
-  const { ticket } = await ipc.makeInvite(topic, true, 1000);
+  const { ticket } = await ipc.makeInvite(topicId(topic), true, 1000);
   return `kukuri:${ticket}`;
 }
 

@@ -12,6 +12,7 @@ import { useRoster } from "../../stores/roster";
 import { useTopics } from "../../stores/topics";
 import { composer, openApp, postWith, topics } from "../../testing/app";
 import { EmptyTimeline } from "../timeline/EmptyTimeline";
+import { topicId } from "../../ipc/mock/ids";
 
 const NAME = "kobo homelab";
 
@@ -94,7 +95,7 @@ describe("a private topic", () => {
     if (roster === undefined) throw new Error("the mock has this topic");
     roster.warnings = [{ what: "invite_reused", members: [KEN, MINATO] }];
     roster.log = roster.log.map((entry) => ({ ...entry, is_void: entry.what === "removed" }));
-    await act(() => useRoster.getState().load(NAME));
+    await act(() => useRoster.getState().load(topicId(NAME)));
     expect(document.body.textContent).toMatch(/2 people came by an invite for one: .?Ken/);
     expect(screen.queryByRole("article", { name: /was removed by/ })).toBeNull();
     await user.click(screen.getByRole("button", { name: /Who came, left and changed what/ }));
@@ -165,7 +166,7 @@ describe("an invite", () => {
     await dialog().findByText("Not used yet");
     const invite = mock.world.rosters.get(NAME)?.invites.at(-1)?.id ?? "";
     enter(mock.world, NAME, PRIYA, invite);
-    await dialog().findByText(`Used by ${isolated("Priya Raman")}`, {}, { timeout: 3000 });
+    await dialog().findByText(`Used by ${isolated("Priya Raman")}`);
   });
 
   it("is looked at before it is used", async () => {
@@ -189,22 +190,23 @@ describe("an invite", () => {
     await user.keyboard(" ");
     await user.click(dialog().getByRole("button", { name: `Join ${isolated("boat-share")}` }));
     await screen.findByText(/^Waits for .*Mika.* or another member/);
-    expect(called(mock, "topic.accept")).toEqual([{ ticket }]);
+    expect(called(mock, "topic.accept")).toEqual([{ ticket, local_name: null }]);
     expect(localStorage.getItem("kukuri.inviters")).not.toContain("kukuri1");
   });
 
-  it("comes out of a file that is dropped", async () => {
+  it("comes out of a file that is chosen", async () => {
     const { user } = await openHomelab();
     await user.keyboard("{Control>}n{/Control}");
     await user.click(dialog().getByRole("radio", { name: "Use an invite" }));
     const field = () => dialog().getByRole<HTMLTextAreaElement>("textbox");
-    const drop = (text: string) => {
-      fireEvent.drop(field(), { dataTransfer: { files: [new File([text], "a.invite")] } });
+    const choose = (text: string) => {
+      const chooser = document.querySelector("input[type=file]") as HTMLInputElement;
+      fireEvent.change(chooser, { target: { files: [new File([text], "a.invite")] } });
     };
-    drop("a shopping list");
+    choose("a shopping list");
     await dialog().findByText("This file holds no invite.");
     const text = `kukuri1${"abcdefgh".repeat(12)}`;
-    drop(`${text}\n`);
+    choose(`${text}\n`);
     await waitFor(() => {
       expect(field().value).toBe(text);
     });
@@ -236,9 +238,6 @@ describe("a new private topic", () => {
     await waitFor(() => {
       expect(dialog().getByRole("textbox")).toHaveFocus();
     });
-    await user.type(dialog().getByRole("textbox"), "#Mesh-Lab{Enter}");
-    await dialog().findByText(/have a topic of this name already/);
-    await user.clear(dialog().getByRole("textbox"));
     await user.type(dialog().getByRole("textbox"), "family{Enter}");
     await screen.findByText("People come in by your invite.");
     expect(called(mock, "create_private_topic")).toEqual([{ name: "family" }]);
@@ -314,11 +313,7 @@ it("a removed person reads on, and writes nothing", async () => {
   const in_step = devices.map(({ peer_id }) => ({ peer: peer_id, since: now, last: now }));
   mock.world.topics.set(NAME, { ...topic, standing: "out", in_step });
   mock.tell({ topic: NAME, type: "standing", standing: "out" });
-  await screen.findByText(
-    "You are no longer a member. What you have read stays here.",
-    {},
-    { timeout: 3000 },
-  );
+  await screen.findByText("You are no longer a member. What you have read stays here.", {});
   screen.getByText(/spare key for the rack/);
   expect(screen.queryByRole("textbox", { name: /Write to/ })).toBeNull();
   expect(screen.queryByRole("button", { name: "Invite somebody" })).toBeNull();

@@ -12,9 +12,9 @@ import { useView } from "../../stores/view";
 
 /** Empty in a public topic, and before the node has answered. */
 export function usePersons(topic: TopicView): readonly Person[] {
-  const roster = useRosterOf(topic.name);
+  const roster = useRosterOf(topic.id);
   const peers = useMembers((store) => store.here);
-  const isShown = useView((store) => store.topic === topic.name);
+  const isShown = useView((store) => store.topic === topic.id);
   const ownDevice = useApp(({ state }) => (state.stage === "ready" ? state.status.peer_id : ""));
   const isIn = isMember(topic);
   return useMemo(() => {

@@ -10,7 +10,7 @@ import { usePersons } from "./usePersons";
 /** For the line below the composer. */
 export function useReaders(topic: TopicView | undefined): string {
   const t = useText();
-  const count = useRosterOf(topic?.name ?? null)?.members.length ?? 0;
+  const count = useRosterOf(topic?.id ?? null)?.members.length ?? 0;
   if (topic?.visibility !== "private") return t.publicComposer;
   if (topic.talk !== undefined && count <= 2) {
     return t.inbox.onlyTwo(isolated(nameOf(topic.talk.with)));

@@ -17,29 +17,30 @@ import type { FoundView } from "../../ipc/bindings";
 import { useSearch } from "../../stores/search";
 import { useThread } from "../../stores/thread";
 import { useTimeline } from "../../stores/timeline";
-import { useTopics } from "../../stores/topics";
+import { useTopics, useTopicName } from "../../stores/topics";
 import { useView } from "../../stores/view";
 
 /** Opens the thread of what was found beside the results. */
 function openThread(found: FoundView): void {
   useSearch.getState().choose(found.event.id);
-  void useThread.getState().open(found.topic, found.reply?.root ?? found.event.id);
+  void useThread.getState().open(found.topic_id, found.reply?.root ?? found.event.id);
   useView.getState().setThread(true);
 }
 
 /** Goes to its place in the timeline. */
 function showInTimeline(found: FoundView): void {
-  useTimeline.getState().showPost(found.topic, found.reply?.root ?? found.event.id);
+  useTimeline.getState().showPost(found.topic_id, found.reply?.root ?? found.event.id);
   // A thread that was read beside the results would stand before the timeline.
   useView.getState().setThread(false);
   useThread.getState().close();
-  useView.getState().openTopic(found.topic);
+  useView.getState().openTopic(found.topic_id);
 }
 
 export function SearchView() {
   const t = useText();
   const search = useSearch();
   const here = useView((store) => store.topic);
+  const hereName = useTopicName(here);
   const topics = useTopics((store) => store.topics);
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -47,7 +48,7 @@ export function SearchView() {
     field.current?.select();
   }, []);
   const searched = topics
-    .filter((topic) => search.topic === null || topic.name === search.topic)
+    .filter((topic) => search.topic === null || topic.id === search.topic)
     .reduce((sum, topic) => sum + topic.posts, 0);
   const { total } = search;
   const isAsked = search.text.trim() !== "";
@@ -115,7 +116,7 @@ export function SearchView() {
             name={
               <>
                 <Hash size={14} strokeWidth={2} aria-hidden="true" />
-                <bdi>{here}</bdi>
+                <bdi>{hereName}</bdi>
               </>
             }
             isOn={search.topic === here}
@@ -142,7 +143,7 @@ export function SearchView() {
           <ul>
             {search.found.map((found) => (
               <Found
-                key={`${found.topic} ${found.event.id}`}
+                key={`${found.topic_id} ${found.event.id}`}
                 found={found}
                 isChosen={search.chosen === found.event.id}
               />

@@ -33,7 +33,7 @@ export function OwnerKeys() {
       {error === null ? null : <ErrorNotice error={error} />}
       <ul>
         {keys.map((view) => (
-          <OwnerKey key={view.topic} view={view} onChange={() => void load()} />
+          <OwnerKey key={view.topic_id} view={view} onChange={() => void load()} />
         ))}
       </ul>
     </section>
@@ -79,7 +79,7 @@ function OwnerKey({ view, onChange }: { view: OwnerKeyView; onChange: () => void
           <p id={nameId} className="device-name">
             {isolated(view.topic)}
           </p>
-          <p className="help">{view.is_here ? p.here : away}</p>
+          <p className="help">{view.is_left ? p.left : view.is_here ? p.here : away}</p>
         </div>
         {isOpen ? null : (
           <Button
@@ -94,7 +94,7 @@ function OwnerKey({ view, onChange }: { view: OwnerKeyView; onChange: () => void
           </Button>
         )}
       </div>
-      {isOpen ? <Form topic={view.topic} onEnd={end} /> : null}
+      {isOpen ? <Form topic={view.topic_id} onEnd={end} /> : null}
     </li>
   );
 }

@@ -346,7 +346,7 @@ function TopicNotices({ isOn }: { isOn: boolean }) {
       <p className="help">{t.notices.help}</p>
       <ul className="notices">
         {topics.map((topic) => {
-          const isMuted = shelf.muted.includes(topic.name);
+          const isMuted = shelf.muted.includes(topic.id);
           return (
             <li key={topic.id}>
               <TopicIcon topic={topic} size={16} />
@@ -356,10 +356,10 @@ function TopicNotices({ isOn }: { isOn: boolean }) {
                 className="input"
                 aria-label={t.notices.of(isolated(topic.name))}
                 disabled={!isOn || isMuted}
-                value={noticesOf(shelf, topic.name)}
+                value={noticesOf(shelf, topic.id)}
                 onChange={(event) => {
                   const chosen = NOTICES.find((one) => one === event.target.value);
-                  if (chosen !== undefined) shelf.setNotices(topic.name, chosen);
+                  if (chosen !== undefined) shelf.setNotices(topic.id, chosen);
                 }}
               >
                 {NOTICES.map((one) => (

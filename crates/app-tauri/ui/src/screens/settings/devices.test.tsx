@@ -70,12 +70,9 @@ describe("another device", () => {
     await page.findByText(/Its topics arrive/);
     expect(page.queryByDisplayValue(PAIRING_TEXT)).toBeNull();
     mock.world.devices.splice(-1, 1, { ...OTHER_DEVICE, peer_id: PEER, lacks: 0 });
-    await waitFor(
-      () => {
-        expect(page.queryByText(/Its topics arrive/)).toBeNull();
-      },
-      { timeout: 5_000 },
-    );
+    await waitFor(() => {
+      expect(page.queryByText(/Its topics arrive/)).toBeNull();
+    });
   });
 
   it("cannot come any more once the text was taken back or the page left", async () => {

@@ -58,9 +58,9 @@ function stepOf(topic: TopicView, peers: readonly PeerView[], own: string | null
 
 export function NetworkLine({ attachedTo }: { attachedTo: number | null }) {
   const t = useText();
-  const name = useView((store) => store.topic);
+  const id = useView((store) => store.topic);
   const screen = useView((store) => store.screen);
-  const topic = useTopic(name);
+  const topic = useTopic(id);
   const peers = useMembers((store) => store.everywhere);
   const offlineSince = useMembers((store) => store.offlineSince);
   const mode = useSettings((store) => store.settings.network_mode);

@@ -73,7 +73,7 @@ export function Shell({ status, attachedTo }: { status: StatusView; attachedTo: 
   const t = useText();
   const {
     screen,
-    topic: name,
+    topic: id,
     tab,
     isPanelOpen,
     isInboxOpen,
@@ -83,7 +83,7 @@ export function Shell({ status, attachedTo }: { status: StatusView; attachedTo: 
     setInbox,
     setList,
   } = useView();
-  const topic = useTopic(name);
+  const topic = useTopic(id);
   const isWide = useIsWide();
   const own = status.author;
   useKeys();
@@ -91,10 +91,10 @@ export function Shell({ status, attachedTo }: { status: StatusView; attachedTo: 
   useWriting();
   useTitle();
   useTray();
-  useNetworkWatch(name);
+  useNetworkWatch(id);
   const isThere = topic !== undefined && groupOf(topic) !== "invites";
   const hasPanel = isInboxOpen || (screen === "topic" && isThere && isPanelOpen && !isThreadOpen);
-  const entryKey = useEntry((entry) => (entry.topic === name ? entry.key : null));
+  const entryKey = useEntry((entry) => (entry.topic === id ? entry.key : null));
   const isEntry = hasPanel && !isInboxOpen && tab === "entries" && entryKey !== null;
   const hasWidePanel = isEntry || isInboxOpen;
   /** Whether two lists have room side by side. */
@@ -144,7 +144,7 @@ export function Shell({ status, attachedTo }: { status: StatusView; attachedTo: 
             <InboxPanel onClose={onClose} />
           ) : topic === undefined ? null : isEntry ? (
             <EntryPanel
-              key={`${topic.name}\n${entryKey}`}
+              key={`${topic.id}\n${entryKey}`}
               topic={topic}
               entryKey={entryKey}
               own={own.pubkey}
@@ -191,12 +191,12 @@ function TopicScreen({ topic, tab, isWide, own }: TopicScreenProps) {
         {tab === "connection" ? (
           <ConnectionView topic={topic} />
         ) : tab === "entries" ? (
-          <EntriesView key={topic.name} topic={topic} own={own} />
+          <EntriesView key={topic.id} topic={topic} own={own} />
         ) : (
           <Beside
             isWide={isWide}
             own={own}
-            first={<TimelineView key={topic.name} topic={topic} own={own} />}
+            first={<TimelineView key={topic.id} topic={topic} own={own} />}
             kind="timeline"
           />
         )}

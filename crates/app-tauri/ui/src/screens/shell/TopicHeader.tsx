@@ -6,6 +6,7 @@ import {
   LogOut,
   PanelLeft,
   PanelRight,
+  Pencil,
   ScrollText,
   Search,
   UserPlus,
@@ -30,7 +31,7 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
   const { tab, isInboxOpen, openTab, setPanel, setOverlay, openSearch } = useView();
   const isPanelOpen = useView((store) => store.isPanelOpen) && !isInboxOpen;
   const [isMenuOpen, setMenuOpen] = useState(false);
-  const isEntry = useEntry((entry) => entry.topic === topic.name);
+  const isEntry = useEntry((entry) => entry.topic === topic.id);
   const isPrivate = topic.visibility === "private";
   // Of an invite that waits there is nothing to see yet.
   const isThere = groupOf(topic) !== "invites";
@@ -73,7 +74,7 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
         <IconButton
           label={t.searchHere}
           onClick={() => {
-            useSearch.getState().setTopic(topic.name);
+            useSearch.getState().setTopic(topic.id);
             openSearch();
           }}
         >
@@ -84,7 +85,7 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
         <IconButton
           label={t.private.inviteSomebody}
           onClick={() => {
-            setOverlay({ kind: "invite", topic: topic.name });
+            setOverlay({ kind: "invite", topic: topic.id });
           }}
         >
           <UserPlus size={18} strokeWidth={1.75} />
@@ -130,9 +131,8 @@ const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
 
 function itemsOf(topic: TopicView, t: Text): MenuItem[] {
   const { setOverlay } = useView.getState();
-  const { name } = topic;
-  const open = (kind: "changes" | "new-key" | "leave") => () => {
-    setOverlay({ kind, topic: name });
+  const open = (kind: "changes" | "new-key" | "rename" | "leave") => () => {
+    setOverlay({ kind, topic: topic.id });
   };
   const leave: MenuItem = {
     key: "leave",
@@ -141,7 +141,14 @@ function itemsOf(topic: TopicView, t: Text): MenuItem[] {
     isDanger: true,
     run: open("leave"),
   };
-  if (!isMember(topic)) return [leave];
+  const rename: MenuItem = {
+    key: "rename",
+    label: t.private.rename.do,
+    icon: <Pencil {...ICON} />,
+    run: open("rename"),
+  };
+  if (topic.visibility === "public") return [leave];
+  if (!isMember(topic)) return [rename, leave];
   return [
     {
       key: "changes",
@@ -150,6 +157,7 @@ function itemsOf(topic: TopicView, t: Text): MenuItem[] {
       run: open("changes"),
     },
     { key: "key", label: t.private.newKey, icon: <KeyRound {...ICON} />, run: open("new-key") },
+    rename,
     leave,
   ];
 }

@@ -113,7 +113,7 @@ export function TopicList({ own, keyStore }: { own: AuthorView; keyStore: KeySto
                   <TopicRow
                     key={topic.id}
                     topic={topic}
-                    isChosen={topic.name === chosen && (screen === "topic" || screen === "search")}
+                    isChosen={topic.id === chosen && (screen === "topic" || screen === "search")}
                   />
                 ))}
               </ul>

@@ -1,6 +1,6 @@
 // One topic in the list: its name, what is unread, who is there, and how it is arranged.
 import { useEffect, useRef, useState } from "react";
-import { ArrowDown, ArrowUp, Bell, BellOff, Copy, LogOut, Pin, PinOff } from "lucide-react";
+import { ArrowDown, ArrowUp, Bell, BellOff, Copy, LogOut, Pencil, Pin, PinOff } from "lucide-react";
 import { copyText } from "../../components/clipboard";
 import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
 import type { MenuItem } from "../../components/Menu";
@@ -22,10 +22,10 @@ const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
 
 export function TopicRow({ topic, isChosen }: { topic: TopicView; isChosen: boolean }) {
   const t = useText();
-  const { name } = topic;
-  const mentions = useMentions((store) => store.byTopic[name]?.length ?? 0);
-  const isPinned = useShelf((store) => store.pinned.includes(name));
-  const isMuted = useShelf((store) => store.muted.includes(name));
+  const { id, name } = topic;
+  const mentions = useMentions((store) => store.byTopic[id]?.length ?? 0);
+  const isPinned = useShelf((store) => store.pinned.includes(id));
+  const isMuted = useShelf((store) => store.muted.includes(id));
   const [menuAt, setMenuAt] = useState<Point | null>(null);
   const row = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -41,7 +41,7 @@ export function TopicRow({ topic, isChosen }: { topic: TopicView; isChosen: bool
         className={`row${isLoud ? " row-unread" : ""}${isMuted ? " row-muted" : ""}`}
         aria-current={isChosen ? "page" : undefined}
         onClick={() => {
-          useView.getState().openTopic(name);
+          useView.getState().openTopic(id);
         }}
         onContextMenu={(event) => {
           event.preventDefault();
@@ -94,14 +94,22 @@ function Unread({ unread, mentions }: { unread: number; mentions: number }) {
 }
 
 function itemsOf(topic: TopicView, isPinned: boolean, isMuted: boolean, t: Text): MenuItem[] {
-  const { name } = topic;
+  const { id, name } = topic;
   const { pin, setOrder } = useShelf.getState();
   const move = (by: number) => () => {
     const { topics } = useTopics.getState();
     const isBeside = (other: TopicView) => groupOf(other) === groupOf(topic);
-    const namesOf = (some: readonly TopicView[]) => some.map((one) => one.name);
-    const beside = moved(namesOf(topics.filter(isBeside)), name, by, useShelf.getState().pinned);
-    setOrder([...beside, ...namesOf(topics.filter((other) => !isBeside(other)))]);
+    const idsOf = (some: readonly TopicView[]) => some.map((one) => one.id);
+    const beside = moved(idsOf(topics.filter(isBeside)), id, by, useShelf.getState().pinned);
+    setOrder([...beside, ...idsOf(topics.filter((other) => !isBeside(other)))]);
+  };
+  const rename: MenuItem = {
+    key: "rename",
+    label: t.private.rename.do,
+    icon: <Pencil {...ICON} />,
+    run: () => {
+      useView.getState().setOverlay({ kind: "rename", topic: id });
+    },
   };
   return [
     {
@@ -109,7 +117,7 @@ function itemsOf(topic: TopicView, isPinned: boolean, isMuted: boolean, t: Text)
       label: isPinned ? t.unpin : t.pin,
       icon: isPinned ? <PinOff {...ICON} /> : <Pin {...ICON} />,
       run: () => {
-        pin(name, !isPinned);
+        pin(id, !isPinned);
       },
     },
     { key: "up", label: t.moveUp, icon: <ArrowUp {...ICON} />, run: move(-1) },
@@ -128,13 +136,14 @@ function itemsOf(topic: TopicView, isPinned: boolean, isMuted: boolean, t: Text)
       icon: <Copy {...ICON} />,
       run: () => void copyText(name),
     },
+    ...(topic.visibility === "private" ? [rename] : []),
     {
       key: "leave",
       label: t.leaveTopic,
       icon: <LogOut {...ICON} />,
       isDanger: true,
       run: () => {
-        useView.getState().setOverlay({ kind: "leave", topic: name });
+        useView.getState().setOverlay({ kind: "leave", topic: id });
       },
     },
   ];

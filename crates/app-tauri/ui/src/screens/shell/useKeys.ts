@@ -6,6 +6,7 @@ import {
   isChosenByKeys,
   isComposing,
   isPrintable,
+  isSelectedByKeys,
   isTyping,
   moveFocus,
 } from "../../components/focus";
@@ -61,7 +62,7 @@ function printable(event: KeyboardEvent): boolean {
   const isPressing = event.key === " " && target?.closest("button, [role=button]") != null;
   if (isChosenByKeys() && isPressing) return false;
   const hasComposer = document.querySelector("[data-composer]") !== null;
-  if (event.key === "?" && (isChosenByKeys() || !hasComposer)) {
+  if (event.key === "?" && (isSelectedByKeys() || !hasComposer)) {
     useView.getState().setOverlay({ kind: "shortcuts" });
     return true;
   }
@@ -74,7 +75,7 @@ function withControl(event: KeyboardEvent): boolean {
   const view = useView.getState();
   if (/^[1-9]$/.test(event.key)) {
     const topic = useTopics.getState().topics[Number(event.key) - 1];
-    if (topic !== undefined) view.openTopic(topic.name);
+    if (topic !== undefined) view.openTopic(topic.id);
     return true;
   }
   switch (event.key.toLowerCase()) {
@@ -133,10 +134,10 @@ function inbox(): boolean {
 
 /** Only private topics have invites: everybody can come to the others. */
 function invite(): boolean {
-  const { screen, topic: name, setOverlay } = useView.getState();
-  const topic = useTopics.getState().topics.find((one) => one.name === name);
+  const { screen, topic: id, setOverlay } = useView.getState();
+  const topic = useTopics.getState().topics.find((one) => one.id === id);
   if (screen !== "topic" || topic === undefined || !isMember(topic)) return false;
-  setOverlay({ kind: "invite", topic: topic.name });
+  setOverlay({ kind: "invite", topic: topic.id });
   return true;
 }
 
@@ -198,13 +199,13 @@ function moveTopic(by: number, isUnreadOnly: boolean): boolean {
   const { topics } = useTopics.getState();
   const { muted } = useShelf.getState();
   const { topic, openTopic } = useView.getState();
-  const at = topics.findIndex((one) => one.name === topic);
+  const at = topics.findIndex((one) => one.id === topic);
   for (let step = 1; step <= topics.length; step += 1) {
     const next = topics[(at + by * step + topics.length * step) % topics.length];
     const isWanted =
-      !isUnreadOnly || (next !== undefined && next.unread > 0 && !muted.includes(next.name));
+      !isUnreadOnly || (next !== undefined && next.unread > 0 && !muted.includes(next.id));
     if (next !== undefined && isWanted) {
-      openTopic(next.name);
+      openTopic(next.id);
       return true;
     }
   }

@@ -4,18 +4,19 @@ import { useEffect } from "react";
 import { useMentions } from "../../stores/mentions";
 import { useShelf } from "../../stores/shelf";
 import { useView } from "../../stores/view";
+import { useTopicName } from "../../stores/topics";
 
 export function useTitle(): void {
-  const topic = useView((store) => store.topic);
+  const name = useTopicName(useView((store) => store.topic));
   const muted = useShelf((store) => store.muted);
   const count = useMentions(({ byTopic }) =>
     Object.entries(byTopic).reduce(
-      (sum, [name, ids]) => sum + (muted.includes(name) ? 0 : ids.length),
+      (sum, [id, ids]) => sum + (muted.includes(id) ? 0 : ids.length),
       0,
     ),
   );
   useEffect(() => {
-    const place = topic === null ? "kukuri" : `${topic} – kukuri`;
+    const place = name === "" ? "kukuri" : `${name} – kukuri`;
     document.title = count === 0 ? place : `(@${String(count)}) ${place}`;
-  }, [topic, count]);
+  }, [name, count]);
 }

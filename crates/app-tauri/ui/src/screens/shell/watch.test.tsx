@@ -4,6 +4,7 @@ import { useMembers } from "../../stores/members";
 import { useView } from "../../stores/view";
 import { freshMock } from "../../testing/app";
 import { useNetworkWatch } from "./useNetworkWatch";
+import { topicId } from "../../ipc/mock/ids";
 
 afterEach(() => {
   vi.useRealTimers();
@@ -27,9 +28,9 @@ it("leaves lonely topics alone until somebody sits at the window", async () => {
 it("lets the search for members slow down while nobody sits at the window", async () => {
   vi.useFakeTimers();
   const { calls } = freshMock({ isOffline: true });
-  useView.getState().openTopic("mesh-lab");
+  useView.getState().openTopic(topicId("mesh-lab"));
   renderHook(() => {
-    useNetworkWatch("mesh-lab");
+    useNetworkWatch(topicId("mesh-lab"));
   });
   await vi.advanceTimersByTimeAsync(10_000);
   calls.length = 0;

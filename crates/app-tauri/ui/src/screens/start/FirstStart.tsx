@@ -14,13 +14,17 @@ import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { isComposing } from "../../components/focus";
 import { Field } from "../../components/Field";
-import { ErrorNotice } from "../../components/Notice";
+import { ErrorNotice, Notice } from "../../components/Notice";
+import { onPastedSecret } from "../../components/onPastedSecret";
+import { SecretNotice } from "../../components/SecretNotice";
 import { KnotSign } from "../../components/signs/KnotSign";
 import { Mark } from "../../components/signs/Mark";
 import { shortNpub } from "../../domain/names";
 import { useText } from "../../i18n";
-import type { AuthorView, KeyStore } from "../../ipc/bindings";
+import * as ipc from "../../ipc";
+import type { AuthorView, KeyStore, Secret } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
+import { useEarlyInvite } from "../../stores/secrets";
 import { Cloth } from "./Cloth";
 import { OtherDevice } from "./OtherDevice";
 import { OwnKey } from "./OwnKey";
@@ -40,6 +44,9 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
   const [isNameMissing, setNameMissing] = useState(false);
   const [topics, setTopics] = useState(() => suggested.map((one) => ({ name: one, isOn: true })));
   const [typed, setTyped] = useState("");
+  /** A secret that no field here takes. */
+  const [secret, setSecret] = useState<Secret | null>(null);
+  const hasInvite = useEarlyInvite((store) => store.ticket !== null);
   const [way, setWay] = useState<Way>("new");
   const field = useRef<HTMLInputElement>(null);
   /** What is filled in of the chosen way, if there is such. */
@@ -52,14 +59,24 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
       field.current?.scrollIntoView({ block: "nearest" });
   }, [topics.length]);
 
-  const add = () => {
-    const added = typed.trim();
-    if (added === "") return;
-    const others = topics.filter((topic) => topic.name !== added);
-    setTopics([...others, { name: added, isOn: true }]);
-    setTyped("");
+  const takeSecret = (found: Secret, text: string) => {
+    if (found === "ticket") useEarlyInvite.setState({ ticket: text });
+    setSecret(found === "ticket" ? null : found);
   };
-  const submit = () => {
+  /** Whether a typed text is a name. A secret is taken out of the way. */
+  const isName = async (text: string): Promise<boolean> => {
+    // After a failure here, Rust still refuses a secret as a name.
+    const found = await ipc.findSecret(text).catch(() => null);
+    if (found !== null) takeSecret(found, text);
+    return found === null;
+  };
+  const add = async () => {
+    const added = typed.trim();
+    setTyped("");
+    setTopics([...topics.filter((topic) => topic.name !== added), { name: added, isOn: true }]);
+    if (!(await isName(added))) setTopics((all) => all.filter((topic) => topic.name !== added));
+  };
+  const submit = async () => {
     // Otherwise kukuri would open with the new key, and not with the one that was typed.
     if (form.current !== null) {
       form.current.use();
@@ -71,7 +88,12 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
       return;
     }
     const chosen = topics.filter((topic) => topic.isOn).map((topic) => topic.name);
-    const last = typed.trim();
+    let last = typed.trim();
+    if (last !== "" && !(await isName(last))) {
+      setTyped("");
+      if (useEarlyInvite.getState().ticket !== last) return;
+      last = "";
+    }
     const all = last === "" || chosen.includes(last) ? chosen : [...chosen, last];
     const named = all.findLast((topic) => !suggested.includes(topic));
     void finish(name.trim(), all, named ?? all[0] ?? null);
@@ -96,7 +118,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
           className="first-form"
           onSubmit={(event) => {
             event.preventDefault();
-            submit();
+            void submit();
           }}
         >
           <h1 className="display">{t.howToBegin}</h1>
@@ -129,6 +151,11 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
                 value={name}
                 maxLength={64}
                 autoFocus
+                onPaste={onPastedSecret((found, text) => {
+                  // The name as it was before the paste.
+                  setName(name);
+                  takeSecret(found, text);
+                })}
                 isWrong={isNameMissing}
                 help={isNameMissing ? t.firstNameMissing : t.firstNameHelp}
                 onText={(text) => {
@@ -164,7 +191,10 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
                     aria-label={t.addTopic}
                     placeholder={t.topicExample}
                     value={typed}
-                    maxLength={64}
+                    onPaste={onPastedSecret((found, text) => {
+                      setTyped("");
+                      takeSecret(found, text);
+                    })}
                     onChange={(event) => {
                       setTyped(event.target.value);
                     }}
@@ -173,7 +203,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
                       // With nothing to add, the key opens kukuri, as in the other fields.
                       if (typed.trim() === "") return;
                       event.preventDefault();
-                      add();
+                      void add();
                     }}
                   />
                   <kbd>Enter</kbd>
@@ -183,8 +213,19 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
             </div>
           </div>
           {failure === null || way === "key" || way === "device" ? null : (
-            <ErrorNotice error={failure} />
+            <ErrorNotice
+              error={failure}
+              {...(failure.code === "refused" && !comesBack
+                ? { text: t.private.add.notAtStart }
+                : {})}
+            />
           )}
+          {hasInvite ? (
+            <Notice kind="info" isAlert>
+              {t.private.add.inviteWaits}
+            </Notice>
+          ) : null}
+          {secret === null || comesBack ? null : <SecretNotice secret={secret} />}
           <div className="first-end" hidden={comesBack}>
             <Button look="main" size="large" type="submit" aria-busy={isBusy}>
               {isBusy ? t.opening : t.openKukuri}

@@ -6,7 +6,7 @@ import { useProgress } from "../../components/useProgress";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
-import type { PairingProgress } from "../../ipc/bindings";
+import type { PairingProgress, Secret } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { WayForm, type WayHandle } from "./WayForm";
 
@@ -19,6 +19,8 @@ export function OtherDevice({ handle }: { handle: Ref<WayHandle> }) {
   const { isBusy, failure, pair } = useApp();
   const [ticket, setTicket] = useState("");
   const [isTried, setTried] = useState(false);
+  /** The kind of the text, if it is another one than this field takes. */
+  const [other, setOther] = useState<Secret | null>(null);
   const refused = isTried ? failure : null;
   useEffect(
     () => () => {
@@ -29,14 +31,21 @@ export function OtherDevice({ handle }: { handle: Ref<WayHandle> }) {
   );
   const use = async () => {
     setTried(true);
-    await pair(ticket);
+    if (await pair(ticket)) return;
+    // Without an answer the general message stands.
+    const found = await ipc.findSecret(ticket).catch(() => null);
+    setOther(found === "pairing" ? null : found);
   };
   const why =
     refused === null
       ? p.otherTicketHelp
       : refused.code === "network"
         ? p.noAnswer
-        : meaningOf(refused, language);
+        : other === null
+          ? meaningOf(refused, language)
+          : other === "ticket"
+            ? t.private.secret.inviteAtStart
+            : t.private.secret.is[other];
   return (
     <WayForm handle={handle} refused={refused} onUse={() => void use()}>
       <SecretField
@@ -47,6 +56,7 @@ export function OtherDevice({ handle }: { handle: Ref<WayHandle> }) {
         onChange={(text) => {
           setTicket(text);
           setTried(false);
+          setOther(null);
         }}
       />
       <div className="device-buttons">

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useRef, useState, type KeyboardEvent } from "re
 import { ArrowLeft, X } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
 import { Composer } from "../../components/Composer";
-import { isChosenByKeys, moveFocus } from "../../components/focus";
+import { isSelectedByKeys, moveFocus } from "../../components/focus";
 import { scrollBy } from "../../components/scroll";
 import { ErrorNotice } from "../../components/Notice";
 import { Post } from "../../components/post/Post";
@@ -93,7 +93,7 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
   const target = answered ?? tree?.post ?? null;
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
     const { ctrlKey, metaKey, altKey, key, target: at } = event;
-    if (ctrlKey || metaKey || altKey || !singleKeys || !isChosenByKeys()) return;
+    if (ctrlKey || metaKey || altKey || !singleKeys || !isSelectedByKeys()) return;
     if (!(at instanceof HTMLElement) || at.tagName !== "ARTICLE") return;
     const post = posts.find((one) => one.event.id === at.dataset.id);
     if (post === undefined || post.deleted_at !== null) return;
@@ -113,7 +113,9 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
         ) : null}
         <h2 className="title">{t.thread}</h2>
         <span className="head-note ellipsis grow">
-          {tree === null ? null : t.threadIn(isolated(topic), persons, posts.length - 1)}
+          {tree === null
+            ? null
+            : t.threadIn(isolated(known?.name ?? ""), persons, posts.length - 1)}
         </span>
         {isBackShown ? null : (
           <IconButton label={t.close} onClick={onClose}>

@@ -7,7 +7,7 @@ import type { PostView } from "../../ipc/bindings";
 
 const EVERY_MS = 5000;
 
-export function Announcer({ topic, posts }: { topic: string; posts: readonly PostView[] }) {
+export function Announcer({ name, posts }: { name: string; posts: readonly PostView[] }) {
   const t = useText();
   const [sentence, setSentence] = useState("");
   const latest = useRef({ posts, toldUpTo: posts.at(-1)?.event.id, t });
@@ -18,10 +18,10 @@ export function Announcer({ topic, posts }: { topic: string; posts: readonly Pos
       const at = now.posts.findLastIndex((post) => post.event.id === now.toldUpTo);
       const fresh = now.posts.length - 1 - at;
       now.toldUpTo = now.posts.at(-1)?.event.id;
-      if (at >= 0 && fresh > 0) setSentence(now.t.newPosts(fresh, isolated(topic)));
+      if (at >= 0 && fresh > 0) setSentence(now.t.newPosts(fresh, isolated(name)));
     });
     return () => tell.current?.cancel();
-  }, [topic]);
+  }, [name]);
   useEffect(() => {
     latest.current.posts = posts;
     latest.current.t = t;

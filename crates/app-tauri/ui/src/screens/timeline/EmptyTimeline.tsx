@@ -44,7 +44,7 @@ export function EmptyTimeline({ topic, isAlone, onWrite }: EmptyProps) {
             look="main"
             icon={<UserPlus size={14} strokeWidth={2} aria-hidden="true" />}
             onClick={() => {
-              useView.getState().setOverlay({ kind: "invite", topic: name });
+              useView.getState().setOverlay({ kind: "invite", topic: topic.id });
             }}
           >
             {t.private.inviteSomebody}

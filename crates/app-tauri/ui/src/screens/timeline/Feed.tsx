@@ -23,6 +23,7 @@ import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
 import { useTimeline, type Timeline } from "../../stores/timeline";
 import { Row, type RowProps } from "./Row";
+import { useTopicName } from "../../stores/topics";
 
 /** Posts before the edge of what is held at which more are read. */
 const NEAR = 30;
@@ -82,6 +83,7 @@ const SHOWN_MARK = "kukuri:timeline";
 
 export function Feed(props: FeedProps) {
   const { topic, timeline, pending, pickingId, changes } = props;
+  const topicName = useTopicName(topic);
   const t = useText();
   const language = useLanguage();
   const scroller = useRef<HTMLDivElement>(null);
@@ -358,7 +360,7 @@ export function Feed(props: FeedProps) {
           ref={virtualizer.containerRef}
           className="feed"
           role="feed"
-          aria-label={t.timelineOf(isolated(topic))}
+          aria-label={t.timelineOf(isolated(topicName))}
           aria-busy={timeline.loading !== null}
         >
           {items.map((item) => {

@@ -1,7 +1,7 @@
 // The timeline of the topic on screen, with its composer.
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { Composer } from "../../components/Composer";
-import { isChosenByKeys, isTyping } from "../../components/focus";
+import { isChosenByKeys, isSelectedByKeys, isTyping } from "../../components/focus";
 import { Notice, ReadFailed } from "../../components/Notice";
 import { OtherCopy } from "../../components/OtherCopy";
 import { Button } from "../../components/Button";
@@ -40,8 +40,8 @@ const NO_CHANGES: readonly Change[] = [];
 export function TimelineView({ topic, own }: TimelineProps) {
   const t = useText();
   const language = useLanguage();
-  const { name } = topic;
-  const timeline = useTimeline((store) => store.timelines[name]);
+  const { id } = topic;
+  const timeline = useTimeline((store) => store.timelines[id]);
   const pending = useDeletions((store) => store.pending);
   const peers = useMembers((store) => store.here);
   const offlineSince = useMembers((store) => store.offlineSince);
@@ -51,7 +51,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const feed = useRef<FeedHandle>(null);
   const posts = timeline?.window.posts ?? NONE;
   const me = useMe(own);
-  const roster = useRosterOf(name);
+  const roster = useRosterOf(id);
   const people = usePeople(posts, peers, me, roster?.members);
   const isPrivate = topic.visibility === "private";
   const isIn = !isPrivate || isMember(topic);
@@ -74,22 +74,22 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const unreadAtFirst = useRef(topic.unread);
   useEffect(() => {
     const { open, clearDivider, takeAhead } = useTimeline.getState();
-    if (!takeAhead(name)) void open(name, unreadAtFirst.current, own.pubkey);
+    if (!takeAhead(id)) void open(id, unreadAtFirst.current, own.pubkey);
     return () => {
-      clearDivider(name);
+      clearDivider(id);
     };
-  }, [name, own.pubkey]);
+  }, [id, own.pubkey]);
 
   const isAtNewest =
     timeline?.isLoaded === true && timeline.isFollowing && reachesNewest(timeline.window);
-  useMarkRead(name, own.pubkey, posts.at(-1), isAtNewest);
+  useMarkRead(id, own.pubkey, posts.at(-1), isAtNewest);
 
   const openThread = useCallback(
     (post: PostView) => {
-      void useThread.getState().open(name, post.reply?.root ?? post.event.id);
+      void useThread.getState().open(id, post.reply?.root ?? post.event.id);
       useView.getState().setThread(true);
     },
-    [name],
+    [id],
   );
   const onKey = (event: React.KeyboardEvent, active: PostView | undefined) => {
     if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
@@ -98,9 +98,9 @@ export function TimelineView({ topic, own }: TimelineProps) {
     else if (event.key === "Enter" && isOnPost && active !== undefined) openThread(active);
     else if (!singleKeys || !isOnPost || !isChosenByKeys()) return;
     else if (event.key === "j" || event.key === "k") event.preventDefault();
-    else if (active === undefined) return;
+    else if (active === undefined || !isSelectedByKeys()) return;
     else if (event.key === "e") setPickingId(active.event.id);
-    else if (event.key === "b") void toggleBookmark(name, active);
+    else if (event.key === "b") void toggleBookmark(id, active);
     else if (event.key === "r" || event.key === "t") openThread(active);
     else return;
     event.preventDefault();
@@ -111,7 +111,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
     );
     if (last === undefined) return;
     feed.current?.focusPost(last.event.id);
-    useEdits.getState().begin(name, last);
+    useEdits.getState().begin(id, last);
   };
 
   return (
@@ -140,7 +140,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
       {timeline?.error ? (
         <ReadFailed
           error={timeline.error}
-          onAgain={() => void useTimeline.getState().open(name, 1, own.pubkey)}
+          onAgain={() => void useTimeline.getState().open(id, 1, own.pubkey)}
         />
       ) : null}
       {isPrivate && isIn && inTopic?.length === 0 ? (
@@ -148,7 +148,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
           <Notice kind="info">{t.private.receiving(inviterOf(topic.id))}</Notice>
         </div>
       ) : null}
-      <Warnings topic={name} />
+      <Warnings topic={id} />
       {timeline?.isLoaded !== true ? (
         <Placeholders isShown={timeline?.error == null} />
       ) : posts.length === 0 ? (
@@ -160,7 +160,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
       ) : (
         <>
           <Feed
-            topic={name}
+            topic={id}
             keptSince={topic.complete_since}
             timeline={timeline}
             own={me}
@@ -177,14 +177,14 @@ export function TimelineView({ topic, own }: TimelineProps) {
             onKey={onKey}
             handle={feed}
           />
-          <Announcer topic={name} posts={posts} />
+          <Announcer name={topic.name} posts={posts} />
         </>
       )}
       {isIn ? (
         <Composer
-          place={{ topic: name, root: null }}
+          place={{ topic: id, root: null }}
           replyTo={null}
-          placeholder={t.writeTo(isolated(name))}
+          placeholder={t.writeTo(isolated(topic.name))}
           note={readers}
           isPrivate={isPrivate}
           verb={t.post}
@@ -192,7 +192,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
           keys={people.keys}
           away={away}
           fieldRef={composer}
-          onPosted={() => void useTimeline.getState().toNewest(name)}
+          onPosted={() => void useTimeline.getState().toNewest(id)}
           onUp={onUp}
           onEscape={() => {
             if (!hasOpen()) feed.current?.focusActive();

@@ -1,0 +1,127 @@
+//! Leaving a private topic: who is asked first, and that the owner key stays.
+
+use crate::{
+    family::{Node, accept, create, named, ok, pair, texts, topics},
+    program::{Home, json_of, says, until, up},
+    terminal::Terminal,
+};
+
+/// Moves the owner key of `topic` into a new file, and returns its path.
+#[track_caller]
+fn move_key(home: &Home, topic: &str, file: &str) -> String {
+    let file = home.beside(file).display().to_string();
+    ok(home, &["topic", "owner", topic, "--to", &file]);
+    file
+}
+
+#[test]
+fn the_owner_key_outlasts_leaving_and_brings_its_holder_back() {
+    for node in [Node::PerCommand, Node::Running] {
+        let (mika, ken) = (named("mika"), named("ken"));
+        create(&mika, "family");
+        let (running, _ken) = (up(&mika), up(&ken));
+        accept(&ken, &ok(&mika, &["topic", "invite", "family"]).out, &[]).check(0, &[]);
+        let _mika = (node == Node::Running).then_some(running);
+        ok(&mika, &["topic", "rename", "family", "home"]);
+
+        let left = says(&mika, &["topic", "leave", "home"]);
+        left.check(
+            0,
+            &["none of the others can invite", "stays on this device"],
+        );
+        let list = || json_of(&mika, &["topic", "list", "--left"])["topics"][0].clone();
+        assert_eq!(list()["name"], "home");
+        assert_eq!(list()["has_owner_key"], true);
+
+        let file = move_key(&mika, "home", "owner.key");
+        assert_eq!(list()["has_owner_key"], false);
+        ok(&mika, &["topic", "owner", "home", "--from", &file]);
+        assert_eq!(topics(&mika), ["home private"]);
+        ok(&mika, &["topic", "invite", "home"]);
+    }
+}
+
+#[test]
+fn leaving_on_a_second_device_leaves_the_owner_key_on_the_first() {
+    let (laptop, desktop) = (named("mika"), Home::new());
+    create(&laptop, "family");
+    let _laptop = up(&laptop);
+    pair(&laptop, &desktop);
+    let _desktop = up(&desktop);
+    says(&desktop, &["topic", "leave", "family"]).check(0, &["is not on this device"]);
+    until("the laptop leaves too", || topics(&laptop).is_empty());
+    move_key(&laptop, "family", "owner.key");
+}
+
+#[test]
+fn a_backup_has_the_owner_key_of_a_topic_that_was_left() {
+    let (old, new) = (named("mika"), Home::new());
+    create(&old, "family");
+    ok(&old, &["topic", "leave", "family"]);
+    let (backup, passphrase) = (old.beside("backup"), old.passphrase());
+    let paths = [&backup, &passphrase].map(|path| path.to_str().expect("a plain path"));
+    ok(&old, &["backup", paths[0], "--passphrase-file", paths[1]]);
+    ok(&new, &["restore", paths[0], "--passphrase-file", paths[1]]);
+    says(&new, &["topic", "join", "family"]).check(9, &["nothing was joined"]);
+    move_key(&new, "family", "owner.key");
+}
+
+#[test]
+fn a_terminal_asks_the_owner_and_the_last_admin_but_no_member() {
+    let (mika, ken, aoi) = (named("mika"), named("ken"), named("aoi"));
+    create(&mika, "family");
+    let _nodes = [&mika, &ken, &aoi].map(up);
+    let ticket = ok(&mika, &["topic", "invite", "family"]).out;
+    for home in [&ken, &aoi] {
+        accept(home, &ticket, &[]).check(0, &[]);
+    }
+    let leave = |home: &Home| Terminal::start(&mut home.kukuri(&["topic", "leave", "family"]));
+    let decline = |home: &Home, warning: &str| {
+        let mut terminal = leave(home);
+        terminal.wait_for(warning);
+        terminal.wait_for("Leave #family? [y/N] ");
+        terminal.press("\r");
+        assert_eq!(terminal.end(), Some(9));
+        assert_eq!(topics(home), ["family private"]);
+    };
+    decline(&mika, "none of the others can invite or remove anybody");
+
+    until("ken is an admin", || {
+        says(&mika, &["topic", "admin", "add", "family", "ken"]).code == Some(0)
+    });
+    let mut chat = Terminal::start(&mut mika.kukuri(&["join", "family"]));
+    chat.wait_for("private topic");
+    chat.press("/leave\r");
+    chat.wait_for("can name or remove an admin");
+    assert_eq!(topics(&mika), ["family private"]);
+    chat.press("/leave yes\r");
+    assert_eq!(chat.end(), Some(0));
+
+    until("ken knows that mika has left", || {
+        !ok(&ken, &["topic", "members", "family"])
+            .out
+            .contains("mika")
+    });
+    decline(&ken, "You are the last admin of #family");
+    assert_eq!(leave(&aoi).end(), Some(0));
+    assert_eq!(topics(&aoi), [""; 0]);
+}
+
+#[test]
+fn a_refused_ticket_takes_nothing_from_somebody_who_was_removed() {
+    let (mika, ken) = (named("mika"), named("ken"));
+    create(&mika, "family");
+    let _nodes = [&mika, &ken].map(up);
+    ok(&mika, &["post", "family", "hello"]);
+    let ticket = ok(&mika, &["topic", "invite", "family"]).out;
+    accept(&ken, &ticket, &[]).check(0, &[]);
+    until("ken is removed", || {
+        says(&mika, &["topic", "remove", "family", "ken", "--yes"]).code == Some(0)
+    });
+    until("ken knows it", || {
+        json_of(&ken, &["topic", "show", "family"])["standing"] == "out"
+    });
+
+    assert_ne!(accept(&ken, &ticket, &[]).code, Some(0));
+    assert_eq!(texts(&ken, "family"), ["hello"]);
+}

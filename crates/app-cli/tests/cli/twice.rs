@@ -1,0 +1,264 @@
+//! Every command twice in a row, with and without a running node: the second run destroys nothing.
+
+use std::{collections::BTreeSet, fs, path::Path, sync::Arc};
+
+use kukuri_application::{
+    keys::open_or_create_keys,
+    ports::{EventStore as _, GroupSecretName, TopicBook as _},
+};
+use kukuri_infra_db::{Database, OpenOptions};
+use kukuri_infra_keyring::{FileVault, PassphraseSource};
+use kukuri_node::platform::SystemClock;
+
+use crate::{
+    family::{Node, accept, create, named, ok, pair},
+    program::{Home, Running, json_of, run, until, up, write_private},
+};
+
+/// How the first run of a command must end.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum First {
+    /// It succeeds, and the profile loses nothing.
+    Keeps,
+    /// It fails, and the profile loses nothing.
+    Fails,
+    /// It succeeds, and takes away what the user asked it to.
+    Removes,
+}
+use First::{Fails, Keeps, Removes};
+
+/// The commands in the order in which they run. `POST` and `DEVICE` stand for ids; files lie beside the
+/// profile.
+const COMMANDS: &[(First, &str)] = &[
+    (Fails, "topic accept family.ticket --yes"),
+    (Fails, "topic accept club.ticket --yes"),
+    (Fails, "topic accept club.ticket --yes --as choir"),
+    (Keeps, "topic accept team.ticket --yes"),
+    (Keeps, "topic create family --private"),
+    (Keeps, "topic create shed --private --as hut"),
+    (Keeps, "topic create band --from club"),
+    (Keeps, "topic rename band trio"),
+    (Keeps, "topic join lobby"),
+    (Keeps, "topic join family"),
+    (Keeps, "topic list"),
+    (Keeps, "topic list --left"),
+    (Keeps, "topic show family"),
+    (Keeps, "topic invite family --out new.ticket"),
+    (Keeps, "topic invites family"),
+    (Keeps, "topic invites revoke family all"),
+    (Keeps, "topic members family"),
+    (Keeps, "topic admin add family ken"),
+    (Keeps, "topic rotate family"),
+    (Keeps, "topic log family"),
+    (Keeps, "topic owner family --copy --to copy.key"),
+    (Removes, "topic owner family --to owner.key"),
+    (Keeps, "topic owner family --from owner.key"),
+    (Keeps, "join family"),
+    (Keeps, "shell family"),
+    (Keeps, "post family again --wait 0"),
+    (Keeps, "read family"),
+    (Keeps, "thread family POST"),
+    (Keeps, "edit family POST better --wait 0"),
+    (Keeps, "react family POST --wait 0"),
+    (Keeps, "quote family POST look --wait 0"),
+    (Keeps, "repost family POST --wait 0"),
+    (Keeps, "bookmark add family POST"),
+    (Keeps, "bookmark list"),
+    (Keeps, "bookmark remove POST"),
+    (Keeps, "delete family POST --wait 0"),
+    (Keeps, "kv put family door 1234 --wait 0"),
+    (Keeps, "kv get family door"),
+    (Keeps, "kv list family"),
+    (Keeps, "kv history family door"),
+    (Keeps, "kv why family door"),
+    (Keeps, "kv import family entries.jsonl --wait 0"),
+    (Keeps, "kv export family"),
+    (Keeps, "kv delete family door --wait 0"),
+    (Keeps, "talk ken"),
+    (Keeps, "inbox"),
+    (Keeps, "search hello"),
+    (Keeps, "profile ken"),
+    (Keeps, "mute ken"),
+    (Keeps, "unmute ken"),
+    (Keeps, "status"),
+    (Keeps, "peers family"),
+    (Keeps, "explain family"),
+    (Keeps, "top --once"),
+    (Keeps, "doctor"),
+    (Keeps, "config show"),
+    (Keeps, "config path"),
+    (Keeps, "identity show"),
+    (Keeps, "identity name mika"),
+    (Keeps, "identity export --passphrase-file passphrase"),
+    (Fails, "identity import other.nsec"),
+    (Fails, "identity move --to keyring"),
+    (Keeps, "backup backup --passphrase-file passphrase"),
+    (Fails, "restore backup --passphrase-file passphrase"),
+    (Fails, "device accept device.ticket"),
+    (Keeps, "device list"),
+    (Keeps, "device remove DEVICE --yes"),
+    (Keeps, "topic remove family ken --yes"),
+    (Removes, "topic leave family"),
+    (Removes, "topic owner family --to left.key"),
+    (Keeps, "topic owner family --from left.key"),
+    (Removes, "topic leave lobby"),
+];
+
+/// Commands that the table lacks, and why.
+const NOT_HERE: [(&str, &str); 6] = [
+    ("up", "it does not end"),
+    ("kv watch", "it does not end"),
+    ("device add", "it waits for a device; the set-up runs it"),
+    ("demo", "it opens no profile"),
+    ("completions", "it opens no profile"),
+    ("man", "it opens no profile"),
+];
+
+/// The files that commands write.
+const WRITTEN: [&str; 5] = ["new.ticket", "copy.key", "owner.key", "left.key", "backup"];
+
+/// One line for each key, topic, post, statement and written file of a profile.
+fn inventory(home: &Home) -> BTreeSet<String> {
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build();
+    let mut lines = runtime.expect("a runtime").block_on(stored(home));
+    for name in WRITTEN {
+        let bytes = fs::read(home.beside(name)).ok();
+        lines.extend(bytes.map(|bytes| format!("file {name} {bytes:x?}")));
+    }
+    lines
+}
+
+async fn stored(home: &Home) -> BTreeSet<String> {
+    let passphrase = PassphraseSource::File(home.passphrase());
+    let vault = FileVault::new(home.path().join("vault"), passphrase);
+    let keys = open_or_create_keys(&vault, false).await.expect("the keys");
+    let options = OpenOptions {
+        read_only: true,
+        ..OpenOptions::default()
+    };
+    let (path, clock) = (home.path().join("kukuri.db"), SystemClock::start());
+    let database = Database::open(&path, options, Arc::new(clock)).await;
+    let database = database.expect("it opens");
+    database.unlock(&keys.database_key);
+
+    let mut lines = BTreeSet::from([format!("identity {:x?}", keys.identity_secret.expose())]);
+    for topic in database.joined().await.expect("the topics") {
+        lines.insert(format!("topic {}", topic.id));
+        let events = database.newest(topic.id, 1_000, None).await;
+        let events = events.expect("the events").into_iter();
+        let posts = events.filter(|stored| stored.event.content() == "kept");
+        lines.extend(posts.map(|stored| format!("post {}", stored.event.id())));
+    }
+    for group in database.groups().await.expect("the private topics") {
+        let (id, statements) = (group.group.local_id(), group.statements.iter());
+        lines.extend(statements.map(|statement| format!("statement {}", statement.id())));
+        for secret in group.secrets {
+            // Nodes replace the secrets of epochs, and drop those of closed invites.
+            lines.insert(match secret.name {
+                GroupSecretName::Epoch(_) => format!("an epoch of {id}"),
+                GroupSecretName::Ticket(_) => continue,
+                name => format!("{name:?} of {id}"),
+            });
+        }
+    }
+    database.close().await.expect("it closes");
+    lines
+}
+
+/// Mika owns #family, which Ken is in, and has a second device. Ken owns #club, which she is in, and #team.
+fn set_up(mika: &Home, ken: &Home) -> [(&'static str, String); 2] {
+    let _mika = up(mika);
+    let invite = |home: &Home, topic: &str| {
+        create(home, topic);
+        let ticket = ok(home, &["topic", "invite", topic]).out;
+        write_private(&mika.beside(&format!("{topic}.ticket")), &ticket);
+        ticket
+    };
+    accept(ken, &invite(mika, "family"), &[]).check(0, &[]);
+    accept(mika, &invite(ken, "club"), &[]).check(0, &[]);
+    invite(ken, "team");
+    until("mika knows ken's name", || {
+        ok(mika, &["topic", "members", "family"])
+            .out
+            .contains("ken")
+    });
+    for topic in ["family", "club"] {
+        ok(mika, &["post", topic, "kept"]);
+    }
+    let second = Home::new();
+    pair(mika, &second);
+
+    let mut adding = Running::start(&mut ken.kukuri(&["device", "add"]));
+    write_private(
+        &mika.beside("device.ticket"),
+        &adding.wait_for("kukuridevice1"),
+    );
+    let nsec = ok(ken, &["identity", "export", "--nsec", "--yes"]).out;
+    write_private(&mika.beside("other.nsec"), &nsec);
+    write_private(&mika.beside("entries.jsonl"), r#"{"key":"a","value":"b"}"#);
+    let text = |value: &serde_json::Value| value.as_str().expect("an id").to_owned();
+    let post = json_of(mika, &["post", "family", "hello"]);
+    [
+        ("POST", text(&post["id"])),
+        ("DEVICE", text(&json_of(&second, &["status"])["peer_id"])),
+    ]
+}
+
+fn check_twice(node: Node) {
+    let (mika, ken) = (named("mika"), named("ken"));
+    let _ken = up(&ken);
+    let ids = set_up(&mika, &ken);
+    let _mika = node.start(&mika);
+    let mut before = inventory(&mika);
+    for (first, line) in COMMANDS {
+        let filled = |word| ids.iter().find(|(name, _)| *name == word);
+        let args = line
+            .split(' ')
+            .map(|word| filled(word).map_or(word, |(_, id)| id));
+        let args: Vec<&str> = args.collect();
+        for is_first in [true, false] {
+            let said = run(mika.kukuri(&args).current_dir(mika.beside("")), "");
+            if is_first {
+                assert_eq!(said.code == Some(0), *first != Fails, "{line}: {said:#?}");
+            }
+            let after = inventory(&mika);
+            let lost: Vec<&String> = before.difference(&after).collect();
+            let is_to_remove = is_first && *first == Removes;
+            assert_eq!(
+                !lost.is_empty(),
+                is_to_remove,
+                "{line} (first run: {is_first}) lost {lost:#?}: {said:#?}"
+            );
+            before = after;
+        }
+    }
+}
+
+#[test]
+fn the_second_run_destroys_nothing_with_a_node() {
+    check_twice(Node::Running);
+}
+
+#[test]
+fn the_second_run_destroys_nothing_without_a_node() {
+    check_twice(Node::PerCommand);
+}
+
+#[test]
+fn the_table_has_every_command() {
+    let reference = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference/cli.md");
+    let reference = fs::read_to_string(reference).expect("the reference");
+    let headings = reference.lines().filter(|line| line.starts_with("##"));
+    let commands: Vec<&str> = headings
+        .filter_map(|line| line.trim_start_matches('#').strip_prefix(" kukuri "))
+        .collect();
+    assert!(commands.len() > 60, "{commands:?}");
+    let lines = COMMANDS.iter().map(|(_, line)| *line);
+    let lines: Vec<&str> = lines.chain(NOT_HERE.map(|(line, _)| line)).collect();
+    for command in commands {
+        let is_it = |line: &&str| format!("{line} ").starts_with(&format!("{command} "));
+        assert!(lines.iter().any(is_it), "no row for {command}");
+    }
+}

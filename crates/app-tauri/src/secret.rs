@@ -1,0 +1,118 @@
+//! Secrets in the texts and files that the user gives to the window.
+//!
+//! Must never give the page the text of a dropped file, unless its secret is an invite.
+
+use std::{
+    fs::File,
+    io::{self, Read as _},
+    path::{Path, PathBuf},
+};
+
+use kukuri_domain::roster::SecretKind;
+use serde::Serialize;
+use tauri::{AppHandle, Manager as _};
+use zeroize::Zeroizing;
+
+use crate::{WINDOW, app::App};
+
+/// More than any message with an invite has.
+const FILE_BYTES_MAX: u64 = 1024 * 1024;
+
+/// Tells the page to call `take_dropped`. A channel would not do: there is none at the first start.
+const ANNOUNCE_DROP: &str = "window.dispatchEvent(new Event('kukuri:dropped'))";
+
+/// The kind of a secret.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum Secret {
+    /// An invite to a private topic.
+    Ticket,
+    /// The text that adds a device.
+    Pairing,
+    /// The owner key of a private topic.
+    OwnerKey,
+}
+
+impl Secret {
+    /// The kind of the first secret in a text, even if it is damaged.
+    pub fn in_text(text: &str) -> Option<Self> {
+        SecretKind::in_text(text).map(|kind| match kind {
+            SecretKind::Ticket => Self::Ticket,
+            SecretKind::Pairing => Self::Pairing,
+            SecretKind::OwnerKey => Self::OwnerKey,
+        })
+    }
+}
+
+/// The content of a file that was dropped on the window.
+#[derive(Clone, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct DroppedFile {
+    /// The secret in it, if any.
+    pub secret: Option<Secret>,
+    /// Its text, if the secret is an invite.
+    pub ticket: Option<String>,
+}
+
+impl DroppedFile {
+    /// Reads a file. A folder, a pipe and an oversized file hold no secret.
+    ///
+    /// # Errors
+    /// When the file cannot be read.
+    pub fn read(path: &Path) -> io::Result<Self> {
+        let metadata = path.metadata()?;
+        if !metadata.is_file() || metadata.len() > FILE_BYTES_MAX {
+            return Ok(Self::default());
+        }
+        let mut bytes = Zeroizing::new(Vec::new());
+        File::open(path)?
+            .take(FILE_BYTES_MAX)
+            .read_to_end(&mut bytes)?;
+        let text = Zeroizing::new(String::from_utf8_lossy(&bytes).into_owned());
+        let secret = Secret::in_text(&text);
+        let ticket = (secret == Some(Secret::Ticket)).then(|| text.to_string());
+        Ok(Self { secret, ticket })
+    }
+}
+
+/// Keeps the path of a dropped file for the page, and tells the page. WebKitGTK gives a page no
+/// access to dropped files.
+pub async fn announce_drop(handle: AppHandle, path: PathBuf) {
+    *handle.state::<App>().dropped.lock().await = Some(path);
+    if let Some(window) = handle.get_webview_window(WINDOW)
+        && let Err(error) = window.eval(ANNOUNCE_DROP)
+    {
+        tracing::warn!(%error, "failed to tell the page of a dropped file");
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_page_gets_the_text_of_an_invite_and_of_nothing_else() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let path = folder.path().join("dropped");
+        let data = "a2b3c4d5".repeat(20);
+        let padding = " ".repeat(FILE_BYTES_MAX as usize);
+        for (text, secret) in [
+            (format!("Hi!\n> kukuri1{data}\nKen"), Some(Secret::Ticket)),
+            (format!("kukuridevice1{data}"), Some(Secret::Pairing)),
+            (format!("kukuriowner1{data}"), Some(Secret::OwnerKey)),
+            (format!("kukuri1{data}{padding}"), None),
+            ("my diary".to_owned(), None),
+        ] {
+            std::fs::write(&path, &text).expect("written");
+            let dropped = DroppedFile::read(&path).expect("read");
+            assert_eq!(dropped.secret, secret);
+            assert_eq!(
+                dropped.ticket,
+                (secret == Some(Secret::Ticket)).then_some(text)
+            );
+        }
+        let dropped = DroppedFile::read(folder.path()).expect("a folder is no error");
+        assert_eq!(dropped.secret, None);
+    }
+}

@@ -1,0 +1,201 @@
+//! The names of topics on one profile, and which topic a name means.
+//!
+//! Owns that no two private topics share a name, and which names are reserved for private use. Must
+//! never let such a name join a public topic, unless the user asks for the public one.
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::HashSet;
+
+use kukuri_domain::{
+    TopicId, TopicName, TopicRef,
+    limits::TOPIC_NAME_CHARS_MAX,
+    roster::{Act, Statement},
+    topic::Visibility,
+};
+use thiserror::Error;
+
+use crate::{
+    ports::{GroupSecretName, JoinedTopic, StoreError, StoredGroup, TopicBook},
+    views::LeftTopicView,
+};
+
+/// The name that a private topic is to have on this profile.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Naming {
+    /// This name, which the user chose.
+    Exact(TopicName),
+    /// This name, with a number behind it if another private topic has it.
+    Like(TopicName),
+}
+
+impl Naming {
+    /// The name that the user has `chosen`, or else one like `default`.
+    pub fn chosen_or(chosen: Option<TopicName>, default: &TopicName) -> Self {
+        chosen.map_or_else(|| Self::Like(default.clone()), Self::Exact)
+    }
+}
+
+/// Another private topic has the name that the user chose.
+#[derive(Debug, Clone, PartialEq, Eq, Error)]
+#[error("you have another private topic #{0}")]
+pub struct NameTaken(pub TopicName);
+
+/// Why a name does not join a public topic by itself.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Reserved {
+    /// A private topic has or had this name or id.
+    Private,
+    /// It has an `@`, like the name of a talk.
+    Talk,
+}
+
+/// The joined topics by name. Earlier versions could give two private topics one name; the later
+/// one has a numbered name here, which [`store_distinct`] makes permanent.
+///
+/// # Errors
+/// [`StoreError`].
+pub async fn joined(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, StoreError> {
+    let mut topics = book.joined().await?;
+    if !number_twins(&mut topics).is_empty() {
+        topics.sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
+    }
+    Ok(topics)
+}
+
+/// Stores the names that [`joined`] returns, and returns those topics.
+///
+/// # Errors
+/// [`StoreError`].
+pub async fn store_distinct(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, StoreError> {
+    let mut topics = book.joined().await?;
+    for twin in number_twins(&mut topics) {
+        tracing::info!(topic = %twin.name, "renamed a private topic whose name another one has");
+        book.name_private(twin.id, twin.name).await?;
+    }
+    Ok(topics)
+}
+
+/// The name for the private topic `id` among the `joined` topics.
+///
+/// # Errors
+/// [`NameTaken`] only for [`Naming::Exact`].
+pub fn choose(joined: &[JoinedTopic], id: TopicId, naming: Naming) -> Result<TopicName, NameTaken> {
+    let (Naming::Exact(name) | Naming::Like(name)) = &naming;
+    let mut others = joined.iter().filter(|other| other.id != id);
+    let is_taken =
+        others.any(|other| needs_own_name(other) && other.name.current() == name.current());
+    match naming {
+        Naming::Exact(name) if is_taken => Err(NameTaken(name)),
+        Naming::Like(name) if is_taken => Ok(numbered(&name, joined)),
+        Naming::Exact(name) | Naming::Like(name) => Ok(name),
+    }
+}
+
+/// Those of `joined` that `topic` means. A name that a private and a public topic share means the
+/// private one, so that a post for a few people never goes to everybody. The id names the public one.
+pub fn meant(topic: &TopicRef, mut joined: Vec<JoinedTopic>) -> Vec<JoinedTopic> {
+    if let TopicRef::Name(_) = topic {
+        let private = joined.extract_if(.., |it| it.visibility == Visibility::Private);
+        let meant = topic.meant(private, |it| (&it.name, &it.id));
+        if !meant.is_empty() {
+            return meant;
+        }
+    }
+    topic.meant(joined, |it| (&it.name, &it.id))
+}
+
+/// Whether `topic`, which means no joined topic, is reserved for private use.
+///
+/// # Errors
+/// [`StoreError`].
+pub async fn reserved(
+    book: &dyn TopicBook,
+    topic: &TopicRef,
+) -> Result<Option<Reserved>, StoreError> {
+    if matches!(topic, TopicRef::Name(name) if name.as_str().contains(['@', '＠'])) {
+        return Ok(Some(Reserved::Talk));
+    }
+    // For a topic that an earlier version left, only the log still has a name.
+    let groups = book.groups().await?;
+    let founded = groups
+        .iter()
+        .filter_map(|group| Some((group.group.local_id(), founded_name(group)?)));
+    let names = book.private_names().await?.into_iter().chain(founded);
+    let meant = topic.meant(names, |(id, name)| (name, id));
+    Ok((!meant.is_empty()).then_some(Reserved::Private))
+}
+
+/// The private topics that this profile has left, by their latest names; without talks.
+///
+/// # Errors
+/// [`StoreError`].
+pub async fn left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, StoreError> {
+    let joined: HashSet<TopicId> = book.joined().await?.iter().map(|it| it.id).collect();
+    let names = book.private_names().await?;
+    let view = |group: &StoredGroup| {
+        let (id, founded) = (group.group.local_id(), founded_name(group)?);
+        if joined.contains(&id) || founded.is_of_devices() || founded.invited_to_talk().is_some() {
+            return None;
+        }
+        let latest = names.iter().rfind(|(named, _)| *named == id);
+        let mut secrets = group.secrets.iter();
+        Some(LeftTopicView {
+            id,
+            name: latest.map_or(founded, |(_, name)| name.clone()),
+            has_owner_key: secrets.any(|secret| secret.name == GroupSecretName::Owner),
+        })
+    };
+    let mut left: Vec<LeftTopicView> = book.groups().await?.iter().filter_map(view).collect();
+    left.sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
+    Ok(left)
+}
+
+/// The name that the founder gave; `None` while only a ticket says one.
+pub(crate) fn founded_name(group: &StoredGroup) -> Option<TopicName> {
+    // A newcomer stores its `Join` before it has the `Found`.
+    let mut statements = group.statements.iter();
+    let found = statements.find(|statement| statement.id().0 == group.group.0)?;
+    let found = found.clone().verify().ok()?;
+    match Statement::read(&found, group.group).ok()?.act() {
+        Act::Found { name, .. } => Some(name.clone()),
+        _ => None,
+    }
+}
+
+/// kukuri recognises the devices' topics by their name, so these keep it.
+fn needs_own_name(topic: &JoinedTopic) -> bool {
+    topic.visibility == Visibility::Private && !topic.name.is_of_devices()
+}
+
+/// Numbers each private topic whose name an older one has. Returns the renamed topics.
+fn number_twins(topics: &mut [JoinedTopic]) -> Vec<JoinedTopic> {
+    let mut private: Vec<usize> = (0..topics.len())
+        .filter(|&at| needs_own_name(&topics[at]))
+        .collect();
+    private.sort_by_key(|&at| (topics[at].joined_at, topics[at].id));
+    let (mut seen, mut renamed) = (HashSet::new(), Vec::new());
+    for at in private {
+        if !seen.insert(topics[at].name.current()) {
+            topics[at].name = numbered(&topics[at].name, topics);
+            renamed.push(topics[at].clone());
+        }
+    }
+    renamed
+}
+
+/// The first of `name-2`, `name-3` and so on that none of `topics` has.
+fn numbered(name: &TopicName, topics: &[JoinedTopic]) -> TopicName {
+    let taken: HashSet<TopicName> = topics.iter().map(|topic| topic.name.current()).collect();
+    let name = name.current();
+    let with_number = |n: usize| {
+        let suffix = format!("-{n}");
+        let stem = name.as_str().chars();
+        let stem: String = stem.take(TOPIC_NAME_CHARS_MAX - suffix.len()).collect();
+        TopicName::kept(&(stem + &suffix)).expect("the start of a name and a number are a name")
+    };
+    let mut names = (2..=taken.len() + 2).map(with_number);
+    let free = names.find(|name| !taken.contains(name));
+    free.expect("there are more numbers than topics")
+}

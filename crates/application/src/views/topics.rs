@@ -1,0 +1,78 @@
+//! Topics as front ends refer to them, and what leaving a private one means.
+
+use std::fmt;
+
+use kukuri_domain::{TopicId, TopicName, TopicRef};
+use serde::{Deserialize, Serialize};
+
+use super::TopicView;
+
+/// A topic that a front end keeps using. It prints as its name, and requests name it by its id: the
+/// name may come to mean another topic meanwhile.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NamedTopic {
+    /// Id.
+    pub id: TopicId,
+    /// Name.
+    pub name: TopicName,
+}
+
+impl TopicView {
+    /// Its id and name.
+    pub fn named(&self) -> NamedTopic {
+        NamedTopic {
+            id: self.id,
+            name: self.name.clone(),
+        }
+    }
+}
+
+impl From<&NamedTopic> for TopicRef {
+    fn from(topic: &NamedTopic) -> Self {
+        Self::IdPrefix(topic.id.to_string())
+    }
+}
+
+impl fmt::Display for NamedTopic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.name.fmt(f)
+    }
+}
+
+/// A private topic that the profile has left.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct LeftTopicView {
+    /// Id.
+    pub id: TopicId,
+    /// Its latest name on this profile.
+    pub name: TopicName,
+    /// Whether this device has its owner key.
+    pub has_owner_key: bool,
+}
+
+/// What the others lose if this person leaves a topic. All false in a public topic and in a talk.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct LeavePreview {
+    /// Whether this person founded the topic, or has its owner key here.
+    pub is_owner: bool,
+    /// Whether this device has the owner key. It keeps the key after leaving.
+    pub has_owner_key: bool,
+    /// Whether this person is the only one who can invite and remove people.
+    pub is_last_admin: bool,
+    /// How many other people are members.
+    pub others: u32,
+}
+
+impl LeavePreview {
+    /// Whether a front end asks before it leaves.
+    pub fn needs_confirmation(&self) -> bool {
+        self.is_owner || self.is_last_admin
+    }
+}
+
+/// The placeholder for an id that a node of an earlier version does not send.
+pub(super) fn unknown_id() -> TopicId {
+    TopicId([0; 32])
+}

@@ -1,0 +1,100 @@
+//! The owner keys of private topics, on their way to a file and back.
+//!
+//! Owns that a key can still be moved after its topic was left. Must never put a key into a log or an
+//! error.
+
+use kukuri_application::{
+    engine::{GroupError, TopicHandle},
+    membership::{Command, Done, Refused},
+};
+use kukuri_domain::{
+    TopicId, TopicRef,
+    roster::{OwnerKey, Ticket},
+};
+use zeroize::Zeroizing;
+
+use super::{Client, Running, add_addresses, apart, members::group_of, names::check_name};
+use crate::{Code, Failure};
+
+/// The topic whose owner key is meant.
+enum Owned {
+    Joined(TopicHandle),
+    Left(TopicId),
+}
+
+impl Client {
+    /// The owner key of a private topic, for a file. It is a secret.
+    ///
+    /// # Errors
+    /// Those of [`remove_member`](Self::remove_member).
+    pub async fn owner_key(
+        &self,
+        topic: impl Into<TopicRef>,
+    ) -> Result<Zeroizing<String>, Failure> {
+        self.owner_key_text(topic).await.map(Zeroizing::new)
+    }
+}
+
+impl Running {
+    pub(super) async fn owner_key(&self, topic: &TopicRef) -> Result<String, Failure> {
+        let key = match self.owned(topic).await? {
+            Owned::Joined(topic) => match group_of(&topic)?.command(Command::CopyOwnerKey).await? {
+                Done::OwnerKey(key) => Some(*key),
+                _ => None,
+            },
+            Owned::Left(id) => self.engine.stored_owner_key(id).await?,
+        };
+        let mut key = key.ok_or(GroupError::from(Refused::NotTheOwner))?;
+        if let Some(way) = &mut key.way_back {
+            let is_on_loopback = self.is_on_loopback().await;
+            add_addresses(self.network.as_ref(), &mut way.peers, is_on_loopback).await;
+        }
+        // The buffer moves, so no copy of the secret stays behind.
+        Ok(std::mem::take(&mut *key.encode()))
+    }
+
+    pub(super) async fn forget_owner_key(&self, topic: &TopicRef) -> Result<(), Failure> {
+        match self.owned(topic).await? {
+            Owned::Joined(topic) => {
+                group_of(&topic)?.command(Command::ForgetOwnerKey).await?;
+            }
+            Owned::Left(id) => self.engine.forget_left_owner_key(id).await?,
+        }
+        Ok(())
+    }
+
+    /// A profile that is not in the topic enters it.
+    pub(super) async fn take_owner_key(&self, topic: &TopicRef, key: &str) -> Result<(), Failure> {
+        let mut key = Box::new(OwnerKey::parse(key)?);
+        let is_on_loopback = self.is_on_loopback().await;
+        for spec in key.way_back.iter_mut().flat_map(|way| &mut way.peers) {
+            spec.addresses
+                .retain(|address| Ticket::may_name(address, is_on_loopback));
+        }
+        let failure = match self.do_in(topic, Command::TakeOwnerKey(key.clone())).await {
+            Err(failure) if matches!(failure.code, Code::NotJoined | Code::NotPrivate) => failure,
+            taken => return taken,
+        };
+        // The user names the topic as its founder does, or as this profile did before it left.
+        let (id, left) = (key.group.local_id(), self.left_topics().await?);
+        let former = left.into_iter().find(|left| left.id == id);
+        let names = key.name().into_iter().chain(former.map(|left| left.name));
+        let meant = topic.meant(names.map(|name| (name, id)), |(name, id)| (name, id));
+        let (name, _) = meant.into_iter().next_back().ok_or(failure)?;
+        check_name(&name)?;
+        let engine = self.engine.clone();
+        apart(async move { Ok(engine.reclaim(key, name).await.map(drop)?) }).await
+    }
+
+    async fn owned(&self, topic: &TopicRef) -> Result<Owned, Failure> {
+        let joined = match self.handle(topic).await {
+            Ok(joined) if joined.group().is_some() => return Ok(Owned::Joined(joined)),
+            Err(failure) if failure.code != Code::NotJoined => return Err(failure),
+            public_or_none => public_or_none,
+        };
+        match self.find_left(topic).await? {
+            Some(left) => Ok(Owned::Left(left.id)),
+            None => joined.map(Owned::Joined),
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! What a topic is called on this profile, where that may surprise.
+
+use kukuri_application::views::TopicView;
+use kukuri_domain::TopicName;
+
+use crate::language::say;
+
+/// `kukuri topic rename`
+pub fn renamed(old: &TopicName, topic: &TopicView) -> String {
+    say!(
+        "#{old} is #{new} now, for you alone",
+        old = old,
+        new = topic.name
+    )
+}
+
+/// A new private topic got a number behind the name that another one has.
+pub fn numbered(taken: &TopicName, name: &TopicName) -> String {
+    say!(
+        "you have another #{taken}, so this one is #{name} for you; change that: kukuri topic rename",
+        taken = taken,
+        name = name
+    )
+}
+
+/// A private topic has the name of the `public` one.
+pub fn shadowed(public: &TopicView) -> String {
+    say!(
+        "#{topic} still means your private topic; name the public one as id:{id}",
+        topic = public.name,
+        id = public.id.short()
+    )
+}
+
+/// A name that meant a private topic means a public one from now on.
+pub fn public_now(name: &TopicName) -> String {
+    say!(
+        "take care: #{topic} now means the public topic that you have joined, which strangers can read",
+        topic = name
+    )
+}
