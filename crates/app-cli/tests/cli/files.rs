@@ -341,7 +341,7 @@ mod locks {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn the_open_database_stays_locked_whatever_else_its_process_does() {
-        let home = owner();
+        let home = tokio::task::block_in_place(owner);
         let place = place_of(&home);
         let files = [place.home.database(), home.path().join("kukuri.db-shm")];
         let open = async |read_only| {

@@ -1,7 +1,7 @@
-//! A profile that an earlier program stored: it opens whole, with the same identity.
+//! Profiles, backups and owner keys that released programs stored: they open whole.
 //!
-//! `fixtures/profile-46bb2d7` is as the program of that commit left it, and `expected` in it is
-//! what its commands printed. A change of the form on the disk must never change the fixture.
+//! Each `fixtures/profile-COMMIT` is as the program of that commit left it, and `expected` in it is
+//! what its commands printed. A change of the form on the disk must never change a fixture.
 
 use std::{fs, path::PathBuf, time::Duration};
 
@@ -10,7 +10,7 @@ use kukuri_application::ports::DELETED_SHOWN_MS;
 use kukuri_domain::entry::LOST_KEPT_MS;
 use serde_json::{Value, json};
 
-use crate::program::{Home, run, write_private};
+use crate::program::{Home, run, up, write_private};
 
 /// What is counted anew, grows older or depends on who is connected now.
 const OF_THE_MOMENT: [&str; 8] = [
@@ -24,28 +24,37 @@ const OF_THE_MOMENT: [&str; 8] = [
     "unread",
 ];
 
-fn fixture(name: &str) -> PathBuf {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures/profile-46bb2d7");
-    folder.join(name)
+const FIRST: &str = "46bb2d7";
+const SECOND: &str = "d49ef97";
+
+fn fixture(release: &str, name: &str) -> PathBuf {
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
+    folder.join(format!("profile-{release}")).join(name)
 }
 
-fn expected(name: &str) -> String {
-    let file = fixture("expected").join(name);
+fn expected(release: &str, name: &str) -> String {
+    let file = fixture(release, "expected").join(name);
     fs::read_to_string(file).expect("a file of the fixture")
 }
 
-/// A copy of the profile, as private as its own program made it.
-fn copied() -> Home {
+/// An empty home with the passphrase of a fixture.
+fn empty(release: &str) -> Home {
     let home = Home::new();
+    let passphrase = fs::read_to_string(fixture(release, "passphrase")).expect("a text");
+    write_private(&home.passphrase(), &passphrase);
+    home
+}
+
+/// A copy of the profile, as private as its own program made it.
+fn copied(release: &str) -> Home {
+    let home = empty(release);
     fs::create_dir(home.path()).expect("made");
-    for entry in fs::read_dir(fixture("home")).expect("a folder") {
+    for entry in fs::read_dir(fixture(release, "home")).expect("a folder") {
         let entry = entry.expect("readable");
         let copy = home.path().join(entry.file_name());
         write_private(&copy, "");
         fs::write(&copy, fs::read(entry.path()).expect("readable")).expect("written");
     }
-    let passphrase = fs::read_to_string(fixture("passphrase")).expect("a text");
-    write_private(&home.passphrase(), &passphrase);
     home
 }
 
@@ -113,10 +122,14 @@ fn check_all(home: &Home) {
             "history.json",
         ),
     ] {
-        check_holds(&parsed(&said(home, args)), &parsed(&expected(file)), file);
+        check_holds(
+            &parsed(&said(home, args)),
+            &parsed(&expected(FIRST, file)),
+            file,
+        );
     }
     let lines = |text: &str| Value::Array(text.lines().map(parsed).collect());
-    let entries = lines(&expected("kv-shed.jsonl"));
+    let entries = lines(&expected(FIRST, "kv-shed.jsonl"));
     let exported = lines(&said(home, &["kv", "export", "shed"]));
     check_holds(&exported, &entries, "kv-shed.jsonl");
     assert_eq!(said(home, &["kv", "export", "読書会"]), "");
@@ -124,11 +137,11 @@ fn check_all(home: &Home) {
 
 #[test]
 fn a_profile_of_an_earlier_program_opens_whole() {
-    let home = copied();
+    let home = copied(FIRST);
     check_all(&home);
 
     // Its secrets open too: a node of its own posts as the same author.
-    let identity = parsed(&fs::read_to_string(fixture("home/identity")).expect("a text"));
+    let identity = parsed(&fs::read_to_string(fixture(FIRST, "home/identity")).expect("a text"));
     let args = ["post", "読書会", "still here", "--wait", "0", "--json"];
     let posted = parsed(&said(&home, &args));
     assert_eq!(posted["event"]["pubkey"], identity["author"], "{posted:#}");
@@ -138,9 +151,129 @@ fn a_profile_of_an_earlier_program_opens_whole() {
     // What that node did took nothing away.
     let read = parsed(&said(&home, &["read", "読書会", "--json"]));
     assert_eq!(read["posts"][0]["event"]["content"], json!("still here"));
-    let earlier = parsed(&expected("read-reading.json"));
+    let earlier = parsed(&expected(FIRST, "read-reading.json"));
     let rest = read["posts"].as_array().map(|posts| json!(posts[1..]));
     check_holds(&rest.expect("posts"), &earlier["posts"], "posts");
     let shed = parsed(&said(&home, &["read", "shed", "--json"]));
-    check_holds(&shed, &parsed(&expected("read-shed.json")), "read-shed");
+    check_holds(
+        &shed,
+        &parsed(&expected(FIRST, "read-shed.json")),
+        "read-shed",
+    );
+}
+
+/// The commands whose output the fixture of d49ef97 holds, and their files. A restored profile has a
+/// device more, which shows in the last three.
+const ANSWERS: [(&[&str], &str); 9] = [
+    (&["topic", "list", "--json"], "topics.json"),
+    (&["read", "shed", "--json"], "read-shed.json"),
+    (&["read", "family", "--json"], "read-family.json"),
+    (&["bookmark", "list", "--json"], "bookmarks.json"),
+    (&["kv", "export", "shed"], "kv-shed.jsonl"),
+    (&["kv", "export", "family"], "kv-family.jsonl"),
+    (
+        &["topic", "members", "family", "--json"],
+        "members-family.json",
+    ),
+    (&["topic", "log", "family", "--json"], "log-family.json"),
+    (&["device", "list", "--json"], "devices.json"),
+];
+
+/// Parses JSON lines, and drops the fields with these names at every depth.
+fn without(text: &str, names: &[&str]) -> Value {
+    fn strip(value: &mut Value, names: &[&str]) {
+        match value {
+            Value::Object(fields) => {
+                fields.retain(|name, _| !names.contains(&name.as_str()));
+                fields.values_mut().for_each(|field| strip(field, names));
+            }
+            Value::Array(items) => items.iter_mut().for_each(|item| strip(item, names)),
+            _ => {}
+        }
+    }
+    let mut lines = text.lines().map(parsed).collect();
+    strip(&mut lines, names);
+    lines
+}
+
+#[track_caller]
+fn check_answers(home: &Home, answers: &[(&[&str], &str)], changed: &[&str]) {
+    // These come from the connections of the node that gave the answers.
+    let names = [changed, &["flow", "last_seen", "secret_since"]].concat();
+    for (args, file) in answers {
+        let mut then = without(&expected(SECOND, file), &names);
+        for path in ["/0/topic", "/0/topics/0", "/0/topics/1", "/0/topics/2"] {
+            if let Some(Value::Object(topic)) = then.pointer_mut(path) {
+                topic.remove("clock");
+                topic.remove("fingerprint");
+            }
+        }
+        check_holds(&without(&said(home, args), &names), &then, file);
+    }
+}
+
+fn stored_identity() -> Value {
+    parsed(&fs::read_to_string(fixture(SECOND, "home/identity")).expect("a text"))
+}
+
+#[test]
+fn the_profile_of_d49ef97_opens_whole_with_and_without_a_node() {
+    let home = copied(SECOND);
+    // Only a running node reports these.
+    check_answers(&home, &ANSWERS, &["epoch", "standing", "has_come"]);
+    let _node = up(&home);
+    check_answers(&home, &ANSWERS, &[]);
+    let args = ["post", "family", "still here", "--wait", "0", "--json"];
+    let identity = stored_identity();
+    assert_eq!(
+        parsed(&said(&home, &args))["event"]["pubkey"],
+        identity["author"]
+    );
+    let status = parsed(&said(&home, &["status", "--json"]));
+    assert_eq!(status["peer_id"], identity["peer_id"]);
+}
+
+#[test]
+fn the_backup_of_d49ef97_is_restored_whole() {
+    let home = empty(SECOND);
+    let [backup, passphrase] = [fixture(SECOND, "backup.bin"), home.passphrase()];
+    let mut restore = home.kukuri(&["restore"]);
+    run(
+        restore.arg(backup).arg("--passphrase-file").arg(passphrase),
+        "",
+    )
+    .check(0, &[]);
+    let _node = up(&home);
+    check_answers(&home, &ANSWERS[..6], &["epoch"]);
+    check_answers(&home, &ANSWERS[6..7], &["devices"]);
+    for (args, file, list, id) in [
+        (ANSWERS[7].0, ANSWERS[7].1, "log", "id"),
+        (ANSWERS[8].0, ANSWERS[8].1, "devices", "device"),
+    ] {
+        let ids = |text: &str| -> Vec<Value> {
+            let answer = parsed(text);
+            let items = answer[list].as_array().expect("a list");
+            items.iter().map(|item| item[id].clone()).collect()
+        };
+        let now = ids(&said(&home, args));
+        for id in ids(&expected(SECOND, file)) {
+            assert!(now.contains(&id), "{file} lacks {id}");
+        }
+    }
+    let identity = parsed(&said(&home, &["identity", "show", "--json"]));
+    assert_eq!(identity["pubkey"], stored_identity()["author"]);
+}
+
+#[test]
+fn the_owner_key_of_d49ef97_gives_its_powers_back() {
+    let home = copied(SECOND);
+    let key = fixture(SECOND, "owner.key");
+    said(
+        &home,
+        &["topic", "owner", "family", "--from", &key.to_string_lossy()],
+    );
+    // Only the owner can remove an admin.
+    said(&home, &["topic", "remove", "family", "太郎", "--yes"]);
+    let members = parsed(&said(&home, &["topic", "members", "family", "--json"]));
+    assert_eq!(members["members"].as_array().map(Vec::len), Some(1));
 }

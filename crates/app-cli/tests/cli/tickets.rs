@@ -47,8 +47,8 @@ fn a_ticket_lets_people_in_from_a_mail_or_from_the_whole_output() {
     .check(0, &[]);
     for home in [ken, mika] {
         assert_eq!(
-            json_of(&home, &["topic", "show", "family"])["standing"],
-            "in"
+            json_of(&home, &["topic", "show", "family"])["visibility"],
+            "private"
         );
     }
 }
@@ -158,7 +158,7 @@ fn a_pasted_mail_is_hidden_and_leaves_no_line_for_the_next_question() {
     terminal.press("y\r");
     assert_eq!(terminal.end(), Some(0));
     assert_eq!(
-        json_of(&ken, &["topic", "show", "family"])["standing"],
-        "in"
+        json_of(&ken, &["topic", "show", "family"])["visibility"],
+        "private"
     );
 }

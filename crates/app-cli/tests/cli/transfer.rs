@@ -1,12 +1,12 @@
 //! `kukuri kv export` and `kukuri kv import`.
 
-use std::{fs, time::Instant};
+use std::fs;
 
 use serde_json::{Value, json};
 
 use crate::{
     entries::{joined, put},
-    program::{PATIENCE, Running, Said, run},
+    program::{Running, Said, run, until},
 };
 
 fn import_of(scene: &crate::commands::Scene, input: &str) -> Said {
@@ -172,10 +172,7 @@ fn an_import_that_is_interrupted_says_how_far_it_came_and_goes_on_later() {
             .lines()
             .count()
     };
-    let deadline = Instant::now() + PATIENCE;
-    while stored() == 0 {
-        assert!(Instant::now() < deadline, "nothing was written");
-    }
+    until("something is written", || stored() > 0);
     running.signal(rustix::process::Signal::INT);
     let said = running.end();
     said.check(130, &[]);
