@@ -58,6 +58,10 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
     if (document.activeElement === field.current)
       field.current?.scrollIntoView({ block: "nearest" });
   }, [topics.length]);
+  useEffect(() => {
+    // A new notice may lie behind the button at the bottom.
+    document.querySelector(".first-form > .notice")?.scrollIntoView({ block: "center" });
+  }, [hasInvite, secret, failure]);
 
   const takeSecret = (found: Secret, text: string) => {
     if (found === "ticket") useEarlyInvite.setState({ ticket: text });
