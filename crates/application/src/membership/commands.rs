@@ -201,6 +201,7 @@ impl Membership {
         }
         self.look_anew();
         if self.is_in() {
+            self.returning.record_removal(now);
             self.begin_epoch(None, now);
         }
         Ok(Done::Stored)
@@ -238,6 +239,7 @@ impl Membership {
         self.write_as_member(&Act::PutOut(device), None, now)?;
         self.look_anew();
         if self.is_in() {
+            self.returning.record_removal(now);
             self.begin_epoch(None, now);
         }
         Ok(Done::Stored)

@@ -1,7 +1,7 @@
 //! Finding members whom gossip does not reach, and catching up before the first post.
 //!
-//! Owns whom this device looks for by itself: all devices of the topic while it is alone, and those
-//! that were around within a day and are gone. So two halves of a network find each other, although
+//! Owns whom this device looks for by itself: all devices of the topic while it is alone or has removed
+//! somebody within a day, and otherwise those that were around within a day and are gone. So two halves of a network find each other, although
 //! they share no epoch. Must never let a post out before a few people had the chance to say who was
 //! removed meanwhile.
 
@@ -49,6 +49,8 @@ pub(super) struct Returning {
     tries: Tries,
     catching_up: Option<CatchingUp>,
     alone_since_ms: Option<u64>,
+    /// When this device last removed a person or a device.
+    removed_at_ms: Option<u64>,
     look_at_ms: u64,
     /// The log has changed.
     has_news: bool,
@@ -73,6 +75,11 @@ impl Returning {
     /// The log has more than before.
     pub(super) fn look_anew(&mut self) {
         self.has_news = true;
+    }
+
+    /// This device has removed somebody, and so leaves the epoch in which absent members would look for it.
+    pub(super) fn record_removal(&mut self, now: Now) {
+        self.removed_at_ms = Some(now.mono_ms);
     }
 
     /// Somebody who has just been let in was given the present log, and has no older post.
@@ -168,7 +175,10 @@ impl Membership {
     fn look_for_missed(&mut self, now: Now) -> Option<u64> {
         let neighbours = self.presence.neighbours();
         let looks_for_all = neighbours.is_empty() || !self.returning.is_up_to_date();
-        let missed: BTreeSet<PeerId> = match looks_for_all {
+        // Who was around before the start is not known, so a removal may have split off any member.
+        let removed_at_ms = self.returning.removed_at_ms;
+        let has_removed = removed_at_ms.is_some_and(|at_ms| now.mono_ms - at_ms < MISSED_MS);
+        let missed: BTreeSet<PeerId> = match looks_for_all || has_removed {
             true => self
                 .state
                 .places

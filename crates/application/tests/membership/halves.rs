@@ -34,6 +34,26 @@ fn two_admins_remove_one_each() {
     }
 }
 
+#[test]
+fn halves_that_started_apart_meet_after_each_removed_one() {
+    for seed in 0..3 {
+        let mut world = World::with_members(seed, 6);
+        world.name_admin(3);
+        world.run_for(2_000);
+        (0..6).for_each(|node| world.crash(node));
+        world.cut(3..6, 1);
+        (0..6).for_each(|node| world.start(node));
+        world.run_for(60_000);
+        world.remove(0, 2);
+        world.remove(3, 5);
+        world.run_for(60_000);
+        world.cut(3..6, 0);
+        world.run_until("all are in one epoch", 120_000, |world| {
+            world.is_one([0, 1, 3, 4])
+        });
+    }
+}
+
 /// A removal withdraws all invites. The newcomer loses its place, and a new ticket brings it back.
 #[test]
 fn a_newcomer_comes_while_an_admin_removes_somebody_elsewhere() {
