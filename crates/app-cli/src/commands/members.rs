@@ -21,8 +21,8 @@ use kukuri_terminal::{
     references::author_of,
     render, text,
 };
-use kukuri_wiring::{Access, Need, secret_file};
-use secrets::{new_file, read_ticket, write_new};
+use kukuri_wiring::{Access, Need, secret_file, user_file};
+use secrets::{new_file, read_owner_key, read_ticket, write_new};
 use serde_json::json;
 use tokio::time::{Instant, timeout_at};
 
@@ -372,7 +372,7 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
     let file = options.to.as_deref().or(options.from.as_deref());
     let file = in_home_folder(file.unwrap_or(Path::new("")));
     let key = match options.from {
-        Some(_) => Some(secret_file::read_owner_key(&file)?),
+        Some(_) => Some(read_owner_key(&file)?),
         None => None,
     };
     with_topic(args, &options.topic, async |access, console, topic| {
@@ -388,6 +388,10 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
             }
         } else if options.copy {
             secret_file::copy_owner_key(client, topic, &file).await?;
+            if user_file::is_standard_output(user_file::dash_as_output(&file)) {
+                // The key is the answer.
+                return Ok(());
+            }
         } else {
             secret_file::move_owner_key(client, &home_of(args)?, topic, &file).await?;
         }

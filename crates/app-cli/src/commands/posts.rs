@@ -6,7 +6,7 @@ use std::{
     time::Duration,
 };
 
-use chrono::{DateTime, Local};
+use chrono::Local;
 use kukuri_application::views::{NodeEvent, PostView, TopicEvent};
 use kukuri_domain::{
     EventId, EventRef, TopicName, TopicRef, UnixMs,
@@ -369,7 +369,7 @@ impl Place {
 
 /// A post or a time.
 fn before(text: &str) -> Result<Place, Failure> {
-    if let Ok(at) = DateTime::parse_from_rfc3339(text) {
+    if let Some(at) = kukuri_terminal::input::parse_time(text) {
         let ms = u64::try_from(at.timestamp_millis()).unwrap_or(0);
         return Ok(Place::Time(UnixMs(ms)));
     }

@@ -8,7 +8,9 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_domain::roster::{PairingTicket, Ticket, TicketError};
+use kukuri_domain::roster::{
+    OwnerKey, OwnerKeyError, PairingTicket, SecretKind, Ticket, TicketError,
+};
 use kukuri_node::{Code, Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{has_terminal, read_pasted},
@@ -18,7 +20,7 @@ use kukuri_terminal::{
 };
 pub use kukuri_wiring::secret_file::write_new;
 use kukuri_wiring::{
-    secret_file::{check_new, read_text, refuse_as_name},
+    secret_file::{self, check_new, read_text, refuse_as_name},
     user_file,
 };
 use zeroize::Zeroizing;
@@ -61,6 +63,18 @@ pub fn read_ticket(from: Option<&Path>) -> Result<Zeroizing<String>, Failure> {
         )),
         false => Ok(text),
     }
+}
+
+/// The text with an owner key, from a file, standard input or the terminal.
+pub fn read_owner_key(from: &Path) -> Result<Zeroizing<String>, Failure> {
+    if from != Path::new("-") || !has_terminal() {
+        return secret_file::read_owner_key(from);
+    }
+    let is_incomplete = |text: &str| {
+        SecretKind::in_text(text).is_some() && OwnerKey::parse(text) == Err(OwnerKeyError::Invalid)
+    };
+    let pasted = read_pasted(&say!("paste the owner key: "), is_incomplete);
+    pasted.map_err(|error| unreadable("the terminal", &error))
 }
 
 /// Whether a ticket begins in the text and does not end there.

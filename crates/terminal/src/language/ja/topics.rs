@@ -64,6 +64,7 @@ pub const HELP: Pairs = &[
 ];
 
 pub const SAID: Pairs = &[
+    ("paste the owner key: ", "所有者の鍵を貼り付けてください: "),
     (
         "asking the other members who has joined, for up to 10 seconds",
         "誰が参加したかをほかのメンバーに確認しています（最長 10 秒）",
