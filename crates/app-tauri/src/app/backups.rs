@@ -28,7 +28,7 @@ impl App {
             file: in_home_folder(file.trim().as_ref()),
             may_replace: false,
         };
-        if target.file.symlink_metadata().is_ok() {
+        if kukuri_wiring::user_file::is_occupied(&target.file) {
             return Err(backup::is_there(&target.file).into());
         }
         let progress = self.begin_work()?;

@@ -4,7 +4,7 @@
 //! write anything but an invite into a file.
 
 use std::{
-    io::{self, Write as _},
+    io,
     path::{Path, PathBuf},
 };
 
@@ -13,10 +13,8 @@ use kukuri_domain::{
     TopicName, TopicRef, UnixMs,
     roster::{SafetyWords, Ticket},
 };
-use kukuri_node::{
-    Failure,
-    home::{private_options, sync_folder},
-};
+use kukuri_node::Failure;
+use kukuri_wiring::user_file;
 use serde::Serialize;
 use tauri::{AppHandle, Manager as _, State};
 use zeroize::Zeroizing;
@@ -107,13 +105,8 @@ fn write_new(folder: &Path, name: &str, text: &str) -> io::Result<PathBuf> {
             format!("-{n}")
         };
         let path = folder.join(format!("{name}{number}.invite"));
-        match private_options().write(true).create_new(true).open(&path) {
-            Ok(mut file) => {
-                file.write_all(format!("{text}\n").as_bytes())?;
-                file.sync_all()?;
-                sync_folder(&path)?;
-                return Ok(path);
-            }
+        match user_file::write(&path, &Zeroizing::new([text, "\n"].concat()), false) {
+            Ok(()) => return Ok(path),
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {}
             Err(error) => return Err(error),
         }
