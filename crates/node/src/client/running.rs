@@ -49,7 +49,7 @@ impl Running {
     pub(super) async fn topics(&self) -> Result<Vec<TopicView>, Failure> {
         let mut topics = self.engine.all_topics().await;
         topics.retain(|topic| !topic.keys().is_of_devices());
-        let views = stream::iter(topics).map(async |handle| handle.view().await);
+        let views = stream::iter(topics).map(|handle| async move { handle.view().await });
         let mut views: Vec<TopicView> = views.buffered(VIEWS_AT_ONCE).try_collect().await?;
         self.name_talks(&mut views).await?;
         Ok(views)
@@ -127,7 +127,7 @@ impl Running {
         let mut all: Vec<PeerView> = Vec::new();
         let mut topics = self.engine.topics();
         topics.retain(|topic| !topic.keys().is_of_devices());
-        let peers = stream::iter(topics).map(async |handle| handle.peers().await);
+        let peers = stream::iter(topics).map(|handle| async move { handle.peers().await });
         let peers: Vec<Vec<PeerView>> = peers.buffered(VIEWS_AT_ONCE).try_collect().await?;
         for peers in peers {
             for peer in peers {
