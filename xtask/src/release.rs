@@ -65,7 +65,8 @@ pub fn long_lab(run: &Run<'_>) -> anyhow::Result<()> {
             [] => command.arg("all"),
             failed => command.args(failed),
         };
-        command.args(LAB_LENGTH);
+        // The machine may be busy; `cargo xtask lab` judges how fast.
+        command.args(LAB_LENGTH).arg("--eventually");
         workspace::run(command)
     })
 }
@@ -82,7 +83,9 @@ pub fn versions(run: &Run<'_>) -> anyhow::Result<()> {
         let older = released_program(workspace, commit)?;
         run.with_retry(|_| {
             let mut command = lab(workspace, &folder);
-            command.args(["versions", "--older"]).arg(&older);
+            command
+                .args(["versions", "--eventually", "--older"])
+                .arg(&older);
             workspace::run(command)
         })?;
     }
