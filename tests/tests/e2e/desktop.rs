@@ -17,6 +17,7 @@ use std::{collections::BTreeSet, path::PathBuf, process::Stdio, sync::Arc};
 use anyhow::{Context as _, ensure};
 use fantoccini::elements::Element;
 use kukuri_application::ports::{EventStore as _, Origin};
+use kukuri_application::testing::deadline;
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicKeys, TopicName, UnixMs, VerifiedEvent, event::Draft,
 };
@@ -35,8 +36,6 @@ use tokio::{
     process::ChildStdout,
     time::timeout,
 };
-
-use crate::LIMIT;
 
 /// A folder for pictures, if somebody wants them.
 const PICTURES: &str = "KUKURI_TEST_PICTURES";
@@ -344,7 +343,7 @@ async fn next_line_with(
         }
         anyhow::bail!("it ended without {part:?}")
     };
-    timeout(LIMIT, found)
+    timeout(deadline(), found)
         .await
         .with_context(|| format!("{part:?} was not printed"))?
 }
@@ -371,7 +370,7 @@ async fn desktop_beside_a_terminal() -> anyhow::Result<()> {
     typed.write_all("from the terminal\n".as_bytes()).await?;
     post_with(&window, "from the terminal").await?;
     // The name is another event than the post.
-    eventually(LIMIT, async || {
+    eventually(deadline(), async || {
         let said = other.kukuri(&["peers", "--json"])?.output().await?;
         let is_named = String::from_utf8_lossy(&said.stdout).contains("Aya Kitamura");
         Ok(is_named.then_some(()))
@@ -387,7 +386,7 @@ async fn desktop_beside_a_terminal() -> anyhow::Result<()> {
     ensure!(status["pid"] == window.process(), "{status}");
     window.quit().await?;
     drop(typed);
-    ensure!(timeout(LIMIT, terminal.wait()).await??.success());
+    ensure!(timeout(deadline(), terminal.wait()).await??.success());
 
     // And a window on a profile whose node runs elsewhere is attached to it.
     let mut node = other.kukuri(&["up"])?.stdout(Stdio::piped()).spawn()?;
@@ -412,7 +411,7 @@ async fn desktop_beside_a_terminal() -> anyhow::Result<()> {
     open_topic(&window, "mesh-lab").await?;
     window.wait_for_text(&attached).await?;
     terminate(id)?;
-    ensure!(timeout(LIMIT, node.wait()).await??.success());
+    ensure!(timeout(deadline(), node.wait()).await??.success());
     window
         .wait_for(&format!(
             "return !document.body.innerText.includes({attached:?})"
@@ -438,7 +437,7 @@ async fn desktop_a_second_start_shows_its_topic_in_the_first_window() -> anyhow:
     open_topic(&window, "lobby").await?;
     for topic in ["mesh-lab", "tea-club"] {
         let mut second = profile.desktop(&screen, &[topic])?.spawn()?;
-        ensure!(timeout(LIMIT, second.wait()).await??.success());
+        ensure!(timeout(deadline(), second.wait()).await??.success());
         let shown = format!("[aria-current=page] bdi[title='{topic}']");
         window.find(&shown).await?;
     }

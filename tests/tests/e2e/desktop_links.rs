@@ -4,6 +4,7 @@
 //! with `cargo xtask test desktop`.
 
 use anyhow::ensure;
+use kukuri_application::testing::deadline;
 use kukuri_domain::{
     AuthorId,
     roster::{InviteSecret, Ticket},
@@ -16,7 +17,7 @@ use kukuri_tests::{
 use nostr::key::Keys;
 use tokio::time::timeout;
 
-use crate::{LIMIT, desktop::keep};
+use crate::desktop::keep;
 
 fn link_to(topic: &str) -> anyhow::Result<String> {
     let ticket = Ticket {
@@ -58,7 +59,7 @@ async fn desktop_a_link_shows_its_invite() -> anyhow::Result<()> {
     // While it runs, the first window takes the link.
     let open = async |link: &str| -> anyhow::Result<()> {
         let mut second = profile.desktop(&screen, &[link])?.spawn()?;
-        ensure!(timeout(LIMIT, second.wait()).await??.success());
+        ensure!(timeout(deadline(), second.wait()).await??.success());
         Ok(())
     };
     open(&link_to("family")?).await?;

@@ -14,8 +14,6 @@ use kukuri_tests::{
 };
 use tokio::time::sleep;
 
-use crate::LIMIT;
-
 /// Least time between two notifications, as the app promises.
 const PACE: Duration = Duration::from_secs(5);
 
@@ -42,7 +40,7 @@ async fn desktop_notices_say_who_and_where_at_most_once_in_5_seconds() -> anyhow
     let topic = "mesh-lab".parse()?;
     let ren = TestNode::start(NodeOptions::on(&dht)).await?;
     ren.client().set_profile("Ren <b>T</b>", None).await?;
-    ren.join_and_meet(&topic, LIMIT).await?;
+    ren.join_and_meet(&topic, deadline()).await?;
     window.wait_for_text("Connected to 1 person").await?;
 
     // Nobody is told of what is meant for nobody.
@@ -55,7 +53,7 @@ async fn desktop_notices_say_who_and_where_at_most_once_in_5_seconds() -> anyhow
     let mut command = profile.kukuri(&["post", "mesh-lab", "who comes?"])?;
     let said = command.output().await?;
     ensure!(said.status.success(), "{said:?}");
-    let question = eventually(LIMIT, async || {
+    let question = eventually(deadline(), async || {
         let posts = ren.posts(&topic).await?;
         let found = posts
             .into_iter()

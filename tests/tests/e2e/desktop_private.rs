@@ -6,6 +6,7 @@
 use std::os::unix::fs::PermissionsExt as _;
 
 use anyhow::{Context as _, ensure};
+use kukuri_application::testing::deadline;
 use kukuri_domain::roster::OwnerKey;
 use kukuri_tests::{
     node::eventually,
@@ -13,10 +14,7 @@ use kukuri_tests::{
 };
 use serde_json::Value;
 
-use crate::{
-    LIMIT,
-    desktop::{RECORD, keep},
-};
+use crate::desktop::{RECORD, keep};
 
 /// Ctrl and Enter, which post.
 const CTRL_ENTER: &str = "\u{e009}\u{e007}\u{e000}";
@@ -200,7 +198,7 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
         let all = all.iter().filter_map(Value::as_str);
         anyhow::Ok(all.map(str::to_owned).collect::<Vec<_>>())
     };
-    let at_hers = eventually(LIMIT, async || {
+    let at_hers = eventually(deadline(), async || {
         let all = received(&at_mika).await?;
         Ok(all
             .iter()

@@ -36,9 +36,6 @@ mod swallowing;
 
 use std::time::Duration;
 
-/// Far more than anything takes, for a machine that builds something else meanwhile.
-const LIMIT: Duration = Duration::from_secs(30);
-
 /// The deadline of tests in which a node must not wait for its next rendezvous tick or the next
 /// minute's slot. Unless it is scaled, it is shorter than both.
 fn half_deadline() -> Duration {

@@ -17,9 +17,10 @@ use std::{
     time::{Duration, Instant},
 };
 
+use kukuri_application::testing::deadline;
 use rustix::process::{Pid, Signal, kill_process_group};
 
-use crate::program::{Home, PATIENCE, write_private};
+use crate::program::{Home, write_private};
 
 /// Commands that are not run here, by a part of them, and why.
 const NOT_HERE: [(&str, &str); 22] = [
@@ -246,9 +247,9 @@ impl Reader {
             let child = self.shell(behind).spawn().expect("it starts");
             self.behind.push(Group(child));
             // The next command needs the node, so the test waits until it is up.
-            let deadline = Instant::now() + PATIENCE;
+            let end = Instant::now() + deadline();
             while behind.contains("kukuri up") && !self.has_node() {
-                if Instant::now() > deadline {
+                if Instant::now() > end {
                     return Err(format!("{command}\nno node came up"));
                 }
             }
@@ -257,14 +258,14 @@ impl Reader {
         let mut group = Group(self.shell(&command).spawn().expect("it starts"));
         let lines = lines_of(&mut group.0);
         let is_lasting = lasts(&command);
-        let deadline = Instant::now() + PATIENCE;
+        let end = Instant::now() + deadline();
         let mut said = Vec::new();
         let mut is_interrupted = false;
         let status = loop {
             // What lasts has begun when it says something, or its node answers.
             match lines.recv_timeout(Duration::from_millis(20)) {
                 Ok(line) => said.push(line),
-                Err(_) if Instant::now() > deadline => {
+                Err(_) if Instant::now() > end => {
                     return Err(format!("{command}\ndoes not end: {said:#?}"));
                 }
                 Err(_) => {}

@@ -20,9 +20,6 @@ use tempfile::TempDir;
 
 use crate::key_file;
 
-/// Longest that anything may take here: builds without optimisation on a busy machine are slow.
-pub const PATIENCE: Duration = Duration::from_secs(90);
-
 /// A folder for one profile.
 pub struct Home {
     folder: TempDir,

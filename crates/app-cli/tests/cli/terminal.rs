@@ -333,7 +333,7 @@ fn a_private_topic_can_be_left_in_the_chat() {
     terminal.wait_for("looking for members");
     terminal.press("hello\r");
     terminal.wait_for("you       hello");
-    terminal.press("/leave\r");
+    terminal.press("/leave yes\r");
     terminal.wait_for("you left #family\r\n");
     assert_eq!(terminal.end(), Some(0));
 }

@@ -20,12 +20,14 @@ use crate::{
 enum First {
     /// It succeeds, and the profile loses nothing.
     Keeps,
+    /// It succeeds only with or only without a running node, and the profile loses nothing.
+    Needs(Node),
     /// It fails, and the profile loses nothing.
     Fails,
     /// It succeeds, and takes away what the user asked it to.
     Removes,
 }
-use First::{Fails, Keeps, Removes};
+use First::{Fails, Keeps, Needs, Removes};
 
 /// The commands in the order in which they run. `POST` and `DEVICE` stand for ids; files lie beside the
 /// profile.
@@ -83,13 +85,16 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "status"),
     (Keeps, "peers family"),
     (Keeps, "explain family"),
-    (Keeps, "top --once"),
+    (Needs(Node::Running), "top --once"),
     (Keeps, "doctor"),
     (Keeps, "config show"),
     (Keeps, "config path"),
     (Keeps, "identity show"),
     (Keeps, "identity name mika"),
-    (Keeps, "identity export --passphrase-file passphrase"),
+    (
+        Needs(Node::PerCommand),
+        "identity export --passphrase-file passphrase",
+    ),
     (Fails, "identity import other.nsec"),
     (Fails, "identity move --to keyring"),
     (Keeps, "backup backup --passphrase-file passphrase"),
@@ -195,11 +200,12 @@ fn set_up(mika: &Home, ken: &Home) -> [(&'static str, String); 2] {
         &mika.beside("device.ticket"),
         &adding.wait_for("kukuridevice1"),
     );
-    let nsec = ok(ken, &["identity", "export", "--nsec", "--yes"]).out;
+    let nsec = ok(&named("aoi"), &["identity", "export", "--nsec", "--yes"]).out;
     write_private(&mika.beside("other.nsec"), &nsec);
     write_private(&mika.beside("entries.jsonl"), r#"{"key":"a","value":"b"}"#);
     let text = |value: &serde_json::Value| value.as_str().expect("an id").to_owned();
-    let post = json_of(mika, &["post", "family", "hello"]);
+    ok(mika, &["post", "family", "hello"]);
+    let post = &json_of(mika, &["read", "family"])["posts"][0]["event"];
     [
         ("POST", text(&post["id"])),
         ("DEVICE", text(&json_of(&second, &["status"])["peer_id"])),
@@ -221,7 +227,8 @@ fn check_twice(node: Node) {
         for is_first in [true, false] {
             let said = run(mika.kukuri(&args).current_dir(mika.beside("")), "");
             if is_first {
-                assert_eq!(said.code == Some(0), *first != Fails, "{line}: {said:#?}");
+                let fails = *first == Fails || matches!(first, Needs(needed) if *needed != node);
+                assert_eq!(said.code != Some(0), fails, "{line}: {said:#?}");
             }
             let after = inventory(&mika);
             let lost: Vec<&String> = before.difference(&after).collect();

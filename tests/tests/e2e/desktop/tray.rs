@@ -6,6 +6,7 @@
 use std::time::{Duration, Instant};
 
 use anyhow::ensure;
+use kukuri_application::testing::deadline;
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_tests::{
     node::{NodeOptions, TestNode, eventually},
@@ -15,8 +16,6 @@ use kukuri_tests::{
     x11,
 };
 use tokio::time::{sleep, timeout};
-
-use crate::LIMIT;
 
 /// Pause between two answers.
 const BETWEEN_ANSWERS: Duration = Duration::from_millis(250);
@@ -46,13 +45,13 @@ async fn desktop_it_runs_on_in_the_tray() -> anyhow::Result<()> {
     let mut app = profile.desktop(&screen, &["--in-tray"])?.spawn()?;
     let process = app.id().expect("it runs");
     let is_shown = async |wanted: bool| {
-        eventually(LIMIT, async || {
+        eventually(deadline(), async || {
             let is_shown = x11::is_shown(screen.display(), process)?;
             Ok((is_shown == wanted).then_some(()))
         })
         .await
     };
-    eventually(LIMIT, async || Ok(tray.item())).await?;
+    eventually(deadline(), async || Ok(tray.item())).await?;
     ensure!(
         !x11::is_shown(screen.display(), process)?,
         "it has a window"
@@ -75,13 +74,13 @@ async fn desktop_it_runs_on_in_the_tray() -> anyhow::Result<()> {
     // Somebody writes to its user: the desktop is told, and the icon counts.
     let topic = "mesh-lab".parse()?;
     let ren = TestNode::start(NodeOptions::on(&dht)).await?;
-    ren.join_and_meet(&topic, LIMIT).await?;
+    ren.join_and_meet(&topic, deadline()).await?;
     let said = profile
         .kukuri(&["post", "mesh-lab", "who comes?"])?
         .output()
         .await?;
     ensure!(said.status.success(), "{said:?}");
-    let question = eventually(LIMIT, async || {
+    let question = eventually(deadline(), async || {
         let posts = ren.posts(&topic).await?;
         let found = posts
             .iter()
@@ -92,11 +91,14 @@ async fn desktop_it_runs_on_in_the_tray() -> anyhow::Result<()> {
     // What comes before the page has begun is not new to it.
     let began = Instant::now();
     while desktop.told().is_empty() {
-        ensure!(began.elapsed() < LIMIT, "the desktop is told of nothing");
+        ensure!(
+            began.elapsed() < deadline(),
+            "the desktop is told of nothing"
+        );
         ren.client().reply(&topic, question, "I do").await?;
         sleep(BETWEEN_ANSWERS).await;
     }
-    eventually(LIMIT, async || {
+    eventually(deadline(), async || {
         let tip = tray.tool_tip().await?;
         Ok(tip.ends_with(" new in the inbox").then_some(()))
     })
@@ -104,10 +106,10 @@ async fn desktop_it_runs_on_in_the_tray() -> anyhow::Result<()> {
 
     // A second start brings the window back, and the menu ends the program.
     let mut second = profile.desktop(&screen, &[])?.spawn()?;
-    ensure!(timeout(LIMIT, second.wait()).await??.success());
+    ensure!(timeout(deadline(), second.wait()).await??.success());
     is_shown(true).await?;
     tray.choose("Quit").await?;
-    ensure!(timeout(LIMIT, app.wait()).await??.success());
+    ensure!(timeout(deadline(), app.wait()).await??.success());
     ren.shutdown().await
 }
 
@@ -120,12 +122,12 @@ async fn desktop_without_a_tray_it_ends_with_its_window() -> anyhow::Result<()> 
     let mut command = profile.desktop(&screen, &[])?;
     let app = command.stderr(std::process::Stdio::piped()).spawn()?;
     let process = app.id().expect("it runs");
-    eventually(LIMIT, async || {
+    eventually(deadline(), async || {
         Ok(x11::is_shown(screen.display(), process)?.then_some(()))
     })
     .await?;
     x11::close(screen.display(), process)?;
-    let said = timeout(LIMIT, app.wait_with_output()).await??;
+    let said = timeout(deadline(), app.wait_with_output()).await??;
     ensure!(said.status.success(), "{said:?}");
     let said = String::from_utf8_lossy(&said.stderr);
     ensure!(!said.to_lowercase().contains("tray"), "{said}");
