@@ -75,7 +75,7 @@ impl Stored {
         };
         let message = match reserved {
             Reserved::Private => format!("{topic} was a private topic here; nothing was joined"),
-            Reserved::Talk => format!("you have no talk {topic}; nothing was joined"),
+            Reserved::Talk => format!("{topic} is none of your talks; nothing was joined"),
         };
         Err(Failure::new(Code::Refused, message)
             .detail(

@@ -4,8 +4,8 @@
 //! error.
 
 use kukuri_application::{
-    engine::{GroupError, TopicHandle},
-    membership::{Command, Done, Refused},
+    engine::TopicHandle,
+    membership::{Command, Done},
 };
 use kukuri_domain::{
     TopicId, TopicRef,
@@ -44,7 +44,10 @@ impl Running {
             },
             Owned::Left(id) => self.engine.stored_owner_key(id).await?,
         };
-        let mut key = key.ok_or(GroupError::from(Refused::NotTheOwner))?;
+        let mut key = key.ok_or_else(|| {
+            let message = format!("the owner key of {topic} is not on this device");
+            Failure::new(Code::Refused, message)
+        })?;
         if let Some(way) = &mut key.way_back {
             let is_on_loopback = self.is_on_loopback().await;
             add_addresses(self.network.as_ref(), &mut way.peers, is_on_loopback).await;
