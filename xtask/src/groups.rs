@@ -237,7 +237,7 @@ pub const GROUPS: &[Group] = &[
         name: "sim-fidelity",
         about: "the simulator behaves like real nodes",
         needs: &[C_COMPILER],
-        stage: Stage::System,
+        stage: Stage::Release,
         run: |run| system_tests(run, "alone"),
     },
     Group {
