@@ -1,4 +1,4 @@
-"""Who belongs to a private topic: the reference model of the rules (docs/reference/protocol.md, "Private topics").
+"""Who belongs to a private topic: the reference model of the rules (docs/reference/private-topics.md).
 
 A statement is signed by one key, and names as parents the statements on which it builds. "s knows t" means that
 t is reached from s by parents. The state is a function of a set of statements. No order of arrival and no clock
