@@ -7,6 +7,7 @@
 #[cfg(feature = "window")]
 pub mod burst;
 pub mod disk;
+pub mod large_dht;
 pub mod netns;
 pub mod node;
 #[cfg(feature = "window")]

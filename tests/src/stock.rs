@@ -39,6 +39,14 @@ pub const PUBLIC_BOOTSTRAP_NAMES: [&str; 4] = [
     "relay.pkarr.org",
 ];
 
+/// The same with their ports.
+pub const PUBLIC_BOOTSTRAP: [&str; 4] = [
+    "router.bittorrent.com:6881",
+    "dht.transmissionbt.com:6881",
+    "dht.libtorrent.org:25401",
+    "relay.pkarr.org:6881",
+];
+
 /// Lines on their way out of the process.
 const OUTPUT_CAPACITY: usize = 1_024;
 
@@ -57,6 +65,14 @@ impl StockNode {
     /// # Errors
     /// When it cannot be started.
     pub async fn start(dht: &[String], known: Option<MemoryLookup>) -> anyhow::Result<Self> {
+        Self::start_on(Ipv4Addr::LOCALHOST, dht, known).await
+    }
+
+    async fn start_on(
+        address: Ipv4Addr,
+        dht: &[String],
+        known: Option<MemoryLookup>,
+    ) -> anyhow::Result<Self> {
         let secret = SecretKey::generate();
         let mut builder = Endpoint::builder(presets::Minimal)
             .secret_key(secret.clone())
@@ -64,7 +80,7 @@ impl StockNode {
             .addr_filter(AddrFilter::unfiltered())
             .portmapper_config(PortmapperConfig::Disabled)
             .clear_ip_transports()
-            .bind_addr((Ipv4Addr::LOCALHOST, 0))?;
+            .bind_addr((address, 0))?;
         if let Some(known) = known {
             builder = builder.address_lookup(known);
         }
@@ -163,15 +179,15 @@ pub enum Request {
     },
 }
 
-/// Runs a stock node that obeys standard input until that ends.
+/// Runs a stock node on `address` that obeys standard input until that ends.
 ///
 /// # Errors
 /// When the node cannot be started or the pipe breaks.
-pub async fn serve(dht: &[String]) -> anyhow::Result<()> {
+pub async fn serve(address: Ipv4Addr, dht: &[String]) -> anyhow::Result<()> {
     let (output, lines) = mpsc::channel(OUTPUT_CAPACITY);
     let mut tasks = JoinSet::new();
     tasks.spawn(print(lines));
-    let node = StockNode::start(dht, None).await?;
+    let node = StockNode::start_on(address, dht, None).await?;
     let peer = hex::encode(node.endpoint.id().as_bytes());
     say(&output, json!({"type": "ready", "peer": peer})).await;
     let sender: Arc<Mutex<Option<GossipSender>>> = Arc::default();

@@ -1,5 +1,7 @@
 //! A stock `distributed-topic-tracker` node driven by lines of JSON; see `kukuri_tests::stock`.
 
+use std::net::Ipv4Addr;
+
 use clap::Parser;
 use kukuri_tests::{stock, trace};
 
@@ -14,5 +16,5 @@ struct Args {
 #[tokio::main]
 async fn main() -> anyhow::Result<()> {
     trace::to_stderr();
-    stock::serve(&Args::parse().dht).await
+    stock::serve(Ipv4Addr::LOCALHOST, &Args::parse().dht).await
 }

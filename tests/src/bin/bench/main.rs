@@ -380,7 +380,7 @@ async fn run(figure: Figure) -> anyhow::Result<bool> {
             return Ok(true);
         }
         Figure::Stock => {
-            stock::serve(&[]).await?;
+            stock::serve(std::net::Ipv4Addr::LOCALHOST, &[]).await?;
             return Ok(true);
         }
     };

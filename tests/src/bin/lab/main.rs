@@ -6,6 +6,7 @@
 //! beyond it: each machine of the lab is a network namespace, and none of them leads out.
 
 mod faults;
+mod large_net;
 mod net;
 mod scenarios;
 
@@ -45,6 +46,7 @@ Examples:
   cargo xtask lab --list
   cargo xtask lab lan nat-relay
   cargo xtask lab churn --seconds 60
+  cargo xtask lab dht-join dht-idle --older PROGRAM
   cargo xtask lab faults
   cargo xtask lab healthy --runs 200
   cargo xtask lab all
@@ -57,7 +59,7 @@ Ctrl-C ends it and removes everything.";
 #[command(bin_name = "cargo xtask lab", version = None, after_help = EXAMPLES)]
 struct Args {
     /// What to run: names from the list, `faults`, `all`, or `ci` for what runs with the tests
-    #[arg(value_name = "SCENARIO", hide_possible_values = true, required_unless_present = "list", value_parser = names())]
+    #[arg(value_name = "SCENARIO", hide_possible_values = true, required_unless_present_any = ["list", "serve_dht", "serve_stock"], value_parser = names())]
     names: Vec<String>,
 
     /// List the scenarios and the faults
@@ -70,12 +72,15 @@ struct Args {
 
     #[command(flatten)]
     options: Options,
+
+    #[command(flatten)]
+    role: large_net::Role,
 }
 
 /// How much of it.
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct Options {
-    /// How long `churn` goes on
+    /// How long `churn` goes on, and how long `dht-idle` and `dht-many` measure
     #[arg(long, value_name = "N", default_value_t = 600)]
     seconds: u64,
 
@@ -87,11 +92,15 @@ pub(crate) struct Options {
     #[arg(long, value_name = "N", default_value_t = 200)]
     runs: usize,
 
+    /// How many joins of each kind `dht-join` and `dht-join-slow` time
+    #[arg(long, value_name = "N", default_value_t = 9)]
+    joins: usize,
+
     /// What chance decides in `churn` follows from this number
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u64,
 
-    /// The older kukuri for `versions`; without it `all` leaves that scenario out
+    /// An older kukuri, for `versions` and the simulated DHT; without it `all` leaves `versions` out
     #[arg(long, value_name = "PROGRAM")]
     older: Option<PathBuf>,
 }
@@ -115,6 +124,9 @@ async fn main() -> ExitCode {
         list();
         return ExitCode::SUCCESS;
     }
+    if let Some(served) = args.role.serve().await {
+        return served.map_or_else(|error| fail(&error), |()| ExitCode::SUCCESS);
+    }
     let ended = async {
         let mut signals = StopSignals::listen().context("failed to listen for signals")?;
         tokio::select! {
@@ -132,11 +144,13 @@ async fn main() -> ExitCode {
         Ok(Some(true)) => ExitCode::SUCCESS,
         Ok(Some(false)) => ExitCode::FAILURE,
         Ok(None) => ExitCode::from(130),
-        Err(error) => {
-            eprintln!("error: {error:#}");
-            ExitCode::FAILURE
-        }
+        Err(error) => fail(&error),
     }
+}
+
+fn fail(error: &anyhow::Error) -> ExitCode {
+    eprintln!("error: {error:#}");
+    ExitCode::FAILURE
 }
 
 /// Prints both tables.

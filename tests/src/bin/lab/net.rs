@@ -150,14 +150,22 @@ impl Net {
 
     /// Starts the DHT; so many of its nodes are dead, and others still know them.
     pub(crate) async fn start_dht(&self, dead: usize) -> anyhow::Result<Process> {
+        self.start_libtorrent(format!("--dead={dead}")).await
+    }
+
+    /// Starts the DHT with libtorrent's ban and upload limit.
+    pub(crate) async fn start_dht_with_default_limits(&self) -> anyhow::Result<Process> {
+        self.start_libtorrent("--default-limits".to_owned()).await
+    }
+
+    async fn start_libtorrent(&self, option: String) -> anyhow::Result<Process> {
         let words = [
             DHT_SCRIPT.to_owned(),
             DHT_NODES.to_string(),
             DHT_PORT.to_string(),
             "--host".to_owned(),
             self.dht.address.to_string(),
-            "--dead".to_owned(),
-            dead.to_string(),
+            option,
         ];
         Process::start(Some(&self.dht.namespace), "python3", &words).await
     }
@@ -213,6 +221,14 @@ impl Net {
     /// Where the DHT runs, and where every name of the public internet leads.
     pub(crate) fn servers(&self) -> &Namespace {
         &self.dht.namespace
+    }
+
+    /// Makes every address of a range local to the machine of the servers.
+    pub(crate) fn route_to_servers(&self, range: &str) -> anyhow::Result<()> {
+        let via = self.dht.address;
+        self.core.ip(&format!("route add {range} via {via}"))?;
+        self.servers()
+            .ip(&format!("route add local {range} dev lo"))
     }
 
     /// Leads every name to one machine from now on, as a guest network does before the login.

@@ -1,6 +1,7 @@
 //! The table of scenarios, and what several of them need.
 
 mod churn;
+mod dht;
 mod homes;
 mod local;
 mod rough;
@@ -19,7 +20,7 @@ use kukuri_tests::{
     stats::{Check, Report},
 };
 
-use crate::{Options, VERSIONS, faults};
+use crate::{Options, VERSIONS, faults, large_net::ROUND_TRIP};
 
 /// How long members may take to find each other where nothing is in the way (R1).
 const FIND_TARGET: Duration = Duration::from_secs(5);
@@ -129,6 +130,48 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
         about: "one node in a thousand topics, with neighbours in some",
         in_ci: false,
         run: |options| Box::pin(topics::topics(options.topics)),
+    },
+    Scenario {
+        name: "dht-start",
+        about: "a node starts in ten topics on a simulated DHT of 4 million nodes",
+        in_ci: true,
+        run: |options| Box::pin(dht::alone::start(options)),
+    },
+    Scenario {
+        name: "dht-idle",
+        about: "the same node's traffic while nobody looks, and its restart",
+        in_ci: false,
+        run: |options| Box::pin(dht::alone::idle(options)),
+    },
+    Scenario {
+        name: "dht-many",
+        about: "the same in 200 topics",
+        in_ci: false,
+        run: |options| Box::pin(dht::alone::many(options)),
+    },
+    Scenario {
+        name: "dht-join",
+        about: "how long joining takes on the simulated DHT, beside the stock tracker",
+        in_ci: false,
+        run: |options| Box::pin(dht::joining::join(options, ROUND_TRIP)),
+    },
+    Scenario {
+        name: "dht-join-slow",
+        about: "the same with round trips twice as long",
+        in_ci: false,
+        run: |options| Box::pin(dht::joining::join(options, 2 * ROUND_TRIP)),
+    },
+    Scenario {
+        name: "dht-mixed",
+        about: "kukuri and the stock tracker find each other on the simulated DHT",
+        in_ci: false,
+        run: |options| Box::pin(dht::mixed::mixed(options)),
+    },
+    Scenario {
+        name: "dht-limits",
+        about: "a node in ten topics among libtorrent nodes with their default limits",
+        in_ci: true,
+        run: |_| Box::pin(dht::limits::limits()),
     },
     Scenario {
         name: VERSIONS,

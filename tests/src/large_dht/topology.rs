@@ -1,0 +1,142 @@
+//! The nodes of the simulated DHT: ids, addresses, routing tables and latency.
+//!
+//! Everything is computed from a node's number, which is the first 22 bits of its id. Must never
+//! build a table of all nodes: the lab also runs unoptimised.
+
+use std::{f64::consts::TAU, net::Ipv4Addr, time::Duration};
+
+/// The addresses of the nodes. BEP 42 exempts private ranges, so clients accept every id and sort
+/// nodes by distance alone, as they do on a DHT whose ids all fit their addresses.
+pub const RANGE: &str = "10.128.0.0/10";
+const FIRST_ADDRESS: u32 = Ipv4Addr::new(10, 128, 0, 0).to_bits();
+
+/// The UDP port under which nodes name each other.
+pub(super) const PORT: u16 = 6_881;
+
+/// Nodes in a bucket, and in a response (BEP 5).
+pub(super) const K: usize = 8;
+
+const BITS: u32 = 22;
+const MASK: u32 = (1 << BITS) - 1;
+
+/// Multiplying by an odd number permutes the addresses, so that neighbours by id are in different
+/// subnets. `UNSCATTER` is its inverse modulo 2^32.
+const SCATTER: u32 = 0x9e37_79b1;
+const UNSCATTER: u32 = 0x0e8b_2f51;
+
+const SILENT_PERCENT: u64 = 30;
+
+/// Standard deviation of the logarithm of the round-trip time.
+const ROUND_TRIP_SIGMA: f64 = 0.5;
+
+/// A node id, or the target of a lookup.
+pub(super) type Id = [u8; 20];
+
+/// One of the 2^22 nodes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct Node(u32);
+
+/// The independent random streams of a node.
+#[derive(Clone, Copy)]
+enum Stream {
+    Id,
+    Silence,
+    RoundTrip,
+    Bucket,
+    Phase,
+}
+
+/// Addresses of responsive nodes, for the bootstrap names.
+pub fn bootstrap_addresses() -> impl Iterator<Item = Ipv4Addr> {
+    let addresses = (FIRST_ADDRESS + 1..).map(Ipv4Addr::from_bits);
+    let nodes = addresses.map_while(Node::at);
+    nodes.filter(|node| !node.is_silent()).map(Node::address)
+}
+
+impl Node {
+    /// The node at an address; `None` outside [`RANGE`].
+    pub(super) fn at(address: Ipv4Addr) -> Option<Self> {
+        let bits = address.to_bits();
+        (bits & !MASK == FIRST_ADDRESS).then_some(Self(bits.wrapping_mul(UNSCATTER) & MASK))
+    }
+
+    /// The node with this rank by XOR distance from `target`; 0 is the closest.
+    pub(super) fn closest_to(target: &Id, rank: u32) -> Self {
+        let [a, b, c, d, ..] = *target;
+        Self((u32::from_be_bytes([a, b, c, d]) >> (32 - BITS)) ^ rank)
+    }
+
+    pub(super) fn address(self) -> Ipv4Addr {
+        Ipv4Addr::from_bits(FIRST_ADDRESS | (self.0.wrapping_mul(SCATTER) & MASK))
+    }
+
+    pub(super) fn id(self) -> Id {
+        let head = (u64::from(self.0) << (64 - BITS)) | (self.random(Stream::Id, 0) >> BITS);
+        let mut id = [0; 20];
+        id[..8].copy_from_slice(&head.to_be_bytes());
+        id[8..16].copy_from_slice(&self.random(Stream::Id, 1).to_be_bytes());
+        id[16..].copy_from_slice(&self.random(Stream::Id, 2).to_be_bytes()[..4]);
+        id
+    }
+
+    /// Whether it never answers. Other nodes still have it in their tables.
+    pub(super) fn is_silent(self) -> bool {
+        self.random(Stream::Silence, 0) % 100 < SILENT_PERCENT
+    }
+
+    /// Its round-trip time: log-normal over the nodes (Box-Muller), and constant for each.
+    pub(super) fn round_trip(self, median: Duration) -> Duration {
+        let uniform = |draw| {
+            let bits = self.random(Stream::RoundTrip, draw) >> 11;
+            (bits + 1) as f64 / (1_u64 << 53) as f64
+        };
+        let normal = (-2.0 * uniform(0).ln()).sqrt() * (TAU * uniform(1)).cos();
+        median.mul_f64((ROUND_TRIP_SIGMA * normal).exp())
+    }
+
+    /// Offset of its periodic timers, so that the nodes do not all fire together.
+    pub(super) fn phase_ms(self, period_ms: u64) -> u64 {
+        self.random(Stream::Phase, 0) % period_ms
+    }
+
+    /// The [`K`] nodes of its routing table that are closest to `target`, the closest first.
+    pub(super) fn closest_known(self, target: &Id) -> Vec<Node> {
+        let closest = Self::closest_to(target, 0);
+        // The target's bucket beats all others. The lowest buckets have fewer than K nodes, so a
+        // node that is this close answers from all of them.
+        let first_full = K.ilog2();
+        let levels = match (self.0 ^ closest.0).checked_ilog2() {
+            Some(level) if level >= first_full => level..=level,
+            _ => 0..=first_full,
+        };
+        let mut known: Vec<_> = levels.flat_map(|level| self.bucket(level)).collect();
+        known.sort_unstable_by_key(|node| node.0 ^ closest.0);
+        known.truncate(K);
+        known
+    }
+
+    /// Up to [`K`] of the nodes whose highest bit that differs from this node's is `level`.
+    fn bucket(self, level: u32) -> Vec<Node> {
+        let size = 1_u32 << level;
+        let mut bucket = Vec::with_capacity(K);
+        let mut draw = level;
+        while bucket.len() < K.min(size as usize) {
+            let offset = self.random(Stream::Bucket, draw) as u32 & (size - 1);
+            let node = Self(self.0 ^ (size | offset));
+            if !bucket.contains(&node) {
+                bucket.push(node);
+            }
+            draw += BITS;
+        }
+        bucket
+    }
+
+    /// A fixed pseudo-random number (SplitMix64).
+    fn random(self, stream: Stream, draw: u32) -> u64 {
+        let seed = ((stream as u64 + 1) << 56) | (u64::from(draw) << BITS) | u64::from(self.0);
+        let mut bits = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        bits ^ (bits >> 31)
+    }
+}

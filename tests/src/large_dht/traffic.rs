@@ -1,0 +1,81 @@
+//! What each client of the simulated DHT sent and received, over any span of time.
+
+use std::{
+    collections::{HashMap, HashSet},
+    fmt,
+    net::Ipv4Addr,
+    ops::Range,
+};
+
+use serde::{Deserialize, Serialize};
+
+use super::topology::Node;
+
+/// The IPv4 and UDP headers of a datagram.
+const HEADER_BYTES: usize = 28;
+
+/// The traffic of one client address. A response counts at the time of its query.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Traffic {
+    /// Datagrams that the client sent.
+    pub queries: usize,
+    /// How many of them were puts that a node received.
+    pub puts: usize,
+    /// Datagrams that the nodes sent back.
+    pub responses: usize,
+    /// Bytes in both directions, with IP and UDP headers.
+    pub bytes: usize,
+    /// Distinct nodes that the client sent to, silent ones included.
+    pub hosts: usize,
+    /// How often a node banned the client.
+    pub bans: usize,
+}
+
+impl fmt::Display for Traffic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let kilobytes = self.bytes / 1_000;
+        write!(
+            f,
+            "{} queries ({} puts), {} responses, {kilobytes} kB, {} hosts, {} bans",
+            self.queries, self.puts, self.responses, self.hosts, self.bans
+        )
+    }
+}
+
+/// One datagram of a client, and its outcome.
+pub(super) struct Exchange {
+    pub(super) at_ms: u64,
+    pub(super) node: Node,
+    pub(super) query_bytes: usize,
+    pub(super) response_bytes: Option<usize>,
+    pub(super) is_put: bool,
+    pub(super) caused_ban: bool,
+}
+
+/// Every exchange, by client address.
+#[derive(Default)]
+pub(super) struct TrafficLog(HashMap<Ipv4Addr, Vec<Exchange>>);
+
+impl TrafficLog {
+    pub(super) fn record(&mut self, client: Ipv4Addr, exchange: Exchange) {
+        self.0.entry(client).or_default().push(exchange);
+    }
+
+    pub(super) fn sum(&self, client: Ipv4Addr, span_ms: &Range<u64>) -> Traffic {
+        let (mut traffic, mut hosts) = (Traffic::default(), HashSet::new());
+        let exchanges = self.0.get(&client).into_iter().flatten();
+        for exchange in exchanges.filter(|exchange| span_ms.contains(&exchange.at_ms)) {
+            hosts.insert(exchange.node);
+            traffic.queries += 1;
+            traffic.puts += usize::from(exchange.is_put);
+            traffic.bans += usize::from(exchange.caused_ban);
+            traffic.bytes += exchange.query_bytes + HEADER_BYTES;
+            if let Some(bytes) = exchange.response_bytes {
+                traffic.responses += 1;
+                traffic.bytes += bytes + HEADER_BYTES;
+            }
+        }
+        traffic.hosts = hosts.len();
+        traffic
+    }
+}
