@@ -1,9 +1,11 @@
 //! A simulated Mainline DHT of four million nodes, served by one process.
 //!
-//! `topology` says which nodes exist and whom they know, `nodes` answers KRPC queries as libtorrent
-//! does, `traffic` counts what each client sends, and `server` adds sockets and latency. Must only run
-//! in a closed network namespace that has a local route for [`RANGE`].
+//! `topology` says which nodes exist and whom they know, `addresses` where they are, `nodes` answers
+//! KRPC queries as libtorrent does, `traffic` counts what each client sends, and `server` adds sockets
+//! and latency. Must only run in a network without a way out, on a machine with local routes for the
+//! [`ranges`]: on the internet, these addresses belong to others.
 
+mod addresses;
 mod krpc;
 mod nodes;
 mod server;
@@ -12,6 +14,7 @@ mod tests;
 mod topology;
 mod traffic;
 
+pub use addresses::ranges;
 pub use server::{Request, serve};
-pub use topology::{RANGE, bootstrap_addresses};
+pub use topology::bootstrap_addresses;
 pub use traffic::Traffic;

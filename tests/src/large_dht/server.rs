@@ -1,7 +1,7 @@
 //! The process that serves the simulated DHT.
 //!
 //! Owns the sockets, the delay of each datagram, and the requests of the lab on standard input. One
-//! socket receives for every address of the range; `IP_PKTINFO` tells which node was asked, and sets
+//! socket receives for every address; `IP_PKTINFO` tells which node was asked, and sets
 //! the source of its response.
 
 use std::{

@@ -14,6 +14,7 @@ use super::{
     Traffic, bootstrap_addresses,
     krpc::{Dict, compact, encode},
     nodes::Nodes,
+    ranges,
     topology::{Id, K, Node},
 };
 
@@ -34,7 +35,7 @@ impl Session {
         let address = bootstrap_addresses().next().expect("there are millions");
         Self {
             nodes: Nodes::default(),
-            node: Node::at(address).expect("it is in the range"),
+            node: Node::at(address).expect("a node is there"),
             client: CLIENT,
             now_ms: 0,
         }
@@ -112,7 +113,7 @@ impl Session {
                 assert_eq!(nodes.len(), K * 26);
                 for entry in nodes.chunks(26) {
                     let address = Ipv4Addr::new(entry[20], entry[21], entry[22], entry[23]);
-                    let named = Node::at(address).expect("it is in the range");
+                    let named = Node::at(address).expect("a node is there");
                     assert_eq!(named.id(), entry[..20]);
                     known.insert(distance(&named.id(), target), named);
                 }
@@ -186,6 +187,22 @@ fn clients_accept_every_id_for_its_address() {
         assert!(n0_mainline::Id::from(node.id()).is_valid_for_ip(node.address()));
     }
     assert_eq!(Node::at(*CLIENT.ip()), None);
+}
+
+#[test]
+fn the_closest_nodes_are_in_many_public_subnets() {
+    let closest = (0..20).map(|rank| Node::closest_to(&[9; 20], rank).address());
+    let subnets: BTreeSet<_> = closest.map(|address| address.octets()[0] & !3).collect();
+    assert!(subnets.len() >= 14, "{subnets:?}");
+    let routed: Vec<_> = ranges().collect();
+    assert!(
+        subnets
+            .iter()
+            .all(|first| routed.contains(&format!("{first}.0.0.0/6")))
+    );
+    for special in [0, 8, 100, 124, 168, 172, 192, 196, 224] {
+        assert!(!routed.contains(&format!("{special}.0.0.0/6")));
+    }
 }
 
 #[test]

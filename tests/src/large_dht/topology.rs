@@ -1,14 +1,11 @@
-//! The nodes of the simulated DHT: ids, addresses, routing tables and latency.
+//! The nodes of the simulated DHT: ids, routing tables and latency.
 //!
 //! Everything is computed from a node's number, which is the first 22 bits of its id. Must never
 //! build a table of all nodes: the lab also runs unoptimised.
 
 use std::{f64::consts::TAU, net::Ipv4Addr, time::Duration};
 
-/// The addresses of the nodes. BEP 42 exempts private ranges, so clients accept every id and sort
-/// nodes by distance alone, as they do on a DHT whose ids all fit their addresses.
-pub const RANGE: &str = "10.128.0.0/10";
-const FIRST_ADDRESS: u32 = Ipv4Addr::new(10, 128, 0, 0).to_bits();
+use super::addresses::{address_of, number_at};
 
 /// The UDP port under which nodes name each other.
 pub(super) const PORT: u16 = 6_881;
@@ -17,12 +14,6 @@ pub(super) const PORT: u16 = 6_881;
 pub(super) const K: usize = 8;
 
 const BITS: u32 = 22;
-const MASK: u32 = (1 << BITS) - 1;
-
-/// Multiplying by an odd number permutes the addresses, so that neighbours by id are in different
-/// subnets. `UNSCATTER` is its inverse modulo 2^32.
-const SCATTER: u32 = 0x9e37_79b1;
-const UNSCATTER: u32 = 0x0e8b_2f51;
 
 const SILENT_PERCENT: u64 = 30;
 
@@ -40,6 +31,7 @@ pub(super) struct Node(u32);
 #[derive(Clone, Copy)]
 enum Stream {
     Id,
+    Subnet,
     Silence,
     RoundTrip,
     Bucket,
@@ -48,16 +40,14 @@ enum Stream {
 
 /// Addresses of responsive nodes, for the bootstrap names.
 pub fn bootstrap_addresses() -> impl Iterator<Item = Ipv4Addr> {
-    let addresses = (FIRST_ADDRESS + 1..).map(Ipv4Addr::from_bits);
-    let nodes = addresses.map_while(Node::at);
+    let nodes = (0..1 << BITS).map(|n: u32| Node(n.reverse_bits() >> (32 - BITS)));
     nodes.filter(|node| !node.is_silent()).map(Node::address)
 }
 
 impl Node {
-    /// The node at an address; `None` outside [`RANGE`].
+    /// The node at an address, if there is one.
     pub(super) fn at(address: Ipv4Addr) -> Option<Self> {
-        let bits = address.to_bits();
-        (bits & !MASK == FIRST_ADDRESS).then_some(Self(bits.wrapping_mul(UNSCATTER) & MASK))
+        Some(Self(number_at(address))).filter(|node| node.address() == address)
     }
 
     /// The node with this rank by XOR distance from `target`; 0 is the closest.
@@ -67,7 +57,7 @@ impl Node {
     }
 
     pub(super) fn address(self) -> Ipv4Addr {
-        Ipv4Addr::from_bits(FIRST_ADDRESS | (self.0.wrapping_mul(SCATTER) & MASK))
+        address_of(self.0, self.random(Stream::Subnet, 0)).0
     }
 
     pub(super) fn id(self) -> Id {
@@ -76,6 +66,7 @@ impl Node {
         id[..8].copy_from_slice(&head.to_be_bytes());
         id[8..16].copy_from_slice(&self.random(Stream::Id, 1).to_be_bytes());
         id[16..].copy_from_slice(&self.random(Stream::Id, 2).to_be_bytes()[..4]);
+        id[19] = (id[19] & !7) | address_of(self.0, 0).1;
         id
     }
 

@@ -21,6 +21,10 @@ use crate::net::{Machine, Net};
 /// The median round trip to a node of the DHT. It is an assumption, like the share of silent nodes.
 pub(crate) const ROUND_TRIP: Duration = Duration::from_millis(175);
 
+/// The machines' /16. It counts as public, because kukuri publishes no other address in a DHT of public
+/// nodes. The simulated DHT has no node in it.
+const NETWORK: [u8; 2] = [100, 128];
+
 /// What the lab starts itself as, on one of its machines.
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct Role {
@@ -54,8 +58,10 @@ pub(crate) struct LargeNet {
 
 impl LargeNet {
     pub(crate) async fn start(round_trip: Duration) -> anyhow::Result<Self> {
-        let net = Net::new()?;
-        net.route_to_servers(large_dht::RANGE)?;
+        let net = Net::in_network(NETWORK)?;
+        for range in large_dht::ranges() {
+            net.route_to_servers(&range)?;
+        }
         let dht = start_role(
             net.servers(),
             format!("--serve-dht={}", round_trip.as_millis()),
@@ -122,7 +128,7 @@ async fn start_role(machine: &Namespace, role: String) -> anyhow::Result<Process
 
 /// Name and port of the default bootstrap nodes: this build's, and those of the stock tracker, which
 /// the released programs use too.
-fn bootstrap_nodes() -> impl Iterator<Item = (&'static str, u16)> {
+pub(crate) fn bootstrap_nodes() -> impl Iterator<Item = (&'static str, u16)> {
     let nodes = PUBLIC_BOOTSTRAP.iter().chain(&stock::PUBLIC_BOOTSTRAP);
     nodes.map(|node| {
         let (name, port) = node.rsplit_once(':').expect("it is host:port");

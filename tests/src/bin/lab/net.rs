@@ -1,9 +1,9 @@
 //! The internet of the lab: machines with addresses of their own, homes behind NAT, and the servers
 //! that nodes use.
 //!
-//! Addresses are those that RFC 2544 sets aside for such networks. Every name that kukuri knows by
-//! default leads to the lab's own DHT machine. Must never have a way out: the core router has cables
-//! to machines of the lab only.
+//! Addresses are those that RFC 2544 sets aside for such networks, unless a scenario needs others.
+//! Every name that kukuri knows by default leads to the lab's own DHT machine. Must never have a way
+//! out: the core router has cables to machines of the lab only.
 
 use std::{net::Ipv4Addr, time::Duration};
 
@@ -12,9 +12,10 @@ use kukuri_tests::{
     netns::{Lan, Namespace, cable},
     program::{Kukuri, Served, serve},
     script::Process,
-    stock::PUBLIC_BOOTSTRAP_NAMES,
 };
 use tempfile::TempDir;
+
+use crate::large_net::bootstrap_nodes;
 
 /// The DHT's nodes, and their UDP port.
 const DHT_NODES: u32 = 24;
@@ -44,6 +45,8 @@ const HOME_NETWORK: u8 = 78;
 /// A core router with the machines at it.
 pub(crate) struct Net {
     core: Namespace,
+    /// The first two numbers of the machines' addresses.
+    network: [u8; 2],
     lines: u8,
     dht: Machine,
     is_captive: bool,
@@ -74,10 +77,15 @@ pub(crate) struct Home {
 impl Net {
     /// A net with a machine for the DHT, on which nothing runs yet.
     pub(crate) fn new() -> anyhow::Result<Self> {
+        Self::in_network([198, 18])
+    }
+
+    /// The same with addresses that begin with these two numbers.
+    pub(crate) fn in_network(network: [u8; 2]) -> anyhow::Result<Self> {
         let core = Namespace::new("core")?;
         core.forward()?;
         core.ip(&format!("addr add {NAME_SERVER}/32 dev lo"))?;
-        let (dht, lines) = (Machine::at(&core, 1, "dht")?, 1);
+        let (dht, lines) = (Machine::at(&core, network, 1, "dht")?, 1);
         // Each node of the DHT has its own address. Its script says why.
         for node in 1..DHT_NODES {
             let address = Ipv4Addr::from_bits(dht.address.to_bits() + node);
@@ -86,6 +94,7 @@ impl Net {
         }
         Ok(Self {
             core,
+            network,
             lines,
             dht,
             is_captive: false,
@@ -95,7 +104,7 @@ impl Net {
     /// A machine with an address of its own.
     pub(crate) fn machine(&mut self, label: &str) -> anyhow::Result<Machine> {
         self.lines += 1;
-        let machine = Machine::at(&self.core, self.lines, label)?;
+        let machine = Machine::at(&self.core, self.network, self.lines, label)?;
         self.lead_names(&machine.namespace)?;
         Ok(machine)
     }
@@ -117,7 +126,7 @@ impl Net {
             }
             line.ip(&format!("link set to-{end} up"))?;
         }
-        let machine = Machine::with_address(machine, &self.core, self.lines)?;
+        let machine = Machine::with_address(machine, &self.core, self.network, self.lines)?;
         self.lead_names(&machine.namespace)?;
         Ok(LateMachine {
             machine,
@@ -253,27 +262,32 @@ impl Net {
         let relays = relays
             .iter()
             .filter_map(|place| Some(place.rsplit_once(':')?.0));
-        let names = PUBLIC_BOOTSTRAP_NAMES.into_iter().chain(relays);
+        let names = bootstrap_nodes().map(|(name, _)| name).chain(relays);
         let names: Vec<_> = names.map(|name| (self.dht.address, name)).collect();
         machine.set_hosts(&names)
     }
 }
 
 impl Machine {
-    fn at(core: &Namespace, line: u8, label: &str) -> anyhow::Result<Self> {
+    fn at(core: &Namespace, network: [u8; 2], line: u8, label: &str) -> anyhow::Result<Self> {
         let namespace = Namespace::new(label)?;
         cable((&namespace, "wan0"), (core, &format!("line{line}")))?;
-        Self::with_address(namespace, core, line)
+        Self::with_address(namespace, core, network, line)
     }
 
     /// Gives both ends of its line their addresses.
-    fn with_address(namespace: Namespace, core: &Namespace, line: u8) -> anyhow::Result<Self> {
-        let (address, device) = (Ipv4Addr::new(198, 18, line, 2), format!("line{line}"));
-        core.ip(&format!("addr add 198.18.{line}.1/24 dev {device}"))?;
+    fn with_address(
+        namespace: Namespace,
+        core: &Namespace,
+        [a, b]: [u8; 2],
+        line: u8,
+    ) -> anyhow::Result<Self> {
+        let (address, device) = (Ipv4Addr::new(a, b, line, 2), format!("line{line}"));
+        core.ip(&format!("addr add {a}.{b}.{line}.1/24 dev {device}"))?;
         core.ip(&format!("link set {device} up"))?;
         namespace.ip(&format!("addr add {address}/24 dev wan0"))?;
         namespace.ip("link set wan0 up")?;
-        namespace.ip(&format!("route add default via 198.18.{line}.1"))?;
+        namespace.ip(&format!("route add default via {a}.{b}.{line}.1"))?;
         Ok(Self {
             namespace,
             address,

@@ -19,6 +19,7 @@ use kukuri_application::{
 };
 use kukuri_domain::{TopicKeys, TopicName, peer::SourceKind};
 use kukuri_tests::{program::Kukuri, script::Process, stats::Check, stock};
+use tokio::time::Instant;
 
 use crate::{large_net, net::Machine};
 
@@ -40,26 +41,28 @@ enum Member {
 }
 
 impl Program<'_> {
-    /// Starts a node with a fresh identity, and joins the topic.
-    async fn join(self, machine: &Machine, topic: &TopicName) -> anyhow::Result<Member> {
+    /// Starts a node with a fresh identity, and joins the topic. Also returns when the node was up.
+    async fn join(self, machine: &Machine, topic: &TopicName) -> anyhow::Result<(Member, Instant)> {
         let older = match self {
             Self::This => None,
             Self::Older(path) => Some(path),
             Self::Stock => {
                 let mut node = large_net::start_stock(machine).await?;
+                let up = Instant::now();
                 let keys = TopicKeys::public(topic.clone());
                 let join = stock::Request::Join {
                     topic: hex::encode(keys.swarm.0),
                     secret: hex::encode(keys.tracker_secret.expose()),
                 };
                 node.ask(&join).await?;
-                return Ok(Member::Stock(Box::new(node)));
+                return Ok((Member::Stock(Box::new(node)), up));
             }
         };
         let mut node = large_net::profile(machine, older)?;
         node.up().await?;
+        let up = Instant::now();
         node.join(topic).await?;
-        Ok(Member::Kukuri(Box::new(node)))
+        Ok((Member::Kukuri(Box::new(node)), up))
     }
 }
 

@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// A node may ask so many hosts in the first moments after its start. Each is an entry in the table
-/// of a home router.
+/// of a home router. The time counts from when the node is up, so a slow start hides nothing.
 const START_HOSTS_MAX: usize = 3_000;
 const START_MS: u64 = 30_000;
 
@@ -133,13 +133,14 @@ async fn measure(net: &LargeNet, plan: &Plan, program: Option<&Path>) -> anyhow:
 
     let started_ms = unix_ms();
     node.up().await?;
+    let up_ms = unix_ms() - started_ms;
     join_topics(&node, &topics).await?;
     let joined_ms = unix_ms();
     let took = Duration::from_millis(joined_ms - started_ms);
     figures
         .notes
         .push(format!("started and joined in {}", seconds(took)));
-    let traffic = traffic_over(net, &machine, started_ms, START_MS).await?;
+    let traffic = traffic_over(net, &machine, started_ms, up_ms + START_MS).await?;
     figures.add_start("the first start", traffic);
 
     if let Some(steady_ms) = plan.steady_ms {
@@ -181,7 +182,7 @@ async fn restart(net: &LargeNet, machine: &Machine, node: &mut Kukuri) -> anyhow
     node.stop().await?;
     let started_ms = unix_ms();
     node.up().await?;
-    traffic_over(net, machine, started_ms, START_MS).await
+    traffic_over(net, machine, started_ms, unix_ms() - started_ms + START_MS).await
 }
 
 /// Lets newcomers look for the node in topics from the last joined to the first, evenly spaced. They

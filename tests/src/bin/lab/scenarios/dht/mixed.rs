@@ -11,7 +11,7 @@ use kukuri_tests::{
     node::fresh_topic,
     stats::{Check, Report},
 };
-use tokio::time::{Instant, sleep};
+use tokio::time::sleep;
 
 use super::{Program, older_program};
 use crate::{
@@ -81,7 +81,7 @@ impl Case<'_> {
         }
     }
 
-    /// Returns the time from the newcomer's start to its first neighbour.
+    /// Returns the time from the newcomer's join to its first neighbour.
     async fn run(&self, net: &LargeNet) -> anyhow::Result<Duration> {
         let (finder, found) = (net.hidden_machine().await?, net.machine().await?);
         let (first, second) = match self.finder {
@@ -91,10 +91,9 @@ impl Case<'_> {
         let topic = fresh_topic();
         let _member = self.member.join(first, &topic).await?;
         sleep(self.wait).await;
-        let started = Instant::now();
-        let mut newcomer = self.newcomer.join(second, &topic).await?;
+        let (mut newcomer, up) = self.newcomer.join(second, &topic).await?;
         // A topic that nobody looks at may search only every five minutes.
         newcomer.meets(&topic, 6 * deadline()).await?;
-        Ok(started.elapsed())
+        Ok(up.elapsed())
     }
 }
