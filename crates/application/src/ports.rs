@@ -31,7 +31,8 @@ pub use network::{
 #[cfg(test)]
 pub use source::MockPeerSource;
 pub use source::{
-    Announced, Announcement, Candidate, CandidateStream, Finder, PeerSource, Query, SourceError,
+    Announced, Announcement, Candidate, CandidateStream, Finder, PeerSource, Priority, Query,
+    SourceError,
 };
 pub use store::{
     ANSWERS_COUNTED_MAX, Answers, COMPLETE_SHOWN_MAX, Commit, DELETED_SHOWN_MS, EDITS_DELETED_MAX,

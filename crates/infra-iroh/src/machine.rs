@@ -158,7 +158,7 @@ impl Machine {
         loop {
             if was_reachable {
                 tokio::time::sleep(DHT_CHECK).await;
-                was_reachable = dht.status().await.bootstrapped;
+                was_reachable = dht.status().bootstrapped;
                 continue;
             }
             match dht.ready(DHT_CHECK).await {

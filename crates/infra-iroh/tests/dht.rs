@@ -20,7 +20,7 @@ use iroh::address_lookup::{AddrFilter, AddressLookup, EndpointData, UserData};
 use iroh::{EndpointId, SecretKey, TransportAddr};
 use iroh_mainline_address_lookup::DhtAddressLookup as ReferenceLookup;
 use kukuri_application::{
-    ports::{Announced, Announcement, Candidate, PeerSource, Query, SourceError},
+    ports::{Announced, Announcement, Candidate, PeerSource, Priority, Query, SourceError},
     testing::{deadline, eventually, within},
 };
 use kukuri_domain::{
@@ -184,7 +184,7 @@ async fn a_bootstrap_node_that_appears_late_is_found() {
     let client = DhtClient::start(config, &CancellationToken::new());
     let early = client.ready(Duration::from_secs(3)).await;
     assert!(matches!(early, Err(DhtError::NotReady(_))), "{early:?}");
-    let status = client.status().await;
+    let status = client.status();
     assert!(!status.bootstrapped);
     assert!(status.last_error.is_some(), "{status:?}");
 
@@ -197,7 +197,7 @@ async fn a_bootstrap_node_that_appears_late_is_found() {
         "late bootstrap node: connected {:?} after it came",
         appeared.elapsed()
     );
-    let status = client.status().await;
+    let status = client.status();
     assert!(
         status.bootstrapped && status.last_error.is_none(),
         "{status:?}"
@@ -209,10 +209,10 @@ async fn remembered_nodes_are_enough_when_no_name_resolves() {
     let dht = PrivateDht::start(10, None).await.expect("free ports");
     let first = client(&dht);
     first.ready(deadline()).await.expect("a DHT");
-    until("a table", || async { first.known_nodes().await.len() > 3 }).await;
+    until("a table", || async { first.known_nodes().len() > 3 }).await;
     let config = DhtConfig {
         bootstrap: vec!["nowhere.invalid:6881".to_owned()],
-        known_nodes: first.known_nodes().await,
+        known_nodes: first.known_nodes(),
     };
     let started = Instant::now();
     let second = DhtClient::start(config, &CancellationToken::new());
@@ -221,7 +221,7 @@ async fn remembered_nodes_are_enough_when_no_name_resolves() {
         .await
         .expect("remembered nodes answer");
     println!("by remembered nodes: connected {:?}", started.elapsed());
-    assert_eq!(second.status().await.builds, 1);
+    assert_eq!(second.status().builds, 1);
 }
 
 /// A new network on the port of one that is just ending.
@@ -271,7 +271,7 @@ async fn a_network_that_was_replaced_is_left_for_the_new_one() {
         .await
         .expect("the new network takes it");
     println!("published {:?} after the new network came", back.elapsed());
-    assert!(tracker.client().status().await.builds >= 2);
+    assert!(tracker.client().status().builds >= 2);
 }
 
 #[tokio::test]
@@ -279,12 +279,12 @@ async fn a_changed_network_brings_a_new_client_without_a_gap() {
     let dht = PrivateDht::start(8, None).await.expect("free ports");
     let client = client(&dht);
     client.ready(deadline()).await.expect("a DHT");
-    assert_eq!(client.status().await.builds, 1);
+    assert_eq!(client.status().builds, 1);
     client.network_changed();
     until("a second build", || async {
         let ready = client.ready(Duration::ZERO).await;
         assert!(ready.is_ok(), "the old one serves meanwhile");
-        client.status().await.builds == 2
+        client.status().builds == 2
     })
     .await;
 }
@@ -294,7 +294,7 @@ async fn a_shut_down_client_gives_its_port_back() {
     let dht = PrivateDht::start(5, None).await.expect("free ports");
     let client = client(&dht);
     client.ready(deadline()).await.expect("a DHT");
-    let port = client.status().await.port.expect("it is open");
+    let port = client.status().port.expect("it is open");
     assert!(UdpSocket::bind((Ipv4Addr::UNSPECIFIED, port)).is_err());
     client.shutdown();
     let ended = client.ready(deadline()).await;
@@ -363,6 +363,7 @@ async fn the_source_finds_what_another_announced_in_any_of_three_minutes() {
                 minute,
                 now: UnixMs(MINUTE * 60_000),
                 timeout_ms: deadline_ms(),
+                priority: Priority::foreground(),
                 finder: mpsc::channel(1).0,
             })
             .await
@@ -373,6 +374,7 @@ async fn the_source_finds_what_another_announced_in_any_of_three_minutes() {
         topic: Arc::clone(&topic),
         now: UnixMs(now),
         timeout_ms: deadline_ms(),
+        priority: Priority::foreground(),
     };
     let started = Instant::now();
     let found: Vec<Candidate> = source
@@ -449,6 +451,7 @@ async fn announce_and_read(
         minute: now.minute(),
         now,
         timeout_ms: deadline_ms(),
+        priority: Priority::foreground(),
         finder,
     };
     let announced = source.announce(announcement).await.expect("nodes answer");
@@ -462,6 +465,7 @@ async fn found(dht: &PrivateDht, topic: &Arc<TopicKeys>, now: UnixMs) -> BTreeSe
         topic: Arc::clone(topic),
         now,
         timeout_ms: deadline_ms(),
+        priority: Priority::foreground(),
     };
     DhtSource::new(tracker(dht, 99))
         .find(query)
@@ -507,7 +511,8 @@ async fn a_member_that_publishes_finds_those_who_are_listed() {
 async fn a_member_with_very_many_topics_is_found_in_each() {
     let dht = like_the_public_one().await;
     let source = DhtSource::new(tracker(&dht, 1));
-    let topics = (0..200).map(|number| topic(&format!("many-{number}")));
+    // More than the budget allows at once.
+    let topics = (0..48).map(|number| topic(&format!("many-{number}")));
     let topics: Vec<_> = topics.collect();
     // As many at the same time as discovery lets begin.
     for topics in topics.chunks(16) {
@@ -518,7 +523,7 @@ async fn a_member_with_very_many_topics_is_found_in_each() {
             "{announced:?}"
         );
     }
-    for topic in topics.iter().step_by(20) {
+    for topic in topics.iter().step_by(5) {
         assert_eq!(found(&dht, topic, AT).await, ids([1]));
     }
 }

@@ -21,7 +21,7 @@ const FOLDER: &str = "kukuri-pkarr-relay";
 
 /// The nodes from which anyone finds the public DHT.
 const PUBLIC_NODES: [&str; 4] = [
-    "router.bittorrent.com:6881",
+    "router.bt.ouinet.work:6881",
     "dht.transmissionbt.com:6881",
     "dht.libtorrent.org:25401",
     "relay.pkarr.org:6881",

@@ -245,6 +245,7 @@ pub(crate) mod tests {
                 enabled: true,
                 bootstrapped: true,
                 table_nodes: 183,
+                traffic: TrafficView::default(),
             },
             relay: RelayView {
                 enabled: true,

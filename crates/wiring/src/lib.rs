@@ -11,6 +11,7 @@ pub mod backup;
 pub mod checks;
 #[cfg(test)]
 mod codes;
+mod dht_nodes;
 pub mod keys;
 mod metrics;
 pub mod pairing;

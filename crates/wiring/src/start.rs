@@ -4,12 +4,7 @@
 //! Owns the order in which a node comes up: database, keys, network, discovery, engine. Must
 //! never decide anything that a setting decides, and leaves nothing half-made when it fails.
 
-use std::{
-    net::{SocketAddr, SocketAddrV4},
-    path::PathBuf,
-    sync::Arc,
-    time::Duration,
-};
+use std::{net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
 
 use kukuri_application::{
     discovery::{self, ConfiguredPeersSource, KnownPeersSource},
@@ -35,13 +30,11 @@ use kukuri_node::{
 use tokio_util::sync::CancellationToken;
 
 use crate::{
+    dht_nodes::{self, DhtNodes},
     keys::{KeySource, Opened},
     metrics::{Meters, MetricsServer},
     place::Place,
 };
-
-/// How long the end waits for the DHT to name nodes that are worth remembering.
-const REMEMBER_MAX: Duration = Duration::from_millis(500);
 
 /// What a node is made of: settings, and what a profile and the demo choose differently.
 pub struct Plan {
@@ -64,8 +57,7 @@ pub struct Plan {
 /// A running node with what has to end beside it.
 pub struct Running {
     node: Node,
-    book: Arc<dyn TopicBook>,
-    dht: Option<DhtClient>,
+    dht_nodes: Option<DhtNodes>,
     metrics: Option<MetricsServer>,
     meters: Meters,
     copies: Copies,
@@ -188,8 +180,7 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     };
     Ok(Running {
         node,
-        book: database,
-        dht,
+        dht_nodes: dht.map(|client| DhtNodes::keep(client, database)),
         metrics: None,
         meters,
         copies,
@@ -215,12 +206,7 @@ async fn start_dht(
         return Ok(None);
     }
     let mut config = dht_config(settings);
-    let remembered = book.dht_nodes().await?;
-    config.known_nodes = remembered
-        .iter()
-        // What is no address (it may be of a later version) is not worth an error.
-        .filter_map(|node| node.parse::<SocketAddrV4>().ok())
-        .collect();
+    config.known_nodes = dht_nodes::load(book).await?;
     let client = DhtClient::start(config, cancel);
     let policy = tracker_policy(settings);
     let secret = *keys.endpoint_key.expose();
@@ -417,29 +403,15 @@ impl Running {
     /// # Errors
     /// [`Failure`] when a part did not stop cleanly.
     pub async fn shutdown(self) -> Result<(), Failure> {
-        self.remember_dht_nodes().await;
+        if let Some(dht_nodes) = self.dht_nodes {
+            dht_nodes.save_and_stop().await;
+        }
         let stopped = self.node.shutdown().await;
         self.cancel.cancel();
         stopped.map_err(|error| match error {
             StopError::Store(error) => error.into(),
             error @ StopError::TimedOut { .. } => Failure::new(Code::Unexpected, error.to_string()),
         })
-    }
-
-    /// The next start asks these nodes first, and so needs no public one.
-    async fn remember_dht_nodes(&self) {
-        let Some(dht) = &self.dht else { return };
-        // A client that does not answer in time leaves what was remembered before.
-        let nodes = tokio::time::timeout(REMEMBER_MAX, dht.known_nodes())
-            .await
-            .unwrap_or_default();
-        if nodes.is_empty() {
-            return;
-        }
-        let nodes = nodes.iter().map(ToString::to_string).collect();
-        if let Err(error) = self.book.remember_dht_nodes(nodes).await {
-            tracing::warn!(%error, "DHT nodes were not remembered");
-        }
     }
 }
 

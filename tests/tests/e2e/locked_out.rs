@@ -11,7 +11,7 @@ use futures_util::{StreamExt as _, future::join_all};
 use kukuri_application::{
     ports::{
         Announcement, Clock as _, DialReport, GroupError, GroupLog, GroupQuestion, GroupSecretName,
-        NetworkError, NetworkEvent, PeerSource as _, Query, StoredGroup, SyncRequest,
+        NetworkError, NetworkEvent, PeerSource as _, Priority, Query, StoredGroup, SyncRequest,
         TopicBook as _, TopicNetwork as _,
     },
     testing::deadline,
@@ -205,6 +205,7 @@ async fn found(source: &DhtSource, keys: &EpochKeys) -> BTreeSet<PeerId> {
         topic: Arc::new(keys.topic.clone()),
         now: now(),
         timeout_ms: DHT_TIMEOUT_MS,
+        priority: Priority::foreground(),
     });
     let mut peers = BTreeSet::new();
     while let Some(Ok(candidate)) = candidates.next().await {
@@ -276,6 +277,7 @@ async fn who_was_removed_learns_nothing_more() -> anyhow::Result<()> {
         minute: now().secs() / 60,
         now: now(),
         timeout_ms: DHT_TIMEOUT_MS,
+        priority: Priority::foreground(),
         finder: mpsc::channel(1).0,
     };
     source.announce(announcement).await?;

@@ -287,6 +287,7 @@ fn status(pid: Option<u32>) -> StatusView {
                 enabled: true,
                 bootstrapped: true,
                 table_nodes: 1,
+                traffic: TrafficView::default(),
             },
             mdns: MdnsView { enabled: true },
             relay: RelayView::default(),

@@ -51,7 +51,8 @@ pub(super) struct Attention {
 }
 
 impl Discovery {
-    pub(super) fn is_looked_at(&self, now: Now) -> bool {
+    /// Whether somebody listens to the topic, or has used it lately.
+    pub fn is_looked_at(&self, now: Now) -> bool {
         self.attention.has_listener || now.mono_ms < self.attention.until_ms
     }
 

@@ -43,7 +43,10 @@ use crate::{
     discovery::{self, Discovery},
     invitations::Notes,
     meters::AttemptMeter,
-    ports::{Candidate, NetworkEvent, PostState, StoreError, StoreTrouble, SyncRequest, TopicLink},
+    ports::{
+        Candidate, NetworkEvent, PostState, Priority, StoreError, StoreTrouble, SyncRequest,
+        TopicLink,
+    },
     schedule::Schedule,
     session::{self, PostRefused, PostToken, Session, Writers},
     views::{Arrival, TopicEvent},
@@ -116,6 +119,8 @@ pub(super) struct Actor {
     attention: Arc<Notify>,
     commands: mpsc::Receiver<Command>,
     finders: mpsc::Sender<(SourceKind, Candidate)>,
+    /// Tells the sources whether somebody looks at the topic.
+    priority: Priority,
     found: mpsc::Receiver<(SourceKind, Candidate)>,
     outbox: mpsc::Sender<Outgoing>,
     outgoing: Option<mpsc::Receiver<Outgoing>>,
@@ -198,6 +203,7 @@ impl Actor {
             attention,
             commands,
             finders,
+            priority: Priority::background(),
             found,
             outbox,
             outgoing: Some(outgoing),

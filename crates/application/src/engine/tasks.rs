@@ -103,6 +103,7 @@ pub(super) async fn search(
     found: mpsc::Sender<(SourceKind, Candidate)>,
 ) -> discovery::Input {
     let kind = source.kind();
+    let timeout_ms = timeout_ms.filter(|_| !source.queues());
     let run = async {
         let mut candidates = source.find(query);
         while let Some(candidate) = candidates.next().await {

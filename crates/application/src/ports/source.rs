@@ -1,6 +1,9 @@
 //! The paths of discovery.
 
-use std::sync::Arc;
+use std::sync::{
+    Arc,
+    atomic::{AtomicBool, Ordering},
+};
 
 use async_trait::async_trait;
 use futures_util::stream::BoxStream;
@@ -11,6 +14,33 @@ use tokio::sync::mpsc;
 use super::Source;
 use crate::{reasons::Reason, views::DiscoveryView};
 
+/// Whether somebody looks at a topic. Clones share the value, so a request that waits in a source's
+/// queue moves up when somebody opens its topic.
+#[derive(Debug, Clone)]
+pub struct Priority(Arc<AtomicBool>);
+
+impl Priority {
+    /// Somebody looks at the topic.
+    pub fn foreground() -> Self {
+        Self(Arc::new(true.into()))
+    }
+
+    /// Nobody does.
+    pub fn background() -> Self {
+        Self(Arc::new(false.into()))
+    }
+
+    /// Whether somebody looks at the topic now.
+    pub fn is_foreground(&self) -> bool {
+        self.0.load(Ordering::Relaxed)
+    }
+
+    /// Changes the priority of all clones.
+    pub fn set_foreground(&self, is_foreground: bool) {
+        self.0.store(is_foreground, Ordering::Relaxed);
+    }
+}
+
 /// One question to a source.
 #[derive(Debug, Clone)]
 pub struct Query {
@@ -20,6 +50,8 @@ pub struct Query {
     pub now: UnixMs,
     /// How long one attempt may take, in milliseconds; a source that watches ignores it.
     pub timeout_ms: u64,
+    /// The priority of the topic.
+    pub priority: Priority,
 }
 
 /// Somebody who may be a member.
@@ -59,6 +91,8 @@ pub struct Announcement {
     pub now: UnixMs,
     /// How long one attempt may take, in milliseconds.
     pub timeout_ms: u64,
+    /// The priority of the topic.
+    pub priority: Priority,
     /// A source that reads before it writes sends here the members that it read of.
     pub finder: Finder,
 }
@@ -111,6 +145,12 @@ pub trait PeerSource: Send + Sync {
 
     /// Whether the stream of [`PeerSource::find`] goes on for ever (mDNS).
     fn watches(&self) -> bool;
+
+    /// Whether requests may wait for their turn in this source. It then applies `timeout_ms` itself,
+    /// from the start of each attempt.
+    fn queues(&self) -> bool {
+        false
+    }
 
     /// Fills in where this path stands for the whole node, beyond any topic. Most have nothing
     /// to say.

@@ -184,6 +184,9 @@ pub struct DhtView {
     pub bootstrapped: bool,
     /// Nodes in the routing table.
     pub table_nodes: usize,
+    /// What the client sent and received since the node started.
+    #[serde(default)]
+    pub traffic: super::TrafficView,
 }
 
 /// Where discovery on the local network stands.

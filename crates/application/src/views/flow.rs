@@ -19,7 +19,7 @@ pub struct FlowView {
     pub missing: u64,
 }
 
-/// What the connections of a node carried since it started, without the DHT and multicast.
+/// What a part of the node carried since it started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TrafficView {

@@ -17,6 +17,7 @@ use iroh::address_lookup::{
 };
 use iroh::{EndpointId, SecretKey, TransportAddr};
 use iroh_dns::pkarr::{SignedPacket, Timestamp};
+use kukuri_application::ports::Priority;
 use kukuri_domain::UnixMs;
 use n0_mainline::MutableItem;
 use rand::Rng;
@@ -26,7 +27,7 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-use super::client::{DhtClient, DhtError, Values};
+use super::client::{DhtClient, DhtError, Lookup, LookupOptions, Overwrite, Width};
 use crate::address::{is_public, peer_address, public_addresses};
 use crate::copies::Copies;
 use crate::timer::sleep_until_some;
@@ -205,17 +206,30 @@ impl AddressLookup for DhtAddressLookup {
 }
 
 impl Inner {
-    async fn look_up(&self, endpoint_id: EndpointId) -> Result<Values, DhtError> {
-        let key = endpoint_id.as_bytes();
-        self.client.get(key, None, self.timeout).await
+    async fn look_up(&self, endpoint_id: EndpointId) -> Result<Lookup, DhtError> {
+        look_up(&self.client, endpoint_id, self.timeout).await
     }
+}
+
+/// Starts a lookup of an endpoint's packet. A dial waits for each, so none is background work.
+async fn look_up(
+    client: &DhtClient,
+    endpoint_id: EndpointId,
+    timeout: Duration,
+) -> Result<Lookup, DhtError> {
+    let options = LookupOptions {
+        width: Width::Full,
+        priority: Priority::foreground(),
+        timeout,
+    };
+    client.get(endpoint_id.as_bytes(), None, options).await
 }
 
 /// A lookup in progress.
 struct Resolving {
     inner: Arc<Inner>,
     endpoint_id: EndpointId,
-    values: Values,
+    values: Lookup,
     newest: Option<Newest>,
     /// Before the next lookups.
     pauses: std::slice::Iter<'static, Duration>,
@@ -287,7 +301,7 @@ impl Resolving {
     }
 }
 
-/// Reads a packet out of an item whose signature the DHT crate has checked.
+/// Reads a packet out of an item whose signature the client has checked.
 fn decode_packet(item: &MutableItem) -> Option<(EndpointInfo, Timestamp)> {
     // A negative sequence number is no time: not an item of an endpoint, and skipped.
     let timestamp = Timestamp::from_micros(u64::try_from(item.seq()).ok()?);
@@ -370,7 +384,7 @@ impl Publisher {
     async fn publish(&mut self, data: EndpointData) -> Result<Option<Duration>, DhtError> {
         // However long the network was away, addresses are out as soon as it is back.
         self.client.ready_at_last().await?;
-        let data = for_readers(&self.client.known_nodes().await, data);
+        let data = for_readers(&self.client.known_nodes(), data);
         let started = Instant::now();
         if let Some((last, due)) = &self.published
             && *last == data
@@ -386,7 +400,9 @@ impl Publisher {
             return Ok(None);
         };
         let seq = item.seq();
-        self.client.put(item, None, self.timeout).await?;
+        let lookup = look_up(&self.client, self.secret.public(), self.timeout).await?;
+        let replicas = lookup.into_replicas().await?;
+        replicas.put(&item, Overwrite::Older).await?;
         self.last_seq = Some(seq);
         debug!(
             elapsed_ms = started.elapsed().as_millis(),
@@ -402,8 +418,7 @@ impl Publisher {
         let Some(last_seq) = self.last_seq else {
             return;
         };
-        let key = *self.secret.public().as_bytes();
-        let Ok(mut values) = self.client.get(&key, None, self.timeout).await else {
+        let Ok(mut values) = look_up(&self.client, self.secret.public(), self.timeout).await else {
             return; // The put that follows says what is wrong.
         };
         while let Some(Ok(item)) = values.next().await {

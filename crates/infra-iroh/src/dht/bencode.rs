@@ -1,5 +1,5 @@
-//! Owns just as much of bencoding (BEP 3) as is needed to look into datagrams that the DHT crate
-//! handles: one entry of a dictionary at a time, as it stands there.
+//! Owns just as much of bencoding (BEP 3) as is needed to read the datagrams of the DHT:
+//! one entry of a dictionary at a time, as it stands there.
 //!
 //! It must never panic, allocate or follow nesting without end: the bytes come from strangers.
 

@@ -1,8 +1,6 @@
 //! Owns the way from `host:port` settings to addresses of bootstrap nodes.
 //!
-//! It must never block a thread of the runtime or wait longer than [`RESOLVE_TIMEOUT`]. The DHT
-//! crate would resolve names itself, once, blocking, and swallow the failure; it is only ever
-//! given addresses.
+//! It must never block a thread of the runtime or wait longer than [`RESOLVE_TIMEOUT`].
 
 use std::io;
 use std::net::{SocketAddr, SocketAddrV4, ToSocketAddrs};
@@ -25,7 +23,7 @@ static LOOKUPS: Semaphore = Semaphore::const_new(32);
 /// What resolving a list of names gave.
 #[derive(Debug, Default)]
 pub(crate) struct Resolved {
-    /// IPv4 addresses, since the DHT crate speaks nothing else.
+    /// IPv4 addresses, since the client speaks nothing else.
     pub(crate) addresses: Vec<SocketAddrV4>,
     /// Why the last name that failed did.
     pub(crate) error: Option<String>,

@@ -1,52 +1,58 @@
-//! Owns the process's one Mainline DHT client: its start, its rebuilding after the network came
-//! or changed, and the two operations that everything else is made of (get and put of a mutable
-//! item, BEP 44).
+//! The process's one Mainline DHT client: get and put of mutable items (BEP 44), within one budget
+//! of datagrams. It only asks, and serves no queries. Why it is our own: ADR 0054.
 //!
-//! It must never listen on a fixed port (unset means 6881 to the DHT crate), serve queries, or
-//! hand the crate a name to resolve. A lookup here never waits for the network to be complete:
-//! values are passed on as they arrive.
-//!
-//! While it has a routing table it costs one wake-up per second inside the crate and one look at
-//! the table per [`CHECK_PERIOD`] here.
+//! [`DhtClient::get`] waits in the `queue`, starts from the nodes in the `table`, and asks the
+//! `candidates` as the `budget` allows. A put goes to the nodes that such a look-up found.
 
-mod operations;
-mod refusals;
+mod budget;
+mod candidates;
+mod contact;
+mod krpc;
+mod lookup;
+mod put;
+mod queue;
+mod round_trip;
+mod socket;
+mod state;
 mod supervisor;
+mod table;
+#[cfg(test)]
+mod tests;
 
-use std::collections::HashMap;
 use std::net::SocketAddrV4;
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use kukuri_application::meters::{TimeMeter, Times};
+use kukuri_application::ports::Priority;
 use kukuri_application::reasons::Reason;
-use n0_mainline::{Dht, Id};
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, timeout_at};
 use tokio_util::sync::CancellationToken;
 
-pub(crate) use operations::Values;
-use refusals::Refusals;
+pub(crate) use lookup::{Lookup, LookupOptions, Width};
+pub(crate) use put::Overwrite;
+use queue::Queue;
+pub use socket::Volume;
+use socket::{Socket, Traffic};
+use state::SharedState;
 use supervisor::{Command, Supervisor};
 
-/// The public bootstrap nodes of Mainline.
+/// The public bootstrap nodes of Mainline, each of another operator.
 pub const PUBLIC_BOOTSTRAP: [&str; 4] = [
-    "router.bittorrent.com:6881",
-    "dht.transmissionbt.com:6881",
     "dht.libtorrent.org:25401",
+    "dht.transmissionbt.com:6881",
+    "router.bt.ouinet.work:6881",
     "relay.pkarr.org:6881",
 ];
 
-/// Remembered nodes that are tried; more would make every lookup of a young table visit them all.
-const KNOWN_NODES_MAX: usize = 12;
-/// Good nodes that [`DhtClient::known_nodes`] offers for storing.
-const KNOWN_NODES_STORED_MAX: usize = 32;
+/// Nodes that are remembered for the next connection. Some of so many are still there after weeks.
+const KNOWN_NODES_MAX: usize = 32;
 /// Commands to the supervisor. They only say "look again": one that finds the channel full adds
 /// nothing to those in it.
 const COMMAND_CAPACITY: usize = 4;
-/// How often a connected client looks whether it still has a routing table.
+/// How often the supervisor looks at a connected client.
 const CHECK_PERIOD: Duration = Duration::from_secs(10);
 
 /// What a [`DhtClient`] starts from.
@@ -54,7 +60,8 @@ const CHECK_PERIOD: Duration = Duration::from_secs(10);
 pub struct DhtConfig {
     /// `host:port` of the bootstrap nodes (`discovery.dht.bootstrap`).
     pub bootstrap: Vec<String>,
-    /// Nodes that answered last time ([`DhtClient::known_nodes`]); they are tried first.
+    /// Nodes that answered last time ([`DhtClient::known_nodes`]); they are asked beside the
+    /// bootstrap nodes.
     pub known_nodes: Vec<SocketAddrV4>,
 }
 
@@ -77,10 +84,10 @@ pub enum DhtError {
     /// table is stale, and a rebuild has been asked for.
     #[error("{}", Reason::NoDhtNodeNear)]
     NoNodes,
-    /// The nodes did not answer in time.
+    /// No node answered in time, or a put did not reach the nearest nodes in time.
     #[error("the DHT did not answer within {} ms", .0.as_millis())]
     TimedOut(Duration),
-    /// Nodes hold a newer item, or this process is just putting another one at the same place.
+    /// Most nodes hold a newer item, or another one than the put expected.
     #[error("{}", Reason::PlaceTaken)]
     Conflict,
     /// The nodes refused the item.
@@ -104,56 +111,22 @@ pub struct DhtStatus {
     pub table_nodes: usize,
     /// The local UDP port.
     pub port: Option<u16>,
-    /// How often the client was built.
+    /// Sockets that the client has opened.
     pub builds: u64,
     /// Why the last attempt to connect failed; `None` while connected.
     pub last_error: Option<String>,
+    /// What it sent since the start.
+    pub sent: Volume,
+    /// What it received.
+    pub received: Volume,
 }
 
-/// A built DHT node with a routing table.
+/// A socket on which a node has answered.
 #[derive(Debug, Clone)]
-struct Connected {
-    /// Which build this is, so that a complaint about an old one does no harm to its successor.
+struct Connection {
+    /// Which socket this is, so that a complaint about an old one does no harm to its successor.
     generation: u64,
-    dht: Dht,
-}
-
-/// What the supervisor tells about itself.
-#[derive(Debug, Default)]
-struct Report {
-    builds: AtomicU64,
-    /// When a node answered last.
-    answered_at: Mutex<Option<Instant>>,
-    last_error: Mutex<Option<String>>,
-    refusals: Refusals,
-}
-
-impl Report {
-    fn note_answer(&self) {
-        let answered_at = self.answered_at.lock();
-        *answered_at.unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
-    }
-
-    /// Whether any node answered anything after `began`.
-    fn has_answer_since(&self, began: Instant) -> bool {
-        let answered_at = self.answered_at.lock();
-        let answered_at = answered_at.unwrap_or_else(PoisonError::into_inner);
-        answered_at.is_some_and(|at| at >= began)
-    }
-
-    fn set_error(&self, error: Option<String>) {
-        *self
-            .last_error
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner) = error;
-    }
-
-    fn error(&self) -> Option<String> {
-        self.last_error
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone()
-    }
+    socket: Arc<Socket>,
 }
 
 /// Handle to the process's DHT client; cloning it is cheap. Dropping the last handle, or the
@@ -165,12 +138,12 @@ pub struct DhtClient {
 
 #[derive(Debug)]
 struct Shared {
-    current: watch::Receiver<Option<Connected>>,
+    current: watch::Receiver<Option<Connection>>,
     commands: mpsc::Sender<Command>,
-    report: Arc<Report>,
+    state: SharedState,
+    queue: Queue,
+    traffic: Arc<Traffic>,
     shutdown: CancellationToken,
-    /// Signatures of the items that are being put, by their targets.
-    puts: Mutex<HashMap<Id, [u8; 64]>>,
     lookup_times: TimeMeter,
     put_times: TimeMeter,
     /// Holds the supervisor; dropping it aborts what is left of it.
@@ -185,35 +158,37 @@ impl Drop for Shared {
 
 impl DhtClient {
     /// Starts the client in the background and returns at once; must be called in a tokio
-    /// runtime. Without a route or DNS it keeps trying, every half second to two seconds.
+    /// runtime. Without a route or DNS it keeps trying, ever less often.
     #[must_use]
     pub fn start(config: DhtConfig, shutdown: &CancellationToken) -> Self {
         let (current_sender, current) = watch::channel(None);
         let last = current_sender.clone();
         let (commands, command_receiver) = mpsc::channel(COMMAND_CAPACITY);
-        let report = Arc::new(Report::default());
+        let (state, traffic) = (SharedState::new(), Arc::<Traffic>::default());
         let shutdown = shutdown.child_token();
-        let supervisor = Supervisor::new(
+        let supervisor = Supervisor {
             config,
-            current_sender,
-            command_receiver,
-            Arc::clone(&report),
-        );
+            current: current_sender,
+            commands: command_receiver,
+            state: state.clone(),
+            traffic: Arc::clone(&traffic),
+        };
         let mut tasks = JoinSet::new();
         let token = shutdown.clone();
         tasks.spawn(async move {
             // `None` means cancelled, which is how a supervisor ends.
             token.run_until_cancelled(supervisor.run()).await;
-            // The socket closes with the last handle to the node, and this is one.
+            // The socket closes with the last handle to it, and this is one.
             last.send_replace(None);
         });
         Self {
             shared: Arc::new(Shared {
                 current,
                 commands,
-                report,
+                state,
+                queue: Queue::default(),
+                traffic,
                 shutdown,
-                puts: Mutex::default(),
                 lookup_times: TimeMeter::default(),
                 put_times: TimeMeter::default(),
                 _tasks: tasks,
@@ -230,20 +205,22 @@ impl DhtClient {
     }
 
     /// The state of the client now.
-    pub async fn status(&self) -> DhtStatus {
-        let connected = self.shared.current.borrow().clone();
-        let info = match &connected {
-            // A node that is gone has no table.
-            Some(connected) => connected.dht.info().await.ok(),
-            None => None,
-        };
-        let table_nodes = info.as_ref().map_or(0, |info| info.routing_table_size());
+    pub fn status(&self) -> DhtStatus {
+        let port = self
+            .shared
+            .current
+            .borrow()
+            .as_ref()
+            .map(|c| c.socket.port());
+        let state = self.shared.state.lock();
         DhtStatus {
-            bootstrapped: table_nodes > 0,
-            table_nodes,
-            port: info.map(|info| info.local_addr().port()),
-            builds: self.shared.report.builds.load(Ordering::Relaxed),
-            last_error: self.shared.report.error(),
+            bootstrapped: port.is_some(),
+            table_nodes: port.map_or(0, |_| state.table.len()),
+            port,
+            builds: state.builds,
+            last_error: state.last_error.clone(),
+            sent: self.shared.traffic.sent.read(),
+            received: self.shared.traffic.received.read(),
         }
     }
 
@@ -258,12 +235,16 @@ impl DhtClient {
     }
 
     /// Nodes that are known to be good now, for [`DhtConfig::known_nodes`] of the next start.
-    pub async fn known_nodes(&self) -> Vec<SocketAddrV4> {
-        let connected = self.shared.current.borrow().clone();
-        match connected {
-            Some(connected) => supervisor::good_nodes(&connected.dht, KNOWN_NODES_STORED_MAX).await,
-            None => Vec::new(),
-        }
+    pub fn known_nodes(&self) -> Vec<SocketAddrV4> {
+        let state = self.shared.state.lock();
+        state.table.addresses().take(KNOWN_NODES_MAX).collect()
+    }
+
+    /// Whether a look-up would wait for others or for the budget, so that optional ones should not
+    /// start.
+    pub(crate) fn is_busy(&self, priority: &Priority) -> bool {
+        self.shared.queue.is_full_for(priority)
+            || self.shared.state.lock().budget.is_tight(Instant::now())
     }
 
     /// Says that addresses or routes of this machine changed: the client is built anew, the old
@@ -279,9 +260,9 @@ impl DhtClient {
 
     /// Asks for a rebuild if no node has answered anything since `began`. One of many look-ups can
     /// stay without an answer because they were so many; a new client would end them all.
-    fn nobody_answered(&self, generation: u64, began: Instant) {
-        if !self.shared.report.has_answer_since(began) {
-            self.command(Command::Unanswered(generation));
+    fn report_silence(&self, connection: &Connection, began: Instant) {
+        if !self.shared.state.lock().has_answer_since(began) {
+            self.command(Command::Unanswered(connection.generation));
         }
     }
 
@@ -303,7 +284,7 @@ impl DhtClient {
         Ok(())
     }
 
-    async fn connected(&self, deadline: Instant) -> Result<Connected, DhtError> {
+    async fn connected(&self, deadline: Instant) -> Result<Connection, DhtError> {
         let mut current = self.shared.current.clone();
         let waiting = current.wait_for(Option::is_some);
         let connected = tokio::select! {
@@ -312,7 +293,10 @@ impl DhtClient {
             waited = timeout_at(deadline, waiting) => match waited {
                 Ok(Ok(connected)) => connected.clone(),
                 Ok(Err(_sender_gone)) => return Err(DhtError::Closed),
-                Err(_elapsed) => return Err(DhtError::NotReady(self.shared.report.error())),
+                Err(_elapsed) => {
+                    let cause = self.shared.state.lock().last_error.clone();
+                    return Err(DhtError::NotReady(cause));
+                }
             },
         };
         connected.ok_or(DhtError::Closed)

@@ -5,20 +5,21 @@
 //! than that somebody who knows the topic wrote it. Members write to the same slots without talking
 //! to each other, so every write begins with a look and ends with one.
 
-use std::collections::{BTreeSet, HashMap, HashSet, VecDeque};
+use std::collections::{HashMap, HashSet, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use iroh::EndpointId;
+use kukuri_application::ports::Priority;
 use kukuri_domain::directory::{Directory, Seen, Slot, SlotKeys, slots_to_read};
 use kukuri_domain::{PeerId, SwarmId, TopicKeys, UnixMs};
 use n0_mainline::{MutableItem, SigningKey};
 use rand::Rng as _;
 use rand::seq::SliceRandom as _;
-use tokio::time::{Instant, sleep, timeout_at};
+use tokio::time::{Instant, sleep};
 use tracing::debug;
 
-use super::client::{DhtError, Values};
+use super::client::{DhtError, Lookup, Overwrite, Width};
 use super::put_queue::Kind;
 use super::tracker::{PublishError, SlotTracker};
 
@@ -29,15 +30,8 @@ const VALUES_PER_LOOKUP_MAX: usize = 32;
 /// Together with those of the minute's slot they stay below the rate of a topic.
 const PUTS_MAX: u8 = 6;
 
-/// A node without a record ignores `cas`. A node that got a record since our look refuses this one. Without
-/// it, the second of two first writers would remove the other, who has read its record back already.
-const CAS_OF_EMPTY_SLOT: i64 = 0;
-
 /// Minutes after which a member that is still listed is noted anew.
 const RENEW_MINUTES: u64 = 8;
-
-/// Nodes may take twice as long to answer as the first one, and this much longer.
-const OTHER_ANSWERS_WITHIN: Duration = Duration::from_millis(10);
 
 /// One search in this many asks the neighbouring window that is farther away.
 const FARTHER_ONCE_IN: u32 = 4;
@@ -109,28 +103,26 @@ impl Place {
 /// A look into one slot.
 struct Look {
     place: Place,
-    values: Values,
-    seen: HashSet<[u8; 64]>,
+    values: Lookup,
+    opened: usize,
 }
 
 impl Look {
     /// The next different value: its sequence number, and the record if it is one. An error is the
     /// last: nobody answered.
     async fn next(&mut self) -> Option<Result<(i64, Option<Directory>), DhtError>> {
-        while self.seen.len() < VALUES_PER_LOOKUP_MAX {
-            let item = match self.values.next().await? {
-                Ok(item) => item,
-                Err(error) => return Some(Err(error)),
-            };
-            if self.seen.insert(*item.signature()) {
-                let opened = self.place.keys.open(item.value());
-                if let Err(error) = &opened {
-                    debug!(%error, "a value in the directory is no record");
-                }
-                return Some(Ok((item.seq(), opened.ok())));
-            }
+        if self.opened == VALUES_PER_LOOKUP_MAX {
+            return None;
         }
-        None
+        let item = self.values.next().await?;
+        self.opened += 1;
+        Some(item.map(|item| {
+            let opened = self.place.keys.open(item.value());
+            if let Err(error) = &opened {
+                debug!(%error, "a value in the directory is no record");
+            }
+            (item.seq(), opened.ok())
+        }))
     }
 }
 
@@ -138,38 +130,20 @@ impl Look {
 #[derive(Debug, Default)]
 struct Found {
     members: Vec<Seen>,
-    /// Sequence numbers, those of nonsense included: whatever is put has to be later.
-    seqs: BTreeSet<i64>,
+    /// The greatest sequence number, also if it is of nonsense: whatever is put has to be later.
+    seq: Option<i64>,
     /// The latest record, if it could be read.
     latest: Option<Directory>,
 }
 
 impl Found {
     fn add(&mut self, seq: i64, directory: Option<Directory>) {
-        if self.seqs.last().is_none_or(|latest| *latest < seq) {
+        if self.seq.is_none_or(|latest| latest < seq) {
             self.latest.clone_from(&directory);
+            self.seq = Some(seq);
         }
-        self.seqs.insert(seq);
         self.members
             .extend(directory.into_iter().flat_map(|found| found.members));
-    }
-
-    /// The records of the first nodes to answer. Waiting for a node that does not answer takes half
-    /// a second, and the put that follows would overwrite all records of that time.
-    async fn first_answers(look: &mut Look) -> Result<Self, DhtError> {
-        let began = Instant::now();
-        let mut found = Self::default();
-        let mut next = look.next().await;
-        while let Some(value) = next {
-            // Our record needs a later sequence number than nonsense, too.
-            let (seq, directory) = value?;
-            found.add(seq, directory);
-            let patience = began.elapsed() * 2 + OTHER_ANSWERS_WITHIN;
-            next = timeout_at(began + patience, look.next())
-                .await
-                .unwrap_or_default();
-        }
-        Ok(found)
     }
 
     /// Whether the next reader finds `own`, seen at `minute` or later.
@@ -190,18 +164,10 @@ impl Found {
     /// nothing can be later.
     fn next_seq(&self, now: UnixMs) -> Option<i64> {
         let now = i64::try_from(now.0).unwrap_or(i64::MAX - 1);
-        match self.seqs.last() {
+        match self.seq {
             Some(latest) => latest.checked_add(1).map(|next| next.max(now)),
             None => Some(now),
         }
-    }
-
-    /// The sequence number that all nodes hold. Where they differ, none can be asked for: the put
-    /// makes them alike again.
-    fn cas(&self) -> Option<i64> {
-        let mut seqs = self.seqs.iter().copied();
-        let first = seqs.next().unwrap_or(CAS_OF_EMPTY_SLOT);
-        seqs.next().is_none().then_some(first)
     }
 }
 
@@ -211,6 +177,14 @@ impl Directories {
             tracker,
             enlisting: Arc::default(),
             alone: Arc::default(),
+        }
+    }
+
+    /// A handle whose look-ups have this priority.
+    pub(super) fn with_priority(&self, priority: &Priority) -> Self {
+        Self {
+            tracker: self.tracker.with_priority(priority),
+            ..self.clone()
         }
     }
 
@@ -256,6 +230,7 @@ impl Directories {
         &self,
         topic: Arc<TopicKeys>,
         slot: Slot,
+        width: Width,
         now: UnixMs,
         timeout: Duration,
     ) -> Members {
@@ -263,7 +238,8 @@ impl Directories {
             directories: self.clone(),
             topic,
             now,
-            deadline: Instant::now() + timeout,
+            width,
+            timeout,
             next_slot: Some(slot),
             look: None,
             given: HashSet::new(),
@@ -275,20 +251,21 @@ impl Directories {
         &self,
         topic: &TopicKeys,
         slot: Slot,
+        width: Width,
         timeout: Duration,
     ) -> Result<Look, DhtError> {
         let place = Place::new(topic, slot);
         let key = place.signing.verifying_key().to_bytes();
         Ok(Look {
-            values: self.tracker.look(&key, None, timeout).await?,
+            values: self.tracker.look(&key, None, width, timeout).await?,
             place,
-            seen: HashSet::new(),
+            opened: 0,
         })
     }
 
     /// Sees to it that this member is listed, with `neighbours` as members that are there, and
-    /// returns when a node has shown it. `read` takes everybody else who is listed, each time that the
-    /// slot is read. `timeout` is for each step.
+    /// returns when a node has shown it. `read` takes everybody else who is listed, as soon as a node
+    /// names them. `timeout` is for each step.
     pub(super) async fn enlist(
         &self,
         topic: &TopicKeys,
@@ -306,21 +283,21 @@ impl Directories {
         let mut slot = Slot::first(now);
         let mut outcome = PublishError::NotShown;
         let mut known = Vec::new();
+        let mut reported = HashSet::new();
         let mut puts = 0;
         loop {
+            let mut look = self.look(topic, slot, Width::Full, timeout).await?;
             let elapsed_ms = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
             let now = UnixMs(now.0.saturating_add(elapsed_ms));
-            let mut look = self.look(topic, slot, timeout).await?;
-            let mut found = Found::first_answers(&mut look).await?;
-            let others = in_order(
-                found.latest.clone().unwrap_or_default(),
-                now,
-                &mut rand::rng(),
-            );
-            let others = others
-                .into_iter()
-                .filter(|peer| *peer != own && is_key(peer));
-            others.for_each(&read);
+            let mut found = Found::default();
+            while let Some((seq, directory)) = look.next().await.transpose()? {
+                let listed = in_order(directory.clone().unwrap_or_default(), now, &mut rand::rng());
+                let others = listed
+                    .into_iter()
+                    .filter(|peer| *peer != own && is_key(peer));
+                others.filter(|peer| reported.insert(*peer)).for_each(&read);
+                found.add(seq, directory);
+            }
             if found.lists(&own, since_minute) {
                 self.note_alone(topic.swarm, slot, found.latest.as_ref());
                 return Ok(Listing::Shown);
@@ -343,19 +320,20 @@ impl Directories {
             if puts == PUTS_MAX {
                 return Err(outcome);
             }
-            let cas = found.cas();
             // Those whose records were surpassed since the last round stay, too.
             known.append(&mut found.members);
             let merged = Directory::merge(known.iter().copied(), own, neighbours, now);
             since_minute = now.minute();
-            let permit = self.tracker.permit(topic.swarm, Kind::Directory, timeout);
-            let permit = permit.await?;
             let item = look.place.item(&merged, seq);
-            let stored = self.tracker.client().put(item, cas, timeout).await;
-            drop(permit);
+            let stored = match look.values.into_replicas().await {
+                Ok(replicas) => {
+                    let permit = self.tracker.permit(topic.swarm, Kind::Directory, timeout);
+                    let _permit = permit.await?;
+                    replicas.put(&item, Overwrite::Seen).await
+                }
+                Err(error) => Err(error),
+            };
             puts += 1;
-            // The DHT crate joins a new look to one that still goes on, and would repeat its values.
-            while let Some(Ok(_old)) = look.next().await {}
             match stored {
                 Ok(()) => outcome = PublishError::NotShown,
                 Err(error @ (DhtError::Closed | DhtError::NotReady(_) | DhtError::NoNodes)) => {
@@ -385,7 +363,8 @@ pub(super) struct Members {
     directories: Directories,
     topic: Arc<TopicKeys>,
     now: UnixMs,
-    deadline: Instant,
+    width: Width,
+    timeout: Duration,
     next_slot: Option<Slot>,
     look: Option<(Slot, Look)>,
     given: HashSet<PeerId>,
@@ -401,8 +380,10 @@ impl Members {
             }
             let Some((slot, look)) = &mut self.look else {
                 let slot = self.next_slot.take()?;
-                let left = self.deadline.saturating_duration_since(Instant::now());
-                match self.directories.look(&self.topic, slot, left).await {
+                let look = self
+                    .directories
+                    .look(&self.topic, slot, self.width, self.timeout);
+                match look.await {
                     Ok(look) => self.look = Some((slot, look)),
                     Err(error) => return Some(Err(error)),
                 }
@@ -452,6 +433,8 @@ fn in_order(mut directory: Directory, now: UnixMs, rng: &mut impl rand::Rng) -> 
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use rand::{SeedableRng as _, rngs::SmallRng};
 
     use super::*;
@@ -471,17 +454,17 @@ mod tests {
     #[test]
     fn what_is_put_is_later_than_all_that_is_there() {
         let now = i64::try_from(NOW.0).expect("a time of this century");
-        for (seqs, next, cas) in [
-            (vec![], Some(now), Some(0)),
-            (vec![5], Some(now), Some(5)),
-            (vec![5, now + 9], Some(now + 10), None),
-            (vec![i64::MAX], None, Some(i64::MAX)),
+        for (seqs, next) in [
+            (vec![], Some(now)),
+            (vec![5], Some(now)),
+            (vec![now + 9, 5], Some(now + 10)),
+            (vec![i64::MAX], None),
         ] {
             let mut found = Found::default();
             for seq in &seqs {
                 found.add(*seq, None);
             }
-            assert_eq!((found.next_seq(NOW), found.cas()), (next, cas), "{seqs:?}");
+            assert_eq!(found.next_seq(NOW), next, "{seqs:?}");
         }
     }
 

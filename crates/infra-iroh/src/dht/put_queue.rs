@@ -28,7 +28,7 @@ pub(crate) enum Kind {
 
 /// The length of the window that a rate is counted over.
 const WINDOW: Duration = Duration::from_secs(60);
-/// Puts that run at the same time over all topics: each sends about 40 datagrams.
+/// Puts that run at the same time over all topics.
 const RUNNING_MAX: usize = 8;
 /// Requests and releases on their way to the actor; senders wait.
 const COMMAND_CAPACITY: usize = 64;

@@ -3,6 +3,7 @@
 //!
 //! It must never decide whether or how often to look: the policy in the application does.
 
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -10,32 +11,31 @@ use futures_util::stream::{once, select_all, unfold};
 use futures_util::{Stream, StreamExt};
 use iroh::EndpointId;
 use kukuri_application::{
-    ports::{Announced, Announcement, Candidate, CandidateStream, PeerSource, Query, SourceError},
+    ports::{
+        Announced, Announcement, Candidate, CandidateStream, PeerSource, Priority, Query,
+        SourceError,
+    },
     reasons::Reason,
-    views::{DhtView, DiscoveryView},
+    views::{DhtView, DiscoveryView, TrafficView},
 };
 use kukuri_domain::{PeerId, directory::Slot, peer::SourceKind};
+use tokio::time::Instant;
 use tracing::debug;
 
-use super::client::DhtError;
+use super::client::{DhtError, Width};
 use super::directory::{Directories, Listing};
 use super::put_queue::PutQueueError;
+use super::scope::{Load, Scopes};
 use super::slots::SlotRecord;
 use super::tracker::{PublishError, Shown, SlotTracker};
 
-/// Look-ups of the slots of three minutes.
-const MINUTES_LOOKUPS: u32 = 3;
-
-/// Those of a record in a minute's slot: for the nodes that are to hold it, and for what they show.
-const RECORD_LOOKUPS: u32 = 2;
-
-/// Finds members by the directory of the topic and by the slots of the last, this and the next
-/// minute (clocks differ), and puts our record into this minute's slot and ourselves into the
-/// directory. While the node has very much to ask, only the directory is read and written.
+/// Finds members by the directory of the topic and by the slots of the minutes, and puts our record
+/// into both. A topic in the background, or a busy node, mostly uses the directory alone.
 #[derive(Debug, Clone)]
 pub struct DhtSource {
     tracker: SlotTracker,
     directories: Directories,
+    scopes: Arc<Mutex<Scopes>>,
 }
 
 impl DhtSource {
@@ -45,7 +45,29 @@ impl DhtSource {
         Self {
             directories: Directories::new(tracker.clone()),
             tracker,
+            scopes: Arc::new(Mutex::new(Scopes::new(Instant::now()))),
         }
+    }
+
+    fn scopes(&self) -> MutexGuard<'_, Scopes> {
+        self.scopes.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn load(&self, priority: &Priority) -> Load {
+        if self.tracker.client().is_busy(priority) {
+            Load::Busy
+        } else if priority.is_foreground() {
+            Load::Foreground
+        } else {
+            Load::Background
+        }
+    }
+
+    /// Whether this announcement also goes into the slot of its minute.
+    fn writes_minute_slot(&self, announcement: &Announcement) -> bool {
+        let load = self.load(&announcement.priority);
+        self.scopes()
+            .writes_minute_slot(&announcement.topic, load, Instant::now())
     }
 
     /// The members in one slot of the directory.
@@ -53,10 +75,12 @@ impl DhtSource {
         &self,
         query: &Query,
         slot: Slot,
+        width: Width,
     ) -> impl Stream<Item = Result<Candidate, DhtError>> + Send + 'static {
         let timeout = Duration::from_millis(query.timeout_ms);
         let topic = query.topic.clone();
-        let members = self.directories.members(topic, slot, query.now, timeout);
+        let directories = self.directories.with_priority(&query.priority);
+        let members = directories.members(topic, slot, width, query.now, timeout);
         unfold(members, |mut members| async {
             let member = members.next().await?;
             Some((member.map(listed), members))
@@ -75,10 +99,10 @@ impl DhtSource {
             .collect();
         let (swarm, secret) = (topic.swarm, topic.tracker_secret.expose());
         let minute = announcement.minute;
-        let published = self
-            .tracker
-            .publish(swarm, secret, minute, &neighbours, timeout);
-        published.await
+        let tracker = self.tracker.with_priority(&announcement.priority);
+        tracker
+            .publish(swarm, secret, minute, &neighbours, timeout)
+            .await
     }
 
     /// Puts our record into the slot of a minute. Says what the nodes show there.
@@ -87,9 +111,8 @@ impl DhtSource {
         let topic = &announcement.topic;
         let timeout = Duration::from_millis(announcement.timeout_ms);
         let (swarm, secret) = (topic.swarm, topic.tracker_secret.expose());
-        let shown = self
-            .tracker
-            .shown(swarm, secret, announcement.minute, timeout);
+        let tracker = self.tracker.with_priority(&announcement.priority);
+        let shown = tracker.shown(swarm, secret, announcement.minute, timeout);
         Ok(shown.await?)
     }
 
@@ -99,7 +122,7 @@ impl DhtSource {
         query: &Query,
         unix_minute: u64,
     ) -> impl Stream<Item = Result<Candidate, DhtError>> + Send + 'static {
-        let tracker = self.tracker.clone();
+        let tracker = self.tracker.with_priority(&query.priority);
         let topic = query.topic.clone();
         let timeout = Duration::from_millis(query.timeout_ms);
         let opened = async move {
@@ -112,7 +135,13 @@ impl DhtSource {
                 Err(error) => once(async { Err(error) }).boxed(),
             }
         };
-        once(opened).flatten()
+        let (source, swarm) = (self.clone(), query.topic.swarm);
+        let own = PeerId(*self.tracker.own().as_bytes());
+        once(opened).flatten().inspect(move |found| {
+            if found.as_ref().is_ok_and(|found| found.peer != own) {
+                source.scopes().on_minute_record(swarm);
+            }
+        })
     }
 }
 
@@ -126,24 +155,40 @@ impl PeerSource for DhtSource {
         false
     }
 
+    fn queues(&self) -> bool {
+        true
+    }
+
     async fn describe(&self, view: &mut DiscoveryView) {
-        let status = self.tracker.client().status().await;
+        let status = self.tracker.client().status();
         view.dht = DhtView {
             enabled: true,
             bootstrapped: status.bootstrapped,
             table_nodes: status.table_nodes,
+            traffic: TrafficView {
+                sent_bytes: status.sent.bytes,
+                received_bytes: status.received.bytes,
+            },
         };
     }
 
     fn find(&self, query: Query) -> CandidateStream {
-        let minute = query.now.minute();
-        let minutes = [minute.saturating_sub(1), minute, minute + 1];
-        let is_asked = self.tracker.has_room_for(MINUTES_LOOKUPS);
-        let minutes = minutes.into_iter().filter(|_| is_asked);
-        let minutes = minutes.map(|minute| self.slot(&query, minute).boxed());
-        let directory = Directories::slots(query.now).into_iter();
-        let directory = directory.map(|slot| self.directory(&query, slot).boxed());
-        let merged = select_all(directory.chain(minutes));
+        let load = self.load(&query.priority);
+        let scope = self.scopes().for_search(&query.topic, load, Instant::now());
+        let [current, neighbouring] = Directories::slots(query.now);
+        let width = match load {
+            Load::Foreground => Width::Full,
+            Load::Background | Load::Busy => Width::Narrow,
+        };
+        let mut slots = vec![self.directory(&query, current, width).boxed()];
+        if scope.neighbouring_window {
+            slots.push(self.directory(&query, neighbouring, Width::Narrow).boxed());
+        }
+        for offset in scope.minutes {
+            let minute = query.now.minute().saturating_add_signed(*offset);
+            slots.push(self.slot(&query, minute).boxed());
+        }
+        let merged = select_all(slots);
         // Lookups that fail fail alike: the first error stands for all, but only once every
         // record that the others still bring has been passed on.
         unfold((merged, None), |(mut merged, mut failure)| async move {
@@ -171,7 +216,9 @@ impl PeerSource for DhtSource {
             .is_listed_alone(topic.swarm, announcement.now);
         if is_alone && neighbours.is_empty() {
             // With nobody beside us, there is nobody whose record could hide ours.
-            if let Err(error) = self.publish_minute(&announcement).await {
+            if self.writes_minute_slot(&announcement)
+                && let Err(error) = self.publish_minute(&announcement).await
+            {
                 debug!(%error, "no record in the slot of the minute");
             }
             return Ok(Announced::Published);
@@ -182,10 +229,9 @@ impl PeerSource for DhtSource {
                 .finder
                 .try_send((SourceKind::Dht, listed(peer)));
         };
-        let listing = self
-            .directories
-            .enlist(topic, neighbours, announcement.now, timeout, read);
-        if !self.tracker.has_room_for(RECORD_LOOKUPS) {
+        let directories = self.directories.with_priority(&announcement.priority);
+        let listing = directories.enlist(topic, neighbours, announcement.now, timeout, read);
+        if !self.writes_minute_slot(&announcement) {
             return match listing.await {
                 Ok(Listing::Shown) => Ok(Announced::Published),
                 Ok(Listing::NotNeeded) => Ok(Announced::NotNeeded),

@@ -13,23 +13,20 @@ use std::time::Duration;
 use futures_util::stream::unfold;
 use futures_util::{Stream, StreamExt as _};
 use iroh::{EndpointId, SecretKey};
+use kukuri_application::ports::Priority;
 use kukuri_domain::SwarmId;
 use rand::Rng;
-use tokio::time::{Instant, sleep};
+use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-use super::allowance::Allowance;
-use super::client::{DhtClient, DhtError, Values};
+use super::client::{DhtClient, DhtError, Lookup, LookupOptions, Overwrite, Width};
 use super::put_queue::{Kind, Permit, PutQueue, PutQueueError, PutRate};
 use super::slots::{RecordError, SlotKeys, SlotRecord, decode_record, encode_record};
 
 /// Different values that one lookup decodes. Everybody who knows the topic can fill its slots with
 /// rubbish, and each value costs two decryptions (about 0.3 ms).
 const VALUES_PER_LOOKUP_MAX: usize = 64;
-
-/// What a put may take at least, once its turn came late.
-const PUT_TIMEOUT_MIN: Duration = Duration::from_secs(1);
 
 /// How hard publishing tries.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -106,7 +103,7 @@ pub struct SlotTracker {
     policy: Arc<TrackerPolicy>,
     queue: Arc<PutQueue>,
     counters: Arc<Counters>,
-    allowance: Arc<Allowance>,
+    priority: Priority,
 }
 
 /// Whose record DHT nodes show in the slot of a minute.
@@ -135,7 +132,16 @@ impl SlotTracker {
             queue: Arc::new(PutQueue::start(policy.rate, shutdown)),
             policy: Arc::new(policy),
             counters: Arc::default(),
-            allowance: Arc::new(Allowance::new()),
+            priority: Priority::foreground(),
+        }
+    }
+
+    /// A handle whose look-ups have this priority. A new tracker has that of the foreground.
+    #[must_use]
+    pub fn with_priority(&self, priority: &Priority) -> Self {
+        Self {
+            priority: priority.clone(),
+            ..self.clone()
         }
     }
 
@@ -173,13 +179,18 @@ impl SlotTracker {
     ) -> Result<SlotRecords, DhtError> {
         let keys = SlotKeys::derive(swarm, tracker_secret, unix_minute);
         let values = self
-            .look(&keys.public_key(), Some(keys.salt()), timeout)
+            .look(
+                &keys.public_key(),
+                Some(keys.salt()),
+                Width::Narrow,
+                timeout,
+            )
             .await?;
-        let lookup = Lookup {
+        let lookup = SlotLookup {
             keys,
             own: self.endpoint.public(),
             values,
-            seen_values: HashSet::new(),
+            decoded: 0,
             seen_publishers: HashSet::new(),
             counters: Arc::clone(&self.counters),
         };
@@ -213,7 +224,7 @@ impl SlotTracker {
     }
 
     /// Puts our record with up to five of `neighbours` into the slot of one minute, and tries
-    /// again if that fails. `timeout` is for each attempt, its turn in the queue included.
+    /// again if that fails. `timeout` is for each attempt's look-up, and for its turn in the queue.
     ///
     /// # Errors
     /// Says why the last attempt failed.
@@ -258,16 +269,12 @@ impl SlotTracker {
         value: &[u8],
         timeout: Duration,
     ) -> Result<(), PublishError> {
-        let deadline = Instant::now() + timeout;
-        // Without a connection a turn in the queue would be wasted.
-        self.client.ready(timeout).await?;
-        let permit = self.permit(swarm, Kind::Minute, left(deadline)).await?;
-        let left = left(deadline).max(PUT_TIMEOUT_MIN);
-        // It looks for the nodes near the slot first.
-        self.allowance.charge();
-        let stored = self.client.put(keys.item(value), None, left).await;
-        drop(permit);
-        Ok(stored?)
+        // The slot of a minute is read for three minutes, so few nodes need to keep it.
+        let key = keys.public_key();
+        let lookup = self.look(&key, Some(keys.salt()), Width::Narrow, timeout);
+        let replicas = lookup.await?.into_replicas().await?;
+        let _permit = self.permit(swarm, Kind::Minute, timeout).await?;
+        Ok(replicas.put(&keys.item(value), Overwrite::Older).await?)
     }
 
     /// Looks up what is stored under a key.
@@ -275,17 +282,17 @@ impl SlotTracker {
         &self,
         key: &[u8; 32],
         salt: Option<&[u8]>,
+        width: Width,
         timeout: Duration,
-    ) -> Result<Values, DhtError> {
-        let values = self.client.get(key, salt, timeout).await?;
+    ) -> Result<Lookup, DhtError> {
+        let options = LookupOptions {
+            width,
+            priority: self.priority.clone(),
+            timeout,
+        };
+        let lookup = self.client.get(key, salt, options).await?;
         count(&self.counters.lookups);
-        self.allowance.charge();
-        Ok(values)
-    }
-
-    /// Whether so many look-ups that can wait may be made now.
-    pub(super) fn has_room_for(&self, lookups: u32) -> bool {
-        self.allowance.has_room_for(lookups)
+        Ok(lookup)
     }
 
     /// Waits for a turn to put something of a topic.
@@ -310,12 +317,8 @@ impl SlotTracker {
     }
 }
 
-fn left(deadline: Instant) -> Duration {
-    deadline.saturating_duration_since(Instant::now())
-}
-
 /// The verified records of one slot, each publisher once; our own shows that it can be read. An
-/// error is the last item: the lookup reached nobody, or was cut short before it found anything.
+/// error is the last item: no node answered.
 pub struct SlotRecords(Pin<Box<dyn Stream<Item = Result<SlotRecord, DhtError>> + Send>>);
 
 impl std::fmt::Debug for SlotRecords {
@@ -335,26 +338,23 @@ impl Stream for SlotRecords {
     }
 }
 
-struct Lookup {
+struct SlotLookup {
     keys: SlotKeys,
     own: EndpointId,
-    values: Values,
-    seen_values: HashSet<Vec<u8>>,
+    values: Lookup,
+    decoded: usize,
     seen_publishers: HashSet<EndpointId>,
     counters: Arc<Counters>,
 }
 
-impl Lookup {
+impl SlotLookup {
     async fn next(&mut self) -> Option<Result<SlotRecord, DhtError>> {
-        while self.seen_values.len() < VALUES_PER_LOOKUP_MAX {
+        while self.decoded < VALUES_PER_LOOKUP_MAX {
             let item = match self.values.next().await? {
                 Ok(item) => item,
                 Err(error) => return Some(Err(error)),
             };
-            // Most nodes hold the same few values: each is decrypted once.
-            if !self.seen_values.insert(item.value().to_vec()) {
-                continue;
-            }
+            self.decoded += 1;
             match decode_record(item.value(), &self.keys) {
                 Ok(mut record) => {
                     if !self.seen_publishers.insert(record.publisher) {

@@ -386,13 +386,14 @@ async fn shutdown_tells_the_neighbours_and_closes_everything() {
 #[tokio::test]
 async fn mdns_that_is_off_says_so() {
     use futures_util::StreamExt as _;
-    use kukuri_application::ports::{PeerSource as _, Query, SourceError};
+    use kukuri_application::ports::{PeerSource as _, Priority, Query, SourceError};
     let a = start(NetworkConfig::loopback()).await;
     let source = a.mdns_source();
     let query = Query {
         topic: topic("lobby"),
         now: crate::support::now(),
         timeout_ms: 1,
+        priority: Priority::foreground(),
     };
     let found = source.find(query).next().await.expect("an answer");
     assert!(

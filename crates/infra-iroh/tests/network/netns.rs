@@ -20,7 +20,7 @@ use iroh::{
 };
 use iroh_mdns_address_lookup::{DiscoveryEvent, MdnsAddressLookup};
 use kukuri_application::{
-    ports::{Clock, NetworkEvent, PeerSource as _, Query, TopicLink, TopicNetwork as _},
+    ports::{Clock, NetworkEvent, PeerSource as _, Priority, Query, TopicLink, TopicNetwork as _},
     testing::{deadline, eventually},
 };
 use kukuri_domain::{
@@ -777,6 +777,7 @@ impl Running {
             topic: keys.clone(),
             now: now(),
             timeout_ms: 1_000,
+            priority: Priority::foreground(),
         };
         let source = self.network.mdns_source();
         let (network, seen) = (self.network.clone(), self.seen.clone());

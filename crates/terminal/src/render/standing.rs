@@ -203,7 +203,12 @@ fn discovery_line(status: &StatusView) -> String {
     let dht = match (dht.enabled, dht.bootstrapped) {
         (false, _) => say!("off"),
         (true, false) => say!("no node has answered yet"),
-        (true, true) => counted(dht.table_nodes as u64, "node"),
+        (true, true) => say!(
+            "{nodes}, {sent} sent, {received} received",
+            nodes = counted(dht.table_nodes as u64, "node"),
+            sent = size_text(dht.traffic.sent_bytes),
+            received = size_text(dht.traffic.received_bytes),
+        ),
     };
     let mdns = if status.discovery.mdns.enabled {
         say!("on")

@@ -84,7 +84,7 @@ pub(super) async fn dht(place: &Place, status: Option<&StatusView>) -> Outcome {
     let cancel = CancellationToken::new();
     let client = DhtClient::start(config, &cancel);
     let ready = client.ready(DHT_MAX).await;
-    let status = client.status().await;
+    let status = client.status();
     client.shutdown();
     cancel.cancel();
     match ready {

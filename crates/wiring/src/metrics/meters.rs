@@ -11,7 +11,7 @@ use kukuri_application::{
 use kukuri_infra_db::Database;
 use kukuri_infra_iroh::{
     Network,
-    dht::DhtClient,
+    dht::{DhtClient, DhtStatus},
     meters::{Count, SyncMeter},
 };
 use prometheus_client::{
@@ -59,7 +59,21 @@ impl Meters {
         times("dht_lookup", "Time of a look-up in the DHT", lookups);
         let puts = dht.map(DhtClient::put_times).unwrap_or_default();
         times("dht_publish", "Time to store a record in the DHT", puts);
+        of_dht_traffic(node, &dht.map(DhtClient::status).unwrap_or_default());
     }
+}
+
+fn of_dht_traffic(node: &mut Registry, status: &DhtStatus) {
+    let datagrams = Family::<Labels, Counter>::default();
+    let bytes = Family::<Labels, Counter>::default();
+    for (direction, volume) in [("sent", status.sent), ("received", status.received)] {
+        let labels = vec![("direction", direction.to_owned())];
+        datagrams.get_or_create(&labels).inc_by(volume.datagrams);
+        bytes.get_or_create(&labels).inc_by(volume.bytes);
+    }
+    node.register("dht_datagrams", "Datagrams to and from the DHT", datagrams);
+    let help = "What the DHT client carried over UDP";
+    node.register_with_unit("dht_traffic", help, Unit::Bytes, bytes);
 }
 
 fn of_attempts(node: &mut Registry, meter: &AttemptMeter) {

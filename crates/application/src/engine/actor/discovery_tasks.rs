@@ -82,6 +82,8 @@ impl Actor {
     pub(super) fn tell_discovery(&mut self, input: discovery::Input) {
         let now = self.ports.clock.now();
         let effects = self.discovery.handle(input, now);
+        self.priority
+            .set_foreground(self.discovery.is_looked_at(now));
         for attempt in self.discovery.ended_attempts() {
             self.attempts.note(*attempt);
         }
@@ -158,6 +160,7 @@ impl Actor {
             topic: self.keys.clone(),
             now: self.ports.clock.now().unix,
             timeout_ms: timeout_ms.unwrap_or(u64::MAX),
+            priority: self.priority.clone(),
         };
         self.spawn_for_discovery(search(port, query, timeout_ms, self.finders.clone()));
     }
@@ -167,7 +170,7 @@ impl Actor {
             return;
         };
         let (topic, now) = (self.keys.clone(), self.ports.clock.now().unix);
-        let finder = self.finders.clone();
+        let (finder, priority) = (self.finders.clone(), self.priority.clone());
         self.spawn_for_discovery(async move {
             let announcement = Announcement {
                 topic,
@@ -175,10 +178,14 @@ impl Actor {
                 minute,
                 now,
                 timeout_ms,
+                priority,
                 finder,
             };
             // The limit is that of one attempt, and the source repeats it by itself.
-            let limit = Duration::from_millis(timeout_ms) * ANNOUNCE_ATTEMPTS;
+            let limit = match port.queues() {
+                true => Duration::MAX,
+                false => Duration::from_millis(timeout_ms) * ANNOUNCE_ATTEMPTS,
+            };
             let outcome = match timeout(limit, port.announce(announcement)).await {
                 Ok(result) => result.map_err(failure),
                 Err(_) => Err(Failure::TimedOut),

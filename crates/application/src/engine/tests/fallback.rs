@@ -9,6 +9,7 @@ fn source(kind: SourceKind) -> MockPeerSource {
     let mut source = MockPeerSource::new();
     source.expect_kind().return_const(kind);
     source.expect_watches().return_const(false);
+    source.expect_queues().return_const(false);
     source
         .expect_announce()
         .returning(|_| Ok(Announced::Published));

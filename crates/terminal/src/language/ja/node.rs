@@ -106,6 +106,10 @@ pub const SAID: Pairs = &[
     ),
     ("listening on {listen}", "待ち受け: {listen}"),
     ("no node has answered yet", "まだ応答なし"),
+    (
+        "{nodes}, {sent} sent, {received} received",
+        "{nodes}、送信 {sent}、受信 {received}",
+    ),
     ("on", "オン"),
     ("off", "オフ"),
     (

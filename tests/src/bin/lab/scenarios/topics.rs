@@ -11,7 +11,7 @@ use kukuri_tests::{
 };
 use tokio::time::{Instant, sleep};
 
-use super::{POST_TARGET, all_hear, find_limit, longest, up};
+use super::{POST_TARGET, all_hear, find_limit, up};
 use crate::{net::Net, seconds};
 
 /// In so many of them somebody else is.
@@ -32,8 +32,9 @@ const CPU_PERCENT_MAX: f64 = 3.0;
 /// Resident memory, in MB.
 const RESIDENT_MB_MAX: f64 = 200.0;
 
-/// How long the other one may take to find it in a topic that nobody looks at there.
-const FIND_TARGET: Duration = Duration::from_secs(10);
+/// How long the node may take for each topic until newcomers find it in all. The lab's DHT is small,
+/// so the limit for each of its nodes sets the pace.
+const LISTING_TARGET_PER_TOPIC: Duration = Duration::from_millis(800);
 
 pub(super) async fn topics(count: usize) -> anyhow::Result<Report> {
     let mut net = Net::new()?;
@@ -62,21 +63,28 @@ pub(super) async fn topics(count: usize) -> anyhow::Result<Report> {
         cpu_seconds(pid)?
     ));
 
-    let mut found = Vec::new();
+    let listing_target = SETTLE + LISTING_TARGET_PER_TOPIC * u32::try_from(count)?;
     for topic in topics
         .iter()
         .step_by(count.div_ceil(WITH_NEIGHBOURS).max(1))
     {
         nodes[1].join(topic).await?;
-        let peers = nodes[1].meets(topic, 1, find_limit()).await?;
-        let first = peers.iter().map(|peer| peer.found_after_ms).min();
-        found.push(Duration::from_millis(first.unwrap_or(u64::MAX)));
+        nodes[1]
+            .meets(topic, 1, listing_target + find_limit())
+            .await?;
         let id = nodes[1].post(topic, "is anybody there?").await?;
         let heard = all_hear(&nodes[..1], topic, &[id]).await?;
         report.check(Check::time("a post is there", heard, POST_TARGET));
     }
-    let what = format!("somebody came to {} of them, the slowest", found.len());
-    report.check(longest(&what, &found, FIND_TARGET));
+    let found = joining.elapsed();
+    report.check(Check::new(
+        format!(
+            "a newcomer found it in each topic tried after {} (at most {})",
+            seconds(found),
+            seconds(listing_target)
+        ),
+        found <= listing_target,
+    ));
 
     let percent = cpu_percent(pid, MEASURED).await?;
     let resident = memory_mb(pid, "VmRSS")?;

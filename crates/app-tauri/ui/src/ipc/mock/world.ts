@@ -265,7 +265,12 @@ export function statusOf(world: World): StatusView {
     addresses: [world.isOffline ? "127.0.0.1:24001" : "192.168.1.20:24001"],
     topics: [...world.topics.values()].filter(({ name }) => name !== "kukuri/devices"),
     discovery: {
-      dht: { enabled: true, bootstrapped: true, table_nodes: 183 },
+      dht: {
+        enabled: true,
+        bootstrapped: true,
+        table_nodes: 183,
+        traffic: { sent_bytes: 410_000, received_bytes: 930_000 },
+      },
       mdns: { enabled: true },
       relay: { enabled: true, connected: true },
     },

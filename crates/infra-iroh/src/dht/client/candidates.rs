@@ -1,0 +1,311 @@
+//! The state of one Kademlia look-up: whom to ask next, and when the nearest nodes are known.
+//!
+//! Pure: `lookup` sends the queries and reads the clock.
+
+use std::net::SocketAddrV4;
+
+use n0_mainline::Id;
+use tokio::time::Instant;
+
+use super::contact::Contact;
+use super::table::Seed;
+
+/// Queries of one look-up. Hostile nodes could name ever nearer ones for ever.
+const QUERIES_MAX: usize = 160;
+
+/// Candidates that the next look-up of the target starts from.
+const REMEMBERED: usize = 16;
+
+/// A node that can store the item.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Replica {
+    pub(super) address: SocketAddrV4,
+    pub(super) token: Vec<u8>,
+    /// The sequence number of the item that it holds.
+    pub(super) seq: Option<i64>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+enum Status {
+    Unasked,
+    /// Since when.
+    Awaited(Instant),
+    /// Its reply is overdue. The look-up goes on without it, and still takes a late reply.
+    Stalled,
+    Answered(Replica),
+    /// It answered, and stores no items.
+    Unusable,
+}
+
+#[derive(Debug)]
+struct Candidate {
+    contact: Contact,
+    distance: Id,
+    status: Status,
+    /// It gets another chance, but nobody waits for it.
+    was_silent: bool,
+}
+
+/// The nodes that a look-up has heard of, the nearest first.
+#[derive(Debug)]
+pub(super) struct Candidates {
+    target: Id,
+    width: usize,
+    list: Vec<Candidate>,
+    queries: usize,
+}
+
+impl Candidates {
+    /// Starts a search for the `width` nearest nodes that answer.
+    pub(super) fn new(target: Id, width: usize, seeds: Vec<Seed>) -> Self {
+        let mut candidates = Self {
+            target,
+            width,
+            list: Vec::new(),
+            queries: 0,
+        };
+        for seed in seeds {
+            candidates.insert(seed.contact, Status::Unasked, seed.was_silent);
+        }
+        candidates
+    }
+
+    /// The nodes to ask now, so that at most `parallelism` replies are awaited.
+    pub(super) fn next_to_ask(&self, parallelism: usize) -> Vec<SocketAddrV4> {
+        let mut free = parallelism.saturating_sub(self.awaited().count());
+        let mut next = Vec::new();
+        for candidate in self.window() {
+            if candidate.status == Status::Unasked && (candidate.was_silent || free > 0) {
+                free -= usize::from(!candidate.was_silent);
+                next.push(candidate.contact.address);
+            }
+        }
+        next.truncate(QUERIES_MAX - self.queries);
+        next
+    }
+
+    pub(super) fn on_sent(&mut self, address: SocketAddrV4, now: Instant) {
+        self.queries += 1;
+        if let Some(candidate) = self.find(address) {
+            candidate.status = match candidate.was_silent {
+                true => Status::Stalled,
+                false => Status::Awaited(now),
+            };
+        }
+    }
+
+    /// Files a node under the id that it gave itself, and adds the nodes that it named.
+    pub(super) fn on_response(
+        &mut self,
+        from: Contact,
+        replica: Option<Replica>,
+        named: &[Contact],
+    ) {
+        self.list
+            .retain(|known| known.contact.address != from.address);
+        self.insert(
+            from,
+            replica.map_or(Status::Unusable, Status::Answered),
+            false,
+        );
+        for contact in named {
+            self.insert(*contact, Status::Unasked, false);
+        }
+    }
+
+    pub(super) fn on_error(&mut self, address: SocketAddrV4) {
+        if let Some(candidate) = self.find(address) {
+            candidate.status = Status::Unusable;
+        }
+    }
+
+    /// Stops waiting for a node. Returns whether it was awaited.
+    pub(super) fn on_stalled(&mut self, address: SocketAddrV4) -> bool {
+        let candidate = self.find(address);
+        let awaited = candidate.filter(|found| matches!(found.status, Status::Awaited(_)));
+        awaited
+            .map(|found| found.status = Status::Stalled)
+            .is_some()
+    }
+
+    /// The nodes whose replies are awaited, and since when.
+    pub(super) fn awaited(&self) -> impl Iterator<Item = (SocketAddrV4, Instant)> {
+        self.list.iter().filter_map(|known| match known.status {
+            Status::Awaited(since) => Some((known.contact.address, since)),
+            _ => None,
+        })
+    }
+
+    /// Whether the `width` nearest nodes that are not silent have all answered.
+    pub(super) fn has_converged(&self) -> bool {
+        let mut answered = 0;
+        for candidate in self.window() {
+            match candidate.status {
+                Status::Answered(_) => answered += 1,
+                _ => return false,
+            }
+        }
+        answered >= self.width
+    }
+
+    /// The nearest nodes that answered.
+    pub(super) fn replicas(&self) -> Vec<Replica> {
+        let replicas = self.window().filter_map(|known| match &known.status {
+            Status::Answered(replica) => Some(replica.clone()),
+            _ => None,
+        });
+        replicas.collect()
+    }
+
+    /// Where the next look-up of the target should start.
+    pub(super) fn nearest(&self) -> Vec<Seed> {
+        let seeds = self.list.iter().take(REMEMBERED).map(|known| Seed {
+            contact: known.contact,
+            was_silent: known.was_silent
+                || matches!(known.status, Status::Stalled | Status::Unusable),
+        });
+        seeds.collect()
+    }
+
+    /// The `width` nearest nodes that may still answer, and the silent ones between them. Farther
+    /// nodes with secure ids join until they are half of `width`: others can choose their ids, and
+    /// so surround a target.
+    fn window(&self) -> impl Iterator<Item = &Candidate> {
+        let (mut all, mut secure) = (0, 0);
+        self.list.iter().filter(move |candidate| {
+            let is_secure = candidate.contact.is_secure;
+            let has_room = all < self.width || (is_secure && secure < self.width / 2);
+            if !has_room || matches!(candidate.status, Status::Stalled | Status::Unusable) {
+                return false;
+            }
+            if !candidate.was_silent {
+                all += 1;
+                secure += usize::from(is_secure);
+            }
+            true
+        })
+    }
+
+    fn insert(&mut self, contact: Contact, status: Status, was_silent: bool) {
+        if self
+            .list
+            .iter()
+            .any(|known| known.contact.duplicates(&contact))
+        {
+            return;
+        }
+        let distance = contact.id.xor(&self.target);
+        let index = self.list.partition_point(|known| known.distance < distance);
+        let candidate = Candidate {
+            contact,
+            distance,
+            status,
+            was_silent,
+        };
+        self.list.insert(index, candidate);
+    }
+
+    fn find(&mut self, address: SocketAddrV4) -> Option<&mut Candidate> {
+        let mut list = self.list.iter_mut();
+        list.find(|known| known.contact.address == address)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::contact::contact;
+    use super::*;
+
+    fn seeds(contacts: impl IntoIterator<Item = Contact>) -> Vec<Seed> {
+        let seed = |contact| Seed {
+            contact,
+            was_silent: false,
+        };
+        contacts.into_iter().map(seed).collect()
+    }
+
+    /// Runs a look-up of the id 0. `network` gives the nodes that a node names, or `None` if it is
+    /// silent. Returns the state and the nodes that were asked.
+    fn run(
+        seeds: Vec<Seed>,
+        mut network: impl FnMut(Contact) -> Option<Vec<Contact>>,
+    ) -> (Candidates, Vec<Contact>) {
+        let mut candidates = Candidates::new(contact(0).id, 4, seeds);
+        let mut asked = Vec::new();
+        loop {
+            let round = candidates.next_to_ask(2);
+            if round.is_empty() {
+                return (candidates, asked);
+            }
+            for address in round {
+                let node = candidates.find(address).expect("a candidate").contact;
+                asked.push(node);
+                candidates.on_sent(address, Instant::now());
+                let replica = Replica {
+                    address,
+                    token: Vec::new(),
+                    seq: None,
+                };
+                match network(node) {
+                    Some(named) => candidates.on_response(node, Some(replica), &named),
+                    None => drop(candidates.on_stalled(address)),
+                }
+            }
+        }
+    }
+
+    fn replicas(candidates: &Candidates) -> Vec<SocketAddrV4> {
+        let replicas = candidates.replicas();
+        replicas.iter().map(|replica| replica.address).collect()
+    }
+
+    fn with_silent_second(node: Contact) -> Option<Vec<Contact>> {
+        (node != contact(2)).then(|| (1..=8).map(contact).collect())
+    }
+
+    #[test]
+    fn a_lookup_stops_when_the_nearest_nodes_have_answered() {
+        let (candidates, asked) = run(seeds((900..916).map(contact)), with_silent_second);
+        assert!(candidates.has_converged());
+        assert_eq!(asked, [900, 901, 1, 2, 3, 4, 5].map(contact));
+        assert_eq!(
+            replicas(&candidates),
+            [1, 3, 4, 5].map(|n| contact(n).address)
+        );
+    }
+
+    #[test]
+    fn the_next_lookup_asks_the_nearest_nodes_and_awaits_no_silent_one() {
+        let (first, _) = run(seeds((900..916).map(contact)), with_silent_second);
+        let (_, asked) = run(first.nearest(), with_silent_second);
+        assert_eq!(asked, [1, 2, 3, 4, 5].map(contact));
+
+        let mut second = Candidates::new(contact(0).id, 4, first.nearest());
+        second.on_sent(contact(2).address, Instant::now());
+        assert_eq!(second.awaited().count(), 0);
+    }
+
+    #[test]
+    fn nodes_that_chose_their_ids_do_not_hide_the_secure_ones() {
+        let sybils = (1..=50).map(|n| {
+            let address = SocketAddrV4::new([1, 2, 3, n].into(), 1);
+            Contact::new(contact(n.into()).id, address)
+        });
+        let all = seeds(sybils.chain([900, 901, 902].map(contact)));
+        let (candidates, _) = run(all, |_| Some(Vec::new()));
+        assert_eq!(
+            replicas(&candidates)[4..],
+            [900, 901].map(|n| contact(n).address)
+        );
+    }
+
+    #[test]
+    fn an_endless_chain_of_nearer_nodes_ends() {
+        let mut next = 60_000;
+        let (_, asked) = run(seeds([contact(next)]), |_| {
+            next -= 1;
+            Some(vec![contact(next)])
+        });
+        assert_eq!(asked.len(), QUERIES_MAX);
+    }
+}
