@@ -90,14 +90,16 @@ impl Membership {
             return None;
         }
         let entering = self.entering.as_mut()?;
+        // A dial that fails takes ten seconds. It must not use up the short pauses meanwhile.
+        let asked = self.asked.values();
+        let asked = asked.filter(|(_, about)| *about == About::Enter);
+        let busy: BTreeSet<PeerId> = asked.map(|(peer, _)| *peer).collect();
         let members = &mut entering.members;
-        let due = members.take_due(now.mono_ms, ASKED_AT_ONCE_MAX, &mut self.rng);
-        let next_ms = entering.members.next_ms();
+        let due = members.take_due_except(&busy, now.mono_ms, ASKED_AT_ONCE_MAX, &mut self.rng);
+        let next_ms = members.next_ms_except(&busy);
         let join = entering.join.clone();
         for peer in due {
-            if !self.is_asking(peer, About::Enter) {
-                self.ask(peer, Question::Enter(join.clone()));
-            }
+            self.ask(peer, Question::Enter(join.clone()));
         }
         next_ms
     }

@@ -2,7 +2,7 @@
 //!
 //! Owns when each one's turn is. Must never give up on one: half of a network may be away for days.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::PeerId;
 use rand::Rng;
@@ -80,10 +80,19 @@ impl Tries {
     /// Whose turn it is. Their next one comes after a pause, which is up to a quarter shorter: those
     /// who lost each other at the same time do not all try at the same time.
     pub(super) fn take_due(&mut self, now_ms: u64, most: usize, rng: &mut impl Rng) -> Vec<PeerId> {
-        let due = self
-            .peers
-            .iter_mut()
-            .filter(|(_, next)| next.at_ms <= now_ms);
+        self.take_due_except(&BTreeSet::new(), now_ms, most, rng)
+    }
+
+    /// The same without the `busy` peers, who keep their turn.
+    pub(super) fn take_due_except(
+        &mut self,
+        busy: &BTreeSet<PeerId>,
+        now_ms: u64,
+        most: usize,
+        rng: &mut impl Rng,
+    ) -> Vec<PeerId> {
+        let peers = self.peers.iter_mut();
+        let due = peers.filter(|(peer, next)| next.at_ms <= now_ms && !busy.contains(peer));
         let taken = due.take(most).map(|(peer, next)| {
             let last = self.pauses_ms.len() - 1;
             let pause_ms = self.pauses_ms[next.count.min(last)];
@@ -95,7 +104,13 @@ impl Tries {
     }
 
     pub(super) fn next_ms(&self) -> Option<u64> {
-        self.peers.values().map(|next| next.at_ms).min()
+        self.next_ms_except(&BTreeSet::new())
+    }
+
+    /// When the next turn of a peer is that is not `busy`.
+    pub(super) fn next_ms_except(&self, busy: &BTreeSet<PeerId>) -> Option<u64> {
+        let idle = self.peers.iter().filter(|(peer, _)| !busy.contains(peer));
+        idle.map(|(_, next)| next.at_ms).min()
     }
 }
 

@@ -1,6 +1,6 @@
 //! Founding a topic and coming in by a ticket.
 
-use kukuri_application::membership::{Command, Done, News, Refused};
+use kukuri_application::membership::{Command, Done, Input, News, Refused};
 use kukuri_domain::{roster::InviteSecret, wire::GroupRefusal};
 
 use crate::world::World;
@@ -123,4 +123,38 @@ fn an_invite_for_one_is_used_in_two_halves() {
     world.run_until("the wrong one is out", 30_000, |world| {
         world.is_one(0..5) && !world.sees(0, 5)
     });
+}
+
+/// Gives a newcomer a ticket, and lets no time pass.
+fn begin_accepting(world: &mut World, node: usize, ticket: kukuri_domain::roster::Ticket) {
+    world.start(node);
+    let command = Command::Accept(ticket);
+    world.tell(node, Input::Command { token: 0, command });
+}
+
+#[test]
+fn a_newcomer_asks_again_as_soon_as_a_slow_dial_has_failed() {
+    let mut world = founded(2);
+    let ticket = world.invite(0, false);
+    (world.timeout_ms, world.full_disk) = (10_000, 0.0);
+    world.cut([1], 1);
+    begin_accepting(&mut world, 1, ticket);
+    world.run_for(9_500);
+    world.cut([1], 0);
+    world.run_until("it is in", 2_000, |world| world.is_in(1));
+}
+
+#[test]
+fn a_newcomer_asks_the_peers_of_a_ticket_side_by_side() {
+    let mut world = founded(3);
+    let ticket = world.invite(0, false);
+    world.accept(1, &ticket);
+    world.run_until("one is in", 5_000, |world| world.is_one([0, 1]));
+    let ticket = world.invite(0, false);
+    assert_eq!(ticket.peers.len(), 2);
+    world.run_for(2_000);
+    (world.timeout_ms, world.full_disk) = (10_000, 0.0);
+    world.crash(0);
+    begin_accepting(&mut world, 2, ticket);
+    world.run_until("it is in", 5_000, |world| world.is_one([1, 2]));
 }

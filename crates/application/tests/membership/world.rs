@@ -84,6 +84,8 @@ pub struct World {
     pub loss: f64,
     /// Share of changes that the disk refuses.
     pub full_disk: f64,
+    /// How long a question waits for its answer.
+    pub timeout_ms: u64,
     pub now_ms: u64,
     /// How long all devices slept. Only the wall clock counts that time.
     pub slept_ms: u64,
@@ -156,6 +158,7 @@ impl World {
             rng: StdRng::seed_from_u64(seed),
             loss: 0.0,
             full_disk: 0.02,
+            timeout_ms: TIMEOUT_MS,
             now_ms: 0,
             slept_ms: 0,
             next: 0,
@@ -458,7 +461,7 @@ impl World {
             };
             self.schedule(index(peer), after_ms, Coming::Input(asked));
         }
-        self.schedule(node, TIMEOUT_MS, Coming::Timeout(number));
+        self.schedule(node, self.timeout_ms, Coming::Timeout(number));
     }
 
     fn answer(&mut self, number: AskToken, answer: Option<Answer>) {
