@@ -37,6 +37,11 @@ pub struct Conclusion {
 impl Conclusion {
     /// Of all that was found, what has to be mended first.
     pub fn of(found: impl IntoIterator<Item = Diagnosis>) -> Self {
+        let mut found: Vec<Diagnosis> = found.into_iter().collect();
+        // It explains why the DHT is silent, and is no reason to hide the causes in between.
+        if found.iter().any(|found| found.cause == Cause::RelayOnly) {
+            found.retain(|found| found.cause != Cause::Dht);
+        }
         let first = found.into_iter().min_by_key(|found| found.cause);
         first.into()
     }
@@ -205,14 +210,22 @@ causes! {
     FalseNames = "false_names":
         "the name server of this network answers falsely, as before the login to a guest network",
         "log in to the network with a browser, or use another name server";
+    /// The proxy does not open a tunnel to a relay, or is of a kind that a node cannot use.
+    Proxy = "proxy":
+        "no relay can be reached through the proxy",
+        "check the address and the password in HTTPS_PROXY, and whether the proxy allows the relay; if the relay needs no proxy, name it in NO_PROXY";
+    /// The certificate of a relay is not trusted.
+    RelayCertificate = "relay_certificate":
+        "the certificate of the relay is not trusted",
+        "if a private CA signed it, set network.ca_file to that CA's certificate; otherwise check the relay's name and this machine's clock";
     /// There is no way to the internet.
     NoInternet = "no_internet":
         "this machine has no way to the internet",
-        "check the network; on a LAN without internet set network.mode to lan";
+        "check the network; behind a proxy set HTTPS_PROXY; on a LAN without internet set network.mode to lan";
     /// The network lets no UDP through.
     UdpBlocked = "udp_blocked":
         "UDP to the internet is blocked by this network (TCP works)",
-        "allow outgoing UDP, or set network.relays to a relay that is reachable by HTTPS";
+        "allow outgoing UDP; or use a relay over HTTPS (network.mode = \"internet\", network.relays), and join by a ticket or by network.peers";
     /// The DHT cannot be reached.
     Dht = "dht":
         "the DHT cannot be reached",
@@ -263,6 +276,10 @@ causes! {
     PeerElsewhere = "peer_elsewhere":
         "a peer answers, and has not joined this topic",
         "join the topic there, by the same name letter by letter";
+    /// The network lets no UDP through, and a relay works.
+    RelayOnly = "relay_only":
+        "UDP is blocked: a relay works, but members are not found by the name of a topic",
+        "tickets and remembered members work; for a new public topic set network.peers to the peer that /status shows on a member's machine, or allow outgoing UDP";
     /// No relay can be reached.
     RelayDown = "relay_down":
         "no relay can be reached, and some members may need one",
@@ -352,7 +369,13 @@ mod tests {
             assert_eq!(conclusion.cause, expected.map(|cause| cause.to_string()));
         };
         check(&[], None);
-        let table: [(&[Cause], Cause); 8] = [
+        let table: [(&[Cause], Cause); 11] = [
+            (&[Cause::Dht, Cause::RelayOnly], Cause::RelayOnly),
+            (
+                &[Cause::Dht, Cause::RelayOnly, Cause::Removed],
+                Cause::Removed,
+            ),
+            (&[Cause::UdpBlocked, Cause::Proxy], Cause::Proxy),
             (&[Cause::Dht, Cause::UdpBlocked], Cause::UdpBlocked),
             (&[Cause::UdpBlocked, Cause::FalseNames], Cause::FalseNames),
             (&[Cause::NobodyElse, Cause::Multicast], Cause::Multicast),

@@ -24,7 +24,9 @@ use crate::{
     connections::Connections,
     copies::Copies,
     dht::PublishedAddresses,
+    https::{HttpsConfig, dns_resolver},
     known::KnownAddresses,
+    pending_dials::PendingDials,
 };
 
 /// Which parts of the world a node uses.
@@ -52,7 +54,9 @@ pub struct NetworkConfig {
     pub relays: Vec<String>,
     /// URLs of the pkarr relays that are asked for addresses and told ours.
     pub pkarr_relays: Vec<String>,
-    /// Which of our addresses they are told.
+    /// The proxy and the certificate authorities for both kinds of relay.
+    pub https: HttpsConfig,
+    /// Which of our addresses pkarr relays are told.
     pub published: PublishedAddresses,
     /// Whether routers are asked for a port (UPnP, PCP, NAT-PMP).
     pub port_mapping: bool,
@@ -73,6 +77,7 @@ impl Default for NetworkConfig {
             mode: NetworkMode::default(),
             relays: Vec::new(),
             pkarr_relays: Vec::new(),
+            https: HttpsConfig::default(),
             published: PublishedAddresses::default(),
             port_mapping: true,
             external_addrs: Vec::new(),
@@ -93,6 +98,16 @@ impl NetworkConfig {
             mdns_enabled: false,
             ..Self::default()
         }
+    }
+
+    /// The relays that the user has chosen, if the mode uses any.
+    pub(crate) fn own_relays(&self) -> Vec<RelayUrl> {
+        let urls = self
+            .relays
+            .iter()
+            .filter(|_| self.mode == NetworkMode::Internet);
+        // `bind` refuses what is no URL.
+        urls.filter_map(|url| url.parse().ok()).collect()
     }
 
     /// The agent as the wire allows it.
@@ -122,12 +137,18 @@ pub(crate) async fn bind(
         .relay_mode(relay_mode(config)?)
         .addr_filter(AddrFilter::unfiltered())
         .portmapper_config(port_mapping)
+        .dns_resolver(dns_resolver())
+        .ca_tls_config(config.https.tls())
         .hooks(connections.clone())
+        .hooks(known.dials().clone())
         .address_lookup(known.lookup());
+    if let Some(proxy) = &config.https.proxy {
+        builder = builder.proxy_url(proxy.url());
+    }
     for addr in &config.external_addrs {
         builder = builder.external_addr(*addr);
     }
-    builder = with_pkarr_relays(builder, config)?;
+    builder = with_pkarr_relays(builder, config, known.dials())?;
     builder = with_sockets(builder, &config.bind)?;
     builder
         .bind()
@@ -158,10 +179,12 @@ fn with_sockets(mut builder: Builder, bind: &[SocketAddr]) -> Result<Builder, Ne
 fn with_pkarr_relays(
     mut builder: Builder,
     config: &NetworkConfig,
+    dials: &PendingDials,
 ) -> Result<Builder, NetworkError> {
     for relay in &config.pkarr_relays {
         let url = relay.parse::<RelayUrl>().map_err(other)?;
-        builder = builder.address_lookup(PkarrResolver::builder(url.clone().into()));
+        let resolver = PkarrResolver::builder(url.clone().into());
+        builder = builder.address_lookup(dials.observe_builder(resolver));
         if let Some(filter) = config.published.filter() {
             let filter = match is_of_private_network(&url) {
                 true => filter,

@@ -10,7 +10,7 @@ mod forwarding;
 
 use std::{sync::Arc, time::Duration};
 
-use iroh::{Endpoint, EndpointAddr, EndpointId, endpoint::Connection};
+use iroh::{EndpointAddr, EndpointId, endpoint::Connection};
 use iroh_gossip::{Gossip, net::GOSSIP_ALPN};
 use kukuri_application::ports::{NetworkError, TopicLink};
 use kukuri_domain::TopicKeys;
@@ -20,7 +20,7 @@ use tracing::debug;
 use crate::{
     address::{connection_addresses, peer_id},
     by_address::ByAddress,
-    connect::connect,
+    connect::Dialler,
     connections::Connections,
     tasks::Tasks,
     topics::{Topic, Topics},
@@ -43,7 +43,7 @@ const BEGIN_ANEW_PAUSE: Duration = Duration::from_millis(100);
 /// What it takes to join topics.
 #[derive(Debug, Clone)]
 pub(crate) struct Links {
-    pub(crate) endpoint: Endpoint,
+    pub(crate) dialler: Dialler,
     pub(crate) gossip: Gossip,
     pub(crate) connections: Connections,
     /// Held while a connection is opened: all topics use the same.
@@ -130,7 +130,7 @@ impl Links {
     /// Opens a connection and gives it to gossip, which from now on sends over it.
     async fn open(&self, addr: EndpointAddr) -> Result<Connection, NetworkError> {
         let peer = peer_id(addr.id);
-        let opened = connect(&self.endpoint, addr, GOSSIP_ALPN).await;
+        let opened = self.dialler.connect(addr, GOSSIP_ALPN).await;
         let connection = opened.map_err(|failure| failure.into_error(peer))?;
         let superseded = self.connections.superseded_gossip(&connection);
         let handed_over = self.gossip.handle_connection(connection.clone()).await;

@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use iroh::{Endpoint, EndpointAddr, EndpointId, endpoint::Connection};
+use iroh::{EndpointAddr, EndpointId, endpoint::Connection};
 use kukuri_application::{ports::NetworkError, reasons::Reason};
 use kukuri_domain::PeerId;
 use tokio::{
@@ -20,7 +20,7 @@ use tokio::{
 
 use crate::{
     address::peer_id,
-    connect::connect,
+    connect::Dialler,
     connections::Connections,
     exchange::{ExchangeError, STALL_TIMEOUT},
     stream::StreamError,
@@ -36,7 +36,7 @@ const STALE_PATH_AFTER: Duration = Duration::from_secs(2);
 /// The kept connections of one protocol. Cheap to clone.
 #[derive(Debug, Clone)]
 pub(crate) struct KeptConnections {
-    endpoint: Endpoint,
+    dialler: Dialler,
     alpn: &'static [u8],
     /// Exchanges with one peer at the same time.
     at_once: usize,
@@ -58,14 +58,14 @@ struct Kept {
 
 impl KeptConnections {
     pub(crate) fn new(
-        endpoint: Endpoint,
+        dialler: Dialler,
         alpn: &'static [u8],
         at_once: usize,
         connections: Connections,
         tasks: Tasks,
     ) -> Self {
         Self {
-            endpoint,
+            dialler,
             alpn,
             at_once,
             connections,
@@ -76,7 +76,7 @@ impl KeptConnections {
 
     /// This node.
     pub(crate) fn local(&self) -> PeerId {
-        peer_id(self.endpoint.id())
+        self.dialler.local()
     }
 
     /// Runs an exchange with a peer. A connection that was kept may have died unnoticed (the peer
@@ -117,7 +117,7 @@ impl KeptConnections {
         {
             return Ok((open.clone(), true));
         }
-        let mut connecting = pin!(connect(&self.endpoint, addr, self.alpn));
+        let mut connecting = pin!(self.dialler.connect(addr, self.alpn));
         let opened = match timeout(STALE_PATH_AFTER, &mut connecting).await {
             Ok(opened) => opened,
             Err(_elapsed) => {

@@ -14,7 +14,10 @@ use iroh::{
 };
 use kukuri_domain::{PeerAddress, limits::PEER_ADDRESSES_MAX};
 
-use crate::address::{peer_addresses, transport_addresses};
+use crate::{
+    address::{peer_addresses, transport_addresses},
+    pending_dials::PendingDials,
+};
 
 /// Peers whose addresses are held: four times as many as the table of the local network has. Anyone
 /// on that network can invent peers.
@@ -26,10 +29,11 @@ pub(crate) struct KnownAddresses {
     lookup: MemoryLookup,
     /// The peers in `lookup`, the oldest first.
     peers: Arc<Mutex<VecDeque<EndpointId>>>,
+    dials: PendingDials,
 }
 
 impl KnownAddresses {
-    /// Adds addresses before those that were known.
+    /// Adds addresses before those that were known. A dial that is under way tries them too.
     pub(crate) fn add(&self, id: EndpointId, addresses: &[PeerAddress]) {
         if addresses.is_empty() {
             return;
@@ -45,7 +49,9 @@ impl KnownAddresses {
         all.truncate(PEER_ADDRESSES_MAX);
         let data = EndpointData::new(transport_addresses(&all).collect());
         let info = EndpointInfo::from_parts(id, data);
-        if self.lookup.set_endpoint_info(info).is_some() {
+        let was_known = self.lookup.set_endpoint_info(info).is_some();
+        self.dials.add_addresses(id, transport_addresses(addresses));
+        if was_known {
             return;
         }
         peers.push_back(id);
@@ -61,6 +67,11 @@ impl KnownAddresses {
         let info = self.lookup.get_endpoint_info(id);
         info.map(|info| peer_addresses(info.data.addrs()))
             .unwrap_or_default()
+    }
+
+    /// The dials that hear of added addresses.
+    pub(crate) fn dials(&self) -> &PendingDials {
+        &self.dials
     }
 
     /// What iroh looks addresses up in.

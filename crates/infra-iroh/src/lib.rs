@@ -6,6 +6,7 @@
 //! never decide whom to dial or what to believe, and never show a type of iroh to the application.
 
 pub mod dht;
+pub mod https;
 pub mod meters;
 pub mod pairing;
 pub mod probe;
@@ -29,6 +30,8 @@ mod mdns;
 mod meet;
 mod meetings;
 mod network;
+mod pending_dials;
+mod ranking;
 mod serving;
 mod shares;
 mod stream;

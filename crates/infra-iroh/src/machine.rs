@@ -9,6 +9,7 @@ use std::{net::IpAddr, sync::OnceLock, time::Duration};
 use futures_util::{StreamExt as _, stream};
 use iroh::{Endpoint, Watcher as _};
 use kukuri_application::ports::NetworkChanges;
+use kukuri_domain::PeerAddress;
 use netwatch::{interfaces::State, netmon::Monitor};
 use tokio::{sync::watch, time::Instant};
 use tracing::{debug, info, warn};
@@ -18,6 +19,7 @@ use crate::{
     dht::{DhtClient, DhtError},
     endpoint::NetworkConfig,
     mdns::Mdns,
+    ranking::Ranking,
     tasks::Tasks,
     timer::sleep_until_some,
 };
@@ -40,6 +42,8 @@ pub(crate) struct Machine {
     mdns: Option<Mdns>,
     dht: OnceLock<DhtClient>,
     changes: watch::Sender<u64>,
+    /// `None` while the interfaces are not watched.
+    ranking: watch::Sender<Option<Ranking>>,
 }
 
 impl Machine {
@@ -50,7 +54,19 @@ impl Machine {
             mdns,
             dht: OnceLock::new(),
             changes: watch::Sender::new(0),
+            ranking: watch::Sender::new(None),
         }
+    }
+
+    /// Where others may reach the endpoint, the best address first.
+    pub(crate) async fn addresses(&self) -> Vec<PeerAddress> {
+        let watched = self.ranking.borrow().clone();
+        let ranking = match watched {
+            Some(ranking) => ranking,
+            None if self.endpoint.addr().ip_addrs().count() <= 1 => Ranking::default(),
+            None => Ranking::current().await,
+        };
+        ranking.addresses(&self.endpoint)
     }
 
     /// Each change from now on; several at a time may count as one.
@@ -88,6 +104,7 @@ impl Machine {
         };
         let mut states = monitor.interface_state();
         let mut last = states.get();
+        self.ranking.send_replace(Some(Ranking::of(&last)));
         let mut changed_at = None;
         // The monitor does not report what changed before it started.
         if let Some(mdns) = &self.mdns {
@@ -104,6 +121,7 @@ impl Machine {
                         mdns.look();
                     }
                     let is_other = state.is_major_change(&last);
+                    self.ranking.send_replace(Some(Ranking::of(&state)));
                     last = state;
                     if !is_other {
                         debug!("an interface changed, but not the way out");

@@ -8,7 +8,7 @@
 use std::{collections::HashSet, sync::Arc, time::Duration};
 
 use iroh::{
-    Endpoint, EndpointAddr,
+    EndpointAddr,
     endpoint::{Connection, RecvStream, SendStream},
     protocol::{AcceptError, ProtocolHandler},
 };
@@ -26,7 +26,7 @@ use tracing::debug;
 
 use crate::{
     address::peer_id,
-    connect::{ConnectFailure, connect},
+    connect::{ConnectFailure, Dialler},
     stream::{StreamError, read_frame, write_frame},
     tasks::Tasks,
     topics::Topics,
@@ -163,13 +163,13 @@ impl Shown {
 
 /// Meets a peer, which shows the topics that it has joined.
 pub(crate) async fn meet(
-    endpoint: &Endpoint,
+    dialler: &Dialler,
     topics: &Topics,
     tasks: &Tasks,
     addr: EndpointAddr,
 ) -> Result<Shown, MeetError> {
-    let connection = connect(endpoint, addr, MEET_ALPN).await?;
-    let local = peer_id(endpoint.id());
+    let connection = dialler.connect(addr, MEET_ALPN).await?;
+    let local = dialler.local();
     let met = timeout(MEET_TIMEOUT, open(&connection, local, topics)).await;
     match met.unwrap_or(Err(MeetError::Timeout)) {
         Ok(shown) => {

@@ -6,7 +6,7 @@
 
 use std::time::Duration;
 
-use iroh::{Endpoint, EndpointAddr};
+use iroh::EndpointAddr;
 use kukuri_application::ports::NetworkError;
 use kukuri_domain::{PeerId, TopicKeys, topic::Visibility};
 use tokio::time::Instant;
@@ -14,7 +14,7 @@ use tokio::time::Instant;
 use crate::{
     address::peer_id,
     by_address::ByAddress,
-    connect::ConnectFailure,
+    connect::{ConnectFailure, Dialler},
     meet::{MeetError, Shown, meet},
     tasks::Tasks,
     topics::Topics,
@@ -33,7 +33,7 @@ const KEPT_MAX: usize = 16;
 /// The meetings of a network. Cheap to clone.
 #[derive(Debug, Clone)]
 pub(crate) struct Meetings {
-    endpoint: Endpoint,
+    dialler: Dialler,
     topics: Topics,
     tasks: Tasks,
     lately: ByAddress<Vec<Met>>,
@@ -47,9 +47,9 @@ struct Met {
 }
 
 impl Meetings {
-    pub(crate) fn new(endpoint: Endpoint, topics: Topics, tasks: Tasks) -> Self {
+    pub(crate) fn new(dialler: Dialler, topics: Topics, tasks: Tasks) -> Self {
         Self {
-            endpoint,
+            dialler,
             topics,
             tasks,
             lately: ByAddress::new(),
@@ -73,7 +73,7 @@ impl Meetings {
                 lately.remove(0);
             }
             let began = Instant::now();
-            let outcome = meet(&self.endpoint, &self.topics, &self.tasks, addr.clone()).await;
+            let outcome = meet(&self.dialler, &self.topics, &self.tasks, addr.clone()).await;
             lately.push(Met { began, outcome });
         }
     }

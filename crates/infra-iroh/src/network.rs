@@ -36,7 +36,10 @@ use kukuri_domain::{
     topic::{GroupId, Visibility},
     wire::{GROUP_ALPN, MEET_ALPN, SYNC_ALPN},
 };
-use tokio::{sync::mpsc, time::timeout};
+use tokio::{
+    sync::mpsc,
+    time::{Instant, timeout, timeout_at},
+};
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
 
@@ -45,7 +48,7 @@ use crate::{
         connection_addresses, endpoint_addr, endpoint_id, path_kind, peer_addresses, peer_id,
     },
     by_address::ByAddress,
-    connect::{CONNECT_TIMEOUT, no_answer},
+    connect::{CONNECT_TIMEOUT, Dialler, no_answer},
     connections::Connections,
     copies::Copies,
     dht::DhtClient,
@@ -74,6 +77,10 @@ const GOODBYE_ROUND_TRIPS: u32 = 4;
 const GOODBYE_MIN: Duration = Duration::from_millis(250);
 const GOODBYE_MAX: Duration = Duration::from_secs(2);
 
+/// How long after the start a ticket waits for the home relay. Where UDP is blocked, iroh chooses
+/// it after three seconds.
+const HOME_RELAY_WITHIN: Duration = Duration::from_secs(5);
+
 /// The network of a process. Cheap to clone; [`TopicNetwork::shutdown`] closes it for all clones.
 #[derive(Debug, Clone)]
 pub struct Network(Arc<Inner>);
@@ -97,6 +104,7 @@ struct Inner {
     copies: Copies,
     tasks: Tasks,
     uses_relays: bool,
+    started_at: Instant,
     is_closed: AtomicBool,
     /// Cancelled when nothing answers at its addresses any more.
     ended: CancellationToken,
@@ -125,7 +133,8 @@ impl Network {
         let (local, agent) = (peer_id(endpoint.id()), config.wire_agent());
         let tasks = Tasks::new(CancellationToken::new());
         let mdns = start_mdns(&config, &endpoint, &topics, &clock, &known, &tasks);
-        add_lookups(&endpoint, lookups, &mdns)?;
+        add_lookups(&endpoint, lookups, &mdns, &known)?;
+        let dialler = Dialler::new(endpoint.clone(), known.clone(), config.own_relays());
         // The stock frame size, stated because members with another would not understand us.
         let gossip = Gossip::builder()
             .max_message_size(GOSSIP_MESSAGE_BYTES_MAX)
@@ -149,17 +158,17 @@ impl Network {
             )
             .spawn();
         let links = Links {
-            endpoint: endpoint.clone(),
+            dialler: dialler.clone(),
             gossip,
             connections: connections.clone(),
             opening: ByAddress::new(),
             topics: topics.clone(),
             tasks: tasks.clone(),
         };
-        let meetings = Meetings::new(endpoint.clone(), topics.clone(), tasks.clone());
+        let meetings = Meetings::new(dialler.clone(), topics.clone(), tasks.clone());
         let kept = |alpn, at_once| {
-            let (endpoint, connections) = (endpoint.clone(), connections.clone());
-            KeptConnections::new(endpoint, alpn, at_once, connections, tasks.clone())
+            let (dialler, connections) = (dialler.clone(), connections.clone());
+            KeptConnections::new(dialler, alpn, at_once, connections, tasks.clone())
         };
         let sync = SyncClient::new(
             agent,
@@ -195,6 +204,7 @@ impl Network {
             copies: config.copies,
             tasks,
             uses_relays: config.mode == NetworkMode::Internet,
+            started_at: Instant::now(),
             is_closed,
             ended: CancellationToken::new(),
         })))
@@ -353,6 +363,7 @@ fn add_lookups(
     endpoint: &Endpoint,
     lookups: Vec<Box<dyn AddressLookup>>,
     mdns: &Result<Mdns, Reason>,
+    known: &KnownAddresses,
 ) -> Result<(), NetworkError> {
     let services = endpoint
         .address_lookup()
@@ -362,7 +373,7 @@ fn add_lookups(
         services.add(mdns.clone());
     }
     for lookup in lookups {
-        services.add_boxed(lookup);
+        services.add(known.dials().observe(lookup));
     }
     Ok(())
 }
@@ -469,10 +480,30 @@ impl TopicNetwork for Network {
         futures_util::future::join_all(peers.into_iter().map(|peer| self.path(peer))).await
     }
 
+    async fn addresses_of(&self, peer: PeerId) -> Vec<PeerAddress> {
+        if peer == self.local_peer() {
+            let until = self.0.started_at + HOME_RELAY_WITHIN;
+            if self.0.uses_relays && timeout_at(until, self.0.endpoint.online()).await.is_err() {
+                debug!("no relay answers: the addresses go without one");
+            }
+            return self.0.machine.addresses().await;
+        }
+        let mut addresses = self.path(peer).await.addresses;
+        // What is no key has no addresses.
+        let known = endpoint_id(peer).map_or_else(|_| Vec::new(), |id| self.0.known.of(id));
+        for address in known {
+            if !addresses.contains(&address) {
+                addresses.push(address);
+            }
+        }
+        addresses
+    }
+
     async fn status(&self) -> NetworkStatus {
+        let addresses = self.0.machine.addresses().await;
         NetworkStatus {
             listen: self.0.endpoint.bound_sockets(),
-            addresses: peer_addresses(&self.0.endpoint.addr().addrs),
+            addresses,
             other_copy: self.0.copies.other(),
             traffic: self.0.connections.traffic(),
             relay: RelayView {

@@ -20,11 +20,12 @@ use tokio::time::timeout;
 use zeroize::Zeroizing;
 
 use crate::{
-    address::{endpoint_addr, endpoint_id, peer_addresses, peer_id},
-    connect::connect,
+    address::{endpoint_addr, endpoint_id, peer_id},
+    connect::Dialler,
     connections::Connections,
     endpoint::{NetworkConfig, NetworkMode, bind},
     known::KnownAddresses,
+    ranking::Ranking,
     stream::{StreamError, read_frame, write_frame},
 };
 
@@ -54,7 +55,7 @@ impl PairingHost {
     /// [`NetworkError`].
     pub async fn start(config: NetworkConfig) -> Result<Self, NetworkError> {
         let has_relay = config.mode == NetworkMode::Internet;
-        let endpoint = open(SecretKey::generate(), config).await?;
+        let (endpoint, _) = open(SecretKey::generate(), config).await?;
         endpoint.set_alpns(vec![PAIR_ALPN.to_vec()]);
         if has_relay && timeout(RELAY_TIMEOUT, endpoint.online()).await.is_err() {
             tracing::info!("no relay answers: only devices nearby can be paired");
@@ -67,9 +68,9 @@ impl PairingHost {
         peer_id(self.endpoint.id())
     }
 
-    /// Where others may reach it.
-    pub fn addresses(&self) -> Vec<PeerAddress> {
-        peer_addresses(&self.endpoint.addr().addrs)
+    /// Where others may reach it, the best address first.
+    pub async fn addresses(&self) -> Vec<PeerAddress> {
+        Ranking::current().await.addresses(&self.endpoint)
     }
 
     /// Waits for a device that has the ticket, and turns others away. Cancel-safe.
@@ -171,8 +172,8 @@ pub async fn pair(
     ticket: &PairingTicket,
     device: DeviceId,
 ) -> Result<Told, NetworkError> {
-    let endpoint = open(SecretKey::from_bytes(secret), config).await?;
-    match ask(&endpoint, ticket, device).await {
+    let (endpoint, dialler) = open(SecretKey::from_bytes(secret), config).await?;
+    match ask(&dialler, ticket, device).await {
         Ok((welcomed, connection, send)) => Ok(Told {
             welcomed,
             endpoint,
@@ -187,18 +188,18 @@ pub async fn pair(
 }
 
 async fn ask(
-    endpoint: &Endpoint,
+    dialler: &Dialler,
     ticket: &PairingTicket,
     device: DeviceId,
 ) -> Result<(Welcomed, Connection, SendStream), NetworkError> {
     let peer = ticket.host.peer;
     let addr = endpoint_addr(endpoint_id(peer)?, &ticket.host.addresses);
-    let connection = connect(endpoint, addr, PAIR_ALPN).await;
+    let connection = dialler.connect(addr, PAIR_ALPN).await;
     let connection = connection.map_err(|failure| failure.into_error(peer))?;
     let streams = connection.open_bi().await;
     let (mut send, mut recv) =
         streams.map_err(|error| broken(peer, &StreamError::Io(error.into())))?;
-    let proof = ticket.proof(peer_id(endpoint.id()));
+    let proof = ticket.proof(dialler.local());
     let hello = PairFrame::Hello { proof, device }.encode();
     let answer = timeout(WORK_TIMEOUT, async {
         write_frame(&mut send, &hello).await?;
@@ -244,12 +245,17 @@ fn broken(peer: PeerId, error: &StreamError) -> NetworkError {
     }
 }
 
-async fn open(secret: SecretKey, config: NetworkConfig) -> Result<Endpoint, NetworkError> {
+async fn open(
+    secret: SecretKey,
+    config: NetworkConfig,
+) -> Result<(Endpoint, Dialler), NetworkError> {
     let bind_to = config.bind.iter().map(|addr| (addr.ip(), 0).into());
     let config = NetworkConfig {
         bind: bind_to.collect(),
         ..config
     };
     let (known, connections) = (KnownAddresses::default(), Connections::default());
-    bind(secret, &config, &known, &connections).await
+    let endpoint = bind(secret, &config, &known, &connections).await?;
+    let dialler = Dialler::new(endpoint.clone(), known, config.own_relays());
+    Ok((endpoint, dialler))
 }

@@ -3,6 +3,7 @@
 //! Owns short-lived sockets of its own. Must never use the node's sockets, and never send
 //! anything that tells who asks or why.
 
+mod relay;
 mod udp;
 
 use std::{
@@ -22,8 +23,10 @@ use tokio::{
 use crate::{
     dht::resolve,
     mdns::{Lane, MDNS_PORT, Way, interfaces},
+    ranking::Ranking,
 };
 
+pub use relay::{RelayFailure, RelayKind, relay};
 pub use udp::{UdpPlace, udp};
 
 /// A name that does not exist and never will (RFC 6761). The dot at its end keeps the system from
@@ -90,13 +93,15 @@ pub async fn has_false_names() -> bool {
 
 /// The address of this machine by which it reaches others; `None` without a network. It sends nothing.
 pub async fn usual_address() -> Option<IpAddr> {
-    // Without a way to the internet, the first interface is the way to others.
+    // Without a way to the internet, the best interface is the way to others.
     match address_of_default_route().await {
         Ok(address) => Some(address),
         Err(_) => {
             let places = interfaces().await.places;
             let others = places.iter().filter(|place| !place.is_loopback);
-            others.flat_map(|place| &place.addresses).next().copied()
+            let ips = others.flat_map(|place| &place.addresses).copied();
+            let ips: Vec<IpAddr> = ips.collect();
+            Ranking::current().await.first(ips.into_iter())
         }
     }
 }
@@ -107,10 +112,15 @@ async fn address_of_default_route() -> io::Result<IpAddr> {
     Ok(socket.local_addr()?.ip())
 }
 
-/// `host:port` of the relays that a node uses by default: they answer over TCP, by HTTPS.
-pub fn default_relays() -> Vec<String> {
+/// URLs of the relays that a node uses by default.
+pub fn default_relay_urls() -> Vec<String> {
     let urls: Vec<RelayUrl> = RelayMode::Default.relay_map().urls();
-    urls.iter().filter_map(place_of).collect()
+    urls.iter().map(ToString::to_string).collect()
+}
+
+/// `host:port` of the same: they answer over TCP, by HTTPS.
+pub fn default_relays() -> Vec<String> {
+    relay_places(&default_relay_urls())
 }
 
 fn place_of(url: &RelayUrl) -> Option<String> {

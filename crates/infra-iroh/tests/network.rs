@@ -16,6 +16,8 @@ mod meet;
 mod netns;
 #[path = "network/pkarr.rs"]
 mod pkarr;
+#[path = "network/redial.rs"]
+mod redial;
 #[path = "network/relay.rs"]
 mod relay;
 #[path = "network/support.rs"]

@@ -6,6 +6,7 @@
 
 mod judge;
 mod members;
+mod relays;
 mod surroundings;
 
 use std::{
@@ -32,6 +33,7 @@ use kukuri_node::{
 };
 
 use crate::{keys, place::Place, start};
+use relays::RelayCheck;
 
 /// How long the whole database may be looked through.
 const INTEGRITY_MAX: Duration = Duration::from_secs(20);
@@ -143,13 +145,12 @@ impl<T: FnMut(&CheckView) -> Result<(), Failure>> Looking<T> {
         let dht = surroundings::dht(place, status);
         let dht = self.at(CheckName::Dht, dht).await?;
         self.at(CheckName::Lan, surroundings::lan(place)).await?;
-        let udp = surroundings::udp(place, dht, client);
+        let relay = RelayCheck::new(&place.settings, client, status);
+        let udp = surroundings::udp(place, dht, client, &relay);
         self.at(CheckName::Udp, udp).await?;
-        let relay = surroundings::relay(place, client, status);
-        self.at(CheckName::Relay, relay).await?;
-        let pkarr_relays = &place.settings.network.pkarr_relays;
-        if !pkarr_relays.is_empty() {
-            let answering = surroundings::pkarr_relay(pkarr_relays);
+        self.at(CheckName::Relay, relay.outcome()).await?;
+        if !place.settings.network.pkarr_relays.is_empty() {
+            let answering = relays::pkarr_relay(&place.settings);
             self.at(CheckName::PkarrRelay, answering).await?;
         }
         Ok(())
@@ -216,10 +217,20 @@ pub async fn behind(place: &Place, client: &Client, shown: Option<Cause>) -> Con
         && let Some(cause) = judge::cause_of(Failure::from(error).code)
     {
         found.push(cause.into());
-    } else if shown.is_some_and(Cause::is_effect) {
+    } else if shown.is_some_and(Cause::is_effect)
+        || (shown == Some(Cause::NoMemberOnline) && lacks_relay(client).await)
+    {
         found.extend(network(place, client).await.diagnosis);
     }
     Conclusion::of(found)
+}
+
+/// Whether the node should have a relay, and has none.
+async fn lacks_relay(client: &Client) -> bool {
+    let relay = status_of(Some(client))
+        .await
+        .map(|status| status.discovery.relay);
+    relay.is_some_and(|relay| relay.enabled && !relay.connected)
 }
 
 /// What keeps a node from others, as far as its network and this machine's say it: for somebody who

@@ -12,6 +12,7 @@ pub mod checks;
 #[cfg(test)]
 mod codes;
 mod dht_nodes;
+mod https;
 pub mod keys;
 mod metrics;
 pub mod pairing;

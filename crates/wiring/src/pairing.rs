@@ -41,6 +41,7 @@ use crate::{
     Place,
     author_key::{self, database_is_unused},
     backup::{Part, check_unused},
+    https,
     keys::{self, ProfileVault},
     start::network_config,
 };
@@ -75,9 +76,9 @@ impl Host {
                 .hint("run the command on the device that added this one"));
         }
         let identity = author_key::read(place).await?;
-        let endpoint = PairingHost::start(config(&place.settings)).await?;
+        let endpoint = PairingHost::start(config(&place.settings).await?).await?;
         let is_on_loopback = is_on_loopback(&place.settings);
-        let addresses = endpoint.addresses();
+        let addresses = endpoint.addresses().await;
         let mut secret = Zeroizing::new([0; 32]);
         let drawn = OsRng.try_fill_bytes(secret.as_mut());
         drawn.map_err(|error| Failure::new(Code::Vault, error.to_string()))?;
@@ -233,6 +234,7 @@ impl Guest {
             let failure = Failure::new(Code::Ticket, "the ticket has ended");
             return Err(new_ticket(failure));
         }
+        let config = config(&place.settings).await?;
         let chosen = keys::choose(place, true).await?;
         // A second attempt finds the same vault.
         chosen.file.write(&place.home)?;
@@ -241,7 +243,7 @@ impl Guest {
         let device_keys = device_keys.map_err(|error| keys::of_setup(vault.kind(), &error))?;
         let device = public_key_of(&device_keys.device_key);
         let device = device.map_err(|error| Failure::new(Code::Vault, error.to_string()))?;
-        let (secret, config) = (device_keys.endpoint_key.expose(), config(&place.settings));
+        let secret = device_keys.endpoint_key.expose();
         let told = pair(secret, config, ticket, DeviceId(device)).await;
         let told = told.map_err(|error| {
             let message = "your other device does not answer: the ticket may be used or ended";
@@ -362,12 +364,13 @@ fn new_ticket(failure: Failure) -> Failure {
     failure.hint("make a new ticket on your other device: kukuri device add")
 }
 
-fn config(settings: &Settings) -> NetworkConfig {
-    NetworkConfig {
+async fn config(settings: &Settings) -> Result<NetworkConfig, Failure> {
+    Ok(NetworkConfig {
+        https: https::config(settings).await?,
         // A port of the router is for the node.
         port_mapping: false,
         ..network_config(settings, &Copies::default())
-    }
+    })
 }
 
 /// Whether the profile talks within this machine only, as in a trial.

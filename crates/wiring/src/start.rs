@@ -31,6 +31,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{
     dht_nodes::{self, DhtNodes},
+    https,
     keys::{KeySource, Opened},
     metrics::{Meters, MetricsServer},
     place::Place,
@@ -133,6 +134,7 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
         kept_port,
         lock,
     } = plan;
+    let https = https::config(&settings).await?;
     let clock: Arc<dyn Clock> = Arc::new(SystemClock::start());
     let database = Database::open(&database, options(&settings), clock.clone()).await?;
     let database = Arc::new(database);
@@ -147,7 +149,10 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     let (cancel, copies) = (CancellationToken::new(), Copies::default());
     let lookup = address_lookup_config(&settings, &copies);
     let dht = start_dht(&settings, database.as_ref(), &keys, lookup, &cancel).await?;
-    let config = network_config(&settings, &copies);
+    let config = NetworkConfig {
+        https,
+        ..network_config(&settings, &copies)
+    };
     let network = start_network(config, &keys, dht.as_ref(), kept_port, clock.clone()).await?;
     if let Some(dht) = &dht {
         network.follow(dht.client.clone());
@@ -316,6 +321,7 @@ pub(crate) fn network_config(settings: &Settings, copies: &Copies) -> NetworkCon
         mdns_enabled: settings.discovery.mdns_enabled,
         agent: concat!("kukuri/", env!("CARGO_PKG_VERSION")).to_owned(),
         copies: copies.clone(),
+        ..NetworkConfig::default()
     }
 }
 

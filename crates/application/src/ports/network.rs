@@ -175,7 +175,7 @@ pub struct PeerPath {
 pub struct NetworkStatus {
     /// Local UDP sockets.
     pub listen: Vec<std::net::SocketAddr>,
-    /// Addresses at which others may reach this node.
+    /// Addresses at which others may reach this node, the best first.
     pub addresses: Vec<PeerAddress>,
     /// Another process that uses the key of this endpoint, if one was seen.
     pub other_copy: Option<OtherCopy>,
@@ -346,6 +346,16 @@ pub trait TopicNetwork: Send + Sync {
 
     /// The paths to these peers at this moment.
     async fn paths(&self, peers: Vec<PeerId>) -> Vec<PeerPath>;
+
+    /// Where others may reach a peer, or this node: the best address first. Right after the start it
+    /// may wait some seconds for this node's relay.
+    async fn addresses_of(&self, peer: PeerId) -> Vec<PeerAddress> {
+        if peer == self.local_peer() {
+            return self.status().await.addresses;
+        }
+        let paths = self.paths(vec![peer]).await;
+        paths.into_iter().flat_map(|path| path.addresses).collect()
+    }
 
     /// The node's own sockets and addresses.
     async fn status(&self) -> NetworkStatus;

@@ -55,6 +55,17 @@ impl Place {
         self.interface == now.interface && self.ways.iter().all(|way| now.ways.contains(way))
     }
 
+    /// Whether `ip` is in one of its subnets, link-local ones aside.
+    pub(crate) fn has_route_to(&self, ip: IpAddr) -> bool {
+        self.interface.addrs().any(|net| match (net, ip) {
+            (IpNet::V4(net), IpAddr::V4(ip)) => net.contains(&ip),
+            (IpNet::V6 { net, .. }, IpAddr::V6(ip)) => {
+                net.contains(&ip) && !ip.is_unicast_link_local()
+            }
+            _ => false,
+        })
+    }
+
     /// Link-local addresses mean nothing without the interface that they were heard on.
     pub(crate) fn add_scope(&self, addresses: &mut Vec<SocketAddr>) {
         let index = self.ways.iter().find_map(|way| match way {

@@ -412,7 +412,11 @@ impl Service {
                 link.lanes[lane].answers.changed(now);
             }
         }
+        let link = &self.links[at];
         for mut shown in others {
+            drop_needless_link_local(&mut shown.addresses, |ip| {
+                self.links.iter().any(|link| link.place.has_route_to(ip))
+            });
             link.place.add_scope(&mut shown.addresses);
             let (table, name) = (&self.mdns.0.table, &link.place.name);
             table.send_if_modified(|table| {
@@ -429,6 +433,21 @@ impl Service {
             }
             self.mdns.0.table.send_if_modified(|table| table.gone(id));
         }
+    }
+}
+
+/// Removes the link-local IPv6 addresses of a peer that has another address on one of our subnets.
+///
+/// Each container adds an interface with only such an address. iroh 1.4 may answer a packet from one
+/// on the wrong interface. If that packet comes first, the handshake ignores the good paths.
+fn drop_needless_link_local(
+    addresses: &mut Vec<SocketAddr>,
+    has_route_to: impl Fn(IpAddr) -> bool,
+) {
+    if addresses.iter().any(|address| has_route_to(address.ip())) {
+        addresses.retain(
+            |address| !matches!(address.ip(), IpAddr::V6(ip) if ip.is_unicast_link_local()),
+        );
     }
 }
 
@@ -488,4 +507,21 @@ async fn receive(
         Poll::Pending
     })
     .await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_local_address_is_kept_only_without_another_way() {
+        let [link_local, lan, elsewhere] = ["[fe80::1]:1", "192.168.1.5:1", "10.0.0.5:1"]
+            .map(|text| text.parse::<SocketAddr>().expect("an address"));
+        let kept = |mut addresses: Vec<SocketAddr>| {
+            drop_needless_link_local(&mut addresses, |ip| ip == lan.ip());
+            addresses
+        };
+        assert_eq!(kept(vec![link_local, lan]), [lan]);
+        assert_eq!(kept(vec![link_local, elsewhere]), [link_local, elsewhere]);
+    }
 }

@@ -85,7 +85,7 @@ impl Running {
         let devices = self.devices.clone();
         let brought = apart(async move { devices.bring(device, peer_id).await });
         let statements = brought.await?;
-        let addresses = self.network.status().await.addresses;
+        let addresses = self.network.addresses_of(self.network.local_peer()).await;
         Ok(Brought {
             statements,
             addresses,

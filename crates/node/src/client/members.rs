@@ -195,17 +195,8 @@ pub(crate) async fn add_addresses(
     specs: &mut [PeerSpec],
     is_on_loopback: bool,
 ) {
-    let peers = specs.iter().map(|spec| spec.peer).collect();
-    let paths = network.paths(peers).await;
-    let own = network.status().await.addresses;
     for spec in specs {
-        let known = match spec.peer == network.local_peer() {
-            true => own.clone(),
-            false => {
-                let path = paths.iter().find(|path| path.peer == spec.peer);
-                path.map_or_else(Vec::new, |path| path.addresses.clone())
-            }
-        };
+        let known = network.addresses_of(spec.peer).await;
         spec.addresses = best_addresses(known, is_on_loopback, TICKET_ADDRESSES_MAX);
     }
 }
@@ -238,28 +229,23 @@ pub(super) fn naming(name: &TopicName, local_name: Option<TopicName>) -> Result<
     Ok(Naming::chosen_or(local_name, name))
 }
 
-/// At most so many addresses for a ticket: the first one is for somebody nearby, and the second one for
-/// somebody elsewhere, where there are both.
+/// Chooses at most `most` addresses for a ticket from `ranked`, which has the best first: the best IP
+/// address, then one that is reached from other networks, then the rest.
 pub fn best_addresses(
-    known: Vec<PeerAddress>,
+    mut ranked: Vec<PeerAddress>,
     is_on_loopback: bool,
     most: usize,
 ) -> Vec<PeerAddress> {
-    let (mut near, mut far) = (Vec::new(), Vec::new());
-    for address in known {
-        if !Ticket::may_name(&address, is_on_loopback) {
-            continue;
-        }
-        match &address {
-            PeerAddress::Ip(socket) if is_private(socket.ip()) => near.push(address),
-            PeerAddress::Ip(_) => far.push(address),
-            // A relay is reached from everywhere.
-            PeerAddress::Relay(_) => far.insert(0, address),
-        }
-    }
-    let (mut near, mut far) = (near.into_iter(), far.into_iter());
-    let both = [near.next(), far.next()].into_iter().flatten();
-    both.chain(near).chain(far).take(most).collect()
+    ranked.retain(|address| Ticket::may_name(address, is_on_loopback));
+    let mut take = |is_wanted: fn(&PeerAddress) -> bool| {
+        let index = ranked.iter().position(is_wanted)?;
+        Some(ranked.remove(index))
+    };
+    let direct = take(|address| matches!(address, PeerAddress::Ip(_)));
+    let remote = take(|address| matches!(address, PeerAddress::Relay(_)))
+        .or_else(|| take(|address| matches!(address, PeerAddress::Ip(at) if !is_private(at.ip()))));
+    let first = direct.into_iter().chain(remote);
+    first.chain(ranked).take(most).collect()
 }
 
 fn is_private(ip: std::net::IpAddr) -> bool {
@@ -297,17 +283,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_ticket_names_an_address_nearby_and_one_elsewhere() {
-        let known = [
-            "203.0.113.7:4001",
-            "127.0.0.1:4001",
-            "192.168.1.5:4001",
-            "10.0.0.5:4001",
-        ];
-        let known = known.map(|text| PeerAddress::Ip(text.parse().expect("an address")));
-        let best = |is_on_loopback| best_addresses(known.to_vec(), is_on_loopback, 2);
-        assert_eq!(best(false), [known[2].clone(), known[0].clone()]);
-        assert_eq!(best(true)[0], known[1]);
-        assert_eq!(best_addresses(known[1..2].to_vec(), false, 2), []);
+    fn a_ticket_names_the_best_address_and_one_for_other_networks() {
+        let check = |ranked: &[&str], is_on_loopback, expected: &[&str]| {
+            let parse = |texts: &[&str]| -> Vec<PeerAddress> {
+                let parsed = texts.iter().map(|text| text.parse().expect("an address"));
+                parsed.collect()
+            };
+            let best = best_addresses(parse(ranked), is_on_loopback, 2);
+            assert_eq!(best, parse(expected), "{ranked:?}");
+        };
+        let (lan, bridge, public) = ("192.168.1.5:1", "172.17.0.1:1", "203.0.113.7:1");
+        let (relay, loopback) = ("https://relay.example/", "127.0.0.1:1");
+        check(&[relay, lan, public, bridge], false, &[lan, relay]);
+        check(&[relay, public, bridge], false, &[public, relay]);
+        check(&[lan, bridge, public], false, &[lan, public]);
+        check(&[loopback, lan, bridge], false, &[lan, bridge]);
+        check(&[loopback], true, &[loopback]);
+        check(&[loopback], false, &[]);
     }
 }

@@ -75,6 +75,12 @@ pub const KEYS: &[Key] = &[
         "URLs of pkarr relays, which keep the addresses of nodes as the DHT does",
     ),
     key(
+        "network.ca_file",
+        Kind::Text,
+        "",
+        "a PEM file with private certificate authorities to trust for relays",
+    ),
+    key(
         "network.external_addrs",
         Kind::List,
         "[]",

@@ -84,6 +84,8 @@ pub struct NetworkSettings {
     pub relays: Vec<String>,
     /// `network.pkarr_relays`
     pub pkarr_relays: Vec<String>,
+    /// `network.ca_file`
+    pub ca_file: Option<PathBuf>,
     /// `network.external_addrs`
     pub external_addrs: Vec<SocketAddr>,
     /// `network.publish_addresses`
@@ -101,6 +103,7 @@ impl Default for NetworkSettings {
             bootstrap: Vec::new(),
             relays: Vec::new(),
             pkarr_relays: Vec::new(),
+            ca_file: None,
             external_addrs: Vec::new(),
             publish_addresses: PublishAddresses::default(),
             port_mapping: true,
@@ -381,6 +384,7 @@ fn read_network(r: &mut Reader) -> Result<NetworkSettings, ConfigError> {
         bootstrap: r.list("network.bootstrap", "<endpoint id>@ip:port")?,
         relays: r.list_of("network.relays", parse_url)?,
         pkarr_relays: r.list_of("network.pkarr_relays", parse_url)?,
+        ca_file: r.path("network.ca_file")?,
         external_addrs: r.list("network.external_addrs", "ip:port")?,
         publish_addresses: r.word(
             "network.publish_addresses",

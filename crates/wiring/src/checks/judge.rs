@@ -175,6 +175,16 @@ pub(super) fn udp_by_tcp(error: Option<io::Error>, is_configured: bool) -> Outco
     }
 }
 
+/// A network that blocks UDP still carries tickets and remembered members if a relay works.
+pub(super) fn udp_beside_relay(udp: Outcome, has_relay: bool) -> Outcome {
+    match udp.finding {
+        Finding::UdpBlocked | Finding::NoInternet { .. } if has_relay => {
+            Outcome::warn(Finding::UdpBlocked).with_cause(Cause::RelayOnly)
+        }
+        _ => udp,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -285,6 +295,15 @@ mod tests {
         let late = Some(io::ErrorKind::TimedOut);
         check(late, false, Some(Cause::NoInternet));
         check(late, true, None);
+    }
+
+    #[test]
+    fn a_relay_that_works_changes_the_advice_for_blocked_udp() {
+        let check = |udp, has_relay| cause(&udp_beside_relay(udp, has_relay));
+        let blocked = || udp_by_tcp(None, false);
+        assert_eq!(check(blocked(), true), Some(Cause::RelayOnly));
+        assert_eq!(check(blocked(), false), Some(Cause::UdpBlocked));
+        assert_eq!(check(Outcome::ok(Finding::UdpWorksWithoutDht), true), None);
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Looks at what lies between a node and others: its port, the LAN, the DHT, UDP and relays.
+//! Looks at what lies between a node and others: its port, the LAN, the DHT and UDP.
 //!
 //! Must never use the port of a node that runs, and asks nobody whom a node would not ask.
 
@@ -18,12 +18,11 @@ use kukuri_infra_iroh::{
     dht::{DhtClient, DhtConfig, PUBLIC_BOOTSTRAP},
     probe::{self, UdpPlace},
 };
-use kukuri_node::{Client, config::NetworkMode};
-use tokio::time::{Instant, sleep};
+use kukuri_node::Client;
 use tokio_util::sync::CancellationToken;
 
-use super::{Outcome, judge, status_of};
-use crate::place::Place;
+use super::{Outcome, judge, relays::RelayCheck};
+use crate::{https, place::Place};
 
 /// How long the DHT may take to answer.
 const DHT_MAX: Duration = Duration::from_secs(5);
@@ -36,12 +35,6 @@ const UDP_MAX: Duration = Duration::from_secs(2);
 
 /// How long a multicast packet may take to come back.
 const MULTICAST_MAX: Duration = Duration::from_secs(1);
-
-/// How long a node that has just started may take to connect to a relay.
-const RELAY_MAX: Duration = Duration::from_secs(5);
-
-/// How often it is looked whether it has.
-const RELAY_RETRY: Duration = Duration::from_millis(100);
 
 /// The port of the running node, or the ports that one would need.
 pub(super) async fn port(place: &Place, status: Option<&StatusView>) -> Outcome {
@@ -122,12 +115,24 @@ pub(super) async fn lan(place: &Place) -> Outcome {
 }
 
 /// Where the DHT says nothing about it, others are asked: by UDP, and then by TCP, which tells a network
-/// that blocks UDP from one that is not there.
-pub(super) async fn udp(place: &Place, dht: CheckResult, client: Option<&Client>) -> Outcome {
+/// that blocks UDP from one that is not there. Behind a proxy, TCP goes to the proxy.
+pub(super) async fn udp(
+    place: &Place,
+    dht: CheckResult,
+    client: Option<&Client>,
+    relay: &RelayCheck<'_>,
+) -> Outcome {
     let is_configured = !place.settings.discovery.dht.bootstrap.is_empty();
     if let Some(outcome) = judge::udp_by_dht(dht, is_configured) {
         return outcome;
     }
+    let has_relay = async { relay.outcome().await.result == CheckResult::Ok };
+    let (has_relay, outcome) =
+        tokio::join!(has_relay, udp_without_dht(place, client, is_configured));
+    judge::udp_beside_relay(outcome, has_relay)
+}
+
+async fn udp_without_dht(place: &Place, client: Option<&Client>, is_configured: bool) -> Outcome {
     if probe::has_false_names().await {
         return Outcome::fails(Finding::FalseNames).with_cause(Cause::FalseNames);
     }
@@ -136,7 +141,11 @@ pub(super) async fn udp(place: &Place, dht: CheckResult, client: Option<&Client>
     }
     let mut places = bootstrap(place);
     if !is_configured {
-        places.extend(relays(place));
+        match https::proxy(&place.settings) {
+            Ok(Some(proxy)) => places = vec![proxy.to_string()],
+            // The check of the relay names a variable that cannot be used.
+            Ok(None) | Err(_) => places.extend(relays(place)),
+        }
     }
     judge::udp_by_tcp(probe::tcp(&places, TCP_MAX).await.err(), is_configured)
 }
@@ -165,83 +174,7 @@ fn udp_places(place: &Place) -> Vec<UdpPlace> {
     places
 }
 
-/// The relays of this configuration, or those that a node uses by default.
+/// `host:port` of the relays of this configuration, or of those that a node uses by default.
 fn relays(place: &Place) -> Vec<String> {
-    match place.settings.network.relays.as_slice() {
-        [] => probe::default_relays(),
-        configured => probe::relay_places(configured),
-    }
-}
-
-/// Whether members behind NATs can be reached.
-pub(super) async fn relay(
-    place: &Place,
-    client: Option<&Client>,
-    status: Option<&StatusView>,
-) -> Outcome {
-    if place.settings.network.mode != NetworkMode::Internet {
-        return Outcome::skipped(Finding::SwitchedOff);
-    }
-    let Some(status) = status else {
-        return match probe::tcp(&relays(place), TCP_MAX).await {
-            Ok(_) => Outcome::ok(Finding::RelayAnswers),
-            Err(error) => no_relay(Some(error.to_string())),
-        };
-    };
-    let mut relay = status.discovery.relay;
-    if !relay.enabled {
-        return Outcome::skipped(Finding::SwitchedOff);
-    }
-    let deadline = Instant::now() + RELAY_MAX;
-    while !relay.connected && Instant::now() < deadline {
-        sleep(RELAY_RETRY).await;
-        match status_of(client).await {
-            Some(status) => relay = status.discovery.relay,
-            None => break,
-        }
-    }
-    match relay.connected {
-        true => Outcome::ok(Finding::RelayConnected),
-        false => no_relay(None),
-    }
-}
-
-fn no_relay(why: Option<String>) -> Outcome {
-    Outcome::warn(Finding::NoRelay { why }).with_cause(Cause::RelayDown)
-}
-
-/// Whether one of these Pkarr relays gives out addresses.
-pub(super) async fn pkarr_relay(urls: &[String]) -> Outcome {
-    match probe::tcp(&probe::relay_places(urls), TCP_MAX).await {
-        Ok(_) => Outcome::ok(Finding::RelayAnswers),
-        Err(error) => {
-            let why = Some(error.to_string());
-            Outcome::warn(Finding::NoRelay { why }).with_cause(Cause::PkarrRelayDown)
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use kukuri_application::causes::Diagnosis;
-
-    use super::*;
-
-    #[tokio::test]
-    async fn a_pkarr_relay_that_does_not_listen_is_named() {
-        let relay = TcpListener::bind("127.0.0.1:0").expect("a free port");
-        let urls = [format!(
-            "http://{}",
-            relay.local_addr().expect("it is bound")
-        )];
-        let answers = pkarr_relay(&urls).await;
-        assert_eq!(answers, Outcome::ok(Finding::RelayAnswers));
-        drop(relay);
-        let silent = pkarr_relay(&urls).await;
-        assert_eq!(silent.result, CheckResult::Warn);
-        assert_eq!(
-            silent.diagnosis,
-            Some(Diagnosis::from(Cause::PkarrRelayDown))
-        );
-    }
+    probe::relay_places(&https::relay_urls(&place.settings))
 }

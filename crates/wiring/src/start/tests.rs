@@ -149,6 +149,11 @@ fn effects() -> Vec<Effect> {
 /// Keys whose effect other tests see: the file of the test, its name.
 const ELSEWHERE: &[(&str, &str, &str)] = &[
     (
+        "network.ca_file",
+        "src/https.rs",
+        "a_bad_ca_file_is_an_error_of_the_configuration",
+    ),
+    (
         "topics.default",
         "../app-tauri/src/app.rs",
         "the_first_start_offers_the_configured_topics",

@@ -287,12 +287,27 @@ function causeInJapanese(cause: Cause): [string, string] {
     case "no_internet":
       return [
         "この端末からインターネットに届きません",
-        "ネットワークを確認してください。インターネットのない LAN では「LAN のみ」にします",
+        "ネットワークを確認してください。プロキシがあれば HTTPS_PROXY を設定します。インターネットのない LAN では「LAN のみ」にします",
       ];
     case "udp_blocked":
       return [
         "このネットワークはインターネットへの UDP を遮断しています（TCP は使えます）",
-        "外向きの UDP を許可するか、HTTPS で届くリレーを network.relays に設定してください",
+        "外向きの UDP を許可してください。または HTTPS で届くリレーを使い（network.mode は internet、network.relays）、チケットか network.peers で参加してください",
+      ];
+    case "proxy":
+      return [
+        "プロキシ経由でどのリレーにも届きません",
+        "HTTPS_PROXY のアドレスとパスワード、プロキシがリレーへの接続を許可しているかを確かめてください。プロキシが不要なリレーは NO_PROXY に書きます",
+      ];
+    case "relay_certificate":
+      return [
+        "リレーの証明書を信頼できません",
+        "プライベート CA が発行した証明書なら、その CA の証明書を network.ca_file に設定してください。そうでなければ、リレーの名前とこの端末の時計を確かめてください",
+      ];
+    case "relay_only":
+      return [
+        "UDP が遮断されています。リレーは使えますが、トピックの名前では参加者を見つけられません",
+        "チケットと、以前につながった参加者は使えます。新しい公開トピックでは、参加者の端末で /status が示す相手を network.peers に設定するか、外向きの UDP を許可してください",
       ];
     case "dht":
       return ["DHT に届きません", "応答する DHT ノードか、つなぐ相手を設定してください"];

@@ -499,7 +499,7 @@ export const checksView: ChecksView = {
     }
   ],
   "cause": "UDP to the internet is blocked by this network (TCP works)",
-  "remedy": "allow outgoing UDP, or set network.relays to a relay that is reachable by HTTPS",
+  "remedy": "allow outgoing UDP; or use a relay over HTTPS (network.mode = \"internet\", network.relays), and join by a ticket or by network.peers",
   "cause_code": "udp_blocked",
   "diagnosis": {
     "cause": "udp_blocked",

@@ -166,6 +166,11 @@ pub fn cause(cause: Cause) -> &'static str {
         Cause::UdpBlocked => {
             "このネットワークはインターネットへの UDP を遮断しています（TCP は使えます）"
         }
+        Cause::Proxy => "プロキシ経由でどのリレーにも届きません",
+        Cause::RelayCertificate => "リレーの証明書を信頼できません",
+        Cause::RelayOnly => {
+            "UDP が遮断されています。リレーは使えますが、トピックの名前では参加者を見つけられません"
+        }
         Cause::Dht => "DHT に届きません",
         Cause::Removed => "ある非公開のトピックから外されました",
         Cause::InviteEnded => "非公開のトピックに入る前に、招待の期限が切れました",
@@ -247,10 +252,19 @@ pub fn remedy(cause: Cause) -> &'static str {
             "ブラウザーでネットワークにログインするか、別のネームサーバーを使ってください"
         }
         Cause::NoInternet => {
-            "ネットワークを確認してください。インターネットのない LAN では network.mode を lan にします"
+            "ネットワークを確認してください。プロキシがあれば HTTPS_PROXY を設定します。インターネットのない LAN では network.mode を lan にします"
         }
         Cause::UdpBlocked => {
-            "外向きの UDP を許可するか、HTTPS で届くリレーを network.relays に設定してください"
+            "外向きの UDP を許可してください。または HTTPS で届くリレーを使い（network.mode は internet、network.relays）、チケットか network.peers で参加してください"
+        }
+        Cause::Proxy => {
+            "HTTPS_PROXY のアドレスとパスワード、プロキシがリレーへの接続を許可しているかを確かめてください。プロキシが不要なリレーは NO_PROXY に書きます"
+        }
+        Cause::RelayCertificate => {
+            "プライベート CA が発行した証明書なら、その CA の証明書を network.ca_file に設定してください。そうでなければ、リレーの名前とこのマシンの時計を確かめてください"
+        }
+        Cause::RelayOnly => {
+            "チケットと、以前につながった参加者は使えます。新しい公開トピックでは、参加者のマシンで /status が示す相手を network.peers に設定するか、外向きの UDP を許可してください"
         }
         Cause::Dht => {
             "discovery.dht.bootstrap に応答するノードを設定するか、network.peers に相手を書いてください"

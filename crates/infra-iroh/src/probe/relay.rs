@@ -1,0 +1,108 @@
+//! Whether a relay can be reached the way a node reaches it.
+//!
+//! Owns telling a proxy that refuses and a certificate that is not trusted from a relay that is down.
+//! Must never use the key of a node: each probe has a new one.
+
+use std::time::Duration;
+
+use futures_util::{StreamExt as _, stream::FuturesUnordered};
+use iroh::{RelayUrl, SecretKey, tls::default_provider};
+use iroh_relay::client::{ClientBuilder, ConnectError};
+use thiserror::Error;
+use tokio::time::timeout;
+
+use super::{place_of, tcp};
+use crate::https::{HttpsConfig, dns_resolver};
+
+/// Why a server was not reached, with the details in English. The greatest says most.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Error)]
+pub enum RelayFailure {
+    /// It does not answer, or not as a relay.
+    #[error("{0}")]
+    Unreachable(String),
+    /// The proxy does not answer, or does not open the tunnel.
+    #[error("{0}")]
+    Proxy(String),
+    /// Its certificate is not trusted.
+    #[error("{0}")]
+    Certificate(String),
+}
+
+/// What a server has to be.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RelayKind {
+    /// A relay of iroh.
+    Iroh,
+    /// A pkarr relay, of which any answer counts.
+    Pkarr,
+}
+
+/// Connects to whichever of these relays answers first.
+///
+/// # Errors
+/// The failure that says most.
+pub async fn relay(
+    kind: RelayKind,
+    urls: &[String],
+    https: &HttpsConfig,
+    limit: Duration,
+) -> Result<(), RelayFailure> {
+    // The configuration has refused what is no URL.
+    let urls = urls.iter().filter_map(|url| url.parse().ok());
+    let mut attempts: FuturesUnordered<_> =
+        urls.map(|url| connect(kind, url, https, limit)).collect();
+    let mut worst = None;
+    while let Some(attempt) = attempts.next().await {
+        match attempt {
+            Ok(()) => return Ok(()),
+            Err(failure) => worst = worst.max(Some(failure)),
+        }
+    }
+    Err(worst.unwrap_or_else(|| RelayFailure::Unreachable("there is no address".to_owned())))
+}
+
+async fn connect(
+    kind: RelayKind,
+    url: RelayUrl,
+    https: &HttpsConfig,
+    limit: Duration,
+) -> Result<(), RelayFailure> {
+    let not_dialled = |why: String| match &https.proxy {
+        Some(proxy) => RelayFailure::Proxy(format!("through the proxy {proxy}: {why}")),
+        None => RelayFailure::Unreachable(why),
+    };
+    if kind == RelayKind::Pkarr && url.scheme() == "http" {
+        // A node opens no tunnel for these: a proxy forwards the requests.
+        let proxy = https.proxy.as_ref().map(ToString::to_string);
+        let places = Vec::from_iter(proxy.or_else(|| place_of(&url)));
+        let connected = tcp(&places, limit).await.map(drop);
+        return connected.map_err(|error| not_dialled(error.to_string()));
+    }
+    let tls = https.tls().client_config(default_provider());
+    let tls = tls.map_err(|error| RelayFailure::Certificate(error.to_string()))?;
+    let mut client =
+        ClientBuilder::new(url, SecretKey::generate(), dns_resolver()).tls_client_config(tls);
+    if let Some(proxy) = &https.proxy {
+        client = client.proxy_url(proxy.url());
+    }
+    let error = match timeout(limit, client.connect()).await {
+        Ok(Ok(_client)) => return Ok(()),
+        Ok(Err(error)) => error,
+        Err(_elapsed) => return Err(not_dialled(format!("no answer in {} s", limit.as_secs()))),
+    };
+    match &error {
+        ConnectError::Dial { source, .. } => Err(not_dialled(format!("{source:#}"))),
+        ConnectError::Tls { source, .. } => {
+            match source.get_ref().and_then(|inner| inner.downcast_ref()) {
+                Some(rustls::Error::InvalidCertificate(_)) => {
+                    Err(RelayFailure::Certificate(source.to_string()))
+                }
+                _ => Err(RelayFailure::Unreachable(format!("{error:#}"))),
+            }
+        }
+        // A relay with a list of its users does not know the probe's key.
+        ConnectError::Handshake { .. } => Ok(()),
+        _ if kind == RelayKind::Pkarr => Ok(()),
+        _ => Err(RelayFailure::Unreachable(format!("{error:#}"))),
+    }
+}

@@ -1,0 +1,91 @@
+//! The proxy and the certificate authorities of a node, from its settings and the environment.
+//!
+//! Owns that a node, a pairing and `doctor` use the same ones. Must never keep a node from starting
+//! because of a variable that was set for other programs.
+
+use kukuri_infra_iroh::{
+    https::{CertificateAuthorities, HttpsConfig, Proxy, ProxyError},
+    probe,
+};
+use kukuri_node::{
+    Code, Failure, Settings,
+    config::{ConfigError, NetworkMode},
+};
+
+/// Reads the certificates and the proxy's variables. An unusable proxy is logged and left out.
+///
+/// # Errors
+/// [`Code::Config`] if `network.ca_file` cannot be used.
+pub(crate) async fn config(settings: &Settings) -> Result<HttpsConfig, Failure> {
+    let proxy = proxy(settings).unwrap_or_else(|error| {
+        tracing::warn!("{error}");
+        None
+    });
+    let file = settings.network.ca_file.clone();
+    let servers = servers(settings);
+    let uses_tls = !servers.iter().all(|url| url.starts_with("http:")) || proxy.is_some();
+    let read = tokio::task::spawn_blocking(move || {
+        let mut authorities = match file {
+            Some(path) => {
+                CertificateAuthorities::from_file(&path).map_err(|error| ConfigError::Value {
+                    key: "network.ca_file".to_owned(),
+                    origin: path.display().to_string(),
+                    problem: error.to_string(),
+                })?
+            }
+            None => CertificateAuthorities::default(),
+        };
+        if uses_tls {
+            authorities.add_system();
+        }
+        Ok::<_, ConfigError>(authorities)
+    });
+    let read = read.await;
+    let authorities = read.map_err(|error| Failure::new(Code::Unexpected, error.to_string()))??;
+    Ok(HttpsConfig { proxy, authorities })
+}
+
+/// The proxy that the environment names for the node's servers.
+pub(crate) fn proxy(settings: &Settings) -> Result<Option<Proxy>, ProxyError> {
+    // A value that is no Unicode is no URL.
+    Proxy::for_servers(&servers(settings), |name| std::env::var(name).ok())
+}
+
+/// URLs of the configured relays, or of the public ones.
+pub(crate) fn relay_urls(settings: &Settings) -> Vec<String> {
+    match settings.network.relays.as_slice() {
+        [] => probe::default_relay_urls(),
+        configured => configured.to_vec(),
+    }
+}
+
+/// URLs of the relays and pkarr relays that the node uses.
+fn servers(settings: &Settings) -> Vec<String> {
+    let mut urls = match settings.network.mode {
+        NetworkMode::Internet => relay_urls(settings),
+        NetworkMode::Serverless | NetworkMode::Lan => Vec::new(),
+    };
+    urls.extend_from_slice(&settings.network.pkarr_relays);
+    urls
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_bad_ca_file_is_an_error_of_the_configuration() {
+        let file = tempfile::NamedTempFile::new().expect("a temporary file");
+        let sources = kukuri_node::config::ConfigSources {
+            flags: vec![format!("network.ca_file={}", file.path().display())],
+            ..Default::default()
+        };
+        let settings = kukuri_node::config::load(&sources).expect("valid");
+        let failure = config(&settings).await.expect_err("the file is empty");
+        assert_eq!(failure.code, Code::Config);
+        let message = failure.in_one_line();
+        let path = file.path().display();
+        let expected = format!("`network.ca_file` ({path}): the file has no certificate");
+        assert!(message.starts_with(&expected), "{message}");
+    }
+}
