@@ -45,6 +45,7 @@ pub struct Kukuri {
     folder: TempDir,
     home: PathBuf,
     settings: BTreeMap<String, String>,
+    variables: BTreeMap<String, String>,
     clock: Option<String>,
     program: Option<PathBuf>,
     /// The address of the session bus; nothing is there unless a keyring is tried.
@@ -85,6 +86,7 @@ impl Kukuri {
             home: folder.path().join("home"),
             folder,
             settings: BTreeMap::new(),
+            variables: BTreeMap::new(),
             clock: None,
             program: None,
             bus: format!("unix:path={}", no_bus.display()),
@@ -106,6 +108,11 @@ impl Kukuri {
     /// Leaves a setting to the program from the next start on.
     pub fn unset(&mut self, key: &str) {
         self.settings.remove(key);
+    }
+
+    /// Sets an environment variable from the next start on.
+    pub fn set_variable(&mut self, name: &str, value: &str) {
+        self.variables.insert(name.to_owned(), value.to_owned());
     }
 
     /// From the next start on the clock differs by this, as `faketime` takes it: `+15m`.
@@ -156,7 +163,11 @@ impl Kukuri {
         };
         for (name, _) in std::env::vars_os() {
             let is_ours = |name: &str| name.starts_with("KUKURI_") || name.starts_with("DHT_");
-            if name.to_str().is_some_and(is_ours) {
+            let is_proxy = |name: &str| name.to_uppercase().ends_with("_PROXY");
+            if name
+                .to_str()
+                .is_some_and(|name| is_ours(name) || is_proxy(name))
+            {
                 command.env_remove(name);
             }
         }
@@ -174,6 +185,7 @@ impl Kukuri {
             .env_remove("LC_ALL")
             .env_remove("LC_MESSAGES")
             .env_remove("RUST_LOG")
+            .envs(&self.variables)
             .stdin(Stdio::null());
         let mut command = Command::from(command);
         command.kill_on_drop(true);

@@ -10,8 +10,8 @@ use serde_json::Value;
 
 use crate::prerequisite::{
     C_COMPILER, CHROMIUM, CJK_FONTS, CLIPPY, DBUS, FAKETIME, GNOME_KEYRING, IPROUTE2, IPTABLES,
-    LIBTORRENT, NETNS, NEXTEST, NODE, PIP, PYTHON, Prerequisite, RUSTFMT, STRACE, WEBDRIVER,
-    WEBKITGTK, XDOTOOL, XVFB,
+    LIBTORRENT, NETNS, NEXTEST, NODE, OPENSSL, PIP, PYTHON, Prerequisite, RUSTFMT, STRACE,
+    TINYPROXY, WEBDRIVER, WEBKITGTK, XDOTOOL, XVFB,
 };
 use crate::workspace::{self, Workspace};
 
@@ -34,6 +34,8 @@ const USEFUL: &[Prerequisite] = &[
     PIP,
     LIBTORRENT,
     FAKETIME,
+    OPENSSL,
+    TINYPROXY,
     STRACE,
     DBUS,
     GNOME_KEYRING,

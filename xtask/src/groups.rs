@@ -10,8 +10,8 @@ use crate::built::{self, Packages};
 use crate::prerequisite::{
     C_COMPILER, CARGO_DENY, CHROMIUM, CJK_FONTS, CLIPPY, COMPOSE, CXX_COMPILER, DBUS, DEBOOTSTRAP,
     DOCKER, DPKG_DEV, FAKETIME, GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY, LIBTORRENT, NETNS,
-    NODE, PIP, PROMETHEUS, PYTHON, Prerequisite, RPM, RUSTFMT, STRACE, WEBDRIVER, WEBKITGTK,
-    XDOTOOL, XVFB,
+    NODE, OPENSSL, PIP, PROMETHEUS, PYTHON, Prerequisite, RPM, RUSTFMT, STRACE, TINYPROXY,
+    WEBDRIVER, WEBKITGTK, XDOTOOL, XVFB,
 };
 use crate::runner::{Selection, Tests};
 use crate::suite::Run;
@@ -173,7 +173,8 @@ pub const GROUPS: &[Group] = &[
         name: "lab",
         about: "the program on machines of its own: LAN, internet, NAT, faults",
         needs: &[
-            C_COMPILER, IPROUTE2, IPTABLES, NETNS, PIP, LIBTORRENT, FAKETIME, IROH_RELAY,
+            C_COMPILER, IPROUTE2, IPTABLES, NETNS, PIP, LIBTORRENT, FAKETIME, IROH_RELAY, OPENSSL,
+            TINYPROXY,
         ],
         stage: Stage::System,
         run: |run| system_tests(run, "lab"),
@@ -322,6 +323,8 @@ pub const GROUPS: &[Group] = &[
             LIBTORRENT,
             FAKETIME,
             IROH_RELAY,
+            OPENSSL,
+            TINYPROXY,
             NODE,
             WEBKITGTK,
             DBUS,

@@ -132,6 +132,20 @@ pub const IROH_RELAY: Prerequisite = Prerequisite {
     ),
 };
 
+/// An HTTP proxy for nodes that reach nothing else. This package starts no service.
+pub const TINYPROXY: Prerequisite = Prerequisite {
+    name: "tinyproxy",
+    check: |workspace| version(workspace, "tinyproxy", &["-v"]),
+    install: Install::Apt(&["tinyproxy-bin"]),
+};
+
+/// `openssl`, which makes a private CA for the lab's relay.
+pub const OPENSSL: Prerequisite = Prerequisite {
+    name: "openssl",
+    check: |workspace| version(workspace, "openssl", &["version"]),
+    install: Install::Apt(&["openssl"]),
+};
+
 /// `faketime`, which gives one process another clock.
 pub const FAKETIME: Prerequisite = Prerequisite {
     name: "faketime",

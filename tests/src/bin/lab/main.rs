@@ -8,6 +8,7 @@
 mod faults;
 mod large_net;
 mod net;
+mod office;
 mod scenarios;
 
 use std::{
@@ -51,7 +52,7 @@ Examples:
   cargo xtask lab healthy --runs 200
   cargo xtask lab all
 
-It needs root, iproute2, iptables, and python3 with libtorrent; `cargo xtask doctor` looks for them.
+It needs root, iproute2, iptables, openssl, tinyproxy, and python3 with libtorrent; `cargo xtask doctor` looks for them.
 Ctrl-C ends it and removes everything.";
 
 /// Runs kukuri on machines of its own: behind routers, with loss, cut apart, with something broken.

@@ -31,10 +31,10 @@ const DELAY_SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/delayed_link.py
 const MAPPER_SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/upnp_router.py");
 
 /// What leads every name to one address.
-const CAPTIVE_SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/captive_dns.py");
+pub(crate) const CAPTIVE_SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/captive_dns.py");
 
 /// Where the machines ask for names; nobody answers there, unless a scenario says so.
-const NAME_SERVER: &str = "192.0.2.1";
+pub(crate) const NAME_SERVER: &str = "192.0.2.1";
 
 /// The TCP port of the relay.
 const RELAY_PORT: u16 = 3_340;

@@ -5,6 +5,7 @@ mod dht;
 mod homes;
 mod local;
 mod rough;
+mod tickets;
 mod topics;
 mod versions;
 mod wide;
@@ -94,6 +95,24 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
         about: "two homes behind NAT cannot meet without either, and say so",
         in_ci: false,
         run: |_| Box::pin(homes::apart()),
+    },
+    Scenario {
+        name: "bridges",
+        about: "tickets and pairing on a LAN whose machines have four bridges each",
+        in_ci: true,
+        run: |_| Box::pin(tickets::bridges()),
+    },
+    Scenario {
+        name: "containers",
+        about: "two profiles on one machine with containers avoid link-local addresses",
+        in_ci: true,
+        run: |_| Box::pin(tickets::containers()),
+    },
+    Scenario {
+        name: "https-only",
+        about: "only TCP 443 or a proxy leads out, to a relay with a private CA",
+        in_ci: true,
+        run: |_| Box::pin(tickets::https_only()),
     },
     Scenario {
         name: "partition",
