@@ -237,7 +237,11 @@ export const appState: AppState[] = [
         "dht": {
           "enabled": true,
           "bootstrapped": true,
-          "table_nodes": 1
+          "table_nodes": 1,
+          "traffic": {
+            "sent_bytes": 0,
+            "received_bytes": 0
+          }
         },
         "mdns": {
           "enabled": true
@@ -397,7 +401,11 @@ export const appState: AppState[] = [
         "dht": {
           "enabled": true,
           "bootstrapped": true,
-          "table_nodes": 1
+          "table_nodes": 1,
+          "traffic": {
+            "sent_bytes": 0,
+            "received_bytes": 0
+          }
         },
         "mdns": {
           "enabled": true

@@ -312,6 +312,8 @@ export type DhtView = {
   bootstrapped: boolean;
   /** Nodes in the routing table. */
   table_nodes: number;
+  /** What the client sent and received since the node started. */
+  traffic: TrafficView;
 };
 
 /** The first thing that has to be mended, and how. */
@@ -1971,7 +1973,7 @@ export type TopicView = {
   flow: FlowView;
 };
 
-/** What the connections of a node carried since it started, without the DHT and multicast. */
+/** What a part of the node carried since it started. */
 export type TrafficView = {
   /** Bytes of UDP that went out. */
   sent_bytes: number;
