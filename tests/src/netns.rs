@@ -111,6 +111,14 @@ impl Namespace {
         fs::write(self.folder().join("hosts"), text).context("failed to write the hosts file")
     }
 
+    /// Leaves processes inside without any name server.
+    ///
+    /// # Errors
+    /// When the file cannot be written.
+    pub fn without_name_server(&self) -> anyhow::Result<()> {
+        fs::write(self.folder().join("resolv.conf"), "").context("failed to write resolv.conf")
+    }
+
     /// Gives it an interface that leads nowhere, so that it has an address, a default route and
     /// multicast among its own processes. It is a cable with both ends in here: not every kernel
     /// has dummy interfaces.

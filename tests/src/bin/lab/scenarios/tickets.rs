@@ -172,10 +172,10 @@ pub(super) async fn https_only() -> anyhow::Result<Report> {
     let machines = net.machines(2)?;
     let (proxied, direct) = (&machines[0].namespace, &machines[1].namespace);
     let _names = servers.start_name_server(direct).await?;
-    // The lab's own hosts and its name server, multicast, and then everybody else.
-    proxied.iptables(
-        "-t mangle -A OUTPUT -d 198.18.0.0/15,192.0.2.1,224.0.0.0/4,127.0.0.0/8 -j ACCEPT",
-    )?;
+    // Here iroh's default would turn to public name servers at once.
+    proxied.without_name_server()?;
+    // The lab's own hosts, multicast, and then everybody else.
+    proxied.iptables("-t mangle -A OUTPUT -d 198.18.0.0/15,224.0.0.0/4,127.0.0.0/8 -j ACCEPT")?;
     proxied.iptables("-t mangle -A OUTPUT -j DROP")?;
     let mut nodes = [
         servers.behind_proxy(proxied)?,
@@ -240,6 +240,10 @@ pub(super) async fn https_only() -> anyhow::Result<Report> {
         paths == [PathKind::Relay; 2],
     ));
 
+    let elsewhere = net.machine("device")?;
+    let paired = pair(&nodes[1], &servers.behind_proxy(&elsewhere.namespace)?).await?;
+    report.check(Check::time("a device is paired", paired, 3 * FIND_TARGET));
+
     let advice = https_advice(&mut net, &servers, &nodes).await?;
     advice.into_iter().for_each(|check| report.check(check));
 
@@ -254,7 +258,7 @@ pub(super) async fn https_only() -> anyhow::Result<Report> {
         is_traced && is_secret,
     ));
     let rules = proxied.iptables("-t mangle -L OUTPUT -nvx")?;
-    let what = "its name server is silent, and it has asked no other";
+    let what = "without a name server it has asked no public one";
     report.check(Check::new(what, packets_of_last_rule(&rules)? == 0));
     Ok(report)
 }
