@@ -10,11 +10,12 @@ use std::time::Duration;
 use kukuri_domain::{SwarmId, TopicKeys, topic::Visibility};
 use tokio::time::Instant;
 
-/// How often a topic in the background reads more than the directory's current slot.
-const WIDE_SEARCH_PERIOD: Duration = Duration::from_secs(10 * 60);
+/// Least time before a topic in the background reads more than the directory's current slot again:
+/// about every other search.
+const WIDE_SEARCH_PERIOD: Duration = Duration::from_secs(150);
 
 /// Time that each minute's slot costs the background. Fifteen topics can be served in full.
-const MINUTE_SLOT_COST: Duration = Duration::from_secs(6);
+const MINUTE_SLOT_COST: Duration = Duration::from_secs(5);
 
 /// Time that the background can save up.
 const SAVED_MAX: Duration = Duration::from_secs(4 * 60);
@@ -64,7 +65,8 @@ impl Scopes {
             Load::Background if self.searched_widely.contains_key(&topic.swarm) => {
                 return Scope::default();
             }
-            Load::Background if self.take_minute_slots(topic, 2, now) => &[-1, 0],
+            // The last minute is over, so everybody who publishes each minute is in its slot.
+            Load::Background if self.take_minute_slot(topic, now) => &[-1],
             Load::Background => &[],
             // Clocks differ.
             Load::Foreground => &[-1, 0, 1],
@@ -89,13 +91,13 @@ impl Scopes {
     ) -> bool {
         match load {
             Load::Foreground => true,
-            Load::Background => self.take_minute_slots(topic, 1, now),
+            Load::Background => self.take_minute_slot(topic, now),
             Load::Busy => false,
         }
     }
 
-    fn take_minute_slots(&mut self, topic: &TopicKeys, slots: u32, now: Instant) -> bool {
-        let paid_until = self.paid_until.max(now) + MINUTE_SLOT_COST * slots;
+    fn take_minute_slot(&mut self, topic: &TopicKeys, now: Instant) -> bool {
+        let paid_until = self.paid_until.max(now) + MINUTE_SLOT_COST;
         // Every program that has private topics reads the directory.
         let is_taken = topic.visibility == Visibility::Public && paid_until <= now + SAVED_MAX;
         if is_taken {
@@ -125,17 +127,17 @@ mod tests {
                 .minutes
                 .len()
         };
-        let read = [0, 2, 9, 10].map(|minute| search(&mut scopes, Load::Background, minute));
-        assert_eq!(read, [2, 0, 0, 2]);
+        let read = [0, 1, 2, 3].map(|minute| search(&mut scopes, Load::Background, minute));
+        assert_eq!(read, [1, 0, 0, 1]);
         scopes.on_minute_record(topic.swarm);
-        assert_eq!(search(&mut scopes, Load::Busy, 11), 0);
-        assert_eq!(search(&mut scopes, Load::Background, 12), 2);
-        assert_eq!(search(&mut scopes, Load::Foreground, 12), 3);
+        assert_eq!(search(&mut scopes, Load::Busy, 4), 0);
+        assert_eq!(search(&mut scopes, Load::Background, 4), 1);
+        assert_eq!(search(&mut scopes, Load::Foreground, 4), 3);
     }
 
     #[test]
     fn ten_topics_write_every_record_and_200_cost_little_more() {
-        for (topics, written) in [(10, 300), (200, 620)] {
+        for (topics, written) in [(10, 300), (200, 744)] {
             let start = Instant::now();
             let mut scopes = Scopes::new(start);
             let topics: Vec<_> = (0..topics).map(topic).collect();
