@@ -61,3 +61,32 @@ async fn save(client: &DhtClient, book: &dyn TopicBook) {
         tracing::warn!(%error, "DHT nodes were not remembered");
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use kukuri_application::testing::{book::MemoryBook, deadline, eventually};
+    use kukuri_infra_iroh::{dht::DhtConfig, testnet::PrivateDht};
+    use tokio_util::sync::CancellationToken;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn a_node_that_never_stopped_cleanly_needs_no_bootstrap_node() {
+        let dht = PrivateDht::start(5, None).await.expect("free ports");
+        let start = |bootstrap, known_nodes| {
+            let config = DhtConfig {
+                bootstrap,
+                known_nodes,
+            };
+            DhtClient::start(config, &CancellationToken::new())
+        };
+        let book = Arc::new(MemoryBook::default());
+        let _running = DhtNodes::keep(start(dht.bootstrap(), Vec::new()), book.clone());
+        let saved = eventually("saved nodes", async || {
+            let saved = load(book.as_ref()).await.expect("it reads");
+            (saved.len() > 1).then_some(saved)
+        });
+        let next = start(Vec::new(), saved.await);
+        next.ready(deadline()).await.expect("saved nodes answer");
+    }
+}
