@@ -8,6 +8,7 @@
 //! store has committed it.
 
 pub mod advice;
+pub mod catalogue;
 pub mod causes;
 pub mod diagnosis;
 pub mod discovery;

@@ -1,0 +1,40 @@
+//! The one place where problems and findings are worded, for every front end.
+//!
+//! A front end keeps no copy of these texts: it receives [`Words`] and shows the chosen language.
+
+use serde::{Deserialize, Serialize};
+
+/// A language of the catalogue.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Language {
+    /// English, which JSON and the log carry.
+    English,
+    /// Japanese.
+    Japanese,
+}
+
+/// One text in every language.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Words {
+    /// In English.
+    pub en: String,
+    /// In Japanese.
+    pub ja: String,
+}
+
+impl Words {
+    /// A text from its English and its Japanese.
+    pub fn new(en: impl Into<String>, ja: impl Into<String>) -> Self {
+        let (en, ja) = (en.into(), ja.into());
+        Self { en, ja }
+    }
+
+    /// The text in one language.
+    pub fn get(&self, language: Language) -> &str {
+        match language {
+            Language::English => &self.en,
+            Language::Japanese => &self.ja,
+        }
+    }
+}
