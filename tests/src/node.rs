@@ -291,6 +291,7 @@ impl TestNode {
 
         let kinds = sources.iter().map(|source| source.kind()).collect();
         let node = Node::start(Parts {
+            services: Default::default(),
             ports: Ports {
                 store: database.clone(),
                 book: database.clone(),

@@ -10,9 +10,12 @@
 pub mod advice;
 pub mod catalogue;
 pub mod causes;
+pub mod client;
+mod devices;
 pub mod diagnosis;
 pub mod discovery;
 pub mod engine;
+pub mod failure;
 pub mod findings;
 pub mod invitations;
 pub mod keys;
@@ -24,8 +27,12 @@ pub mod reasons;
 pub mod schedule;
 pub mod session;
 pub mod sync_set;
+mod talks;
 pub mod topic_names;
 pub mod views;
+
+pub use client::Client;
+pub use failure::{Code, Failure};
 
 #[cfg(any(test, feature = "testing"))]
 pub mod testing;

@@ -8,24 +8,20 @@
 mod message;
 mod methods;
 mod place;
+mod remote;
 mod server;
 
 use std::{io, time::Duration};
 
 use thiserror::Error;
 
-use crate::{
-    Code, Failure,
-    client::{Client, Remote},
-    home::Home,
-};
+use crate::{Code, Failure, client::Client, home::Home};
 
+pub use methods::request;
 pub use place::SocketPlace;
 pub use server::ControlServer;
 
-pub(crate) use message::{
-    ConnectionRequest, Hello, Incoming, Subscribed, parse_incoming, request_line,
-};
+use remote::Remote;
 
 /// Version of the protocol. A client of another major version is told so.
 pub const PROTOCOL: u32 = 1;

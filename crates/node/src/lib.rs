@@ -1,15 +1,12 @@
 //! A node as one running thing: its profile's folder, its configuration, its start and its end.
 //!
 //! Owns: configuration from file, environment and flags; the profile's folder and its lock; the
-//! order of starting and stopping; the control socket; the log; the machine's clocks and signals;
-//! [`Client`], the one API of commands and desktop; and [`Failure`], how a program ends without
-//! having done its work. Must never know an adapter: which database, network and vault a node has
+//! order of starting and stopping; the control socket; the log; the machine's clocks and signals.
+//! Must never know an adapter: which database, network and vault a node has
 //! is chosen in `kukuri-wiring` and handed in as ports.
 
-pub mod client;
 pub mod config;
 pub mod control;
-mod devices;
 pub mod failure;
 pub mod home;
 pub mod identity_file;
@@ -18,13 +15,12 @@ pub mod logs;
 pub mod node;
 pub mod platform;
 pub mod size;
-mod talks;
 pub mod watch;
 
-pub use client::{Client, NodeEvents, TopicEvents};
 pub use config::{ConfigError, Settings};
 pub use failure::{Code, Exit, Failure};
 pub use home::{Home, HomeError};
 pub use identity_file::{IdentityFile, IdentityFileError, PublicKeys};
+pub use kukuri_application::client::{self, Client, NodeEvents, TopicEvents};
 pub use lock::{LockError, ProfileLock};
 pub use node::{Node, Parts};

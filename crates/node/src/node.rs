@@ -18,13 +18,11 @@ use tokio::{
 
 use crate::{
     Failure,
-    client::{Client, Profile, Running, Stored},
+    client::{Client, Profile, Services},
     control::{ControlError, ControlServer},
-    devices::Devices,
     home::Home,
     lock::ProfileLock,
-    talks::Talks,
-    watch,
+    platform, watch,
 };
 
 /// How long stopping may take altogether.
@@ -38,6 +36,8 @@ const CLOSE_MAX: Duration = Duration::from_millis(1_500);
 pub struct Parts {
     /// The adapters.
     pub ports: Ports,
+    /// The adapters that only some requests need.
+    pub services: Services,
     /// Timing of discovery.
     pub settings: engine::Settings,
     /// Where the keys are kept.
@@ -89,30 +89,15 @@ impl Node {
             peer_id: ports.network.local_peer(),
             key_store: parts.key_store,
         };
-        let devices = Devices::new(engine.clone(), ports.clone());
-        let talks = Talks::new(engine.clone(), ports.clone());
-        let client = Client::running(Running {
-            stored: Stored {
-                store: ports.store.clone(),
-                book: ports.book.clone(),
-                clock: ports.clock.clone(),
-                profile,
-            },
-            engine: engine.clone(),
-            network: ports.network.clone(),
-            sources: ports.sources.clone(),
-            started_mono_ms: ports.clock.now().mono_ms,
-            devices: devices.clone(),
-            talks: talks.clone(),
-        });
+        let mut services = parts.services;
+        services.process = Some(|| (std::process::id(), platform::process()));
         let mut watch = JoinSet::new();
+        let client = Client::start(engine.clone(), &ports, profile, services, &mut watch);
         watch.spawn(watch::watch(
             ports.network.clone(),
             engine.clone(),
             ports.clock.clone(),
         ));
-        watch.spawn(devices.run());
-        watch.spawn(talks.run());
         Self {
             engine,
             ports,

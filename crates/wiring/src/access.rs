@@ -255,7 +255,7 @@ async fn attached(place: &Place) -> Result<Option<Client>, Failure> {
         Ok(client) => Ok(client),
         // It is a node of this version, and says itself what is so.
         Err(AttachError::Refused(error)) => Err(error),
-        Err(error) => Err(Failure::from(error).in_use(&place.home)),
+        Err(error) => Err(kukuri_node::failure::in_use(error, &place.home)),
     }
 }
 

@@ -168,6 +168,7 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
         clock,
     };
     let node = Node::start(Parts {
+        services: Default::default(),
         ports,
         settings: discovery_settings(&settings),
         key_store,

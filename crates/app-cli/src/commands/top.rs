@@ -31,7 +31,7 @@ pub async fn run(args: &ProfileArgs, is_once: bool) -> Result<(), Failure> {
     let console = Console::of_process(args.json);
     let place = place_of(args)?;
     let client = control::attach(&place.home).await;
-    let client = client.map_err(|error| Failure::from(error).in_use(&place.home))?;
+    let client = client.map_err(|error| kukuri_node::failure::in_use(error, &place.home))?;
     let client = client.ok_or_else(Failure::no_node)?;
     if is_once || console.is_json || !console.is_terminal {
         return once(&client, console).await;

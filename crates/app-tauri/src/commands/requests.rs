@@ -64,7 +64,7 @@ pub async fn request(app: State<'_, App>, method: String, params: Value) -> Answ
 }
 
 fn allowed(method: &str, params: Value) -> Result<Request, Failure> {
-    let request = Request::parse(method, params)?;
+    let request = kukuri_node::control::request(method, params)?;
     if !ALLOWED.contains(&method) {
         let message = format!("the window may not call {method}");
         return Err(Failure::new(Code::Refused, message));

@@ -14,14 +14,12 @@ use serde_json::Value;
 use super::message::RpcError;
 use crate::{Failure, client::Request};
 
-impl Request {
-    /// The request that a method and its parameters make.
-    ///
-    /// # Errors
-    /// [`Code::Request`](crate::Code::Request) if there is no such method, or the parameters do not fit.
-    pub fn parse(method: &str, params: Value) -> Result<Self, Failure> {
-        parse_request(method, params).map_err(RpcError::into_failure)
-    }
+/// Parses the request that a method and its parameters make.
+///
+/// # Errors
+/// [`Code::Request`](crate::Code::Request) if there is no such method, or the parameters do not fit.
+pub fn request(method: &str, params: Value) -> Result<Request, Failure> {
+    parse_request(method, params).map_err(RpcError::into_failure)
 }
 
 /// The variant of an enum that a method and its parameters make.

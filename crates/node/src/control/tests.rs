@@ -54,6 +54,7 @@ fn served_at(clock: Arc<dyn Clock>) -> Served {
     let home = home_in(&folder.path().join("home"));
     let lock = ProfileLock::take(&home, "test", Duration::ZERO).expect("free");
     let mut node = Node::start(Parts {
+        services: Default::default(),
         ports: engine::Ports {
             store: Arc::new(MemoryStore::new(clock.clone())),
             book: Arc::new(MemoryBook::default()),

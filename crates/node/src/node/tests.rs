@@ -68,6 +68,7 @@ fn fixture(hub: &Hub, number: u8, manual: Vec<PeerSpec>) -> Fixture {
         clock,
     };
     let parts = Parts {
+        services: Default::default(),
         ports: ports.clone(),
         settings: engine::Settings {
             seed: Some(1),

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use crate::{
     client::{Params, Request},
-    control::ConnectionRequest,
+    control::message::ConnectionRequest,
 };
 
 /// The names in the first column of a section's table, each with the second column of its row.

@@ -2,11 +2,10 @@
 //!
 //! Must never name a private topic from which the person was removed, where a node knows that.
 
-use kukuri_application::{engine::TopicHandle, members, views::PersonView};
 use kukuri_domain::{AuthorId, TopicId, TopicName};
 
 use super::{Local, Running, Stored};
-use crate::Failure;
+use crate::{Failure, engine::TopicHandle, members, views::PersonView};
 
 impl Local {
     pub(super) async fn person(&self, author: AuthorId) -> Result<PersonView, Failure> {

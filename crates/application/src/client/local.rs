@@ -4,11 +4,13 @@
 
 use std::sync::Arc;
 
-use kukuri_application::views::{ProfileView, StatusView, TopicView};
 use kukuri_domain::{AuthorId, EventId, TopicRef, event};
 
 use super::{Posts, ReadQuery, Running, Stored};
-use crate::{Code, Failure};
+use crate::{
+    Code, Failure,
+    views::{ProfileView, StatusView, TopicView},
+};
 
 #[derive(Clone)]
 pub(super) enum Local {

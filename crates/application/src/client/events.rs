@@ -1,18 +1,10 @@
 //! What happens in a topic or in all of them, in order, whichever process the node runs in.
 
-use std::sync::{
-    Arc,
-    atomic::{AtomicBool, Ordering},
-};
-
-use kukuri_application::views::{NodeEvent, TopicEvent};
 use kukuri_domain::TopicName;
-use tokio::sync::{
-    broadcast::{self, error::RecvError},
-    mpsc,
-};
+use tokio::sync::broadcast::{self, error::RecvError};
 
-use super::remote::Subscription;
+use super::RemoteEvents;
+use crate::views::{NodeEvent, TopicEvent};
 
 /// The entry of the topic that the devices share in which the window keeps what was read in the inbox.
 const INBOX: &str = "inbox";
@@ -33,7 +25,7 @@ impl TopicEvents {
         }
     }
 
-    pub(super) fn remote(events: RemoteEvents) -> Self {
+    pub(super) fn remote(events: Box<dyn RemoteEvents>) -> Self {
         Self {
             feed: Feed::Remote(events),
         }
@@ -63,7 +55,7 @@ impl NodeEvents {
         }
     }
 
-    pub(super) fn remote(events: RemoteEvents) -> Self {
+    pub(super) fn remote(events: Box<dyn RemoteEvents>) -> Self {
         Self {
             feed: Feed::Remote(events),
         }
@@ -93,7 +85,7 @@ impl NodeEvents {
 #[derive(Debug)]
 enum Feed<E> {
     Local(broadcast::Receiver<E>),
-    Remote(RemoteEvents),
+    Remote(Box<dyn RemoteEvents>),
 }
 
 async fn local<E: Clone>(receiver: &mut broadcast::Receiver<E>, lagged: fn() -> E) -> Option<E> {
@@ -106,23 +98,4 @@ async fn local<E: Clone>(receiver: &mut broadcast::Receiver<E>, lagged: fn() -> 
 
 fn resync() -> NodeEvent {
     NodeEvent::without_topic(TopicEvent::Resync)
-}
-
-/// Events that come over the control socket.
-#[derive(Debug)]
-pub(crate) struct RemoteEvents {
-    pub(crate) receiver: mpsc::Receiver<NodeEvent>,
-    /// Set when an event found no room; what is told then is [`TopicEvent::Resync`].
-    pub(crate) has_lagged: Arc<AtomicBool>,
-    /// Ends the subscription when it is dropped.
-    pub(crate) _subscription: Subscription,
-}
-
-impl RemoteEvents {
-    async fn next(&mut self) -> Option<NodeEvent> {
-        if self.receiver.is_empty() && self.has_lagged.swap(false, Ordering::AcqRel) {
-            return Some(resync());
-        }
-        self.receiver.recv().await
-    }
 }

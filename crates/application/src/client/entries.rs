@@ -3,16 +3,16 @@
 //! Owns the requests as plain data and their limits. Must never decide which write counts.
 
 use data_encoding::BASE64;
-use kukuri_application::{
-    engine::{Condition, EntryWrite},
-    ports::{EntryPage, StoredEntry},
-    views::EntryView,
-};
 use kukuri_domain::{EntryKey, EntryValue, TopicRef};
 use serde::{Deserialize, Serialize};
 
 use super::{Client, Running, Stored};
-use crate::{Code, Failure};
+use crate::{
+    Code, Failure,
+    engine::{Condition, EntryWrite},
+    ports::{EntryPage, StoredEntry},
+    views::EntryView,
+};
 
 /// Most entries of one page, and most writes of one history.
 pub const PAGE_ENTRIES_MAX: u32 = 1_000;

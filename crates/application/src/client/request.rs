@@ -4,15 +4,6 @@
 //! the method of [`Client`], and the use case. Must never lose or rename a method or a parameter:
 //! programs of others rely on both.
 
-use kukuri_application::{
-    membership::Command,
-    views::{
-        AuthorView, BookmarkView, DeviceRemovedView, EntryView, ExplainView, FoundView,
-        FoundedView, InboxItemView, InviteView, LeavePreview, LeftTopicView, LogView, MembersView,
-        OwnDevicesView, PeerView, PersonView, PostView, ProfileView, RemovalView, RequestView,
-        SentView, StatusView, TicketView, TopicView,
-    },
-};
 use kukuri_domain::{
     AuthorId, DeviceId, EntryKey, EventId, EventRef, PeerId, TopicName, TopicRef, UnixMs,
 };
@@ -25,7 +16,16 @@ use super::{
 };
 #[cfg(doc)]
 use crate::Code;
-use crate::Failure;
+use crate::{
+    Failure,
+    membership::Command,
+    views::{
+        AuthorView, BookmarkView, DeviceRemovedView, EntryView, ExplainView, FoundView,
+        FoundedView, InboxItemView, InviteView, LeavePreview, LeftTopicView, LogView, MembersView,
+        OwnDevicesView, PeerView, PersonView, PostView, ProfileView, RemovalView, RequestView,
+        SentView, StatusView, TicketView, TopicView,
+    },
+};
 
 requests! {
     |local|

@@ -2,11 +2,10 @@
 //!
 //! Owns which post may go where. Must never take a post out of a private topic.
 
-use kukuri_application::views::PostView;
 use kukuri_domain::{EventId, TopicRef, event::Quoted, topic::Visibility};
 
 use super::Running;
-use crate::{Code, Failure};
+use crate::{Code, Failure, views::PostView};
 
 impl Running {
     pub(super) async fn quote(

@@ -3,10 +3,6 @@
 //! Owns that a key can still be moved after its topic was left. Must never put a key into a log or an
 //! error.
 
-use kukuri_application::{
-    engine::TopicHandle,
-    membership::{Command, Done},
-};
 use kukuri_domain::{
     TopicId, TopicRef,
     roster::{OwnerKey, Ticket},
@@ -14,7 +10,11 @@ use kukuri_domain::{
 use zeroize::Zeroizing;
 
 use super::{Client, Running, add_addresses, apart, members::group_of, names::check_name};
-use crate::{Code, Failure};
+use crate::{
+    Code, Failure,
+    engine::TopicHandle,
+    membership::{Command, Done},
+};
 
 /// The topic whose owner key is meant.
 enum Owned {

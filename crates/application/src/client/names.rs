@@ -3,19 +3,19 @@
 //! Owns the failures for what `topic_names` decides. Must never advise joining a public topic by a name
 //! that is reserved for private use.
 
-use kukuri_application::{
-    advice::Advice,
-    ports::JoinedTopic,
-    topic_names::{self, NameTaken, Reserved},
-    views::{LeftTopicView, TopicView},
-};
 use kukuri_domain::{
     TopicId, TopicName, TopicRef,
     topic::{TopicNameError, Visibility},
 };
 
 use super::{Running, Stored};
-use crate::{Code, Failure};
+use crate::{
+    Code, Failure,
+    advice::Advice,
+    ports::JoinedTopic,
+    topic_names::{self, NameTaken, Reserved},
+    views::{LeftTopicView, TopicView},
+};
 
 /// What `topic.join` is to do.
 pub(super) enum JoinTarget {

@@ -6,15 +6,15 @@
 
 use std::collections::BTreeMap;
 
-use kukuri_application::{
-    engine::{EntryWrite, GroupHandle, Roster},
-    membership::{Command, Done},
-};
 use kukuri_domain::{AuthorId, roster::MemberSecret};
 use serde::{Deserialize, Serialize};
 
 use super::{Devices, Shared, json, unexpected, write};
-use crate::{Code, Failure};
+use crate::{
+    Code, Failure,
+    engine::{EntryWrite, GroupHandle, Roster},
+    membership::{Command, Done},
+};
 
 /// The entry with a sealed member key, before its public half.
 pub(super) const MEMBER: &str = "member/";

@@ -2,14 +2,14 @@
 //!
 //! Owns what is shown of them. Must never show a request of somebody who is muted.
 
-use kukuri_application::{
-    invitations::{all_received, all_talks},
-    views::{FoundedView, InvitedView, RequestView, TalkView, TopicView},
-};
 use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef};
 
 use super::{Running, Stored, apart, members::naming, names::check_name};
-use crate::Failure;
+use crate::{
+    Failure,
+    invitations::{all_received, all_talks},
+    views::{FoundedView, InvitedView, RequestView, TalkView, TopicView},
+};
 
 impl Running {
     pub(super) async fn talk(&self, person: AuthorId) -> Result<TopicView, Failure> {

@@ -5,12 +5,6 @@
 
 use std::collections::BTreeMap;
 
-use kukuri_application::{
-    engine::{GroupError, Roster, TopicHandle},
-    members,
-    membership::{Command, Refused},
-    views::{DeviceRemovedView, OwnDeviceView, OwnDevicesView},
-};
 use kukuri_domain::{
     DeviceId, PeerAddress, PeerId, SignedEvent,
     roster::{Act, MemberKey, Place},
@@ -18,7 +12,13 @@ use kukuri_domain::{
 use serde::{Deserialize, Serialize};
 
 use super::{Running, apart};
-use crate::{Code, Failure};
+use crate::{
+    Code, Failure,
+    engine::{GroupError, Roster, TopicHandle},
+    members,
+    membership::{Command, Refused},
+    views::{DeviceRemovedView, OwnDeviceView, OwnDevicesView},
+};
 
 /// What a new device of this person needs beside the identity.
 #[derive(Debug, Clone, Serialize, Deserialize)]

@@ -5,7 +5,17 @@
 
 use std::collections::HashMap;
 
-use kukuri_application::{
+use kukuri_domain::{
+    AuthorId, PeerAddress, TopicName, TopicRef, UnixMs,
+    limits::TICKET_ADDRESSES_MAX,
+    peer::PeerSpec,
+    roster::{Act, SafetyWords, Ticket},
+    topic::Visibility,
+};
+
+use super::{Local, Running, apart, names::check_name};
+use crate::{
+    Code, Failure,
     engine::{GroupHandle, PrivateError, Roster, TopicHandle},
     invitations::all_talks,
     members,
@@ -17,16 +27,6 @@ use kukuri_application::{
         RemovalView, TicketView, TopicView,
     },
 };
-use kukuri_domain::{
-    AuthorId, PeerAddress, TopicName, TopicRef, UnixMs,
-    limits::TICKET_ADDRESSES_MAX,
-    peer::PeerSpec,
-    roster::{Act, SafetyWords, Ticket},
-    topic::Visibility,
-};
-
-use super::{Local, Running, apart, names::check_name};
-use crate::{Code, Failure};
 
 impl Local {
     pub(super) async fn removals(

@@ -12,8 +12,13 @@ use std::{
     },
 };
 
+use async_trait::async_trait;
 use interprocess::local_socket::tokio::Stream;
-use kukuri_application::{ports::Clock, views::NodeEvent};
+use kukuri_application::{
+    client::{Profile, RemoteEvents, RemoteNode, Request, parse_answer},
+    ports::Clock,
+    views::{NodeEvent, TopicEvent},
+};
 use kukuri_domain::{TopicRef, UnixMs};
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
@@ -25,14 +30,11 @@ use tokio::{
     task::JoinSet,
 };
 
-use super::{Profile, RemoteEvents, Request};
-use crate::{
-    Code, Failure,
-    control::{
-        ConnectionRequest, Hello, Incoming, PROTOCOL, Subscribed, parse_incoming, request_line,
-    },
-    platform::SystemClock,
+use super::{
+    PROTOCOL,
+    message::{ConnectionRequest, Hello, Incoming, Subscribed, parse_incoming, request_line},
 };
+use crate::{Code, Failure, platform::SystemClock};
 
 /// Events that wait for a subscriber.
 const EVENTS_CAPACITY: usize = 1_024;
@@ -45,7 +47,7 @@ const LINES_CAPACITY: usize = 64;
 const LINE_BYTES_MAX: u64 = 256 * 1024 * 1024;
 
 /// A connection to a node in another process. Its subscriptions end with it.
-pub(crate) struct Remote {
+pub(super) struct Remote {
     shared: Arc<Shared>,
     profile: Profile,
     protocol: u32,
@@ -88,7 +90,7 @@ impl Remote {
     /// # Errors
     /// [`Code::Closed`] when it hangs up, [`Code::Protocol`] when it is no node, and what it
     /// answers.
-    pub(crate) async fn open(stream: Stream) -> Result<Self, Failure> {
+    pub(super) async fn open(stream: Stream) -> Result<Self, Failure> {
         let (receiver, sender) = tokio::io::split(stream);
         let (lines, outgoing) = mpsc::channel(LINES_CAPACITY);
         let shared = Arc::new(Shared {
@@ -119,36 +121,36 @@ impl Remote {
         })
     }
 
-    pub(crate) fn protocol(&self) -> u32 {
+    pub(super) fn protocol(&self) -> u32 {
         self.protocol
     }
+}
 
-    pub(super) fn is_lost(&self) -> bool {
+#[async_trait]
+impl RemoteNode for Remote {
+    fn is_lost(&self) -> bool {
         self.shared.lock().lost.is_some()
     }
 
-    pub(super) fn is_brief(&self) -> bool {
+    fn is_brief(&self) -> bool {
         self.is_brief
     }
 
-    pub(super) fn profile(&self) -> &Profile {
+    fn profile(&self) -> &Profile {
         &self.profile
     }
 
-    pub(super) fn now(&self) -> UnixMs {
+    fn now(&self) -> UnixMs {
         self.clock.now().unix
     }
 
-    /// Makes a request. The caller names the type of the answer.
-    pub(super) async fn call<A: DeserializeOwned>(&self, request: Request) -> Result<A, Failure> {
-        self.shared.call(&request).await
+    async fn call(&self, request: Request) -> Result<Value, Failure> {
+        self.shared.ask(&request, None).await
     }
 
-    /// What happens in a topic, or in all.
-    ///
     /// The node may tell the first event before the answer was handed to us, so the reader itself
     /// notes the subscriber when the answer comes.
-    pub(super) async fn subscribe(&self, topic: Option<TopicRef>) -> Result<RemoteEvents, Failure> {
+    async fn subscribe(&self, topic: Option<TopicRef>) -> Result<Box<dyn RemoteEvents>, Failure> {
         let (events, receiver) = mpsc::channel(EVENTS_CAPACITY);
         let has_lagged = Arc::new(AtomicBool::new(false));
         let subscriber = Subscriber {
@@ -157,21 +159,19 @@ impl Remote {
         };
         let request = ConnectionRequest::Subscribe { topic };
         let answer = self.shared.ask(&request, Some(subscriber)).await?;
-        let Subscribed { subscription } = parsed(answer)?;
-        Ok(RemoteEvents {
+        let Subscribed { subscription } = parse_answer(answer)?;
+        Ok(Box::new(Subscription {
             receiver,
             has_lagged,
-            _subscription: Subscription {
-                shared: self.shared.clone(),
-                id: subscription,
-            },
-        })
+            shared: self.shared.clone(),
+            id: subscription,
+        }))
     }
 }
 
 impl Shared {
     async fn call<A: DeserializeOwned>(&self, request: &impl Serialize) -> Result<A, Failure> {
-        parsed(self.ask(request, None).await?)
+        parse_answer(self.ask(request, None).await?)
     }
 
     async fn ask(
@@ -222,7 +222,7 @@ impl Shared {
                     return;
                 };
                 if let (Some(subscriber), Ok(answer)) = (asked.subscriber.take(), &result)
-                    && let Ok(named) = parsed::<Subscribed>(answer.clone())
+                    && let Ok(named) = parse_answer::<Subscribed>(answer.clone())
                 {
                     waiting.subscribers.insert(named.subscription, subscriber);
                 }
@@ -259,9 +259,22 @@ impl Subscriber {
 }
 
 /// A subscription, which ends when this is dropped.
-pub(crate) struct Subscription {
+struct Subscription {
+    receiver: mpsc::Receiver<NodeEvent>,
+    /// Set when the reader had to drop an event.
+    has_lagged: Arc<AtomicBool>,
     shared: Arc<Shared>,
     id: u64,
+}
+
+#[async_trait]
+impl RemoteEvents for Subscription {
+    async fn next(&mut self) -> Option<NodeEvent> {
+        if self.receiver.is_empty() && self.has_lagged.swap(false, Ordering::AcqRel) {
+            return Some(NodeEvent::without_topic(TopicEvent::Resync));
+        }
+        self.receiver.recv().await
+    }
 }
 
 impl fmt::Debug for Subscription {
@@ -312,13 +325,6 @@ async fn read(receiver: ReadHalf<Stream>, shared: Arc<Shared>) {
         }
     };
     shared.lose(&error);
-}
-
-fn parsed<R: DeserializeOwned>(answer: Value) -> Result<R, Failure> {
-    serde_json::from_value(answer).map_err(|error| {
-        Failure::new(Code::Protocol, format!("the answer does not fit: {error}"))
-            .hint("use the same version of kukuri for both")
-    })
 }
 
 fn lost() -> Failure {

@@ -8,15 +8,6 @@ use std::{
     sync::Arc,
 };
 
-use kukuri_application::{
-    engine::{Engine, GroupHandle, Ports, TopicHandle},
-    invitations::{Answer, Notes, Received, Talk, all_received, all_talks, stays_mine},
-    members,
-    membership::{Command, Done},
-    ports::Page,
-    topic_names::Naming,
-    views::{Standing, TopicEvent},
-};
 use kukuri_domain::{
     AuthorId, EventId, TopicId, TopicName, UnixMs,
     limits::{ASKED_PER_DAY_MAX, INVITATION_MS, TOPIC_PERSONS_MAX},
@@ -28,6 +19,13 @@ use zeroize::Zeroizing;
 use crate::{
     Code, Failure,
     client::{add_addresses, is_on_loopback},
+    engine::{Engine, GroupHandle, Ports, TopicHandle},
+    invitations::{Answer, Notes, Received, Talk, all_received, all_talks, stays_mine},
+    members,
+    membership::{Command, Done},
+    ports::Page,
+    topic_names::Naming,
+    views::{Standing, TopicEvent},
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;

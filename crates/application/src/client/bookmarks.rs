@@ -4,15 +4,15 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_application::{
-    ports::{BookmarkNote, StoredBookmark},
-    views::BookmarkView,
-};
 use kukuri_domain::{EventId, EventRef, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use super::{Local, PAGE_POSTS_MAX, Stored};
-use crate::{Code, Failure};
+use crate::{
+    Code, Failure,
+    ports::{BookmarkNote, StoredBookmark},
+    views::BookmarkView,
+};
 
 /// Which bookmarks are wanted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

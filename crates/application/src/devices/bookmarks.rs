@@ -1,11 +1,10 @@
 //! The entry of a post that the reader keeps, or kept once.
 
-use kukuri_application::{engine::EntryWrite, ports::BookmarkNote};
 use kukuri_domain::{EntryKey, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use super::BOOKMARK;
-use crate::Failure;
+use crate::{Failure, engine::EntryWrite, ports::BookmarkNote};
 
 /// The value; the key says which post.
 #[derive(Serialize, Deserialize)]

@@ -4,11 +4,10 @@
 
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
-use kukuri_application::views::AuthorView;
 use kukuri_domain::AuthorId;
 
 use super::Stored;
-use crate::{Code, Failure};
+use crate::{Code, Failure, views::AuthorView};
 
 /// Digits that name an author at least.
 const DIGITS_MIN: usize = 8;

@@ -15,15 +15,6 @@ use std::{
     time::Duration,
 };
 
-use kukuri_application::{
-    engine::{Engine, EntryWrite, GroupError, GroupHandle, Ports, Roster, TopicHandle},
-    invitations::{Answer, Talk, all_received, all_talks},
-    membership::{Command, Refused},
-    ports::{
-        BookmarkNote, EntryPage, GroupAnswer, GroupLog, GroupQuestion, JoinedTopic, StoredEntry,
-    },
-    views::{Standing, TopicEvent},
-};
 use kukuri_domain::{
     AuthorId, DeviceId, EntryKey, EntryValue, EventId, EventOrder, PeerId, SignedEvent, TopicId,
     TopicKeys, TopicName, UnixMs,
@@ -36,7 +27,16 @@ use tokio::{
     time::sleep,
 };
 
-use crate::{Code, Failure};
+use crate::{
+    Code, Failure,
+    engine::{Engine, EntryWrite, GroupError, GroupHandle, Ports, Roster, TopicHandle},
+    invitations::{Answer, Talk, all_received, all_talks},
+    membership::{Command, Refused},
+    ports::{
+        BookmarkNote, EntryPage, GroupAnswer, GroupLog, GroupQuestion, JoinedTopic, StoredEntry,
+    },
+    views::{Standing, TopicEvent},
+};
 use keys::{MEMBER, SealedKey};
 use merge::{SharedTopic, Step, Thing, Things, steps};
 use names::NAME;

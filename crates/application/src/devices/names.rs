@@ -5,11 +5,13 @@
 
 use std::collections::BTreeMap;
 
-use kukuri_application::engine::{PrivateError, TopicHandle};
 use kukuri_domain::{TopicId, TopicName};
 
 use super::{Devices, json, write};
-use crate::Failure;
+use crate::{
+    Failure,
+    engine::{PrivateError, TopicHandle},
+};
 
 /// The entry with the name that the user gave a topic, before its id.
 pub(super) const NAME: &str = "name/";

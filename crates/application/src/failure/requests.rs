@@ -1,12 +1,5 @@
 //! Why a request to a node was not fulfilled.
 
-use kukuri_application::{
-    advice::Advice,
-    engine::{GroupError, JoinError, PostError, TopicClosed},
-    membership::Refused,
-    ports::{IdentityError, StoreTrouble},
-    views::Standing,
-};
 use kukuri_domain::{
     EntryKey, EventId, EventRef, TopicName, TopicRef,
     entry::{EntryKeyError, ValueError},
@@ -17,6 +10,13 @@ use kukuri_domain::{
 };
 
 use super::{Code, Failure};
+use crate::{
+    advice::Advice,
+    engine::{GroupError, JoinError, PostError, TopicClosed},
+    membership::Refused,
+    ports::{IdentityError, StoreTrouble},
+    views::Standing,
+};
 
 impl Failure {
     /// The node is stopping.
@@ -129,6 +129,15 @@ impl Failure {
     }
 }
 
+impl From<TopicNameError> for Failure {
+    fn from(error: TopicNameError) -> Self {
+        Failure::new(Code::Usage, error.to_string()).hint(match error {
+            TopicNameError::Secret(kind) => command_for(kind),
+            _ => "name the topic with 1 to 64 letters, for example: kukuri join lobby",
+        })
+    }
+}
+
 impl From<JoinError> for Failure {
     fn from(error: JoinError) -> Self {
         match error {
@@ -178,7 +187,7 @@ impl From<Refused> for Failure {
 }
 
 /// Names the command that takes a secret of this kind.
-pub(super) fn command_for(kind: SecretKind) -> &'static str {
+fn command_for(kind: SecretKind) -> &'static str {
     match kind {
         SecretKind::Ticket => {
             "to join the topic, run this and paste the ticket: kukuri topic accept"

@@ -104,7 +104,7 @@ macro_rules! requests {
                     match &self.way {
                         Way::Local($local) => $use_case.await,
                         Way::Remote(remote) => {
-                            remote.call(Request::$variant $({ $($field),+ })? $(($query))?).await
+                            remote.request(Request::$variant $({ $($field),+ })? $(($query))?).await
                         }
                     }
                 }

@@ -3,18 +3,32 @@
 use std::sync::Arc;
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
-use kukuri_application::{
-    engine::{Engine, Posted, TopicHandle},
-    ports::{PeerSource, TopicNetwork},
-    views::{DiscoveryView, ExplainView, PeerView, PostView, SentView, StatusView, TopicView},
-};
 use kukuri_domain::{EventId, TopicId, TopicRef};
 
-use super::{NodeEvents, Stored, TopicEvents, names::JoinTarget};
-use crate::{Failure, devices::Devices, platform, talks::Talks};
+use tokio::task::JoinSet;
+
+use super::{NodeEvents, Profile, Stored, TopicEvents, names::JoinTarget};
+use crate::{
+    Failure,
+    devices::Devices,
+    engine::{Engine, Ports, Posted, TopicHandle},
+    ports::{PeerSource, TopicNetwork},
+    talks::Talks,
+    views::{
+        DiscoveryView, ExplainView, PeerView, PostView, ProcessView, SentView, StatusView,
+        TopicView,
+    },
+};
 
 /// Topics that are looked at together: each waits for its actor and for the database.
 const VIEWS_AT_ONCE: usize = 16;
+
+/// What a node needs from its machine beyond the engine's ports. A request that needs an absent one fails.
+#[derive(Clone, Default)]
+pub struct Services {
+    /// Returns the id of this process, and its use of memory and processor.
+    pub process: Option<fn() -> (u32, ProcessView)>,
+}
 
 /// A node in this process, as its client sees it.
 pub(crate) struct Running {
@@ -25,9 +39,38 @@ pub(crate) struct Running {
     pub(crate) started_mono_ms: u64,
     pub(crate) devices: Devices,
     pub(crate) talks: Talks,
+    pub(crate) services: Services,
 }
 
 impl Running {
+    pub(super) fn start(
+        engine: Engine,
+        ports: &Ports,
+        profile: Profile,
+        services: Services,
+        tasks: &mut JoinSet<()>,
+    ) -> Self {
+        let devices = Devices::new(engine.clone(), ports.clone());
+        let talks = Talks::new(engine.clone(), ports.clone());
+        tasks.spawn(devices.clone().run());
+        tasks.spawn(talks.clone().run());
+        Self {
+            stored: Stored {
+                store: ports.store.clone(),
+                book: ports.book.clone(),
+                clock: ports.clock.clone(),
+                profile,
+            },
+            engine,
+            network: ports.network.clone(),
+            sources: ports.sources.clone(),
+            started_mono_ms: ports.clock.now().mono_ms,
+            devices,
+            talks,
+            services,
+        }
+    }
+
     pub(super) async fn join(
         &self,
         topic: &TopicRef,
@@ -171,15 +214,16 @@ impl Running {
         }
         discovery.relay = network.relay;
         let topics = self.topics().await?;
+        let (pid, process) = self.services.process.map(|read| read()).unzip();
         Ok(StatusView {
-            pid: Some(std::process::id()),
+            pid,
             uptime_ms: now_mono_ms.saturating_sub(self.started_mono_ms),
             listen: network.listen,
             addresses: network.addresses,
             discovery,
             other_copy: network.other_copy.map(Into::into),
             traffic: network.traffic,
-            process: platform::process(),
+            process: process.unwrap_or_default(),
             ..self
                 .stored
                 .status_of(topics, self.stored.own_author().await?)

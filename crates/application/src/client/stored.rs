@@ -5,20 +5,20 @@
 
 use std::{cmp::Reverse, collections::BTreeSet, sync::Arc};
 
-use kukuri_application::{
-    ports::{Clock, EventStore, Found, InboxItem, InboxReason, JoinedTopic, Page, TopicBook},
-    views::{
-        AuthorView, Counters, DiscoveryView, FlowView, FoundView, InboxItemView, PostView,
-        ProcessView, ProfileView, StatusView, TopicView, TrafficView,
-    },
-};
 use kukuri_domain::{
     AuthorId, ClockView, EventId, EventOrder, EventRef, TopicId, TopicKeys, TopicRef, UnixMs,
     event, search::SearchQuery, topic::Visibility,
 };
 
 use super::{Before, FindQuery, InboxQuery, Profile, ReadQuery, names::JoinTarget};
-use crate::{Code, Failure};
+use crate::{
+    Code, Failure,
+    ports::{Clock, EventStore, Found, InboxItem, InboxReason, JoinedTopic, Page, TopicBook},
+    views::{
+        AuthorView, Counters, DiscoveryView, FlowView, FoundView, InboxItemView, PostView,
+        ProcessView, ProfileView, StatusView, TopicView, TrafficView,
+    },
+};
 
 /// Most posts of one page.
 pub const PAGE_POSTS_MAX: u32 = 1_000;

@@ -24,18 +24,19 @@ mod talks;
 
 use std::sync::Arc;
 
-pub use kukuri_application::engine::EntryWrite;
-use kukuri_application::{
-    ports::{Clock, EventStore, KeyStore, TopicBook},
-    views::{PeerView, PostView, TopicView},
-};
+pub use crate::engine::EntryWrite;
 use kukuri_domain::{AuthorId, EventId, PeerId, TopicName, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
 
 #[cfg(doc)]
 use crate::Code;
-use crate::Failure;
+use crate::{
+    Failure,
+    engine::{Engine, Ports},
+    ports::{Clock, EventStore, KeyStore, TopicBook},
+    views::{PeerView, PostView, TopicView},
+};
 use local::Local;
 
 pub use bookmarks::BookmarkQuery;
@@ -45,14 +46,14 @@ pub use entries::{Entries, EntryForm, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX};
 pub use events::{NodeEvents, TopicEvents};
 pub use members::best_addresses;
 pub(crate) use members::{add_addresses, is_on_loopback};
+pub use remote::{RemoteEvents, RemoteNode, parse_answer};
 pub use request::Request;
+pub use running::Services;
 pub use stored::PAGE_POSTS_MAX;
 pub use table::{Method, Params};
 
-pub(crate) use events::RemoteEvents;
-pub(crate) use remote::Remote;
-pub(crate) use running::Running;
-pub(crate) use stored::Stored;
+use running::Running;
+use stored::Stored;
 
 /// What is known about a profile without its secrets.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -162,7 +163,7 @@ enum Way {
     /// The profile is open in this process.
     Local(Local),
     /// The node runs in another process.
-    Remote(Arc<Remote>),
+    Remote(Arc<dyn RemoteNode>),
 }
 
 impl Client {
@@ -174,7 +175,16 @@ impl Client {
         }
     }
 
-    pub(crate) fn running(running: Running) -> Self {
+    /// The client of a node in this process. It spawns the tasks that sync a person's devices and
+    /// keep their talks into `tasks`.
+    pub fn start(
+        engine: Engine,
+        ports: &Ports,
+        profile: Profile,
+        services: Services,
+        tasks: &mut JoinSet<()>,
+    ) -> Self {
+        let running = Running::start(engine, ports, profile, services, tasks);
         Self {
             way: Way::Local(Local::Running(Arc::new(running))),
         }
@@ -199,7 +209,8 @@ impl Client {
         }
     }
 
-    pub(crate) fn remote(remote: Remote) -> Self {
+    /// The client of a node in another process.
+    pub fn remote(remote: impl RemoteNode) -> Self {
         Self {
             way: Way::Remote(Arc::new(remote)),
         }
