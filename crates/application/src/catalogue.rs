@@ -2,7 +2,19 @@
 //!
 //! A front end keeps no copy of these texts: it receives [`Words`] and shows the chosen language.
 
+mod causes;
+mod findings;
+mod reasons;
+
 use serde::{Deserialize, Serialize};
+
+/// [`Words`] from two format strings: English, then Japanese.
+macro_rules! words {
+    ($en:literal, $ja:literal $(,)?) => {
+        $crate::catalogue::Words::new(format!($en), format!($ja))
+    };
+}
+use words;
 
 /// A language of the catalogue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,9 +1,8 @@
 //! The findings of `doctor`, as data. `causes` has what follows from them.
 //!
-//! Owns the English of each finding, which JSON carries. Other languages match the variants without
-//! a wildcard, so the compiler names a finding that has no words.
+//! `catalogue` has their wording.
 
-use std::{fmt, net::IpAddr};
+use std::net::IpAddr;
 
 use kukuri_domain::TopicName;
 use serde::{Deserialize, Serialize};
@@ -232,6 +231,11 @@ pub enum Finding {
         topic: TopicName,
     },
 
+    /// The check was given up.
+    Unfinished {
+        /// After how long.
+        secs: u64,
+    },
     /// What a command would fail with.
     Failed {
         /// The code of the error, by which other languages say it.
@@ -251,148 +255,4 @@ pub struct TopicRoom {
     pub stored: String,
     /// What it may take.
     pub most: String,
-}
-
-impl fmt::Display for Finding {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Finding::NodeRuns { version } => write!(f, "runs, version {version}"),
-            Finding::NoNode => write!(f, "none is running for this profile"),
-            Finding::NodeKilled => write!(f, "none is running, and the last one was killed"),
-            Finding::NodeStarts => write!(f, "a node is starting"),
-            Finding::NodeSilent => write!(f, "the node's control socket exists but did not reply"),
-            Finding::NodeCopied { address } => write!(
-                f,
-                "this profile runs a second time, at {address}: its folder was copied"
-            ),
-            Finding::ProfileHeld { holder } => {
-                write!(f, "none answers, and {holder} has the profile")
-            }
-            Finding::Listens { port } => write!(f, "the node listens on UDP port {port}"),
-            Finding::PortFree => write!(f, "the configured port is free"),
-            Finding::AnyPort => write!(f, "none is configured, any free one is taken"),
-            Finding::PortTaken { port } => write!(f, "another program has port {port}"),
-            Finding::NoSuchAddress { address } => {
-                write!(f, "no interface of this machine has the address {address}")
-            }
-            Finding::BoundElsewhere { address, usual } => write!(
-                f,
-                "the node listens on {address} only, and this machine reaches others by {usual}"
-            ),
-            Finding::NoDatabase => write!(f, "there is none yet"),
-            Finding::DatabaseSound { size, largest } => {
-                write!(f, "{size}, looked through without finding damage")?;
-                match largest {
-                    Some(TopicRoom {
-                        topic,
-                        stored,
-                        most,
-                    }) => write!(f, "; #{topic} takes {stored} of at most {most}"),
-                    None => Ok(()),
-                }
-            }
-            Finding::DatabaseOpens { size, secs } => write!(
-                f,
-                "{size}, opens; looking through all of it takes more than {secs} s"
-            ),
-            Finding::KeyringWorks { took_ms } => {
-                write!(f, "the system's keyring, self-test {took_ms} ms")
-            }
-            Finding::SealedFile => write!(f, "a file sealed with a passphrase, readable"),
-            Finding::NoSealedFile => write!(f, "the sealed file is made at the first start"),
-            Finding::ClockNotCompared => write!(f, "no member has told its time yet"),
-            Finding::ClockAlone => write!(
-                f,
-                "no member has told its time yet, and the system follows no time server"
-            ),
-            Finding::ClockSynchronised => write!(f, "the system follows a time server"),
-            Finding::ClockAgrees { members: 1 } => write!(f, "agrees with 1 member"),
-            Finding::ClockAgrees { members } => write!(f, "agrees with {members} members"),
-            Finding::ClocksOfOthers { time, members, of } => write!(
-                f,
-                "the clock of {members} of {of} members is {time} off, probably not this one"
-            ),
-            Finding::ClockAhead {
-                time,
-                members,
-                of,
-                is_wrong,
-            } => write!(
-                f,
-                "{time} ahead of {members} of {of} members{}",
-                unless_known(*is_wrong)
-            ),
-            Finding::ClockBehind {
-                time,
-                members,
-                of,
-                is_wrong,
-            } => write!(
-                f,
-                "{time} behind {members} of {of} members{}",
-                unless_known(*is_wrong)
-            ),
-            Finding::SwitchedOff => write!(f, "switched off by the configuration"),
-            Finding::DhtKnown { nodes } => {
-                write!(f, "{nodes} nodes in the table of the running node")
-            }
-            Finding::DhtAnswers { nodes } => write!(f, "answers, {nodes} nodes in the table"),
-            Finding::DhtSilent { asked, secs, why } => {
-                write!(
-                    f,
-                    "no answer from any of {asked} bootstrap nodes in {secs} s"
-                )?;
-                match why {
-                    Some(why) => write!(f, " ({why})"),
-                    None => Ok(()),
-                }
-            }
-            Finding::MulticastWorks => write!(f, "multicast works"),
-            Finding::NoMulticast { why } => write!(f, "multicast is not possible here: {why}"),
-            Finding::UdpWorks => write!(f, "packets go to the internet and come back"),
-            Finding::UdpWorksToConfigured => {
-                write!(f, "packets go to the configured DHT nodes and come back")
-            }
-            Finding::ConfiguredSilent => write!(
-                f,
-                "only the configured DHT nodes are asked, and none answers"
-            ),
-            Finding::InternetNotAsked => write!(f, "nothing on the internet is asked"),
-            Finding::UdpWorksWithoutDht => {
-                write!(f, "packets come back, though not from the DHT")
-            }
-            Finding::UdpBlocked => write!(f, "blocked; TCP works"),
-            Finding::FalseNames => write!(
-                f,
-                "the name server gives an address for a name that does not exist"
-            ),
-            Finding::NoInternet { why } => {
-                write!(f, "nothing on the internet answers, TCP neither: {why}")
-            }
-            Finding::RelayConnected => write!(f, "the node is connected to one"),
-            Finding::RelayAnswers => write!(f, "one answers"),
-            Finding::NoRelay { why: Some(why) } => write!(f, "none answers: {why}"),
-            Finding::NoRelay { why: None } => write!(f, "none answers"),
-            Finding::MembersHere { topics, of } => {
-                write!(f, "connected in {topics} of {of} topics")
-            }
-            Finding::StillLooking => write!(f, "nobody was found yet, kukuri is looking"),
-            Finding::TopicTrouble { cause, topic } => write!(f, "#{topic}: {cause}"),
-            Finding::InPrivateTopics { topics: 1 } => write!(f, "you are a member of 1 topic"),
-            Finding::InPrivateTopics { topics } => {
-                write!(f, "you are a member of {topics} topics")
-            }
-            Finding::NotInTopic { topic, standing } => write!(f, "#{topic}: {standing}"),
-            Finding::NoTopicSecret { topic } => write!(f, "#{topic}: its secret is not here yet"),
-            Finding::Failed { text, .. } => f.write_str(text),
-        }
-    }
-}
-
-/// What stands behind two clocks that differ.
-fn unless_known(is_wrong: bool) -> &'static str {
-    match is_wrong {
-        true => "",
-        false => "; one of both is wrong",
-    }
 }

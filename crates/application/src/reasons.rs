@@ -1,7 +1,6 @@
 //! Reasons, as data: where each source of members stands, and why an attempt ended.
 //!
-//! Owns the English of each reason, which JSON and the log carry. Other languages match the
-//! variants without a wildcard, so the compiler names a reason that has no words.
+//! `catalogue` has their wording.
 
 use std::fmt;
 
@@ -175,74 +174,6 @@ impl Reason {
     }
 }
 
-impl fmt::Display for Reason {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Reason::Found { count } => write!(f, "{count} found"),
-            Reason::EmptyTicket => write!(f, "the ticket names nobody"),
-            Reason::NoneRemembered => write!(f, "none remembered"),
-            Reason::NobodyOnLan => write!(f, "no one on this network"),
-            Reason::StrangersOnLan => write!(
-                f,
-                "nodes of kukuri are here, none in this topic: check the name and the clock"
-            ),
-            Reason::NoRecord => write!(f, "nobody has published a record"),
-            Reason::NoneConfigured => write!(f, "none configured"),
-            Reason::SwitchedOff => write!(f, "switched off by the configuration"),
-            Reason::MdnsSwitchedOff => write!(f, "switched off by discovery.mdns.enabled"),
-            Reason::Reached { peers } => {
-                let names: Vec<String> = peers.iter().map(PeerId::short).collect();
-                write!(f, "reached {}", names.join(", "))
-            }
-            Reason::Published => write!(f, "own record published"),
-            Reason::PublishedAt { after_ms } => {
-                write!(f, "own record published at {} s", seconds(*after_ms))
-            }
-            Reason::SlotShowsAnother => write!(f, "the minute's slot shows another member"),
-            Reason::NotInDirectory => write!(f, "the directory does not list this node"),
-            Reason::ReadBackAt { after_ms } => {
-                write!(f, "read back at {} s", seconds(*after_ms))
-            }
-            Reason::NotNeeded => write!(f, "not needed"),
-            Reason::RateLimited => write!(f, "rate limit reached"),
-            Reason::NotPublished { why } => write!(f, "own record: {why}"),
-            Reason::Joined { after_ms } => write!(f, "neighbour after {} s", seconds(*after_ms)),
-            Reason::DidNotJoin => write!(f, "answers, but did not join"),
-            Reason::NotInTopic => write!(f, "is not in this topic"),
-            Reason::TimedOut => write!(f, "no answer in time"),
-            Reason::Unreachable { why } => write!(f, "not reachable: {why}"),
-            Reason::Failed { why } => write!(f, "failed: {why}"),
-            Reason::NoAnswer { secs } => write!(f, "no answer in {secs} s"),
-            Reason::NotAKey => write!(f, "its id is not a public key"),
-            Reason::ThisNode => write!(f, "it is this node"),
-            Reason::NoAddress => write!(f, "no address is known"),
-            Reason::ConnectionRefused => write!(f, "it refused the connection"),
-            Reason::Restarted => write!(f, "it has just restarted"),
-            Reason::OtherProtocol => write!(f, "it does not speak this protocol"),
-            Reason::ProtocolBroken { peer, why } => {
-                write!(f, "{} broke the protocol: {why}", peer.short())
-            }
-            Reason::MeetingFailed { why } => write!(f, "the meeting failed: {why}"),
-            Reason::OutOfTurn => write!(f, "a frame out of turn"),
-            Reason::LongFrame { bytes } => {
-                write!(f, "a frame of {bytes} bytes, more than allowed")
-            }
-            Reason::StreamEnded => write!(f, "the stream ended too early"),
-            Reason::ConnectionFailed { why } => write!(f, "the connection failed: {why}"),
-            Reason::NotJoined => write!(f, "the topic is not joined"),
-            Reason::NetworkClosed => write!(f, "the network is closed"),
-            Reason::NoInterface => write!(f, "no network interface is up"),
-            Reason::NoMulticast { why } => write!(f, "multicast is not possible here: {why}"),
-            Reason::NoDhtNode => write!(f, "no DHT node answers"),
-            Reason::NoDhtNodeNear => write!(f, "no DHT node near the target answered"),
-            Reason::PlaceTaken => write!(f, "another item is being stored at the same place"),
-            Reason::RefusedByDht { why } => write!(f, "the DHT refused the item: {why}"),
-            Reason::DhtClosed => write!(f, "the DHT client is closed"),
-            Reason::Other { text } => f.write_str(text),
-        }
-    }
-}
-
 /// Where a source of members stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
@@ -277,28 +208,4 @@ pub enum SourceState {
         /// Milliseconds from joining the topic.
         after_ms: u64,
     },
-}
-
-impl fmt::Display for SourceState {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            SourceState::NotConfigured => write!(f, "-"),
-            SourceState::Off => write!(f, "off"),
-            SourceState::FoundAt { after_ms } => write!(f, "found at {} s", seconds(*after_ms)),
-            SourceState::Listening => write!(f, "listening"),
-            SourceState::Waits => write!(f, "waits"),
-            SourceState::NotNeeded => write!(f, "not needed"),
-            SourceState::Asking => write!(f, "asking"),
-            SourceState::AskingSince { after_ms } => {
-                write!(f, "asking since {} s", seconds(*after_ms))
-            }
-            SourceState::NotTried => write!(f, "not tried yet"),
-            SourceState::TriedAt { after_ms } => write!(f, "tried at {} s", seconds(*after_ms)),
-        }
-    }
-}
-
-/// "7.9": the time in a reason, in seconds.
-pub fn seconds(ms: u64) -> String {
-    format!("{:.1}", ms as f64 / 1_000.0)
 }

@@ -90,13 +90,7 @@ impl Outcome {
     }
 
     fn into_view(self, name: CheckName, took_ms: u64) -> CheckView {
-        CheckView {
-            name,
-            result: self.result,
-            detail: self.finding.to_string(),
-            took_ms,
-            finding: Some(self.finding),
-        }
+        CheckView::new(name, self.result, self.finding, took_ms)
     }
 }
 

@@ -201,13 +201,7 @@ fn devices() -> OwnDevicesView {
 
 fn checks() -> ChecksView {
     use CheckResult::{Fails, Ok, Skipped, Warn};
-    let check = |(result, name, finding): (_, _, Finding)| CheckView {
-        name,
-        result,
-        detail: finding.to_string(),
-        took_ms: 1,
-        finding: Some(finding),
-    };
+    let check = |(result, name, finding): (_, _, Finding)| CheckView::new(name, result, finding, 1);
     let sound = Finding::DatabaseSound {
         size: "1 MiB".to_owned(),
         largest: Some(TopicRoom {
@@ -381,6 +375,7 @@ fn explain() -> ExplainView {
         reason: (result == Failed).then(|| Reason::Failed {
             why: Box::new(Reason::other("words")),
         }),
+        words: (result == Failed).then(|| Reason::TimedOut.words()),
     };
     let source = |source| {
         let state = SourceState::TriedAt { after_ms: 1 };

@@ -77,6 +77,7 @@ fn attempt(peer: u8, source: SourceKind, result: AttemptResult, reason: Reason) 
         took_ms: Some(10_000),
         result,
         detail: reason.to_string(),
+        words: None,
         reason: Some(reason),
     }
 }

@@ -81,6 +81,7 @@ impl AttemptLog {
             result: AttemptResult::Running,
             detail: String::new(),
             reason: None,
+            words: None,
         };
         self.attempts.push_back(Attempt {
             view,

@@ -14,7 +14,12 @@ use crate::{
 impl Discovery {
     /// The attempts of this topic, oldest first.
     pub fn attempts(&self) -> Vec<AttemptView> {
-        self.log.views().cloned().collect()
+        // The log keeps no translations: most attempts are never shown.
+        let worded = |view: &AttemptView| AttemptView {
+            words: view.reason.as_ref().map(Reason::words),
+            ..view.clone()
+        };
+        self.log.views().map(worded).collect()
     }
 
     /// Where each source stands. The ticket is left out where there is none. `lan_strangers` is how

@@ -2,7 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{causes::Conclusion, findings::Finding};
+use super::json;
+use crate::{catalogue::Words, causes::Conclusion, findings::Finding};
 
 /// How the check of something that a node needs ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -65,10 +66,32 @@ pub struct CheckView {
     pub detail: String,
     /// How long it took.
     pub took_ms: u64,
-    /// What was found, as data.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// What was found, as data. `None` from a node that knows findings which this program does not.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "json::known"
+    )]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub finding: Option<Finding>,
+    /// What was found, briefly and in every language.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub words: Option<Words>,
+}
+
+impl CheckView {
+    /// The view of a check that ended with this finding.
+    pub fn new(name: CheckName, result: CheckResult, finding: Finding, took_ms: u64) -> Self {
+        Self {
+            name,
+            result,
+            detail: finding.to_string(),
+            took_ms,
+            words: Some(finding.brief()),
+            finding: Some(finding),
+        }
+    }
 }
 
 /// What a node needs, looked at.
@@ -87,6 +110,7 @@ impl ChecksView {
     pub fn in_english(mut self) -> Self {
         for check in &mut self.checks {
             check.finding = None;
+            check.words = None;
         }
         self.conclusion = self.conclusion.in_english();
         self

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{PeerView, TopicView, json};
 use crate::{
+    catalogue::Words,
     causes::Conclusion,
     reasons::{Reason, SourceState},
 };
@@ -76,6 +77,10 @@ pub struct AttemptView {
     )]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub reason: Option<Reason>,
+    /// The same in every language. `None` while it goes on, and from an older node.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub words: Option<Words>,
 }
 
 /// Where one path of discovery stands.
@@ -155,6 +160,7 @@ impl ExplainView {
         }
         for attempt in &mut self.attempts {
             attempt.reason = None;
+            attempt.words = None;
         }
         self.conclusion = self.conclusion.in_english();
         self

@@ -1,7 +1,5 @@
 //! Who belongs to a private topic, as people and scripts see it.
 
-use std::fmt;
-
 use kukuri_domain::{AuthorId, EventId, PeerId, UnixMs, wire::GroupRefusal};
 use serde::{Deserialize, Serialize};
 
@@ -45,23 +43,6 @@ impl Standing {
             // Another member may say something else.
             GroupRefusal::Unknown | GroupRefusal::Busy | GroupRefusal::NoSecret => Self::Waiting,
         }
-    }
-}
-
-impl fmt::Display for Standing {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Waiting => "waiting for a member who lets you in",
-            Self::In => "you are a member",
-            Self::Out => "you are not a member any more",
-            Self::Left => "you have left",
-            Self::InviteEnded => "the invite has ended",
-            Self::InviteWithdrawn => "the invite was withdrawn",
-            Self::InviteUsed => "somebody else has used the invite",
-            Self::Full => "the topic is full",
-            Self::FalseTicket => "the ticket is false",
-            Self::Unsigned => "your key could not sign",
-        })
     }
 }
 

@@ -10,7 +10,6 @@ mod chat;
 mod demo;
 mod entries;
 mod failures;
-mod findings;
 mod identity;
 mod members;
 mod node;
@@ -18,14 +17,10 @@ mod peers;
 mod people;
 mod posts;
 mod program;
-mod reasons;
 mod topics;
 mod words;
 
 pub use failures::{CODES, FAILURES};
-pub use findings::{cause, finding, remedy};
-pub use members::standing;
-pub use reasons::{reason, source_state};
 pub use words::WORDS;
 
 /// English texts with their Japanese.

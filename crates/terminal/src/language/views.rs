@@ -5,27 +5,30 @@
 
 use kukuri_application::{
     causes::Conclusion,
+    findings::Finding,
     views::{AttemptView, CheckView, SourceView, Standing},
 };
 
-use super::{advice, is_japanese, ja};
+use super::{advice, is_japanese, meaning};
 
 /// Why an attempt of discovery ended as it did.
 pub fn detail(attempt: &AttemptView) -> String {
-    said(&attempt.detail, attempt.reason.as_ref(), ja::reason)
+    said(&attempt.detail, attempt.reason.as_ref(), |why| {
+        why.words().ja
+    })
 }
 
 /// Where a source of members stands.
 pub fn source_state(source: &SourceView) -> String {
     said(&source.state, source.reasons.as_ref(), |reasons| {
-        ja::source_state(reasons.state)
+        reasons.state.words().ja
     })
 }
 
 /// What came of asking a source of members.
 pub fn source_result(source: &SourceView) -> String {
     said(&source.result, source.reasons.as_ref(), |reasons| {
-        let result: Vec<String> = reasons.result.iter().map(ja::reason).collect();
+        let result: Vec<String> = reasons.result.iter().map(|why| why.words().ja).collect();
         match result.is_empty() {
             true => source.result.clone(),
             false => result.join("; "),
@@ -35,14 +38,21 @@ pub fn source_result(source: &SourceView) -> String {
 
 /// What a check found.
 pub fn finding(check: &CheckView) -> String {
-    said(&check.detail, check.finding.as_ref(), ja::finding)
+    said(&check.detail, check.finding.as_ref(), |finding| {
+        if let Finding::Failed { code, text } = finding
+            && let Some(meaning) = meaning(code)
+        {
+            return format!("{meaning} ({text})");
+        }
+        finding.words().ja
+    })
 }
 
 /// What has to be mended, if something has to.
 pub fn cause(found: &Conclusion) -> Option<String> {
     let english = found.cause.as_deref()?;
     Some(said(english, found.diagnosis.as_ref(), |diagnosis| {
-        ja::cause(diagnosis.cause).to_owned()
+        diagnosis.cause.words().ja
     }))
 }
 
@@ -54,7 +64,7 @@ pub fn remedy(found: &Conclusion) -> Option<String> {
         found.diagnosis.as_ref(),
         |diagnosis| match &diagnosis.advice {
             Some(known) => advice(known),
-            None => ja::remedy(diagnosis.cause).to_owned(),
+            None => diagnosis.cause.remedy_with_command().ja,
         },
     ))
 }
@@ -62,7 +72,7 @@ pub fn remedy(found: &Conclusion) -> Option<String> {
 /// Whether this device belongs to a private topic.
 pub fn standing(standing: Standing) -> String {
     match is_japanese() {
-        true => ja::standing(standing).to_owned(),
+        true => standing.words().ja,
         false => standing.to_string(),
     }
 }

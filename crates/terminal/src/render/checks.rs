@@ -62,13 +62,7 @@ mod tests {
     use crate::language::in_japanese;
 
     fn view(name: CheckName, result: CheckResult, finding: Finding) -> CheckView {
-        CheckView {
-            name,
-            result,
-            detail: finding.to_string(),
-            took_ms: 1,
-            finding: Some(finding),
-        }
+        CheckView::new(name, result, finding, 1)
     }
 
     #[test]

@@ -101,7 +101,7 @@ async fn probe_relays(kind: RelayKind, urls: &[String], settings: &Settings) -> 
     };
     let cause = match (&failure, https::proxy(settings), kind) {
         (RelayFailure::Certificate(_), ..) => Cause::RelayCertificate,
-        (_, Err(unusable), _) => return no_relay(Some(unusable.to_string()), Cause::Proxy),
+        (_, Err(unusable), _) => return no_relay(Some(unusable.to_string()), Cause::ProxyIgnored),
         (RelayFailure::Proxy(_), ..) => Cause::Proxy,
         (RelayFailure::Unreachable(_), _, RelayKind::Iroh) => Cause::RelayDown,
         (RelayFailure::Unreachable(_), _, RelayKind::Pkarr) => Cause::PkarrRelayDown,

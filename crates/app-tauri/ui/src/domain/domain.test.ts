@@ -3,13 +3,11 @@ import { aloneAttempts, SOURCES } from "../ipc/mock/explain";
 import { AYA, MINATO } from "../ipc/mock/people";
 import { made } from "../ipc/mock/posts";
 import { topicOf } from "../ipc/mock/world";
-import type { CheckView, Finding } from "../ipc/bindings";
 import { clothOf } from "./avatar";
 import { lanesOf, ticks } from "./lanes";
 import { langOf } from "./language";
 import { cleanName, cleanText, nameOf, shortNpub } from "./names";
 import { continues, isGone, isLong, isMeantFor, writtenAt } from "./post";
-import { findingOf } from "../i18n/findings";
 import { withoutAddresses } from "./report";
 import { highlighted, isMentioned, plainPieces, segments } from "./segments";
 import { clock, dayName, duration, grouped } from "./time";
@@ -261,25 +259,6 @@ describe("a report", () => {
     );
     expect(text).not.toMatch(/192|2001|kyoto|aaaa|npub/);
     expect(text).toContain("timed out");
-  });
-});
-
-describe("what a check found, in little room", () => {
-  it("is short in both languages, and whole where no short form is known", () => {
-    const detail = "the whole text";
-    const check = (finding: Finding): CheckView => ({
-      name: "clock",
-      result: "ok",
-      detail,
-      took_ms: 1,
-      finding,
-    });
-    const keyring = check({ kind: "keyring_works", took_ms: 12 });
-    expect(findingOf(keyring, "en")).toBe("answers in 12 ms");
-    expect(findingOf(keyring, "ja")).toBe("12 ms で応答");
-    const ahead = { kind: "clock_ahead", time: "58 min", members: 3, of: 5 } as const;
-    expect(findingOf(check({ ...ahead, is_wrong: true }), "ja")).toBe("58 min 進んでいます");
-    expect(findingOf(check({ ...ahead, is_wrong: false }), "en")).toBe(detail);
   });
 });
 

@@ -76,6 +76,8 @@ export type AttemptView = {
   detail: string;
   /** The same as data. `None` while it goes on, and from a node of another version. */
   reason?: Reason;
+  /** The same in every language. `None` while it goes on, and from an older node. */
+  words?: Words;
 };
 
 /** An author's public key (BIP-340, x only), the identity of a person. */
@@ -163,7 +165,7 @@ export type BookmarkView = {
  * Something that has to be mended. Of several the least is named: what is greater may follow
  * from it.
  */
-export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "relay_certificate" | "no_internet" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
+export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
 
 /** Something that a node needs. */
 export type CheckName = "node" | "database" | "keyring" | "clock" | "DHT" | "LAN" | "UDP" | "port" | "relay" | "pkarr_relay" | "members" | "private_topics";
@@ -181,8 +183,10 @@ export type CheckView = {
   detail: string;
   /** How long it took. */
   took_ms: number;
-  /** What was found, as data. */
+  /** What was found, as data. `None` from a node that knows findings which this program does not. */
   finding?: Finding;
+  /** What was found, briefly and in every language. */
+  words?: Words;
 };
 
 /** What a node needs, looked at. */
@@ -197,6 +201,10 @@ export type ChecksView = {
   cause_code?: string;
   /** All of it as data. `None` from a node that knows causes which this program does not. */
   diagnosis?: Diagnosis;
+  /** The cause in every language. `None` from an older node. */
+  cause_words?: Words;
+  /** The remedy in every language, without commands. `None` from an older node. */
+  remedy_words?: Words;
 };
 
 /** Members whose clocks differ from ours, and agree with each other. */
@@ -234,6 +242,10 @@ export type Conclusion = {
   cause_code?: string;
   /** All of it as data. `None` from a node that knows causes which this program does not. */
   diagnosis?: Diagnosis;
+  /** The cause in every language. `None` from an older node. */
+  cause_words?: Words;
+  /** The remedy in every language, without commands. `None` from an older node. */
+  remedy_words?: Words;
 };
 
 /** What must be so here for a write to be made. */
@@ -456,6 +468,10 @@ export type ExplainView = {
   cause_code?: string;
   /** All of it as data. `None` from a node that knows causes which this program does not. */
   diagnosis?: Diagnosis;
+  /** The cause in every language. `None` from an older node. */
+  cause_words?: Words;
+  /** The remedy in every language, without commands. `None` from an older node. */
+  remedy_words?: Words;
 };
 
 /** What the file is for. */
@@ -1986,6 +2002,14 @@ export type UnixMs = number;
 
 /** Who may join a topic. */
 export type Visibility = "public" | "private";
+
+/** One text in every language. */
+export type Words = {
+  /** In English. */
+  en: string;
+  /** In Japanese. */
+  ja: string;
+};
 
 /** What the window may ask; every one may fail with an `AppError`. */
 export type Commands = {

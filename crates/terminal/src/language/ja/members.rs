@@ -1,7 +1,5 @@
 //! Private topics: the help by paragraph, and what the commands say.
 
-use kukuri_application::views::Standing;
-
 use super::Pairs;
 
 pub const HELP: Pairs = &[
@@ -463,19 +461,3 @@ pub const SAID: Pairs = &[
         "非公開トピック: 読めるのは二人だけ",
     ),
 ];
-
-/// Whether this device belongs to a private topic.
-pub fn standing(standing: Standing) -> &'static str {
-    match standing {
-        Standing::Waiting => "入れてくれるメンバーを待っています",
-        Standing::In => "メンバーです",
-        Standing::Out => "もうメンバーではありません",
-        Standing::Left => "退出しました",
-        Standing::InviteEnded => "招待の期限が切れています",
-        Standing::InviteWithdrawn => "招待は取り消されました",
-        Standing::InviteUsed => "招待はほかの人が使いました",
-        Standing::Full => "トピックは満員です",
-        Standing::FalseTicket => "招待券の内容が正しくありません",
-        Standing::Unsigned => "鍵で署名できませんでした",
-    }
-}

@@ -82,16 +82,17 @@ fn every_reason_has_words_of_its_own() {
 #[test]
 fn every_finding_has_words_of_its_own() {
     let say = |finding: &Finding| {
-        language::finding(&CheckView {
-            name: CheckName::Node,
-            result: CheckResult::Warn,
-            detail: finding.to_string(),
-            took_ms: 1,
-            finding: Some(finding.clone()),
-        })
+        language::finding(&CheckView::new(
+            CheckName::Node,
+            CheckResult::Warn,
+            finding.clone(),
+            1,
+        ))
     };
     let findings = every::<Finding>();
     assert_eq!(texts_of(&findings, say), findings.len());
+    let briefly = |finding: &Finding| finding.brief().en.len() <= finding.to_string().len();
+    assert!(findings.iter().all(briefly));
     let failures = Code::ALL.iter().map(|code| Finding::Failed {
         code: code.as_str().to_owned(),
         text: "EIO".to_owned(),

@@ -65,6 +65,7 @@ fn explain_lists_sources_peers_and_attempts() {
             result: AttemptResult::Found,
             detail: String::new(),
             reason: None,
+            words: None,
         }],
         peers: vec![PeerView {
             author: None,

@@ -310,7 +310,7 @@ async fn https_advice(
         names(&working[1], &doctor, "relay_only", "with TCP 443 only"),
         names(&refused, &doctor, "proxy", "with a wrong password"),
         names(&refused, &explain, "proxy", "with a wrong password"),
-        names(&socks, &doctor, "proxy", "with a SOCKS proxy"),
+        names(&socks, &doctor, "proxy_ignored", "with a SOCKS proxy"),
         names(&untrusted, &doctor, "relay_certificate", "without the CA"),
     ]);
     let (mut checks, alone) = tokio::try_join!(others, alone)?;

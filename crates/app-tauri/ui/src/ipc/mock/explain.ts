@@ -5,7 +5,7 @@ import type {
   CheckName,
   ChecksView,
   CheckView,
-  Finding,
+  Reason,
   SourceKind,
   SourceView,
 } from "../bindings";
@@ -13,13 +13,27 @@ import type {
 const ALONE_FOR_MS = 7900;
 
 /** Why an attempt ended as it did, as Rust tells it. */
-type Why = Pick<AttemptView, "detail" | "reason">;
+type Why = Pick<AttemptView, "detail" | "reason" | "words">;
+
+const because = (reason: Reason, en: string, ja: string): Why => ({
+  detail: en,
+  reason,
+  words: { en, ja },
+});
 
 const NOTHING: Why = { detail: "" };
-const NOT_IN_TOPIC: Why = { detail: "is not in this topic", reason: { kind: "not_in_topic" } };
-const TIMED_OUT: Why = { detail: "no answer in time", reason: { kind: "timed_out" } };
-const NO_RECORD: Why = { detail: "nobody has published a record", reason: { kind: "no_record" } };
-const PUBLISHED: Why = { detail: "own record published", reason: { kind: "published" } };
+const NOT_IN_TOPIC = because(
+  { kind: "not_in_topic" },
+  "is not in this topic",
+  "このトピックにいません",
+);
+const TIMED_OUT = because({ kind: "timed_out" }, "no answer in time", "時間内に応答なし");
+const NO_RECORD = because(
+  { kind: "no_record" },
+  "nobody has published a record",
+  "レコードを公開した人がいません",
+);
+const PUBLISHED = because({ kind: "published" }, "own record published", "自分のレコードを公開");
 
 export function aloneAttempts(now: number): AttemptView[] {
   const joined = now - ALONE_FOR_MS;
@@ -91,30 +105,23 @@ export const SOURCES: readonly SourceView[] = [
   { source: "manual", enabled: false, state: "-", result: "none configured" },
 ];
 
-const ok = (name: CheckName, took_ms: number, detail: string, finding: Finding): CheckView => ({
+const ok = (name: CheckName, took_ms: number, en: string, ja: string): CheckView => ({
   name,
   result: "ok",
-  detail,
+  detail: en,
   took_ms,
-  finding,
+  words: { en, ja },
 });
 
 export const CHECKS: ChecksView = {
   checks: [
-    ok("UDP", 210, "packets go to the internet and come back", { kind: "udp_works" }),
-    ok("LAN", 40, "multicast works", { kind: "multicast_works" }),
-    ok("DHT", 3, "183 nodes in the table of the running node", { kind: "dht_known", nodes: 183 }),
-    ok("clock", 1, "agrees with 5 members", { kind: "clock_agrees", members: 5 }),
-    ok("keyring", 12, "the system's keyring, self-test 12 ms", {
-      kind: "keyring_works",
-      took_ms: 12,
-    }),
-    ok("database", 90, "31 MiB, looked through without finding damage", {
-      kind: "database_sound",
-      size: "31 MiB",
-      largest: null,
-    }),
-    ok("node", 2, "runs, version 0.1.0", { kind: "node_runs", version: "0.1.0" }),
+    ok("UDP", 210, "works", "往復できます"),
+    ok("LAN", 40, "works", "使えます"),
+    ok("DHT", 3, "183 nodes known", "183 ノードを把握"),
+    ok("clock", 1, "right", "合っています"),
+    ok("keyring", 12, "answers in 12 ms", "12 ms で応答"),
+    ok("database", 90, "31 MiB, sound", "31 MiB、破損なし"),
+    ok("node", 2, "version 0.1.0", "バージョン 0.1.0"),
   ],
   cause: null,
   remedy: null,

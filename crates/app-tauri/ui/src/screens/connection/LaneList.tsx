@@ -7,7 +7,7 @@ import { nowName, tickName, ticks } from "../../domain/lanes";
 import { nameOf, shortId } from "../../domain/names";
 import { duration, seconds } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
-import { detailOf } from "../../i18n/reasons";
+import { detailOf } from "../../i18n/findings";
 import type { AttemptView, PeerView } from "../../ipc/bindings";
 import { useView } from "../../stores/view";
 import { LaneAxis, placeOf } from "./LaneAxis";

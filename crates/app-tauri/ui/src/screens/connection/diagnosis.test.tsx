@@ -1,12 +1,13 @@
-// The window names every cause and every failed start of the lab, with its side panel closed. The
-// tables come from the sources in Rust, so a new row there is a new row here.
+// The window names causes and every failed start of the lab, with its side panel closed. The tables
+// come from the sources in Rust, so a new row there is a new row here.
 import { readFileSync } from "node:fs";
 import { act, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { JAPANESE } from "../../i18n/advice";
-import { findingOf } from "../../i18n/findings";
+import { detailOf, diagnosisOf, findingOf } from "../../i18n/findings";
 import { connect, explain } from "../../ipc";
 import type { Cause, Conclusion, Language } from "../../ipc/bindings";
+import { aloneAttempts } from "../../ipc/mock/explain";
 import { topicOf } from "../../ipc/mock/world";
 import { useConnection } from "../../stores/connection";
 import { useMembers } from "../../stores/members";
@@ -21,14 +22,16 @@ import { ConnectionView } from "./ConnectionView";
 const rows = (file: string, row: RegExp) =>
   [...readFileSync(`../../../${file}`, "utf8").matchAll(row)].map((match) => match.slice(1));
 
-const CAUSES = new Map(
-  rows("crates/application/src/causes.rs", /= "(\w+)":\s+"(.+)",\s+"(.+)";/g).map(
-    ([code = "", cause = "", remedy = ""]) => {
-      const diagnosis = { cause: code as Cause, advice: null };
-      return [code, { cause, remedy: remedy.replaceAll("\\", ""), diagnosis }];
-    },
-  ),
-);
+const CAUSES = rows("crates/application/src/causes.rs", /^ {4}\w+ = "(\w+)",$/gm).flat();
+
+/** A conclusion as Rust sends it. Its plain remedy names a command, which the window must not show. */
+const conclusion = (code: string): Conclusion => ({
+  cause: `cause ${code}`,
+  remedy: "mend it: kukuri up",
+  diagnosis: { cause: code as Cause, advice: null },
+  cause_words: { en: `cause ${code}`, ja: `原因 ${code}` },
+  remedy_words: { en: "mend it", ja: "直してください" },
+});
 
 /** The codes that these commands have to name in the lab. */
 const namedBy = (tellers: string) =>
@@ -61,7 +64,8 @@ async function nodeWith(language: Language, causes: Record<string, string>) {
     call: async (name, args) => {
       const answer = await mock.transport.call(name, args);
       const code = causes[name];
-      return code === undefined ? answer : Object.assign({}, answer, CAUSES.get(code) ?? NOTHING);
+      if (code === undefined) return answer;
+      return Object.assign({}, answer, code === "" ? NOTHING : conclusion(code));
     },
   });
   await useSettings.getState().load();
@@ -80,24 +84,18 @@ afterEach(() => {
 it("knows the tables of the lab", () => {
   const named = namedBy("Explain|Doctor");
   expect(new Set(named).size).toBeGreaterThanOrEqual(25);
-  expect(named.filter((code) => !CAUSES.has(code))).toEqual([]);
+  expect(named.filter((code) => !CAUSES.includes(code))).toEqual([]);
   expect(new Set(namedBy("Up"))).toEqual(new Set(Object.keys(STARTS)));
 });
 
 describe.each(["en", "ja"] as const)("in %s", (language) => {
-  const said = new Set<string>();
-
-  it.each([...CAUSES])("the Connection view names %s and its remedy", async (code, english) => {
-    await nodeWith(language, { check_cause: code });
+  it("the Connection view names the cause and its remedy", async () => {
+    await nodeWith(language, { check_cause: "node" });
     render(<ConnectionView topic={ALONE} />);
     await settled();
-    if (language === "en") {
-      expect(notice().toLowerCase()).toBe(`${english.cause}. ${english.remedy}.`.toLowerCase());
-    } else {
-      expect(notice()).toMatch(/[ぁ-ん].*。 .*ください/u);
-    }
-    expect(said).not.toContain(notice());
-    said.add(notice());
+    expect(notice()).toBe(
+      language === "en" ? "Cause node. Mend it." : "原因 node。 直してください。",
+    );
   });
 
   it.each(Object.entries(STARTS))(
@@ -120,7 +118,7 @@ describe("the cause of a topic", () => {
     await useConnection.getState().check();
     render(<ConnectionView topic={ALONE} />);
     await settled();
-    expect(notice()).toContain("nobody else is in the topic");
+    expect(notice()).toContain("nobody_else");
   });
 
   it("gives way to what is behind it, for as long as that is true", async () => {
@@ -129,18 +127,18 @@ describe("the cause of a topic", () => {
     const mock = await nodeWith("en", causes);
     render(<ConnectionView topic={ALONE} />);
     await settled();
-    expect(notice()).toContain("UDP to the internet is blocked");
+    expect(notice()).toContain("udp_blocked");
 
     causes.check_cause = "false_names";
     await act(() => vi.advanceTimersByTimeAsync(60_000));
-    expect(notice()).toContain("answers falsely");
+    expect(notice()).toContain("false_names");
 
     causes.check_cause = "no_internet";
     act(() => {
       useMembers.setState({ offlineSince: 1 });
     });
     await settled();
-    expect(notice()).toContain("no way to the internet");
+    expect(notice()).toContain("no_internet");
 
     Object.assign(causes, { explain: "", check_cause: "" });
     await act(() => vi.advanceTimersByTimeAsync(1000));
@@ -155,9 +153,23 @@ describe("the cause of a topic", () => {
     await nodeWith("en", { explain: "no_log_yet" });
     render(<WaitingView topic={{ ...ALONE, standing: "waiting" }} />);
     await waitFor(() => {
-      expect(notice()).toContain("has not sent the log");
+      expect(notice()).toContain("no_log_yet");
     });
   });
+});
+
+it("shows the English of an older node, which sends no words", () => {
+  const older = { cause: "the moon is full", remedy: "wait" };
+  expect(diagnosisOf(older, "ja")).toEqual(older);
+  const check = { name: "clock", result: "ok", detail: "agrees", took_ms: 1 } as const;
+  expect(findingOf(check, "ja")).toBe("agrees");
+  expect(findingOf({ ...check, words: { en: "right", ja: "合っています" } }, "en")).toBe("right");
+  const timedOut = aloneAttempts(10_000).filter(({ result }) => result === "timed_out");
+  const [attempt] = timedOut;
+  if (attempt === undefined) throw new Error("the mock has no such attempt");
+  expect(detailOf(attempt, "ja")).toBe("時間内に応答なし");
+  delete attempt.words;
+  expect(detailOf(attempt, "ja")).toBe("no answer in time");
 });
 
 it("says in Japanese what a check failed with", () => {

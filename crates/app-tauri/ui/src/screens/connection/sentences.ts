@@ -1,7 +1,7 @@
 // A lane in words: what was done, what came of it, and what can be done about it. Pure.
 import type { Lane } from "../../domain/lanes";
 import { duration, seconds } from "../../domain/time";
-import { detailOf } from "../../i18n/reasons";
+import { detailOf } from "../../i18n/findings";
 import type { Text } from "../../i18n";
 import type { Language } from "../../ipc/bindings";
 import type { SettingsGroup } from "../../stores/view";
