@@ -11,12 +11,11 @@ use chacha20poly1305::{KeyInit as _, XChaCha20Poly1305, XNonce, aead::Aead as _}
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    codec::{FrameError, decode_versioned, encode_body},
     limits::{DIRECTORY_MEMBERS_MAX, DIRECTORY_UNSEEN_MINUTES_MAX},
     peer::PeerId,
-    presence::keyed,
     time::UnixMs,
-    topic::DirectoryKey,
-    wire::{FrameError, decode_versioned, encode_body},
+    topic::{DirectoryKey, keyed},
 };
 
 /// Minutes for which one set of slots stands.

@@ -5,11 +5,10 @@
 
 mod clock;
 mod key;
-mod reading;
 mod value;
 
 use crate::{
-    event::{AuthorId, EventId},
+    id::{AuthorId, EventId},
     time::UnixMs,
 };
 
@@ -17,25 +16,8 @@ pub use clock::{CLOCK_TAG, Hlc};
 pub use key::{EntryKey, EntryKeyError};
 pub use value::{EntryValue, ValueError};
 
-pub(crate) use reading::read;
-
 /// Kind of the events that write entries: application data of a name of its own (NIP-78).
 pub const ENTRY_KIND: u16 = 30_078;
-
-/// Tag that holds the key, the name of a NIP-78 event.
-pub const KEY_TAG: &str = "d";
-
-/// Tag that says how the content is to be read: without it as it is.
-pub const ENCODING_TAG: &str = "encoding";
-
-/// The only encoding: base64 (RFC 4648, section 4), for values that are not UTF-8.
-pub const BASE64: &str = "base64";
-
-/// Tag, without a value, of a write that deletes.
-pub const DELETED_TAG: &str = "deleted";
-
-/// Tag that says, in seconds since the Unix epoch, until when an event is meant (NIP-40).
-pub const EXPIRATION_TAG: &str = "expiration";
 
 /// How long a write that lost is kept in the sync set, in milliseconds (30 days), from when it was
 /// written on. So far back `history` and `why` reach.

@@ -4,7 +4,9 @@
 //! checked), and their order. Must never let an unverified event pass for a verified one: only a
 //! [`Verifier`] makes a [`VerifiedEvent`].
 
+mod compact;
 mod draft;
+mod entry_tags;
 #[cfg(feature = "typescript")]
 mod form;
 mod invitation;
@@ -19,27 +21,21 @@ mod verifier;
 
 use std::sync::Arc;
 
-use nostr::{
-    event::Tag,
-    key::PublicKey,
-    nips::nip19::{FromBech32 as _, Nip19Event},
-};
+use nostr::event::Tag;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use crate::{
-    encoding::bech32_of,
-    entry::{self, ENTRY_KIND, Entry},
+    entry::{ENTRY_KIND, Entry},
     limits::{EVENT_BYTES_MAX, EVENT_TAGS_MAX},
-    text_form::{hex_id, serde_as_text_or_bytes},
     time::UnixMs,
-    wire::WireEvent,
 };
 
+pub use crate::id::{AuthorId, DeviceId, EventId, IdError};
+pub use compact::WireEvent;
 pub use draft::Draft;
 pub use invitation::{INVITATION_KIND, Invitation};
 pub use meaning::{Meaning, Profile, ProfileError, Reply};
-pub(crate) use membership::expiration;
 pub use mention::is_mentioned;
 pub use quote::{Quote, Quoted, own_words};
 pub use reference::{EventRef, EventRefError};
@@ -53,6 +49,12 @@ pub const MS_TAG: &str = "ms";
 
 /// Tag that names the topic of a public event.
 pub const TOPIC_TAG: &str = "t";
+
+/// Tag that holds when an event expires, in seconds since the Unix epoch (NIP-40).
+const EXPIRATION_TAG: &str = "expiration";
+
+/// Kind of the statements in a private topic's membership log. No NIP defines it.
+pub const STATEMENT_KIND: u16 = 9_478;
 
 /// Kind of the statement by which an author says which endpoint is theirs: ephemeral (NIP-01), of
 /// our own, and never stored.
@@ -81,65 +83,6 @@ pub fn is_post(kind: u16) -> bool {
 /// of them.
 pub fn has_words(kind: u16) -> bool {
     is_post(kind) || kind == EDIT_KIND
-}
-
-/// SHA-256 of an event's canonical form (NIP-01).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(type = "string"))]
-pub struct EventId(pub [u8; 32]);
-
-/// An author's public key (BIP-340, x only), the identity of a person.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(type = "string"))]
-pub struct AuthorId(pub [u8; 32]);
-
-/// A device's public key (BIP-340, x only), which begins the epochs of private topics.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct DeviceId(pub [u8; 32]);
-
-hex_id!(EventId);
-hex_id!(AuthorId);
-hex_id!(DeviceId);
-serde_as_text_or_bytes!(EventId);
-serde_as_text_or_bytes!(AuthorId);
-serde_as_text_or_bytes!(DeviceId);
-
-/// Why a text names no event or author.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
-#[error("neither 64 hexadecimal digits nor a form of NIP-19")]
-pub struct IdError;
-
-impl EventId {
-    /// Reads 64 hexadecimal digits, or the forms `note1...` and `nevent1...` of NIP-19.
-    ///
-    /// # Errors
-    /// [`IdError`].
-    pub fn parse(text: &str) -> Result<Self, IdError> {
-        let text = bech32_of(text);
-        let id = nostr::event::EventId::parse(&text);
-        let id = id.or_else(|_| Nip19Event::from_bech32(&text).map(|event| event.event_id));
-        id.map(|id| Self(id.to_bytes())).map_err(|_| IdError)
-    }
-}
-
-impl AuthorId {
-    /// Reads 64 hexadecimal digits, or the form `npub1...` of NIP-19.
-    ///
-    /// # Errors
-    /// [`IdError`].
-    pub fn parse(text: &str) -> Result<Self, IdError> {
-        let key = PublicKey::parse(&bech32_of(text)).map_err(|_| IdError)?;
-        Ok(Self(key.to_bytes()))
-    }
-
-    /// The NIP-19 form for people, `npub1...`.
-    pub fn npub(&self) -> String {
-        use nostr::nips::nip19::ToBech32 as _;
-        match PublicKey::from_byte_array(self.0).to_bech32() {
-            Ok(npub) => npub,
-            Err(never) => match never {},
-        }
-    }
 }
 
 /// The place of an event in its topic: by second, then millisecond, then id, so that any two
@@ -332,7 +275,7 @@ macro_rules! event_fields {
             /// The write to an entry that it is.
             pub fn entry(&self) -> Option<Entry<'_>> {
                 let is_entry = self.kind() == ENTRY_KIND;
-                is_entry.then(|| entry::read(&self.0, self.order()))?
+                is_entry.then(|| entry_tags::read(&self.0, self.order()))?
             }
 
             /// The NIP-01 JSON form.

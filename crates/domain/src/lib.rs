@@ -7,15 +7,18 @@
 //! simulator can replay it.
 
 pub mod clock;
+mod codec;
 pub mod directory;
 pub mod encoding;
 pub mod entry;
 pub mod event;
+mod id;
 pub mod limits;
 pub mod peer;
 pub mod presence;
 pub mod roster;
 pub mod search;
+mod secret_text;
 mod text_form;
 pub mod time;
 pub mod topic;

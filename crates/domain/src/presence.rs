@@ -7,7 +7,7 @@
 use crate::{
     peer::PeerId,
     roster::RecognitionKey,
-    topic::{HandshakeKey, PresenceKey},
+    topic::{HandshakeKey, PresenceKey, keyed},
 };
 
 /// A short tag in an mDNS record.
@@ -95,15 +95,6 @@ fn bound(
         accepter.1,
     ];
     keyed(key, purpose, &parts)
-}
-
-pub(crate) fn keyed(key: &[u8; 32], purpose: &[u8], parts: &[&[u8]]) -> [u8; 32] {
-    let mut hasher = blake3::Hasher::new_keyed(key);
-    hasher.update(purpose);
-    for part in parts {
-        hasher.update(part);
-    }
-    *hasher.finalize().as_bytes()
 }
 
 fn truncated<const N: usize>(hash: &[u8; 32]) -> [u8; N] {

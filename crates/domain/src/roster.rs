@@ -13,7 +13,6 @@ mod pairing;
 mod quotas;
 mod rules;
 mod secret;
-mod secret_text;
 mod signing;
 mod state;
 mod statement;
@@ -25,16 +24,21 @@ use serde::{Deserialize, Serialize};
 
 use crate::{event::DeviceId, text_form::hex_id};
 
+pub use crate::{
+    event::STATEMENT_KIND,
+    secret_text::{
+        OWNER_KEY_PREFIX, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX, SecretKind, TICKET_PREFIX,
+    },
+};
 pub use join::{CLAIM_KIND, Claim, Join, KeySignature};
 pub use log::{Added, Log};
-pub use owner_key::{OWNER_KEY_PREFIX, OwnerKey, OwnerKeyError, WayBack};
-pub use pairing::{PAIRING_PREFIX, PairingTicket};
+pub use owner_key::{OwnerKey, OwnerKeyError, WayBack};
+pub use pairing::PairingTicket;
 pub use secret::{ContentKey, EpochKeys, EpochSecret, RecognitionKey};
-pub use secret_text::{SECRET_TEXT_BYTES_MAX, SecretKind};
 pub use signing::{InviteSecret, MemberSecret, OwnerSecret};
 pub use state::{GoodEpoch, Member, Place, State};
-pub use statement::{Act, STATEMENT_KIND, Statement, StatementError};
-pub use ticket::{LINK_SCHEME, TICKET_PREFIX, Ticket, TicketError};
+pub use statement::{Act, Statement, StatementError};
+pub use ticket::{LINK_SCHEME, Ticket, TicketError};
 pub use words::SafetyWords;
 
 /// The key that signed a statement (BIP-340, x only): the owner key, a member key or a device key.

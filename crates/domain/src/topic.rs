@@ -12,10 +12,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::text_form::{hex_id, serde_as_text_or_bytes};
 
-pub(crate) use keys::secret_bytes;
 pub use keys::{
     DirectoryKey, GroupId, HandshakeKey, PresenceKey, Seed, TopicKeys, TrackerSecret, label,
 };
+pub(crate) use keys::{keyed, secret_bytes};
 pub use name::{TopicName, TopicNameError};
 pub use reference::TopicRef;
 pub use swarm::SwarmId;

@@ -49,7 +49,7 @@ impl Hlc {
         UnixMs(self.ms)
     }
 
-    pub(super) fn to_tag(self) -> Vec<String> {
+    pub(crate) fn to_tag(self) -> Vec<String> {
         vec![
             CLOCK_TAG.to_owned(),
             self.ms.to_string(),
@@ -57,7 +57,7 @@ impl Hlc {
         ]
     }
 
-    pub(super) fn from_tag(tag: &[String]) -> Option<Self> {
+    pub(crate) fn from_tag(tag: &[String]) -> Option<Self> {
         match tag {
             [name, ms, counter] if name == CLOCK_TAG => Some(Self {
                 ms: shortest(ms)?,

@@ -56,21 +56,21 @@ impl<'a> EntryValue<'a> {
     }
 
     /// An event's content; `None` if it is no value.
-    pub(super) fn from_text(content: &'a str) -> Option<Self> {
+    pub(crate) fn from_text(content: &'a str) -> Option<Self> {
         // A peer's event that is too long for a value is no write, and that is all.
         check(content.len()).ok()?;
         Some(Self::Text(Cow::Borrowed(content)))
     }
 
     /// An event's content in base64; `None` if it is no value.
-    pub(super) fn from_base64(content: &str) -> Option<Self> {
+    pub(crate) fn from_base64(content: &str) -> Option<Self> {
         // The same for one that is no base64, or too long decoded.
         let bytes = BASE64.decode(content.as_bytes()).ok()?;
         Self::new(bytes).ok()
     }
 
     /// The content of an event, and whether it is base64.
-    pub(super) fn to_content(&self) -> (String, bool) {
+    pub(crate) fn to_content(&self) -> (String, bool) {
         match self {
             Self::Text(text) => (text.clone().into_owned(), false),
             Self::Bytes(bytes) => (BASE64.encode(bytes), true),

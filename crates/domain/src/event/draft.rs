@@ -1,7 +1,7 @@
 //! Drafts: what a member is about to sign.
 //!
 //! Owns the tags of each kind of event that kukuri writes. Every draft of what is stored names its
-//! topic ([`TopicTag`]) and the millisecond of its time; the tags of entries are [`crate::entry`]'s.
+//! topic ([`TopicTag`]) and the millisecond of its time; the tags of entries are in `entry_tags`.
 //! Must never read what it writes: that is `meaning`'s.
 
 use std::collections::BTreeSet;

@@ -3,8 +3,8 @@
 //! Owns the form of the event. Everybody in the topic keeps it and passes it on, and only the invited
 //! person can read it: the ticket is sealed, and nothing says for whom. Must never name the invited person.
 
-use super::{Draft, TopicTag, membership::expiration};
-use crate::{entry::EXPIRATION_TAG, time::UnixMs};
+use super::{Draft, EXPIRATION_TAG, TopicTag, membership::expiration};
+use crate::time::UnixMs;
 
 /// Kind of these events: regular (NIP-01), and of our own.
 pub const INVITATION_KIND: u16 = 9_479;

@@ -1,6 +1,6 @@
 //! What an event says: posts and answers, edits, reactions, deletions, profiles, entries, invites.
 //!
-//! Owns the reading of the tags of NIP-01, NIP-09, NIP-10 and NIP-25; [`crate::entry`] reads those of
+//! Owns the reading of the tags of NIP-01, NIP-09, NIP-10 and NIP-25; `entry_tags` reads those of
 //! entries. Must never reject an event: one without a meaning for us is [`Meaning::Other`], and is
 //! kept and passed on like the rest.
 
@@ -9,12 +9,12 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use super::{
-    CHAT_KIND, EDIT_KIND, ENDPOINT_KIND, ENDPOINT_TAG, EventId,
+    CHAT_KIND, EDIT_KIND, ENDPOINT_KIND, ENDPOINT_TAG, EventId, entry_tags,
     invitation::{self, INVITATION_KIND, Invitation},
     is_post, order_of,
 };
 use crate::{
-    entry::{self, ENTRY_KIND, Entry},
+    entry::{ENTRY_KIND, Entry},
     limits::{PROFILE_ABOUT_CHARS_MAX, PROFILE_NAME_CHARS_MAX, REACTION_BYTES_MAX},
     peer::PeerId,
 };
@@ -81,7 +81,7 @@ impl<'a> Meaning<'a> {
                 endpoint(event).map_or(Self::Other, Self::Endpoint)
             }
             kind if kind.as_u16() == ENTRY_KIND => {
-                entry::read(event, order_of(event)).map_or(Self::Other, Self::Entry)
+                entry_tags::read(event, order_of(event)).map_or(Self::Other, Self::Entry)
             }
             kind if kind.as_u16() == INVITATION_KIND => {
                 invitation::read(event).map_or(Self::Other, Self::Invitation)

@@ -13,10 +13,12 @@
 
 use nostr::event::Kind;
 
-use super::{EventId, EventOrder, Meaning, topic_tag::has_group_tags_only};
+use super::{
+    EXPIRATION_TAG, EventId, EventOrder, Meaning, STATEMENT_KIND, entry_tags,
+    topic_tag::has_group_tags_only,
+};
 use crate::{
-    entry::{self, ENTRY_KIND, EXPIRATION_TAG, EntryRank, lost_until},
-    roster::STATEMENT_KIND,
+    entry::{ENTRY_KIND, EntryRank, lost_until},
     time::UnixMs,
 };
 
@@ -47,7 +49,8 @@ pub struct Member {
 impl Member {
     /// The event by itself, before others end it.
     pub(super) fn of(event: &nostr::event::Event, order: EventOrder) -> Self {
-        let is_entry = || event.kind.as_u16() == ENTRY_KIND && entry::read(event, order).is_some();
+        let is_entry =
+            || event.kind.as_u16() == ENTRY_KIND && entry_tags::read(event, order).is_some();
         // Nothing else stands in the place of a statement, so no horizon removes it.
         let standing = match place(event).is_some() || is_entry() || is_statement(event) {
             true => Standing::Greatest,
@@ -146,7 +149,7 @@ pub(super) fn place(event: &nostr::event::Event) -> Option<&'static str> {
 }
 
 /// The first well-formed tag counts (NIP-40).
-pub(crate) fn expiration(event: &nostr::event::Event) -> Option<UnixMs> {
+pub(super) fn expiration(event: &nostr::event::Event) -> Option<UnixMs> {
     let mut tags = event.tags.iter().map(|tag| tag.as_slice());
     tags.find_map(|tag| {
         let is_expiration = tag[0] == EXPIRATION_TAG;

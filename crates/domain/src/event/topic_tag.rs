@@ -4,7 +4,7 @@
 //! tag that only members can compute. Must never write the name of a private topic.
 
 use super::{CHAT_KIND, NOTE_KIND, TOPIC_TAG, VerifiedEvent};
-use crate::topic::{GroupId, TopicName};
+use crate::topic::{GroupId, TopicKeys, TopicName, Visibility};
 
 /// Tag that names the group of an event (NIP-29).
 const GROUP_TAG: &str = "h";
@@ -24,6 +24,16 @@ pub enum TopicTag<'a> {
 impl<'a> From<&'a TopicName> for TopicTag<'a> {
     fn from(name: &'a TopicName) -> Self {
         Self::Public(name)
+    }
+}
+
+impl TopicKeys {
+    /// How events name the topic.
+    pub fn tag(&self) -> TopicTag<'_> {
+        match self.visibility {
+            Visibility::Public => TopicTag::Public(&self.name),
+            Visibility::Private => TopicTag::Private(self.group),
+        }
     }
 }
 

@@ -72,7 +72,10 @@ mod tests {
     use nostr::{event::SignEvent as _, key::Keys};
 
     use super::*;
-    use crate::{event::Draft, time::UnixMs, wire::WireEvent};
+    use crate::{
+        event::{Draft, WireEvent},
+        time::UnixMs,
+    };
 
     fn post(author: &Keys, text: &str) -> SignedEvent {
         let topic = "cats".parse().expect("a name");

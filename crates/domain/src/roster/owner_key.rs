@@ -6,20 +6,15 @@
 use thiserror::Error;
 use zeroize::Zeroizing;
 
-use super::{
-    Act, OwnerSecret, Statement,
-    secret_text::{self, FindError, SECRET_TEXT_BYTES_MAX, SecretKind},
-};
+use super::{Act, OwnerSecret, Statement};
 use crate::{
-    PeerAddress, PeerId, TopicName, VerifiedEvent,
+    codec::decode_body,
+    event::{VerifiedEvent, WireEvent},
     limits::{OWNER_KEY_PEERS_MAX, TICKET_ADDRESSES_MAX},
-    peer::PeerSpec,
-    topic::GroupId,
-    wire::{WireEvent, decode_body},
+    peer::{PeerAddress, PeerId, PeerSpec},
+    secret_text::{self, FindError, OWNER_KEY_PREFIX, SECRET_TEXT_BYTES_MAX, SecretKind},
+    topic::{GroupId, TopicName},
 };
-
-/// How every such text begins. The digit is the version.
-pub const OWNER_KEY_PREFIX: &str = "kukuriowner1";
 
 /// The owner key, and for which topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -145,7 +140,10 @@ mod tests {
     fn key() -> OwnerKey {
         let secret = OwnerSecret::new([1; 32]).expect("a key");
         let name = "home".parse().expect("a name");
-        let found = secret.sign(Statement::found(&name, crate::UnixMs(1_700_000_000_000)));
+        let found = secret.sign(Statement::found(
+            &name,
+            crate::time::UnixMs(1_700_000_000_000),
+        ));
         let found = found.expect("a short event");
         let peers = vec![PeerSpec {
             peer: PeerId([2; 32]),

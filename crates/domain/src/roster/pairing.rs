@@ -6,17 +6,12 @@
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, Zeroizing};
 
-use super::{
-    SecretKind,
-    ticket::{self, TicketError, check_address},
-};
+use super::ticket::{self, TicketError, check_address};
 use crate::{
     limits::PAIRING_ADDRESSES_MAX,
     peer::{PeerAddress, PeerId, PeerSpec},
+    secret_text::{PAIRING_PREFIX, SecretKind},
 };
-
-/// How every such ticket begins. The digit is the version.
-pub const PAIRING_PREFIX: &str = "kukuridevice1";
 
 /// An invitation to a device of the same person.
 #[derive(Clone, PartialEq, Eq)]

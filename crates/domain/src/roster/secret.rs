@@ -11,8 +11,7 @@ use zeroize::{Zeroize, ZeroizeOnDrop};
 use super::GoodEpoch;
 use crate::{
     event::{DeviceId, EventId},
-    presence::keyed,
-    topic::{GroupId, Seed, TopicId, TopicKeys, TopicName, Visibility, label, secret_bytes},
+    topic::{GroupId, Seed, TopicId, TopicKeys, TopicName, Visibility, keyed, label, secret_bytes},
 };
 
 secret_bytes! {

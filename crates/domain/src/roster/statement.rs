@@ -9,16 +9,13 @@ use thiserror::Error;
 
 use super::{InviteKey, Join, MemberKey, SignerKey};
 use crate::{
-    event::{DeviceId, Draft, EventId, PROTECTED_TAG, TopicTag, VerifiedEvent},
+    codec::{decode_body, encode_body},
+    event::{DeviceId, Draft, EventId, PROTECTED_TAG, STATEMENT_KIND, TopicTag, VerifiedEvent},
     limits::STATEMENT_PARENTS_MAX,
     peer::PeerId,
     time::UnixMs,
     topic::{GroupId, TopicName},
-    wire::{decode_body, encode_body},
 };
-
-/// Kind of the events that are statements, of our own.
-pub const STATEMENT_KIND: u16 = 9_478;
 
 /// Version of the content.
 const VERSION: u8 = 1;

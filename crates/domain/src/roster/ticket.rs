@@ -9,21 +9,17 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use thiserror::Error;
 use zeroize::{Zeroize, Zeroizing};
 
-use super::{
-    InviteSecret,
-    pairing::PAIRING_PREFIX,
-    secret_text::{self, FindError, SECRET_TEXT_BYTES_MAX, SecretKind},
-};
+use super::InviteSecret;
 use crate::{
+    codec::decode_body,
     event::AuthorId,
     limits::{TICKET_ADDRESSES_MAX, TICKET_BYTES_MAX, TICKET_PEERS_MAX},
     peer::{PeerAddress, PeerId, PeerSpec},
+    secret_text::{
+        self, FindError, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX, SecretKind, TICKET_PREFIX,
+    },
     topic::{GroupId, TopicName},
-    wire::decode_body,
 };
-
-/// How every ticket begins. The digit is the version.
-pub const TICKET_PREFIX: &str = "kukuri1";
 
 /// What stands before a ticket in a link.
 pub const LINK_SCHEME: &str = "kukuri:";

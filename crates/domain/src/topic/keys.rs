@@ -8,7 +8,6 @@ use std::fmt;
 use zeroize::{Zeroize, ZeroizeOnDrop};
 
 use super::{Epoch, SwarmId, TopicId, TopicName, Visibility};
-use crate::event::TopicTag;
 
 /// Contexts for BLAKE3 `derive_key`, one per derived value.
 pub mod label {
@@ -160,14 +159,6 @@ impl TopicKeys {
         Self::derive(name, Visibility::Private, &nobody, group, Epoch(0))
     }
 
-    /// How events name the topic.
-    pub fn tag(&self) -> TopicTag<'_> {
-        match self.visibility {
-            Visibility::Public => TopicTag::Public(&self.name),
-            Visibility::Private => TopicTag::Private(self.group),
-        }
-    }
-
     pub(crate) fn derive(
         name: TopicName,
         visibility: Visibility,
@@ -194,6 +185,16 @@ impl TopicKeys {
             epoch,
         }
     }
+}
+
+/// Keyed BLAKE3 hash of a purpose followed by `parts`.
+pub(crate) fn keyed(key: &[u8; 32], purpose: &[u8], parts: &[&[u8]]) -> [u8; 32] {
+    let mut hasher = blake3::Hasher::new_keyed(key);
+    hasher.update(purpose);
+    for part in parts {
+        hasher.update(part);
+    }
+    *hasher.finalize().as_bytes()
 }
 
 #[cfg(test)]

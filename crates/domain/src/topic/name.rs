@@ -6,7 +6,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use thiserror::Error;
 use unicode_normalization::UnicodeNormalization;
 
-use crate::{event::AuthorId, limits::TOPIC_NAME_CHARS_MAX, roster::SecretKind};
+use crate::{id::AuthorId, limits::TOPIC_NAME_CHARS_MAX, secret_text::SecretKind};
 
 /// The `#` that a Japanese keyboard types.
 const WIDE_HASH: char = '＃';

@@ -215,7 +215,7 @@ mod tests {
     fn a_secret_names_no_new_topic_but_one_that_is_joined() {
         let whole = format!("kukuri1{}", "l4wp".repeat(60));
         let cut = &whole[..64];
-        let refused = TopicNameError::Secret(crate::roster::SecretKind::Ticket);
+        let refused = TopicNameError::Secret(crate::secret_text::SecretKind::Ticket);
         for text in [whole.clone(), format!("Hello,\n{cut}"), format!("#{whole}")] {
             assert_eq!(text.parse::<TopicRef>(), Err(refused));
             assert_eq!(text.parse::<TopicName>(), Err(refused));

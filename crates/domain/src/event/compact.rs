@@ -8,10 +8,8 @@ use nostr::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::{
-    event::{AuthorId, EventId, ShapeError, SignedEvent},
-    limits::EVENT_TAGS_MAX,
-};
+use super::{AuthorId, EventId, ShapeError, SignedEvent};
+use crate::limits::EVENT_TAGS_MAX;
 
 /// An event on the network.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,7 +33,7 @@ pub struct WireEvent {
 }
 
 impl WireEvent {
-    pub(crate) fn from_nostr(event: &Event) -> Self {
+    pub(super) fn from_nostr(event: &Event) -> Self {
         let sig = event.sig.as_bytes();
         let (mut sig_r, mut sig_s) = ([0; 32], [0; 32]);
         sig_r.copy_from_slice(&sig[..32]);

@@ -4,14 +4,23 @@
 //! never take for a write what another program could read otherwise: one key, one clock that
 //! agrees with the event's time, one form of content.
 
-use super::{
-    BASE64, CLOCK_TAG, DELETED_TAG, ENCODING_TAG, ENTRY_KIND, EXPIRATION_TAG, Entry, EntryKey,
-    EntryRank, EntryValue, Hlc, KEY_TAG,
-};
+use super::{AuthorId, Draft, EXPIRATION_TAG, EventOrder, TopicTag, membership::expiration};
 use crate::{
-    event::{Draft, EventOrder, TopicTag, expiration},
+    entry::{CLOCK_TAG, ENTRY_KIND, Entry, EntryKey, EntryRank, EntryValue, Hlc},
     time::UnixMs,
 };
+
+/// Tag that holds the key, the name of a NIP-78 event.
+const KEY_TAG: &str = "d";
+
+/// Tag that says how the content is to be read: without it as it is.
+const ENCODING_TAG: &str = "encoding";
+
+/// The only encoding: base64 (RFC 4648, section 4), for values that are not UTF-8.
+const BASE64: &str = "base64";
+
+/// Tag, without a value, of a write that deletes.
+const DELETED_TAG: &str = "deleted";
 
 impl Draft {
     /// A write to an entry (kind 30078): a value, or `None` to delete the key. With `expires_at`
@@ -43,7 +52,7 @@ impl Draft {
 }
 
 /// The write that an event is, if it is one.
-pub(crate) fn read(event: &nostr::event::Event, order: EventOrder) -> Option<Entry<'_>> {
+pub(super) fn read(event: &nostr::event::Event, order: EventOrder) -> Option<Entry<'_>> {
     let key = only(event, KEY_TAG)??;
     let clock = only(event, CLOCK_TAG)??;
     let clock = Hlc::from_tag(clock).filter(|clock| clock.at() == order.at())?;
@@ -61,7 +70,7 @@ pub(crate) fn read(event: &nostr::event::Event, order: EventOrder) -> Option<Ent
         key: EntryKey::new(key).ok()?,
         rank: EntryRank {
             clock,
-            author: crate::AuthorId(event.pubkey.to_bytes()),
+            author: AuthorId(event.pubkey.to_bytes()),
             id: order.id,
         },
         value,

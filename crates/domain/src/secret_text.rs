@@ -8,14 +8,22 @@ use std::fmt;
 use data_encoding::BASE32_NOPAD;
 use zeroize::Zeroizing;
 
-use super::{OWNER_KEY_PREFIX, PAIRING_PREFIX, TICKET_PREFIX};
 use crate::limits::TICKET_BYTES_MAX;
+
+/// Prefix of a ticket for a private topic. The digit is the version.
+pub const TICKET_PREFIX: &str = "kukuri1";
+
+/// Prefix of a device ticket. The digit is the version.
+pub const PAIRING_PREFIX: &str = "kukuridevice1";
+
+/// Prefix of an owner key. The digit is the version.
+pub const OWNER_KEY_PREFIX: &str = "kukuriowner1";
 
 /// Greatest size of a text in which a ticket or an owner key is searched, in bytes.
 pub const SECRET_TEXT_BYTES_MAX: usize = 1024 * 1024;
 
 /// Length of the checksum, which is the start of the BLAKE3 hash of the bytes before it.
-pub(super) const CHECK_BYTES: usize = 4;
+pub(crate) const CHECK_BYTES: usize = 4;
 
 /// Greatest size of an owner key before it becomes text, in bytes.
 const OWNER_KEY_BYTES_MAX: usize = 16 * 1024;
@@ -26,11 +34,11 @@ const RUN_CHARS_MIN: usize = 24;
 /// The kinds of secrets that travel as text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SecretKind {
-    /// A [`Ticket`](super::Ticket) for a private topic.
+    /// A [`Ticket`](crate::roster::Ticket) for a private topic.
     Ticket,
-    /// A [`PairingTicket`](super::PairingTicket) for another device of the same person.
+    /// A [`PairingTicket`](crate::roster::PairingTicket) for another device of the same person.
     Pairing,
-    /// An [`OwnerKey`](super::OwnerKey).
+    /// An [`OwnerKey`](crate::roster::OwnerKey).
     OwnerKey,
 }
 
@@ -75,7 +83,7 @@ impl fmt::Display for SecretKind {
 
 /// Why [`find`] returns no secret.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum FindError {
+pub(crate) enum FindError {
     /// The prefix does not occur.
     Missing,
     /// No checksum matches.
@@ -91,7 +99,7 @@ pub(super) enum FindError {
 }
 
 /// Writes bytes as text.
-pub(super) fn encode(prefix: &str, bytes: &[u8]) -> Zeroizing<String> {
+pub(crate) fn encode(prefix: &str, bytes: &[u8]) -> Zeroizing<String> {
     // Room for all at once: a growing buffer would leave copies of the secret behind.
     let mut checked = Zeroizing::new(Vec::with_capacity(bytes.len() + CHECK_BYTES));
     checked.extend_from_slice(bytes);
@@ -105,7 +113,7 @@ pub(super) fn encode(prefix: &str, bytes: &[u8]) -> Zeroizing<String> {
 }
 
 /// Finds the one secret of a kind in a text and returns its bytes, without the checksum.
-pub(super) fn find(kind: SecretKind, text: &str) -> Result<Zeroizing<Vec<u8>>, FindError> {
+pub(crate) fn find(kind: SecretKind, text: &str) -> Result<Zeroizing<Vec<u8>>, FindError> {
     if text.len() > SECRET_TEXT_BYTES_MAX {
         return Err(FindError::TextTooLong);
     }

@@ -1,0 +1,49 @@
+//! The binary encoding of frames, statements and tickets: a version, then a postcard body.
+//!
+//! Must never panic on any input.
+
+use serde::{Serialize, de::DeserializeOwned};
+use thiserror::Error;
+
+/// Why bytes are no frame that we understand.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
+pub enum FrameError {
+    /// Not one of our frames; stock peers send such, and it is not held against them.
+    #[error("not a kukuri frame")]
+    Foreign,
+    /// One of our frames, of a version that this program does not know.
+    #[error("frame version {0} is not supported")]
+    Version(u8),
+    /// Larger than the limit for its kind.
+    #[error("the frame has {0} bytes, more than allowed")]
+    TooLarge(usize),
+    /// The body does not decode, has bytes left over, or breaks a count limit.
+    #[error("the frame is malformed")]
+    Malformed,
+}
+
+/// Writes the version and the postcard body.
+pub(crate) fn encode_body<T: Serialize>(prefix: &[u8], body: &T) -> Vec<u8> {
+    postcard::to_extend(body, prefix.to_vec())
+        .expect("our frames hold only types that postcard encodes, and a Vec grows")
+}
+
+/// Reads the body of a frame that begins with its version. Only the `known` version can be read.
+pub(crate) fn decode_versioned<T: DeserializeOwned>(
+    known: u8,
+    bytes: &[u8],
+) -> Result<T, FrameError> {
+    match bytes {
+        [] => Err(FrameError::Malformed),
+        [version, body @ ..] if *version == known => decode_body(body),
+        [version, ..] => Err(FrameError::Version(*version)),
+    }
+}
+
+/// Reads a postcard body that must fill `bytes` to the end.
+pub(crate) fn decode_body<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, FrameError> {
+    match postcard::take_from_bytes(bytes) {
+        Ok((body, [])) => Ok(body),
+        Ok(_) | Err(_) => Err(FrameError::Malformed),
+    }
+}
