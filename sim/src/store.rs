@@ -150,7 +150,7 @@ impl Store {
     }
 
     /// Own events were broadcast.
-    pub fn note_sent(&mut self, ids: &[EventId], neighbours: u32) {
+    pub fn record_sent(&mut self, ids: &[EventId], neighbours: u32) {
         for id in ids {
             if let Some(own) = self
                 .places
@@ -163,7 +163,7 @@ impl Store {
     }
 
     /// A peer holds these; the own ones that nobody knew it of.
-    pub fn note_held(&mut self, peer: PeerId, ids: &[EventId]) -> Vec<(EventId, PostState)> {
+    pub fn record_held(&mut self, peer: PeerId, ids: &[EventId]) -> Vec<(EventId, PostState)> {
         let mut grown = Vec::new();
         for id in ids {
             let own = self

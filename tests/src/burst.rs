@@ -5,7 +5,7 @@
 use std::{fs, path::Path, time::Duration};
 
 use anyhow::{Context as _, ensure};
-use kukuri_application::ports::{EventStore as _, Origin};
+use kukuri_application::ports::{EventLog as _, Origin};
 use kukuri_application::testing::deadline;
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicKeys, TopicName, UnixMs, VerifiedEvent, event::Draft,

@@ -18,7 +18,7 @@ use kukuri_application::{
     engine::{self, Ports, Posted},
     keys::open_or_create_keys,
     ports::{
-        Clock, EventStore, PeerContact, PeerSource, SecretBytes, SecretName, SecretVault as _,
+        Clock, EventLog as _, PeerContact, PeerSource, SecretBytes, SecretName, SecretVault as _,
         TopicBook as _, TopicNetwork as _,
     },
     views::{Counters, ExplainView, PeerView, PostView, TopicEvent},

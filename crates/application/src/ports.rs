@@ -6,7 +6,6 @@
 //! `testing::contract`, run against the in-memory fake and against the real adapter.
 
 mod book;
-mod bookmarks;
 mod group_calls;
 mod groups;
 mod network;
@@ -19,7 +18,6 @@ use std::error::Error as StdError;
 use kukuri_domain::Now;
 
 pub use book::{JoinedTopic, KnownPeer, PeerContact, TopicBook};
-pub use bookmarks::{BookmarkNote, StoredBookmark};
 pub use group_calls::{
     GroupAnswer, GroupAsked, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply,
 };
@@ -35,11 +33,12 @@ pub use source::{
     SourceError,
 };
 pub use store::{
-    ANSWERS_COUNTED_MAX, Answers, COMPLETE_SHOWN_MAX, Commit, DELETED_SHOWN_MS, EDITS_DELETED_MAX,
-    Edited, EntryPage, EventStore, Found, InboxItem, InboxReason, LastAnswer, Origin, Page,
-    PostState, REACTIONS_COUNTED_MAX, ReactionCount, ReconcileError, StoreError, StoreTrouble,
-    StoredEntry, StoredEvent, StoredPost, StoredProfile, StoredQuote, TopicSummary, horizon_max,
-    kept_bytes,
+    ANSWERS_COUNTED_MAX, BookmarkNote, COMPLETE_SHOWN_MAX, Commit, DELETED_SHOWN_MS,
+    EDITS_DELETED_MAX, Edited, EntryPage, EntryStore, EventLog, EventStore, Found, InboxItem,
+    InboxReason, LastReply, Origin, Page, PostState, PreferenceStore, REACTIONS_COUNTED_MAX,
+    ReactionCount, ReconcileError, ReplySummary, StoreError, StoreTrouble, StoredBookmark,
+    StoredEntry, StoredEvent, StoredPost, StoredProfile, StoredQuote, Timeline, TopicSummary,
+    horizon_max, kept_bytes,
 };
 #[cfg(any(test, feature = "testing"))]
 pub use vault::MockSecretVault;

@@ -43,7 +43,7 @@ pub(crate) const SINCE: &str = "
     CROSS JOIN bookmarks b ON b.topic = ?1 AND b.post = unhex(wanted.value)
     WHERE b.is_kept";
 
-/// See `EventStore::bookmark_notes`.
+/// See `PreferenceStore::bookmark_notes`.
 pub(crate) fn notes(conn: &Connection) -> rusqlite::Result<Vec<BookmarkNote>> {
     sql::rows(conn, NOTES, [], note)
 }
@@ -59,7 +59,7 @@ fn note(row: &Row<'_>) -> rusqlite::Result<BookmarkNote> {
     })
 }
 
-/// See `EventStore::bookmarks`.
+/// See `PreferenceStore::bookmarks`.
 pub(crate) fn page(
     conn: &Connection,
     reader: AuthorId,

@@ -91,7 +91,7 @@ pub(crate) fn edited(
     Ok(edited.into_iter().collect())
 }
 
-/// See `EventStore::edits_of`.
+/// See `Timeline::edits_of`.
 pub(crate) fn edits_of(
     conn: &Connection,
     topic: TopicId,

@@ -194,7 +194,7 @@ impl Wanted {
     }
 }
 
-/// See `EventStore::inbox`.
+/// See `Timeline::inbox`.
 pub(crate) fn inbox(
     conn: &Connection,
     topics: &BTreeSet<TopicId>,

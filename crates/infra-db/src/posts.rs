@@ -10,8 +10,8 @@ use std::{
 };
 
 use kukuri_application::ports::{
-    ANSWERS_COUNTED_MAX, Answers, DELETED_SHOWN_MS, LastAnswer, Page, REACTIONS_COUNTED_MAX,
-    ReactionCount, StoredPost, StoredProfile,
+    ANSWERS_COUNTED_MAX, DELETED_SHOWN_MS, LastReply, Page, REACTIONS_COUNTED_MAX, ReactionCount,
+    ReplySummary, StoredPost, StoredProfile,
 };
 use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile};
 use rusqlite::{Connection, Row, ToSql, params};
@@ -236,7 +236,7 @@ pub(crate) struct View {
 }
 
 impl View {
-    /// See `EventStore::posts`.
+    /// See `Timeline::posts`.
     pub(crate) fn page(self, conn: &Connection, page: &Page) -> rusqlite::Result<Vec<StoredPost>> {
         let (created_at, ms, id) = place_of(page.before.unwrap_or(END));
         let deleted_after = self.now.saturating_sub(to_column(DELETED_SHOWN_MS));
@@ -262,7 +262,7 @@ impl View {
         self.with_surroundings(conn, posts)
     }
 
-    /// See `EventStore::thread`.
+    /// See `Timeline::thread`.
     pub(crate) fn thread(
         self,
         conn: &Connection,
@@ -277,7 +277,7 @@ impl View {
         Ok(posts)
     }
 
-    /// See `EventStore::posts_by_id`.
+    /// See `Timeline::posts_by_id`.
     pub(crate) fn of_ids(
         self,
         conn: &Connection,
@@ -297,7 +297,7 @@ impl View {
         self.with_details(conn, sql::rows(conn, BY_ID, values, post)?)
     }
 
-    /// See `EventStore::posts_within`.
+    /// See `Timeline::posts_within`.
     pub(crate) fn within(
         self,
         conn: &Connection,
@@ -349,19 +349,19 @@ impl View {
         self,
         conn: &Connection,
         ids: &[EventId],
-    ) -> rusqlite::Result<HashMap<EventId, Answers>> {
+    ) -> rusqlite::Result<HashMap<EventId, ReplySummary>> {
         let read = |row: &Row<'_>| {
             let order = EventOrder {
                 created_at: number(row, 3)?,
                 ms: row.get(4)?,
                 id: EventId([0; 32]),
             };
-            let last = LastAnswer {
+            let last = LastReply {
                 author: AuthorId(row.get(2)?),
                 name: None,
                 at: order.at(),
             };
-            let answers = Answers {
+            let answers = ReplySummary {
                 count: row.get(1)?,
                 last: Some(last),
             };
@@ -389,7 +389,7 @@ impl View {
     }
 }
 
-/// See `EventStore::targets_of`.
+/// See `Timeline::targets_of`.
 pub(crate) fn targets(
     conn: &Connection,
     topic: TopicId,
@@ -398,7 +398,7 @@ pub(crate) fn targets(
     sql::rows(conn, TARGETS, params![topic.0, ids_column(ids)], event_id)
 }
 
-/// See `EventStore::names`.
+/// See `Timeline::names`.
 pub(crate) fn all_names(
     conn: &Connection,
     limit: u32,
@@ -452,7 +452,7 @@ fn post(row: &Row<'_>) -> rusqlite::Result<StoredPost> {
         received_at: stored.received_at,
         state: stored.state,
         name: None,
-        answers: Answers::default(),
+        answers: ReplySummary::default(),
         reactions: Vec::new(),
         deleted_at: deleted_at.map(from_column).transpose()?.map(UnixMs),
         edited: None,

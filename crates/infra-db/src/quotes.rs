@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use kukuri_application::ports::{Answers, PostState, StoredPost, StoredQuote};
+use kukuri_application::ports::{PostState, ReplySummary, StoredPost, StoredQuote};
 use kukuri_domain::{AuthorId, EventId, SignedEvent, TopicId, UnixMs};
 use rusqlite::{Connection, Row, params};
 
@@ -85,7 +85,7 @@ fn brought(
         received_at: by.received_at,
         state: PostState::default(),
         name: names_of(conn, BTreeSet::from([author]))?.remove(&author),
-        answers: Answers::default(),
+        answers: ReplySummary::default(),
         reactions: Vec::new(),
         deleted_at,
         edited: None,

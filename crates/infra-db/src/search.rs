@@ -207,7 +207,7 @@ impl Wanted {
 }
 
 impl Database {
-    /// See `EventStore::search`. Goes to a reader page by page, so that a search that nobody waits for
+    /// See `Timeline::search`. Goes to a reader page by page, so that a search that nobody waits for
     /// any more ends.
     pub(crate) async fn find(
         &self,

@@ -226,7 +226,7 @@ impl Database {
 #[cfg(test)]
 mod tests {
     use kukuri_application::{
-        ports::{EventStore as _, Origin, TopicBook as _},
+        ports::{EventLog as _, EventStore as _, Origin, TopicBook as _},
         testing::{clock::ManualClock, contract},
     };
 

@@ -17,7 +17,7 @@ use std::{
 use kukuri_application::{
     causes::{Cause, Conclusion, Diagnosis},
     findings::{Finding, TopicRoom},
-    ports::{Clock as _, EventStore as _, KeyStore, TopicBook as _, VaultError},
+    ports::{Clock as _, KeyStore, Timeline as _, TopicBook as _, VaultError},
     views::{CheckName, CheckResult, CheckView, ChecksView, StatusView},
 };
 use kukuri_domain::{AuthorId, ClockView, TopicName};

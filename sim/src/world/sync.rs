@@ -92,10 +92,10 @@ impl World {
             Effect::Broadcast(payload) => self.broadcast(node, payload, Scope::Swarm),
             Effect::BroadcastNeighbours(payload) => self.broadcast(node, payload, Scope::Neighbors),
             Effect::NoteSent { ids, neighbours } => {
-                self.nodes[node].store.note_sent(&ids, neighbours);
+                self.nodes[node].store.record_sent(&ids, neighbours);
             }
             Effect::NoteHeld { peer, ids } => {
-                let held = self.note_held(node, peer, &ids);
+                let held = self.record_held(node, peer, &ids);
                 self.after(0, node, Inside::Session(Input::Held(held)));
             }
             Effect::NoteComplete {
@@ -104,7 +104,7 @@ impl World {
                 before,
             } => {
                 let ids = self.nodes[node].store.own_between(since, before);
-                let held = self.note_held(node, peer, &ids);
+                let held = self.record_held(node, peer, &ids);
                 self.after(0, node, Inside::Session(Input::Held(held)));
             }
             Effect::FindMissing { from, mut ids } => {
@@ -257,7 +257,7 @@ impl World {
     }
 
     /// A peer is said to hold events; it had better.
-    fn note_held(
+    fn record_held(
         &mut self,
         node: usize,
         peer: PeerId,
@@ -269,7 +269,7 @@ impl World {
                 "node {node} believes that {other} holds what it does not"
             ));
         }
-        self.nodes[node].store.note_held(peer, ids)
+        self.nodes[node].store.record_held(peer, ids)
     }
 
     // --- sending ---------------------------------------------------------------------------
@@ -391,7 +391,7 @@ impl World {
                 Some(SyncAnswer::all(self.signed(newest)))
             }
             SyncRequest::Receipt(ids) => {
-                let held = self.note_held(node, peer, ids);
+                let held = self.record_held(node, peer, ids);
                 self.tell_session(node, Input::Held(held));
                 Some(SyncAnswer::nothing())
             }

@@ -16,7 +16,7 @@ use std::{collections::BTreeSet, path::PathBuf, process::Stdio, sync::Arc};
 
 use anyhow::{Context as _, ensure};
 use fantoccini::elements::Element;
-use kukuri_application::ports::{EventStore as _, Origin};
+use kukuri_application::ports::{EventLog as _, EventStore as _, Origin};
 use kukuri_application::testing::deadline;
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicKeys, TopicName, UnixMs, VerifiedEvent, event::Draft,

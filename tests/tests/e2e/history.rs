@@ -1,7 +1,7 @@
 //! A member gets missed posts from any other member, and both know when their sets are the same.
 
 use kukuri_application::{
-    ports::{EventStore as _, Origin},
+    ports::{EventLog as _, EventStore as _, Origin},
     testing::deadline,
 };
 use kukuri_domain::{EventId, SignedEvent, TopicKeys, TopicName, UnixMs, event::Draft};

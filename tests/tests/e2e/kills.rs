@@ -3,7 +3,7 @@
 use std::{path::Path, sync::Arc, time::Duration};
 
 use kukuri_application::{
-    ports::{EventStore as _, Origin},
+    ports::{EventLog as _, EventStore as _, Origin, Timeline as _},
     testing::deadline,
 };
 use kukuri_domain::{

@@ -3,7 +3,9 @@
 
 use std::sync::Arc;
 
-use kukuri_application::ports::{EventStore as _, Identity as _, Origin, SecretBytes};
+use kukuri_application::ports::{
+    EventLog as _, EventStore as _, Identity as _, Origin, SecretBytes,
+};
 use kukuri_domain::{
     SignedEvent, TopicKeys, TopicName, UnixMs,
     event::{Draft, Profile},

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kukuri_application::{
-    ports::{EventStore as _, Identity as _, Origin, SecretBytes},
+    ports::{EventLog as _, EventStore as _, Identity as _, Origin, SecretBytes},
     testing::deadline,
 };
 use kukuri_domain::{TopicKeys, UnixMs, event::Draft};

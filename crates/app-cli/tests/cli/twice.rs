@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, fs, path::Path, sync::Arc};
 
 use kukuri_application::{
     keys::open_or_create_keys,
-    ports::{EventStore as _, GroupSecretName, TopicBook as _},
+    ports::{EventLog as _, EventStore as _, GroupSecretName, TopicBook as _},
 };
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_infra_keyring::{FileVault, PassphraseSource};

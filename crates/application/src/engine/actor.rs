@@ -561,12 +561,12 @@ impl Actor {
             Effect::BroadcastNeighbours(payload) => self.hand_out(Outgoing::Neighbours(payload)),
             Effect::NoteSent { ids, neighbours } => {
                 let store = self.ports.store.clone();
-                self.spawn_note(async move { store.note_sent(topic, ids, neighbours).await });
+                self.spawn_note(async move { store.record_sent(topic, ids, neighbours).await });
             }
             Effect::NoteHeld { peer, ids } => {
                 let store = self.ports.store.clone();
                 self.tasks.spawn(async move {
-                    let held = store.note_held(topic, peer, ids).await;
+                    let held = store.record_held(topic, peer, ids).await;
                     Done::Session(session::Input::Held(held.unwrap_or_else(none_of)))
                 });
             }
@@ -610,7 +610,7 @@ impl Actor {
             } => {
                 let store = self.ports.store.clone();
                 self.tasks.spawn(async move {
-                    let held = store.note_complete(topic, peer, since..before).await;
+                    let held = store.record_synced(topic, peer, since..before).await;
                     Done::Session(session::Input::Held(held.unwrap_or_else(none_of)))
                 });
             }

@@ -24,8 +24,8 @@ use crate::{
     discovery::{self, Failure},
     invitations::Notes,
     ports::{
-        Candidate, Commit, EventStore, NetworkError, PeerContact, PeerSource, Query,
-        ReconcileError, SourceError, StoreError, StoredEvent, SyncAnswer, SyncCall, SyncRequest,
+        Candidate, Commit, EventLog, NetworkError, PeerContact, PeerSource, Query, ReconcileError,
+        SourceError, StoreError, StoredEvent, SyncAnswer, SyncCall, SyncRequest, Timeline,
         TopicLink,
     },
     reasons::Reason,
@@ -272,7 +272,7 @@ async fn answered(
             return Ok((answer.map_err(failed)?, Done::Nothing));
         }
         SyncRequest::Receipt(ids) => {
-            let held = store.note_held(topic, peer, ids).await.map_err(failed)?;
+            let held = store.record_held(topic, peer, ids).await.map_err(failed)?;
             return told(session::Input::Held(held));
         }
         SyncRequest::Offer { ids, more } => {
@@ -335,7 +335,7 @@ impl Growing {
 }
 
 async fn get_some(
-    store: &dyn EventStore,
+    store: &dyn EventLog,
     topic: TopicId,
     mut ids: &[EventId],
 ) -> Result<SyncAnswer, StoreError> {
@@ -350,7 +350,7 @@ async fn get_some(
 }
 
 async fn newest_some(
-    store: &dyn EventStore,
+    store: &dyn EventLog,
     topic: TopicId,
     n: u16,
     mut before: Option<EventOrder>,
@@ -378,7 +378,7 @@ fn events_of(stored: Vec<StoredEvent>) -> Vec<SignedEvent> {
 }
 
 pub(super) async fn summarise(
-    store: Arc<dyn EventStore>,
+    store: Arc<dyn EventLog>,
     topic: TopicId,
     purpose: SummaryFor,
     cut: UnixMs,
@@ -395,7 +395,7 @@ pub(super) async fn summarise(
 }
 
 pub(super) async fn reconcile(
-    store: Arc<dyn EventStore>,
+    store: Arc<dyn EventLog>,
     topic: TopicId,
     peer: PeerId,
     since: UnixMs,
@@ -444,7 +444,7 @@ pub(super) async fn rejoin(ports: Ports, keys: Arc<TopicKeys>) -> Done {
     })
 }
 
-pub(super) async fn load_unsent(store: Arc<dyn EventStore>, topic: TopicId) -> Done {
+pub(super) async fn load_unsent(store: Arc<dyn EventLog>, topic: TopicId) -> Done {
     let stored = store
         .unsent(topic, UNSENT_PER_LOAD_MAX)
         .await
@@ -454,7 +454,7 @@ pub(super) async fn load_unsent(store: Arc<dyn EventStore>, topic: TopicId) -> D
 
 /// The name that an author has now: what they told just now may be older than what is known.
 pub(super) async fn show_profile(
-    store: Arc<dyn EventStore>,
+    store: Arc<dyn Timeline>,
     audience: Arc<Audience>,
     pubkey: AuthorId,
 ) -> Done {
@@ -486,7 +486,7 @@ pub(super) async fn open_invitation(
 
 /// The posts that are shown otherwise now that reactions to them or edits were taken back.
 pub(super) async fn show_taken_back(
-    store: Arc<dyn EventStore>,
+    store: Arc<dyn Timeline>,
     topic: TopicId,
     ids: Vec<EventId>,
 ) -> Done {

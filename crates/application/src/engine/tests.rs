@@ -24,8 +24,9 @@ use tokio::{
 use super::*;
 use crate::{
     ports::{
-        Announced, Announcement, Candidate, CandidateStream, NetworkEvent, PeerContact, Query,
-        SourceError, SyncAnswer, SyncRequest,
+        Announced, Announcement, Candidate, CandidateStream, EntryStore as _, EventLog as _,
+        NetworkEvent, PeerContact, PreferenceStore as _, Query, SourceError, SyncAnswer,
+        SyncRequest, Timeline as _,
     },
     reasons::Reason,
     testing::{

@@ -20,7 +20,7 @@ use tokio::sync::Mutex;
 use zeroize::Zeroizing;
 
 use super::{Answer, DECLINED_MS, Received, Talk, Verdict, judge};
-use crate::ports::{Clock, EntryPage, EventStore, Identity, Origin, Page, StoreError};
+use crate::ports::{Clock, EntryPage, EntryStore, EventStore, Identity, Origin, Page, StoreError};
 
 /// The topic of the notes. No name and no secret leads to this id.
 const NOTES: TopicId = TopicId(*b"kukuri: notes of this profile...");
@@ -53,7 +53,7 @@ pub struct Notes {
 ///
 /// # Errors
 /// [`StoreError`].
-pub async fn all_received(store: &dyn EventStore) -> Result<Vec<Received>, StoreError> {
+pub async fn all_received(store: &dyn EntryStore) -> Result<Vec<Received>, StoreError> {
     let mut all: Vec<Received> = read(store, INVITE).await?;
     all.sort_by_key(|one| std::cmp::Reverse((one.at, one.id)));
     Ok(all)
@@ -63,12 +63,12 @@ pub async fn all_received(store: &dyn EventStore) -> Result<Vec<Received>, Store
 ///
 /// # Errors
 /// [`StoreError`].
-pub async fn all_talks(store: &dyn EventStore) -> Result<Vec<Talk>, StoreError> {
+pub async fn all_talks(store: &dyn EntryStore) -> Result<Vec<Talk>, StoreError> {
     read(store, TALK).await
 }
 
 async fn read<T: DeserializeOwned>(
-    store: &dyn EventStore,
+    store: &dyn EntryStore,
     prefix: &str,
 ) -> Result<Vec<T>, StoreError> {
     let page = EntryPage {
@@ -278,7 +278,10 @@ mod tests {
     use kukuri_domain::{PeerId, TopicName, VerifiedEvent, peer::PeerSpec, roster::InviteSecret};
 
     use super::*;
-    use crate::testing::{clock::ManualClock, store::MemoryStore, vault::FakeIdentity};
+    use crate::{
+        ports::{EventLog as _, PreferenceStore as _},
+        testing::{clock::ManualClock, store::MemoryStore, vault::FakeIdentity},
+    };
 
     const NOW: UnixMs = UnixMs(1_800_000_000_000);
     const ENDS: UnixMs = UnixMs(NOW.0 + INVITATION_MS);

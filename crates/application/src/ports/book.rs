@@ -122,7 +122,7 @@ pub trait TopicBook: Send + Sync {
     /// cut. What is there already stays as it is.
     ///
     /// Statements are events of the topic [`GroupId::local_id`](kukuri_domain::topic::GroupId::local_id):
-    /// [`EventStore`](super::EventStore) has them too, members compare them, and nothing removes them.
+    /// [`EventLog`](super::EventLog) has them too, members compare them, and nothing removes them.
     ///
     /// Returns whether events left the topic or came back, because their authors did.
     ///
@@ -133,7 +133,7 @@ pub trait TopicBook: Send + Sync {
 
     /// What the profile keeps of private topics, also of those that it left. Statements come in the
     /// order in which [`change_group`](Self::change_group) stored them, so parents come first. An event
-    /// that was only given to [`EventStore`](super::EventStore) is not among them.
+    /// that was only given to [`EventLog`](super::EventLog) is not among them.
     ///
     /// # Errors
     /// [`StoreError`].

@@ -1,36 +1,29 @@
 //! A store of events in memory that fails, or lets its caller wait, as told.
 //!
-//! Owns the fake of `EventStore`. Must never be used outside tests: nothing in it survives.
+//! Owns the state that the fakes of the four store ports share. Must never be used outside tests:
+//! nothing in it survives.
 
-mod bookmarks;
 mod entries;
-mod posts;
+mod log;
+mod preferences;
 mod quotes;
-mod sets;
+mod timeline;
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
-    ops::{Range, RangeInclusive},
     sync::{Arc, Mutex, MutexGuard},
 };
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    AuthorId, EntryKey, EventId, EventOrder, Hlc, PeerId, SignedEvent, TopicId, UnixMs,
-    VerifiedEvent,
-    event::{Profile, is_post, own_words},
-    search::SearchQuery,
-    wire::SetSummary,
+    AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
+    event::is_post,
 };
 use tokio::sync::watch;
 
-use crate::{
-    ports::{
-        BookmarkNote, Clock, Commit, EntryPage, EventStore, Found, GroupChange, InboxItem, Origin,
-        Page, PostState, ReconcileError, StoreError, StoredBookmark, StoredEntry, StoredEvent,
-        StoredPost, StoredProfile, TopicSummary,
-    },
-    sync_set::Step,
+use crate::ports::{
+    BookmarkNote, Clock, Commit, EventStore, GroupChange, Origin, PostState, StoreError,
+    StoredEvent, StoredProfile,
 };
 
 /// How a [`MemoryStore`] fails when it is to write.
@@ -136,32 +129,6 @@ impl Row {
     }
 }
 
-impl State {
-    /// The topic's rows that a reader sees, newest first.
-    fn shown(&self, topic: TopicId) -> impl Iterator<Item = &Row> {
-        let rows = self.topics.get(&topic).into_iter();
-        rows.flat_map(|t| t.rows.values().rev())
-            .filter(|row| row.is_post_at(self.now) && !self.muted.contains(&row.event.author()))
-    }
-
-    fn summary(&self, topic: TopicId, reader: AuthorId) -> TopicSummary {
-        let Some(t) = self.topics.get(&topic) else {
-            return TopicSummary::default();
-        };
-        let is_unread =
-            |row: &&Row| row.event.author() != reader && Some(row.event.order()) > t.read_up_to;
-        TopicSummary {
-            events: t.rows.len() as u64,
-            posts: t.rows.values().filter(|r| r.is_post_at(t.now)).count() as u64,
-            unread: self.shown(topic).filter(is_unread).count() as u64,
-            last_post_at: self.shown(topic).next().map(|row| row.event.order().at()),
-            bytes: t.bytes(),
-            bytes_max: None,
-            horizon: t.horizon(),
-        }
-    }
-}
-
 impl Topic {
     fn own_mut(&mut self, id: &EventId) -> Option<&mut Own> {
         let place = self.places.get(id)?;
@@ -194,9 +161,7 @@ impl Topic {
         }
         Commit { id, is_new }
     }
-}
 
-impl Topic {
     /// See [`GroupChange::shut_out`].
     fn shut_out(&mut self, author: AuthorId) {
         let is_theirs = |_: &EventOrder, row: &mut Row| row.event.author() == author;
@@ -344,409 +309,6 @@ impl MemoryStore {
 
 #[async_trait]
 impl EventStore for MemoryStore {
-    async fn commit(
-        &self,
-        topic: TopicId,
-        events: Vec<VerifiedEvent>,
-        origin: Origin,
-    ) -> Result<Vec<Commit>, StoreError> {
-        let ids = events.iter().map(VerifiedEvent::id).collect();
-        self.state().commit_calls.push((topic, ids, origin));
-        self.is_held
-            .subscribe()
-            .wait_for(|held| !held)
-            .await
-            .expect("the sender lives in `self`");
-        if let Some(room) = &mut self.state().room {
-            let left = room.checked_sub(events.len());
-            *room = left.ok_or_else(|| StoreFault::DiskFull.error())?;
-        }
-        let received_at = self.clock.now().unix;
-        self.write(topic, |t| {
-            let events = events.into_iter();
-            let commits = events.map(|e| t.put(e, origin, received_at)).collect();
-            if let Some(ceiling) = self.ceiling {
-                t.forget_old(ceiling, received_at);
-            }
-            commits
-        })
-    }
-
-    async fn newest(
-        &self,
-        topic: TopicId,
-        limit: u32,
-        before: Option<EventOrder>,
-    ) -> Result<Vec<StoredEvent>, StoreError> {
-        self.read(topic, |t| {
-            let newest = t
-                .rows
-                .iter()
-                .rev()
-                .filter(|(order, row)| before.is_none_or(|b| **order < b) && t.is_live(row));
-            newest
-                .take(limit as usize)
-                .map(|(_, row)| row.stored())
-                .collect()
-        })
-    }
-
-    async fn get(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<StoredEvent>, StoreError> {
-        let ids: BTreeSet<EventId> = ids.into_iter().collect();
-        self.read(topic, |t| {
-            let places = ids.iter().filter_map(|id| t.places.get(id));
-            places
-                .filter_map(|place| t.rows.get(place))
-                .map(Row::stored)
-                .collect()
-        })
-    }
-
-    async fn get_live(
-        &self,
-        topic: TopicId,
-        ids: Vec<EventId>,
-    ) -> Result<Vec<StoredEvent>, StoreError> {
-        let ids: BTreeSet<EventId> = ids.into_iter().collect();
-        self.read(topic, |t| {
-            let rows = ids.iter().filter_map(|id| t.rows.get(t.places.get(id)?));
-            rows.filter(|row| t.is_live(row)).map(Row::stored).collect()
-        })
-    }
-
-    async fn missing(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<EventId>, StoreError> {
-        let held = self.read(topic, |t| t.places.keys().copied().collect::<BTreeSet<_>>())?;
-        Ok(ids.into_iter().filter(|id| !held.contains(id)).collect())
-    }
-
-    async fn count(&self, topic: TopicId) -> Result<u64, StoreError> {
-        self.read(topic, |t| t.rows.len() as u64)
-    }
-
-    async fn note_sent(
-        &self,
-        topic: TopicId,
-        ids: Vec<EventId>,
-        neighbours: u32,
-    ) -> Result<(), StoreError> {
-        self.write(topic, |t| {
-            for id in ids {
-                // A broadcast that reached nobody tells nothing about an earlier one.
-                if let Some(own) = t.own_mut(&id).filter(|_| neighbours > 0) {
-                    own.sent_to = neighbours;
-                }
-            }
-        })
-    }
-
-    async fn note_held(
-        &self,
-        topic: TopicId,
-        peer: PeerId,
-        ids: Vec<EventId>,
-    ) -> Result<Vec<(EventId, PostState)>, StoreError> {
-        self.write(topic, |t| {
-            let mut grown = Vec::new();
-            for id in ids {
-                if let Some(own) = t.own_mut(&id)
-                    && own.holders.insert(peer)
-                {
-                    grown.push((id, own.state()));
-                }
-            }
-            grown
-        })
-    }
-
-    async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError> {
-        self.read(topic, |t| {
-            let unsent = t
-                .rows
-                .values()
-                .filter(|r| r.own.as_ref().is_some_and(|o| o.sent_to == 0) && t.is_live(r));
-            unsent.take(limit as usize).map(Row::stored).collect()
-        })
-    }
-
-    async fn posts(
-        &self,
-        topic: TopicId,
-        page: Page,
-        reader: AuthorId,
-    ) -> Result<Vec<StoredPost>, StoreError> {
-        self.read_all(|state| state.page(topic, page, reader))
-    }
-
-    async fn thread(
-        &self,
-        topic: TopicId,
-        root: EventId,
-        limit: u32,
-        reader: AuthorId,
-    ) -> Result<Vec<StoredPost>, StoreError> {
-        self.read_all(|state| state.thread(topic, root, limit, reader))
-    }
-
-    async fn posts_by_id(
-        &self,
-        topic: TopicId,
-        ids: Vec<EventId>,
-        reader: AuthorId,
-    ) -> Result<Vec<StoredPost>, StoreError> {
-        self.read_all(|state| state.by_id(topic, &ids, reader))
-    }
-
-    async fn posts_within(
-        &self,
-        topic: TopicId,
-        ids: RangeInclusive<EventId>,
-        limit: u32,
-        reader: AuthorId,
-    ) -> Result<Vec<StoredPost>, StoreError> {
-        self.read_all(|state| state.within(topic, &ids, limit, reader))
-    }
-
-    async fn targets_of(
-        &self,
-        topic: TopicId,
-        ids: Vec<EventId>,
-    ) -> Result<Vec<EventId>, StoreError> {
-        self.read_all(|state| state.targets_of(topic, &ids))
-    }
-
-    async fn edits_of(&self, topic: TopicId, post: EventId) -> Result<Vec<EventId>, StoreError> {
-        self.read_all(|state| state.edits_of(topic, post))
-    }
-
-    async fn profile(&self, author: AuthorId) -> Result<Option<StoredProfile>, StoreError> {
-        self.read_all(|state| state.profile(author))
-    }
-
-    async fn profile_in(
-        &self,
-        topic: TopicId,
-        author: AuthorId,
-    ) -> Result<Option<StoredProfile>, StoreError> {
-        self.read_all(|state| state.profile_in(state.topics.get(&topic)?, author))
-    }
-
-    async fn note_profile(
-        &self,
-        author: AuthorId,
-        profile: Profile,
-        at: UnixMs,
-    ) -> Result<(), StoreError> {
-        self.write_all(|state| {
-            let noted = state.profiles.entry(author).or_insert(StoredProfile {
-                profile: profile.clone(),
-                at,
-            });
-            if at > noted.at {
-                *noted = StoredProfile { profile, at };
-            }
-        })
-    }
-
-    async fn names(&self, limit: u32) -> Result<Vec<(AuthorId, String)>, StoreError> {
-        self.read_all(|state| state.names(limit))
-    }
-
-    async fn authors_within(
-        &self,
-        topic: TopicId,
-        keys: RangeInclusive<AuthorId>,
-        limit: u32,
-    ) -> Result<Vec<AuthorId>, StoreError> {
-        self.read_all(|state| {
-            let rows = state.topics.get(&topic).into_iter();
-            let posts = rows.flat_map(|t| t.rows.values());
-            let posts = posts.filter(|row| is_post(row.event.kind()));
-            let authors = posts.map(|row| row.event.author());
-            let authors: BTreeSet<AuthorId> =
-                authors.filter(|author| keys.contains(author)).collect();
-            authors.into_iter().take(limit as usize).collect()
-        })
-    }
-
-    async fn search(
-        &self,
-        topics: Vec<TopicId>,
-        query: SearchQuery,
-        limit: u32,
-        before: Option<EventOrder>,
-        reader: AuthorId,
-    ) -> Result<Vec<Found>, StoreError> {
-        self.read_all(|state| {
-            let mut found = Vec::new();
-            for topic in BTreeSet::from_iter(topics) {
-                let Some(t) = state.topics.get(&topic) else {
-                    continue;
-                };
-                for row in state.shown(topic) {
-                    if before.is_none_or(|before| row.event.order() < before)
-                        && !state.is_deleted(topic, row)
-                        && let stored = state.seen(t, row, reader)
-                        && let Some(matches) = query.find(own_words(stored.text()))
-                    {
-                        found.push(Found {
-                            topic,
-                            stored,
-                            matches,
-                        });
-                    }
-                }
-            }
-            found.sort_by_key(|f| (std::cmp::Reverse(f.stored.event.order()), f.topic));
-            found.truncate(limit as usize);
-            found
-        })
-    }
-
-    async fn inbox(
-        &self,
-        topics: Vec<TopicId>,
-        reader: AuthorId,
-        limit: u32,
-        before: Option<UnixMs>,
-    ) -> Result<Vec<InboxItem>, StoreError> {
-        self.read_all(|state| state.inbox(&BTreeSet::from_iter(topics), reader, limit, before))
-    }
-
-    async fn summary(&self, topic: TopicId, reader: AuthorId) -> Result<TopicSummary, StoreError> {
-        let summary = self.read_all(|state| state.summary(topic, reader))?;
-        Ok(TopicSummary {
-            bytes_max: self.ceiling,
-            ..summary
-        })
-    }
-
-    async fn mark_read(&self, topic: TopicId, up_to: EventOrder) -> Result<(), StoreError> {
-        self.write(topic, |t| t.read_up_to = t.read_up_to.max(Some(up_to)))
-    }
-
-    async fn read_marks(&self) -> Result<Vec<(TopicId, EventOrder)>, StoreError> {
-        self.read_all(|state| {
-            let topics = state.topics.iter();
-            let marks = topics.filter_map(|(id, topic)| Some((*id, topic.read_up_to?)));
-            marks.collect()
-        })
-    }
-
-    async fn note_bookmark(&self, note: BookmarkNote) -> Result<bool, StoreError> {
-        self.write(note.topic, |t| t.note_bookmark(note))
-    }
-
-    async fn bookmark_notes(&self) -> Result<Vec<BookmarkNote>, StoreError> {
-        self.read_all(|state| {
-            let notes = state.topics.values().flat_map(|t| t.bookmarks.values());
-            notes.cloned().collect()
-        })
-    }
-
-    async fn bookmarks(
-        &self,
-        reader: AuthorId,
-        limit: u32,
-        before: Option<UnixMs>,
-    ) -> Result<Vec<StoredBookmark>, StoreError> {
-        self.read_all(|state| state.bookmarks(reader, limit, before))
-    }
-
-    async fn mute(&self, author: AuthorId) -> Result<bool, StoreError> {
-        self.write_all(|state| state.muted.insert(author))
-    }
-
-    async fn unmute(&self, author: AuthorId) -> Result<bool, StoreError> {
-        self.write_all(|state| state.muted.remove(&author))
-    }
-
-    async fn muted(&self) -> Result<Vec<AuthorId>, StoreError> {
-        self.read_all(|state| state.muted.iter().copied().collect())
-    }
-
-    async fn horizon(&self, topic: TopicId) -> Result<watch::Receiver<UnixMs>, StoreError> {
-        let mut state = self.state();
-        match state.is_closed {
-            true => Err(StoreError::Closed),
-            false => Ok(state.topics.entry(topic).or_default().horizon.subscribe()),
-        }
-    }
-
-    async fn set_summary(
-        &self,
-        topic: TopicId,
-        cut: UnixMs,
-        since: UnixMs,
-    ) -> Result<SetSummary, StoreError> {
-        self.read_all(|state| state.sync_set(topic).summary(cut, since))
-    }
-
-    async fn reconcile(
-        &self,
-        topic: TopicId,
-        since: UnixMs,
-        answer: Option<Vec<u8>>,
-    ) -> Result<Step, ReconcileError> {
-        let set = self.read_all(|state| state.sync_set(topic))?;
-        Ok(set.step(since, answer.as_deref())?)
-    }
-
-    async fn reconcile_answer(
-        &self,
-        topic: TopicId,
-        since: UnixMs,
-        message: Vec<u8>,
-    ) -> Result<Vec<u8>, ReconcileError> {
-        let set = self.read_all(|state| state.sync_set(topic))?;
-        Ok(set.respond(since, &message)?)
-    }
-
-    async fn note_complete(
-        &self,
-        topic: TopicId,
-        peer: PeerId,
-        written: Range<UnixMs>,
-    ) -> Result<Vec<(EventId, PostState)>, StoreError> {
-        self.write(topic, |t| t.note_complete(peer, written))
-    }
-
-    async fn entries(
-        &self,
-        topic: TopicId,
-        page: EntryPage,
-    ) -> Result<Vec<StoredEntry>, StoreError> {
-        self.read_all(|state| state.entries(topic, &page))
-    }
-
-    async fn entries_of(
-        &self,
-        topic: TopicId,
-        keys: Vec<EntryKey>,
-    ) -> Result<Vec<StoredEntry>, StoreError> {
-        self.read_all(|state| state.entries_of(topic, &keys))
-    }
-
-    async fn entry_writes(
-        &self,
-        topic: TopicId,
-        key: EntryKey,
-        limit: u32,
-    ) -> Result<Vec<StoredEntry>, StoreError> {
-        self.read_all(|state| state.entry_writes(topic, &key, limit))
-    }
-
-    async fn entry_clock(&self, topic: TopicId) -> Result<Hlc, StoreError> {
-        self.read_all(|state| state.entry_clock(topic))
-    }
-
-    async fn withdraw_entries(
-        &self,
-        topic: TopicId,
-        after: UnixMs,
-    ) -> Result<Vec<(SignedEvent, bool)>, StoreError> {
-        self.write(topic, |t| t.withdraw_entries(after))
-    }
-
     async fn close(&self) -> Result<(), StoreError> {
         self.state().is_closed = true;
         Ok(())
@@ -756,15 +318,33 @@ impl EventStore for MemoryStore {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{clock::ManualClock, contract};
+    use crate::{
+        ports::EventLog as _,
+        testing::{clock::ManualClock, contract},
+    };
 
     fn store() -> MemoryStore {
         MemoryStore::new(Arc::new(ManualClock::new(UnixMs(1_700_000_000_000))))
     }
 
     #[tokio::test]
-    async fn the_fake_keeps_the_contract() {
-        contract::event_store(|| async { Box::new(store()) }).await;
+    async fn the_fake_keeps_the_contract_of_the_log() {
+        contract::event_log(|| async { Box::new(store()) }).await;
+    }
+
+    #[tokio::test]
+    async fn the_fake_keeps_the_contract_of_the_timeline() {
+        contract::timeline(|| async { Box::new(store()) }).await;
+    }
+
+    #[tokio::test]
+    async fn the_fake_keeps_the_contract_of_entries() {
+        contract::entry_store(|| async { Box::new(store()) }).await;
+    }
+
+    #[tokio::test]
+    async fn the_fake_keeps_the_contract_of_preferences() {
+        contract::preference_store(|| async { Box::new(store()) }).await;
     }
 
     #[tokio::test]

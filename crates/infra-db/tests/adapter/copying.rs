@@ -6,7 +6,10 @@ use std::{
 };
 
 use kukuri_application::{
-    ports::{EventStore as _, GroupChange, Origin, SecretBytes, StoreError, TopicBook as _},
+    ports::{
+        EventLog as _, EventStore as _, GroupChange, Origin, SecretBytes, StoreError,
+        TopicBook as _,
+    },
     testing::contract,
 };
 use kukuri_domain::{TopicKeys, UnixMs};

@@ -10,7 +10,7 @@ use std::{
 };
 
 use kukuri_application::{
-    ports::{EventStore as _, GroupChange, GroupSecretName, Origin, TopicBook as _},
+    ports::{EventLog as _, EventStore as _, GroupChange, GroupSecretName, Origin, TopicBook as _},
     testing::contract,
 };
 use kukuri_domain::{EventId, UnixMs};

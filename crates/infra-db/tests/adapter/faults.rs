@@ -4,7 +4,7 @@ use std::{fs, path::Path};
 
 use futures_util::future::join_all;
 use kukuri_application::{
-    ports::{EventStore as _, Origin, StoreError, TopicBook as _},
+    ports::{EventLog as _, EventStore as _, Origin, StoreError, TopicBook as _},
     testing::contract,
 };
 

@@ -4,7 +4,10 @@ use std::sync::Arc;
 
 use futures_util::future::join_all;
 use kukuri_application::{
-    ports::{EventStore as _, JoinedTopic, Origin, PeerContact, StoreError, TopicBook as _},
+    ports::{
+        EventLog as _, EventStore as _, JoinedTopic, Origin, PeerContact, StoreError,
+        TopicBook as _,
+    },
     testing::{clock::ManualClock, contract},
 };
 use kukuri_domain::{Epoch, PeerAddress, PeerId, UnixMs, topic::Visibility};
@@ -29,12 +32,12 @@ async fn everything_is_there_after_a_restart() {
     db.commit(TOPIC, events[2..].to_vec(), Origin::Peer)
         .await
         .expect("commit");
-    db.note_sent(TOPIC, vec![ids[0]], 3)
+    db.record_sent(TOPIC, vec![ids[0]], 3)
         .await
-        .expect("note_sent");
-    db.note_held(TOPIC, PeerId([5; 32]), ids.clone())
+        .expect("record_sent");
+    db.record_held(TOPIC, PeerId([5; 32]), ids.clone())
         .await
-        .expect("note_held");
+        .expect("record_held");
     let topic = JoinedTopic {
         id: TOPIC,
         name: "lobby".parse().expect("a name"),
@@ -67,9 +70,9 @@ async fn everything_is_there_after_a_restart() {
     assert_eq!(db.known_peers(TOPIC, 10).await.expect("known_peers"), known);
     assert_eq!(db.dht_nodes().await.expect("dht_nodes"), ["127.0.0.1:1"]);
     let held = db
-        .note_held(TOPIC, PeerId([5; 32]), ids)
+        .record_held(TOPIC, PeerId([5; 32]), ids)
         .await
-        .expect("note_held");
+        .expect("record_held");
     assert_eq!(held, [], "it was counted before the restart");
     db.check_integrity().await.expect("sound");
 }

@@ -13,7 +13,7 @@ mod upgrade;
 use std::{ops::Deref, path::Path, sync::Arc, time::Duration};
 
 use kukuri_application::{
-    ports::{EventStore as _, SecretBytes, StoreError},
+    ports::{EventLog as _, EventStore as _, SecretBytes, StoreError},
     testing::deadline,
     testing::{clock::ManualClock, contract},
 };
@@ -94,8 +94,23 @@ impl Deref for Shared {
 }
 
 #[tokio::test]
-async fn the_store_keeps_the_contract() {
-    contract::event_store(fixture).await;
+async fn the_store_keeps_the_contract_of_the_log() {
+    contract::event_log(fixture).await;
+}
+
+#[tokio::test]
+async fn the_store_keeps_the_contract_of_the_timeline() {
+    contract::timeline(fixture).await;
+}
+
+#[tokio::test]
+async fn the_store_keeps_the_contract_of_entries() {
+    contract::entry_store(fixture).await;
+}
+
+#[tokio::test]
+async fn the_store_keeps_the_contract_of_preferences() {
+    contract::preference_store(fixture).await;
 }
 
 #[tokio::test]
@@ -125,7 +140,10 @@ async fn store_and_book_keep_the_contract_of_private_topics() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_store_keeps_the_contract_on_several_threads() {
-    contract::event_store(fixture).await;
+    contract::event_log(fixture).await;
+    contract::timeline(fixture).await;
+    contract::entry_store(fixture).await;
+    contract::preference_store(fixture).await;
 }
 
 /// Makes an empty database in this folder.

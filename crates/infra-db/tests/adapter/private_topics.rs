@@ -5,8 +5,8 @@ use std::{fs, path::Path, time::Duration};
 
 use kukuri_application::{
     ports::{
-        EventStore as _, GroupChange, GroupSecret, GroupSecretName, SecretBytes, StoreError,
-        TopicBook as _,
+        EventLog as _, EventStore as _, GroupChange, GroupSecret, GroupSecretName, SecretBytes,
+        StoreError, TopicBook as _,
     },
     testing::contract,
     testing::{deadline, within},

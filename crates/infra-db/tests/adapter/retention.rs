@@ -4,7 +4,7 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use kukuri_application::{
-    ports::{EventStore as _, Identity as _, Origin},
+    ports::{EventLog as _, EventStore as _, Identity as _, Origin, Timeline as _},
     testing::{contract, vault::FakeIdentity},
     testing::{deadline, eventually},
 };

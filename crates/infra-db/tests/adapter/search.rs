@@ -1,7 +1,7 @@
 //! Searches while the index is made, after it was made, and from beside the writer.
 
 use kukuri_application::{
-    ports::{EventStore as _, Found, Origin},
+    ports::{EventLog as _, EventStore as _, Found, Origin, PreferenceStore as _, Timeline as _},
     testing::contract,
     testing::deadline,
 };

@@ -12,7 +12,10 @@ use std::{
 };
 
 use kukuri_application::{
-    ports::{EventStore as _, Origin, Page, StoreError, TopicBook as _},
+    ports::{
+        EventLog as _, EventStore as _, Origin, Page, PreferenceStore as _, StoreError,
+        Timeline as _, TopicBook as _,
+    },
     testing::{clock::ManualClock, contract},
 };
 use kukuri_domain::{PeerId, TopicId, UnixMs};

@@ -15,7 +15,8 @@ use kukuri_application::{
     discovery::ConfiguredPeersSource,
     engine::EntryWrite,
     ports::{
-        Clock, EventStore as _, InboxReason, JoinedTopic, Origin, PeerSource, TopicNetwork as _,
+        Clock, EventLog as _, InboxReason, JoinedTopic, Origin, PeerSource, Timeline as _,
+        TopicNetwork as _,
     },
     testing::{
         book::MemoryBook,

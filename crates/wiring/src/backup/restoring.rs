@@ -15,7 +15,7 @@ use kukuri_application::{
     membership::{Me, Membership, Refused},
     ports::{
         Clock, EventStore as _, GroupChange, GroupSecret, SecretBytes, StoreError, StoredGroup,
-        TopicBook as _,
+        Timeline as _, TopicBook as _,
     },
     views::{AuthorView, BackupView, EarlierDeviceView, OpenedBackupView, RestoredView},
 };

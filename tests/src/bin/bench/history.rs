@@ -10,7 +10,7 @@ use std::{
 };
 
 use kukuri_application::{
-    ports::{EventStore as _, Origin},
+    ports::{EventLog as _, EventStore as _, Origin},
     sync_set::SyncSet,
 };
 use kukuri_domain::{

@@ -13,7 +13,7 @@ use bytes::Bytes;
 use kukuri_application::{
     engine::{Engine, Ports, Settings, TopicHandle},
     keys::open_or_create_keys,
-    ports::{Clock as _, EventStore as _, Origin},
+    ports::{Clock as _, EventLog as _, EventStore as _, Origin, Timeline as _},
     views::TopicEvent,
 };
 use kukuri_domain::{TopicKeys, TopicName, search::SearchQuery};

@@ -13,7 +13,10 @@ use rand::{SeedableRng as _, rngs::StdRng, seq::SliceRandom as _};
 
 use super::{BASE, OTHER, TOPIC, assert_closed, put};
 use crate::{
-    ports::{EntryPage, EventStore, Identity as _, Origin, PostState, StoredEntry},
+    ports::{
+        EntryPage, EntryStore, EventLog as _, EventStore, Identity as _, Origin, PostState,
+        StoredEntry,
+    },
     testing::vault::FakeIdentity,
 };
 
@@ -71,7 +74,12 @@ async fn keys(store: &impl EventStore, page: EntryPage) -> Vec<String> {
     names.collect()
 }
 
-pub(super) async fn check<S, F>(make: impl Fn() -> F)
+/// Checks the promises of [`EntryStore`]. `make` returns a new, empty store each
+/// time, with whatever keeps it alive.
+///
+/// # Panics
+/// When a promise is broken.
+pub async fn entry_store<S, F>(make: impl Fn() -> F)
 where
     S: Deref<Target: EventStore + Sized>,
     F: Future<Output = S>,
@@ -128,7 +136,7 @@ async fn a_write_comes_back_as_it_was(store: &impl EventStore) {
     assert_eq!((clock.ms, clock.counter), (BASE.0 + 2, 7));
     // How far it has come is known as of a post.
     let id = events[0].id();
-    store.note_sent(TOPIC, vec![id], 3).await.expect("noted");
+    store.record_sent(TOPIC, vec![id], 3).await.expect("noted");
     let found = store.entries_of(TOPIC, vec![key(odd)]).await;
     assert_eq!(found.expect("entries_of")[0].state.sent_to, 3);
 }
@@ -351,7 +359,7 @@ where
     put(&*store, TOPIC, &stray, Origin::Local).await;
     for store in [&*store, &*never] {
         put(store, TOPIC, from_ref(&held), Origin::Local).await;
-        let noted = store.note_held(TOPIC, PeerId([1; 32]), vec![held.id()]);
+        let noted = store.record_held(TOPIC, PeerId([1; 32]), vec![held.id()]);
         assert_eq!(noted.await.expect("noted").len(), 1);
         put(store, TOPIC, from_ref(&since), Origin::Peer).await;
     }

@@ -1,14 +1,55 @@
-//! The fake's entries: found anew at each question, by going through all rows.
+//! The fake's entries. Every query scans all rows.
 
 use std::{
     cmp::Reverse,
     collections::{BTreeMap, BTreeSet},
 };
 
+use async_trait::async_trait;
 use kukuri_domain::{EntryKey, Hlc, SignedEvent, TopicId, UnixMs, entry::EntryRank};
 
-use super::{Row, State, Topic};
-use crate::ports::{EntryPage, StoredEntry};
+use super::{MemoryStore, Row, State, Topic};
+use crate::ports::{EntryPage, EntryStore, StoreError, StoredEntry};
+
+#[async_trait]
+impl EntryStore for MemoryStore {
+    async fn entries(
+        &self,
+        topic: TopicId,
+        page: EntryPage,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read_all(|state| state.entries(topic, &page))
+    }
+
+    async fn entries_of(
+        &self,
+        topic: TopicId,
+        keys: Vec<EntryKey>,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read_all(|state| state.entries_of(topic, &keys))
+    }
+
+    async fn entry_writes(
+        &self,
+        topic: TopicId,
+        key: EntryKey,
+        limit: u32,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read_all(|state| state.entry_writes(topic, &key, limit))
+    }
+
+    async fn entry_clock(&self, topic: TopicId) -> Result<Hlc, StoreError> {
+        self.read_all(|state| state.entry_clock(topic))
+    }
+
+    async fn withdraw_entries(
+        &self,
+        topic: TopicId,
+        after: UnixMs,
+    ) -> Result<Vec<(SignedEvent, bool)>, StoreError> {
+        self.write(topic, |t| t.withdraw_entries(after))
+    }
+}
 
 impl State {
     /// Every write of a topic, by key and rank.

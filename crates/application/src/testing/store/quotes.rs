@@ -3,7 +3,7 @@
 use kukuri_domain::{AuthorId, EventId, SignedEvent, UnixMs};
 
 use super::{State, Topic};
-use crate::ports::{Answers, PostState, StoredPost, StoredQuote};
+use crate::ports::{PostState, ReplySummary, StoredPost, StoredQuote};
 
 impl State {
     /// What a post of this topic quotes.
@@ -49,7 +49,7 @@ impl State {
             event,
             received_at,
             state: PostState::default(),
-            answers: Answers::default(),
+            answers: ReplySummary::default(),
             reactions: Vec::new(),
             deleted_at: deletions.min(),
             edited: None,

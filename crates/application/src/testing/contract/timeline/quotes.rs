@@ -6,12 +6,10 @@ use kukuri_domain::{
     search::SearchQuery,
 };
 
-use super::{
-    BASE, FakeIdentity, OTHER, TOPIC,
-    conversation::{author, tagged},
-    put,
+use crate::{
+    ports::{EventStore, InboxReason, Origin, StoredPost},
+    testing::contract::{BASE, FakeIdentity, OTHER, TOPIC, author, put, tagged},
 };
-use crate::ports::{EventStore, InboxReason, Origin, StoredPost};
 
 const READER: u64 = 1;
 

@@ -2,12 +2,10 @@
 
 use kukuri_domain::{UnixMs, VerifiedEvent};
 
-use super::{
-    BASE, OTHER, TOPIC, assert_closed,
-    conversation::{author, tagged},
-    put,
+use crate::{
+    ports::{EventStore, InboxItem, InboxReason, Origin},
+    testing::contract::{BASE, OTHER, TOPIC, assert_closed, author, put, tagged},
 };
-use crate::ports::{EventStore, InboxItem, InboxReason, Origin};
 
 const READER: u64 = 1;
 

@@ -2,12 +2,10 @@
 
 use kukuri_domain::{TopicId, UnixMs, VerifiedEvent};
 
-use super::{
-    BASE, OTHER, TOPIC, assert_closed,
-    conversation::{author, tagged},
-    event, put,
+use crate::{
+    ports::{BookmarkNote, EventStore, Origin, StoredBookmark},
+    testing::contract::{BASE, OTHER, TOPIC, assert_closed, author, event, put, tagged},
 };
-use crate::ports::{BookmarkNote, EventStore, Origin, StoredBookmark};
 
 /// What the reader does with a post after so many seconds.
 fn note(topic: TopicId, post: &VerifiedEvent, secs: u64, is_kept: bool) -> BookmarkNote {

@@ -1,25 +1,27 @@
-//! Entries as a reader sees them.
+//! The port `EntryStore`: the queries over keys and their writes.
 //!
-//! Owns the queries over keys and their writes; which write counts is noted by
-//! [`crate::writer::entries`]. Must never walk over more of a topic than the keys that are asked
-//! for.
+//! [`crate::writer::entries`] records which write wins. Must never scan more of a topic than the
+//! requested keys.
 
 use std::collections::BTreeSet;
 
-use kukuri_application::ports::{EntryPage, StoredEntry, StoredEvent};
-use kukuri_domain::{EntryKey, Hlc, TopicId};
+use async_trait::async_trait;
+use kukuri_application::ports::{EntryPage, EntryStore, StoreError, StoredEntry, StoredEvent};
+use kukuri_domain::{EntryKey, Hlc, SignedEvent, TopicId, UnixMs};
 use rusqlite::{Connection, Row, params};
 
 use crate::{
     convert::{blobs_column, number, stored_event},
+    database::Database,
     posts::names_of,
     sql,
+    writer::{Write, Written},
 };
 
 /// After every key: no text in UTF-8 has this byte.
 const END: &[u8] = &[0xff];
 
-pub(crate) const PAGE: &str = "
+pub(super) const PAGE: &str = "
     SELECT e.*, o.sent_to, o.held_by
     FROM entries n INDEXED BY entries_with_value
     CROSS JOIN events e ON e.id = n.id
@@ -29,14 +31,14 @@ pub(crate) const PAGE: &str = "
     ORDER BY n.key
     LIMIT ?6";
 
-pub(crate) const OF_KEYS: &str = "
+pub(super) const OF_KEYS: &str = "
     SELECT e.*, o.sent_to, o.held_by
     FROM json_each(?2) wanted
     CROSS JOIN entries n ON n.topic = ?1 AND n.key = unhex(wanted.value)
     CROSS JOIN events e ON e.id = n.id
     LEFT JOIN own_events o ON o.topic = n.topic AND o.id = n.id";
 
-pub(crate) const WRITES: &str = "
+pub(super) const WRITES: &str = "
     SELECT e.*, o.sent_to, o.held_by
     FROM entry_writes w
     CROSS JOIN events e ON e.id = w.id
@@ -45,11 +47,59 @@ pub(crate) const WRITES: &str = "
     ORDER BY w.ms DESC, w.counter DESC, w.author DESC, w.id DESC
     LIMIT ?3";
 
-pub(crate) const CLOCK: &str = "
+pub(super) const CLOCK: &str = "
     SELECT entry_ms, entry_counter FROM topic_totals WHERE topic = ?1";
 
-/// See `EventStore::entries`.
-pub(crate) fn page(
+#[async_trait]
+impl EntryStore for Database {
+    async fn entries(
+        &self,
+        topic: TopicId,
+        page: EntryPage,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        let now = self.now();
+        self.read(move |conn| read_page(conn, topic, &page, now))
+            .await
+    }
+
+    async fn entries_of(
+        &self,
+        topic: TopicId,
+        keys: Vec<EntryKey>,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read(move |conn| of_keys(conn, topic, &keys)).await
+    }
+
+    async fn entry_writes(
+        &self,
+        topic: TopicId,
+        key: EntryKey,
+        limit: u32,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read(move |conn| writes(conn, topic, &key, limit))
+            .await
+    }
+
+    async fn entry_clock(&self, topic: TopicId) -> Result<Hlc, StoreError> {
+        match self.entry_clocks.get(&topic) {
+            Some(clock) => Ok(clock),
+            None => self.read(move |conn| read_clock(conn, topic)).await,
+        }
+    }
+
+    async fn withdraw_entries(
+        &self,
+        topic: TopicId,
+        after: UnixMs,
+    ) -> Result<Vec<(SignedEvent, bool)>, StoreError> {
+        match self.write(Write::Withdraw { topic, after }).await? {
+            Written::Withdrawn(events) => Ok(events),
+            _ => unreachable!("a withdrawal is answered by what went"),
+        }
+    }
+}
+
+fn read_page(
     conn: &Connection,
     topic: TopicId,
     page: &EntryPage,
@@ -67,8 +117,7 @@ pub(crate) fn page(
     named(conn, sql::rows(conn, PAGE, values, stored_event)?)
 }
 
-/// See `EventStore::entries_of`.
-pub(crate) fn of_keys(
+fn of_keys(
     conn: &Connection,
     topic: TopicId,
     keys: &[EntryKey],
@@ -79,8 +128,7 @@ pub(crate) fn of_keys(
     named(conn, sql::rows(conn, OF_KEYS, values, stored_event)?)
 }
 
-/// See `EventStore::entry_writes`.
-pub(crate) fn writes(
+fn writes(
     conn: &Connection,
     topic: TopicId,
     key: &EntryKey,
@@ -90,8 +138,7 @@ pub(crate) fn writes(
     named(conn, sql::rows(conn, WRITES, values, stored_event)?)
 }
 
-/// See `EventStore::entry_clock`.
-pub(crate) fn clock(conn: &Connection, topic: TopicId) -> rusqlite::Result<Hlc> {
+fn read_clock(conn: &Connection, topic: TopicId) -> rusqlite::Result<Hlc> {
     let read = |row: &Row<'_>| {
         Ok(Hlc {
             ms: number(row, 0)?,

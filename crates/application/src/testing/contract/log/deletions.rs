@@ -6,12 +6,10 @@ use std::{collections::BTreeSet, future::Future, ops::Deref};
 
 use kukuri_domain::{EventId, UnixMs, VerifiedEvent};
 
-use super::{
-    TOPIC, assert_closed,
-    conversation::{tagged, tagged_at},
-    put,
+use crate::{
+    ports::{EventLog as _, EventStore, Origin, StoredEvent},
+    testing::contract::{TOPIC, assert_closed, put, tagged, tagged_at},
 };
-use crate::ports::{EventStore, Origin, StoredEvent};
 
 /// Later than the clock of any store under test.
 const AHEAD: UnixMs = UnixMs(8_000_000_000_000);

@@ -7,10 +7,10 @@ use std::{future::Future, ops::Deref};
 
 use kukuri_domain::{EventId, PeerId, UnixMs, VerifiedEvent};
 
-use super::{BASE, OTHER, TOPIC, assert_closed, conversation::tagged, event, put, stored_ids};
 use crate::{
-    ports::{EventStore, Origin, ReconcileError},
+    ports::{EventLog as _, EventStore, Origin, ReconcileError},
     sync_set::{MalformedMessage, SyncSet},
+    testing::contract::{BASE, OTHER, TOPIC, assert_closed, event, put, stored_ids, tagged},
 };
 
 /// A cut after everything.
@@ -221,7 +221,7 @@ async fn two_stores_find_out_what_they_lack(ours: &impl EventStore, theirs: &imp
         ids.sort();
         ids
     };
-    let ids = |events: &[VerifiedEvent]| sorted(super::ids(events));
+    let ids = |events: &[VerifiedEvent]| sorted(super::super::ids(events));
     assert_eq!(
         sorted(have),
         ids(&events[10..20]),
@@ -258,7 +258,7 @@ async fn a_member_with_the_same_set_holds_what_was_written_before(store: &impl E
     put(store, TOPIC, &[event(2, "theirs", BASE)], Origin::Peer).await;
     let complete = |peer: u8, second: u64| {
         let before = UnixMs(BASE.0 + second * 1_000);
-        store.note_complete(TOPIC, PeerId([peer; 32]), UnixMs(0)..before)
+        store.record_synced(TOPIC, PeerId([peer; 32]), UnixMs(0)..before)
     };
     let grown = |grown: Vec<(EventId, crate::ports::PostState)>| {
         let mut grown: Vec<_> = grown.into_iter().map(|(id, s)| (id, s.held_by)).collect();
@@ -285,7 +285,7 @@ async fn a_member_with_the_same_set_holds_what_was_written_before(store: &impl E
     );
     // One that keeps less holds what was written since then.
     let since = UnixMs(BASE.0 + 2_000)..LAST;
-    let late = store.note_complete(TOPIC, PeerId([3; 32]), since).await;
+    let late = store.record_synced(TOPIC, PeerId([3; 32]), since).await;
     assert_eq!(grown(late.expect("noted")), expected(&[(2, 2)]));
 }
 
@@ -294,7 +294,7 @@ async fn a_closed_store_has_no_set(store: &impl EventStore) {
     assert_closed(store.set_summary(TOPIC, LAST, UnixMs(0)).await);
     assert_closed(
         store
-            .note_complete(TOPIC, PeerId([1; 32]), UnixMs(0)..LAST)
+            .record_synced(TOPIC, PeerId([1; 32]), UnixMs(0)..LAST)
             .await,
     );
     let step = store.reconcile(TOPIC, UnixMs(0), None).await;

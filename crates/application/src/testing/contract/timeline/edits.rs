@@ -6,12 +6,10 @@ use std::{future::Future, ops::Deref};
 
 use kukuri_domain::{EventId, TopicId, VerifiedEvent, search::SearchQuery};
 
-use super::{
-    TOPIC, assert_closed,
-    conversation::{author, tagged},
-    put,
+use crate::{
+    ports::{EventStore, Found, Origin, Page, StoredPost, Timeline as _},
+    testing::contract::{TOPIC, assert_closed, author, put, tagged},
 };
-use crate::ports::{EventStore, Found, Origin, Page, StoredPost};
 
 /// A post, the edits of its author in the order of their times, and one of a stranger.
 struct Edits {

@@ -8,44 +8,14 @@ use std::{future::Future, ops::Deref};
 
 use kukuri_domain::{
     AuthorId, EventId, TopicId, UnixMs, VerifiedEvent,
-    event::{Draft, Profile, is_post},
+    event::{Profile, is_post},
     search::SearchQuery,
 };
 
-use super::{BASE, FakeIdentity, OTHER, TOPIC, assert_closed, event, put};
-use crate::ports::{EventStore, Origin, Page, ReactionCount, StoredPost, StoredProfile};
-
-/// The author of this number.
-pub(super) fn author(n: u64) -> AuthorId {
-    event(n, "", BASE).author()
-}
-
-/// An event with these tags, this many seconds after the beginning.
-pub(super) fn tagged(
-    who: u64,
-    kind: u16,
-    tags: &[&[&str]],
-    content: &str,
-    second: u64,
-) -> VerifiedEvent {
-    tagged_at(who, kind, tags, content, UnixMs(BASE.0 + second * 1_000))
-}
-
-pub(super) fn tagged_at(
-    who: u64,
-    kind: u16,
-    tags: &[&[&str]],
-    content: &str,
-    at: UnixMs,
-) -> VerifiedEvent {
-    let mut draft = Draft::post(&"lobby".parse().expect("a name"), content, at);
-    draft.kind = kind;
-    let tags = tags.iter();
-    let tags = tags.map(|tag| tag.iter().map(|part| (*part).to_owned()).collect());
-    draft.tags.extend(tags);
-    let signed = FakeIdentity::from_seed(who).sign_now(draft);
-    signed.expect("fine").verify().expect("genuine")
-}
+use crate::{
+    ports::{EventStore, Origin, Page, ReactionCount, StoredPost, StoredProfile, Timeline as _},
+    testing::contract::{BASE, OTHER, TOPIC, assert_closed, author, put, tagged, tagged_at},
+};
 
 /// Everything that is said.
 pub(super) struct Conversation {

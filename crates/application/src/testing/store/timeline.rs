@@ -1,6 +1,4 @@
-//! What a reader sees of the fake store: found anew at each question, by going through all rows.
-//!
-//! Owns the slow and plain way to every answer, against which the adapter's is tested.
+//! The fake's timeline. Every query scans all rows: the plain reference for the adapter's indexes.
 
 use std::{
     cmp::Reverse,
@@ -8,16 +6,173 @@ use std::{
     ops::RangeInclusive,
 };
 
+use async_trait::async_trait;
 use kukuri_domain::{
-    AuthorId, EventId, TopicId, UnixMs,
-    event::{Meaning, Reply},
+    AuthorId, EventId, EventOrder, TopicId, UnixMs,
+    event::{Meaning, Profile, Reply, is_post, own_words},
+    search::SearchQuery,
 };
 
-use super::{Row, State, Topic};
+use super::{MemoryStore, Row, State, Topic};
 use crate::ports::{
-    Answers, DELETED_SHOWN_MS, Edited, InboxItem, InboxReason, LastAnswer, Page, ReactionCount,
-    StoredPost, StoredProfile,
+    DELETED_SHOWN_MS, Edited, Found, InboxItem, InboxReason, LastReply, Page, ReactionCount,
+    ReplySummary, StoreError, StoredPost, StoredProfile, Timeline, TopicSummary,
 };
+
+#[async_trait]
+impl Timeline for MemoryStore {
+    async fn posts(
+        &self,
+        topic: TopicId,
+        page: Page,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        self.read_all(|state| state.page(topic, page, reader))
+    }
+
+    async fn thread(
+        &self,
+        topic: TopicId,
+        root: EventId,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        self.read_all(|state| state.thread(topic, root, limit, reader))
+    }
+
+    async fn posts_by_id(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        self.read_all(|state| state.by_id(topic, &ids, reader))
+    }
+
+    async fn posts_within(
+        &self,
+        topic: TopicId,
+        ids: RangeInclusive<EventId>,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        self.read_all(|state| state.within(topic, &ids, limit, reader))
+    }
+
+    async fn targets_of(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<EventId>, StoreError> {
+        self.read_all(|state| state.targets_of(topic, &ids))
+    }
+
+    async fn edits_of(&self, topic: TopicId, post: EventId) -> Result<Vec<EventId>, StoreError> {
+        self.read_all(|state| state.edits_of(topic, post))
+    }
+
+    async fn profile(&self, author: AuthorId) -> Result<Option<StoredProfile>, StoreError> {
+        self.read_all(|state| state.profile(author))
+    }
+
+    async fn profile_in(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+    ) -> Result<Option<StoredProfile>, StoreError> {
+        self.read_all(|state| state.profile_in(state.topics.get(&topic)?, author))
+    }
+
+    async fn note_profile(
+        &self,
+        author: AuthorId,
+        profile: Profile,
+        at: UnixMs,
+    ) -> Result<(), StoreError> {
+        self.write_all(|state| {
+            let noted = state.profiles.entry(author).or_insert(StoredProfile {
+                profile: profile.clone(),
+                at,
+            });
+            if at > noted.at {
+                *noted = StoredProfile { profile, at };
+            }
+        })
+    }
+
+    async fn names(&self, limit: u32) -> Result<Vec<(AuthorId, String)>, StoreError> {
+        self.read_all(|state| state.names(limit))
+    }
+
+    async fn authors_within(
+        &self,
+        topic: TopicId,
+        keys: RangeInclusive<AuthorId>,
+        limit: u32,
+    ) -> Result<Vec<AuthorId>, StoreError> {
+        self.read_all(|state| {
+            let rows = state.topics.get(&topic).into_iter();
+            let posts = rows.flat_map(|t| t.rows.values());
+            let posts = posts.filter(|row| is_post(row.event.kind()));
+            let authors = posts.map(|row| row.event.author());
+            let authors: BTreeSet<AuthorId> =
+                authors.filter(|author| keys.contains(author)).collect();
+            authors.into_iter().take(limit as usize).collect()
+        })
+    }
+
+    async fn search(
+        &self,
+        topics: Vec<TopicId>,
+        query: SearchQuery,
+        limit: u32,
+        before: Option<EventOrder>,
+        reader: AuthorId,
+    ) -> Result<Vec<Found>, StoreError> {
+        self.read_all(|state| {
+            let mut found = Vec::new();
+            for topic in BTreeSet::from_iter(topics) {
+                let Some(t) = state.topics.get(&topic) else {
+                    continue;
+                };
+                for row in state.shown(topic) {
+                    if before.is_none_or(|before| row.event.order() < before)
+                        && !state.is_deleted(topic, row)
+                        && let stored = state.seen(t, row, reader)
+                        && let Some(matches) = query.find(own_words(stored.text()))
+                    {
+                        found.push(Found {
+                            topic,
+                            stored,
+                            matches,
+                        });
+                    }
+                }
+            }
+            found.sort_by_key(|f| (Reverse(f.stored.event.order()), f.topic));
+            found.truncate(limit as usize);
+            found
+        })
+    }
+
+    async fn inbox(
+        &self,
+        topics: Vec<TopicId>,
+        reader: AuthorId,
+        limit: u32,
+        before: Option<UnixMs>,
+    ) -> Result<Vec<InboxItem>, StoreError> {
+        self.read_all(|state| state.inbox(&BTreeSet::from_iter(topics), reader, limit, before))
+    }
+
+    async fn summary(&self, topic: TopicId, reader: AuthorId) -> Result<TopicSummary, StoreError> {
+        let summary = self.read_all(|state| state.summary(topic, reader))?;
+        Ok(TopicSummary {
+            bytes_max: self.ceiling,
+            ..summary
+        })
+    }
+}
 
 impl Topic {
     pub(super) fn row(&self, id: &EventId) -> Option<&Row> {
@@ -104,6 +259,30 @@ fn named_root(row: &Row) -> Option<EventId> {
 }
 
 impl State {
+    /// The topic's rows that a reader sees, newest first.
+    fn shown(&self, topic: TopicId) -> impl Iterator<Item = &Row> {
+        let rows = self.topics.get(&topic).into_iter();
+        rows.flat_map(|t| t.rows.values().rev())
+            .filter(|row| row.is_post_at(self.now) && !self.muted.contains(&row.event.author()))
+    }
+
+    fn summary(&self, topic: TopicId, reader: AuthorId) -> TopicSummary {
+        let Some(t) = self.topics.get(&topic) else {
+            return TopicSummary::default();
+        };
+        let is_unread =
+            |row: &&Row| row.event.author() != reader && Some(row.event.order()) > t.read_up_to;
+        TopicSummary {
+            events: t.rows.len() as u64,
+            posts: t.rows.values().filter(|r| r.is_post_at(t.now)).count() as u64,
+            unread: self.shown(topic).filter(is_unread).count() as u64,
+            last_post_at: self.shown(topic).next().map(|row| row.event.order().at()),
+            bytes: t.bytes(),
+            bytes_max: None,
+            horizon: t.horizon(),
+        }
+    }
+
     pub(super) fn page(&self, topic: TopicId, page: Page, reader: AuthorId) -> Vec<StoredPost> {
         let Some(t) = self.topics.get(&topic) else {
             return Vec::new();
@@ -175,7 +354,7 @@ impl State {
         held.map(|row| self.seen(t, row, reader)).collect()
     }
 
-    /// See `EventStore::inbox`.
+    /// See `Timeline::inbox`.
     pub(super) fn inbox(
         &self,
         topics: &BTreeSet<TopicId>,
@@ -306,13 +485,13 @@ impl State {
         self.muted.contains(&row.event.author())
     }
 
-    fn count_answers(&self, t: &Topic, root: EventId) -> Answers {
+    fn count_answers(&self, t: &Topic, root: EventId) -> ReplySummary {
         let answers = t.answers(root);
         let counted = answers.filter(|row| !self.is_muted(row) && !t.is_deleted(row));
         let counted: Vec<&Row> = counted.collect();
-        Answers {
+        ReplySummary {
             count: u32::try_from(counted.len()).expect("few"),
-            last: counted.last().map(|row| LastAnswer {
+            last: counted.last().map(|row| LastReply {
                 author: row.event.author(),
                 name: self.name(row.event.author()),
                 at: row.event.order().at(),

@@ -5,8 +5,10 @@
 
 use kukuri_domain::{UnixMs, VerifiedEvent, search::SearchQuery};
 
-use super::{BASE, TOPIC, conversation::author, conversation::tagged_at, put};
-use crate::ports::{EventStore, Found, Origin, Page, StoredPost};
+use crate::{
+    ports::{EventStore, Found, Origin, Page, StoredPost},
+    testing::contract::{BASE, TOPIC, author, put, tagged_at},
+};
 
 /// Something said so many seconds before [`BASE`], with these tags.
 fn said(who: u64, kind: u16, tags: &[&[&str]], text: &str, before: u64) -> VerifiedEvent {

@@ -8,12 +8,12 @@ use std::{future::Future, ops::Deref, time::Duration};
 use kukuri_domain::{EventId, PeerId, UnixMs, VerifiedEvent, search::SearchQuery};
 use tokio::time::{sleep, timeout};
 
-use super::{
-    BASE, TOPIC, assert_closed, conversation::tagged_at, event, ids, private_topics::founded, put,
-};
 use crate::{
-    ports::{BookmarkNote, EventStore, Origin, Page, horizon_max},
+    ports::{BookmarkNote, EventLog as _, EventStore, Origin, Page, horizon_max},
     sync_set::SyncSet,
+    testing::contract::{
+        BASE, TOPIC, assert_closed, event, ids, private_topics::founded, put, stored_ids, tagged_at,
+    },
     testing::deadline,
 };
 
@@ -224,7 +224,7 @@ async fn own_events_wait_until_they_are_sent(store: &impl EventStore) {
         .expect("stored");
     let first = settled(store).await;
     let unsent = store.unsent(TOPIC, 9).await.expect("unsent");
-    assert_eq!(super::stored_ids(&unsent), [own.id()]);
+    assert_eq!(stored_ids(&unsent), [own.id()]);
     // Nobody compares it: it is before the horizon.
     let summary = store.set_summary(TOPIC, LAST, UnixMs(0)).await;
     let events = store.newest(TOPIC, 1_000, None).await.expect("newest");
@@ -235,9 +235,9 @@ async fn own_events_wait_until_they_are_sent(store: &impl EventStore) {
     assert_eq!(summary.expect("a set"), expected);
 
     let sent: Vec<EventId> = vec![own.id()];
-    store.note_sent(TOPIC, sent, 2).await.expect("noted");
+    store.record_sent(TOPIC, sent, 2).await.expect("noted");
     let complete = first..LAST;
-    let grown = store.note_complete(TOPIC, PeerId([1; 32]), complete).await;
+    let grown = store.record_synced(TOPIC, PeerId([1; 32]), complete).await;
     assert_eq!(grown.expect("noted"), [], "it is not among what both keep");
     let more: Vec<VerifiedEvent> = (0..200)
         .map(|n| event(8, &format!("more{n}"), UnixMs(at(299).0 + n)))

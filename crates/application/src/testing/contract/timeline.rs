@@ -1,6 +1,10 @@
-//! What a reader sees of a store of events: pages, searches, numbers, mutes.
-//!
-//! Owns these promises of `ports::EventStore` as checks. Must never look behind the port.
+//! The contract of `ports::Timeline`: pages, searches and counters here, the rest in submodules.
+
+pub(super) mod conversation;
+pub(super) mod edits;
+mod expiry;
+mod inbox;
+mod quotes;
 
 use std::{
     future::Future,
@@ -8,13 +12,18 @@ use std::{
 };
 
 use kukuri_domain::{
-    AuthorId, EventOrder, TopicId, UnixMs, VerifiedEvent, event::Draft, search::SearchQuery,
+    EventOrder, TopicId, UnixMs, VerifiedEvent, event::Draft, search::SearchQuery,
 };
 
-use super::{BASE, FakeIdentity, OTHER, TOPIC, assert_closed, event, put, stored_ids};
+use super::{BASE, FakeIdentity, OTHER, TOPIC, assert_closed, author, event, put};
 use crate::ports::{EventStore, Found, Origin, Page, TopicSummary};
 
-pub(super) async fn check<S, F>(make: &impl Fn() -> F)
+/// Checks the promises of [`Timeline`](crate::ports::Timeline). `make` returns a new, empty store each
+/// time, with whatever keeps it alive.
+///
+/// # Panics
+/// When a promise is broken.
+pub async fn timeline<S, F>(make: impl Fn() -> F)
 where
     S: Deref<Target: EventStore + Sized>,
     F: Future<Output = S>,
@@ -25,18 +34,16 @@ where
     words_of_every_script_are_found(&*make().await).await;
     a_search_is_newest_first_and_pages(&*make().await).await;
     a_search_sees_its_topics_only(&*make().await).await;
-    unread_are_foreign_posts_after_the_mark(&*make().await).await;
-    what_is_muted_is_held_and_not_shown(&*make().await).await;
     a_closed_store_shows_nothing(&*make().await).await;
-}
-
-/// The author of this number.
-fn author(n: u64) -> AuthorId {
-    event(n, "", BASE).author()
+    conversation::check(&make).await;
+    edits::check(&make).await;
+    expiry::what_expired_is_not_seen(&*make().await).await;
+    inbox::check(&*make().await).await;
+    quotes::check(&*make().await).await;
 }
 
 /// A post, this many seconds after the beginning.
-fn post(author: u64, text: &str, second: u64) -> VerifiedEvent {
+pub(super) fn post(author: u64, text: &str, second: u64) -> VerifiedEvent {
     event(author, text, UnixMs(BASE.0 + second * 1_000))
 }
 
@@ -50,7 +57,7 @@ fn reaction(author: u64, text: &str, second: u64) -> VerifiedEvent {
 }
 
 /// The texts of a page.
-async fn texts(store: &impl EventStore, page: Page) -> Vec<String> {
+pub(super) async fn texts(store: &impl EventStore, page: Page) -> Vec<String> {
     let posts = store.posts(TOPIC, page, author(0)).await.expect("posts");
     let text = |stored: &crate::ports::StoredPost| stored.event.content().to_owned();
     posts.iter().map(text).collect()
@@ -71,14 +78,14 @@ async fn search(
 }
 
 /// The texts that a search in the topic finds.
-async fn found(store: &impl EventStore, query: &str) -> Vec<String> {
+pub(super) async fn found(store: &impl EventStore, query: &str) -> Vec<String> {
     let found = search(store, &[TOPIC], query, 100, None).await;
     let text = |found: &Found| found.stored.event.content().to_owned();
     found.iter().map(text).collect()
 }
 
 /// How much room it takes is the store's own matter.
-async fn summary(store: &impl EventStore, reader: u64) -> TopicSummary {
+pub(super) async fn summary(store: &impl EventStore, reader: u64) -> TopicSummary {
     TopicSummary {
         bytes: 0,
         ..store.summary(TOPIC, author(reader)).await.expect("summary")
@@ -227,9 +234,9 @@ async fn a_search_sees_its_topics_only(store: &impl EventStore) {
     put(store, OTHER, &posts, Origin::Local).await;
     put(store, third, &[post(1, "third cat", 3)], Origin::Peer).await;
     store
-        .note_sent(OTHER, vec![posts[1].id()], 5)
+        .record_sent(OTHER, vec![posts[1].id()], 5)
         .await
-        .expect("note_sent");
+        .expect("record_sent");
     let places = |found: &[Found]| -> Vec<(TopicId, String, u32)> {
         let place = |f: &Found| {
             let text = f.stored.event.content().to_owned();
@@ -250,99 +257,6 @@ async fn a_search_sees_its_topics_only(store: &impl EventStore) {
         search(store, &[third, TOPIC], "cat", 1, None).await.len(),
         1
     );
-}
-
-async fn unread_are_foreign_posts_after_the_mark(store: &impl EventStore) {
-    let unread = async |reader| summary(store, reader).await.unread;
-    let posts: Vec<_> = (0..6).map(|i| post(i % 2, &format!("{i}"), i)).collect();
-    put(store, TOPIC, &posts[..4], Origin::Peer).await;
-    assert_eq!(
-        unread(0).await,
-        2,
-        "own posts are read, by whatever way they came"
-    );
-    assert_eq!(unread(9).await, 4);
-
-    let mark = async |i: usize| {
-        let marked = store.mark_read(TOPIC, posts[i].order()).await;
-        marked.expect("mark_read");
-    };
-    mark(2).await;
-    assert_eq!([unread(0).await, unread(1).await], [1, 0]);
-    mark(1).await;
-    assert_eq!(unread(9).await, 1, "the mark does not go back");
-    put(store, TOPIC, &posts[4..5], Origin::Local).await;
-    let again = store
-        .commit(TOPIC, posts[3..5].to_vec(), Origin::Peer)
-        .await
-        .expect("commit");
-    assert!(again.iter().all(|commit| !commit.is_new));
-    assert_eq!(unread(9).await, 2, "storing again changes nothing");
-    put(store, TOPIC, &[post(5, "late", 1)], Origin::Peer).await;
-    assert_eq!(
-        unread(9).await,
-        2,
-        "what was written before the mark is history"
-    );
-    mark(5).await;
-    assert_eq!(unread(9).await, 0);
-    put(store, TOPIC, &posts[5..], Origin::Peer).await;
-    assert_eq!(unread(9).await, 0, "it was marked before it came");
-    put(store, TOPIC, &[post(5, "next", 7)], Origin::Peer).await;
-    let expected = TopicSummary {
-        events: 8,
-        posts: 8,
-        unread: 1,
-        last_post_at: Some(UnixMs(BASE.0 + 7_000)),
-        ..TopicSummary::default()
-    };
-    assert_eq!(summary(store, 9).await, expected);
-    put(store, OTHER, &posts[..1], Origin::Peer).await;
-    let other = store.summary(OTHER, author(9)).await.expect("summary");
-    assert_eq!((other.posts, other.unread), (1, 1));
-}
-
-async fn what_is_muted_is_held_and_not_shown(store: &impl EventStore) {
-    let posts = [post(1, "fine cat", 1), post(2, "loud cat", 2)];
-    put(store, TOPIC, &posts, Origin::Peer).await;
-    assert!(store.mute(author(2)).await.expect("mute"));
-    assert!(!store.mute(author(2)).await.expect("mute"));
-    assert_eq!(store.muted().await.expect("muted"), [author(2)]);
-    put(store, TOPIC, &[post(2, "louder cat", 3)], Origin::Peer).await;
-
-    let by_author = Page {
-        author: Some(author(2)),
-        ..Page::newest(10)
-    };
-    assert_eq!(texts(store, Page::newest(10)).await, ["fine cat"]);
-    assert_eq!(texts(store, Page::newest(1)).await, ["fine cat"]);
-    assert_eq!(texts(store, by_author).await, [""; 0]);
-    assert_eq!(found(store, "cat").await, ["fine cat"]);
-    let expected = TopicSummary {
-        events: 3,
-        posts: 3,
-        unread: 1,
-        last_post_at: Some(UnixMs(BASE.0 + 1_000)),
-        ..TopicSummary::default()
-    };
-    assert_eq!(summary(store, 9).await, expected);
-    assert_eq!(
-        summary(store, 2).await.unread,
-        1,
-        "own and muted count once"
-    );
-    let held = store.newest(TOPIC, 10, None).await.expect("newest");
-    assert_eq!(held.len(), 3);
-    assert_eq!(store.count(TOPIC).await.expect("count"), 3);
-    let missing = store.missing(TOPIC, stored_ids(&held)).await;
-    assert_eq!(missing.expect("missing"), []);
-
-    assert!(store.unmute(author(2)).await.expect("unmute"));
-    assert!(!store.unmute(author(2)).await.expect("unmute"));
-    assert_eq!(store.muted().await.expect("muted"), []);
-    assert_eq!(found(store, "cat").await.len(), 3);
-    assert_eq!(summary(store, 9).await.unread, 3);
-    assert_eq!(texts(store, by_author).await, ["louder cat", "loud cat"]);
 }
 
 async fn a_closed_store_shows_nothing(store: &impl EventStore) {

@@ -1,0 +1,86 @@
+//! Entries: the key-value state that results from the writes in the log.
+
+use async_trait::async_trait;
+use kukuri_domain::{EntryKey, Hlc, SignedEvent, TopicId, UnixMs};
+
+use super::{PostState, StoreError};
+
+/// The entries of each topic. A write is an event: [`EventLog::commit`](super::EventLog::commit)
+/// stores it and updates the entry in one transaction.
+#[async_trait]
+pub trait EntryStore: Send + Sync {
+    /// The entries of one page that have a value now, by key in the order of bytes. Muting is
+    /// not heeded: members must agree on what a key holds.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn entries(
+        &self,
+        topic: TopicId,
+        page: EntryPage,
+    ) -> Result<Vec<StoredEntry>, StoreError>;
+
+    /// The winning write of each key, in any order, even if it is a deletion or has expired. Omits
+    /// keys that were never written.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn entries_of(
+        &self,
+        topic: TopicId,
+        keys: Vec<EntryKey>,
+    ) -> Result<Vec<StoredEntry>, StoreError>;
+
+    /// Up to `limit` writes to a key, by rank: the winning write first.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn entry_writes(
+        &self,
+        topic: TopicId,
+        key: EntryKey,
+        limit: u32,
+    ) -> Result<Vec<StoredEntry>, StoreError>;
+
+    /// The greatest clock of all writes to entries of the topic.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn entry_clock(&self, topic: TopicId) -> Result<Hlc, StoreError>;
+
+    /// Removes the own writes whose clocks are after `after` and that no peer holds. Returns them,
+    /// greatest clock first, each with whether to write it again: it was winning, and no other write
+    /// to its key arrived after it.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn withdraw_entries(
+        &self,
+        topic: TopicId,
+        after: UnixMs,
+    ) -> Result<Vec<(SignedEvent, bool)>, StoreError>;
+}
+
+/// A write to an entry with what a reader sees beside it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StoredEntry {
+    /// The event, which is one ([`SignedEvent::entry`]).
+    pub event: SignedEvent,
+    /// When it was stored here.
+    pub received_at: UnixMs,
+    /// How far it has come; zero for other people's writes.
+    pub state: PostState,
+    /// What its author calls themselves, where that is known.
+    pub name: Option<String>,
+}
+
+/// Which entries are read.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct EntryPage {
+    /// Only those whose keys begin so.
+    pub prefix: String,
+    /// Only those after this key.
+    pub after: Option<EntryKey>,
+    /// At most this many.
+    pub limit: u32,
+}

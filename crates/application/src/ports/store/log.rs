@@ -1,0 +1,233 @@
+//! The event log: what a topic holds, who has received own events, and the sync set.
+
+use std::ops::Range;
+
+use async_trait::async_trait;
+use kukuri_domain::{
+    EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
+    limits::EVENT_FUTURE_MS_MAX, wire::SetSummary,
+};
+use thiserror::Error;
+use tokio::sync::watch;
+
+use super::StoreError;
+use crate::sync_set::{MalformedMessage, Step};
+
+/// The events of each topic, as peers exchange them. An event may be in several topics. Muting has
+/// no effect here: a node keeps a muted author's events for the other members.
+///
+/// A store may have a size ceiling per topic. When a topic exceeds it, the horizon moves forward and
+/// older events are removed with everything derived from them. The exceptions are the latest version
+/// of each replaceable event ([`kukuri_domain::event::membership::Member::is_behind`]), unsent own
+/// events, and bookmarked posts with their edits. The horizon moves back only when the store is
+/// opened with a higher ceiling.
+#[async_trait]
+pub trait EventLog: Send + Sync {
+    /// Stores events in one transaction and returns, in the same order, which were new. When it
+    /// returns, they are committed; with [`Origin::Local`] they also survive a power cut.
+    /// Storing an event again changes nothing, and neither does one of a peer that lies behind
+    /// the horizon.
+    ///
+    /// # Errors
+    /// [`StoreError`]; then none of the events was stored by this call.
+    async fn commit(
+        &self,
+        topic: TopicId,
+        events: Vec<VerifiedEvent>,
+        origin: Origin,
+    ) -> Result<Vec<Commit>, StoreError>;
+
+    /// Up to `limit` [live](Self::get_live) events before `before` (all when `None`), newest first,
+    /// of every kind and author.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn newest(
+        &self,
+        topic: TopicId,
+        limit: u32,
+        before: Option<EventOrder>,
+    ) -> Result<Vec<StoredEvent>, StoreError>;
+
+    /// Those of `ids` that the topic holds, in any order.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn get(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<StoredEvent>, StoreError>;
+
+    /// Those of `ids` that are live, in any order. Peers get no others.
+    ///
+    /// An event is live until it ends: it is deleted, expires or is replaced. An event that was written
+    /// here is not live once its deletion is stored, even if the deletion's time lies ahead.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn get_live(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<StoredEvent>, StoreError>;
+
+    /// Those of `ids` that the topic does not hold, in the order given.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn missing(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<EventId>, StoreError>;
+
+    /// Number of events that the topic holds.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn count(&self, topic: TopicId) -> Result<u64, StoreError>;
+
+    /// Records that own events were broadcast to `neighbours` peers.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn record_sent(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        neighbours: u32,
+    ) -> Result<(), StoreError>;
+
+    /// Records a receipt: `peer` holds these events. Ignores ids that are not own events of the
+    /// topic. Returns the events whose number of holders grew, with their state.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn record_held(
+        &self,
+        topic: TopicId,
+        peer: PeerId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<(EventId, PostState)>, StoreError>;
+
+    /// Records that `peer` holds all own events written within `written`. Returns the newest
+    /// [`COMPLETE_SHOWN_MAX`] events whose number of holders grew, with their state.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn record_synced(
+        &self,
+        topic: TopicId,
+        peer: PeerId,
+        written: Range<UnixMs>,
+    ) -> Result<Vec<(EventId, PostState)>, StoreError>;
+
+    /// Own [live](Self::get_live) events that were never broadcast to anyone, oldest first, at most
+    /// `limit`.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError>;
+
+    /// The topic's horizon, as a channel that reports each change.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn horizon(&self, topic: TopicId) -> Result<watch::Receiver<UnixMs>, StoreError>;
+
+    /// Summary of the sync set at a cut ([`crate::sync_set`]). Excludes events written before
+    /// `since` or the horizon, whichever is later.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn set_summary(
+        &self,
+        topic: TopicId,
+        cut: UnixMs,
+        since: UnixMs,
+    ) -> Result<SetSummary, StoreError>;
+
+    /// One step of a reconciliation that this node opened: the differences that the peer's `answer`
+    /// shows, and the next message. Without an answer, returns the first message.
+    ///
+    /// # Errors
+    /// [`ReconcileError`].
+    async fn reconcile(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+        answer: Option<Vec<u8>>,
+    ) -> Result<Step, ReconcileError>;
+
+    /// The answer to a member's message.
+    ///
+    /// # Errors
+    /// [`ReconcileError`].
+    async fn reconcile_answer(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+        message: Vec<u8>,
+    ) -> Result<Vec<u8>, ReconcileError>;
+}
+
+/// Where an event that is to be stored came from, which decides how durable its commit is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Origin {
+    /// Written here; the commit must have reached the disk before it is acknowledged.
+    Local,
+    /// From a peer, who still has it; a power cut may lose the last moments.
+    Peer,
+}
+
+/// What became of one event in a commit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Commit {
+    /// Which event.
+    pub id: EventId,
+    /// Whether it was not in the topic before.
+    pub is_new: bool,
+}
+
+/// How far a post has come.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct PostState {
+    /// Neighbours that it was broadcast to at the latest broadcast.
+    pub sent_to: u32,
+    /// Distinct peers that said they hold it.
+    pub held_by: u32,
+}
+
+/// An event of a topic with what this node knows about it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StoredEvent {
+    /// The event. It was verified before it was stored.
+    pub event: SignedEvent,
+    /// When it was stored here.
+    pub received_at: UnixMs,
+    /// How far it has come; zero for other people's events.
+    pub state: PostState,
+}
+
+/// Why a message of a reconciliation was not answered.
+#[derive(Debug, Error)]
+pub enum ReconcileError {
+    /// It makes no sense.
+    #[error(transparent)]
+    Malformed(#[from] MalformedMessage),
+    /// The store failed.
+    #[error(transparent)]
+    Store(#[from] StoreError),
+}
+
+/// Own posts whose holders grew that [`EventLog::record_synced`] returns: as many as a person
+/// looks at.
+pub const COMPLETE_SHOWN_MAX: usize = 256;
+
+/// How much of the ceiling is used after old events went, in percent: the horizon moves in steps
+/// that are worth telling others of.
+const KEPT_PERCENT: u64 = 90;
+
+/// How many bytes of a topic are kept when it has reached its ceiling.
+pub fn kept_bytes(ceiling: u64) -> u64 {
+    ceiling / 100 * KEPT_PERCENT
+}
+
+/// The latest that a horizon may be: nothing that a member writes now is before it, even if that
+/// member's clock is slow by as much as clocks may differ. Beyond the ceiling for that long.
+pub fn horizon_max(now: UnixMs) -> UnixMs {
+    UnixMs(now.0.saturating_sub(EVENT_FUTURE_MS_MAX))
+}

@@ -1,0 +1,375 @@
+//! The timeline: posts as a reader sees them, with threads, reactions, names, search and inbox.
+
+use std::ops::{Range, RangeInclusive};
+
+use async_trait::async_trait;
+use kukuri_domain::{
+    AuthorId, EventId, EventOrder, SignedEvent, TopicId, TopicName, UnixMs, event::Profile,
+    search::SearchQuery,
+};
+use serde::{Deserialize, Serialize};
+
+use super::{PostState, StoreError};
+
+/// Read models of the log, which a commit updates in its own transaction.
+///
+/// Pages, searches and unread counts cover posts only ([`kukuri_domain::event::is_post`]), and omit
+/// muted authors in every topic.
+#[async_trait]
+pub trait Timeline: Send + Sync {
+    /// The posts of one page as `reader` sees them, newest first. Deleted ones keep their place
+    /// for [`DELETED_SHOWN_MS`].
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn posts(
+        &self,
+        topic: TopicId,
+        page: Page,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError>;
+
+    /// A post and its replies, oldest first. Of more than `limit` replies, returns the newest.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn thread(
+        &self,
+        topic: TopicId,
+        root: EventId,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError>;
+
+    /// Those of `ids` that are posts which the topic holds, in any order, muted and deleted ones
+    /// included.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn posts_by_id(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError>;
+
+    /// Up to `limit` posts whose ids lie within `ids`, by id, muted and deleted ones included. Meant
+    /// for id prefixes: the cost grows with the events of all topics in the range.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn posts_within(
+        &self,
+        topic: TopicId,
+        ids: RangeInclusive<EventId>,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError>;
+
+    /// The posts that the reactions and edits among `ids` refer to.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn targets_of(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<EventId>, StoreError>;
+
+    /// The latest [`EDITS_DELETED_MAX`] edits of a post by its author, without deleted ones.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn edits_of(&self, topic: TopicId, post: EventId) -> Result<Vec<EventId>, StoreError>;
+
+    /// An author's latest profile, from any topic or from [`note_profile`](Self::note_profile).
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn profile(&self, author: AuthorId) -> Result<Option<StoredProfile>, StoreError>;
+
+    /// An author's latest profile in this topic.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn profile_in(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+    ) -> Result<Option<StoredProfile>, StoreError>;
+
+    /// Stores the user's own author profile before it is published to any topic. The later one wins.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn note_profile(
+        &self,
+        author: AuthorId,
+        profile: Profile,
+        at: UnixMs,
+    ) -> Result<(), StoreError>;
+
+    /// Up to `limit` authors' names, most recently published first.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn names(&self, limit: u32) -> Result<Vec<(AuthorId, String)>, StoreError>;
+
+    /// Up to `limit` authors of posts in this topic whose keys lie within `keys`, by key. Meant for
+    /// key prefixes: the cost grows with their posts.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn authors_within(
+        &self,
+        topic: TopicId,
+        keys: RangeInclusive<AuthorId>,
+        limit: u32,
+    ) -> Result<Vec<AuthorId>, StoreError>;
+
+    /// Up to `limit` newest posts of `topics` before `before` that match, newest first. A post is
+    /// found from its commit on, and not after it was deleted. One that is in several of the topics
+    /// is found in each.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn search(
+        &self,
+        topics: Vec<TopicId>,
+        query: SearchQuery,
+        limit: u32,
+        before: Option<EventOrder>,
+        reader: AuthorId,
+    ) -> Result<Vec<Found>, StoreError>;
+
+    /// Replies to, reactions to and quotes of `reader`'s posts in `topics`, before `before`, newest
+    /// first, without deleted or expired ones. Reactions to one post form one item. The cost grows with
+    /// the replies and reactions to the reader's latest posts.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn inbox(
+        &self,
+        topics: Vec<TopicId>,
+        reader: AuthorId,
+        limit: u32,
+        before: Option<UnixMs>,
+    ) -> Result<Vec<InboxItem>, StoreError>;
+
+    /// The topic's counters for `reader`, whose own posts are never unread. Takes constant time.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn summary(&self, topic: TopicId, reader: AuthorId) -> Result<TopicSummary, StoreError>;
+}
+
+/// A post with what a reader sees beside it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StoredPost {
+    /// The event.
+    pub event: SignedEvent,
+    /// When it was stored here.
+    pub received_at: UnixMs,
+    /// How far it has come; zero for other people's posts.
+    pub state: PostState,
+    /// What its author calls themselves, where that is known.
+    pub name: Option<String>,
+    /// The answers to it, if it is the first post of a thread.
+    pub answers: ReplySummary,
+    /// What others said about it with one sign or word, in the order of their contents.
+    pub reactions: Vec<ReactionCount>,
+    /// When its author took it back, by their clock.
+    pub deleted_at: Option<UnixMs>,
+    /// What its author made of it since.
+    pub edited: Option<Edited>,
+    /// Since when this reader keeps it.
+    pub bookmarked_at: Option<UnixMs>,
+    /// The post that it quotes.
+    pub quote: Option<StoredQuote>,
+}
+
+impl StoredPost {
+    /// What it says now, without what it quotes.
+    pub fn text(&self) -> &str {
+        match (&self.edited, self.event.quote()) {
+            (Some(edited), _) => &edited.text,
+            (None, Some(quote)) => quote.words,
+            (None, None) => self.event.content(),
+        }
+    }
+}
+
+/// A quoted post, as its reader sees it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StoredQuote {
+    /// Which.
+    pub id: EventId,
+    /// The topic from which it was brought, if that is another one.
+    pub from: Option<TopicName>,
+    /// The post; `None` if it is not here, or if the reader has muted its author. What it quotes itself
+    /// is not among it.
+    pub post: Option<Box<StoredPost>>,
+    /// Whether the reader has muted its author.
+    pub is_muted: bool,
+}
+
+/// The latest text that an author gave an own post.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Edited {
+    /// The event that says so.
+    pub id: EventId,
+    /// What the post says now.
+    pub text: String,
+    /// When it was written, by its author's clock.
+    pub at: UnixMs,
+}
+
+/// The answers in a thread, without deleted ones and those of muted authors.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct ReplySummary {
+    /// How many, up to [`ANSWERS_COUNTED_MAX`].
+    pub count: u32,
+    /// The newest one.
+    pub last: Option<LastReply>,
+}
+
+/// The newest answer in a thread.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LastReply {
+    /// Whose.
+    pub author: AuthorId,
+    /// What they call themselves, where that is known.
+    pub name: Option<String>,
+    /// When it was written, by its author's clock.
+    pub at: UnixMs,
+}
+
+/// How often one reaction was given to a post, without muted authors and what was taken back.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ReactionCount {
+    /// The sign or word; `+` for approval.
+    pub content: String,
+    /// By how many authors, up to [`REACTIONS_COUNTED_MAX`] for all reactions to the post.
+    pub count: u32,
+    /// The reader's own one.
+    pub own: Option<EventId>,
+}
+
+/// Answers of one thread that are counted.
+pub const ANSWERS_COUNTED_MAX: u32 = 1_000;
+
+/// Reactions to one post that are counted.
+pub const REACTIONS_COUNTED_MAX: u32 = 2_000;
+
+/// Edits of one post that are deleted with it.
+pub const EDITS_DELETED_MAX: u32 = 500;
+
+/// How long a deleted post keeps its place in a page.
+pub const DELETED_SHOWN_MS: u64 = 24 * 60 * 60 * 1_000;
+
+/// Which posts are read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Page {
+    /// At most this many.
+    pub limit: u32,
+    /// Only those before this place; from the newest on when `None`.
+    pub before: Option<EventOrder>,
+    /// Only those of this author.
+    pub author: Option<AuthorId>,
+    /// Only the first posts of threads, and answers to posts that the topic does not hold.
+    pub roots: bool,
+}
+
+impl Page {
+    /// The newest posts, of everybody.
+    pub fn newest(limit: u32) -> Self {
+        Self {
+            limit,
+            before: None,
+            author: None,
+            roots: false,
+        }
+    }
+}
+
+/// A post that a search found.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Found {
+    /// Where.
+    pub topic: TopicId,
+    /// The post.
+    pub stored: StoredPost,
+    /// The parts of its text that match, in characters, in order and not overlapping.
+    pub matches: Vec<Range<usize>>,
+}
+
+/// Why something is in a reader's inbox.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum InboxReason {
+    /// A post names the reader.
+    Mention,
+    /// A post answers one of the reader's.
+    Answer,
+    /// A post answers somebody else in a thread of the reader's, or one in which they wrote.
+    Thread,
+    /// Somebody reacted to a post of the reader's.
+    Reaction,
+    /// A post quotes one of the reader's, or only shows it again.
+    Quote,
+}
+
+/// Something in a reader's inbox.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct InboxItem {
+    /// Where.
+    pub topic: TopicId,
+    /// Why.
+    pub reason: InboxReason,
+    /// When it was written, by its author's clock; of several reactions the latest.
+    pub at: UnixMs,
+    /// By whom.
+    pub by: AuthorId,
+    /// What they call themselves, where that is known.
+    pub name: Option<String>,
+    /// How many others reacted to the same post.
+    pub others: u32,
+    /// What they wrote, or to which post they reacted.
+    pub post: StoredPost,
+}
+
+/// What an author told about themselves.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StoredProfile {
+    /// What.
+    pub profile: Profile,
+    /// When, by their clock.
+    pub at: UnixMs,
+}
+
+/// What a topic holds, in numbers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct TopicSummary {
+    /// Events of every kind.
+    pub events: u64,
+    /// Posts, muted ones included: the topic holds them.
+    pub posts: u64,
+    /// Posts of others after the read mark, without muted ones.
+    pub unread: u64,
+    /// Time of the newest post that is not muted, as its author signed it.
+    pub last_post_at: Option<UnixMs>,
+    /// About how much room the events take, with all that is kept to find them.
+    pub bytes: u64,
+    /// The most that they may take; `None` for no ceiling.
+    pub bytes_max: Option<u64>,
+    /// What was written before is not kept here; 0 while everything is.
+    pub horizon: UnixMs,
+}
+
+impl TopicSummary {
+    /// The horizon; `None` while everything is kept.
+    pub fn complete_since(&self) -> Option<UnixMs> {
+        (self.horizon > UnixMs(0)).then_some(self.horizon)
+    }
+}

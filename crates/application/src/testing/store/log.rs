@@ -1,0 +1,334 @@
+//! The fake's event log. It computes the sync set from the rules on every call.
+
+use std::{collections::BTreeSet, ops::Range};
+
+use async_trait::async_trait;
+use kukuri_domain::{
+    EventId, EventOrder, PeerId, TopicId, UnixMs, VerifiedEvent,
+    event::{
+        Meaning,
+        membership::{Member, deleted_at, is_deletable, replaces},
+    },
+    wire::SetSummary,
+};
+use tokio::sync::watch;
+
+use super::{MemoryStore, Row, State, StoreFault, Topic};
+use crate::{
+    ports::{
+        COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, ReconcileError, StoreError,
+        StoredEvent, horizon_max, kept_bytes,
+    },
+    sync_set::{Step, SyncSet},
+};
+
+#[async_trait]
+impl EventLog for MemoryStore {
+    async fn commit(
+        &self,
+        topic: TopicId,
+        events: Vec<VerifiedEvent>,
+        origin: Origin,
+    ) -> Result<Vec<Commit>, StoreError> {
+        let ids = events.iter().map(VerifiedEvent::id).collect();
+        self.state().commit_calls.push((topic, ids, origin));
+        self.is_held
+            .subscribe()
+            .wait_for(|held| !held)
+            .await
+            .expect("the sender lives in `self`");
+        if let Some(room) = &mut self.state().room {
+            let left = room.checked_sub(events.len());
+            *room = left.ok_or_else(|| StoreFault::DiskFull.error())?;
+        }
+        let received_at = self.clock.now().unix;
+        self.write(topic, |t| {
+            let events = events.into_iter();
+            let commits = events.map(|e| t.put(e, origin, received_at)).collect();
+            if let Some(ceiling) = self.ceiling {
+                t.forget_old(ceiling, received_at);
+            }
+            commits
+        })
+    }
+
+    async fn newest(
+        &self,
+        topic: TopicId,
+        limit: u32,
+        before: Option<EventOrder>,
+    ) -> Result<Vec<StoredEvent>, StoreError> {
+        self.read(topic, |t| {
+            let newest = t
+                .rows
+                .iter()
+                .rev()
+                .filter(|(order, row)| before.is_none_or(|b| **order < b) && t.is_live(row));
+            newest
+                .take(limit as usize)
+                .map(|(_, row)| row.stored())
+                .collect()
+        })
+    }
+
+    async fn get(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<StoredEvent>, StoreError> {
+        let ids: BTreeSet<EventId> = ids.into_iter().collect();
+        self.read(topic, |t| {
+            let places = ids.iter().filter_map(|id| t.places.get(id));
+            places
+                .filter_map(|place| t.rows.get(place))
+                .map(Row::stored)
+                .collect()
+        })
+    }
+
+    async fn get_live(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<StoredEvent>, StoreError> {
+        let ids: BTreeSet<EventId> = ids.into_iter().collect();
+        self.read(topic, |t| {
+            let rows = ids.iter().filter_map(|id| t.rows.get(t.places.get(id)?));
+            rows.filter(|row| t.is_live(row)).map(Row::stored).collect()
+        })
+    }
+
+    async fn missing(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<EventId>, StoreError> {
+        let held = self.read(topic, |t| t.places.keys().copied().collect::<BTreeSet<_>>())?;
+        Ok(ids.into_iter().filter(|id| !held.contains(id)).collect())
+    }
+
+    async fn count(&self, topic: TopicId) -> Result<u64, StoreError> {
+        self.read(topic, |t| t.rows.len() as u64)
+    }
+
+    async fn record_sent(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        neighbours: u32,
+    ) -> Result<(), StoreError> {
+        self.write(topic, |t| {
+            for id in ids {
+                // A broadcast that reached nobody tells nothing about an earlier one.
+                if let Some(own) = t.own_mut(&id).filter(|_| neighbours > 0) {
+                    own.sent_to = neighbours;
+                }
+            }
+        })
+    }
+
+    async fn record_held(
+        &self,
+        topic: TopicId,
+        peer: PeerId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<(EventId, PostState)>, StoreError> {
+        self.write(topic, |t| {
+            let mut grown = Vec::new();
+            for id in ids {
+                if let Some(own) = t.own_mut(&id)
+                    && own.holders.insert(peer)
+                {
+                    grown.push((id, own.state()));
+                }
+            }
+            grown
+        })
+    }
+
+    async fn record_synced(
+        &self,
+        topic: TopicId,
+        peer: PeerId,
+        written: Range<UnixMs>,
+    ) -> Result<Vec<(EventId, PostState)>, StoreError> {
+        self.write(topic, |t| t.record_synced(peer, written))
+    }
+
+    async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError> {
+        self.read(topic, |t| {
+            let unsent = t
+                .rows
+                .values()
+                .filter(|r| r.own.as_ref().is_some_and(|o| o.sent_to == 0) && t.is_live(r));
+            unsent.take(limit as usize).map(Row::stored).collect()
+        })
+    }
+
+    async fn horizon(&self, topic: TopicId) -> Result<watch::Receiver<UnixMs>, StoreError> {
+        let mut state = self.state();
+        match state.is_closed {
+            true => Err(StoreError::Closed),
+            false => Ok(state.topics.entry(topic).or_default().horizon.subscribe()),
+        }
+    }
+
+    async fn set_summary(
+        &self,
+        topic: TopicId,
+        cut: UnixMs,
+        since: UnixMs,
+    ) -> Result<SetSummary, StoreError> {
+        self.read_all(|state| state.sync_set(topic).summary(cut, since))
+    }
+
+    async fn reconcile(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+        answer: Option<Vec<u8>>,
+    ) -> Result<Step, ReconcileError> {
+        let set = self.read_all(|state| state.sync_set(topic))?;
+        Ok(set.step(since, answer.as_deref())?)
+    }
+
+    async fn reconcile_answer(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+        message: Vec<u8>,
+    ) -> Result<Vec<u8>, ReconcileError> {
+        let set = self.read_all(|state| state.sync_set(topic))?;
+        Ok(set.respond(since, &message)?)
+    }
+}
+
+impl State {
+    pub(super) fn sync_set(&self, topic: TopicId) -> SyncSet {
+        let rows = self.topics.get(&topic).into_iter();
+        let members = rows.flat_map(|t| t.rows.values().map(|row| t.member(row)));
+        let mut set = SyncSet::new(members, self.now);
+        if let Some(topic) = self.topics.get(&topic) {
+            set.forget_before(topic.horizon());
+        }
+        set
+    }
+}
+
+impl Topic {
+    /// See [`crate::ports::EventLog::get_live`].
+    pub(super) fn is_live(&self, row: &Row) -> bool {
+        let (id, author) = (row.event.id(), row.event.author());
+        let deletes = |other: &Row| {
+            other.event.author() == author
+                && other.event.order().at() >= row.event.order().at()
+                && matches!(other.event.meaning(), Meaning::Deletion { targets } if targets.contains(&id))
+        };
+        let is_deleted = || {
+            is_deletable(row.event.kind(), row.event.member().is_keyed())
+                && self.rows.values().any(deletes)
+        };
+        let until = self.member(row).until;
+        until.is_none_or(|until| until > self.now && !(row.own.is_some() && is_deleted()))
+    }
+
+    /// A row as the set sees it, with what others did to it.
+    fn member(&self, row: &Row) -> Member {
+        let event = &row.event;
+        let mut member = event.member();
+        let at = member.order.at();
+        let others = self.rows.values().map(|other| &other.event);
+        if let Some(this) = event.entry() {
+            let theirs = others.filter_map(|other| other.entry());
+            let same = theirs.filter(|other| other.key == this.key);
+            for greater in same.filter(|other| other.rank > this.rank) {
+                member.lose(this.rank, greater.rank);
+            }
+            return member;
+        }
+        for other in others.filter(|other| other.author() == event.author()) {
+            let other_at = other.order().at();
+            match other.meaning() {
+                Meaning::Deletion { targets }
+                    if is_deletable(event.kind(), member.is_keyed())
+                        && targets.contains(&event.id()) =>
+                {
+                    if let Some(until) = deleted_at(member.order, other_at) {
+                        member.end(until);
+                    }
+                }
+                _ if event.place().is_some()
+                    && other.place() == event.place()
+                    && replaces((other_at, other.id()), (at, event.id())) =>
+                {
+                    member.surpass(other_at);
+                    member.end(other_at);
+                }
+                _ => {}
+            }
+        }
+        member
+    }
+
+    pub(super) fn horizon(&self) -> UnixMs {
+        *self.horizon.borrow()
+    }
+
+    /// About how much room the events take.
+    pub(super) fn bytes(&self) -> u64 {
+        self.rows.values().map(bytes_of).sum()
+    }
+
+    /// Keeps to the ceiling.
+    pub(super) fn forget_old(&mut self, ceiling: u64, now: UnixMs) {
+        if self.bytes() <= ceiling {
+            return;
+        }
+        let (mut bytes, mut horizon) = (self.bytes(), self.horizon());
+        for row in self.rows.values() {
+            let at = row.event.order().at();
+            if bytes <= kept_bytes(ceiling) || at >= horizon_max(now) {
+                break;
+            }
+            let after = UnixMs(at.0 + 1);
+            if self.is_behind(row, after) {
+                bytes -= bytes_of(row);
+                horizon = horizon.max(after);
+            }
+        }
+        self.horizon.send_replace(horizon);
+        let gone = self
+            .rows
+            .values()
+            .filter(|row| self.is_behind(row, horizon));
+        let gone: Vec<_> = gone.map(|row| row.event.order()).collect();
+        for order in gone {
+            self.rows.remove(&order);
+            self.places.remove(&order.id);
+        }
+    }
+
+    fn is_behind(&self, row: &Row, horizon: UnixMs) -> bool {
+        let is_unsent = row.own.as_ref().is_some_and(|own| own.sent_to == 0);
+        !is_unsent && !self.is_bookmarked(row) && self.member(row).is_behind(horizon)
+    }
+
+    pub(super) fn record_synced(
+        &mut self,
+        peer: PeerId,
+        written: Range<UnixMs>,
+    ) -> Vec<(EventId, PostState)> {
+        let own = self.rows.iter_mut().rev();
+        let own = own.filter(|(order, _)| written.contains(&order.at()));
+        let own = own.filter_map(|(order, row)| Some((order.id, row.own.as_mut()?)));
+        let mut grown = Vec::new();
+        for (id, own) in own {
+            if own.holders.insert(peer) {
+                grown.push((id, own.state()));
+            }
+        }
+        grown.truncate(COMPLETE_SHOWN_MAX);
+        grown
+    }
+}
+
+/// What an event takes beside its texts, about.
+const ROW_BYTES: u64 = 512;
+
+fn bytes_of(row: &Row) -> u64 {
+    let tags = row.event.tags().flatten();
+    let tags: usize = tags.map(|text| text.len()).sum();
+    ROW_BYTES + (tags + row.event.content().len()) as u64
+}

@@ -1,0 +1,286 @@
+//! The port `EventLog`: the queries for events, and the writes that go to the writer.
+
+use std::{collections::BTreeSet, ops::Range};
+
+use async_trait::async_trait;
+use kukuri_application::{
+    ports::{
+        COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, ReconcileError, StoreError,
+        StoredEvent,
+    },
+    sync_set::{Step, SyncSet},
+};
+use kukuri_domain::{
+    EventId, EventOrder, PeerId, TopicId, UnixMs, VerifiedEvent, wire::SetSummary,
+};
+use rusqlite::{Connection, params};
+use tokio::sync::watch;
+
+use crate::{
+    convert::{event_id, ids_column, number, place_of, stored_event},
+    database::Database,
+    sql,
+    writer::{Write, Written},
+};
+
+// The joins are written as CROSS JOIN where the order matters: SQLite then keeps it. Without
+// statistics it might walk a whole topic to find two ids.
+
+/// Whether the event in `e`, `t` and `o` is live at a time. See `EventLog::get_live`.
+macro_rules! is_live {
+    ($now:literal) => {
+        concat!(
+            "(t.until IS NULL OR (t.until > ",
+            $now,
+            " AND NOT (o.id IS NOT NULL AND NOT t.keyed AND e.kind <> 5 AND EXISTS (
+                SELECT 1 FROM taken_back b
+                WHERE b.topic = t.topic AND b.target = t.id AND b.author = e.author
+                    AND b.at >= t.created_at * 1000 + t.ms))))"
+        )
+    };
+}
+
+pub(super) const NEWEST: &str = concat!(
+    "
+    SELECT e.*, o.sent_to, o.held_by
+    FROM topic_events t
+    CROSS JOIN events e ON e.id = t.id
+    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    WHERE t.topic = ?1 AND ",
+    is_live!("?3"),
+    "
+    ORDER BY t.created_at DESC, t.ms DESC, t.id DESC
+    LIMIT ?2"
+);
+
+pub(super) const NEWEST_BEFORE: &str = concat!(
+    "
+    SELECT e.*, o.sent_to, o.held_by
+    FROM topic_events t
+    CROSS JOIN events e ON e.id = t.id
+    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    WHERE t.topic = ?1 AND (t.created_at, t.ms, t.id) < (?4, ?5, ?6) AND ",
+    is_live!("?3"),
+    "
+    ORDER BY t.created_at DESC, t.ms DESC, t.id DESC
+    LIMIT ?2"
+);
+
+/// The events of a topic with the ids in a list.
+macro_rules! by_ids {
+    () => {
+        "
+    SELECT e.*, o.sent_to, o.held_by
+    FROM json_each(?2) wanted
+    CROSS JOIN events e ON e.id = unhex(wanted.value)
+    CROSS JOIN topic_events t
+        ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
+    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id"
+    };
+}
+
+pub(super) const GET: &str = by_ids!();
+
+pub(super) const GET_LIVE: &str = concat!(by_ids!(), " WHERE ", is_live!("?3"));
+
+pub(super) const HELD: &str = "
+    SELECT e.id
+    FROM json_each(?2) wanted
+    CROSS JOIN events e ON e.id = unhex(wanted.value)
+    CROSS JOIN topic_events t
+        ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id";
+
+pub(super) const COUNT: &str = "SELECT events FROM topic_totals WHERE topic = ?1";
+
+pub(super) const UNSENT: &str = concat!(
+    "
+    SELECT e.*, o.sent_to, o.held_by
+    FROM own_events o INDEXED BY own_events_unsent
+    CROSS JOIN events e ON e.id = o.id
+    CROSS JOIN topic_events t
+        ON t.topic = o.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
+    WHERE o.topic = ?1 AND o.sent_to = 0 AND ",
+    is_live!("?3"),
+    "
+    ORDER BY e.created_at, e.ms, e.id
+    LIMIT ?2"
+);
+
+#[async_trait]
+impl EventLog for Database {
+    async fn commit(
+        &self,
+        topic: TopicId,
+        events: Vec<VerifiedEvent>,
+        origin: Origin,
+    ) -> Result<Vec<Commit>, StoreError> {
+        let received_at = self.clock.now().unix;
+        match self
+            .write(Write::Commit {
+                topic,
+                events,
+                origin,
+                received_at,
+            })
+            .await?
+        {
+            Written::Commits(commits) => Ok(commits),
+            _ => unreachable!("a commit is answered by commits"),
+        }
+    }
+
+    async fn newest(
+        &self,
+        topic: TopicId,
+        limit: u32,
+        before: Option<EventOrder>,
+    ) -> Result<Vec<StoredEvent>, StoreError> {
+        let now = self.now();
+        self.read(move |conn| match before.map(place_of) {
+            None => sql::rows(conn, NEWEST, params![topic.0, limit, now], stored_event),
+            Some((created_at, ms, id)) => {
+                let values = params![topic.0, limit, now, created_at, ms, id];
+                sql::rows(conn, NEWEST_BEFORE, values, stored_event)
+            }
+        })
+        .await
+    }
+
+    async fn get(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<StoredEvent>, StoreError> {
+        let ids: BTreeSet<EventId> = ids.into_iter().collect();
+        self.read(move |conn| {
+            let values = params![topic.0, ids_column(&ids)];
+            sql::rows(conn, GET, values, stored_event)
+        })
+        .await
+    }
+
+    async fn get_live(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<StoredEvent>, StoreError> {
+        let ids: BTreeSet<EventId> = ids.into_iter().collect();
+        let now = self.now();
+        self.read(move |conn| {
+            let values = params![topic.0, ids_column(&ids), now];
+            sql::rows(conn, GET_LIVE, values, stored_event)
+        })
+        .await
+    }
+
+    async fn missing(
+        &self,
+        topic: TopicId,
+        mut ids: Vec<EventId>,
+    ) -> Result<Vec<EventId>, StoreError> {
+        self.read(move |conn| {
+            let held = sql::rows(conn, HELD, params![topic.0, ids_column(&ids)], event_id)?;
+            let held: BTreeSet<EventId> = held.into_iter().collect();
+            ids.retain(|id| !held.contains(id));
+            Ok(ids)
+        })
+        .await
+    }
+
+    async fn count(&self, topic: TopicId) -> Result<u64, StoreError> {
+        let count =
+            move |conn: &Connection| sql::first(conn, COUNT, [topic.0], |row| number(row, 0));
+        Ok(self.read(count).await?.unwrap_or(0))
+    }
+
+    async fn record_sent(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        neighbours: u32,
+    ) -> Result<(), StoreError> {
+        // A broadcast that reached nobody tells nothing about an earlier one.
+        if neighbours == 0 || ids.is_empty() {
+            return Ok(());
+        }
+        self.write(Write::Sent {
+            topic,
+            ids,
+            neighbours,
+        })
+        .await
+        .map(drop)
+    }
+
+    async fn record_held(
+        &self,
+        topic: TopicId,
+        peer: PeerId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<(EventId, PostState)>, StoreError> {
+        match self.write(Write::Held { topic, peer, ids }).await? {
+            Written::Grown(grown) => Ok(grown),
+            _ => unreachable!("holders are answered by what grew"),
+        }
+    }
+
+    async fn record_synced(
+        &self,
+        topic: TopicId,
+        peer: PeerId,
+        written: Range<UnixMs>,
+    ) -> Result<Vec<(EventId, PostState)>, StoreError> {
+        let complete = Write::Complete {
+            topic,
+            peer,
+            written,
+        };
+        match self.write(complete).await? {
+            Written::Grown(mut grown) => {
+                grown.truncate(COMPLETE_SHOWN_MAX);
+                Ok(grown)
+            }
+            _ => unreachable!("holders are answered by what grew"),
+        }
+    }
+
+    async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError> {
+        let now = self.now();
+        self.read(move |conn| sql::rows(conn, UNSENT, params![topic.0, limit, now], stored_event))
+            .await
+    }
+
+    async fn horizon(&self, topic: TopicId) -> Result<watch::Receiver<UnixMs>, StoreError> {
+        self.check_open()?;
+        Ok(self.sets.watch_horizon(topic))
+    }
+
+    async fn set_summary(
+        &self,
+        topic: TopicId,
+        cut: UnixMs,
+        since: UnixMs,
+    ) -> Result<SetSummary, StoreError> {
+        let look = move |set: &SyncSet| set.summary(cut, since);
+        match self.sets.look_at_once(topic, look) {
+            Some(summary) => Ok(summary),
+            None => self.with_set(topic, look).await,
+        }
+    }
+
+    async fn reconcile(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+        answer: Option<Vec<u8>>,
+    ) -> Result<Step, ReconcileError> {
+        let step = move |set: &SyncSet| set.step(since, answer.as_deref());
+        Ok(self.with_set(topic, step).await??)
+    }
+
+    async fn reconcile_answer(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+        message: Vec<u8>,
+    ) -> Result<Vec<u8>, ReconcileError> {
+        let answer = move |set: &SyncSet| set.respond(since, &message);
+        Ok(self.with_set(topic, answer).await??)
+    }
+}

@@ -1,0 +1,76 @@
+//! The port `PreferenceStore`. The queries for bookmarks are in `bookmarks`.
+
+use async_trait::async_trait;
+use kukuri_application::ports::{BookmarkNote, PreferenceStore, StoreError, StoredBookmark};
+use kukuri_domain::{AuthorId, EventOrder, TopicId, UnixMs};
+use rusqlite::Row;
+
+use crate::{
+    bookmarks,
+    convert::{author_id, event_order},
+    database::Database,
+    sql,
+    writer::{Write, Written},
+};
+
+const READ_MARKS: &str =
+    "SELECT read_at, read_ms, read_id, topic FROM topic_totals WHERE read_at >= 0";
+
+pub(super) const MUTED: &str = "SELECT author FROM muted ORDER BY author";
+
+#[async_trait]
+impl PreferenceStore for Database {
+    async fn mark_read(&self, topic: TopicId, up_to: EventOrder) -> Result<(), StoreError> {
+        self.write(Write::Read { topic, up_to }).await.map(drop)
+    }
+
+    async fn read_marks(&self) -> Result<Vec<(TopicId, EventOrder)>, StoreError> {
+        let mark = |row: &Row<'_>| Ok((TopicId(row.get(3)?), event_order(row)?));
+        self.read(move |conn| sql::rows(conn, READ_MARKS, [], mark))
+            .await
+    }
+
+    async fn note_bookmark(&self, note: BookmarkNote) -> Result<bool, StoreError> {
+        match self.write(Write::Bookmark(note)).await? {
+            Written::Changed(changed) => Ok(changed),
+            _ => unreachable!("a bookmark is answered by whether it changed anything"),
+        }
+    }
+
+    async fn bookmark_notes(&self) -> Result<Vec<BookmarkNote>, StoreError> {
+        self.read(bookmarks::notes).await
+    }
+
+    async fn bookmarks(
+        &self,
+        reader: AuthorId,
+        limit: u32,
+        before: Option<UnixMs>,
+    ) -> Result<Vec<StoredBookmark>, StoreError> {
+        let now = self.now();
+        self.read(move |conn| bookmarks::page(conn, reader, limit, before, now))
+            .await
+    }
+
+    async fn mute(&self, author: AuthorId) -> Result<bool, StoreError> {
+        self.set_muted(author, true).await
+    }
+
+    async fn unmute(&self, author: AuthorId) -> Result<bool, StoreError> {
+        self.set_muted(author, false).await
+    }
+
+    async fn muted(&self) -> Result<Vec<AuthorId>, StoreError> {
+        self.read(|conn| sql::rows(conn, MUTED, [], author_id))
+            .await
+    }
+}
+
+impl Database {
+    async fn set_muted(&self, author: AuthorId, is_muted: bool) -> Result<bool, StoreError> {
+        match self.write(Write::Mute { author, is_muted }).await? {
+            Written::Changed(changed) => Ok(changed),
+            _ => unreachable!("muting is answered by whether it changed anything"),
+        }
+    }
+}

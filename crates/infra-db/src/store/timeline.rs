@@ -1,0 +1,243 @@
+//! The port `Timeline`. The longer queries are in `posts`, `edits`, `search` and `inbox`.
+
+use std::{collections::BTreeSet, ops::RangeInclusive};
+
+use async_trait::async_trait;
+use kukuri_application::ports::{
+    Found, InboxItem, Page, StoreError, StoredPost, StoredProfile, Timeline, TopicSummary,
+};
+use kukuri_domain::{
+    AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile, search::SearchQuery,
+};
+use rusqlite::{Connection, Row, params};
+
+use crate::{
+    convert::{author_id, event_order, number},
+    database::Database,
+    edits,
+    expiry::{self, is_there},
+    inbox,
+    posts::{self, View},
+    sql,
+    writer::Write,
+};
+
+// Muted authors are left out of the two that follow.
+
+pub(super) const LAST_POST: &str = concat!(
+    "
+    SELECT t.created_at, t.ms, t.id
+    FROM topic_events t
+    CROSS JOIN events e ON e.id = t.id
+    WHERE t.topic = ?1 AND t.is_post AND e.author NOT IN (SELECT author FROM muted) AND ",
+    is_there!("e.", "t.", "?2"),
+    "
+    ORDER BY t.created_at DESC, t.ms DESC, t.id DESC
+    LIMIT 1"
+);
+
+// The counter knows no authors: the reader's and the muted ones' are subtracted.
+pub(super) const TOTALS: &str = "
+    SELECT s.events, s.posts, s.bytes, s.horizon, s.unread
+        - (SELECT COUNT(*) FROM author_posts p
+            WHERE p.topic = s.topic AND p.author = ?2
+                AND (p.created_at, p.ms, p.id) > (s.read_at, s.read_ms, s.read_id))
+        - (SELECT COUNT(*) FROM muted m CROSS JOIN author_posts p
+            ON p.topic = s.topic AND p.author = m.author
+                AND (p.created_at, p.ms, p.id) > (s.read_at, s.read_ms, s.read_id)
+            WHERE m.author <> ?2)
+    FROM topic_totals s
+    WHERE s.topic = ?1";
+
+const AUTHORS_WITHIN: &str = "
+    SELECT DISTINCT author FROM author_posts
+    WHERE topic = ?1 AND author BETWEEN ?2 AND ?3
+    ORDER BY author
+    LIMIT ?4";
+
+#[async_trait]
+impl Timeline for Database {
+    async fn posts(
+        &self,
+        topic: TopicId,
+        page: Page,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        let view = self.view(topic, reader);
+        self.read(move |conn| view.page(conn, &page)).await
+    }
+
+    async fn thread(
+        &self,
+        topic: TopicId,
+        root: EventId,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        let view = self.view(topic, reader);
+        self.read(move |conn| view.thread(conn, root, limit)).await
+    }
+
+    async fn posts_by_id(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        let view = self.view(topic, reader);
+        let ids = ids.into_iter().collect();
+        self.read(move |conn| view.of_ids(conn, &ids)).await
+    }
+
+    async fn posts_within(
+        &self,
+        topic: TopicId,
+        ids: RangeInclusive<EventId>,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        let view = self.view(topic, reader);
+        self.read(move |conn| view.within(conn, &ids, limit)).await
+    }
+
+    async fn targets_of(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<EventId>, StoreError> {
+        self.read(move |conn| posts::targets(conn, topic, &ids))
+            .await
+    }
+
+    async fn edits_of(&self, topic: TopicId, post: EventId) -> Result<Vec<EventId>, StoreError> {
+        let now = self.now();
+        self.read(move |conn| edits::edits_of(conn, topic, post, now))
+            .await
+    }
+
+    async fn profile(&self, author: AuthorId) -> Result<Option<StoredProfile>, StoreError> {
+        self.read(move |conn| sql::first(conn, posts::PROFILE, [author.0], posts::profile))
+            .await
+    }
+
+    async fn profile_in(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+    ) -> Result<Option<StoredProfile>, StoreError> {
+        let told = [author.0, topic.0];
+        self.read(move |conn| sql::first(conn, posts::PROFILE_IN, told, posts::profile))
+            .await
+    }
+
+    async fn note_profile(
+        &self,
+        author: AuthorId,
+        profile: Profile,
+        at: UnixMs,
+    ) -> Result<(), StoreError> {
+        let told = Write::Profile {
+            author,
+            profile,
+            at,
+        };
+        self.write(told).await.map(drop)
+    }
+
+    async fn names(&self, limit: u32) -> Result<Vec<(AuthorId, String)>, StoreError> {
+        self.read(move |conn| posts::all_names(conn, limit)).await
+    }
+
+    async fn authors_within(
+        &self,
+        topic: TopicId,
+        keys: RangeInclusive<AuthorId>,
+        limit: u32,
+    ) -> Result<Vec<AuthorId>, StoreError> {
+        self.read(move |conn| {
+            let values = params![topic.0, keys.start().0, keys.end().0, limit];
+            sql::rows(conn, AUTHORS_WITHIN, values, author_id)
+        })
+        .await
+    }
+
+    async fn search(
+        &self,
+        topics: Vec<TopicId>,
+        query: SearchQuery,
+        limit: u32,
+        before: Option<EventOrder>,
+        reader: AuthorId,
+    ) -> Result<Vec<Found>, StoreError> {
+        self.find(topics, query, limit, before, reader).await
+    }
+
+    async fn inbox(
+        &self,
+        topics: Vec<TopicId>,
+        reader: AuthorId,
+        limit: u32,
+        before: Option<UnixMs>,
+    ) -> Result<Vec<InboxItem>, StoreError> {
+        let topics = BTreeSet::from_iter(topics);
+        let wanted = inbox::Wanted {
+            reader,
+            limit,
+            before,
+            now: self.now(),
+        };
+        self.read(move |conn| inbox::inbox(conn, &topics, wanted))
+            .await
+    }
+
+    async fn summary(&self, topic: TopicId, reader: AuthorId) -> Result<TopicSummary, StoreError> {
+        let (bytes_max, now) = (self.topic_bytes_max, self.now());
+        let mut summary = self
+            .read(move |conn| summary(conn, topic, reader, now))
+            .await?;
+        summary.bytes_max = bytes_max;
+        Ok(summary)
+    }
+}
+
+/// See `Timeline::summary`. The ceiling is not in the file.
+fn summary(
+    conn: &Connection,
+    topic: TopicId,
+    reader: AuthorId,
+    now: i64,
+) -> rusqlite::Result<TopicSummary> {
+    let totals = |row: &Row<'_>| {
+        Ok(TopicSummary {
+            events: number(row, 0)?,
+            posts: number(row, 1)?,
+            unread: number(row, 4)?,
+            bytes: number(row, 2)?,
+            bytes_max: None,
+            horizon: UnixMs(number(row, 3)?),
+            last_post_at: None,
+        })
+    };
+    let Some(mut summary) = sql::first(conn, TOTALS, params![topic.0, reader.0], totals)? else {
+        return Ok(TopicSummary::default());
+    };
+    let last = sql::first(conn, LAST_POST, params![topic.0, now], event_order)?;
+    summary.last_post_at = last.map(|order| order.at());
+    let expired = |row: &Row<'_>| Ok((number(row, 0)?, number(row, 1)?));
+    let values = params![topic.0, now, reader.0];
+    let (posts, unread) = sql::first(conn, expiry::COUNTED, values, expired)?.unwrap_or((0, 0));
+    // Each is as of another moment.
+    summary.posts = summary.posts.saturating_sub(posts);
+    summary.unread = summary.unread.saturating_sub(unread);
+    Ok(summary)
+}
+
+impl Database {
+    fn view(&self, topic: TopicId, reader: AuthorId) -> View {
+        View {
+            topic,
+            reader,
+            now: self.now(),
+        }
+    }
+}
