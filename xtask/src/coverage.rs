@@ -3,7 +3,8 @@
 //! `xtask/instrument.sh` instruments the measured crates, and no others. The ordinary tests must cover each
 //! layer. Only tests with root reach multicast DNS, so a system group adds those and judges each crate.
 //! Test code is not counted, nor are blank lines and comments.
-//! Generic and async code has no counters where another crate compiles it, so the figures are a lower bound.
+//! The tests of every package count. Generic code has no counters where a crate that is not measured
+//! compiles it, so the figures are a lower bound.
 
 mod lines;
 
@@ -32,6 +33,7 @@ const MEASURED: &[(&str, &str)] = &[
     ("kukuri-infra-iroh", "crates/infra-iroh/src"),
     ("kukuri-infra-db", "crates/infra-db/src"),
     ("kukuri-infra-keyring", "crates/infra-keyring/src"),
+    ("kukuri-infra-metrics", "crates/infra-metrics/src"),
 ];
 
 /// The lines of each crate or layer.

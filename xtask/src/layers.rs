@@ -75,6 +75,11 @@ pub const LAYERS: &[Layer] = &[
         must_not_use: &["iroh*", "n0-mainline", "sea-orm*", "rusqlite*"],
     },
     Layer {
+        package: "kukuri-infra-metrics",
+        may_know: &["kukuri-domain", "kukuri-application"],
+        must_not_use: ADAPTED,
+    },
+    Layer {
         package: "kukuri-node",
         may_know: &["kukuri-domain", "kukuri-application"],
         must_not_use: ADAPTED,
@@ -92,6 +97,7 @@ pub const LAYERS: &[Layer] = &[
             "kukuri-infra-iroh",
             "kukuri-infra-db",
             "kukuri-infra-keyring",
+            "kukuri-infra-metrics",
             "kukuri-node",
         ],
         must_not_use: ADAPTED,

@@ -21,6 +21,7 @@ use kukuri_infra_iroh::{
         PutRate, SlotTracker, TrackerPolicy,
     },
 };
+use kukuri_infra_metrics::MetricsServer;
 use kukuri_node::{
     Client, Code, Failure, Node, Parts, ProfileLock, Settings,
     config::{NetworkMode, PublishAddresses},
@@ -33,7 +34,7 @@ use crate::{
     dht_nodes::{self, DhtNodes},
     https,
     keys::{KeySource, Opened},
-    metrics::{Meters, MetricsServer},
+    metrics::Meters,
     place::Place,
 };
 
@@ -376,7 +377,7 @@ impl Running {
         self.node
             .serve_control(&place.home, place.program, is_brief)?;
         if let Some(addr) = place.settings.metrics.addr.filter(|_| !is_brief) {
-            let server = MetricsServer::start(addr, self.client(), self.meters.clone());
+            let server = self.meters.clone().serve(addr, self.client());
             self.metrics = Some(server.await?);
         }
         Ok(())

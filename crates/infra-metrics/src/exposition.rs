@@ -1,15 +1,15 @@
-//! What is measured of a node.
+//! The text of `/metrics`, from the node's status and events.
 //!
-//! Owns the names of the figures, on which dashboards and alerts of users rely, and those that the node
-//! itself does not count. Must never name an author, or say what somebody wrote.
+//! Users' dashboards and alerts rely on these names and labels. Must never name an author or reveal
+//! the content of a post.
 
 use std::{fmt, sync::Arc, time::Duration};
 
-use kukuri_application::views::{
-    Arrival, Counters, NodeEvent, ProcessView, StatusView, TopicEvent, TopicView, TrafficView,
+use kukuri_application::{
+    client::NodeEvents,
+    views::{Arrival, Counters, NodeEvent, ProcessView, StatusView, TopicEvent, TopicView},
 };
 use kukuri_domain::topic::Visibility;
-use kukuri_node::NodeEvents;
 use prometheus_client::{
     encoding::{prometheus_text, text},
     metrics::{
@@ -22,12 +22,12 @@ use prometheus_client::{
     registry::{Registry, Unit},
 };
 
-use super::Meters;
+use crate::{Directions, Readings};
 
-/// Names and values that tell figures of the same name apart.
+/// The labels of one series.
 pub(super) type Labels = Vec<(&'static str, String)>;
 
-/// A text that monitoring systems read. The names of the figures are the same in both.
+/// An exposition format. The metrics have the same names in both.
 #[derive(Clone, Copy)]
 pub(super) enum Format {
     /// OpenMetrics 1.0.
@@ -46,7 +46,7 @@ impl Format {
     }
 }
 
-/// What the node does not count itself.
+/// The metrics that are derived from the node's events.
 pub(super) struct Recorder {
     /// From joining a topic until a member was connected, by how it was found.
     found: Family<Labels, Histogram>,
@@ -72,11 +72,11 @@ impl Recorder {
     /// Counts until the node has ended.
     pub(super) async fn record(self: Arc<Self>, mut events: NodeEvents) {
         while let Some(NodeEvent { event, .. }) = events.next().await {
-            self.note(&event);
+            self.observe(&event);
         }
     }
 
-    fn note(&self, event: &TopicEvent) {
+    fn observe(&self, event: &TopicEvent) {
         let seconds = |ms: u64| Duration::from_millis(ms).as_secs_f64();
         match event {
             TopicEvent::PeerJoined {
@@ -100,14 +100,14 @@ impl Recorder {
         }
     }
 
-    /// Everything, in this format.
+    /// Encodes all metrics in this format.
     ///
     /// # Errors
     /// Never: a text takes all that is written to it.
     pub(super) fn text(
         &self,
         status: &StatusView,
-        meters: &Meters,
+        readings: &Readings,
         format: Format,
     ) -> Result<String, fmt::Error> {
         let mut registry = Registry::default();
@@ -132,7 +132,7 @@ impl Recorder {
             "Events that this node had missed and fetched from members",
             self.fetched.clone(),
         );
-        meters.register(&mut registry);
+        readings.register(&mut registry);
         let mut text = String::new();
         match format {
             Format::OpenMetrics => text::encode(&mut text, &registry)?,
@@ -162,20 +162,15 @@ fn of_node(node: &mut Registry, status: &StatusView) {
         "1 while the node is connected to a relay",
         ConstGauge::new(i64::from(status.discovery.relay.connected)),
     );
-    let TrafficView {
-        sent_bytes,
-        received_bytes,
-    } = status.traffic;
-    let traffic = Family::<Labels, Counter>::default();
-    for (direction, bytes) in [("sent", sent_bytes), ("received", received_bytes)] {
-        let labels = vec![("direction", direction.to_owned())];
-        traffic.get_or_create(&labels).inc_by(bytes);
-    }
+    let traffic = Directions {
+        sent: status.traffic.sent_bytes,
+        received: status.traffic.received_bytes,
+    };
     node.register_with_unit(
         "traffic",
         "What the connections with members carried over UDP",
         Unit::Bytes,
-        traffic,
+        traffic.counters(),
     );
 }
 
