@@ -673,7 +673,7 @@ mod tests {
         let begun = first.finish_first_start("Mika", vec!["lobby".to_owned()]);
         begun.await.expect("it begins");
         let weak = first.make_backup(&file, "short".to_owned()).await;
-        assert_eq!(weak.expect_err("too short").code, "weak_passphrase");
+        assert_eq!(weak.expect_err("too short").problem.kind, "weak_passphrase");
         let made = first.make_backup(&file, passphrase()).await;
         assert_eq!(Some(made.expect("it is made")), first.home.last_backup());
         let again = first.make_backup(&file, passphrase()).await;

@@ -1,38 +1,126 @@
-//! The one form of an error in the window.
+//! The one form of an error in the window: the catalogue's words in both languages, and the kinds on
+//! which the page acts.
 
-use kukuri_application::advice::Advice;
-use kukuri_node::Failure;
+use kukuri_application::catalogue::{
+    Problem, Remedy, Words,
+    problems::{PostRemedy, TopicRemedy},
+};
+use kukuri_node::{Code, Failure};
 use serde::Serialize;
 
-/// Why something was not done: a word for the window, what is so, what to do.
+/// Why something was not done.
 #[derive(Debug, Clone, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct AppError {
-    /// What kind of error it is, see docs/reference/errors.md.
+    /// The public code, see docs/reference/errors.md.
     pub code: String,
-    /// What is so, with its causes.
+    /// The English message with its details, for the log and the clipboard.
     pub message: String,
-    /// What to do, where there is something to do.
-    pub hint: Option<Advice>,
+    /// What happened.
+    pub problem: Box<Worded>,
+    /// A second sentence, such as that nothing was changed.
+    pub note: Option<Box<Words>>,
+    /// The causes, in English.
+    pub details: Vec<String>,
+    /// What somebody at the window can do about it.
+    pub remedy: Option<Box<Worded>>,
+}
+
+/// A problem or a remedy of the catalogue.
+#[derive(Debug, Clone, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Worded {
+    /// Its name in snake case.
+    pub kind: String,
+    /// Its text.
+    pub words: Words,
 }
 
 impl AppError {
-    /// An error without advice.
+    /// The error of a problem.
+    pub fn of(problem: impl Into<Problem>) -> Self {
+        Failure::from(problem.into()).into()
+    }
+
+    /// An error that has no problem in the catalogue. The meaning of its code heads it.
     pub fn new(code: &str, message: impl Into<String>) -> Self {
         Self {
             code: code.to_owned(),
-            message: message.into(),
-            hint: None,
+            ..Failure::new(Code::from(code.to_owned()), message).into()
         }
     }
 }
 
 impl From<Failure> for AppError {
     fn from(failure: Failure) -> Self {
+        let code = failure.code.as_str().to_owned();
+        let (message, words) = (failure.in_one_line(), failure.heading());
+        let mut details = failure.details;
+        let (kind, note) = match failure.problem {
+            Some(problem) => (problem.kind(), problem.note()),
+            None => {
+                details.insert(0, failure.message);
+                (code.clone(), None)
+            }
+        };
+        details.retain(|line| note.as_ref().is_none_or(|note| note.en != *line));
+        // A hint without a remedy is written for a terminal.
+        let remedy = failure.remedy.filter(|remedy| !needs_terminal(remedy));
+        let remedy = remedy.map(|remedy| Worded {
+            kind: remedy.kind(),
+            words: remedy.words(),
+        });
         Self {
-            code: failure.code.as_str().to_owned(),
-            message: failure.in_one_line(),
-            hint: failure.hint,
+            code,
+            message,
+            problem: Box::new(Worded { kind, words }),
+            note: note.map(Box::new),
+            details,
+            remedy: remedy.map(Box::new),
         }
+    }
+}
+
+/// Whether the remedy concerns ids and arguments, which nobody types in the window.
+fn needs_terminal(remedy: &Remedy) -> bool {
+    use {PostRemedy::*, TopicRemedy::*};
+    matches!(
+        remedy,
+        Remedy::Topic(ListTopicIds | NameTopicById)
+            | Remedy::Post(NamePostOrTime | ListPosts { .. } | GiveMoreDigits | ListBookmarks)
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_application::{membership::Refused, ports::StoreError};
+
+    use super::*;
+
+    #[test]
+    fn a_refusal_has_its_own_words_and_no_command() {
+        let error = AppError::from(Failure::from(Refused::NotAnAdmin));
+        assert_eq!(error.code, "refused");
+        assert_eq!(error.problem.kind, "not_an_admin");
+        assert_eq!(error.problem.words.ja, "これができるのは管理者だけです");
+        assert_eq!(error.remedy.expect("a remedy").words.en, "see who may");
+    }
+
+    #[test]
+    fn a_note_is_not_among_the_causes() {
+        let error = AppError::from(Failure::from(StoreError::Corrupt("bad page".into())));
+        assert_eq!(error.details, ["bad page"]);
+        assert!(error.note.is_some());
+    }
+
+    #[test]
+    fn what_is_written_for_a_terminal_is_left_out() {
+        let newer = Failure::new(Code::Refused, "a new rule").hint("add --yes");
+        let error = AppError::from(newer);
+        assert_eq!(error.problem.words, Code::Refused.meaning());
+        assert_eq!(error.details, ["a new rule"]);
+        assert!(error.remedy.is_none());
+        let by_id = Failure::closed().remedy(PostRemedy::GiveMoreDigits);
+        assert!(AppError::from(by_id).remedy.is_none());
     }
 }

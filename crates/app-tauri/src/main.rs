@@ -104,8 +104,9 @@ fn main() -> ExitCode {
             run(app, argument, args.in_tray)
         }
         Err(error) => {
-            let hint = error.hint();
-            eprintln!("error: {error}\n  do: {hint}");
+            let failure = kukuri_node::Failure::from(error);
+            let hint = failure.hint.as_deref().unwrap_or_default();
+            eprintln!("error: {failure}\n  do: {hint}");
             ExitCode::from(2)
         }
     }

@@ -4,9 +4,12 @@
 
 mod causes;
 mod findings;
+pub mod problems;
 mod reasons;
 
 use serde::{Deserialize, Serialize};
+
+pub use problems::{Problem, Remedy};
 
 /// [`Words`] from two format strings: English, then Japanese.
 macro_rules! words {

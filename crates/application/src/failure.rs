@@ -1,22 +1,25 @@
-//! Why something was not done: in a form that is the same in this process, over the control socket,
-//! in JSON, on a screen, and at the end of a program.
+//! Why something was not done, in the same form in this process and over the control socket.
 //!
-//! Owns the form for programs. The screen chooses the form and the language for people. Every kind
-//! of error has its own [`Code`], so that a script can tell a wrong configuration from an absent
-//! network.
+//! A failure is made from a [`Problem`] of the [catalogue](crate::catalogue::problems). It carries the
+//! problem and its remedy as data for front ends, and in English for logs and for clients of another
+//! version. Its [`Code`] lets a script tell a wrong configuration from an absent network.
 
 mod code;
 mod requests;
+#[cfg(test)]
+mod tests;
 mod vault;
 
-use std::error::Error as StdError;
+use std::{error::Error as StdError, fmt};
 
-use serde::{Deserialize, Serialize};
-use serde_json::json;
+use serde::{Deserialize, Deserializer, Serialize, de::DeserializeOwned};
 use thiserror::Error;
 
 use crate::{
-    advice::Advice,
+    catalogue::{
+        Problem, Remedy, Words,
+        problems::{FileProblem, NodeProblem},
+    },
     ports::{NetworkError, StoreError},
 };
 
@@ -25,68 +28,78 @@ pub use code::{Code, Exit};
 /// Why something was not done.
 #[derive(Debug, Clone, PartialEq, Eq, Error, Serialize, Deserialize)]
 #[error("{message}")]
-#[serde(from = "Form", into = "Form")]
 pub struct Failure {
     /// What kind of failure it is.
     pub code: Code,
-    /// What is so, for people. Nothing if it has been said already.
+    /// The message in English. Empty if already printed.
     pub message: String,
-    /// More, a line each: causes come outermost first.
+    /// Further lines in English. Causes come outermost first.
+    #[serde(default)]
     pub details: Vec<String>,
-    /// What to do about it, where there is something to do.
-    pub hint: Option<Advice>,
-}
-
-/// The form in JSON: the hint in English, and with its places where it has some.
-#[derive(Serialize, Deserialize)]
-struct Form {
-    code: Code,
-    message: String,
+    /// The remedy in English, or a hint that only the terminal has.
     #[serde(default)]
-    details: Vec<String>,
-    #[serde(default)]
-    hint: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    advice: Option<Advice>,
+    pub hint: Option<String>,
+    /// The message as data. `None` if only the terminal has it, or if its kind is unknown.
+    #[serde(default, deserialize_with = "if_known")]
+    pub problem: Option<Box<Problem>>,
+    /// The hint as data, likewise.
+    #[serde(default, deserialize_with = "if_known")]
+    pub remedy: Option<Box<Remedy>>,
 }
 
-impl From<Form> for Failure {
-    fn from(form: Form) -> Self {
-        Self {
-            code: form.code,
-            message: form.message,
-            details: form.details,
-            hint: form.advice.or(form.hint.map(Advice::from)),
-        }
-    }
+/// Reads a kind from another version as `None`, so that its English text is shown.
+fn if_known<'de, D: Deserializer<'de>, T: DeserializeOwned>(
+    from: D,
+) -> Result<Option<T>, D::Error> {
+    let value = serde_json::Value::deserialize(from)?;
+    Ok(serde_json::from_value(value).ok())
 }
 
-impl From<Failure> for Form {
-    fn from(error: Failure) -> Self {
+impl From<Problem> for Failure {
+    fn from(problem: Problem) -> Self {
+        let remedy = problem.remedy();
         Self {
-            code: error.code,
-            message: error.message,
-            details: error.details,
-            hint: error.hint.as_ref().map(Advice::to_string),
-            advice: error.hint.filter(|hint| !hint.values.is_empty()),
+            code: problem.code(),
+            message: problem.words().en,
+            details: problem.note().map(|note| note.en).into_iter().collect(),
+            hint: remedy.as_ref().map(|remedy| remedy.words().en),
+            problem: Some(Box::new(problem)),
+            remedy: remedy.map(Box::new),
         }
     }
 }
 
 impl Failure {
-    /// A failure with its message.
+    /// A failure that only the terminal has, such as a wrong argument. Others start from a [`Problem`].
     pub fn new(code: Code, message: impl Into<String>) -> Self {
         Self {
             code,
             message: message.into(),
             details: Vec::new(),
             hint: None,
+            problem: None,
+            remedy: None,
         }
+    }
+
+    /// The failure of a problem, with the causes of `error` before the problem's note.
+    pub fn caused(problem: impl Into<Problem>, error: &dyn StdError) -> Self {
+        let mut failure = Self::from(problem.into());
+        let note = std::mem::take(&mut failure.details);
+        failure = failure.causes(error);
+        failure.details.extend(note);
+        failure
+    }
+
+    /// A failure that only a defect explains.
+    pub fn unexpected(cause: impl fmt::Display) -> Self {
+        let cause = cause.to_string();
+        NodeProblem::Defect { cause }.into()
     }
 
     /// The process was asked to end.
     pub fn interrupted() -> Self {
-        Self::new(Code::Interrupted, "interrupted")
+        NodeProblem::Interrupted.into()
     }
 
     /// Nobody reads the output any more.
@@ -99,9 +112,19 @@ impl Failure {
         Self::new(Code::Unexpected, "")
     }
 
-    /// An error with its causes.
-    fn of(code: Code, error: &dyn StdError) -> Self {
-        Self::new(code, error.to_string()).causes(error)
+    /// Reports this failure as the cause of `problem`. The code and the remedy stay.
+    pub fn context(mut self, problem: impl Into<Problem>) -> Self {
+        let problem = problem.into();
+        let cause = std::mem::replace(&mut self.message, problem.words().en);
+        self.details.insert(0, cause);
+        self.problem = Some(Box::new(problem));
+        self
+    }
+
+    /// The words of the problem, or else the meaning of the code.
+    pub fn heading(&self) -> Words {
+        let problem = self.problem.as_deref();
+        problem.map_or_else(|| self.code.meaning(), Problem::words)
     }
 
     /// Names the kind more closely.
@@ -134,9 +157,18 @@ impl Failure {
         self
     }
 
-    /// Says what to do.
-    pub fn hint(mut self, hint: impl Into<Advice>) -> Self {
+    /// Replaces the remedy.
+    pub fn remedy(mut self, remedy: impl Into<Remedy>) -> Self {
+        let remedy = remedy.into();
+        self.hint = Some(remedy.words().en);
+        self.remedy = Some(Box::new(remedy));
+        self
+    }
+
+    /// Replaces the remedy with a hint that only the terminal shows.
+    pub fn hint(mut self, hint: impl Into<String>) -> Self {
         self.hint = Some(hint.into());
+        self.remedy = None;
         self
     }
 
@@ -149,99 +181,33 @@ impl Failure {
         }
         line
     }
-
-    /// As programs read it on standard error.
-    pub fn json(&self) -> String {
-        let message = self.in_one_line();
-        let hint = self.hint.as_ref().map(Advice::to_string);
-        let error = json!({ "code": self.code, "message": message, "hint": hint });
-        json!({ "error": error }).to_string()
-    }
 }
 
 impl From<StoreError> for Failure {
     fn from(error: StoreError) -> Self {
-        let of = |code| Self::of(code, &error);
-        match &error {
-            StoreError::Closed => Self::closed(),
-            StoreError::DiskFull(_) => {
-                of(Code::DiskFull).hint("make room on this disk; nothing was half written")
-            }
-            StoreError::ReadOnly(_) => of(Code::ReadOnly)
-                .hint("make the profile's folder and files writable for this user"),
-            StoreError::Corrupt(_) => of(Code::Corrupt)
-                .detail("kukuri has not changed the file")
-                .hint(
-                    "put a backup in its place, or move it away: members send back the posts that \
-                     they hold",
-                ),
-            StoreError::NewerSchema { .. } => {
-                of(Code::NewerSchema).hint("use the newer version of kukuri")
-            }
-            StoreError::OlderSchema { .. } => of(Code::Database).hint(
-                "run any command that writes, such as `kukuri up`: it brings the database up to date",
-            ),
-            StoreError::Other(_) => of(Code::Database),
-        }
+        let problem = match error {
+            StoreError::Closed => return Self::closed(),
+            StoreError::DiskFull(_) => FileProblem::DiskFull,
+            StoreError::ReadOnly(_) => FileProblem::DatabaseReadOnly,
+            StoreError::Corrupt(_) => FileProblem::DatabaseDamaged,
+            StoreError::NewerSchema { found, known } => FileProblem::NewerSchema { found, known },
+            StoreError::OlderSchema { found, known } => FileProblem::OlderSchema { found, known },
+            StoreError::Other(_) => FileProblem::DatabaseFailed,
+        };
+        Self::caused(problem, &error)
     }
 }
 
 impl From<NetworkError> for Failure {
     fn from(error: NetworkError) -> Self {
-        match &error {
-            NetworkError::Closed => Self::closed(),
-            NetworkError::PortTaken { .. } => Self::of(Code::PortTaken, &error).hint(
-                "close the program that uses it, or choose another port in network.bind \
-                 (KUKURI_NETWORK__BIND=0.0.0.0:PORT)",
-            ),
-            _ => Self::of(Code::Network, &error),
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::io;
-
-    use crate::ports::VaultError;
-    use kukuri_domain::topic::TopicNameError;
-
-    use super::*;
-
-    #[test]
-    fn an_error_says_what_is_so_and_what_to_do() {
-        let failure = Failure::from(&VaultError::PassphraseNeeded);
-        assert_eq!(failure.code, Code::MissingPassphrase);
-        assert_eq!(failure.message, "the vault needs a passphrase");
-        let hint = failure.hint.expect("there is something to do").to_string();
-        assert!(hint.contains("KUKURI_KEYRING__PASSPHRASE_FILE="), "{hint}");
-        assert!(hint.contains("keyring.passphrase_file"), "{hint}");
-    }
-
-    #[test]
-    fn causes_are_shown_once() {
-        let cause = io::Error::new(io::ErrorKind::StorageFull, "no space left");
-        let failure = Failure::from(StoreError::DiskFull(Box::new(cause)));
-        assert_eq!(failure.code, Code::DiskFull);
-        assert_eq!(failure.details, ["no space left"]);
-    }
-
-    #[test]
-    fn ctrl_c_at_the_passphrase_is_an_interruption() {
-        let cause = io::Error::from(io::ErrorKind::Interrupted);
-        assert_eq!(
-            Failure::from(&VaultError::Locked(Box::new(cause))).code,
-            Code::Interrupted
-        );
-    }
-
-    #[test]
-    fn each_kind_has_its_code() {
-        let check =
-            |failure: Failure, code: u8| assert_eq!(failure.exit() as u8, code, "{failure:?}");
-        check(TopicNameError::Empty.into(), 2);
-        check(NetworkError::PortTaken { port: 1 }.into(), 5);
-        check((&VaultError::WrongPassphrase).into(), 6);
-        check(Failure::interrupted(), 130);
+        let problem = match error {
+            NetworkError::Closed => NodeProblem::Stopping,
+            NetworkError::PortTaken { port } => NodeProblem::PortTaken { port },
+            NetworkError::Other(_) => NodeProblem::NetworkFailed,
+            _ => NodeProblem::ExchangeFailed {
+                cause: error.to_string(),
+            },
+        };
+        Self::caused(problem, &error)
     }
 }

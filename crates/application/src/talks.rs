@@ -17,7 +17,8 @@ use tokio::sync::{Mutex, Notify};
 use zeroize::Zeroizing;
 
 use crate::{
-    Code, Failure,
+    Failure,
+    catalogue::problems::TalkProblem,
     client::{add_addresses, is_on_loopback},
     engine::{Engine, GroupHandle, Ports, TopicHandle},
     invitations::{Answer, Notes, Received, Talk, all_received, all_talks, stays_mine},
@@ -84,8 +85,7 @@ impl Talks {
     /// The talk with a person: the one that there is, or a new one to which they are invited.
     pub(crate) async fn open(&self, person: AuthorId) -> Result<TopicHandle, Failure> {
         if person == self.me() {
-            return Err(Failure::new(Code::Refused, "you cannot talk with yourself")
-                .hint("name somebody who shares a topic with you"));
+            return Err(TalkProblem::TalkWithSelf.into());
         }
         let _one_at_a_time = self.beginning.lock().await;
         self.engine.all_topics().await;
@@ -113,18 +113,14 @@ impl Talks {
             return Box::pin(self.join(theirs, None)).await;
         }
         if self.topics_with(person).await?.is_empty() {
-            let message =
-                "you share no topic with this person, so nobody can bring them your request";
-            return Err(Failure::new(Code::NotFound, message).hint(
-                "make a private topic and send them a ticket: kukuri topic create NAME --private",
-            ));
+            return Err(TalkProblem::NoSharedTopic.into());
         }
         let talks = all_talks(self.ports.store.as_ref()).await?;
         let asked = talks.iter().filter_map(|talk| talk.asked_at);
         let asked = asked.filter(|at| at.0.saturating_add(DAY_MS) > now.0);
         if asked.count() >= ASKED_PER_DAY_MAX {
-            let message = format!("you have asked {ASKED_PER_DAY_MAX} people today");
-            return Err(Failure::new(Code::Refused, message).hint("ask again tomorrow"));
+            let limit = ASKED_PER_DAY_MAX;
+            return Err(TalkProblem::TooManyRequests { limit }.into());
         }
         let (founded, name) = (TopicName::of_talk(person), self.name_for(person).await?);
         let topic = Box::pin(self.engine.found_as(&founded, Naming::Like(name))).await?;
@@ -164,10 +160,7 @@ impl Talks {
         let all = all_received(self.ports.store.as_ref()).await?;
         let mut all = all.into_iter();
         let received = all.find(|one| one.id == id && one.until > now);
-        received.ok_or_else(|| {
-            Failure::new(Code::NotFound, "there is no such request, or it has ended")
-                .hint("see which there are: kukuri inbox")
-        })
+        received.ok_or_else(|| TalkProblem::NoRequest.into())
     }
 
     /// Founds a private topic and invites everybody who is in another one but those `without`. Returns whom
@@ -183,9 +176,7 @@ impl Talks {
         people.retain(|person| !without.contains(person));
         people.truncate(TOPIC_PERSONS_MAX - 1);
         if people.is_empty() {
-            let message = format!("you know nobody else in #{}", from.name());
-            return Err(Failure::new(Code::NotFound, message)
-                .hint("make the topic alone: kukuri topic create NAME --private"));
+            return Err(TalkProblem::NobodyToInvite { topic: from.name() }.into());
         }
         let topic = Box::pin(self.engine.found_as(name, naming)).await?;
         let group = topic.group().cloned().ok_or_else(Failure::closed)?;
@@ -266,7 +257,7 @@ impl Talks {
             until: until.secs(),
         };
         let Done::Invited(mut ticket) = group.command(invite).await? else {
-            return Err(Failure::new(Code::Unexpected, "no ticket was made"));
+            return Err(Failure::unexpected("no ticket was made"));
         };
         let network = self.ports.network.as_ref();
         let is_on_loopback = is_on_loopback(network).await;
@@ -340,13 +331,7 @@ impl Talks {
         local_name: Option<TopicName>,
     ) -> Result<TopicHandle, Failure> {
         let ticket = self.notes().ticket(received).await?;
-        let ticket = ticket.ok_or_else(|| {
-            Failure::new(
-                Code::NotFound,
-                "the request is not in the database any more",
-            )
-            .hint("ask this person to invite you again")
-        })?;
+        let ticket = ticket.ok_or(TalkProblem::RequestGone)?;
         let is_on_loopback = is_on_loopback(self.ports.network.as_ref()).await;
         let ticket = Ticket::parse(&ticket, is_on_loopback)?;
         let name = match received.is_talk() {

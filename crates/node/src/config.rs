@@ -12,7 +12,7 @@ mod sources;
 use std::{collections::BTreeMap, path::Path};
 
 use ::config::Config;
-use kukuri_application::advice::Advice;
+use kukuri_application::catalogue::Remedy;
 use kukuri_domain::encoding::NotText;
 use thiserror::Error;
 
@@ -60,7 +60,7 @@ pub enum ConfigError {
         /// What was found and what was expected.
         problem: String,
         /// What to do.
-        remedy: Advice,
+        remedy: Box<Remedy>,
     },
     /// The file cannot be read, or is no TOML.
     #[error("the configuration cannot be read: {0}")]
@@ -76,27 +76,6 @@ pub enum ConfigError {
     /// A flag is not of the form KEY=VALUE.
     #[error("`--set {0}`: expected KEY=VALUE")]
     Flag(String),
-}
-
-impl ConfigError {
-    /// What to do about it.
-    pub fn hint(&self) -> Advice {
-        let hint = match self {
-            ConfigError::UnknownKey {
-                similar: Some(similar),
-                ..
-            } => return Advice::from("did you mean `{similar}`?").with("similar", similar),
-            ConfigError::Contradiction { remedy, .. } => return remedy.clone(),
-            ConfigError::UnknownKey { similar: None, .. } => {
-                "remove it, or see the list of keys in docs/reference/configuration.md"
-            }
-            ConfigError::Value { .. } => "correct the value, or remove it to use the default",
-            ConfigError::File(_) => "correct the file, or move it away to use the defaults",
-            ConfigError::Encoding { why, .. } => why.hint(),
-            ConfigError::Flag(_) => "for example --set discovery.mdns.enabled=false",
-        };
-        hint.into()
-    }
 }
 
 /// Where the configuration is read from.

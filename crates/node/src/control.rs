@@ -31,7 +31,7 @@ pub const PROTOCOL: u32 = 1;
 pub const LINE_BYTES_MAX: usize = 1024 * 1024;
 
 /// How long a node may take to say hello.
-const HELLO_MAX: Duration = Duration::from_secs(2);
+pub(crate) const HELLO_MAX: Duration = Duration::from_secs(2);
 
 /// Why a control socket is not served.
 #[derive(Debug, Error)]

@@ -1,79 +1,109 @@
 //! Turns the errors of this crate into failures: configuration, profile folder, lock, log and socket.
 
+use std::{io, path::Path};
+
+use kukuri_application::catalogue::problems::{FileProblem, FileRemedy, KeyProblem, NodeProblem};
 pub use kukuri_application::failure::{Code, Exit, Failure};
 
 use crate::{
     ConfigError, Home, HomeError, IdentityFileError, LockError, ProfileLock,
-    control::{AttachError, ControlError},
-    home::is_full,
+    control::{AttachError, ControlError, HELLO_MAX, PROTOCOL},
+    home::{PROFILE_CHARS_MAX, is_full},
+    identity_file,
     logs::LogError,
 };
 
 /// Names the process that holds the profile.
 pub fn in_use(error: AttachError, home: &Home) -> Failure {
-    let mut failure = Failure::from(error);
-    let holder = ProfileLock::holder(home);
-    failure.details.insert(0, failure.message);
-    failure.message = format!("profile \"{}\" is in use by {holder}", home.profile());
-    failure
+    Failure::from(error).context(NodeProblem::ProfileInUse {
+        profile: home.profile().to_owned(),
+        holder: ProfileLock::holder(home),
+    })
 }
 
-/// Tells a full disk from one that cannot be written.
-fn not_written(failure: Failure, error: &std::io::Error) -> Failure {
+/// A file or folder cannot be written, because the disk is full or for another reason.
+pub fn not_written(path: &Path, error: &io::Error) -> Failure {
+    let (path, cause) = (path.display().to_string(), error.to_string());
     match is_full(error) {
-        true => failure.code(Code::DiskFull),
-        false => failure.code(Code::ReadOnly),
+        true => FileProblem::PathFull { path, cause }.into(),
+        false => FileProblem::PathReadOnly { path, cause }.into(),
     }
 }
 
 impl From<ConfigError> for Failure {
     fn from(error: ConfigError) -> Self {
-        let exit = if matches!(error, ConfigError::Flag(_)) {
-            Code::Usage
-        } else {
-            Code::Config
-        };
-        Failure::new(exit, error.to_string()).hint(error.hint())
+        match error {
+            ConfigError::UnknownKey {
+                key,
+                origin,
+                similar,
+            } => {
+                let failure = Self::from(FileProblem::UnknownSetting { key, origin });
+                match similar.map(str::to_owned) {
+                    Some(similar) => failure.remedy(FileRemedy::RenameSetting { similar }),
+                    None => failure,
+                }
+            }
+            ConfigError::Value {
+                key,
+                origin,
+                problem: cause,
+            } => FileProblem::InvalidSetting { key, origin, cause }.into(),
+            ConfigError::Contradiction {
+                key,
+                origin,
+                problem: cause,
+                remedy,
+            } => Self::from(FileProblem::ConflictingSetting { key, origin, cause }).remedy(*remedy),
+            ConfigError::File(cause) => FileProblem::ConfigUnreadable { cause }.into(),
+            ConfigError::Encoding { path, why } => {
+                let cause = format!("{path} {why}");
+                Self::from(FileProblem::ConfigUnreadable { cause })
+                    .remedy(FileRemedy::for_encoding(&why))
+            }
+            ConfigError::Flag(text) => {
+                let argument = format!("--set {text}");
+                FileProblem::SettingWithoutValue { argument }.into()
+            }
+        }
     }
 }
 
 impl From<HomeError> for Failure {
     fn from(error: HomeError) -> Self {
-        let exit = match error {
-            HomeError::ProfileName(_) => Code::Usage,
-            HomeError::NoHomeDirectory(_) => Code::Config,
-            HomeError::NotAFolder { .. } | HomeError::NotWritable { .. } => Code::Database,
-        };
-        let failure = Failure::new(exit, error.to_string()).hint(error.hint());
-        match &error {
-            HomeError::NotWritable { source, .. } => not_written(failure, source),
-            _ => failure,
+        match error {
+            HomeError::NoHomeDirectory(_) => FileProblem::NoHomeFolder.into(),
+            HomeError::ProfileName(name) => {
+                let chars_max = PROFILE_CHARS_MAX;
+                FileProblem::InvalidProfileName { name, chars_max }.into()
+            }
+            HomeError::NotAFolder { path } => {
+                let path = path.display().to_string();
+                FileProblem::NotAFolder { path }.into()
+            }
+            HomeError::NotWritable { path, source } => not_written(&path, &source),
         }
     }
 }
 
 impl From<IdentityFileError> for Failure {
     fn from(error: IdentityFileError) -> Self {
-        let exit = match &error {
-            IdentityFileError::Access { .. } => Code::Database,
-            IdentityFileError::Random(_) => Code::Unexpected,
-            IdentityFileError::Damaged { .. } | IdentityFileError::NewerVersion { .. } => {
-                Code::Vault
-            }
+        let problem = match &error {
+            IdentityFileError::Access { path, .. } => FileProblem::ProfileFileInaccessible {
+                path: path.display().to_string(),
+            },
+            IdentityFileError::Damaged { path, why } => FileProblem::ProfileFileDamaged {
+                path: path.display().to_string(),
+                cause: why.clone(),
+            },
+            IdentityFileError::NewerVersion { path, version } => FileProblem::NewerProfileFile {
+                path: path.display().to_string(),
+                found: *version,
+                known: identity_file::VERSION,
+            },
+            IdentityFileError::Random(_) => return Self::caused(KeyProblem::NoRandomBytes, &error),
         };
-        let failure = Failure::new(exit, error.to_string()).causes(&error);
-        match error {
-            IdentityFileError::Access { .. } => failure
-                .hint("make the profile's folder and files readable and writable for this user"),
-            IdentityFileError::Damaged { .. } => failure
-                .code(Code::ProfileDamaged)
-                .detail("it says which store holds the keys; kukuri has not changed it")
-                .hint("put a backup of the file in its place"),
-            IdentityFileError::NewerVersion { .. } => {
-                failure.hint("use the newer version of kukuri")
-            }
-            IdentityFileError::Random(_) => failure,
-        }
+        Self::caused(problem, &error)
     }
 }
 
@@ -81,46 +111,48 @@ impl From<LogError> for Failure {
     fn from(error: LogError) -> Self {
         match error {
             LogError::Home(error) => error.into(),
-            LogError::Filter { .. } => Failure::new(Code::Usage, error.to_string()),
+            LogError::Filter { origin, text } => {
+                let origin = origin.to_owned();
+                FileProblem::InvalidLogLevel { origin, text }.into()
+            }
         }
     }
 }
 
-/// What to do about a profile that another process holds.
-const IN_USE_HINT: &str = "close that program, or use another profile with --profile NAME";
-
 impl From<AttachError> for Failure {
     fn from(error: AttachError) -> Self {
-        Failure::new(Code::InUse, error.to_string()).hint(match error {
-            AttachError::Version { .. } => {
-                "use the same version of kukuri for both, or stop that one first"
-            }
-            AttachError::Silent | AttachError::Foreign { .. } | AttachError::Refused(_) => {
-                IN_USE_HINT
-            }
+        Self::from(match error {
+            AttachError::Silent => NodeProblem::NodeSilent {
+                waited_s: HELLO_MAX.as_secs(),
+            },
+            AttachError::Foreign { place, reason } => NodeProblem::ForeignSocket {
+                socket: place.to_string(),
+                cause: reason,
+            },
+            AttachError::Version { found } => NodeProblem::OtherProtocol {
+                found,
+                known: PROTOCOL,
+            },
+            AttachError::Refused(why) => NodeProblem::NodeRefused { cause: why.message },
         })
     }
 }
 
 impl From<ControlError> for Failure {
-    fn from(error: ControlError) -> Self {
-        Failure::new(Code::Database, error.to_string()).hint(
-            "make the profile's folder writable, and move away any other file at the socket's path",
-        )
+    fn from(ControlError::Listen { place, source }: ControlError) -> Self {
+        let (socket, cause) = (place.to_string(), source.to_string());
+        NodeProblem::SocketNotMade { socket, cause }.into()
     }
 }
 
 impl From<LockError> for Failure {
     fn from(error: LockError) -> Self {
-        match &error {
-            LockError::InUse { .. } => {
-                Failure::new(Code::InUse, error.to_string()).hint(IN_USE_HINT)
+        match error {
+            LockError::InUse { profile, holder } => {
+                NodeProblem::ProfileInUse { profile, holder }.into()
             }
-            LockError::NotWritable { source, .. } => {
-                let failure = Failure::new(Code::Database, error.to_string()).hint(
-                    "make the folder writable for this user, or name another with --home DIR",
-                );
-                not_written(failure, source)
+            LockError::NotWritable { path, source } => {
+                not_written(&path, &source).remedy(FileRemedy::MakeFolderWritable)
             }
         }
     }

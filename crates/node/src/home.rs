@@ -32,7 +32,7 @@ const PORT_ATTEMPTS: usize = 20;
 
 /// Longest name of a profile, in characters: with the folder's path it must stay far below the
 /// 107 bytes of a socket's path.
-const PROFILE_CHARS_MAX: usize = 32;
+pub(crate) const PROFILE_CHARS_MAX: usize = 32;
 
 /// Why a profile's folder cannot be used.
 #[derive(Debug, Error)]
@@ -59,23 +59,6 @@ pub enum HomeError {
         /// Why.
         source: io::Error,
     },
-}
-
-impl HomeError {
-    /// What to do about it.
-    pub fn hint(&self) -> &'static str {
-        match self {
-            HomeError::NoHomeDirectory(_) => "set HOME, or name a folder with --home DIR",
-            HomeError::ProfileName(_) => "choose another name with --profile NAME",
-            HomeError::NotAFolder { .. } => "move it away, or name another folder with --home DIR",
-            HomeError::NotWritable { source, .. } if is_full(source) => {
-                "make room on this disk, or name a folder on another with --home DIR"
-            }
-            HomeError::NotWritable { .. } => {
-                "make it writable for this user, or name another folder with --home DIR"
-            }
-        }
-    }
 }
 
 /// A path that begins with `~/` leads into the user's home folder, also where no shell has read it:

@@ -11,7 +11,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::{advice::Advice, ports::KeyStore};
+use kukuri_application::{catalogue::problems::KeyRemedy, ports::KeyStore};
 use kukuri_domain::{AuthorId, DeviceId, PeerId};
 use rand::{TryRngCore as _, rngs::OsRng};
 use serde::{Deserialize, Serialize};
@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// Version of the file.
-const VERSION: u32 = 1;
+pub(crate) const VERSION: u32 = 1;
 
 /// Greatest size of the file; what is larger is another one.
 const FILE_BYTES_MAX: u64 = 16 * 1024;
@@ -281,10 +281,12 @@ fn contradiction(chosen: &ChosenStore, holds: KeyringStore) -> ConfigError {
             holds.word(),
             chosen.store.word()
         ),
-        remedy: Advice::from(
-            "remove the setting, or move the keys with: kukuri identity move --to {store}",
-        )
-        .with("store", chosen.store.word()),
+        remedy: Box::new(
+            KeyRemedy::MoveKeys {
+                store: chosen.store.kind(),
+            }
+            .into(),
+        ),
     }
 }
 

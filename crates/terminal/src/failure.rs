@@ -1,48 +1,81 @@
 //! How a failure looks on a terminal.
 
-use std::fmt::Write as _;
-
+use kukuri_application::catalogue::{Problem, Words, problems::TopicProblem};
 use kukuri_node::Failure;
+use serde_json::json;
 
 use crate::{
     console,
     language::{self, say},
+    remedies,
 };
 
-/// As it is shown on standard error. In another language than English the kind of error comes
-/// first, and then the exact words, which are those of the log and of the documentation.
+/// The text for standard error. In Japanese, the English message follows the first line, so that it can
+/// be found in the log and in the documentation.
 pub fn shown(failure: &Failure) -> String {
-    let mut lines: Vec<&str> = failure.details.iter().map(String::as_str).collect();
-    let head = match language::meaning(failure.code.as_str()) {
-        Some(meaning) => {
-            lines.insert(0, &failure.message);
-            meaning
+    let is_japanese = language::is_japanese();
+    let chosen = |words: Words| if is_japanese { words.ja } else { words.en };
+    let mut lines = failure.details.clone();
+    let mut head = failure.message.clone();
+    if is_japanese {
+        lines.insert(0, std::mem::replace(&mut head, failure.heading().ja));
+        if let Some(note) = failure.problem.as_deref().and_then(Problem::note) {
+            lines.retain(|line| *line != note.en);
+            lines.push(note.ja);
         }
-        None => &failure.message,
-    };
-    let mut shown = say!("error: {message}", message = head) + "\n";
-    for line in lines {
-        // Writing to a string cannot fail.
-        let _ = writeln!(shown, "  {line}");
     }
-    if let Some(hint) = &failure.hint {
-        let hint = say!("do: {hint}", hint = language::advice(hint));
-        // Nor here.
-        let _ = writeln!(shown, "  {hint}");
+    lines.extend(flag_note(failure).map(chosen));
+    lines.extend(hint(failure).map(|hint| say!("do: {hint}", hint = chosen(hint))));
+    lines.insert(0, say!("error: {message}", message = head));
+    lines.join("\n  ") + "\n"
+}
+
+/// The line of JSON for standard error.
+fn json(failure: &Failure) -> String {
+    let mut failure = failure.clone();
+    failure
+        .details
+        .extend(flag_note(&failure).map(|note| note.en));
+    let error = json!({
+        "code": failure.code,
+        "message": failure.in_one_line(),
+        "hint": hint(&failure).map(|hint| hint.en),
+        "problem": failure.problem,
+        "remedy": failure.remedy,
+    });
+    json!({ "error": error }).to_string()
+}
+
+/// The remedy with its command, or else the failure's own hint.
+fn hint(failure: &Failure) -> Option<Words> {
+    let own = |hint: &str| Words::new(hint, language::japanese(hint).unwrap_or(hint));
+    let remedy = failure.remedy.as_deref().map(remedies::hint);
+    remedy.or_else(|| failure.hint.as_deref().map(own))
+}
+
+/// Explains a flag that overrides a refusal, but is not the remedy.
+fn flag_note(failure: &Failure) -> Option<Words> {
+    use TopicProblem::{NoSuchTalk, WasPrivate};
+    match failure.problem.as_deref()? {
+        Problem::Topic(WasPrivate { .. } | NoSuchTalk { .. }) => Some(Words::new(
+            "with --public you join the public topic of this name, which strangers can read",
+            "--public を付けると、誰でも読める同じ名前の公開トピックに参加します",
+        )),
+        _ => None,
     }
-    shown
 }
 
 /// Says it on standard error, for people or for programs.
 pub fn tell(failure: &Failure, is_json: bool) {
     match is_json {
-        true => console::aside(&failure.json()),
+        true => console::aside(&json(failure)),
         false => console::aside(shown(failure).trim_end()),
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use kukuri_application::ports::StoreError;
     use kukuri_node::Code;
 
     use super::*;
@@ -56,5 +89,39 @@ mod tests {
             shown(&failure),
             "error: the vault needs a passphrase\n  there is no terminal to ask on\n  do: see kukuri --help\n"
         );
+    }
+
+    #[test]
+    fn japanese_names_the_problem_and_keeps_the_english_message() {
+        let failure = Failure::from(StoreError::Corrupt("bad page".into()));
+        let shown = language::in_japanese(|| shown(&failure));
+        let begin = "エラー: データベースが壊れています\n  the database is damaged\n  bad page\n  \
+                     ファイルは変更していません\n  対処: バックアップから";
+        assert!(shown.starts_with(begin), "{shown}");
+    }
+
+    #[test]
+    fn a_failure_without_a_problem_is_headed_by_its_code() {
+        let failure = Failure::new(Code::Usage, "no such flag").hint("see kukuri --help");
+        assert_eq!(
+            language::in_japanese(|| shown(&failure)),
+            "エラー: コマンドの使い方が違います\n  no such flag\n  対処: kukuri --help をご覧ください\n"
+        );
+    }
+
+    #[test]
+    fn json_keeps_code_message_and_hint() {
+        let topic = "lobby".parse().expect("a name");
+        let failure = TopicProblem::WasPrivate { topic }.into();
+        let line: serde_json::Value = serde_json::from_str(&json(&failure)).expect("JSON");
+        let expected = json!({
+            "code": "refused",
+            "message": "#lobby was a private topic here; nothing was joined; with --public you join \
+                        the public topic of this name, which strangers can read",
+            "hint": "see your topics: kukuri topic list; to come back, ask for a ticket: kukuri topic accept",
+            "problem": { "kind": "was_private", "topic": "#lobby" },
+            "remedy": { "kind": "ask_to_come_back" },
+        });
+        assert_eq!(line, json!({ "error": expected }));
     }
 }

@@ -6,6 +6,7 @@
 use std::io::{self, BufRead, IsTerminal as _};
 
 use chrono::{DateTime, FixedOffset};
+use kukuri_application::catalogue::problems::FileRemedy;
 use kukuri_domain::encoding::{self, NotText};
 use kukuri_node::{Code, Failure};
 use tokio::sync::mpsc;
@@ -93,7 +94,7 @@ pub fn not_text(line: u64, why: NotText) -> Failure {
 
 /// The same of a file, or of a line of it.
 pub fn not_text_in(name: &str, why: NotText) -> Failure {
-    Failure::new(Code::Usage, format!("{name} {why}")).hint(why.hint())
+    Failure::new(Code::Usage, format!("{name} {why}")).remedy(FileRemedy::for_encoding(&why))
 }
 
 /// Says that something was read from standard input although neither `-` nor a file asked for it: in

@@ -115,12 +115,11 @@ fn entries() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 /// What an error of this code means; `None` where its own English words say it.
-pub fn meaning(code: &str) -> Option<&'static str> {
+pub fn meaning(code: &str) -> Option<String> {
     if !is_japanese() {
         return None;
     }
-    let mut codes = ja::CODES.iter();
-    Some(codes.find(|(known, _)| *known == code)?.1)
+    Some(kukuri_node::Code::from(code.to_owned()).meaning().ja)
 }
 
 /// What to do, in the user's language.

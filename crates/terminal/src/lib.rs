@@ -15,6 +15,7 @@ pub mod language;
 pub mod qr;
 pub mod quoting;
 pub mod references;
+mod remedies;
 pub mod render;
 pub mod screen;
 pub mod stopping;

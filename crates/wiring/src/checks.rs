@@ -312,7 +312,7 @@ fn failure_of(code: Code, words: impl ToString) -> Finding {
 fn failed(failure: Failure, otherwise: Cause) -> Outcome {
     let finding = failure_of(failure.code, failure.in_one_line());
     let cause = judge::cause_of(failure.code).unwrap_or(otherwise);
-    let advice = failure.hint;
+    let advice = failure.hint.map(Into::into);
     Outcome::fails(finding).with_cause(Diagnosis { cause, advice })
 }
 

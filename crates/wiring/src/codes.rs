@@ -73,7 +73,7 @@ async fn what_needs_a_node_says_so_without_one() {
     let topic: TopicRef = "lobby".parse().expect("a name");
     let error = client.post(&topic, "hello").await.expect_err("no node");
     assert_eq!(error.code, Code::NoNode);
-    assert_eq!(error.hint, Some("start one: kukuri up".into()));
+    assert_eq!(error, Failure::no_node());
 }
 
 #[test]

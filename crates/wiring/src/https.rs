@@ -8,14 +8,14 @@ use kukuri_infra_iroh::{
     probe,
 };
 use kukuri_node::{
-    Code, Failure, Settings,
+    Failure, Settings,
     config::{ConfigError, NetworkMode},
 };
 
 /// Reads the certificates and the proxy's variables. An unusable proxy is logged and left out.
 ///
 /// # Errors
-/// [`Code::Config`] if `network.ca_file` cannot be used.
+/// [`Code::Config`](kukuri_node::Code::Config) if `network.ca_file` cannot be used.
 pub(crate) async fn config(settings: &Settings) -> Result<HttpsConfig, Failure> {
     let proxy = proxy(settings).unwrap_or_else(|error| {
         tracing::warn!("{error}");
@@ -41,7 +41,7 @@ pub(crate) async fn config(settings: &Settings) -> Result<HttpsConfig, Failure> 
         Ok::<_, ConfigError>(authorities)
     });
     let read = read.await;
-    let authorities = read.map_err(|error| Failure::new(Code::Unexpected, error.to_string()))??;
+    let authorities = read.map_err(Failure::unexpected)??;
     Ok(HttpsConfig { proxy, authorities })
 }
 
@@ -82,7 +82,7 @@ mod tests {
         };
         let settings = kukuri_node::config::load(&sources).expect("valid");
         let failure = config(&settings).await.expect_err("the file is empty");
-        assert_eq!(failure.code, Code::Config);
+        assert_eq!(failure.code, kukuri_node::Code::Config);
         let message = failure.in_one_line();
         let path = file.path().display();
         let expected = format!("`network.ca_file` ({path}): the file has no certificate");

@@ -10,6 +10,7 @@ mod failing;
 use std::sync::Arc;
 
 use kukuri_application::{
+    catalogue::problems::KeyProblem,
     keys::{KeySetupError, ProfileKeys, open_or_create_keys},
     ports::{KeyStore, SecretName, SecretVault, VaultError},
 };
@@ -18,7 +19,7 @@ use kukuri_infra_keyring::{
     FileVault, LocalIdentity, MemoryVault, OsVault, PassphraseSource, public_key_of,
 };
 use kukuri_node::{
-    Code, Failure, IdentityFile, PublicKeys, config::KeyringStore, identity_file::KeyPlace,
+    Failure, IdentityFile, PublicKeys, config::KeyringStore, identity_file::KeyPlace,
 };
 
 use crate::place::{Place, Reason};
@@ -144,11 +145,8 @@ pub fn has_sealed_file(place: &Place) -> bool {
 }
 
 fn no_keys(place: &Place) -> Failure {
-    let message = format!("profile \"{}\" has no identity yet", place.home.profile());
-    Failure::new(Code::NoIdentity, message).hint(
-        "join a topic to make one (kukuri join lobby), or import your own key \
-             (kukuri identity import)",
-    )
+    let profile = place.home.profile().to_owned();
+    KeyProblem::NoIdentity { profile }.into()
 }
 
 /// Puts the vault to what the profile says.
@@ -219,8 +217,9 @@ async fn file_instead(place: &Place, error: &VaultError) -> Result<KeyringStore,
 fn opened(keys: ProfileKeys, store: KeyStore) -> Result<(Opened, PublicKeys), Failure> {
     let public = public_keys(&keys)?;
     let of = |secret| {
-        LocalIdentity::from_secret(secret)
-            .map_err(|error| Failure::new(Code::Vault, error.to_string()))
+        LocalIdentity::from_secret(secret).map_err(|error| KeyProblem::InvalidKey {
+            cause: error.to_string(),
+        })
     };
     let opened = Opened {
         identity: of(&keys.identity_secret)?,
@@ -234,7 +233,9 @@ fn opened(keys: ProfileKeys, store: KeyStore) -> Result<(Opened, PublicKeys), Fa
 /// The public halves of these keys.
 pub fn public_keys(keys: &ProfileKeys) -> Result<PublicKeys, Failure> {
     let public = |secret| {
-        public_key_of(secret).map_err(|error| Failure::new(Code::Vault, error.to_string()))
+        public_key_of(secret).map_err(|error| KeyProblem::InvalidKey {
+            cause: error.to_string(),
+        })
     };
     Ok(PublicKeys {
         author: AuthorId(public(&keys.identity_secret)?),

@@ -65,7 +65,7 @@ fn errors_begin_with_their_meaning() {
     in_japanese(&home, &["read", "nowhere"]).check(
         8,
         &[
-            "エラー: このトピックには参加していません\n  ",
+            "エラー: #nowhere には参加していません\n  ",
             "\n  対処: 先に参加してください: kukuri topic join nowhere\n",
         ],
     );

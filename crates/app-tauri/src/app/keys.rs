@@ -6,6 +6,7 @@
 
 use std::path::PathBuf;
 
+use kukuri_application::catalogue::problems::KeyProblem;
 use kukuri_infra_keyring::{KeyTextError, Passphrase, WrittenKey, ncryptsec};
 use kukuri_node::{Code, Exit, Failure, Home, config::KeyringStore};
 use kukuri_wiring::{
@@ -161,21 +162,24 @@ impl App {
         let passphrase = new_passphrase(passphrase)?;
         let secret = author_key::read(&self.place()?).await?;
         let sealed = blocking(move || ncryptsec(&secret, &passphrase)).await?;
-        let sealed = sealed.map_err(|error| AppError::new("vault", error.to_string()))?;
+        let sealed = sealed.map_err(no_key)?;
         Ok(sealed.to_string())
     }
 }
 
 pub(super) fn new_passphrase(typed: String) -> Result<Passphrase, AppError> {
     if typed.chars().count() < PASSPHRASE_CHARS_MIN {
-        let message = format!("the passphrase has fewer than {PASSPHRASE_CHARS_MIN} characters");
-        return Err(AppError::new("weak_passphrase", message));
+        let chars_min = PASSPHRASE_CHARS_MIN;
+        return Err(AppError::of(KeyProblem::WeakPassphrase { chars_min }));
     }
-    Passphrase::new(typed).map_err(|error| AppError::new("weak_passphrase", error.to_string()))
+    Passphrase::new(typed).map_err(|error| {
+        let cause = error.to_string();
+        AppError::of(KeyProblem::UnusablePassphrase { cause })
+    })
 }
 
 pub(super) fn wrong_passphrase() -> AppError {
-    AppError::new("wrong_passphrase", "the passphrase is wrong")
+    AppError::of(KeyProblem::WrongTypedPassphrase)
 }
 
 async fn read_key(
@@ -188,9 +192,7 @@ async fn read_key(
     };
     let typed = passphrase
         .filter(|typed| !typed.is_empty())
-        .ok_or_else(|| {
-            AppError::new("missing_passphrase", "the sealed key needs its passphrase")
-        })?;
+        .ok_or_else(|| AppError::of(KeyProblem::KeyPassphraseNeeded))?;
     let passphrase = Passphrase::new(typed).map_err(|_| wrong_passphrase())?;
     blocking(move || sealed.open(&passphrase))
         .await?
@@ -198,12 +200,16 @@ async fn read_key(
 }
 
 fn no_key(error: KeyTextError) -> AppError {
-    let code = match error {
-        KeyTextError::WrongPassphrase => "wrong_passphrase",
-        KeyTextError::Public => "public_key",
-        _ => "no_key",
-    };
-    AppError::new(code, error.to_string())
+    AppError::of(match error {
+        KeyTextError::NoKey => KeyProblem::NoSecretKey,
+        KeyTextError::Public => KeyProblem::PublicKey,
+        KeyTextError::Damaged => KeyProblem::DamagedSecretKey,
+        KeyTextError::WrongPassphrase => KeyProblem::WrongTypedPassphrase,
+        KeyTextError::TooMuchWork => KeyProblem::CostlySecretKey,
+        KeyTextError::PassphraseBytes | KeyTextError::Seal => KeyProblem::InvalidKey {
+            cause: error.to_string(),
+        },
+    })
 }
 
 /// Sealing and opening a key takes a good part of a second of a core.
@@ -211,7 +217,7 @@ async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Result<T, AppError> {
     let done = tokio::task::spawn_blocking(work).await;
-    done.map_err(|panic| AppError::new("unexpected", panic.to_string()))
+    done.map_err(|panic| Failure::unexpected(panic).into())
 }
 
 #[cfg(test)]

@@ -7,10 +7,9 @@
 use std::fmt::Write as _;
 
 use kukuri_application::{
-    advice::Advice,
     causes::{Cause, Conclusion, Diagnosis},
     findings::{Finding, TopicRoom},
-    ports::{InboxReason, KeyStore, PostState, StoreTrouble},
+    ports::{InboxReason, KeyStore, PostState, StoreError, StoreTrouble},
     reasons::{Reason, SourceState},
     views::{
         Arrival, AttemptResult, AttemptView, AuthorView, BackupView, BookmarkView, CheckName,
@@ -32,6 +31,7 @@ use kukuri_domain::{
     topic::Visibility,
 };
 use kukuri_node::{
+    Code, Failure,
     client::{Entries, Posts},
     config::NetworkMode,
 };
@@ -53,7 +53,7 @@ const AT: UnixMs = UnixMs(1_795_253_201_114);
 /// The whole file, which begins with this text.
 pub(super) fn rendered(header: &str) -> String {
     let mut file = Examples::default();
-    file.add("AppError", error(Some("advice")));
+    file.add("AppError", error(true));
     file.add("AppState[]", states());
     file.add(
         "BackupProgress",
@@ -125,14 +125,10 @@ impl Examples {
     }
 }
 
-fn error(hint: Option<&str>) -> AppError {
-    AppError {
-        hint: hint.map(|text| {
-            Advice::from(text)
-                .with("topic", "lobby")
-                .with_text("hint", "wait")
-        }),
-        ..AppError::new("busy", "a message")
+fn error(has_problem: bool) -> AppError {
+    match has_problem {
+        true => Failure::from(StoreError::Corrupt("a cause".into())).into(),
+        false => Failure::new(Code::Busy, "a message").into(),
     }
 }
 
@@ -225,7 +221,7 @@ fn checks() -> ChecksView {
 
 fn states() -> Vec<AppState> {
     let blocked = |keys| AppState::Blocked {
-        error: error(None),
+        error: error(false),
         keys,
     };
     let type_passphrase = |passphrase_file: Option<&str>| KeyStep::TypePassphrase {

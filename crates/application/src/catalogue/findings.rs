@@ -229,7 +229,9 @@ impl Finding {
                 "the check did not end within {secs} s",
                 "検査が {secs} 秒以内に終わりませんでした"
             ),
-            Finding::Failed { text, .. } => Words::new(text, text),
+            Finding::Failed { code, text } => {
+                Words::new(text, crate::Code::from(code.clone()).meaning().ja)
+            }
         }
     }
 

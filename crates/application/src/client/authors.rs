@@ -7,7 +7,7 @@ use std::{collections::BTreeMap, ops::RangeInclusive};
 use kukuri_domain::AuthorId;
 
 use super::Stored;
-use crate::{Code, Failure, views::AuthorView};
+use crate::{Failure, catalogue::problems::PostProblem, views::AuthorView};
 
 /// Digits that name an author at least.
 const DIGITS_MIN: usize = 8;
@@ -81,9 +81,10 @@ fn is_same(name: &str, who: &str) -> bool {
 }
 
 fn ambiguous(who: &str, meant: &BTreeMap<AuthorId, Option<String>>) -> Failure {
-    let message = format!("'{}' fits more than one author", who.escape_debug());
-    let mut error = Failure::new(Code::Ambiguous, message);
-    let authors = meant.keys().take(MEANT_MAX);
-    error.details = authors.map(AuthorId::npub).collect();
-    error.hint("give the first eight digits of the key, or npub1...")
+    let name = who.escape_debug().to_string();
+    let details = meant.keys().take(MEANT_MAX).map(AuthorId::npub).collect();
+    Failure {
+        details,
+        ..PostProblem::AmbiguousAuthor { name }.into()
+    }
 }

@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Local, PAGE_POSTS_MAX, Stored};
 use crate::{
-    Code, Failure,
+    Failure,
+    catalogue::problems::PostProblem,
     ports::{BookmarkNote, StoredBookmark},
     views::BookmarkView,
 };
@@ -94,8 +95,7 @@ impl Stored {
             return Ok(None);
         }
         if post.deleted_at.is_some() {
-            let message = format!("the post {} was deleted", id.short());
-            return Err(Failure::new(Code::NoEvent, message));
+            return Err(PostProblem::PostDeleted { id }.into());
         }
         let notes = self.store.bookmark_notes().await?;
         let is_same = |note: &&BookmarkNote| note.topic == topic.id && note.post == id;
@@ -119,8 +119,7 @@ impl Stored {
         let posts: Vec<EventId> = posts.into_iter().collect();
         let [post] = posts.as_slice() else {
             return Err(match posts.is_empty() {
-                true => Failure::new(Code::NoEvent, format!("you have no bookmark {id}"))
-                    .hint("see your bookmarks with their ids: kukuri bookmark list"),
+                true => PostProblem::NoBookmark { post: id }.into(),
                 false => Failure::ambiguous_post(id, &posts),
             });
         };

@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Running, apart};
 use crate::{
-    Code, Failure,
+    Failure,
+    catalogue::problems::TalkProblem,
     engine::{GroupError, Roster, TopicHandle},
     members,
     membership::{Command, Refused},
@@ -80,7 +81,7 @@ impl Running {
         peer_id: PeerId,
     ) -> Result<Brought, Failure> {
         if peer_id == self.stored.profile.peer_id {
-            return Err(this_one());
+            return Err(TalkProblem::OwnDevice.into());
         }
         let devices = self.devices.clone();
         let brought = apart(async move { devices.bring(device, peer_id).await });
@@ -97,7 +98,7 @@ impl Running {
         peer_id: PeerId,
     ) -> Result<DeviceRemovedView, Failure> {
         if peer_id == self.stored.profile.peer_id {
-            return Err(this_one());
+            return Err(TalkProblem::OwnDevice.into());
         }
         let mut removed = DeviceRemovedView {
             peer_id,
@@ -135,15 +136,10 @@ impl Running {
         // In a topic that another device joined first, that one puts it out now.
         self.devices.changed();
         if !is_known {
-            let message = format!("you have no device {}", peer_id.short());
-            return Err(
-                Failure::new(Code::NotFound, message).hint("see your devices: kukuri device list")
-            );
+            return Err(TalkProblem::NoDevice { peer_id }.into());
         }
         if is_shared && removed.topics.is_empty() && removed.kept.is_empty() {
-            let message = "only the device that added it can remove it";
-            return Err(Failure::new(Code::Refused, message)
-                .hint("run the command on another device of yours"));
+            return Err(TalkProblem::AddedByOtherDevice.into());
         }
         Ok(removed)
     }
@@ -176,9 +172,4 @@ fn has_joined(roster: &Roster, device: DeviceId) -> bool {
                 .members
                 .contains_key(&MemberKey(statement.by().0))
     })
-}
-
-fn this_one() -> Failure {
-    Failure::new(Code::Refused, "this is the device that you are using")
-        .hint("run the command on another device of yours")
 }

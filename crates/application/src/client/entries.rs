@@ -7,8 +7,11 @@ use kukuri_domain::{EntryKey, EntryValue, TopicRef};
 use serde::{Deserialize, Serialize};
 
 use super::{Client, Running, Stored};
+#[cfg(doc)]
+use crate::Code;
 use crate::{
-    Code, Failure,
+    Failure,
+    catalogue::problems::PostProblem,
     engine::{Condition, EntryWrite},
     ports::{EntryPage, StoredEntry},
     views::EntryView,
@@ -70,14 +73,16 @@ impl TryFrom<EntryForm> for EntryWrite {
     fn try_from(form: EntryForm) -> Result<Self, Failure> {
         let bytes = match (form.value, form.value_base64) {
             (Some(_), Some(_)) => {
-                let message = format!("'{}' has a text and base64 at once", form.key);
-                return Err(Failure::new(Code::Request, message));
+                return Err(PostProblem::TwoValues {
+                    key: form.key.to_string(),
+                }
+                .into());
             }
             (Some(text), None) => Some(text.into_bytes()),
             (None, Some(base64)) => {
-                let wrong = |error| {
-                    let message = format!("the value of '{}' is no base64: {error}", form.key);
-                    Failure::new(Code::Request, message)
+                let wrong = |error: data_encoding::DecodeError| PostProblem::InvalidBase64 {
+                    key: form.key.to_string(),
+                    cause: error.to_string(),
                 };
                 Some(BASE64.decode(base64.as_bytes()).map_err(wrong)?)
             }
@@ -141,8 +146,8 @@ impl Client {
 
 fn check_count(writes: usize) -> Result<(), Failure> {
     if writes > WRITES_MAX {
-        let message = format!("at most {WRITES_MAX} writes at once, not {writes}");
-        return Err(Failure::new(Code::Request, message));
+        let limit = WRITES_MAX;
+        return Err(PostProblem::TooManyWrites { writes, limit }.into());
     }
     Ok(())
 }

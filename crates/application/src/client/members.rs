@@ -15,7 +15,8 @@ use kukuri_domain::{
 
 use super::{Local, Running, apart, names::check_name};
 use crate::{
-    Code, Failure,
+    Failure,
+    catalogue::problems::TalkProblem,
     engine::{GroupHandle, PrivateError, Roster, TopicHandle},
     invitations::all_talks,
     members,
@@ -104,22 +105,18 @@ impl Running {
         let group = group_of(&topic)?;
         let talks = all_talks(self.stored.store.as_ref()).await?;
         if talks.iter().any(|talk| talk.topic == topic.keys().id) {
-            let message = format!("{} is for two people", topic.name());
-            return Err(Failure::new(Code::Refused, message)
-                .hint("make another topic: kukuri topic create NAME --private"));
+            return Err(TalkProblem::InviteToTalk { talk: topic.name() }.into());
         }
         let until = expires_at.map_or(0, UnixMs::secs);
         let Done::Invited(mut ticket) = group.command(Command::Invite { once, until }).await?
         else {
-            return Err(Failure::new(Code::Unexpected, "no ticket was made"));
+            return Err(Failure::unexpected("no ticket was made"));
         };
         let is_on_loopback = self.is_on_loopback().await;
         add_addresses(self.network.as_ref(), &mut ticket.peers, is_on_loopback).await;
         let (id, invite) = (ticket.group, ticket.secret.key());
         let words = tokio::task::spawn_blocking(move || SafetyWords::of(id, invite));
-        let words = words
-            .await
-            .map_err(|error| Failure::new(Code::Unexpected, error.to_string()))?;
+        let words = words.await.map_err(Failure::unexpected)?;
         let log = group.roster().await?.log;
         let statements = log.iter().flat_map(|log| log.statements());
         let mut invites = statements.filter(
@@ -128,7 +125,7 @@ impl Running {
         let id = invites.next().map(|statement| statement.id());
         Ok(TicketView {
             ticket: ticket.encode(is_on_loopback)?.as_str().to_owned(),
-            id: id.ok_or_else(|| Failure::new(Code::Unexpected, "no invite was made"))?,
+            id: id.ok_or_else(|| Failure::unexpected("no invite was made"))?,
             once,
             expires_at: (until != 0).then(|| UnixMs(until * 1_000)),
             words: words.to_string(),

@@ -11,7 +11,10 @@ use kukuri_domain::{
 use super::{Running, Stored};
 use crate::{
     Code, Failure,
-    advice::Advice,
+    catalogue::{
+        Remedy,
+        problems::{TalkRemedy, TopicProblem, TopicRemedy},
+    },
     ports::JoinedTopic,
     topic_names::{self, NameTaken, Reserved},
     views::{LeftTopicView, TopicView},
@@ -39,7 +42,7 @@ impl Stored {
         let failure = Failure::not_joined(topic);
         Err(
             match topic_names::reserved(self.book.as_ref(), topic).await? {
-                Some(reserved) => failure.hint(way_in(reserved)),
+                Some(reserved) => failure.remedy(way_in(reserved)),
                 None => failure,
             },
         )
@@ -65,7 +68,7 @@ impl Stored {
         match topic.to_join(joined.iter().map(|topic| (&topic.name, &topic.id))) {
             Ok(name) => Ok(JoinTarget::Public(name)),
             Err(error @ TopicNameError::Secret(_)) => Err(error.into()),
-            Err(error) => Err(Failure::new(Code::Request, error.to_string())),
+            Err(error) => Err(Failure::from(error).code(Code::Request)),
         }
     }
 
@@ -73,15 +76,11 @@ impl Stored {
         let Some(reserved) = topic_names::reserved(self.book.as_ref(), topic).await? else {
             return Ok(());
         };
-        let message = match reserved {
-            Reserved::Private => format!("{topic} was a private topic here; nothing was joined"),
-            Reserved::Talk => format!("{topic} is none of your talks; nothing was joined"),
-        };
-        Err(Failure::new(Code::Refused, message)
-            .detail(
-                "with --public you join the public topic of this name, which strangers can read",
-            )
-            .hint(way_in(reserved)))
+        let topic = topic.clone();
+        Err(match reserved {
+            Reserved::Private => TopicProblem::WasPrivate { topic }.into(),
+            Reserved::Talk => TopicProblem::NoSuchTalk { topic }.into(),
+        })
     }
 }
 
@@ -125,18 +124,14 @@ impl Running {
 /// which talks are founded.
 pub(super) fn check_name(name: &TopicName) -> Result<(), Failure> {
     match name.is_of_devices() || name.invited_to_talk().is_some() {
-        true => Err(Failure::new(
-            Code::Refused,
-            format!("kukuri itself uses the name #{name}"),
-        )
-        .hint("choose another name")),
+        true => Err(TopicProblem::ReservedName { name: name.clone() }.into()),
         false => Ok(()),
     }
 }
 
 impl From<NameTaken> for Failure {
-    fn from(error: NameTaken) -> Self {
-        Self::new(Code::Refused, error.to_string()).hint("choose another name")
+    fn from(NameTaken(name): NameTaken) -> Self {
+        TopicProblem::NameTaken { name }.into()
     }
 }
 
@@ -154,16 +149,17 @@ fn check_unique<'a>(
     if meant.len() <= 1 {
         return Ok(());
     }
-    let mut failure = Failure::new(Code::Ambiguous, format!("{topic} fits more than one topic"));
-    failure.details = meant.map(|(name, id)| format!("#{name} id:{id}")).collect();
-    Err(failure.hint("name one of them by its id"))
+    let details = meant.map(|(name, id)| format!("#{name} id:{id}")).collect();
+    let topic = topic.clone();
+    Err(Failure {
+        details,
+        ..TopicProblem::AmbiguousTopic { topic }.into()
+    })
 }
 
-fn way_in(reserved: Reserved) -> Advice {
-    Advice::from(match reserved {
-        Reserved::Private => {
-            "see your topics: kukuri topic list; to come back, ask for a ticket: kukuri topic accept"
-        }
-        Reserved::Talk => "begin a talk: kukuri talk PERSON",
-    })
+fn way_in(reserved: Reserved) -> Remedy {
+    match reserved {
+        Reserved::Private => TopicRemedy::AskToComeBack.into(),
+        Reserved::Talk => TalkRemedy::BeginTalk.into(),
+    }
 }

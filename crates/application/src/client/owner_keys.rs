@@ -12,6 +12,7 @@ use zeroize::Zeroizing;
 use super::{Client, Running, add_addresses, apart, members::group_of, names::check_name};
 use crate::{
     Code, Failure,
+    catalogue::problems::MemberProblem,
     engine::TopicHandle,
     membership::{Command, Done},
 };
@@ -44,9 +45,8 @@ impl Running {
             },
             Owned::Left(id) => self.engine.stored_owner_key(id).await?,
         };
-        let mut key = key.ok_or_else(|| {
-            let message = format!("the owner key of {topic} is not on this device");
-            Failure::new(Code::Refused, message)
+        let mut key = key.ok_or_else(|| MemberProblem::OwnerKeyElsewhere {
+            topic: topic.clone(),
         })?;
         if let Some(way) = &mut key.way_back {
             let is_on_loopback = self.is_on_loopback().await;

@@ -5,7 +5,7 @@
 use kukuri_domain::{EventId, TopicRef, event::Quoted, topic::Visibility};
 
 use super::Running;
-use crate::{Code, Failure, views::PostView};
+use crate::{Failure, catalogue::problems::PostProblem, views::PostView};
 
 impl Running {
     pub(super) async fn quote(
@@ -19,9 +19,7 @@ impl Running {
         let target = self.handle(into.unwrap_or(topic)).await?;
         let mut is_foreign = target.keys().id != from.id;
         if is_foreign && from.visibility == Visibility::Private {
-            let message = format!("#{} is private: its posts stay there", from.name);
-            return Err(Failure::new(Code::Refused, message)
-                .hint("quote the post in its own topic, without --into"));
+            return Err(PostProblem::PrivateQuote { topic: from.name }.into());
         }
         let reader = self.stored.profile.author;
         let posts = self.stored.store.posts_by_id(from.id, vec![id], reader);
@@ -36,8 +34,8 @@ impl Running {
             post = original.ok_or_else(|| Failure::no_post(&from.name, quote.id.into()))?;
         }
         if post.deleted_at.is_some() {
-            let message = format!("the post {} was deleted", post.event.id().short());
-            return Err(Failure::new(Code::NoEvent, message));
+            let id = post.event.id();
+            return Err(PostProblem::PostDeleted { id }.into());
         }
         let key = post.event.author().short();
         let quoted = Quoted {

@@ -8,10 +8,9 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::{Profile, Request};
-use crate::{
-    failure::{Code, Failure},
-    views::NodeEvent,
-};
+#[cfg(doc)]
+use crate::Code;
+use crate::{catalogue::problems::NodeProblem, failure::Failure, views::NodeEvent};
 
 /// A connection to a node in another process. Its subscriptions end with it.
 #[async_trait]
@@ -64,7 +63,7 @@ impl dyn RemoteNode {
 /// [`Code::Protocol`] if it has another form.
 pub fn parse_answer<A: DeserializeOwned>(answer: Value) -> Result<A, Failure> {
     serde_json::from_value(answer).map_err(|error| {
-        Failure::new(Code::Protocol, format!("the answer does not fit: {error}"))
-            .hint("use the same version of kukuri for both")
+        let cause = error.to_string();
+        NodeProblem::UnexpectedAnswer { cause }.into()
     })
 }

@@ -31,9 +31,6 @@ const MEANT_MAX: u32 = 5;
 const MENTIONS_PAGE: u32 = 100;
 const MENTION_PAGES_MAX: u32 = 20;
 
-/// What to do about a search that is none.
-const QUERY_HINT: &str = "search for one or more words, for example: kukuri search 東京";
-
 /// The database of a profile, with what is known about the profile.
 pub(crate) struct Stored {
     pub(crate) store: Arc<dyn EventStore>,
@@ -218,8 +215,7 @@ impl Stored {
 
     /// Searches one joined topic, or all.
     pub(super) async fn search(&self, query: &FindQuery) -> Result<Vec<FoundView>, Failure> {
-        let words = SearchQuery::parse(&query.text)
-            .map_err(|error| Failure::new(Code::Query, error.to_string()).hint(QUERY_HINT))?;
+        let words = SearchQuery::parse(&query.text)?;
         let topics = match &query.topic {
             Some(topic) => vec![self.find_kept(topic).await?],
             None => self.joined().await?,

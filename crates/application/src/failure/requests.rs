@@ -1,17 +1,19 @@
-//! Why a request to a node was not fulfilled.
+//! Turns the errors of the engine and of the domain's rules into failures.
 
 use kukuri_domain::{
     EntryKey, EventId, EventRef, TopicName, TopicRef,
     entry::{EntryKeyError, ValueError},
     event::{AdmissionError, ProfileError, ShapeError},
-    limits::EVENT_BYTES_MAX,
     roster::{OwnerKeyError, SecretKind, TicketError},
+    search::SearchQueryError,
     topic::TopicNameError,
 };
 
 use super::{Code, Failure};
 use crate::{
-    advice::Advice,
+    catalogue::problems::{
+        FileProblem, MemberProblem, MemberRemedy, NodeProblem, PostProblem, TopicProblem,
+    },
     engine::{GroupError, JoinError, PostError, TopicClosed},
     membership::Refused,
     ports::{IdentityError, StoreTrouble},
@@ -21,119 +23,92 @@ use crate::{
 impl Failure {
     /// The node is stopping.
     pub fn closed() -> Self {
-        Self::new(Code::Closed, "the node is stopping")
+        NodeProblem::Stopping.into()
     }
 
-    /// The topic is not joined.
+    /// The request needs a running node.
+    pub fn no_node() -> Self {
+        NodeProblem::NoNode.into()
+    }
+
+    /// The topic is not joined. A secret that was given as its name is not repeated.
     pub fn not_joined(topic: &TopicRef) -> Self {
         if let Some(kind) = SecretKind::in_text(&topic.to_string()) {
             return TopicNameError::Secret(kind).into();
         }
-        let message = format!("{topic} is not joined");
-        let error = Self::new(Code::NotJoined, message.clone());
+        let problem = TopicProblem::NotJoined {
+            topic: topic.clone(),
+        };
         match topic {
             // It was read as a name only because it is no id.
             TopicRef::Name(name) if name.as_str().starts_with("id:") => {
-                let expected = "after 'id:' 8 to 64 hexadecimal digits are expected";
-                let mut error = Self::new(Code::Usage, expected);
-                error.details.push(message);
-                error.hint("see the ids: kukuri topic list --json")
+                Self::from(TopicProblem::InvalidTopicId).detail(Self::from(problem).message)
             }
-            TopicRef::Name(name) => error
-                .hint(Advice::from("join it first: kukuri topic join {topic}").with("topic", name)),
-            TopicRef::IdPrefix(_) => error.hint("see which topics are joined: kukuri topic list"),
+            _ => problem.into(),
         }
     }
 
     /// Only private topics have members.
     pub(crate) fn not_private(topic: &TopicName) -> Self {
-        let message = format!("#{topic} is a public topic: everybody who knows its name is in");
-        Self::new(Code::NotPrivate, message)
-            .hint("make a private one: kukuri topic create NAME --private")
+        let topic = topic.clone();
+        TopicProblem::NotPrivate { topic }.into()
     }
 
     /// Why a private topic did not let this device in; `None` if it did, or may still do so.
     pub fn of_standing(standing: Standing) -> Option<Self> {
-        let ticket = |message: &str| {
-            let failure = Self::new(Code::Ticket, message);
-            Some(failure.hint("ask for another ticket"))
-        };
-        match standing {
-            Standing::Waiting | Standing::In | Standing::Left => None,
-            Standing::Out => {
-                let failure =
-                    Self::new(Code::Refused, "you are not a member of this topic any more");
-                Some(failure.hint("ask an admin for a ticket"))
-            }
-            Standing::InviteEnded => ticket("the invite has ended"),
-            Standing::InviteWithdrawn => ticket("the invite was withdrawn"),
-            Standing::InviteUsed => ticket("the invite was for one person, who has used it"),
-            Standing::Full => ticket("the topic has as many members as it can have"),
-            Standing::FalseTicket => ticket(
-                "what the ticket says is not true: nobody of that name invited you to this topic",
-            ),
-            Standing::Unsigned => Some(Self::new(Code::Signing, "your key could not sign")),
-        }
+        Some(Self::from(match standing {
+            Standing::Waiting | Standing::In | Standing::Left => return None,
+            Standing::Out => MemberProblem::NoLongerAMember,
+            Standing::InviteEnded => MemberProblem::InviteEnded,
+            Standing::InviteWithdrawn => MemberProblem::InviteRevoked,
+            Standing::InviteUsed => MemberProblem::InviteUsed,
+            Standing::Full => MemberProblem::TopicFull,
+            Standing::FalseTicket => MemberProblem::FalseTicket,
+            Standing::Unsigned => MemberProblem::JoinNotSigned,
+        }))
     }
 
     /// A line that was to be posted has a ticket or a key in it.
     pub fn secret_in_post(kind: SecretKind) -> Self {
-        let message = "this line has a ticket or a key in it, and was not posted";
-        Self::new(Code::Refused, message).hint(command_for(kind))
+        Self::from(PostProblem::SecretInPost).remedy(MemberRemedy::for_secret(kind.into()))
     }
 
     /// The topic does not hold this event.
     pub(crate) fn no_event(id: EventId) -> Self {
-        let message = format!("there is no event {} here", id.short());
-        Self::new(Code::NoEvent, message)
-            .hint("give the id of a post that `kukuri read` shows, or a time")
+        PostProblem::NoEvent { id }.into()
     }
 
     /// The topic holds no such post.
     pub(crate) fn no_post(topic: &TopicName, post: EventRef) -> Self {
-        let message = format!("there is no post {post} in #{topic}");
-        Self::new(Code::NoEvent, message).hint(
-            Advice::from("see the posts with their ids: kukuri read {topic}").with("topic", topic),
-        )
+        let topic = topic.clone();
+        PostProblem::NoPost { topic, post }.into()
     }
 
     /// The key holds nothing.
     pub fn no_entry(key: &EntryKey) -> Self {
-        let message = format!("there is no entry '{}' here", key.as_str().escape_debug());
-        Self::new(Code::NoEntry, message).hint("see which there are: kukuri kv list TOPIC")
-    }
-
-    /// The key holds another write than was expected, or one where none was.
-    fn conflict(key: &EntryKey, current: Option<EventId>) -> Self {
-        let key = key.as_str().escape_debug();
-        let message = match current {
-            Some(id) => format!("the entry '{key}' is at revision {}", id.short()),
-            None => format!("the entry '{key}' holds nothing"),
-        };
-        let mut error = Self::new(Code::Conflict, message);
-        error.details = current.iter().map(ToString::to_string).collect();
-        error.hint("the value has changed; see it with: kukuri kv get TOPIC KEY")
+        PostProblem::NoEntry { key: key.clone() }.into()
     }
 
     /// More than one post is meant.
     pub(crate) fn ambiguous_post(post: EventRef, ids: &[EventId]) -> Self {
-        let message = format!("{post} fits more than one post");
-        let mut error = Self::new(Code::Ambiguous, message);
-        error.details = ids.iter().map(ToString::to_string).collect();
-        error.hint("give more digits of the id")
-    }
-
-    /// The request needs a running node.
-    pub fn no_node() -> Self {
-        Self::new(Code::NoNode, "no node is running for this profile").hint("start one: kukuri up")
+        let details = ids.iter().map(ToString::to_string).collect();
+        Self {
+            details,
+            ..PostProblem::AmbiguousPost { post }.into()
+        }
     }
 }
 
 impl From<TopicNameError> for Failure {
     fn from(error: TopicNameError) -> Self {
-        Failure::new(Code::Usage, error.to_string()).hint(match error {
-            TopicNameError::Secret(kind) => command_for(kind),
-            _ => "name the topic with 1 to 64 letters, for example: kukuri join lobby",
+        Self::from(match error {
+            TopicNameError::Empty => TopicProblem::EmptyTopicName,
+            TopicNameError::TooLong(chars) => TopicProblem::LongTopicName { chars },
+            TopicNameError::Control(character) => {
+                let character = format!("U+{:04X}", u32::from(character));
+                TopicProblem::ControlInTopicName { character }
+            }
+            TopicNameError::Secret(kind) => TopicProblem::SecretAsTopicName { found: kind.into() },
         })
     }
 }
@@ -153,12 +128,11 @@ impl From<GroupError> for Failure {
         match error {
             GroupError::Refused(refused) => refused.into(),
             GroupError::NotStored(trouble) => {
-                let code = match trouble {
+                Self::from(FileProblem::NotStored).code(match trouble {
                     StoreTrouble::DiskFull => Code::DiskFull,
                     StoreTrouble::ReadOnly => Code::ReadOnly,
                     StoreTrouble::Database => Code::Database,
-                };
-                Self::new(code, error.to_string()).hint("see what is wrong: kukuri doctor")
+                })
             }
             GroupError::Closed(error) => error.into(),
         }
@@ -167,56 +141,52 @@ impl From<GroupError> for Failure {
 
 impl From<Refused> for Failure {
     fn from(refused: Refused) -> Self {
-        let code = match refused {
-            Refused::NoSuchPerson | Refused::NoSuchThing => Code::NotFound,
-            Refused::Unsigned => Code::Signing,
-            Refused::OtherTopic => Code::Ticket,
-            _ => Code::Refused,
-        };
-        let failure = Self::new(code, refused.to_string());
-        match refused {
-            Refused::NotAMember => failure.hint("ask an admin for a ticket"),
-            Refused::NoSuchPerson => failure.hint("see who is in: kukuri topic members TOPIC"),
-            Refused::NoSuchThing => failure.hint("see what there is: kukuri topic log TOPIC"),
-            Refused::NotAnAdmin | Refused::NotTheOwner => {
-                failure.hint("see who may: kukuri topic members TOPIC")
-            }
-            _ => failure,
-        }
-    }
-}
-
-/// Names the command that takes a secret of this kind.
-fn command_for(kind: SecretKind) -> &'static str {
-    match kind {
-        SecretKind::Ticket => {
-            "to join the topic, run this and paste the ticket: kukuri topic accept"
-        }
-        SecretKind::Pairing => {
-            "on the new device, run this and paste the ticket: kukuri device accept"
-        }
-        SecretKind::OwnerKey => "to use the owner key, run: kukuri topic owner NAME --from FILE",
+        Self::from(match refused {
+            Refused::NotAMember => MemberProblem::NotAMember,
+            Refused::NotAnAdmin => MemberProblem::NotAnAdmin,
+            Refused::NotTheOwner => MemberProblem::NotTheOwner,
+            Refused::NotTheFirstDevice => MemberProblem::NotTheFirstDevice,
+            Refused::NoSuchPerson => MemberProblem::NoSuchMember,
+            Refused::NoSuchThing => MemberProblem::NotInLog,
+            Refused::Full => MemberProblem::TopicLimit,
+            Refused::AlreadyIn => MemberProblem::AlreadyAMember,
+            Refused::OtherTopic => MemberProblem::ForOtherTopic,
+            Refused::Unsigned => MemberProblem::StatementNotSigned,
+        })
     }
 }
 
 impl From<OwnerKeyError> for Failure {
     fn from(error: OwnerKeyError) -> Self {
-        Self::new(Code::Ticket, error.to_string()).hint(match error {
-            OwnerKeyError::OtherKind(found) => command_for(found),
-            OwnerKeyError::Several => "copy only the one that you want to use",
-            _ => "look for the file that has the owner key",
+        Self::from(match error {
+            OwnerKeyError::Invalid => MemberProblem::NoOwnerKey,
+            OwnerKeyError::OtherKind(kind) => {
+                MemberProblem::SecretAsOwnerKey { found: kind.into() }
+            }
+            OwnerKeyError::Several => MemberProblem::SeveralOwnerKeys,
+            OwnerKeyError::TextTooLong => MemberProblem::LongOwnerKeyText,
         })
     }
 }
 
 impl From<TicketError> for Failure {
     fn from(error: TicketError) -> Self {
-        Self::new(Code::Ticket, error.to_string()).hint(match error {
-            TicketError::OtherKind { found, .. } => command_for(found),
-            TicketError::Several | TicketError::TextTooLong => {
-                "copy only the one that you want to use"
+        Self::from(match error {
+            TicketError::Prefix => MemberProblem::NoTicket,
+            TicketError::DevicePrefix => MemberProblem::NoDeviceTicket,
+            TicketError::OtherKind { found, wanted } => {
+                let (found, wanted) = (found.into(), wanted.into());
+                MemberProblem::OtherSecret { found, wanted }
             }
-            _ => "copy the whole ticket, or ask for another one",
+            TicketError::Several => MemberProblem::SeveralTickets,
+            TicketError::TextTooLong => MemberProblem::LongTicketText,
+            TicketError::Damaged => MemberProblem::DamagedTicket,
+            TicketError::Malformed => MemberProblem::MalformedTicket,
+            TicketError::TooLong => MemberProblem::TooManyTicketPeers,
+            TicketError::Address(address) => {
+                let address = address.to_string();
+                MemberProblem::LocalTicketAddress { address }
+            }
         })
     }
 }
@@ -229,67 +199,78 @@ impl From<TopicClosed> for Failure {
 
 impl From<ProfileError> for Failure {
     fn from(error: ProfileError) -> Self {
-        Self::new(Code::Profile, error.to_string())
+        Self::from(match error {
+            ProfileError::EmptyName => PostProblem::EmptyAuthorName,
+            ProfileError::LongName(chars) => PostProblem::LongAuthorName { chars },
+            ProfileError::LongAbout(chars) => PostProblem::LongDescription { chars },
+            ProfileError::Control => PostProblem::ControlInAuthorName,
+        })
+    }
+}
+
+impl From<SearchQueryError> for Failure {
+    fn from(error: SearchQueryError) -> Self {
+        Self::from(match error {
+            SearchQueryError::NoWord => PostProblem::EmptyQuery,
+            SearchQueryError::TooLong(chars) => PostProblem::LongQuery { chars },
+        })
     }
 }
 
 impl From<AdmissionError> for Failure {
     fn from(error: AdmissionError) -> Self {
-        Self::new(Code::Refused, format!("the post was refused: {error}"))
+        Self::from(match error {
+            AdmissionError::OtherTopic => PostProblem::PostForOtherTopic,
+            AdmissionError::Future => PostProblem::PostFromFuture,
+            AdmissionError::Ephemeral => PostProblem::EphemeralPost,
+        })
     }
 }
 
 impl From<ShapeError> for Failure {
     fn from(error: ShapeError) -> Self {
-        match error {
-            ShapeError::TooLarge(bytes) => Self::new(
-                Code::TooLong,
-                format!("the post has {bytes} bytes, at most {EVENT_BYTES_MAX} are possible"),
-            )
-            .hint("split it into several posts"),
-            other => Self::new(Code::Refused, format!("the post was refused: {other}")),
-        }
+        Self::from(match error {
+            ShapeError::Json(cause) => PostProblem::MalformedPost { cause },
+            ShapeError::TooLarge(bytes) => PostProblem::LongPost { bytes },
+            ShapeError::TooManyTags(tags) => PostProblem::TooManyTags { tags },
+            ShapeError::EmptyTag => PostProblem::EmptyTag,
+        })
     }
 }
 
 impl From<EntryKeyError> for Failure {
     fn from(error: EntryKeyError) -> Self {
-        match error {
-            EntryKeyError::Empty => Self::new(Code::Empty, error.to_string()),
-            EntryKeyError::TooLong(_) => {
-                Self::new(Code::TooLong, error.to_string()).hint("choose a shorter key")
-            }
-        }
+        Self::from(match error {
+            EntryKeyError::Empty => PostProblem::EmptyEntryKey,
+            EntryKeyError::TooLong(bytes) => PostProblem::LongEntryKey { bytes },
+        })
     }
 }
 
 impl From<ValueError> for Failure {
-    fn from(error: ValueError) -> Self {
-        Self::new(Code::TooLong, error.to_string())
-            .hint("keep the bytes elsewhere, and here what leads to them")
+    fn from(ValueError::TooLong(bytes): ValueError) -> Self {
+        PostProblem::LongEntryValue { bytes }.into()
     }
 }
 
 impl From<PostError> for Failure {
     fn from(error: PostError) -> Self {
         match error {
-            PostError::Empty => Self::new(Code::Empty, "an empty post is not sent"),
+            PostError::Empty => PostProblem::EmptyPost.into(),
             PostError::NoEvent(id) => Self::no_event(id),
-            PostError::Deleted(_) => Self::new(Code::NoEvent, error.to_string()),
-            PostError::NoEntry(key) => Self::no_entry(&key),
-            PostError::Changed(key, current) => Self::conflict(&key, current),
-            PostError::NotYours => Self::new(Code::NotYours, error.to_string())
-                .hint("mute its author to see it no more: kukuri mute AUTHOR"),
-            PostError::NoReaction => Self::new(Code::Refused, error.to_string()),
+            PostError::Deleted(id) => PostProblem::PostDeleted { id }.into(),
+            PostError::NoEntry(key) => PostProblem::NoEntry { key }.into(),
+            PostError::Changed(key, Some(revision)) => {
+                Self::from(PostProblem::EntryChanged { key, revision }).detail(revision.to_string())
+            }
+            PostError::Changed(key, None) => PostProblem::EntryGone { key }.into(),
+            PostError::NotYours => PostProblem::NotYours.into(),
+            PostError::NoReaction => PostProblem::InvalidReaction.into(),
             PostError::Shape(error) => error.into(),
             PostError::Refused(error) => error.into(),
-            PostError::NotAMember => Refused::NotAMember.into(),
+            PostError::NotAMember => MemberProblem::NotAMember.into(),
             PostError::Identity(IdentityError::Draft(error)) => error.into(),
-            PostError::Identity(error) => {
-                let mut shown = Self::of(Code::Signing, &error);
-                shown.message = "the post could not be signed".to_owned();
-                shown
-            }
+            PostError::Identity(error) => Self::caused(PostProblem::PostNotSigned, &error),
             PostError::Store(error) => error.into(),
             PostError::Closed(error) => error.into(),
         }

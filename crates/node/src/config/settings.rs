@@ -3,7 +3,9 @@
 use std::{collections::BTreeMap, fmt::Display, net::SocketAddr, path::PathBuf, str::FromStr};
 
 use ::config::{Value, ValueKind};
-use kukuri_application::{membership::ROTATE_DAYS, ports::KeyStore};
+use kukuri_application::{
+    catalogue::problems::FileRemedy, membership::ROTATE_DAYS, ports::KeyStore,
+};
 use kukuri_domain::{TopicName, peer::PeerSpec};
 use serde::{Deserialize, Serialize};
 use url::Url;
@@ -362,7 +364,7 @@ impl Settings {
                 key: key.to_owned(),
                 origin: origin.clone(),
                 problem: format!("with network.mode '{mode}' {problem}"),
-                remedy: "remove it, or choose another network.mode".into(),
+                remedy: Box::new(FileRemedy::ChangeNetworkMode.into()),
             });
         }
         Ok(())

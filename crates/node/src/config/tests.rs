@@ -31,6 +31,10 @@ fn refused(file: &str, variables: &[(&str, &str)], flags: &[&str]) -> String {
         .to_string()
 }
 
+fn hint_of(error: ConfigError) -> String {
+    crate::Failure::from(error).hint.expect("there is a remedy")
+}
+
 #[test]
 fn without_any_source_the_defaults_hold() {
     let settings = load_from("", &[], &[]).expect("the defaults are valid");
@@ -185,11 +189,8 @@ fn a_file_counts_the_same_from_every_editor() {
             shown.contains(part) && shown.contains("config.toml"),
             "{shown}"
         );
-        assert!(
-            error.hint().to_string().contains("UTF-8"),
-            "{}",
-            error.hint()
-        );
+        let hint = hint_of(error);
+        assert!(hint.contains("UTF-8"), "{hint}");
     }
 }
 
@@ -293,7 +294,7 @@ fn an_unknown_key_is_refused_by_name_with_its_place() {
 #[test]
 fn a_misspelt_key_is_answered_with_the_right_one() {
     let error = load_from("", &[("KUKURI_DISCOVERY__DHT__ENABLE", "false")], &[]);
-    let hint = error.expect_err("it is refused").hint().to_string();
+    let hint = hint_of(error.expect_err("it is refused"));
     assert!(hint.contains("discovery.dht.enabled"), "{hint}");
 }
 
@@ -381,11 +382,8 @@ fn what_the_mode_excludes_is_refused_where_it_was_asked_for() {
         for part in [key, origin, "expected", "network.mode"] {
             assert!(shown.contains(part), "{part} is missing in: {shown}");
         }
-        assert!(
-            error.hint().to_string().contains("network.mode"),
-            "{}",
-            error.hint()
-        );
+        let hint = hint_of(error);
+        assert!(hint.contains("network.mode"), "{hint}");
         load_from("", &[], &[set]).expect("without the mode it is fine");
     };
     check(

@@ -1,12 +1,12 @@
 //! The messages of the control protocol: JSON-RPC 2.0, one per line.
 
-use kukuri_application::views::NodeEvent;
+use kukuri_application::{catalogue::problems::NodeProblem, views::NodeEvent};
 use kukuri_domain::TopicRef;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use thiserror::Error;
 
-use crate::{Code, Failure, client::Profile};
+use crate::{Failure, client::Profile};
 
 /// What `jsonrpc` has to say.
 const VERSION: &str = "2.0";
@@ -94,7 +94,10 @@ impl RpcError {
     pub(super) fn into_failure(self) -> Failure {
         match self {
             RpcError::Failed(error) => error,
-            wrong => Failure::new(Code::Request, wrong.to_string()),
+            wrong => NodeProblem::InvalidRequest {
+                cause: wrong.to_string(),
+            }
+            .into(),
         }
     }
 }
@@ -181,9 +184,7 @@ pub(crate) fn parse_incoming(line: &str) -> Result<Incoming, serde_json::Error> 
         return Ok(Incoming::Event(Box::new(params)));
     }
     let result = match message.error {
-        Some(Failed { message, data }) => {
-            Err(data.unwrap_or_else(|| Failure::new(Code::Unexpected, message)))
-        }
+        Some(Failed { message, data }) => Err(data.unwrap_or_else(|| Failure::unexpected(message))),
         None => Ok(message.result.unwrap_or_default()),
     };
     Ok(Incoming::Answer {
@@ -196,7 +197,10 @@ pub(crate) fn parse_incoming(line: &str) -> Result<Incoming, serde_json::Error> 
 mod tests {
     use proptest::prelude::*;
 
+    use kukuri_application::catalogue::problems::FileProblem;
+
     use super::*;
+    use crate::Code;
     use crate::client::Request;
 
     #[test]
@@ -215,8 +219,8 @@ mod tests {
     }
 
     #[test]
-    fn an_error_keeps_its_code_causes_and_hint() {
-        let mut error = Failure::new(Code::DiskFull, "the disk is full").hint("make room");
+    fn an_error_keeps_its_problem_causes_and_remedy() {
+        let mut error = Failure::from(FileProblem::DiskFull);
         error.details.push("os error 28".to_owned());
         let line = answer(&json!(3), Err(RpcError::Failed(error.clone())));
         match parse_incoming(&line).expect("an answer") {

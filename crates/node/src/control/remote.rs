@@ -15,6 +15,7 @@ use std::{
 use async_trait::async_trait;
 use interprocess::local_socket::tokio::Stream;
 use kukuri_application::{
+    catalogue::problems::NodeProblem,
     client::{Profile, RemoteEvents, RemoteNode, Request, parse_answer},
     ports::Clock,
     views::{NodeEvent, TopicEvent},
@@ -34,7 +35,9 @@ use super::{
     PROTOCOL,
     message::{ConnectionRequest, Hello, Incoming, Subscribed, parse_incoming, request_line},
 };
-use crate::{Code, Failure, platform::SystemClock};
+#[cfg(doc)]
+use crate::Code;
+use crate::{Failure, platform::SystemClock};
 
 /// Events that wait for a subscriber.
 const EVENTS_CAPACITY: usize = 1_024;
@@ -108,9 +111,7 @@ impl Remote {
             brief: false,
         });
         let answer: Hello = shared.call(&hello).await?;
-        let profile = answer
-            .profile
-            .ok_or_else(|| Failure::new(Code::Protocol, "it does not name its profile"))?;
+        let profile = answer.profile.ok_or(NodeProblem::NoProfileInHello)?;
         Ok(Self {
             shared,
             profile,
@@ -313,7 +314,7 @@ async fn read(receiver: ReadHalf<Stream>, shared: Arc<Shared>) {
         match limited.read_until(b'\n', &mut line).await {
             Ok(0) => break lost(),
             Ok(_) if line.last() == Some(&b'\n') => {}
-            Ok(_) => break no_node("it sent a line without an end"),
+            Ok(_) => break NodeProblem::UnendedLine.into(),
             Err(error) => {
                 tracing::debug!(%error, "the connection to the node broke");
                 break lost();
@@ -321,16 +322,12 @@ async fn read(receiver: ReadHalf<Stream>, shared: Arc<Shared>) {
         }
         match str::from_utf8(&line).map(parse_incoming) {
             Ok(Ok(incoming)) => shared.take(incoming),
-            _ => break no_node("it does not speak the control protocol"),
+            _ => break NodeProblem::NotControlProtocol.into(),
         }
     };
     shared.lose(&error);
 }
 
 fn lost() -> Failure {
-    Failure::new(Code::Closed, "the node is gone").hint("start it again: kukuri up")
-}
-
-fn no_node(why: &str) -> Failure {
-    Failure::new(Code::Protocol, why)
+    NodeProblem::NodeGone.into()
 }

@@ -186,9 +186,7 @@ async fn errors_are_the_same_both_ways() {
         .map(drop)
         .expect_err("not joined");
     assert_eq!(error.code, Code::NotJoined);
-    let hint = error.hint.expect("there is something to do");
-    assert_eq!(hint.text, "join it first: kukuri topic join {topic}");
-    assert_eq!(hint.to_string(), "join it first: kukuri topic join lobby");
+    assert_eq!(error, crate::Failure::not_joined(&nowhere));
 }
 
 #[tokio::test]

@@ -175,7 +175,9 @@ fn what_the_profile_says_wins_and_a_contradiction_is_refused() {
         (None, true, Os, "file"),
     ] {
         let error = check(recorded, has_file, Some(wish)).expect_err("a contradiction");
-        let (message, hint) = (error.to_string(), error.hint().to_string());
+        let crate::Failure {
+            message, remedy, ..
+        } = error.into();
         assert!(
             message.contains("`keyring.store` (--set keyring.store)"),
             "{message}"
@@ -184,8 +186,8 @@ fn what_the_profile_says_wins_and_a_contradiction_is_refused() {
             message.contains(&format!("expected '{holds}'")),
             "{message}"
         );
-        let command = format!("kukuri identity move --to {}", wish.word());
-        assert!(hint.contains(&command), "{hint}");
+        let store = wish.kind();
+        assert_eq!(remedy, Some(Box::new(KeyRemedy::MoveKeys { store }.into())));
     }
 }
 

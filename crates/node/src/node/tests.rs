@@ -177,8 +177,7 @@ async fn a_topic_that_is_not_joined_is_named() {
         assert_eq!(error.code, Code::NotJoined);
         assert_eq!(error.code.as_str(), "not_joined");
         assert_eq!(error.to_string(), "#lobby is not joined");
-        let hint = error.hint.expect("there is something to do");
-        assert_eq!(hint.to_string(), "join it first: kukuri topic join lobby");
+        assert_eq!(error.hint.as_deref(), Some("join it first"));
     };
     check(client.post(&lobby(), "x").await.expect_err("not joined"));
     check(

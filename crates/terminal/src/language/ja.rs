@@ -20,7 +20,7 @@ mod program;
 mod topics;
 mod words;
 
-pub use failures::{CODES, FAILURES};
+pub use failures::FAILURES;
 pub use words::WORDS;
 
 /// English texts with their Japanese.

@@ -4,7 +4,7 @@ mod diagnoses;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fs, io,
+    fs,
     path::{Path, PathBuf},
 };
 
@@ -13,11 +13,7 @@ use kukuri_application::{
     reasons::{Reason, SourceState},
     views::{SourceReasons, SourceView},
 };
-use kukuri_domain::{PeerId, encoding::NotText, peer::SourceKind};
-use kukuri_node::{
-    config::{self, ConfigError},
-    home::HomeError,
-};
+use kukuri_domain::{PeerId, peer::SourceKind};
 
 use super::*;
 
@@ -133,72 +129,13 @@ fn literals_after(begins: &[&str]) -> BTreeMap<String, PathBuf> {
 /// Advice that is given as a literal, in this crate and in those below.
 #[test]
 fn every_advice_has_its_japanese() {
-    let advice = literals_after(&[".hint(", "Advice::from("]);
-    assert!(advice.len() > 60, "the sources were not understood");
+    let advice = literals_after(&[".hint("]);
+    assert!(advice.len() > 20, "the sources were not understood");
     let missing: Vec<_> = advice
         .into_iter()
         .filter(|(text, _)| of_catalogue(text).is_none())
         .collect();
     assert!(missing.is_empty(), "no Japanese: {missing:#?}");
-}
-
-/// Advice about the configuration and the profile's folder.
-#[test]
-fn the_advice_about_wrong_settings_has_its_japanese() {
-    let text = || "x".to_owned();
-    let unknown = |similar| ConfigError::UnknownKey {
-        key: text(),
-        origin: text(),
-        similar,
-    };
-    let mut advice: Vec<Advice> = [
-        unknown(None),
-        unknown(Some("network.mode")),
-        ConfigError::Value {
-            key: text(),
-            origin: text(),
-            problem: text(),
-        },
-        ConfigError::File(text()),
-        ConfigError::Encoding {
-            path: text(),
-            why: NotText::Encoding("UTF-16"),
-        },
-        ConfigError::Encoding {
-            path: text(),
-            why: NotText::NotUtf8 { byte: 1 },
-        },
-        ConfigError::Flag(text()),
-    ]
-    .iter()
-    .map(ConfigError::hint)
-    .collect();
-    let io = |kind: io::ErrorKind| HomeError::NotWritable {
-        path: PathBuf::new(),
-        source: kind.into(),
-    };
-    advice.extend(
-        [
-            HomeError::ProfileName(text()),
-            HomeError::NotAFolder {
-                path: PathBuf::new(),
-            },
-            io(io::ErrorKind::StorageFull),
-            io(io::ErrorKind::PermissionDenied),
-        ]
-        .iter()
-        .map(|error| error.hint().into()),
-    );
-    let lan = ["network.mode=lan", "discovery.dht.enabled=true"].map(str::to_owned);
-    let sources = config::ConfigSources {
-        flags: lan.to_vec(),
-        ..Default::default()
-    };
-    advice.push(config::load(&sources).expect_err("it contradicts").hint());
-    for advice in advice {
-        let japanese = in_japanese(|| super::advice(&advice));
-        assert_ne!(japanese, advice.to_string(), "no Japanese");
-    }
 }
 
 #[test]
@@ -229,10 +166,6 @@ fn a_text_is_in_the_catalogue_once() {
     for (english, _) in entries() {
         assert!(seen.insert(english), "twice: {english}");
     }
-    let mut seen = BTreeSet::new();
-    for (code, _) in ja::CODES {
-        assert!(seen.insert(code), "twice: {code}");
-    }
 }
 
 #[test]
@@ -258,31 +191,6 @@ fn the_japanese_is_japanese() {
         assert!(!japanese.contains(['!', '！']), "{japanese}");
         assert!(is_name || english != japanese, "{english}");
     }
-    for (code, meaning) in ja::CODES {
-        assert!(!meaning.is_ascii(), "{code}");
-    }
-}
-
-#[test]
-fn every_code_of_the_reference_has_its_meaning() {
-    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference/errors.md");
-    let page = fs::read_to_string(page).expect("the reference is there");
-    let documented: BTreeSet<&str> = page
-        .lines()
-        .filter_map(|line| line.strip_prefix("| `")?.split_once('`'))
-        .map(|(code, _)| code)
-        .filter(|code| *code != "code")
-        .collect();
-    assert!(documented.len() > 20, "{documented:?}");
-    let known: BTreeSet<&str> = ja::CODES.iter().map(|(code, _)| *code).collect();
-    let without: Vec<_> = documented.difference(&known).collect();
-    assert!(without.is_empty(), "no Japanese: {without:?}");
-    let silent = BTreeSet::from(["interrupted", "output_gone"]);
-    let undocumented: Vec<_> = known
-        .difference(&documented)
-        .filter(|code| !silent.contains(*code))
-        .collect();
-    assert!(undocumented.is_empty(), "not documented: {undocumented:?}");
 }
 
 #[test]
@@ -311,20 +219,4 @@ fn what_explain_gives_is_said_in_both_languages() {
     assert_eq!(said(), ("tried at 0.4 s".into(), english.into()));
     let japanese = "3f3f3f3f に到達; 自分のレコードを 1.4 秒に公開";
     assert_eq!(in_japanese(said), ("0.4 秒に確認".into(), japanese.into()));
-}
-
-#[test]
-fn a_name_in_an_advice_stays() {
-    let join =
-        |topic| Advice::from("join it first: kukuri topic join {topic}").with("topic", topic);
-    in_japanese(|| {
-        for topic in ["東京", "alone"] {
-            let said = format!("先に参加してください: kukuri topic join {topic}");
-            assert_eq!(advice(&join(topic)), said);
-        }
-        assert_eq!(
-            advice(&"something unheard of".into()),
-            "something unheard of"
-        );
-    });
 }

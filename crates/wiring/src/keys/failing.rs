@@ -4,88 +4,48 @@
 //! need different advice. All of these end with the exit code of vaults.
 
 use kukuri_application::{
-    advice::Advice,
+    catalogue::problems::{KeyProblem, KeyRemedy},
     keys::{KeySetupError, MoveError},
     ports::{KeyStore, VaultError},
 };
 use kukuri_node::{Code, Failure};
-
-/// The settings that keep keys in a file, word by word.
-const FILE_SETTINGS: &str = "set KUKURI_KEYRING__STORE=file and \
-     KUKURI_KEYRING__PASSPHRASE_FILE=/path/to/file, a file with a passphrase that only you can \
-     read (in config.toml: keyring.store and keyring.passphrase_file)";
 
 /// What a vault of this kind said.
 pub fn of_vault(store: KeyStore, error: &VaultError) -> Failure {
     if store != KeyStore::Os {
         return error.into();
     }
-    let failure = |message: &str| Failure::new(Code::NoKeyring, message).causes(error);
-    match error {
-        VaultError::Unavailable(_) => failure("no keyring is available here").hint(
-            "start the keyring of this desktop session (the Secret Service on the bus that \
-             DBUS_SESSION_BUS_ADDRESS names) and try again",
-        ),
-        VaultError::Locked(_) => failure("the keyring is locked")
-            .code(Code::VaultLocked)
-            .detail("nothing was changed in it")
-            .hint("unlock it, by logging in to the desktop or in its own program, and try again"),
-        VaultError::Refused(_) => failure("the keyring refuses to work")
-            .code(Code::VaultRefused)
-            .detail("kukuri has not changed the keys in it")
-            .hint(
-                "look into the keyring's own program (for example Passwords and Keys), and try again",
-            ),
-        VaultError::Slow { waited_ms } => {
-            let waited = waited_ms / 1_000;
-            failure(&format!("the keyring has not answered for {waited} s"))
-                .code(Code::VaultSlow)
-                .detail("kukuri has not changed the keys in it")
-                .hint(
-                    "look for a window of the keyring that waits for you, or restart the keyring, \
-                     and try again",
-                )
-        }
-        VaultError::NotAKey { entry, why } => {
-            failure(&format!("the keyring's entry '{entry}' is not a key: {why}"))
-                .code(Code::NotAKey)
-                .detail("kukuri has not changed it")
-                .hint(
-                    "open the keyring's own program, look at the entry of the service 'kukuri', \
-                     and put back the right one or remove it",
-                )
-        }
-        VaultError::Access(_) => failure("the keyring could not be reached")
-            .code(Code::VaultUnreachable)
-            .detail("kukuri has not changed the keys in it")
-            .hint("try again"),
+    let problem = match error {
+        VaultError::Unavailable(_) => KeyProblem::NoKeyring,
+        VaultError::Locked(_) => KeyProblem::KeyringLocked,
+        VaultError::Refused(_) => KeyProblem::KeyringRefused,
+        VaultError::Slow { waited_ms } => KeyProblem::KeyringSlow {
+            waited_s: waited_ms / 1_000,
+        },
+        VaultError::NotAKey { entry, why } => KeyProblem::NotAKey {
+            entry: entry.clone(),
+            cause: why.clone(),
+        },
+        VaultError::Access(_) => KeyProblem::KeyringUnreachable,
         VaultError::PassphraseNeeded
         | VaultError::WrongPassphrase
         | VaultError::PaddedPassphrase(_)
         | VaultError::Exists
         | VaultError::Changed
-        | VaultError::Corrupt(_) => error.into(),
-    }
+        | VaultError::Corrupt(_) => return error.into(),
+    };
+    Failure::caused(problem, error)
 }
 
 /// What the keyring said when a profile was to be made: there is another way for it.
 pub fn of_first_start(error: &VaultError) -> Failure {
-    let failure = of_vault(KeyStore::Os, error);
-    match error {
-        VaultError::Unavailable(_) => failure
-            .detail("the keys of a new profile are kept in the system's keyring, unless you say otherwise")
-            .hint(
-                Advice::from("to keep them in a file sealed with a passphrase, {settings}")
-                    .with_text("settings", FILE_SETTINGS),
-            ),
-        _ => {
-            let other = match failure.hint.clone() {
-                Some(hint) => Advice::from("{hint}; or to do without the keyring, {settings}")
-                    .with_text("hint", hint),
-                None => Advice::from("to do without the keyring, {settings}"),
-            };
-            failure.hint(other.with_text("settings", FILE_SETTINGS))
-        }
+    if let VaultError::Unavailable(_) = error {
+        return Failure::caused(KeyProblem::NoKeyringForNewProfile, error);
+    }
+    let mut failure = of_vault(KeyStore::Os, error);
+    match failure.remedy.take() {
+        Some(repair) => failure.remedy(KeyRemedy::RepairOrAvoidKeyring { repair }),
+        None => failure.remedy(KeyRemedy::KeepKeysInFile),
     }
 }
 
@@ -98,61 +58,55 @@ pub fn of_setup(store: KeyStore, error: &KeySetupError) -> Failure {
         KeySetupError::Load { source, .. } | KeySetupError::Create { source, .. } => {
             of_vault(store, source)
         }
-        KeySetupError::Missing { .. } => Failure::from(error).hint(
-            "log in to the desktop whose keyring has these keys, as the same user, or use another \
-             profile with --profile NAME",
-        ),
+        KeySetupError::Missing { .. } => Failure::from(error).remedy(KeyRemedy::LogInToKeyring),
         KeySetupError::Random(_) => error.into(),
     }
 }
 
 /// Why keys were not moved.
 pub fn of_move(error: &MoveError) -> Failure {
-    match error {
-        MoveError::Load { store, source, .. } | MoveError::Create { store, source, .. } => {
-            of_vault(*store, source).detail("no key was moved")
+    let problem = match *error {
+        MoveError::Load {
+            store, ref source, ..
         }
-        MoveError::Leftover { store, source } => {
-            let cause = of_vault(*store, source);
-            Failure {
-                message: error.to_string(),
-                details: [vec![cause.message], cause.details].concat(),
-                ..cause
-            }
+        | MoveError::Create {
+            store, ref source, ..
+        } => {
+            return of_vault(store, source).detail("no key was moved");
         }
-        MoveError::Occupied { .. } => Failure::new(Code::StoreOccupied, error.to_string())
-            .detail("kukuri changed nothing there, and moved no key")
-            .hint(
-                "this may be the only copy of another identity: move it away before you try again",
-            ),
-        MoveError::Missing { .. } | MoveError::NotKept { .. } | MoveError::Record(_) => {
-            Failure::new(Code::Vault, error.to_string()).causes(error)
+        MoveError::Leftover { store, ref source } => {
+            return of_vault(store, source).context(KeyProblem::KeysLeftOver { store });
         }
-    }
+        MoveError::Occupied { store, name } => KeyProblem::StoreOccupied {
+            store,
+            secret: name.code().to_owned(),
+        },
+        MoveError::Missing { store, name } => KeyProblem::NothingToMove {
+            store,
+            secret: name.code().to_owned(),
+        },
+        MoveError::NotKept { store, name } => KeyProblem::KeyNotKept {
+            store,
+            secret: name.code().to_owned(),
+        },
+        MoveError::Record(_) => KeyProblem::StoreNotRecorded,
+    };
+    Failure::caused(problem, error)
 }
 
 /// For a passphrase that only a backup or a copy of a key has. `need` says who needs it.
 pub fn of_passphrase(error: &VaultError, need: &str) -> Failure {
-    match error {
-        VaultError::PassphraseNeeded => Failure::new(
-            Code::MissingPassphrase,
-            format!("{need}, and there is no terminal to ask on"),
-        )
-        .hint("put it into a file that only you can read, and name it with --passphrase-file FILE"),
-        other => {
-            let failure = Failure::from(other);
-            match failure.code {
-                // Advice about the passphrase of the profile would lead to another file.
-                Code::VaultLocked => Failure {
-                    message: "kukuri could not read the passphrase".to_owned(),
-                    ..failure
-                }
-                .hint(
-                    "check that the file of --passphrase-file exists, and that only you can read it",
-                ),
-                _ => failure,
-            }
-        }
+    if let VaultError::PassphraseNeeded = error {
+        // Only the terminal has this failure: the window always asks.
+        let message = format!("{need}, and there is no terminal to ask on");
+        return Failure::new(Code::MissingPassphrase, message)
+            .remedy(KeyRemedy::GivePassphraseFile);
+    }
+    let failure = Failure::from(error);
+    match failure.code {
+        // The remedy for the profile's passphrase would lead to another file.
+        Code::VaultLocked => Failure::caused(KeyProblem::PassphraseUnreadable, error),
+        _ => failure,
     }
 }
 
@@ -197,10 +151,7 @@ mod tests {
     #[test]
     fn a_new_profile_is_told_the_exact_settings() {
         for error in all() {
-            let hint = of_first_start(&error)
-                .hint
-                .expect("there is one")
-                .to_string();
+            let hint = of_first_start(&error).hint.expect("there is one");
             assert!(hint.contains("KUKURI_KEYRING__STORE=file"), "{hint}");
             assert!(hint.contains("KUKURI_KEYRING__PASSPHRASE_FILE="), "{hint}");
         }
@@ -209,10 +160,7 @@ mod tests {
     #[test]
     fn a_profile_with_keys_is_not_sent_elsewhere() {
         for error in all() {
-            let hint = of_vault(KeyStore::Os, &error)
-                .hint
-                .expect("there is one")
-                .to_string();
+            let hint = of_vault(KeyStore::Os, &error).hint.expect("there is one");
             assert!(!hint.contains("STORE=file"), "{hint}");
         }
     }

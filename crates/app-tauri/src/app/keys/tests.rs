@@ -29,7 +29,7 @@ async fn an_exported_key_is_the_same_author_in_another_profile() {
     let (first, second) = (app(&folders[0], &[]), app(&folders[1], &[]));
     let author = author_of(first.open().await);
     let weak = first.export_key("short".to_owned()).await;
-    assert_eq!(weak.expect_err("too short").code, "weak_passphrase");
+    assert_eq!(weak.expect_err("too short").problem.kind, "weak_passphrase");
     let sealed = first.export_key(TYPED.to_owned()).await.expect("a copy");
     first.close().await;
 
@@ -71,7 +71,7 @@ async fn an_own_passphrase_is_asked_for_at_the_next_start() {
     };
     let first = start();
     let weak = first.keep_keys_in_file(Some("short".to_owned())).await;
-    assert_eq!(weak.expect_err("too short").code, "weak_passphrase");
+    assert_eq!(weak.expect_err("too short").problem.kind, "weak_passphrase");
     let author = author_of(first.keep_keys_in_file(Some(TYPED.to_owned())).await);
     first.close().await;
     assert!(!made_passphrase_file(&first.home).exists());

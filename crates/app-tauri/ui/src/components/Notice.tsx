@@ -2,12 +2,11 @@
 import type { ReactNode } from "react";
 import { CircleAlert, Info, TriangleAlert, WifiOff } from "lucide-react";
 import { useLanguage, useText } from "../i18n";
-import { adviceIn } from "../i18n/advice";
-import { detailsOf, meaningOf, reasonOf, wordsOf } from "../i18n/errors";
-import { sentence } from "../i18n/sentence";
+import { detailsOf, meaningOf, reasonOf, remedyOf, wordsOf } from "../i18n/errors";
 import type { AppError } from "../ipc/bindings";
 import { Button } from "./Button";
 import { copyText } from "./clipboard";
+import { useRemedyAction } from "./useRemedyAction";
 
 type Kind = "info" | "warn" | "offline" | "danger";
 
@@ -37,11 +36,14 @@ type ErrorNoticeProps = { error: AppError; title?: string; text?: string; action
 export function ErrorNotice({ error, title, text, actions }: ErrorNoticeProps) {
   const t = useText();
   const language = useLanguage();
-  const words = (title === undefined ? wordsOf : reasonOf)(error, language);
-  const advice = error.hint === null ? null : sentence(adviceIn(error.hint, language), language);
+  const meaning = meaningOf(error, language);
+  const heading = title ?? meaning;
+  const words = (heading.includes(meaning) ? wordsOf : reasonOf)(error, language);
+  const advice = remedyOf(error, language);
+  const action = useRemedyAction(error);
   return (
     <Notice kind="danger" isAlert>
-      <strong>{title ?? meaningOf(error, language)}</strong>
+      <strong>{heading}</strong>
       {text === undefined && advice === null ? null : (
         <p className="notice-text">{text ?? advice}</p>
       )}
@@ -52,6 +54,11 @@ export function ErrorNotice({ error, title, text, actions }: ErrorNoticeProps) {
       )}
       <div className="notice-actions">
         {actions}
+        {action === null ? null : (
+          <Button size="small" onClick={action.run}>
+            {action.label}
+          </Button>
+        )}
         <Button size="small" onClick={() => void copyText(detailsOf(error))}>
           {t.copyDetails}
         </Button>

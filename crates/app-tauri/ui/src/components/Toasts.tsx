@@ -8,6 +8,7 @@ import { useToasts, type Toast } from "../stores/toasts";
 import { IconButton } from "./Button";
 import { copyText } from "./clipboard";
 import { KnotSign } from "./signs/KnotSign";
+import { useRemedyAction } from "./useRemedyAction";
 
 export function Toasts() {
   const toasts = useToasts((store) => store.toasts);
@@ -26,6 +27,8 @@ function OneToast({ toast }: { toast: Toast }) {
   const close = useToasts((store) => store.close);
   const [isHeld, setHeld] = useState(false);
   const { id, lifeMs } = toast;
+  const remedy = useRemedyAction(toast.error);
+  const action = toast.action === null ? remedy : { ...toast.action, label: toast.action.label(t) };
   useEffect(() => {
     // A deletion that is counting down is not stopped by looking at it.
     if (lifeMs === null || (isHeld && toast.kind !== "deleting")) return;
@@ -71,16 +74,16 @@ function OneToast({ toast }: { toast: Toast }) {
           {t.copyDetails}
         </button>
       )}
-      {toast.action === null ? null : (
+      {action === null ? null : (
         <button
           type="button"
           className="link"
           onClick={() => {
-            toast.action?.run();
+            action.run();
             close(id);
           }}
         >
-          {toast.action.label(t)}
+          {action.label}
         </button>
       )}
       {toast.kind === "deleting" ? null : (

@@ -1,20 +1,14 @@
 // Findings, reasons and causes in the window's language. Rust's catalogue words them; an older node
 // sends English only.
 import type { AttemptView, CheckView, Conclusion, Language, Words } from "../ipc/bindings";
-import { adviceIn } from "./advice";
-import { meaningOf } from "./errors";
 import { phrased } from "./phrased";
 
 const pick = (words: Words | undefined, english: string, language: Language) =>
   words === undefined ? english : phrased(words[language]);
 
 /** What a check found, for the narrow column of the panel. */
-export function findingOf({ finding, words, detail }: CheckView, language: Language): string {
-  if (language === "ja" && finding?.kind === "failed") {
-    return meaningOf({ code: finding.code, message: finding.text, hint: null }, language);
-  }
-  return pick(words, detail, language);
-}
+export const findingOf = ({ words, detail }: CheckView, language: Language): string =>
+  pick(words, detail, language);
 
 /** Why an attempt ended as it did. */
 export const detailOf = (attempt: AttemptView, language: Language): string =>
@@ -27,8 +21,7 @@ export function diagnosisOf(
 ): { cause: string; remedy: string | null } | null {
   if (found.cause === null) return null;
   const cause = pick(found.cause_words, found.cause, language);
-  const advice = found.diagnosis?.advice ?? null;
-  if (advice !== null) return { cause, remedy: adviceIn(advice, language) };
+
   return {
     cause,
     remedy: found.remedy === null ? null : pick(found.remedy_words, found.remedy, language),

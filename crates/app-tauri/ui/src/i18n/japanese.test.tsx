@@ -5,6 +5,7 @@ import type { Scene } from "../ipc/mock";
 import { useToasts } from "../stores/toasts";
 import { openApp } from "../testing/app";
 import { wordsOf } from "./errors";
+import { mockError } from "../ipc/mock/errors";
 
 type User = Awaited<ReturnType<typeof openApp>>["user"];
 
@@ -165,7 +166,7 @@ it.each(SCREENS)("%s: all Japanese", async (_name, scene, steps) => {
 
 it("an error shows its meaning and its path, and copies its English", async () => {
   const { user, mock } = await openApp({ language: "ja" });
-  const error = { code: "read_only", message: "failed to write ~/a.key: denied", hint: null };
+  const error = { ...mockError("read_only", "not written"), details: ["~/a.key: denied"] };
   act(() => {
     useToasts.getState().show({ kind: "error", text: (t) => t.devices.notMade, error });
   });
@@ -184,5 +185,5 @@ it.each([
   ["/a/b is not ~/c", "/a/b、~/c"],
   ["an I/O error", ""],
 ])("of “%s” the paths stay", (message, paths) => {
-  expect(wordsOf({ code: "usage", message, hint: null }, "ja")).toBe(paths);
+  expect(wordsOf({ ...mockError("usage", ""), details: [message] }, "ja")).toBe(paths);
 });

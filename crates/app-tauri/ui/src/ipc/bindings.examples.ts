@@ -4,16 +4,27 @@
 import type { AppError, AppState, BackupProgress, BackupsView, ChecksView, ClockView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, FoundView, InboxItemView, BookmarkView, InviteClaims, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, PairingOffer, PairingProgress, PeerView, Posts, ProfileView, PersonView, RequestView, SettingsView, TicketView } from "./bindings";
 
 export const appError: AppError = {
-  "code": "busy",
-  "message": "a message",
-  "hint": {
-    "text": "advice",
-    "values": {
-      "hint": {
-        "text": "wait",
-        "values": {}
-      },
-      "topic": "lobby"
+  "code": "corrupt",
+  "message": "the database is damaged; a cause; kukuri has not changed the file",
+  "problem": {
+    "kind": "database_damaged",
+    "words": {
+      "en": "the database is damaged",
+      "ja": "データベースが壊れています"
+    }
+  },
+  "note": {
+    "en": "kukuri has not changed the file",
+    "ja": "ファイルは変更していません"
+  },
+  "details": [
+    "a cause"
+  ],
+  "remedy": {
+    "kind": "replace_database",
+    "words": {
+      "en": "put a backup in its place, or move it away: members send back the posts that they hold",
+      "ja": "バックアップから戻すか、別の場所に移してください。メンバーが持っている投稿は送り直されます"
     }
   }
 };
@@ -24,7 +35,18 @@ export const appState: AppState[] = [
     "error": {
       "code": "busy",
       "message": "a message",
-      "hint": null
+      "problem": {
+        "kind": "busy",
+        "words": {
+          "en": "the node is busy",
+          "ja": "ノードへの接続が多すぎます"
+        }
+      },
+      "note": null,
+      "details": [
+        "a message"
+      ],
+      "remedy": null
     },
     "keys": null
   },
@@ -33,7 +55,18 @@ export const appState: AppState[] = [
     "error": {
       "code": "busy",
       "message": "a message",
-      "hint": null
+      "problem": {
+        "kind": "busy",
+        "words": {
+          "en": "the node is busy",
+          "ja": "ノードへの接続が多すぎます"
+        }
+      },
+      "note": null,
+      "details": [
+        "a message"
+      ],
+      "remedy": null
     },
     "keys": {
       "kind": "keep_in_file",
@@ -45,7 +78,18 @@ export const appState: AppState[] = [
     "error": {
       "code": "busy",
       "message": "a message",
-      "hint": null
+      "problem": {
+        "kind": "busy",
+        "words": {
+          "en": "the node is busy",
+          "ja": "ノードへの接続が多すぎます"
+        }
+      },
+      "note": null,
+      "details": [
+        "a message"
+      ],
+      "remedy": null
     },
     "keys": {
       "kind": "type_passphrase",
@@ -58,7 +102,18 @@ export const appState: AppState[] = [
     "error": {
       "code": "busy",
       "message": "a message",
-      "hint": null
+      "problem": {
+        "kind": "busy",
+        "words": {
+          "en": "the node is busy",
+          "ja": "ノードへの接続が多すぎます"
+        }
+      },
+      "note": null,
+      "details": [
+        "a message"
+      ],
+      "remedy": null
     },
     "keys": {
       "kind": "type_passphrase",

@@ -14,14 +14,20 @@ export type Advice = {
 /** What stands in a place of a text. */
 export type AdviceValue = string | Advice;
 
-/** Why something was not done: a word for the window, what is so, what to do. */
+/** Why something was not done. */
 export type AppError = {
-  /** What kind of error it is, see docs/reference/errors.md. */
+  /** The public code, see docs/reference/errors.md. */
   code: string;
-  /** What is so, with its causes. */
+  /** The English message with its details, for the log and the clipboard. */
   message: string;
-  /** What to do, where there is something to do. */
-  hint: Advice | null;
+  /** What happened. */
+  problem: Worded;
+  /** A second sentence, such as that nothing was changed. */
+  note: Words | null;
+  /** The causes, in English. */
+  details: Array<string>;
+  /** What somebody at the window can do about it. */
+  remedy: Worded | null;
 };
 
 /** Where the app stands. */
@@ -2002,6 +2008,14 @@ export type UnixMs = number;
 
 /** Who may join a topic. */
 export type Visibility = "public" | "private";
+
+/** A problem or a remedy of the catalogue. */
+export type Worded = {
+  /** Its name in snake case. */
+  kind: string;
+  /** Its text. */
+  words: Words;
+};
 
 /** One text in every language. */
 export type Words = {

@@ -6,6 +6,7 @@ import * as ipc from ".";
 import { METHODS } from "./bindings";
 import { camelCased } from "./tauri";
 import { asAppError } from "./transport";
+import { mockError } from "./mock/errors";
 
 const SRC = join(import.meta.dirname, "..");
 
@@ -44,10 +45,9 @@ describe("the door to Rust", () => {
   });
 
   it("makes one kind of error of everything", async () => {
-    const hint = { text: "h", values: {} };
-    const busy = { code: "busy", message: "m", hint };
+    const busy = mockError("busy", "m");
     expect(asAppError(busy)).toEqual(busy);
-    expect(asAppError("text")).toEqual({ code: "unexpected", message: "text", hint: null });
+    expect(asAppError("text")).toMatchObject({ code: "unexpected", details: ["text"] });
     expect(asAppError(new Error("e")).message).toBe("e");
     freshMock().failNext("status", "busy");
     const thrown: unknown = await ipc.status().catch((error: unknown) => error);

@@ -14,6 +14,7 @@ import {
   type WorldEvent,
 } from "./mock/world";
 import type { CommandName, Transport } from "./transport";
+import { mockError } from "./mock/errors";
 
 export { SCENE, topicId, type Scene, type World };
 
@@ -72,7 +73,7 @@ export function newMock(change: Partial<Scene> = {}): Mock {
       if (isMeant) failing.delete(name);
       if (code !== undefined) {
         return Promise.reject(
-          Object.assign(new Error(code), { code, message: `it failed: ${code}`, hint: null }),
+          Object.assign(new Error(code), mockError(code, `it failed: ${code}`)),
         );
       }
       try {

@@ -1,5 +1,5 @@
 // What a back end must be able to do. Owns no state; Tauri and the mock both have this shape.
-import type { Advice, AppError, Commands, NewsBatch, Requests } from "./bindings";
+import type { AppError, Commands, NewsBatch, Requests } from "./bindings";
 
 export type Calls = Omit<Commands, "request"> & Requests;
 
@@ -15,14 +15,13 @@ export type Transport = {
 
 /** Whatever was thrown, as the error that the window shows. */
 export function asAppError(thrown: unknown): AppError {
-  if (typeof thrown === "object" && thrown !== null && "code" in thrown && "message" in thrown) {
-    const { code, message } = thrown;
-    const hint = "hint" in thrown && isAdvice(thrown.hint) ? thrown.hint : null;
-    if (typeof code === "string" && typeof message === "string") return { code, message, hint };
-  }
+  if (isAppError(thrown)) return thrown;
+  // A fault of the page or of the bridge, for which Rust has sent no words.
   const message = thrown instanceof Error ? thrown.message : String(thrown);
-  return { code: "unexpected", message, hint: null };
+  const words = { en: "something unexpected happened", ja: "予期しない問題が起きました" };
+  const problem = { kind: "unexpected", words };
+  return { code: "unexpected", message, problem, note: null, details: [message], remedy: null };
 }
 
-const isAdvice = (hint: unknown): hint is Advice =>
-  typeof hint === "object" && hint !== null && "text" in hint && "values" in hint;
+const isAppError = (thrown: unknown): thrown is AppError =>
+  typeof thrown === "object" && thrown !== null && "code" in thrown && "problem" in thrown;

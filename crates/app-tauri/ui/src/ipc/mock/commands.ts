@@ -18,8 +18,9 @@ import { LEA, MINATO, OTHERS, PEERS } from "./people";
 import { generated, generatedIndex, HUGE, made, nextId } from "./posts";
 import { peersIn, privateAnswers } from "./private";
 import { talkAnswers } from "./talks";
-import { fail, statusOf, topicOf, type World } from "./world";
+import { fail, MockFailure, statusOf, topicOf, type World } from "./world";
 import { topicId } from "./ids";
+import { DISK_FULL, mockError } from "./errors";
 
 type Answers = {
   [K in keyof Calls]: (args: Calls[K]["args"]) => Calls[K]["result"] | Promise<Calls[K]["result"]>;
@@ -31,17 +32,16 @@ const ABOUTS: Readonly<Record<string, string>> = {
 };
 
 const BLOCKED = {
-  code: "vault_locked",
-  message: "Secret Service gave no answer in 5 s: org.freedesktop.Secret.Error.IsLocked",
-  hint: {
-    text: "unlock it, by logging in to the desktop or in its own program, and try again",
-    values: {},
-  },
+  ...mockError("vault_locked", "the keyring is locked", {
+    en: "unlock it, by logging in to the desktop or in its own program, and try again",
+    ja: "デスクトップにログインするか、キーリングのプログラムでロックを解除して、もう一度試してください",
+  }),
+  details: ["Secret Service gave no answer in 5 s: org.freedesktop.Secret.Error.IsLocked"],
 };
 
 export function answersOf(world: World): Answers {
   const topic = (name: string) =>
-    world.topics.get(name) ?? fail("not_joined", `not in the topic ${name}`, "join it first");
+    world.topics.get(name) ?? fail("not_joined", `not in the topic ${name}`);
   const joined = (name: string) => {
     topic(name);
     return name;
@@ -186,12 +186,7 @@ export function answersOf(world: World): Answers {
     ],
     posts: ({ topic: name, ids }) => ids.map((id) => shown(name, find(name, id))),
     post: ({ topic: name, text, reply_to }) => {
-      if (world.scene.isDiskFull)
-        fail(
-          "disk_full",
-          "database or disk is full (os error 28)",
-          "make room on this disk; nothing was half written",
-        );
+      if (world.scene.isDiskFull) throw new MockFailure(DISK_FULL);
       if (text.trim() === "") fail("empty", "a post without text");
       const parent = reply_to === null ? null : find(name, reply_to);
       const reply =

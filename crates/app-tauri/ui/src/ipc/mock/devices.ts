@@ -5,6 +5,7 @@ import { AYA, OWN_DEVICE } from "./people";
 import { privateAnswers } from "./private";
 import { fail, statusOf, type World } from "./world";
 import { topicId } from "./ids";
+import { mockError } from "./errors";
 
 const PHONE = "b".repeat(64);
 
@@ -89,7 +90,7 @@ export function deviceAnswers(world: World): Answers {
         world.pairing = { comes, fails };
       }),
     stop_pairing: () => {
-      world.pairing?.fails({ code: "interrupted", message: "interrupted", hint: null });
+      world.pairing?.fails(mockError("interrupted", "interrupted"));
       world.pairing = null;
       return null;
     },

@@ -4,7 +4,8 @@ import { comparedKeys, comparedWrites } from "../../domain/entry";
 import type { AuthorView, Condition, Entries, EntryForm, EntryQuery, EntryView } from "../bindings";
 import { AYA, DAISUKE, JONAS, LEA, MINATO, PRIYA, REN, SHIHO } from "./people";
 import { HUGE } from "./posts";
-import { fail, type World } from "./world";
+import { fail, MockFailure, type World } from "./world";
+import { DISK_FULL } from "./errors";
 
 /** 14 May 2026 in Japan, in milliseconds. */
 const at = (time: string, day = "05-14") => Date.parse(`2026-${day}T${time}+09:00`);
@@ -183,20 +184,12 @@ function check(world: World, topic: string, key: string, condition: Condition): 
     (condition === "absent" ? held === null : held === condition.revision);
   if (isAsExpected) return;
   const is = held === null ? "holds nothing" : `is at revision ${held.slice(0, 8)}`;
-  fail(
-    "conflict",
-    `the entry '${key}' ${is}`,
-    "the value has changed; see it with: kukuri kv get TOPIC KEY",
-  );
+  fail("conflict", `the entry '${key}' ${is}`);
 }
 
 export function write(world: World, topic: string, { key, ...wish }: EntryForm): EntryView {
   if (world.scene.isDiskFull) {
-    fail(
-      "disk_full",
-      "database or disk is full (os error 28)",
-      "make room on this disk; nothing was half written",
-    );
+    throw new MockFailure(DISK_FULL);
   }
   if (wish.only_if !== undefined) check(world, topic, key, wish.only_if);
   const latest = (world.writes.get(topic) ?? []).reduce((ms, one) => Math.max(ms, one.clock.ms), 0);

@@ -191,10 +191,7 @@ export function enterFirst(world: World): void {
 }
 
 function rosterOf(world: World, topic: string): Roster {
-  return (
-    world.rosters.get(topic) ??
-    fail("not_private", `${topic} is a public topic`, "only private topics have members")
-  );
+  return world.rosters.get(topic) ?? fail("not_private", `${topic} is a public topic`);
 }
 
 /** As long as a real one. */

@@ -23,6 +23,7 @@ import { topicId } from "./ids";
 import { AYA, OWN_DEVICE } from "./people";
 import { generated, HUGE, made, meshLab } from "./posts";
 import { addPrivate, type Roster } from "./private";
+import { mockError } from "./errors";
 
 export type Scene = {
   language: Language;
@@ -289,9 +290,8 @@ export class MockFailure extends Error {
   }
 }
 
-export function fail(code: string, message: string, hint: string | null = null): never {
-  const advice = hint === null ? null : { text: hint, values: {} };
-  throw new MockFailure({ code, message, hint: advice });
+export function fail(code: string, message: string): never {
+  throw new MockFailure(mockError(code, message));
 }
 
 /** Adds an unread post as if its author, somebody else, had sent it just now. */

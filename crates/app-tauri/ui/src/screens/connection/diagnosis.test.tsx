@@ -1,9 +1,8 @@
-// The window names causes and every failed start of the lab, with its side panel closed. The tables
+// The window names the causes of the lab, with its side panel closed. The tables
 // come from the sources in Rust, so a new row there is a new row here.
 import { readFileSync } from "node:fs";
-import { act, render, screen, waitFor } from "@testing-library/react";
+import { act, render, waitFor } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { JAPANESE } from "../../i18n/advice";
 import { detailOf, diagnosisOf, findingOf } from "../../i18n/findings";
 import { connect, explain } from "../../ipc";
 import type { Cause, Conclusion, Language } from "../../ipc/bindings";
@@ -14,7 +13,6 @@ import { useMembers } from "../../stores/members";
 import { useSettings } from "../../stores/settings";
 import { freshMock } from "../../testing/app";
 import { WaitingView } from "../private/WaitingView";
-import { Blocked } from "../start/Blocked";
 import { AdvicePanel } from "./AdvicePanel";
 import { CauseNotice } from "./CauseNotice";
 import { ConnectionView } from "./ConnectionView";
@@ -36,22 +34,6 @@ const conclusion = (code: string): Conclusion => ({
 /** The codes that these commands have to name in the lab. */
 const namedBy = (tellers: string) =>
   rows("tests/src/bin/lab/faults.rs", new RegExp(`\\((?:${tellers}), "(\\w+)"\\)`, "g")).flat();
-
-/** For each failed start: words of its heading in both languages, and how its advice begins. */
-const STARTS: Record<string, [string, string, string]> = {
-  port_taken: ["port is taken", "ポート", "close the program that uses it"],
-  read_only: [
-    "cannot be written",
-    "書き込めません",
-    "make the profile's folder and files writable",
-  ],
-  corrupt: ["damaged", "壊れています", "put a backup in its place"],
-  newer_schema: ["newer version", "新しいバージョン", "use the newer version"],
-  in_use: ["Another program", "ほかのプロセス", "close that program"],
-  no_keyring: ["no keyring", "キーリングが使えません", "start the keyring"],
-  vault_locked: ["locked", "ロック", "unlock it"],
-  vault_slow: ["does not answer", "応答しません", "look for a window"],
-};
 
 const NOTHING: Conclusion = { cause: null, remedy: null };
 const ALONE = topicOf("rust-jp");
@@ -85,7 +67,6 @@ it("knows the tables of the lab", () => {
   const named = namedBy("Explain|Doctor");
   expect(new Set(named).size).toBeGreaterThanOrEqual(25);
   expect(named.filter((code) => !CAUSES.includes(code))).toEqual([]);
-  expect(new Set(namedBy("Up"))).toEqual(new Set(Object.keys(STARTS)));
 });
 
 describe.each(["en", "ja"] as const)("in %s", (language) => {
@@ -97,19 +78,6 @@ describe.each(["en", "ja"] as const)("in %s", (language) => {
       language === "en" ? "Cause node. Mend it." : "原因 node。 直してください。",
     );
   });
-
-  it.each(Object.entries(STARTS))(
-    "a start names %s and its remedy",
-    async (code, [en, ja, begin]) => {
-      await nodeWith(language, {});
-      const [text, japanese] = [...JAPANESE].find(([text]) => text.startsWith(begin)) ?? ["", "?"];
-      render(<Blocked error={{ code, message: "", hint: { text, values: {} } }} keys={null} />);
-      expect(document.querySelector("h1")).toHaveTextContent(language === "en" ? en : ja);
-      expect(screen.getByRole("alert")).toHaveTextContent(
-        language === "en" ? new RegExp(begin, "i") : japanese,
-      );
-    },
-  );
 });
 
 describe("the cause of a topic", () => {
@@ -170,12 +138,6 @@ it("shows the English of an older node, which sends no words", () => {
   expect(detailOf(attempt, "ja")).toBe("時間内に応答なし");
   delete attempt.words;
   expect(detailOf(attempt, "ja")).toBe("no answer in time");
-});
-
-it("says in Japanese what a check failed with", () => {
-  const finding = { kind: "failed", code: "disk_full", text: "the disk is full" } as const;
-  const check = { name: "database", result: "fails", detail: finding.text, took_ms: 1 } as const;
-  expect(findingOf({ ...check, finding }, "ja")).toBe("ディスクに空きがありません");
 });
 
 it("advises an invite in a private topic, and not its name", async () => {

@@ -95,7 +95,7 @@ function MakeBackup({ suggested, onEnd }: { suggested: string; onEnd: () => void
   const [passphrase, setPassphrase] = useState("");
   const [again, setAgain] = useState("");
   const [isDifferent, setDifferent] = useState(false);
-  const isWeak = error?.code === "weak_passphrase";
+  const isWeak = error?.problem.kind === "weak_passphrase";
   const make = async () => {
     if (passphrase !== again) {
       setDifferent(true);

@@ -14,7 +14,7 @@ export function KeyCopy() {
   const [passphrase, setPassphrase] = useState("");
   const [sealed, setSealed] = useState<string | null>(null);
   const { isBusy, error, ask, forget } = useAsking();
-  const isWeak = error?.code === "weak_passphrase";
+  const isWeak = error?.problem.kind === "weak_passphrase";
   const make = async () => {
     setSealed(await ipc.exportKey(passphrase));
     setPassphrase("");

@@ -8,6 +8,7 @@ import type { CommandName } from "../../ipc/transport";
 import { useSettings } from "../../stores/settings";
 import { useView, type SettingsGroup } from "../../stores/view";
 import { openApp } from "../../testing/app";
+import { mockError } from "../../ipc/mock/errors";
 
 // 40 days after the invented backup.
 beforeEach(() => {
@@ -97,7 +98,7 @@ describe("another device", () => {
   it("that did not come is told, with a way to try again", async () => {
     const { mock, page } = await add();
     act(() => {
-      mock.world.pairing?.fails({ code: "network", message: "no device came", hint: null });
+      mock.world.pairing?.fails(mockError("network", "no device came"));
     });
     expect(await page.findByRole("alert")).toHaveTextContent("No device was added");
     page.getByRole("button", { name: "Add a device" });
@@ -112,13 +113,13 @@ describe("another device", () => {
       expect(field).toHaveFocus();
     });
     await user.keyboard("{Enter}");
-    expect(await screen.findByRole("alert")).toHaveTextContent("This is not the whole text");
+    expect(await screen.findByRole("alert")).toHaveTextContent("This is no ticket");
     await user.type(field, "kukuridevice1used{Enter}");
     expect(await screen.findByRole("alert")).toHaveTextContent(/does not answer/);
     expect(field).toHaveFocus();
     mock.failNext("accept_pairing", "ticket_ended");
     await user.keyboard("{Enter}");
-    expect(await screen.findByRole("alert")).toHaveTextContent("This text has ended");
+    expect(await screen.findByRole("alert")).toHaveTextContent("It failed: ticket_ended");
     await user.clear(field);
     await user.type(field, `${PAIRING_TEXT}{Enter}`);
     await screen.findByRole("navigation", { name: "Topics" });
@@ -192,7 +193,7 @@ describe("a backup", () => {
     await user.type(file, "/media/usb/kukuri.backup");
     const passphrase = screen.getByLabelText("Its passphrase");
     await user.type(passphrase, "wrong{Enter}");
-    expect(await screen.findByRole("alert")).toHaveTextContent("The passphrase does not fit");
+    expect(await screen.findByRole("alert")).toHaveTextContent("The passphrase is wrong");
     await user.clear(passphrase);
     await user.type(passphrase, "correct horse{Enter}");
     await screen.findByText("7 topics, 2 of them private, 18,204 posts. Made 40 days ago.");

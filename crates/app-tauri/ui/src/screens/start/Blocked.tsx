@@ -3,9 +3,7 @@ import { CircleAlert, KeyRound } from "lucide-react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { useLanguage, useText } from "../../i18n";
-import { adviceIn } from "../../i18n/advice";
-import { detailsOf, meaningOf } from "../../i18n/errors";
-import { sentence } from "../../i18n/sentence";
+import { detailsOf, meaningOf, remedyOf } from "../../i18n/errors";
 import type { AppError, KeyStep } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { ErrorWords } from "./ErrorWords";
@@ -44,7 +42,7 @@ function Stopped({ error }: { error: AppError }) {
           aria-hidden="true"
         />
         <h1 className="title">{meaningOf(error, language)}</h1>
-        {error.hint === null ? null : <p>{sentence(adviceIn(error.hint, language), language)}</p>}
+        {error.remedy === null ? null : <p>{remedyOf(error, language)}</p>}
         {isAboutKeys ? <p>{t.blockedKept}</p> : null}
         <div className="blocked-actions">
           <Button look="main" aria-busy={isBusy} onClick={() => void start()}>

@@ -1,4 +1,4 @@
-// What Rust said, in small letters at the end of a card.
+// The causes of an error, in small letters at the end of a card.
 import { useLanguage } from "../../i18n";
 import { wordsOf } from "../../i18n/errors";
 import type { AppError } from "../../ipc/bindings";

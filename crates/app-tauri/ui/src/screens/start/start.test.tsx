@@ -66,11 +66,11 @@ describe("first start", () => {
     });
     expect(field).toHaveAttribute("type", "password");
     await user.type(field, "npub1abc{Enter}");
-    expect(await screen.findByRole("alert")).toHaveTextContent("This is your public key");
+    expect(await screen.findByRole("alert")).toHaveTextContent("This is a public key");
     await user.clear(field);
     await user.type(field, "ncryptsec1abc");
     await user.type(screen.getByLabelText("Its passphrase"), "wrong{Enter}");
-    expect(await screen.findByRole("alert")).toHaveTextContent("The passphrase does not fit");
+    expect(await screen.findByRole("alert")).toHaveTextContent("The passphrase is wrong");
     await user.clear(screen.getByLabelText("Its passphrase"));
     await user.type(screen.getByLabelText("Its passphrase"), "correct horse{Enter}");
     expect(await screen.findByText("Is this you?")).toBeVisible();

@@ -1,0 +1,67 @@
+//! Problems and remedies as data, with their words.
+//!
+//! A problem says why something was not done, and a remedy what the user can do about it. No text
+//! here names a flag or a command: each front end turns a remedy into its own.
+//!
+//! # Adding a problem
+//!
+//! Add a row to the `problems!` table of its area, and make a failure with `.into()`, or with
+//! [`Failure::caused`](crate::failure::Failure::caused) if an error has its causes:
+//!
+//! ```text
+//! NoBookmark { post: EventRef } => NoEvent,                  // variant, fields and public code
+//!     "you have no bookmark {post}",
+//!     "ブックマーク {post} はありません",
+//!     remedy = PostRemedy::ListBookmarks,                    // optional; may use the fields
+//!     note = ("nothing was changed", "何も変更していません");   // optional second sentence
+//! ```
+//!
+//! A row compiles only if both languages use every field. The variant's name in snake case is the
+//! `kind` in JSON, and is unique among all areas.
+//!
+//! A remedy is a row of `remedies!`, and an arm in `terminal/src/remedies.rs`. An area is a file with
+//! both tables, and a line in each of the three lists below.
+
+#[macro_use]
+mod table;
+
+mod codes;
+mod fields;
+mod files;
+mod keys;
+mod membership;
+mod node;
+mod posts;
+mod talks;
+#[cfg(test)]
+mod tests;
+mod topics;
+
+pub use fields::Secret;
+pub use files::{FileProblem, FileRemedy};
+pub use keys::{KeyProblem, KeyRemedy};
+pub use membership::{MemberProblem, MemberRemedy};
+pub use node::{NodeProblem, NodeRemedy};
+pub use posts::{PostProblem, PostRemedy};
+pub use talks::{TalkProblem, TalkRemedy};
+pub use topics::{TopicProblem, TopicRemedy};
+
+problem_areas! {
+    File(FileProblem),
+    Key(KeyProblem),
+    Member(MemberProblem),
+    Node(NodeProblem),
+    Post(PostProblem),
+    Talk(TalkProblem),
+    Topic(TopicProblem),
+}
+
+remedy_areas! {
+    File(FileRemedy),
+    Key(KeyRemedy),
+    Member(MemberRemedy),
+    Node(NodeRemedy),
+    Post(PostRemedy),
+    Talk(TalkRemedy),
+    Topic(TopicRemedy),
+}

@@ -1,0 +1,162 @@
+//! Membership of private topics: roles, invites, tickets and owner keys.
+
+use kukuri_domain::{
+    TopicRef,
+    roster::{OWNER_KEY_PREFIX, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX, TICKET_PREFIX},
+};
+
+use super::Secret;
+
+problems! {
+    /// A problem with the membership of a private topic.
+    MemberProblem {
+        NotAMember => Refused,
+            "you are not a member of this topic",
+            "あなたはこのトピックのメンバーではありません",
+            remedy = MemberRemedy::AskAdminForTicket;
+        NoLongerAMember => Refused,
+            "you are not a member of this topic any more",
+            "あなたはもうこのトピックのメンバーではありません",
+            remedy = MemberRemedy::AskAdminForTicket;
+        NotAnAdmin => Refused,
+            "only an admin can do this",
+            "これができるのは管理者だけです",
+            remedy = MemberRemedy::ListRoles;
+        NotTheOwner => Refused,
+            "only the owner key can do this",
+            "これには所有者の鍵が必要です",
+            remedy = MemberRemedy::ListRoles;
+        NotTheFirstDevice => Refused,
+            "only the first device of a member can do this",
+            "これができるのはメンバーの最初の端末だけです";
+        NoSuchMember => NotFound,
+            "this person is not in the topic",
+            "この人はトピックに参加していません",
+            remedy = MemberRemedy::ListMembers;
+        NotInLog => NotFound,
+            "there is no such invite, device or statement",
+            "その招待、端末、記録は見つかりません",
+            remedy = MemberRemedy::ReadLog;
+        TopicLimit => Refused,
+            "the topic has as many of these as it can have",
+            "トピックの上限に達しているため、これ以上は増やせません";
+        AlreadyAMember => Refused,
+            "you are in this topic already",
+            "このトピックにはすでに参加しています";
+        ForOtherTopic => Ticket, "this is for another topic", "これは別のトピックのものです";
+        StatementNotSigned => Signing, "the key could not sign", "鍵で署名できませんでした";
+        JoinNotSigned => Signing, "your key could not sign", "あなたの鍵で署名できませんでした";
+
+        InviteEnded => Ticket,
+            "the invite has ended",
+            "この招待は期限が切れています",
+            remedy = MemberRemedy::AskForAnotherTicket;
+        InviteRevoked => Ticket,
+            "the invite was withdrawn",
+            "この招待は取り消されています",
+            remedy = MemberRemedy::AskForAnotherTicket;
+        InviteUsed => Ticket,
+            "the invite was for one person, who has used it",
+            "この招待は一人用で、すでに使われています",
+            remedy = MemberRemedy::AskForAnotherTicket;
+        TopicFull => Ticket,
+            "the topic has as many members as it can have",
+            "トピックのメンバーが上限に達しています",
+            remedy = MemberRemedy::AskForAnotherTicket;
+        FalseTicket => Ticket,
+            "what the ticket says is not true: nobody of that name invited you to this topic",
+            "招待券の内容が事実と違います。その名前の人は、このトピックにあなたを招待していません",
+            remedy = MemberRemedy::AskForAnotherTicket;
+
+        NoTicket => Ticket,
+            "a ticket begins with '{TICKET_PREFIX}'",
+            "招待券は '{TICKET_PREFIX}' で始まります",
+            remedy = MemberRemedy::CopyWholeTicket;
+        NoDeviceTicket => Ticket,
+            "a ticket for a device begins with '{PAIRING_PREFIX}'",
+            "端末を追加するための招待券は '{PAIRING_PREFIX}' で始まります",
+            remedy = MemberRemedy::CopyWholeTicket;
+        OtherSecret { found: Secret, wanted: Secret } => Ticket,
+            "this is {found}, not {wanted}",
+            "これは{found}で、{wanted}ではありません",
+            remedy = MemberRemedy::for_secret(*found);
+        SeveralTickets => Ticket,
+            "the text holds more than one ticket",
+            "招待券が複数含まれています",
+            remedy = MemberRemedy::CopyOnlyOne;
+        LongTicketText => Ticket,
+            "a text with a ticket has at most {SECRET_TEXT_BYTES_MAX} bytes",
+            "招待券を含むテキストは {SECRET_TEXT_BYTES_MAX} バイトまでです",
+            remedy = MemberRemedy::CopyOnlyOne;
+        DamagedTicket => Ticket,
+            "the ticket is damaged or incomplete",
+            "招待券が壊れているか、一部が欠けています",
+            remedy = MemberRemedy::CopyWholeTicket;
+        MalformedTicket => Ticket,
+            "the ticket is malformed",
+            "招待券の形式が正しくありません",
+            remedy = MemberRemedy::CopyWholeTicket;
+        TooManyTicketPeers => Ticket,
+            "the ticket names more peers or addresses than allowed",
+            "招待券に書かれたピアかアドレスが多すぎます",
+            remedy = MemberRemedy::CopyWholeTicket;
+        LocalTicketAddress { address: String } => Ticket,
+            "the ticket names the address {address}, which is not one of another machine",
+            "招待券のアドレス {address} は、ほかのマシンのものではありません",
+            remedy = MemberRemedy::CopyWholeTicket;
+
+        NoOwnerKey => Ticket,
+            "this is no owner key, or it is damaged: it begins with '{OWNER_KEY_PREFIX}'",
+            "所有者の鍵ではないか、壊れています。所有者の鍵は '{OWNER_KEY_PREFIX}' で始まります",
+            remedy = MemberRemedy::FindOwnerKey;
+        SecretAsOwnerKey { found: Secret } => Ticket,
+            "this is {found}, not an owner key",
+            "これは{found}で、所有者の鍵ではありません",
+            remedy = MemberRemedy::for_secret(*found);
+        SeveralOwnerKeys => Ticket,
+            "the text holds more than one owner key",
+            "所有者の鍵が複数含まれています",
+            remedy = MemberRemedy::CopyOnlyOne;
+        LongOwnerKeyText => Ticket,
+            "a text with an owner key has at most {SECRET_TEXT_BYTES_MAX} bytes",
+            "所有者の鍵を含むテキストは {SECRET_TEXT_BYTES_MAX} バイトまでです",
+            remedy = MemberRemedy::FindOwnerKey;
+        OwnerKeyElsewhere { topic: TopicRef } => Refused,
+            "the owner key of {topic} is not on this device",
+            "{topic} の所有者の鍵はこの端末にありません";
+    }
+}
+
+remedies! {
+    /// A remedy that concerns membership.
+    MemberRemedy {
+        AskAdminForTicket => "ask an admin for a ticket", "管理者に招待券を頼んでください";
+        AskForAnotherTicket => "ask for another ticket", "別の招待券を頼んでください";
+        CopyWholeTicket =>
+            "copy the whole ticket, or ask for another one",
+            "招待券の全体をコピーするか、別の招待券を頼んでください";
+        CopyOnlyOne =>
+            "copy only the one that you want to use", "使いたいものを一つだけコピーしてください";
+        FindOwnerKey =>
+            "look for the file that has the owner key", "所有者の鍵のあるファイルを探してください";
+        ListMembers => "see who is in", "メンバーを確かめてください";
+        ListRoles => "see who may", "誰に権限があるか確かめてください";
+        ReadLog => "see what there is", "メンバーの記録を確かめてください";
+        UseTicket => "use it to join the topic", "トピックに参加するときに使ってください";
+        UseDeviceTicket => "paste it on the new device", "新しい端末で貼り付けてください";
+        UseOwnerKey =>
+            "use it where the topic asks for its owner key",
+            "トピックで所有者の鍵を求められたときに使ってください";
+    }
+}
+
+impl MemberRemedy {
+    /// Points to where a secret of this kind is used.
+    pub fn for_secret(secret: Secret) -> Self {
+        match secret {
+            Secret::Ticket => Self::UseTicket,
+            Secret::DeviceTicket => Self::UseDeviceTicket,
+            Secret::OwnerKey => Self::UseOwnerKey,
+        }
+    }
+}

@@ -1,0 +1,156 @@
+//! Posts, searches, author profiles and entries.
+
+use kukuri_domain::{
+    EntryKey, EventId, EventRef, TopicName,
+    limits::{
+        ENTRY_KEY_BYTES_MAX, ENTRY_VALUE_BYTES_MAX, EVENT_BYTES_MAX, EVENT_TAGS_MAX,
+        PROFILE_ABOUT_CHARS_MAX, PROFILE_NAME_CHARS_MAX, REACTION_BYTES_MAX,
+    },
+    search::QUERY_CHARS_MAX,
+};
+
+problems! {
+    /// A problem with a post, a search, an author profile or an entry.
+    PostProblem {
+        EmptyPost => Empty, "an empty post is not sent", "空の投稿は送信できません";
+        LongPost { bytes: usize } => TooLong,
+            "the post has {bytes} bytes, at most {EVENT_BYTES_MAX} are possible",
+            "投稿は {EVENT_BYTES_MAX} バイトまでですが、{bytes} バイトあります",
+            remedy = PostRemedy::SplitPost;
+        SecretInPost => Refused,
+            "this line has a ticket or a key in it, and was not posted",
+            "招待券か鍵が含まれているため、この行は投稿しませんでした";
+        PostForOtherTopic => Refused,
+            "the post was refused: the event is for another topic",
+            "別のトピック宛てのイベントは投稿できません";
+        PostFromFuture => Refused,
+            "the post was refused: the event's time is more than 10 minutes in the future",
+            "時刻が 10 分より先のイベントは投稿できません";
+        EphemeralPost => Refused,
+            "the post was refused: events of this kind are not kept",
+            "この種類のイベントは保存されないため、投稿できません";
+        MalformedPost { cause: String } => Refused,
+            "the post was refused: not a Nostr event: {cause}",
+            "Nostr のイベントではないため、投稿できません: {cause}";
+        TooManyTags { tags: usize } => Refused,
+            "the post was refused: the event has {tags} tags, at most {EVENT_TAGS_MAX} are allowed",
+            "投稿のタグは {EVENT_TAGS_MAX} 個までですが、{tags} 個あります";
+        EmptyTag => Refused,
+            "the post was refused: the event has an empty tag",
+            "空のタグがあるため、投稿できません";
+        PostNotSigned => Signing, "the post could not be signed", "投稿に署名できませんでした";
+        NoEvent { id: EventId } => NoEvent,
+            "there is no event {id} here",
+            "イベント {id} はここにありません",
+            remedy = PostRemedy::NamePostOrTime;
+        NoPost { topic: TopicName, post: EventRef } => NoEvent,
+            "there is no post {post} in #{topic}",
+            "#{topic} に投稿 {post} はありません",
+            remedy = PostRemedy::ListPosts { topic: topic.clone() };
+        PostDeleted { id: EventId } => NoEvent,
+            "the post {id} was deleted",
+            "投稿 {id} は削除されています";
+        AmbiguousPost { post: EventRef } => Ambiguous,
+            "{post} fits more than one post",
+            "{post} は複数の投稿に当てはまります",
+            remedy = PostRemedy::GiveMoreDigits;
+        NotYours => NotYours,
+            "the event is somebody else's",
+            "ほかの人が書いたものは変更できません",
+            remedy = PostRemedy::MuteAuthor;
+        InvalidReaction => Refused,
+            "a reaction is one sign or word of at most {REACTION_BYTES_MAX} bytes",
+            "反応に使えるのは、{REACTION_BYTES_MAX} バイトまでの記号か単語一つです";
+        PrivateQuote { topic: TopicName } => Refused,
+            "#{topic} is private: its posts stay there",
+            "#{topic} は非公開のため、投稿を外に持ち出せません",
+            remedy = PostRemedy::QuoteInOwnTopic;
+        NoBookmark { post: EventRef } => NoEvent,
+            "you have no bookmark {post}",
+            "ブックマーク {post} はありません",
+            remedy = PostRemedy::ListBookmarks;
+
+        EmptyQuery => Query,
+            "there is no word in it to search for",
+            "検索できる言葉が含まれていません",
+            remedy = PostRemedy::SearchForWords;
+        LongQuery { chars: usize } => Query,
+            "a search has at most {QUERY_CHARS_MAX} characters, this one has {chars}",
+            "検索する言葉は {QUERY_CHARS_MAX} 文字までですが、{chars} 文字あります",
+            remedy = PostRemedy::SearchForWords;
+
+        AmbiguousAuthor { name: String } => Ambiguous,
+            "'{name}' fits more than one author",
+            "'{name}' は複数の投稿者に当てはまります",
+            remedy = PostRemedy::NameAuthorByKey;
+        EmptyAuthorName => Profile,
+            "a name has at least one character that can be seen",
+            "名前には、見える文字が 1 文字以上必要です";
+        LongAuthorName { chars: usize } => Profile,
+            "a name has at most {PROFILE_NAME_CHARS_MAX} characters, this one has {chars}",
+            "名前は {PROFILE_NAME_CHARS_MAX} 文字までですが、{chars} 文字あります";
+        ControlInAuthorName => Profile,
+            "a name has no line ends and no control characters",
+            "名前に改行や制御文字は使えません";
+        LongDescription { chars: usize } => Profile,
+            "a description has at most {PROFILE_ABOUT_CHARS_MAX} characters, this one has {chars}",
+            "自己紹介は {PROFILE_ABOUT_CHARS_MAX} 文字までですが、{chars} 文字あります";
+
+        NoEntry { key: EntryKey } => NoEntry,
+            "there is no entry '{key}' here",
+            "エントリ '{key}' はここにありません",
+            remedy = PostRemedy::ListEntries;
+        EntryChanged { key: EntryKey, revision: EventId } => Conflict,
+            "the entry '{key}' is at revision {revision}",
+            "エントリ '{key}' はリビジョン {revision} に書き換えられています",
+            remedy = PostRemedy::ReadEntry;
+        EntryGone { key: EntryKey } => Conflict,
+            "the entry '{key}' holds nothing",
+            "エントリ '{key}' には値がありません",
+            remedy = PostRemedy::ReadEntry;
+        EmptyEntryKey => Empty, "a key has at least one character", "キーには 1 文字以上が必要です";
+        LongEntryKey { bytes: usize } => TooLong,
+            "a key has at most {ENTRY_KEY_BYTES_MAX} bytes in UTF-8, this one has {bytes}",
+            "キーは UTF-8 で {ENTRY_KEY_BYTES_MAX} バイトまでですが、{bytes} バイトあります",
+            remedy = PostRemedy::ShortenKey;
+        LongEntryValue { bytes: usize } => TooLong,
+            "a value has at most {ENTRY_VALUE_BYTES_MAX} bytes (64 KiB), this one has {bytes}",
+            "値は {ENTRY_VALUE_BYTES_MAX} バイト（64 KiB）までですが、{bytes} バイトあります",
+            remedy = PostRemedy::StoreValueElsewhere;
+        TwoValues { key: String } => Request,
+            "'{key}' has a text and base64 at once",
+            "'{key}' にテキストと base64 の両方が指定されています";
+        InvalidBase64 { key: String, cause: String } => Request,
+            "the value of '{key}' is no base64: {cause}",
+            "'{key}' の値が base64 ではありません: {cause}";
+        TooManyWrites { writes: usize, limit: usize } => Request,
+            "at most {limit} writes at once, not {writes}",
+            "一度に書き込めるのは {limit} 件までですが、{writes} 件あります";
+    }
+}
+
+remedies! {
+    /// A remedy that concerns posts or entries.
+    PostRemedy {
+        SplitPost => "split it into several posts", "いくつかの投稿に分けてください";
+        NamePostOrTime => "give the id of a post, or a time", "投稿の ID か時刻を指定してください";
+        ListPosts { topic: TopicName } =>
+            "see the posts with their ids", "投稿とその ID を確かめてください";
+        GiveMoreDigits => "give more digits of the id", "ID の桁をもっと多く指定してください";
+        MuteAuthor =>
+            "mute its author to see it no more", "見たくないときは、書いた人をミュートしてください";
+        QuoteInOwnTopic => "quote the post in its own topic", "元のトピックで引用してください";
+        ListBookmarks =>
+            "see your bookmarks with their ids", "ブックマークとその ID を確かめてください";
+        SearchForWords => "search for one or more words", "一つ以上の言葉で検索してください";
+        NameAuthorByKey =>
+            "give the first eight digits of the key, or npub1...",
+            "鍵の先頭 8 桁か npub1... を指定してください";
+        ListEntries => "see which there are", "どのキーがあるか確かめてください";
+        ReadEntry => "the value has changed; read it again", "値が変わりました。読み直してください";
+        ShortenKey => "choose a shorter key", "短いキーにしてください";
+        StoreValueElsewhere =>
+            "keep the bytes elsewhere, and here what leads to them",
+            "データは別の場所に置き、ここにはその場所だけを書いてください";
+    }
+}

@@ -1,0 +1,179 @@
+//! The macros that turn tables of problems and remedies into enums.
+
+/// Defines the enum of one table, and the words of its rows.
+macro_rules! table {
+    ($(#[$doc:meta])* $table:ident {
+        $($name:ident $({ $($field:ident: $type:ty),* })? => $en:literal, $ja:literal;)*
+    }) => {
+        $(#[$doc])*
+        #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+        #[serde(tag = "kind", rename_all = "snake_case")]
+        #[allow(missing_docs, reason = "a variant's text explains its fields")]
+        pub enum $table {
+            $(#[doc = $en] $name $({ $($field: $type),* })?,)*
+        }
+
+        impl $table {
+            /// The name and the two texts of each row.
+            #[cfg(test)]
+            pub(super) const ROWS: &[[&str; 3]] = &[$([stringify!($name), $en, $ja]),*];
+        }
+    };
+}
+
+/// Defines the problems of one area.
+macro_rules! problems {
+    ($(#[$doc:meta])* $table:ident {$(
+        $name:ident $({ $($field:ident: $type:ty),* })? => $code:ident, $en:literal, $ja:literal
+        $(, remedy = $remedy:expr)? $(, note = ($note_en:literal, $note_ja:literal))?;
+    )*}) => {
+        table! { $(#[$doc])* $table { $($name $({ $($field: $type),* })? => $en, $ja;)* } }
+
+        #[allow(unused_imports, unused_variables, reason = "not every row has every column")]
+        impl $table {
+            pub(super) fn code(&self) -> $crate::failure::Code {
+                match self {
+                    $(Self::$name { .. } => $crate::failure::Code::$code,)*
+                }
+            }
+
+            pub(super) fn words(&self) -> $crate::catalogue::Words {
+                use $crate::catalogue::{Language::*, Words, problems::fields::Field as _};
+                // `format!` refuses a named argument that its text does not use.
+                match self {$(
+                    Self::$name { $($($field),*)? } => Words {
+                        en: format!($en $($(, $field = $field.text(English))*)?),
+                        ja: format!($ja $($(, $field = $field.text(Japanese))*)?),
+                    },
+                )*}
+            }
+
+            pub(super) fn remedy(&self) -> Option<$crate::catalogue::Remedy> {
+                match self {
+                    $(Self::$name { $($($field),*)? } => optional!($($remedy.into())?),)*
+                }
+            }
+
+            pub(super) fn note(&self) -> Option<$crate::catalogue::Words> {
+                use $crate::catalogue::Words;
+                match self {
+                    $(Self::$name { .. } => optional!($(Words::new($note_en, $note_ja))?),)*
+                }
+            }
+        }
+    };
+}
+
+/// Defines the remedies of one area. The words may leave out a field that only a command needs.
+macro_rules! remedies {
+    ($(#[$doc:meta])* $table:ident {
+        $($name:ident $({ $($field:ident: $type:ty),* })? => $en:literal, $ja:literal;)*
+    }) => {
+        table! { $(#[$doc])* $table { $($name $({ $($field: $type),* })? => $en, $ja;)* } }
+
+        #[allow(unused_imports, unused_variables, reason = "not every text has every field")]
+        impl $table {
+            pub(super) fn words(&self) -> $crate::catalogue::Words {
+                use $crate::catalogue::{Language::*, Words, problems::fields::Field as _};
+                match self {$(
+                    Self::$name { $($($field),*)? } => Words {
+                        en: { $($(let $field = $field.text(English);)*)? format!($en) },
+                        ja: { $($(let $field = $field.text(Japanese);)*)? format!($ja) },
+                    },
+                )*}
+            }
+        }
+    };
+}
+
+macro_rules! optional {
+    () => {
+        None
+    };
+    ($value:expr) => {
+        Some($value)
+    };
+}
+
+/// Joins the tables of all areas into one enum. JSON does not show the area.
+macro_rules! areas {
+    ($(#[$doc:meta])* $all:ident { $($area:ident($table:ident),)* }) => {
+        $(#[$doc])*
+        #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+        #[serde(untagged)]
+        pub enum $all {
+            $(#[doc = concat!("See [`", stringify!($table), "`].")] $area($table),)*
+        }
+
+        $(impl From<$table> for $all {
+            fn from(row: $table) -> Self {
+                Self::$area(row)
+            }
+        })*
+
+        impl $all {
+            #[cfg(test)]
+            const TABLES: &[&[[&str; 3]]] = &[$($table::ROWS),*];
+
+            /// The text in every language.
+            pub fn words(&self) -> $crate::catalogue::Words {
+                match self {
+                    $(Self::$area(row) => row.words(),)*
+                }
+            }
+
+            /// The name of the variant, as `kind` in JSON.
+            pub fn kind(&self) -> String {
+                let json = serde_json::json!(self);
+                json["kind"].as_str().unwrap_or_default().to_owned()
+            }
+        }
+    };
+}
+
+macro_rules! problem_areas {
+    ($($area:ident($table:ident),)*) => {
+        areas! {
+            /// Why something was not done.
+            Problem { $($area($table),)* }
+        }
+
+        $(impl From<$table> for $crate::failure::Failure {
+            fn from(problem: $table) -> Self {
+                Problem::from(problem).into()
+            }
+        })*
+
+        impl Problem {
+            /// The public code, which also decides the exit code.
+            pub fn code(&self) -> $crate::failure::Code {
+                match self {
+                    $(Self::$area(row) => row.code(),)*
+                }
+            }
+
+            /// The usual remedy. A failure may carry another one.
+            pub fn remedy(&self) -> Option<Remedy> {
+                match self {
+                    $(Self::$area(row) => row.remedy(),)*
+                }
+            }
+
+            /// A second sentence, such as that nothing was changed.
+            pub fn note(&self) -> Option<$crate::catalogue::Words> {
+                match self {
+                    $(Self::$area(row) => row.note(),)*
+                }
+            }
+        }
+    };
+}
+
+macro_rules! remedy_areas {
+    ($($areas:tt)*) => {
+        areas! {
+            /// What the user can do about a problem.
+            Remedy { $($areas)* }
+        }
+    };
+}

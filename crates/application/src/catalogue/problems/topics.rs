@@ -1,0 +1,80 @@
+//! Topics and their names.
+
+use kukuri_domain::{TopicName, TopicRef, limits::TOPIC_NAME_CHARS_MAX};
+
+use super::{MemberRemedy, Secret, TalkRemedy};
+
+problems! {
+    /// A problem with a topic or its name.
+    TopicProblem {
+        EmptyTopicName => Usage,
+            "a topic name needs at least one character",
+            "トピックの名前には 1 文字以上が必要です",
+            remedy = TopicRemedy::NameTopic;
+        LongTopicName { chars: usize } => Usage,
+            "a topic name has at most {TOPIC_NAME_CHARS_MAX} characters, this one has {chars}",
+            "トピックの名前は {TOPIC_NAME_CHARS_MAX} 文字までですが、{chars} 文字あります",
+            remedy = TopicRemedy::NameTopic;
+        ControlInTopicName { character: String } => Usage,
+            "a topic name must not contain the control character {character}",
+            "トピックの名前に制御文字 {character} は使えません",
+            remedy = TopicRemedy::NameTopic;
+        SecretAsTopicName { found: Secret } => Usage,
+            "this is {found}, not a topic name",
+            "これは{found}で、トピックの名前ではありません",
+            remedy = MemberRemedy::for_secret(*found);
+        InvalidTopicId => Usage,
+            "after 'id:' 8 to 64 hexadecimal digits are expected",
+            "'id:' の後には 8 から 64 桁の 16 進数が必要です",
+            remedy = TopicRemedy::ListTopicIds;
+        NotJoined { topic: TopicRef } => NotJoined,
+            "{topic} is not joined",
+            "{topic} には参加していません",
+            remedy = match topic {
+                TopicRef::Name(name) => TopicRemedy::JoinTopic { topic: name.clone() },
+                TopicRef::IdPrefix(_) => TopicRemedy::ListTopics,
+            };
+        AmbiguousTopic { topic: TopicRef } => Ambiguous,
+            "{topic} fits more than one topic",
+            "{topic} は複数のトピックに当てはまります",
+            remedy = TopicRemedy::NameTopicById;
+        WasPrivate { topic: TopicRef } => Refused,
+            "{topic} was a private topic here; nothing was joined",
+            "{topic} はここでは非公開のトピックだったため、参加しませんでした",
+            remedy = TopicRemedy::AskToComeBack;
+        NoSuchTalk { topic: TopicRef } => Refused,
+            "{topic} is none of your talks; nothing was joined",
+            "{topic} という会話はないため、参加しませんでした",
+            remedy = TalkRemedy::BeginTalk;
+        ReservedName { name: TopicName } => Refused,
+            "kukuri itself uses the name #{name}",
+            "#{name} という名前は kukuri 自身が使っています",
+            remedy = TopicRemedy::ChooseAnotherName;
+        NameTaken { name: TopicName } => Refused,
+            "you have another private topic #{name}",
+            "#{name} という非公開のトピックがすでにあります",
+            remedy = TopicRemedy::ChooseAnotherName;
+        NotPrivate { topic: TopicName } => NotPrivate,
+            "#{topic} is a public topic: everybody who knows its name is in",
+            "#{topic} は公開トピックで、名前を知っている人は誰でも参加できます",
+            remedy = TopicRemedy::CreatePrivateTopic;
+    }
+}
+
+remedies! {
+    /// A remedy that concerns topics.
+    TopicRemedy {
+        NameTopic =>
+            "name the topic with 1 to {TOPIC_NAME_CHARS_MAX} letters",
+            "トピックの名前は 1 から {TOPIC_NAME_CHARS_MAX} 文字で指定してください";
+        JoinTopic { topic: TopicName } => "join it first", "先に参加してください";
+        ListTopics => "see which topics are joined", "参加しているトピックを確かめてください";
+        ListTopicIds => "see the ids", "ID を確かめてください";
+        NameTopicById => "name one of them by its id", "どれか一つを ID で指定してください";
+        AskToComeBack => "to come back, ask for a ticket", "戻るには、招待券を頼んでください";
+        ChooseAnotherName => "choose another name", "別の名前を選んでください";
+        CreatePrivateTopic => "make a private one", "非公開のトピックを作ってください";
+        CreateAnotherTopic => "make another topic", "別のトピックを作ってください";
+        CreateTopicAlone => "make the topic alone", "誰も招待せずにトピックを作ってください";
+    }
+}

@@ -1,0 +1,271 @@
+//! Turns a remedy into the terminal's hint, with the command or flag that carries it out.
+
+use kukuri_application::{
+    catalogue::{
+        Remedy, Words,
+        problems::{
+            FileRemedy, KeyRemedy, MemberRemedy, NodeRemedy, PostRemedy, TalkRemedy, TopicRemedy,
+        },
+    },
+    ports::KeyStore,
+};
+use kukuri_domain::TopicName;
+
+/// The hint for a remedy.
+pub fn hint(remedy: &Remedy) -> Words {
+    let words = remedy.words();
+    let (en, ja) = match spelling(remedy) {
+        Plain => return words,
+        Instead(en, ja) => return Words::new(en, ja),
+        Run(command) => (format!(": kukuri {command}"), format!(": kukuri {command}")),
+        Append(en, ja) => (en.to_owned(), ja.to_owned()),
+    };
+    Words::new(words.en + &en, words.ja + &ja)
+}
+
+/// How a hint differs from the catalogue's words.
+enum Spelling {
+    Plain,
+    /// The words, then `kukuri` with these arguments.
+    Run(String),
+    /// The words, then this English or Japanese.
+    Append(&'static str, &'static str),
+    /// This English or Japanese.
+    Instead(&'static str, &'static str),
+}
+use Spelling::{Append, Instead, Plain, Run};
+
+const OTHER_PROFILE: Spelling = Append(
+    ", or use another profile with --profile NAME",
+    "。--profile NAME で別のプロファイルも使えます",
+);
+const OTHER_FOLDER_JA: &str = "。--home DIR で別のフォルダーも指定できます";
+
+fn run(arguments: &str) -> Spelling {
+    Run(arguments.to_owned())
+}
+
+/// A topic's name as one argument that a POSIX shell does not expand.
+fn argument(topic: &TopicName) -> String {
+    let name = topic.as_str();
+    let is_plain = |c: char| c.is_alphanumeric() || "-_.@".contains(c);
+    // With its '#', a name is not taken for a flag.
+    let mark = if name.starts_with('-') { "#" } else { "" };
+    match mark.is_empty() && name.chars().all(is_plain) {
+        true => name.to_owned(),
+        false => format!("'{mark}{}'", name.replace('\'', r"'\''")),
+    }
+}
+
+fn spelling(remedy: &Remedy) -> Spelling {
+    match remedy {
+        Remedy::File(remedy) => file(remedy),
+        Remedy::Key(remedy) => key(remedy),
+        Remedy::Member(remedy) => member(remedy),
+        Remedy::Node(remedy) => node(remedy),
+        Remedy::Post(remedy) => post(remedy),
+        Remedy::Talk(remedy) => talk(remedy),
+        Remedy::Topic(remedy) => topic(remedy),
+    }
+}
+
+fn file(remedy: &FileRemedy) -> Spelling {
+    use FileRemedy::*;
+    match remedy {
+        MakeRoomForFolder => Append(
+            ", or name a folder on another with --home DIR",
+            OTHER_FOLDER_JA,
+        ),
+        MakeWritable | MoveFileAway => {
+            Append(", or name another folder with --home DIR", OTHER_FOLDER_JA)
+        }
+        MakeFolderWritable => Append(", or name another with --home DIR", OTHER_FOLDER_JA),
+        SetHome => Append(", or name a folder with --home DIR", OTHER_FOLDER_JA),
+        RenameProfile => Append(" with --profile NAME", ": --profile NAME"),
+        MigrateDatabase => Instead(
+            "run any command that writes, such as `kukuri up`: it brings the database up to date",
+            "`kukuri up` など書き込みをするコマンドを実行してください。データベースが新しい形になります",
+        ),
+        GiveKeyAndValue => Instead(
+            "for example --set discovery.mdns.enabled=false",
+            "例: --set discovery.mdns.enabled=false",
+        ),
+        SaveAsUtf8 => Append(
+            ", or convert it: iconv -f UTF-16 -t UTF-8 FILE",
+            "。変換するには: iconv -f UTF-16 -t UTF-8 FILE",
+        ),
+        MakeRoom
+        | MakeProfileWritable
+        | AllowProfileAccess
+        | AllowFolderAccess
+        | ReplaceDatabase
+        | RestoreFile
+        | RemoveSetting
+        | RenameSetting { .. }
+        | CorrectSetting
+        | ChangeNetworkMode
+        | CorrectConfig
+        | ConvertToUtf8 => Plain,
+    }
+}
+
+fn key(remedy: &KeyRemedy) -> Spelling {
+    use KeyRemedy::*;
+    match remedy {
+        MakeIdentity => Instead(
+            "join a topic to make one (kukuri join lobby), or import your own key (kukuri identity import)",
+            "トピックに参加すると作られます（kukuri join lobby）。手持ちの鍵も取り込めます（kukuri identity import）",
+        ),
+        RestoreVault | LogInToKeyring => OTHER_PROFILE,
+        GivePassphraseFile => Append(
+            ", and name it with --passphrase-file FILE",
+            ": --passphrase-file FILE",
+        ),
+        CheckGivenPassphraseFile => Instead(
+            "check that the file of --passphrase-file exists, and that only you can read it",
+            "--passphrase-file のファイルがあり、自分だけが読めることを確かめてください",
+        ),
+        MoveKeys {
+            store: KeyStore::Os,
+        } => Append(
+            " with: kukuri identity move --to os",
+            ": kukuri identity move --to os",
+        ),
+        MoveKeys { .. } => Append(
+            " with: kukuri identity move --to file",
+            ": kukuri identity move --to file",
+        ),
+        TryAgain
+        | RestoreVaultFile
+        | SetPassphraseFile
+        | RetypePassphrase
+        | TrimPassphrase { .. }
+        | CheckPassphraseFile
+        | StartKeyring
+        | UnlockKeyring
+        | InspectKeyring
+        | AnswerKeyring
+        | RepairKeyringEntry
+        | KeepKeysInFile
+        | RepairOrAvoidKeyring { .. }
+        | MoveOtherKeysAway => Plain,
+    }
+}
+
+fn member(remedy: &MemberRemedy) -> Spelling {
+    use MemberRemedy::*;
+    match remedy {
+        ListMembers | ListRoles => run("topic members TOPIC"),
+        ReadLog => run("topic log TOPIC"),
+        UseTicket => Instead(
+            "to join the topic, run this and paste the ticket: kukuri topic accept",
+            "トピックに参加するには、次を実行して招待券を貼り付けてください: kukuri topic accept",
+        ),
+        UseDeviceTicket => Instead(
+            "on the new device, run this and paste the ticket: kukuri device accept",
+            "新しい端末で次を実行して、招待券を貼り付けてください: kukuri device accept",
+        ),
+        UseOwnerKey => Instead(
+            "to use the owner key, run: kukuri topic owner NAME --from FILE",
+            "所有者の鍵を使うには: kukuri topic owner NAME --from FILE",
+        ),
+        AskAdminForTicket | AskForAnotherTicket | CopyWholeTicket | CopyOnlyOne | FindOwnerKey => {
+            Plain
+        }
+    }
+}
+
+fn node(remedy: &NodeRemedy) -> Spelling {
+    use NodeRemedy::*;
+    match remedy {
+        StartNode | RestartNode => run("up"),
+        RunChecks => run("doctor"),
+        CloseOtherProgram => OTHER_PROFILE,
+        FreePort | UseNewerVersion | MatchVersion | MatchVersionOrStop | ClearSocketPath
+        | EndClient => Plain,
+    }
+}
+
+fn post(remedy: &PostRemedy) -> Spelling {
+    use PostRemedy::*;
+    match remedy {
+        ListPosts { topic } => Run(format!("read {}", argument(topic))),
+        MuteAuthor => run("mute AUTHOR"),
+        ListBookmarks => run("bookmark list"),
+        ListEntries => run("kv list TOPIC"),
+        QuoteInOwnTopic => Append(", without --into", "（--into は付けません）"),
+        SearchForWords => Append(
+            ", for example: kukuri search 東京",
+            "。例: kukuri search 東京",
+        ),
+        NamePostOrTime => Instead(
+            "give the id of a post that `kukuri read` shows, or a time",
+            "`kukuri read` で見られる投稿の ID か、時刻を指定してください",
+        ),
+        ReadEntry => Instead(
+            "the value has changed; see it with: kukuri kv get TOPIC KEY",
+            "値が変わりました。次で確かめてください: kukuri kv get TOPIC KEY",
+        ),
+        SplitPost | GiveMoreDigits | NameAuthorByKey | ShortenKey | StoreValueElsewhere => Plain,
+    }
+}
+
+fn talk(remedy: &TalkRemedy) -> Spelling {
+    use TalkRemedy::*;
+    match remedy {
+        BeginTalk => run("talk PERSON"),
+        SendTicket => run("topic create NAME --private"),
+        OpenInbox => run("inbox"),
+        ListDevices => run("device list"),
+        UseAnotherDevice => Instead(
+            "run the command on another device of yours",
+            "自分の別の端末で実行してください",
+        ),
+        NameSomebodyElse | AskTomorrow | AskToBeInvited => Plain,
+    }
+}
+
+fn topic(remedy: &TopicRemedy) -> Spelling {
+    use TopicRemedy::*;
+    match remedy {
+        JoinTopic { topic } => Run(format!("topic join {}", argument(topic))),
+        ListTopics => run("topic list"),
+        ListTopicIds => run("topic list --json"),
+        CreatePrivateTopic | CreateAnotherTopic | CreateTopicAlone => {
+            run("topic create NAME --private")
+        }
+        NameTopic => Append(
+            ", for example: kukuri join lobby",
+            "。例: kukuri join lobby",
+        ),
+        AskToComeBack => Instead(
+            "see your topics: kukuri topic list; to come back, ask for a ticket: kukuri topic accept",
+            "トピックの一覧: kukuri topic list。戻るには、招待券をもらって: kukuri topic accept",
+        ),
+        NameTopicById | ChooseAnotherName => Plain,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_topic_in_a_command_stays_one_argument() {
+        for (name, argument) in [
+            ("lobby", "lobby"),
+            ("東京", "東京"),
+            ("two words", "'two words'"),
+            ("$(date)", "'$(date)'"),
+            ("it's", r"'it'\''s'"),
+            ("-x", "'#-x'"),
+        ] {
+            let topic: TopicName = name.parse().expect("a name");
+            assert_eq!(format!("#{name}").parse().ok(), Some(topic.clone()));
+            let hint = hint(&TopicRemedy::JoinTopic { topic }.into());
+            let command = format!("kukuri topic join {argument}");
+            assert_eq!(hint.en, format!("join it first: {command}"));
+            assert_eq!(hint.ja, format!("先に参加してください: {command}"));
+        }
+    }
+}
