@@ -27,8 +27,8 @@ use kukuri_application::{
 };
 use kukuri_domain::{AuthorId, EntryKey, EventId, PeerId, TopicRef};
 use kukuri_node::client::{
-    BookmarkQuery, Entries, EntryForm, EntryQuery, FindQuery, InboxQuery, Params, Posts, ReadQuery,
-    Request,
+    BookmarkQuery, Entries, EntryForm, EntryQuery, FindQuery, FrontEnd, InboxQuery, Params, Posts,
+    ReadQuery, Request,
 };
 use syn::{FnArg, GenericArgument, Item, ItemFn, Pat, PathArguments, ReturnType, Type};
 use ts_rs::{Config, TS, TypeVisitor};
@@ -39,7 +39,6 @@ use crate::{
     commands::{
         devices::{BackupProgress, BackupsView, PairingOffer, PairingProgress},
         members::InviteClaims,
-        requests::ALLOWED,
     },
     error::AppError,
     news::NewsBatch,
@@ -250,9 +249,11 @@ fn object(fields: &[(String, String)]) -> String {
 fn requests(types: &Types) -> String {
     let typescript = |rust: &str| types.typescript(&syn::parse_str(rust).expect("it is a type"));
     let (mut table, mut names) = (String::new(), String::new());
-    for name in ALLOWED {
-        let method = Request::METHODS.iter().find(|method| method.name == *name);
-        let method = method.unwrap_or_else(|| panic!("there is no method {name}"));
+    let mut methods = Request::METHODS.to_vec();
+    methods.retain(|method| method.front_ends.contains(&FrontEnd::Window));
+    methods.sort_by_key(|method| method.name);
+    for method in methods {
+        let name = method.name;
         let args = match method.params {
             Params::Query(query) => typescript(query),
             Params::Fields(fields) => {

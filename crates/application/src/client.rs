@@ -9,6 +9,7 @@ mod bookmarks;
 mod devices;
 mod entries;
 mod events;
+mod front_end;
 mod local;
 mod members;
 mod names;
@@ -44,6 +45,7 @@ pub use devices::Brought;
 pub use entries::{Entries, EntryForm, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX};
 
 pub use events::{NodeEvents, TopicEvents};
+pub use front_end::FrontEnd;
 pub use members::best_addresses;
 pub(crate) use members::{add_addresses, is_on_loopback};
 pub use remote::{RemoteEvents, RemoteNode, parse_answer};

@@ -1,8 +1,11 @@
 //! Every request to a profile, declared once for the process, the control socket and the window.
 //!
-//! A row has the method's name, its variant of [`Request`] with the parameters, the type of the answer,
-//! the method of [`Client`], and the use case. Must never lose or rename a method or a parameter:
-//! programs of others rely on both.
+//! A row has the method's name, the [`FrontEnd`]s that may call it, its variant of [`Request`] with the
+//! parameters, the type of the answer, the method of [`Client`], and the use case. The control socket may
+//! call every method. Must never lose or rename a method or a parameter: programs of others rely on both.
+//!
+//! A use case that takes `(client)` consists of other requests. It runs in the caller's process, so it also
+//! works with the node of an earlier release.
 
 use kukuri_domain::{
     AuthorId, DeviceId, EntryKey, EventId, EventRef, PeerId, TopicName, TopicRef, UnixMs,
@@ -10,8 +13,8 @@ use kukuri_domain::{
 use zeroize::Zeroizing;
 
 use super::{
-    BookmarkQuery, Brought, Client, Entries, EntryForm, EntryQuery, FindQuery, InboxQuery, Posts,
-    ReadQuery, Way,
+    BookmarkQuery, Brought, Client, Entries, EntryForm, EntryQuery, FindQuery, FrontEnd,
+    InboxQuery, Posts, ReadQuery, Way,
     table::{Method, Params, argument, owned, requests},
 };
 #[cfg(doc)]
@@ -39,42 +42,42 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] without `public` for a name that was private here or has an `@`;
     /// [`Code::Network`], [`Code::Database`] and its kin, [`Code::Closed`].
-    "topic.join" TopicJoin { topic: TopicRef, #[serde(default)] public: bool } -> TopicView,
+    "topic.join" [] TopicJoin { topic: TopicRef, #[serde(default)] public: bool } -> TopicView,
     pub fn join_topic = local.join(&topic, public);
 
     /// Leaves a topic; its posts and its owner key stay in the database.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`] and its kin.
-    "topic.leave" TopicLeave { topic: TopicRef } -> bool,
+    "topic.leave" [Window] TopicLeave { topic: TopicRef } -> bool,
     pub fn leave = local.leave(&topic);
 
     /// What the others lose if this person leaves a topic.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`].
-    "topic.leave_preview" TopicLeavePreview { topic: TopicRef } -> LeavePreview,
+    "topic.leave_preview" [Window] TopicLeavePreview { topic: TopicRef } -> LeavePreview,
     pub fn leave_preview = local.node()?.leave_preview(&topic);
 
     /// The private topics that were left, by name; without talks.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
-    "topic.left" TopicLeft -> Vec<LeftTopicView>,
+    "topic.left" [] TopicLeft -> Vec<LeftTopicView>,
     pub fn left_topics = local.node()?.left_topics();
 
     /// The joined topics, by name.
     ///
     /// # Errors
     /// [`Code::Database`], [`Code::Closed`].
-    "topic.list" TopicList -> Vec<TopicView>,
+    "topic.list" [Window] TopicList -> Vec<TopicView>,
     pub fn topics = local.topics();
 
     /// One joined topic.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`], [`Code::Closed`].
-    "topic.show" TopicShow { topic: TopicRef } -> TopicView,
+    "topic.show" [] TopicShow { topic: TopicRef } -> TopicView,
     pub fn topic = local.topic(&topic);
 
     // Private topics
@@ -85,7 +88,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if another private topic has `local_name`; [`Code::NoNode`],
     /// [`Code::DiskFull`] and its kin; then there is no topic.
-    "topic.create" TopicCreate {
+    "topic.create" [] TopicCreate {
         name: TopicName,
         #[serde(default)] local_name: Option<TopicName>,
     } -> TopicView,
@@ -96,7 +99,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if another private topic has the name; [`Code::NotPrivate`],
     /// [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.rename" TopicRename { topic: TopicRef, name: TopicName } -> TopicView,
+    "topic.rename" [] TopicRename { topic: TopicRef, name: TopicName } -> TopicView,
     pub fn rename = local.node()?.rename(&topic, name);
 
     /// Founds a private topic and invites everybody who is in `from`, but those `without`.
@@ -104,7 +107,7 @@ requests! {
     /// # Errors
     /// [`Code::NotFound`] if nobody else is known there; those of
     /// [`create_as`](Self::create_as).
-    "topic.create_from" TopicCreateFrom {
+    "topic.create_from" [] TopicCreateFrom {
         name: TopicName,
         from: TopicRef,
         #[serde(default)] without: Vec<AuthorId>,
@@ -117,7 +120,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Ticket`], [`Code::Refused`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
-    "topic.accept" TopicAccept {
+    "topic.accept" [Window] TopicAccept {
         ticket: String,
         #[serde(default)] local_name: Option<TopicName>,
     } -> TopicView,
@@ -128,7 +131,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] for who may not invite; [`Code::NotPrivate`], [`Code::NotJoined`],
     /// [`Code::NoNode`].
-    "topic.invite" TopicInvite {
+    "topic.invite" [] TopicInvite {
         topic: TopicRef,
         #[serde(default)] once: bool,
         #[serde(default)] expires_at: Option<UnixMs>,
@@ -139,7 +142,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.invites" TopicInvites { topic: TopicRef } -> Vec<InviteView>,
+    "topic.invites" [Window] TopicInvites { topic: TopicRef } -> Vec<InviteView>,
     pub fn invites = local.node()?.invites(&topic);
 
     /// Closes one invite, or all. With `since`, who came by it after that statement is out, too.
@@ -147,7 +150,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`], [`Code::NotFound`], [`Code::NotPrivate`], [`Code::NotJoined`],
     /// [`Code::NoNode`].
-    "topic.revoke" TopicRevoke {
+    "topic.revoke" [Window] TopicRevoke {
         topic: TopicRef,
         #[serde(default)] invite: Option<EventId>,
         #[serde(default)] since: Option<EventId>,
@@ -158,7 +161,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.members" TopicMembers { topic: TopicRef } -> MembersView,
+    "topic.members" [Window] TopicMembers { topic: TopicRef } -> MembersView,
     pub fn members = local.node()?.members(&topic);
 
     /// Removes somebody from a private topic and closes all its invites. The others get a new secret.
@@ -167,7 +170,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`], [`Code::NotFound`], [`Code::NotPrivate`], [`Code::NotJoined`],
     /// [`Code::NoNode`].
-    "topic.remove" TopicRemove {
+    "topic.remove" [Window] TopicRemove {
         topic: TopicRef,
         person: AuthorId,
         #[serde(default)] since: Option<EventId>,
@@ -178,11 +181,11 @@ requests! {
     ///
     /// # Errors
     /// Those of [`remove_member`](Self::remove_member).
-    "topic.admin" TopicAdmin { topic: TopicRef, person: AuthorId } -> (),
+    "topic.admin" [Window] TopicAdmin { topic: TopicRef, person: AuthorId } -> (),
     pub fn name_admin = local.node()?.do_in(&topic, Command::NameAdmin(person));
 
     /// The owner key of a private topic, also of one that was left. It is a secret.
-    "topic.owner_key" TopicOwnerKey { topic: TopicRef } -> String,
+    "topic.owner_key" [] TopicOwnerKey { topic: TopicRef } -> String,
     pub(super) fn owner_key_text = local.node()?.owner_key(&topic);
 
     /// Brings the owner key of a private topic to this device.
@@ -190,35 +193,35 @@ requests! {
     /// # Errors
     /// [`Code::Ticket`] if the text is no owner key, or that of another topic; those of
     /// [`remove_member`](Self::remove_member).
-    "topic.take_owner_key" TopicTakeOwnerKey { topic: TopicRef, key: String } -> (),
+    "topic.take_owner_key" [] TopicTakeOwnerKey { topic: TopicRef, key: String } -> (),
     pub fn take_owner_key = local.node()?.take_owner_key(&topic, &Zeroizing::new(key));
 
     /// Deletes the owner key of a private topic on this device. The caller has kept it.
     ///
     /// # Errors
     /// Those of [`remove_member`](Self::remove_member).
-    "topic.forget_owner_key" TopicForgetOwnerKey { topic: TopicRef } -> (),
+    "topic.forget_owner_key" [] TopicForgetOwnerKey { topic: TopicRef } -> (),
     pub fn forget_owner_key = local.node()?.forget_owner_key(&topic);
 
     /// Gives a private topic a new secret.
     ///
     /// # Errors
     /// Those of [`remove_member`](Self::remove_member).
-    "topic.rotate" TopicRotate { topic: TopicRef } -> (),
+    "topic.rotate" [] TopicRotate { topic: TopicRef } -> (),
     pub fn rotate = local.node()?.do_in(&topic, Command::Rotate);
 
     /// What was written about who belongs to a private topic.
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.log" TopicLog { topic: TopicRef } -> LogView,
+    "topic.log" [Window] TopicLog { topic: TopicRef } -> LogView,
     pub fn topic_log = local.node()?.topic_log(&topic);
 
     /// The people who were removed from a private topic; `None` for a public topic.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "topic.removals" TopicRemovals { topic: TopicRef } -> Option<Vec<RemovalView>>,
+    "topic.removals" [] TopicRemovals { topic: TopicRef } -> Option<Vec<RemovalView>>,
     pub fn removals = local.removals(&topic);
 
     // Devices and talks
@@ -227,7 +230,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Closed`].
-    "device.list" DeviceList -> OwnDevicesView,
+    "device.list" [Window] DeviceList -> OwnDevicesView,
     pub fn own_devices = local.node()?.own_devices();
 
     /// Gives a device a place in every private topic of this person. It proved the ticket, and gets the
@@ -236,7 +239,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if only another device can do this; [`Code::NoNode`], [`Code::DiskFull`] and its
     /// kin.
-    "device.add" DeviceAdd { device: DeviceId, peer_id: PeerId } -> Brought,
+    "device.add" [] DeviceAdd { device: DeviceId, peer_id: PeerId } -> Brought,
     pub fn add_device = local.node()?.add_device(device, peer_id);
 
     /// Shuts a device of this person out of every private topic, for ever.
@@ -244,7 +247,7 @@ requests! {
     /// # Errors
     /// [`Code::NotFound`] if it has no place in any; [`Code::Refused`] for this device;
     /// [`Code::NoNode`], [`Code::DiskFull`] and its kin.
-    "device.remove" DeviceRemove { peer_id: PeerId } -> DeviceRemovedView,
+    "device.remove" [Window] DeviceRemove { peer_id: PeerId } -> DeviceRemovedView,
     pub fn remove_device = local.node()?.remove_device(peer_id);
 
     /// The private topic of two with a person. If there is none yet, it is founded, and the other one is
@@ -253,7 +256,7 @@ requests! {
     /// # Errors
     /// [`Code::NotFound`] if they share no topic, [`Code::Refused`]
     /// for too many requests, [`Code::NoNode`], and those of the disk.
-    "talk" Talk { person: AuthorId } -> TopicView,
+    "talk" [Window] Talk { person: AuthorId } -> TopicView,
     pub fn talk = local.node()?.talk(person);
 
     /// The requests of others that wait for an answer: those of people whom one knows first, each the newest
@@ -261,7 +264,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`].
-    "request.list" TalkList -> Vec<RequestView>,
+    "request.list" [Window] TalkList -> Vec<RequestView>,
     pub fn requests = local.stored().requests();
 
     /// Joins the topic to which a request invites.
@@ -269,7 +272,7 @@ requests! {
     /// # Errors
     /// [`Code::NotFound`] if it has ended, [`Code::NoNode`], and
     /// those of the disk.
-    "request.accept" TalkAccept {
+    "request.accept" [Window] TalkAccept {
         id: EventId,
         #[serde(default)] local_name: Option<TopicName>,
     } -> TopicView,
@@ -279,7 +282,7 @@ requests! {
     ///
     /// # Errors
     /// Those of [`accept_request`](Self::accept_request).
-    "request.decline" TalkDecline { id: EventId } -> (),
+    "request.decline" [Window] TalkDecline { id: EventId } -> (),
     pub fn decline_request = local.node()?.decline_request(id);
 
     // Writing
@@ -288,7 +291,7 @@ requests! {
     ///
     /// # Errors
     /// Those of [`post`](Self::post) and [`reply`](Self::reply).
-    "post" Post {
+    "post" [Window] Post {
         topic: TopicRef,
         text: String,
         #[serde(default)] reply_to: Option<EventId>,
@@ -300,7 +303,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if it would leave a private topic; [`Code::NoEvent`] also where it was deleted;
     /// those of [`post`](Self::post).
-    "quote" Quote {
+    "quote" [Window] Quote {
         topic: TopicRef,
         id: EventId,
         #[serde(default)] text: String,
@@ -313,21 +316,21 @@ requests! {
     /// # Errors
     /// [`Code::NotYours`], [`Code::NoEvent`] also where it was deleted, and those of
     /// [`post`](Self::post).
-    "edit" Edit { topic: TopicRef, id: EventId, text: String } -> SentView,
+    "edit" [] Edit { topic: TopicRef, id: EventId, text: String } -> SentView,
     pub fn edit = local.node()?.edit(&topic, id, &text);
 
     /// Reacts to a post of the topic with a sign or a short word.
     ///
     /// # Errors
     /// [`Code::Refused`] if it is neither; [`Code::NoEvent`], and those of [`post`](Self::post).
-    "react" React { topic: TopicRef, id: EventId, content: String } -> SentView,
+    "react" [] React { topic: TopicRef, id: EventId, content: String } -> SentView,
     pub fn react = local.node()?.react(&topic, id, &content);
 
     /// Asks everybody to delete an own event of the topic: a post or a reaction.
     ///
     /// # Errors
     /// [`Code::NotYours`], [`Code::NoEvent`], and those of [`post`](Self::post).
-    "delete" Delete { topic: TopicRef, id: EventId } -> SentView,
+    "delete" [Window] Delete { topic: TopicRef, id: EventId } -> SentView,
     pub fn delete = local.node()?.delete(&topic, id);
 
     // Reading
@@ -336,7 +339,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoEvent`], [`Code::Database`].
-    "read" Read(query: ReadQuery) -> Posts,
+    "read" [Window] Read(query: ReadQuery) -> Posts,
     pub fn read = local.read(&query);
 
     /// A post and the answers in its thread, oldest first; of more than `PAGE_POSTS_MAX` answers
@@ -344,7 +347,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "thread" Thread { topic: TopicRef, id: EventId } -> Vec<PostView>,
+    "thread" [Window] Thread { topic: TopicRef, id: EventId } -> Vec<PostView>,
     pub fn thread = local.stored().thread(&topic, id);
 
     /// Those of the ids that are posts which the topic holds, in any order; at most
@@ -352,7 +355,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "posts" Posts { topic: TopicRef, ids: Vec<EventId> } -> Vec<PostView>,
+    "posts" [Window] Posts { topic: TopicRef, ids: Vec<EventId> } -> Vec<PostView>,
     pub fn posts = local.stored().posts(&topic, ids);
 
     /// The post of the topic that is meant, deleted or not.
@@ -360,14 +363,14 @@ requests! {
     /// # Errors
     /// [`Code::NoEvent`] if there is none, [`Code::Ambiguous`] if there are several, which it
     /// names; [`Code::NotJoined`], [`Code::Database`].
-    "find_post" FindPost { topic: TopicRef, id: EventRef } -> PostView,
+    "find_post" [] FindPost { topic: TopicRef, id: EventRef } -> PostView,
     pub fn find_post = local.stored().find_post(&topic, id);
 
     /// Posts that match, newest first. A post is found from the moment on at which it is stored.
     ///
     /// # Errors
     /// [`Code::Query`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "search" Search(query: FindQuery) -> Vec<FoundView>,
+    "search" [Window] Search(query: FindQuery) -> Vec<FoundView>,
     pub fn search = local.stored().search(&query);
 
     /// What others wrote for this author in all joined topics, newest first: mentions, answers and
@@ -375,14 +378,14 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`].
-    "inbox" Inbox(query: InboxQuery) -> Vec<InboxItemView>,
+    "inbox" [Window] Inbox(query: InboxQuery) -> Vec<InboxItemView>,
     pub fn inbox = local.stored().inbox(query);
 
     /// Notes that a topic was read up to and including this post.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoEvent`], [`Code::ReadOnly`] and its kin.
-    "mark_read" MarkRead { topic: TopicRef, up_to: EventId } -> (),
+    "mark_read" [Window] MarkRead { topic: TopicRef, up_to: EventId } -> (),
     pub fn mark_read = local.mark_read(&topic, up_to);
 
     /// Keeps a post for the reader. Returns whether it was not kept before.
@@ -390,7 +393,7 @@ requests! {
     /// # Errors
     /// [`Code::NoEvent`] also where it was deleted; [`Code::NotJoined`], [`Code::Ambiguous`],
     /// [`Code::Database`] and its kin.
-    "bookmark.add" BookmarkAdd { topic: TopicRef, id: EventId } -> bool,
+    "bookmark.add" [Window] BookmarkAdd { topic: TopicRef, id: EventId } -> bool,
     pub fn add_bookmark = local.add_bookmark(&topic, id);
 
     /// Keeps a post no longer. Returns which one is meant.
@@ -398,20 +401,20 @@ requests! {
     /// # Errors
     /// [`Code::NoEvent`] if the reader keeps no such post, [`Code::Ambiguous`] if there are several,
     /// [`Code::Database`] and its kin.
-    "bookmark.remove" BookmarkRemove { id: EventRef } -> EventId,
+    "bookmark.remove" [Window] BookmarkRemove { id: EventRef } -> EventId,
     pub fn remove_bookmark = local.remove_bookmark(id);
 
     /// The posts that the reader keeps, in all topics, the newest bookmark first.
     ///
     /// # Errors
     /// [`Code::Database`].
-    "bookmark.list" BookmarkList(query: BookmarkQuery) -> Vec<BookmarkView>,
+    "bookmark.list" [Window] BookmarkList(query: BookmarkQuery) -> Vec<BookmarkView>,
     pub fn bookmarks = local.stored().bookmarks(query);
 
     // Entries
 
     /// Writes entries, or deletes them. When it returns `Ok`, all are on the disk.
-    "kv.write" KvWrite { topic: TopicRef, writes: Vec<EntryForm> } -> Vec<EntryView>,
+    "kv.write" [Window] KvWrite { topic: TopicRef, writes: Vec<EntryForm> } -> Vec<EntryView>,
     pub(super) fn write_forms = local.node()?.write_entries(&topic, writes);
 
     /// The write that counts of a key, also where it deletes or has expired; `None` if the key was
@@ -419,14 +422,14 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "kv.get" KvGet { topic: TopicRef, key: EntryKey } -> Option<EntryView>,
+    "kv.get" [Window] KvGet { topic: TopicRef, key: EntryKey } -> Option<EntryView>,
     pub fn entry = local.stored().entry(&topic, key);
 
     /// Entries that hold something, by key.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "kv.list" KvList(query: EntryQuery) -> Entries,
+    "kv.list" [Window] KvList(query: EntryQuery) -> Entries,
     pub fn entries = local.stored().entries(&query);
 
     /// The writes to a key: that which counts first, then those that lost, greatest first. At
@@ -434,7 +437,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "kv.history" KvHistory { topic: TopicRef, key: EntryKey, limit: u32 } -> Vec<EntryView>,
+    "kv.history" [Window] KvHistory { topic: TopicRef, key: EntryKey, limit: u32 } -> Vec<EntryView>,
     pub fn entry_history = local.stored().entry_history(&topic, key, limit);
 
     // People
@@ -443,7 +446,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`].
-    "profile" Profile { author: AuthorId } -> ProfileView,
+    "profile" [Window] Profile { author: AuthorId } -> ProfileView,
     pub fn profile_of = local.stored().profile_of(author);
 
     /// Tells everybody, in the joined topics and in those that will be, how this author wants to
@@ -452,14 +455,14 @@ requests! {
     /// # Errors
     /// [`Code::Profile`]; those of [`post`](Self::post): then topics that were not told are told
     /// by the next node.
-    "set_profile" SetProfile { name: String, about: Option<String> } -> ProfileView,
+    "set_profile" [Window] SetProfile { name: String, about: Option<String> } -> ProfileView,
     pub fn set_profile = local.set_profile(&name, about.as_deref());
 
     /// What a person says about themselves, and which topics the reader shares with them.
     ///
     /// # Errors
     /// [`Code::Database`], [`Code::Closed`].
-    "person" Person { author: AuthorId } -> PersonView,
+    "person" [Window] Person { author: AuthorId } -> PersonView,
     pub fn person = local.person(author);
 
     /// The author that is meant by `npub1...`, at least the first eight hexadecimal digits of a
@@ -467,7 +470,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Ambiguous`] if there are several, which it names; [`Code::Database`].
-    "find_author" FindAuthor { author: String } -> Option<AuthorView>,
+    "find_author" [] FindAuthor { author: String } -> Option<AuthorView>,
     pub fn find_author = local.stored().find_author(&author);
 
     /// Shows nothing of this author any more, here and in no other place. Returns whether they
@@ -475,21 +478,21 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`] and its kin.
-    "mute" Mute { author: AuthorId } -> bool,
+    "mute" [Window] Mute { author: AuthorId } -> bool,
     pub fn mute = local.mute(author);
 
     /// Shows this author again. Returns whether they were muted.
     ///
     /// # Errors
     /// [`Code::Database`] and its kin.
-    "unmute" Unmute { author: AuthorId } -> bool,
+    "unmute" [Window] Unmute { author: AuthorId } -> bool,
     pub fn unmute = local.unmute(author);
 
     /// The muted authors.
     ///
     /// # Errors
     /// [`Code::Database`].
-    "muted" Muted -> Vec<AuthorView>,
+    "muted" [Window] Muted -> Vec<AuthorView>,
     pub fn muted = local.stored().muted();
 
     // The node
@@ -498,27 +501,27 @@ requests! {
     ///
     /// # Errors
     /// Those of [`peers`](Self::peers).
-    "peers" Peers { topic: Option<TopicRef> } -> Vec<PeerView>,
+    "peers" [Window] Peers { topic: Option<TopicRef> } -> Vec<PeerView>,
     pub fn peers_of = local.node()?.peers(topic.as_ref());
 
     /// Why the topic is connected the way it is.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::Database`].
-    "explain" Explain { topic: TopicRef } -> ExplainView,
+    "explain" [Window] Explain { topic: TopicRef } -> ExplainView,
     pub fn explain = local.node()?.explain(&topic);
 
     /// Looks for members of every topic at once, as after a change of the network.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Closed`].
-    "look_again" LookAgain -> (),
+    "look_again" [Window] LookAgain -> (),
     pub fn look_again = local.look_again();
 
     /// The node and its topics; without a node, what the profile holds.
     ///
     /// # Errors
     /// [`Code::Database`], [`Code::Closed`].
-    "status" Status -> StatusView,
+    "status" [Window] Status -> StatusView,
     pub fn status = local.status();
 }

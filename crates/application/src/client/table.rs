@@ -1,10 +1,14 @@
 //! Makes the enum, the methods of the client and the dispatch from the rows in `request.rs`.
 
+use super::FrontEnd;
+
 /// A request as its row declares it. Tests hold the reference and the window's types to it.
 #[derive(Debug, Clone, Copy)]
 pub struct Method {
     /// Its name on the control socket.
     pub name: &'static str,
+    /// The front ends that may call it, beside the control socket.
+    pub front_ends: &'static [FrontEnd],
     /// The lines of its documentation.
     pub docs: &'static [&'static str],
     /// Its parameters.
@@ -45,13 +49,23 @@ macro_rules! requests {
     (@params $($field:ident: $type:ty,)*) => {
         Params::Fields(&[$((stringify!($field), stringify!($type))),*])
     };
+    (@run $this:ident $local:ident, $here:expr, $remote:ident => $there:expr) => {
+        match &$this.way {
+            Way::Local($local) => $here,
+            Way::Remote($remote) => $there,
+        }
+    };
+    (@run $this:ident $local:ident $client:ident, $here:expr, $remote:ident => $there:expr) => {{
+        let $client = $this;
+        $here
+    }};
     (|$local:ident| $(
         $(#[doc = $doc:literal])+
-        $method:literal $variant:ident
+        $method:literal [$($front_end:ident),*] $variant:ident
         $({ $($(#[$serde:meta])* $field:ident: $type:ident $(<$inner:ident>)?),+ $(,)? })?
         $(($query:ident: $query_type:ident))?
         -> $answer:ty,
-        $visibility:vis fn $function:ident = $use_case:expr;
+        $visibility:vis fn $function:ident $(($client:ident))? = $use_case:expr;
     )+) => {
         /// A request: its name is the method, its fields are the parameters.
         #[derive(serde::Serialize, serde::Deserialize)]
@@ -65,10 +79,16 @@ macro_rules! requests {
             /// All methods.
             pub const METHODS: &[Method] = &[$(Method {
                 name: $method,
+                front_ends: &[$(FrontEnd::$front_end),*],
                 docs: &[$($doc),+],
                 params: requests!(@params $($($field: $type $(<$inner>)?,)+)? $(($query_type))?),
                 answer: stringify!($answer),
             }),+];
+
+            /// The name of its method.
+            pub fn method(&self) -> &'static str {
+                match self {$(Self::$variant { .. } => $method,)+}
+            }
         }
 
         impl Client {
@@ -77,16 +97,16 @@ macro_rules! requests {
             /// # Errors
             /// Those of the request's method.
             pub async fn call(&self, request: Request) -> Result<serde_json::Value, Failure> {
-                let $local = match &self.way {
-                    Way::Local(local) => local,
-                    Way::Remote(remote) => return remote.call(request).await,
-                };
                 // This future has those of all use cases in it, too much for the stack.
                 Box::pin(async move {
                     match request {$(
-                        Request::$variant $({ $($field),+ })? $(($query))? => {
-                            Ok(serde_json::json!($use_case.await?))
-                        }
+                        Request::$variant $({ $($field),+ })? $(($query))? => requests!(
+                            @run self $local $($client)?,
+                            Ok(serde_json::json!($use_case.await?)),
+                            remote => {
+                                remote.call(Request::$variant $({ $($field),+ })? $(($query))?).await
+                            }
+                        ),
                     )+}
                 })
                 .await
@@ -101,12 +121,13 @@ macro_rules! requests {
                 ) -> Result<$answer, Failure> {
                     $($(let $field: $type $(<$inner>)? = owned!($field: $type $(<$inner>)?);)+)?
                     $(let $query = $query_type::clone($query.borrow());)?
-                    match &self.way {
-                        Way::Local($local) => $use_case.await,
-                        Way::Remote(remote) => {
+                    requests!(
+                        @run self $local $($client)?,
+                        $use_case.await,
+                        remote => {
                             remote.request(Request::$variant $({ $($field),+ })? $(($query))?).await
                         }
-                    }
+                    )
                 }
             )+
         }
