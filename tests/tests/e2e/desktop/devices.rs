@@ -97,7 +97,7 @@ async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
     at_laptop.find(BEGIN).await?;
     let field = at_phone.find(TEXT).await?;
     field.send_keys(&format!("four words{ENTER}")).await?;
-    at_phone.wait_for_text("文字列の全体ではありません").await?;
+    at_phone.wait_for_text("始まります").await?;
     let field = at_phone.find(TEXT).await?;
     field.clear().await?;
     field.send_keys(&format!("{ended}{ENTER}")).await?;

@@ -14,7 +14,7 @@ import {
   type WorldEvent,
 } from "./mock/world";
 import type { CommandName, Transport } from "./transport";
-import { mockError } from "./mock/errors";
+import { DISK_FULL, mockError } from "./mock/errors";
 
 export { SCENE, topicId, type Scene, type World };
 
@@ -72,9 +72,8 @@ export function newMock(change: Partial<Scene> = {}): Mock {
       const code = isMeant ? failing.get(name) : undefined;
       if (isMeant) failing.delete(name);
       if (code !== undefined) {
-        return Promise.reject(
-          Object.assign(new Error(code), mockError(code, `it failed: ${code}`)),
-        );
+        const error = code === "disk_full" ? DISK_FULL : mockError(code, `it failed: ${code}`);
+        return Promise.reject(Object.assign(new Error(code), error));
       }
       try {
         return Promise.resolve(answers[name](args));

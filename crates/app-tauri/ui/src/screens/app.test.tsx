@@ -343,7 +343,7 @@ describe("topics and overlays", () => {
     const { user, mock } = await openMeshLab();
     mock.failNext("join_topic", "usage");
     await user.keyboard("{Control>}n{/Control}x{Enter}");
-    expect(await screen.findByRole("alert")).toHaveTextContent("it failed: usage");
+    expect(await screen.findByRole("alert")).toHaveTextContent("It failed: usage");
   });
 });
 

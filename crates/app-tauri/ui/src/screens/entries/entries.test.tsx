@@ -336,9 +336,7 @@ describe("writing", () => {
     await app.user.type(field, "7");
     app.mock.failNext("kv.write", "disk_full");
     await app.user.keyboard("{Control>}{Enter}{/Control}");
-    expect(await dialog().findByRole("alert")).toHaveTextContent(
-      "Not written: It failed: disk_full",
-    );
+    expect(await dialog().findByRole("alert")).toHaveTextContent("Not written: The disk is full");
     expect(field).toHaveValue("367");
     await app.user.keyboard("{Escape}");
     expect(dialog().getByText(/not saved yet/)).toBeVisible();

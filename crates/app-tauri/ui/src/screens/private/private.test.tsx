@@ -290,7 +290,7 @@ describe("a removal", () => {
     mock.failNext("topic.remove", "disk_full");
     await user.click(dialog().getByRole("button", { name: /^Remove/ }));
     const alert = await dialog().findByRole("alert");
-    expect(alert.textContent).toContain("Not removed: It failed: disk_full");
+    expect(alert.textContent).toContain("Not removed: The disk is full");
     expect(alert.textContent).toContain("Nothing was changed.");
   });
 });
