@@ -229,4 +229,4 @@ fn innermost(reason: &Reason, is_it: fn(&Reason) -> bool) -> &Reason {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

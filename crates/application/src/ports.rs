@@ -9,6 +9,7 @@ mod book;
 mod group_calls;
 mod groups;
 mod network;
+mod probe;
 mod source;
 mod store;
 mod vault;
@@ -25,6 +26,9 @@ pub use groups::{GroupChange, GroupSecret, GroupSecretName, StoredGroup};
 pub use network::{
     DialReport, NetworkChanges, NetworkError, NetworkEvent, NetworkStatus, OtherCopy, PeerPath,
     SyncAnswer, SyncCall, SyncRequest, TopicLink, TopicNetwork,
+};
+pub use probe::{
+    DatabaseFile, NodeState, Probe, RelayError, RelayKind, TopicUsage, UdpTarget, VaultState,
 };
 #[cfg(test)]
 pub use source::MockPeerSource;

@@ -6,8 +6,10 @@
 pub mod book;
 pub mod clock;
 pub mod contract;
+pub mod contract_probe;
 pub mod contract_vault;
 pub mod network;
+pub mod probe;
 pub mod store;
 pub mod vault;
 mod wait;

@@ -26,8 +26,8 @@ use crate::{
     ranking::Ranking,
 };
 
-pub use relay::{RelayFailure, RelayKind, relay};
-pub use udp::{UdpPlace, udp};
+pub use relay::{RelayFailure, relay};
+pub use udp::udp;
 
 /// A name that does not exist and never will (RFC 6761). The dot at its end keeps the system from
 /// completing it.

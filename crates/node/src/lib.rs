@@ -14,7 +14,6 @@ pub mod lock;
 pub mod logs;
 pub mod node;
 pub mod platform;
-pub mod size;
 pub mod watch;
 
 pub use config::{ConfigError, Settings};
@@ -22,5 +21,6 @@ pub use failure::{Code, Exit, Failure};
 pub use home::{Home, HomeError};
 pub use identity_file::{IdentityFile, IdentityFileError, PublicKeys};
 pub use kukuri_application::client::{self, Client, NodeEvents, TopicEvents};
+pub use kukuri_application::size;
 pub use lock::{LockError, ProfileLock};
 pub use node::{Node, Parts};

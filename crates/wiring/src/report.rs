@@ -1,317 +1,75 @@
-//! A report that is safe to post in public: for somebody who asks others for help.
-//!
-//! Owns what is in it. Texts of posts, values of entries, secrets and names never are; ids, addresses
-//! and paths have stand-ins (`stand_ins`). Must never pass on a text that it does not make itself without
-//! asking there.
+//! Gathers the material for a [`Report`]: the profile's answers, the system, the settings and the log.
 
-mod log;
-mod settings;
-mod stand_ins;
 mod system;
+
+use std::{
+    fs::File,
+    io::{self, Read as _, Seek as _, SeekFrom},
+    path::Path,
+};
 
 use chrono::{SecondsFormat, Utc};
 use kukuri_application::{
-    causes::Conclusion,
-    views::{CheckResult, ChecksView, ExplainView, PeerView, StatusView, TopicView},
+    doctor::report::{Environment, Report, Setting, SettingValue},
+    views::ChecksView,
 };
-use kukuri_domain::topic::Visibility;
-use kukuri_node::{Client, Failure, config::KeyView, logs, size::size_text};
-use serde_json::Value;
+use kukuri_node::{
+    Settings,
+    config::{KEYS, KeyView, Kind},
+    logs,
+};
 
 use crate::{
     access::{Access, Need},
     place::Place,
 };
-use stand_ins::{Kind, StandIns};
 
-/// Topics that are explained. More would say the same, and nobody would read it.
-const EXPLAINED_MAX: usize = 20;
+/// How much of the end of the log is read: far more than a report shows.
+const LOG_BYTES_MAX: u64 = 256 * 1024;
 
-/// Attempts that are shown of each topic.
-const ATTEMPTS_MAX: usize = 40;
-
-/// What stands above everything.
-const INTRODUCTION: &str = "\
-# Report of kukuri
-
-Read this before you post it. It has no posts, values, names or secrets. Stand-ins such as `topic-1`,
-`person-1`, `peer-1` and `address-1` are the same for the same thing; `…` is a text that was left out.
-";
-
-/// Writes down what is known about a profile and its node, with these checks and settings.
+/// Writes the report of a profile and its node, with these checks and settings.
 pub async fn of_profile(place: &Place, checks: &ChecksView, keys: &[KeyView]) -> String {
     let mut report = Report::default();
-    let opened = Access::open(place, Need::Read, &|_, _| Ok(())).await;
-    match opened {
-        Ok(access) => {
-            let asked = report.ask(access.client()).await;
-            if let Err(failure) = asked.and(access.close().await) {
-                report.failures.push(failure);
-            }
-        }
-        Err(failure) => report.failures.push(failure),
-    }
-    report.written(place, checks, keys)
-}
-
-/// What was asked of the node or the database.
-#[derive(Default)]
-struct Report {
-    stand_ins: StandIns,
-    status: Option<StatusView>,
-    peers: Vec<PeerView>,
-    explained: Vec<ExplainView>,
-    /// What did not answer.
-    failures: Vec<Failure>,
-}
-
-impl Report {
-    async fn ask(&mut self, client: &Client) -> Result<(), Failure> {
-        let status = client.status().await?;
-        self.know(&status);
-        for author in client.muted().await? {
-            self.know_person(
-                &author.pubkey.to_string(),
-                &author.pubkey.npub(),
-                author.name,
-            );
-        }
-        if client.has_node() {
-            self.peers = client.all_peers().await?;
-            for peer in self.peers.clone() {
-                self.stand_ins.of(Kind::Peer, &[&peer.id.to_string()]);
-                if let Some(author) = peer.author {
-                    let (key, npub) = (author.pubkey.to_string(), author.pubkey.npub());
-                    self.know_person(&key, &npub, author.name.or(peer.name));
-                }
-            }
-            for topic in status.topics.iter().take(EXPLAINED_MAX) {
-                self.explained.push(client.explain(&topic.name).await?);
-            }
-        }
-        self.status = Some(status);
-        Ok(())
-    }
-
-    /// Notes what things are called before any text names them.
-    fn know(&mut self, status: &StatusView) {
-        for topic in &status.topics {
-            let (name, id) = (topic.name.to_string(), topic.id.to_string());
-            self.stand_ins.of(Kind::Topic, &[&name, &id]);
-        }
-        let author = &status.author;
-        let (key, npub) = (author.pubkey.to_string(), author.pubkey.npub());
-        self.know_person(&key, &npub, author.name.clone());
-        self.stand_ins
-            .of(Kind::Peer, &[&status.peer_id.to_string()]);
-    }
-
-    fn know_person(&mut self, key: &str, npub: &str, name: Option<String>) {
-        let name = name.unwrap_or_default();
-        self.stand_ins.of(Kind::Person, &[key, npub, &name]);
-    }
-
-    fn written(mut self, place: &Place, checks: &ChecksView, keys: &[KeyView]) -> String {
-        let made_at = Utc::now().to_rfc3339_opts(SecondsFormat::Secs, true);
-        let mut system = vec![format!("made {made_at}")];
-        system.extend(system::lines());
-        let mut text = INTRODUCTION.to_owned();
-        section(&mut text, "System", &system);
-        section(&mut text, "To mend", &self.conclusion(&checks.conclusion));
-        let lines = self.checks(checks);
-        section(&mut text, "Checks", &lines);
-        let lines = settings::lines(keys, &place.settings, &mut self.stand_ins);
-        section(&mut text, "Settings", &lines);
-        let lines = self.node();
-        section(&mut text, "Node", &lines);
-        for explained in std::mem::take(&mut self.explained) {
-            let title = self.topic_name(&explained.topic);
-            let lines = self.explained(&explained);
-            section(&mut text, &title, &lines);
-        }
-        let lines = self.log(place);
-        section(&mut text, "Log", &lines);
-        text
-    }
-
-    fn conclusion(&mut self, found: &Conclusion) -> Vec<String> {
-        let Some(cause) = &found.cause else {
-            return vec!["nothing is wrong".to_owned()];
-        };
-        let mut lines = vec![format!("cause  {}", self.stand_ins.text(cause))];
-        if let Some(remedy) = &found.remedy {
-            lines.push(format!("do     {}", self.stand_ins.text(remedy)));
-        }
-        lines
-    }
-
-    fn checks(&mut self, checks: &ChecksView) -> Vec<String> {
-        let checks = checks.checks.iter().map(|check| {
-            let result = match check.result {
-                CheckResult::Ok => "ok",
-                CheckResult::Warn => "warn",
-                CheckResult::Fails => "fails",
-                CheckResult::Skipped => "-",
-            };
-            let name = json_word(&check.name);
-            let detail = self.stand_ins.text(&check.detail);
-            format!("{result:<6} {name:<14} {detail} ({} ms)", check.took_ms)
-        });
-        checks.collect()
-    }
-
-    fn node(&mut self) -> Vec<String> {
-        let mut lines = Vec::new();
-        if let Some(status) = self.status.take() {
-            lines.push(match status.pid {
-                Some(_) => format!("runs for {} s", status.uptime_ms / 1_000),
-                None => "no node is running".to_owned(),
-            });
-            let relay = status.discovery.relay;
-            let dht = &status.discovery.dht;
-            lines.push(format!(
-                "DHT: enabled {}, bootstrapped {}, {} nodes",
-                dht.enabled, dht.bootstrapped, dht.table_nodes
-            ));
-            lines.push(format!(
-                "relay: enabled {}, connected {}; mDNS: enabled {}",
-                relay.enabled, relay.connected, status.discovery.mdns.enabled
-            ));
-            lines.push(format!(
-                "keys: {}; {} local sockets, {} addresses for others; {} peers",
-                status.key_store.code(),
-                status.listen.len(),
-                status.addresses.len(),
-                self.peers.len()
-            ));
-            for topic in &status.topics {
-                lines.push(self.topic(topic));
-            }
-        }
-        let failures = std::mem::take(&mut self.failures);
-        for failure in failures {
-            let said = self.stand_ins.text(&failure.in_one_line());
-            lines.push(format!("error {}: {said}", failure.code.as_str()));
-        }
-        lines
-    }
-
-    fn topic_name(&mut self, topic: &TopicView) -> String {
-        let (name, id) = (topic.name.to_string(), topic.id.to_string());
-        self.stand_ins.of(Kind::Topic, &[&name, &id])
-    }
-
-    fn topic(&mut self, topic: &TopicView) -> String {
-        let kind = match topic.visibility {
-            Visibility::Public => "public",
-            Visibility::Private => "private",
-        };
-        let mut parts = vec![
-            format!("{}: {kind}", self.topic_name(topic)),
-            format!("epoch {}", topic.epoch.0),
-        ];
-        parts.extend(topic.standing.map(|standing| json_word(&standing)));
-        parts.extend(topic.state.map(|state| state.code().to_owned()));
-        parts.push(format!("{} members", topic.neighbours));
-        parts.push(format!("{} posts", topic.posts));
-        parts.push(size_text(topic.stored_bytes));
-        parts.push(format!("same as {}", topic.complete_with.unwrap_or(0)));
-        if let Some(stalled) = &topic.stalled {
-            parts.push(format!("stalled: {}", json_word(&stalled.reason)));
-        }
-        if let Some(dispute) = &topic.clock.dispute {
-            parts.push(format!(
-                "clock {} ms ahead of {} of {} members",
-                dispute.ahead_ms, dispute.members, topic.clock.members
-            ));
-        }
-        parts.extend(counts(&topic.counters));
-        parts.join(", ")
-    }
-
-    fn explained(&mut self, explained: &ExplainView) -> Vec<String> {
-        let mut lines = self.conclusion(&explained.conclusion);
-        for source in &explained.sources {
-            let (state, result) = (&source.state, &source.result);
-            lines.push(format!(
-                "{:<9} {}; {}",
-                source.source.code(),
-                self.stand_ins.text(state),
-                self.stand_ins.text(result)
-            ));
-        }
-        for peer in &explained.peers {
-            let name = self.stand_ins.of(Kind::Peer, &[&peer.id.to_string()]);
-            lines.push(format!(
-                "{name}: {}, {} ms, found by {} after {} ms, clock {} ms ahead",
-                peer.path.code(),
-                or_unknown(peer.rtt_ms),
-                peer.found_by.code(),
-                peer.found_after_ms,
-                or_unknown(peer.clock_skew_ms)
-            ));
-        }
-        let skipped = explained.attempts.len().saturating_sub(ATTEMPTS_MAX);
-        for attempt in &explained.attempts[skipped..] {
-            let who = match attempt.peer {
-                Some(peer) => self.stand_ins.of(Kind::Peer, &[&peer.to_string()]),
-                None => "-".to_owned(),
-            };
-            lines.push(format!(
-                "{} ms {} {who}: {} in {} ms; {}",
-                attempt.started_after_ms,
-                attempt.source.code(),
-                attempt.result.code(),
-                or_unknown(attempt.took_ms),
-                self.stand_ins.text(&attempt.detail)
-            ));
-        }
-        lines
-    }
-
-    fn log(&mut self, place: &Place) -> Vec<String> {
-        match log::last_lines(&logs::path(&place.home, &place.settings.log)) {
-            Ok(lines) => {
-                let lines = lines.iter();
-                lines
-                    .map(|line| log::line(line, &mut self.stand_ins))
-                    .collect()
-            }
-            Err(error) => vec![format!("none: {}", self.stand_ins.text(&error.to_string()))],
-        }
-    }
-}
-
-/// A heading with its lines, which Markdown shows as they are.
-fn section(text: &mut String, title: &str, lines: &[String]) {
-    text.push_str(&format!("\n## {title}\n\n"));
-    for line in lines {
-        text.push_str(&format!("    {line}\n"));
-    }
-}
-
-/// The word of a value that has one in JSON.
-fn json_word(value: &impl serde::Serialize) -> String {
-    // Such a value is written without an error.
-    match serde_json::to_value(value) {
-        Ok(Value::String(word)) => word,
-        Ok(_) | Err(_) => "-".to_owned(),
-    }
-}
-
-/// "12 stored": what was counted at all.
-fn counts(counters: &impl serde::Serialize) -> Vec<String> {
-    let Ok(Value::Object(counters)) = serde_json::to_value(counters) else {
-        return Vec::new();
+    let asked = async {
+        let access = Access::open(place, Need::Read, &|_, _| Ok(())).await?;
+        let asked = report.ask(access.client()).await;
+        asked.and(access.close().await)
     };
-    let counted = counters
-        .iter()
-        .filter(|(_, count)| count.as_u64() != Some(0));
-    counted
-        .map(|(name, count)| format!("{count} {name}"))
-        .collect()
+    if let Err(failure) = asked.await {
+        report.record_failure(failure);
+    }
+    let made_at = Utc::now().to_rfc3339_opts(SecondsFormat::Secs, true);
+    let settings = keys.iter().filter_map(|key| setting(key, &place.settings));
+    let environment = Environment {
+        system: [vec![format!("made {made_at}")], system::lines()].concat(),
+        settings: settings.collect(),
+        log: end_of(&logs::path(&place.home, &place.settings.log)),
+    };
+    report.write(checks, &environment)
 }
 
-fn or_unknown(value: Option<impl ToString>) -> String {
-    value.map_or_else(|| "?".to_owned(), |value| value.to_string())
+/// Returns `None` for a key that has its default.
+fn setting(key: &KeyView, settings: &Settings) -> Option<Setting> {
+    let origin = match (&key.variable, key.origin.as_ref()?) {
+        (Some(_), _) => "environment",
+        (None, origin) if origin.starts_with("--") => "command line",
+        (None, _) => "file",
+    };
+    let known = KEYS.iter().find(|known| known.name == key.key);
+    let value = match known.map(|known| known.kind) {
+        _ if key.key == "network.bind" => SettingValue::Sockets(settings.network.bind.clone()),
+        Some(Kind::List) | None => SettingValue::List,
+        Some(_) => SettingValue::Text(key.value.as_deref().unwrap_or("-").to_owned()),
+    };
+    let key = key.key;
+    Some(Setting { key, value, origin })
+}
+
+fn end_of(log: &Path) -> io::Result<String> {
+    let mut file = File::open(log)?;
+    let length = file.metadata()?.len();
+    file.seek(SeekFrom::Start(length.saturating_sub(LOG_BYTES_MAX)))?;
+    let mut end = Vec::new();
+    file.take(LOG_BYTES_MAX).read_to_end(&mut end)?;
+    Ok(String::from_utf8_lossy(&end).into_owned())
 }

@@ -1,7 +1,7 @@
 //! `kukuri doctor`: shows what was found of what a node needs, and says what is wrong and what to
 //! do. With `--bundle` it writes a report for others.
 //!
-//! Owns the exit code. The looking is in `kukuri_wiring::checks`.
+//! Owns the exit code. The checks are in `kukuri_application::doctor`.
 
 use std::{
     io,

@@ -18,7 +18,7 @@ const NO_RELAY: RelayView = RelayView {
 };
 
 /// A public topic in which everybody was asked and nobody is there.
-fn alone() -> ExplainView {
+pub(crate) fn alone() -> ExplainView {
     let keys = TopicKeys::public("lobby".parse().expect("a name"));
     let topic = TopicView {
         name: keys.name,

@@ -8,6 +8,7 @@ use std::time::Duration;
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use iroh::{RelayUrl, SecretKey, tls::default_provider};
 use iroh_relay::client::{ClientBuilder, ConnectError};
+use kukuri_application::ports::RelayKind;
 use thiserror::Error;
 use tokio::time::timeout;
 
@@ -26,15 +27,6 @@ pub enum RelayFailure {
     /// Its certificate is not trusted.
     #[error("{0}")]
     Certificate(String),
-}
-
-/// What a server has to be.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum RelayKind {
-    /// A relay of iroh.
-    Iroh,
-    /// A pkarr relay, of which any answer counts.
-    Pkarr,
 }
 
 /// Connects to whichever of these relays answers first.

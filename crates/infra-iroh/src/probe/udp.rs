@@ -6,6 +6,7 @@
 
 use std::{io, net::SocketAddr, time::Duration};
 
+use kukuri_application::ports::UdpTarget;
 use tokio::{net::UdpSocket, task::JoinSet, time::timeout};
 
 use crate::dht::resolve;
@@ -22,23 +23,12 @@ const NO_QUIC_VERSION: [u8; 4] = [0x1a, 0x2a, 0x3a, 0x4a];
 /// After so long the question is asked once more: a packet may get lost.
 const ASK_AGAIN: Duration = Duration::from_millis(700);
 
-/// Who is asked.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum UdpPlace {
-    /// A node of the DHT, as `host:port`.
-    Dht(String),
-    /// A relay, as the `host:port` at which it answers by HTTPS.
-    Relay(String),
-    /// A node of kukuri.
-    Node(SocketAddr),
-}
-
 /// Whether packets get through to one of these: it answers, or its machine says that nobody listens
 /// there.
 ///
 /// # Errors
 /// Why the last one that failed did.
-pub async fn udp(places: &[UdpPlace], limit: Duration) -> io::Result<()> {
+pub async fn udp(places: &[UdpTarget], limit: Duration) -> io::Result<()> {
     let mut attempts = JoinSet::new();
     for place in places {
         let place = place.clone();
@@ -55,17 +45,17 @@ pub async fn udp(places: &[UdpPlace], limit: Duration) -> io::Result<()> {
     Err(last)
 }
 
-async fn reached(place: &UdpPlace, limit: Duration) -> io::Result<()> {
+async fn reached(place: &UdpTarget, limit: Duration) -> io::Result<()> {
     let (address, question) = match place {
-        UdpPlace::Dht(place) => (resolved(place).await?, dht_ping()),
-        UdpPlace::Relay(place) => {
+        UdpTarget::Dht(place) => (resolved(place).await?, dht_ping()),
+        UdpTarget::Relay(place) => {
             let host = place
                 .rsplit_once(':')
                 .map_or(place.as_str(), |(host, _)| host);
             let place = format!("{host}:{RELAY_QUIC_PORT}");
             (resolved(&place).await?, quic_question())
         }
-        UdpPlace::Node(address) => (*address, quic_question()),
+        UdpTarget::Node(address) => (*address, quic_question()),
     };
     let local: SocketAddr = match address.is_ipv4() {
         true => ([0, 0, 0, 0], 0).into(),
@@ -149,7 +139,7 @@ mod tests {
             .await
             .expect("started");
         let address = network.status().await.listen[0];
-        udp(&[UdpPlace::Node(address)], LIMIT)
+        udp(&[UdpTarget::Node(address)], LIMIT)
             .await
             .expect("it answers");
         network.shutdown().await;
@@ -159,7 +149,7 @@ mod tests {
     async fn a_node_of_the_dht_answers() {
         let dht = PrivateDht::start(2, None).await.expect("started");
         let place = dht.bootstrap()[0].clone();
-        udp(&[UdpPlace::Dht(place)], LIMIT)
+        udp(&[UdpTarget::Dht(place)], LIMIT)
             .await
             .expect("it answers");
     }
@@ -167,7 +157,7 @@ mod tests {
     #[tokio::test]
     async fn a_machine_without_a_listener_is_reached_and_silence_is_not() {
         let (socket, address) = silent_socket().await;
-        let places = [UdpPlace::Node(address)];
+        let places = [UdpTarget::Node(address)];
         let error = udp(&places, Duration::from_millis(50)).await;
         assert_eq!(
             error.expect_err("nothing comes").kind(),

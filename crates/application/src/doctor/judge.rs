@@ -1,25 +1,57 @@
-//! What follows from what a check found, and which cause it names.
+//! Judges observations: the result of a check, and the cause that it names.
 //!
-//! Pure: what was found in, what it means out. The order of causes is that of [`Cause`].
+//! Pure. The order of causes is that of [`Cause`].
 
 use std::{
     io,
     net::{IpAddr, SocketAddr},
+    time::Duration,
 };
 
-use kukuri_application::{
-    causes::Cause,
-    diagnosis,
-    findings::Finding,
-    views::{CheckResult, Standing},
-};
 use kukuri_domain::{
     ClockView, Epoch, TopicName,
     clock::{ClockEffect, Suspect},
 };
-use kukuri_node::Code;
 
 use super::Outcome;
+use crate::{
+    Code, Failure,
+    causes::{Cause, Diagnosis},
+    diagnosis,
+    findings::Finding,
+    views::{CheckName, CheckResult, Standing},
+};
+
+/// A check that met the failure of a command. `otherwise` is the cause if its code has none.
+pub(super) fn failed(failure: Failure, otherwise: Cause) -> Outcome {
+    let finding = finding_of(&failure);
+    let cause = cause_of(failure.code).unwrap_or(otherwise);
+    let advice = failure.hint.map(Into::into);
+    Outcome::fails(finding).with_cause(Diagnosis { cause, advice })
+}
+
+pub(super) fn finding_of(failure: &Failure) -> Finding {
+    Finding::Failed {
+        code: failure.code.as_str().to_owned(),
+        text: failure.in_one_line(),
+    }
+}
+
+/// A check that did not end within `limit`.
+pub(super) fn unfinished(name: CheckName, limit: Duration) -> Outcome {
+    use CheckName::{
+        Clock, Database, Dht, Keyring, Lan, Members, Node, PkarrRelay, Port, PrivateTopics, Relay,
+        Udp,
+    };
+    let cause = match name {
+        // These wait for nothing but the node.
+        Node | Clock | Members | PrivateTopics => Cause::Node,
+        Keyring => Cause::KeyringSlow,
+        Database | Port | Dht | Lan | Udp | Relay | PkarrRelay => Cause::CheckHangs,
+    };
+    let secs = limit.as_secs();
+    Outcome::fails(Finding::Unfinished { secs }).with_cause(cause)
+}
 
 /// The cause behind a failure of this kind; `None` where it says too little.
 pub(super) fn cause_of(code: Code) -> Option<Cause> {

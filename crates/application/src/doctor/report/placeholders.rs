@@ -1,9 +1,8 @@
-//! Texts without what tells who wrote them, where, and with whom.
+//! Redacts texts for a public report.
 //!
-//! Owns the rule: of a text only words stay that kukuri, its libraries or the system say themselves
-//! (`words.txt`), and numbers. A thing that is known by a name or an id gets a stand-in such as
-//! `topic-1`, which is the same wherever the thing is named. Everything else is left out, so that a text
-//! of a later version says too little rather than too much.
+//! A text keeps only numbers, and the words that kukuri, its libraries or the system use themselves
+//! (`words.txt`). A name or an id gets a placeholder such as `topic-1`, the same one everywhere.
+//! Everything else is dropped, so a text of a later version shows too little rather than too much.
 
 use std::{
     collections::{BTreeMap, HashMap, HashSet},
@@ -47,21 +46,21 @@ impl Kind {
     }
 }
 
-/// The stand-ins of one report.
+/// The placeholders of one report.
 #[derive(Debug, Default)]
-pub(super) struct StandIns {
+pub(super) struct Placeholders {
     counts: BTreeMap<Kind, usize>,
     /// By what the thing is called, in small letters.
     by_name: HashMap<String, String>,
 }
 
-impl StandIns {
-    /// The stand-in of a thing that has all these names.
+impl Placeholders {
+    /// The placeholder of a thing that has all these names.
     pub(super) fn of(&mut self, kind: Kind, names: &[&str]) -> String {
         let keys = names.iter().map(|name| name.trim().to_lowercase());
         let keys: Vec<String> = keys.filter(|key| !key.is_empty()).collect();
         let known = keys.iter().find_map(|key| self.by_name.get(key)).cloned();
-        let stand_in = known.unwrap_or_else(|| {
+        let placeholder = known.unwrap_or_else(|| {
             let count = self.counts.entry(kind).or_default();
             *count += 1;
             format!("{}-{count}", kind.word())
@@ -72,11 +71,13 @@ impl StandIns {
                 let short = key[..SHORT_ID_DIGITS].to_owned();
                 self.by_name
                     .entry(short)
-                    .or_insert_with(|| stand_in.clone());
+                    .or_insert_with(|| placeholder.clone());
             }
-            self.by_name.entry(key).or_insert_with(|| stand_in.clone());
+            self.by_name
+                .entry(key)
+                .or_insert_with(|| placeholder.clone());
         }
-        stand_in
+        placeholder
     }
 
     /// An address, or the name of a host. Those that every machine has stay.
@@ -93,7 +94,7 @@ impl StandIns {
         }
     }
 
-    /// The text with stand-ins for what is known, and without what is not.
+    /// The text with placeholders for what is known, and without what is not.
     pub(super) fn text(&mut self, text: &str) -> String {
         let text = self.with_known_names(text);
         let text = self.without_addresses(&text);
@@ -108,29 +109,29 @@ impl StandIns {
         shown.join(" ")
     }
 
-    /// Puts stand-ins for the names that are no single words, or that say something by themselves.
+    /// Puts placeholders for the names that are no single words, or that say something by themselves.
     fn with_known_names(&self, text: &str) -> String {
         let mut names: Vec<(&String, &String)> = self.by_name.iter().collect();
         // The longest first: it may contain another one.
         names.sort_by_key(|(name, _)| (std::cmp::Reverse(name.len()), *name));
         let (mut text, mut lower) = (text.to_owned(), text.to_lowercase());
-        for (name, stand_in) in names {
+        for (name, placeholder) in names {
             if !lower.contains(name.as_str()) {
                 continue;
             }
             let mut words = name.split(|c: char| !c.is_alphanumeric());
             let is_telling = words.any(|word| !word.is_empty() && !is_plain(word));
             text = match is_telling {
-                true => replaced(&text, name, stand_in),
+                true => replaced(&text, name, placeholder),
                 // Such a word may as well be one of a message.
-                false => replaced(&text, &format!("#{name}"), &format!("#{stand_in}")),
+                false => replaced(&text, &format!("#{name}"), &format!("#{placeholder}")),
             };
             lower = text.to_lowercase();
         }
         text
     }
 
-    /// Puts stand-ins for IP addresses, which consist of numbers and signs.
+    /// Puts placeholders for IP addresses, which consist of numbers and signs.
     fn without_addresses(&mut self, text: &str) -> String {
         let is_part = |c: char| c.is_ascii_hexdigit() || matches!(c, ':' | '.' | '[' | ']');
         let mut shown = String::new();
@@ -167,7 +168,7 @@ impl StandIns {
     }
 
     fn core(&mut self, core: &str, is_named: bool) -> String {
-        if is_stand_in(core) {
+        if is_placeholder(core) {
             return core.to_owned();
         }
         if is_named {
@@ -243,7 +244,7 @@ fn is_id(text: &str) -> bool {
     text.len() >= SHORT_ID_DIGITS && text.chars().all(|c| c.is_ascii_hexdigit())
 }
 
-fn is_stand_in(text: &str) -> bool {
+fn is_placeholder(text: &str) -> bool {
     use Kind::{Address, Id, Path, Peer, Person, Topic};
     let Some((word, number)) = text.rsplit_once('-') else {
         return false;
@@ -254,12 +255,12 @@ fn is_stand_in(text: &str) -> bool {
 }
 
 /// Replaces a name, in whatever letters it is written, where it is no part of a longer word.
-fn replaced(text: &str, name: &str, stand_in: &str) -> String {
+fn replaced(text: &str, name: &str, placeholder: &str) -> String {
     let lower = text.to_lowercase();
     // Some letters change their length with their case; then the places are not the same.
     if lower.len() != text.len() || !lower.contains(name) {
         return match lower.contains(name) {
-            true => lower.replace(name, stand_in),
+            true => lower.replace(name, placeholder),
             false => text.to_owned(),
         };
     }
@@ -274,7 +275,7 @@ fn replaced(text: &str, name: &str, stand_in: &str) -> String {
             continue;
         }
         shown.push_str(&text[from..at]);
-        shown.push_str(stand_in);
+        shown.push_str(placeholder);
         from = end;
     }
     shown.push_str(&text[from..]);
@@ -283,28 +284,27 @@ fn replaced(text: &str, name: &str, stand_in: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use kukuri_application::{causes::Cause, reasons::Reason};
-
     use super::*;
+    use crate::{causes::Cause, reasons::Reason};
 
     const PEER: &str = "3f2a00000000000000000000000000000000000000000000000000000000beef";
 
-    fn stand_ins() -> StandIns {
-        let mut stand_ins = StandIns::default();
-        stand_ins.of(Kind::Topic, &["Grandma's birthday", "aa11bb22cc33"]);
-        stand_ins.of(Kind::Topic, &["node"]);
-        stand_ins.of(Kind::Person, &["Zoë"]);
-        stand_ins.of(Kind::Peer, &[PEER]);
-        stand_ins
+    fn placeholders() -> Placeholders {
+        let mut placeholders = Placeholders::default();
+        placeholders.of(Kind::Topic, &["Grandma's birthday", "aa11bb22cc33"]);
+        placeholders.of(Kind::Topic, &["node"]);
+        placeholders.of(Kind::Person, &["Zoë"]);
+        placeholders.of(Kind::Peer, &[PEER]);
+        placeholders
     }
 
     #[track_caller]
     fn check(text: &str, expected: &str) {
-        assert_eq!(stand_ins().text(text), expected);
+        assert_eq!(placeholders().text(text), expected);
     }
 
     #[test]
-    fn known_things_have_stand_ins() {
+    fn known_things_have_placeholders() {
         check(
             "#grandma's birthday: the disk is full",
             "#topic-1: the disk is full",
@@ -342,11 +342,11 @@ mod tests {
     }
 
     #[test]
-    fn the_same_thing_has_the_same_stand_in() {
-        let mut stand_ins = stand_ins();
-        let first = stand_ins.text("from 203.0.113.7:1 to 203.0.113.8:1");
+    fn the_same_thing_has_the_same_placeholder() {
+        let mut placeholders = placeholders();
+        let first = placeholders.text("from 203.0.113.7:1 to 203.0.113.8:1");
         assert_eq!(first, "from address-1 to address-2");
-        assert_eq!(stand_ins.text("203.0.113.8"), "address-2");
+        assert_eq!(placeholders.text("203.0.113.8"), "address-2");
     }
 
     #[test]
@@ -360,7 +360,7 @@ mod tests {
         let said = reasons.iter().map(ToString::to_string);
         let causes = Cause::ALL.iter().map(ToString::to_string);
         for text in said.chain(causes) {
-            let shown = StandIns::default().text(&text);
+            let shown = Placeholders::default().text(&text);
             assert_eq!(shown, text, "words.txt lacks a word of it");
         }
     }

@@ -1,20 +1,20 @@
-//! Looks whether somebody is connected in the joined topics, and asks the node why not.
+//! Checks the joined topics: whether this device belongs to them, and whether members are connected.
 
-use kukuri_application::{
+use kukuri_domain::{TopicName, TopicRef};
+
+use super::{Outcome, judge};
+use crate::{
+    Client,
     causes::{Cause, Diagnosis},
     findings::Finding,
     views::TopicView,
 };
-use kukuri_domain::{TopicName, TopicRef};
-use kukuri_node::Client;
-
-use super::{Outcome, judge};
 
 /// Topics about which the node is asked. With more, the first ones tell enough.
 const ASKED_MAX: usize = 16;
 
 /// Somebody in any topic shows that the node works: then an empty topic is no fault.
-pub(super) async fn look(client: &Client, topics: &[TopicView]) -> Outcome {
+pub(super) async fn connected(client: &Client, topics: &[TopicView]) -> Outcome {
     let has_members = topics.iter().filter(|topic| topic.neighbours > 0).count();
     let mut found: Option<(TopicName, Diagnosis)> = None;
     for topic in topics.iter().take(ASKED_MAX) {
@@ -49,17 +49,21 @@ pub(super) async fn look(client: &Client, topics: &[TopicView]) -> Outcome {
 }
 
 /// Whether this device belongs to the private ones of these topics; `None` if there are none.
-pub(super) async fn private(client: &Client, topics: &[TopicView]) -> Option<Outcome> {
+pub(super) fn standing(topics: &[TopicView]) -> Option<Outcome> {
     let private = topics
         .iter()
         .filter_map(|topic| Some((&topic.name, topic.standing?, topic.epoch)));
-    let outcome = judge::private_topics(private)?;
+    judge::private_topics(private)
+}
+
+/// Refines the outcome of [`standing`]: only the node knows whether a peer has answered.
+pub(super) async fn private(client: &Client, outcome: Outcome) -> Outcome {
     // A topic that was left meanwhile has nothing to add.
     if let Finding::NotInTopic { topic, .. } = &outcome.finding
         && let Ok(explained) = client.explain(TopicRef::from(topic)).await
         && explained.conclusion.diagnosis == Some(Cause::NoLogYet.into())
     {
-        return Some(outcome.with_cause(Cause::NoLogYet));
+        return outcome.with_cause(Cause::NoLogYet);
     }
-    Some(outcome)
+    outcome
 }

@@ -1,52 +1,23 @@
-//! The end of the log, line by line, without what it names.
+//! Redacts the lines of the log.
 //!
-//! Must never pass on a line as it is: also the libraries below kukuri write there.
-
-use std::{
-    fs::File,
-    io::{self, Read as _, Seek as _, SeekFrom},
-    path::Path,
-};
+//! Must never pass on a line as it is: the libraries below kukuri write there too.
 
 use serde_json::Value;
 
-use super::stand_ins::{Kind, StandIns};
-
-/// Lines that a report has.
-pub(super) const LINES_MAX: usize = 200;
-
-/// The end of the file that is read: far more than these lines have.
-const BYTES_MAX: u64 = 256 * 1024;
+use super::placeholders::{Kind, Placeholders};
 
 /// The longest time at the begin of a line.
 const TIME_CHARS_MAX: usize = 32;
 
-/// The last lines of the log.
-///
-/// # Errors
-/// When the file cannot be read.
-pub(super) fn last_lines(path: &Path) -> io::Result<Vec<String>> {
-    let mut file = File::open(path)?;
-    let length = file.metadata()?.len();
-    file.seek(SeekFrom::Start(length.saturating_sub(BYTES_MAX)))?;
-    let mut end = Vec::new();
-    file.take(BYTES_MAX).read_to_end(&mut end)?;
-    let text = String::from_utf8_lossy(&end);
-    let lines = text.lines().filter(|line| !line.trim().is_empty());
-    let mut last: Vec<String> = lines.rev().take(LINES_MAX).map(str::to_owned).collect();
-    last.reverse();
-    Ok(last)
-}
-
 /// A line without what it names.
-pub(super) fn line(line: &str, stand_ins: &mut StandIns) -> String {
+pub(super) fn line(line: &str, placeholders: &mut Placeholders) -> String {
     let as_text = of_json(line);
     let line = as_text.as_deref().unwrap_or(line);
     let (time, rest) = line.split_once(' ').unwrap_or((line, ""));
     if !is_time(time) {
-        return fields(line, stand_ins);
+        return fields(line, placeholders);
     }
-    format!("{time} {}", fields(rest, stand_ins))
+    format!("{time} {}", fields(rest, placeholders))
 }
 
 /// A line of the form `json` in the form `text`; `None` if it is of another one.
@@ -75,7 +46,7 @@ fn is_time(text: &str) -> bool {
 }
 
 /// The message and what follows it as `name=value`; a value goes up to the next name.
-fn fields(text: &str, stand_ins: &mut StandIns) -> String {
+fn fields(text: &str, placeholders: &mut Placeholders) -> String {
     let mut begins: Vec<usize> = text
         .match_indices(' ')
         .map(|(at, _)| at + 1)
@@ -87,16 +58,16 @@ fn fields(text: &str, stand_ins: &mut StandIns) -> String {
     let parts = begins.iter().zip(ends).map(|(begin, end)| {
         let part = text[*begin..end].trim();
         let Some(name) = name_of(part) else {
-            return stand_ins.text(part);
+            return placeholders.text(part);
         };
         let value = &part[name.len() + 1..];
         let kind = match name {
             "topic" => Kind::Topic,
             "peer" => Kind::Peer,
             "author" | "name" => Kind::Person,
-            _ => return format!("{}={}", stand_ins.text(name), stand_ins.text(value)),
+            _ => return format!("{}={}", placeholders.text(name), placeholders.text(value)),
         };
-        format!("{name}={}", stand_ins.of(kind, &[value]))
+        format!("{name}={}", placeholders.of(kind, &[value]))
     });
     parts.collect::<Vec<_>>().join(" ")
 }
@@ -114,7 +85,7 @@ mod tests {
 
     #[track_caller]
     fn check(text: &str, expected: &str) {
-        assert_eq!(line(text, &mut StandIns::default()), expected);
+        assert_eq!(line(text, &mut Placeholders::default()), expected);
     }
 
     #[test]

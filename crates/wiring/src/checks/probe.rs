@@ -1,0 +1,286 @@
+//! The [`Probe`] of a real profile and machine. It only delegates to the adapters.
+
+use std::{
+    fs::File,
+    io,
+    net::{IpAddr, SocketAddr, TcpListener, UdpSocket},
+    sync::Arc,
+    time::Duration,
+};
+
+use async_trait::async_trait;
+use kukuri_application::{
+    ports::{
+        Clock as _, DatabaseFile, KeyStore, NodeState, Probe, RelayError, RelayKind, StoreError,
+        Timeline as _, TopicBook as _, TopicUsage, UdpTarget, VaultError, VaultState,
+    },
+    reasons::Reason,
+};
+use kukuri_domain::AuthorId;
+use kukuri_infra_db::{Database, check_room};
+use kukuri_infra_iroh::{
+    dht::{DhtClient, DhtConfig},
+    probe::{self, RelayFailure},
+};
+use kukuri_infra_keyring::OsVault;
+use kukuri_node::{
+    Code, Failure, ProfileLock,
+    config::KeyringStore,
+    control::{self, AttachError},
+    identity_file::IdentityFile,
+    platform::SystemClock,
+};
+use tokio_util::sync::CancellationToken;
+
+use crate::{https, keys, place::Place, start};
+
+pub(super) struct SystemProbe(pub(super) Place);
+
+impl SystemProbe {
+    async fn open_database(&self) -> Result<Arc<Database>, Failure> {
+        start::open_database(&self.0, true, Arc::new(SystemClock::start())).await
+    }
+}
+
+#[async_trait]
+impl Probe for SystemProbe {
+    async fn node(&self) -> NodeState {
+        let home = &self.0.home;
+        match control::attach(home).await {
+            Ok(Some(client)) => NodeState::Running(client),
+            Ok(None) if ProfileLock::was_killed(home) => NodeState::Killed,
+            Ok(None) if !ProfileLock::is_taken(home) => NodeState::Absent,
+            Ok(None) if ProfileLock::is_starting(home) => NodeState::Starting,
+            Ok(None) => NodeState::Locked(ProfileLock::holder(home)),
+            Err(error) => {
+                let failure = |code| Failure::new(code, error.to_string());
+                match &error {
+                    AttachError::Silent => NodeState::Silent,
+                    AttachError::Refused(why) => NodeState::Refused(failure(why.code)),
+                    AttachError::Foreign { .. } => NodeState::Foreign(failure(Code::InUse)),
+                    AttachError::Version { .. } => NodeState::OtherVersion(failure(Code::Protocol)),
+                }
+            }
+        }
+    }
+
+    async fn room(&self) -> Result<(), Failure> {
+        let home = self.0.home.clone();
+        let written = tokio::task::spawn_blocking(move || match home.folder().is_dir() {
+            true => check_room(&home.database()),
+            false => Ok(()),
+        });
+        let written = written
+            .await
+            .map_err(|panic| StoreError::Other(panic.into()))?;
+        Ok(written?)
+    }
+
+    async fn database(&self) -> Result<Option<DatabaseFile>, Failure> {
+        let bytes = match self.0.home.database().metadata() {
+            Ok(file) => file.len(),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
+            Err(error) => return Err(Failure::new(Code::Database, error.to_string())),
+        };
+        let database = self.open_database().await?;
+        // `integrity` reports what is wrong with the file.
+        let topics = usage(&database).await.unwrap_or_default();
+        Ok(Some(DatabaseFile { bytes, topics }))
+    }
+
+    async fn integrity(&self) -> Result<(), Failure> {
+        Ok(self.open_database().await?.check_integrity().await?)
+    }
+
+    async fn vault(&self) -> Result<VaultState, Failure> {
+        let Place { home, settings, .. } = &self.0;
+        let file = IdentityFile::read(home)?;
+        let chosen = settings.keyring.store.as_ref().map(|chosen| chosen.store);
+        let store = file.as_ref().map(|file| file.key_store).or(chosen);
+        if store.unwrap_or_default() == KeyringStore::File {
+            return match File::open(home.vault()) {
+                Ok(_) => Ok(VaultState::SealedFile),
+                Err(error) if error.kind() == io::ErrorKind::NotFound => {
+                    Ok(VaultState::NoSealedFile)
+                }
+                Err(error) => Err(Failure::from(&VaultError::Access(Box::new(error)))),
+            };
+        }
+        let is_new = file.as_ref().is_none_or(|file| file.keys.is_none());
+        let vault_id = file.map_or_else(|| "doctor".to_owned(), |file| file.vault_id);
+        match OsVault::new(vault_id, "kukuri doctor").self_test().await {
+            Ok(took) => Ok(VaultState::Keyring(took)),
+            // Only a profile without keys can keep them elsewhere.
+            Err(error) if is_new => Err(keys::of_first_start(&error)),
+            Err(error) => Err(keys::of_vault(KeyStore::Os, &error)),
+        }
+    }
+
+    fn is_clock_synchronised(&self) -> Option<bool> {
+        SystemClock::start().is_synchronised()
+    }
+
+    async fn usual_address(&self) -> Option<IpAddr> {
+        probe::usual_address().await
+    }
+
+    fn bind_udp(&self, address: SocketAddr) -> io::Result<()> {
+        UdpSocket::bind(address).map(drop)
+    }
+
+    fn bind_tcp(&self, address: SocketAddr) -> io::Result<()> {
+        TcpListener::bind(address).map(drop)
+    }
+
+    async fn dht(&self, bootstrap: &[String], limit: Duration) -> Result<usize, Option<String>> {
+        let config = DhtConfig {
+            bootstrap: bootstrap.to_vec(),
+            ..DhtConfig::default()
+        };
+        let cancel = CancellationToken::new();
+        let client = DhtClient::start(config, &cancel);
+        // Stops the client also if the caller gives up.
+        let _stop = cancel.drop_guard();
+        let ready = client.ready(limit).await;
+        let status = client.status();
+        client.shutdown();
+        match ready {
+            Ok(()) => Ok(status.table_nodes),
+            Err(_) => Err(status.last_error),
+        }
+    }
+
+    async fn multicast(&self, limit: Duration) -> Result<(), Reason> {
+        probe::multicast(limit).await.map(drop)
+    }
+
+    async fn has_false_names(&self) -> bool {
+        probe::has_false_names().await
+    }
+
+    async fn udp(&self, targets: &[UdpTarget], limit: Duration) -> bool {
+        probe::udp(targets, limit).await.is_ok()
+    }
+
+    async fn tcp(&self, hosts: &[String], limit: Duration) -> io::Result<()> {
+        probe::tcp(hosts, limit).await.map(drop)
+    }
+
+    fn proxy(&self) -> Result<Option<String>, String> {
+        let proxy = https::proxy(&self.0.settings).map_err(|error| error.to_string())?;
+        Ok(proxy.map(|proxy| proxy.to_string()))
+    }
+
+    async fn relay(
+        &self,
+        kind: RelayKind,
+        urls: &[String],
+        limit: Duration,
+    ) -> Result<(), RelayError> {
+        let config = https::config(&self.0.settings).await;
+        let config = config.map_err(RelayError::Authorities)?;
+        let connected = probe::relay(kind, urls, &config, limit).await;
+        connected.map_err(|failure| match failure {
+            RelayFailure::Unreachable(why) => RelayError::Unreachable(why),
+            RelayFailure::Proxy(why) => RelayError::Proxy(why),
+            RelayFailure::Certificate(why) => RelayError::Certificate(why),
+        })
+    }
+}
+
+async fn usage(database: &Database) -> Result<Vec<TopicUsage>, StoreError> {
+    let nobody = AuthorId([0; 32]);
+    let mut topics = Vec::new();
+    for topic in database.joined().await? {
+        let summary = database.summary(topic.id, nobody).await?;
+        topics.push(TopicUsage {
+            name: topic.name,
+            bytes: summary.bytes,
+            bytes_max: summary.bytes_max,
+        });
+    }
+    Ok(topics)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use kukuri_application::testing::contract_probe::{self, Hosts};
+    use kukuri_infra_keyring::PassphraseSource;
+    use kukuri_node::{
+        Home,
+        config::{self, ConfigSources},
+    };
+
+    use super::*;
+    use crate::place::{self, Person};
+
+    /// A probe asks nobody.
+    #[derive(Debug)]
+    struct Nobody;
+
+    #[async_trait]
+    impl Person for Nobody {
+        async fn keeps_keys_in_file(&self, _: &Path) -> Result<Option<bool>, Failure> {
+            panic!("a probe asked where to keep the keys")
+        }
+
+        fn passphrase(&self, _: &Path, _: place::Reason) -> PassphraseSource {
+            panic!("a probe asked for the passphrase")
+        }
+
+        fn waits_for_keyring(&self) {}
+
+        fn waits_for_process(&self, _: &str) {}
+    }
+
+    fn probe_in(folder: &Path) -> SystemProbe {
+        // Without relays, no proxy of the environment applies.
+        let flags = ["keyring.store=file", "network.mode=serverless"];
+        let sources = ConfigSources {
+            flags: flags.map(str::to_owned).into(),
+            ..ConfigSources::default()
+        };
+        SystemProbe(Place {
+            home: Home::locate(Some(folder), "default").expect("a home"),
+            settings: config::load(&sources).expect("valid"),
+            program: "test",
+            person: Arc::new(Nobody),
+        })
+    }
+
+    #[tokio::test]
+    async fn keeps_the_contract() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let probe = probe_in(folder.path());
+        contract_probe::new_profile(&probe).await;
+        let left = folder.path().read_dir().expect("a folder").count();
+        assert_eq!(left, 0, "the probe left a file");
+
+        let listen = || TcpListener::bind("127.0.0.1:0").expect("a free port");
+        let (tcp, udp) = (
+            listen(),
+            UdpSocket::bind("127.0.0.1:0").expect("a free port"),
+        );
+        let hosts = Hosts {
+            listening_tcp: tcp.local_addr().expect("bound"),
+            silent_udp: udp.local_addr().expect("bound"),
+            closed: listen().local_addr().expect("bound"),
+        };
+        contract_probe::network(&probe, hosts).await;
+    }
+
+    #[tokio::test]
+    async fn sees_a_lock_a_database_and_its_damage() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let probe = probe_in(folder.path());
+        let home = &probe.0.home;
+        home.create().expect("a folder");
+        let _lock = ProfileLock::take(home, "test", Duration::ZERO).expect("free");
+        assert!(matches!(probe.node().await, NodeState::Locked(_)));
+        std::fs::write(home.database(), [0xff; 8_192]).expect("written");
+        let failure = probe.database().await.expect_err("it is no database");
+        assert_eq!(failure.code, Code::Corrupt);
+    }
+}
