@@ -124,13 +124,23 @@ pub fn meaning(code: &str) -> Option<String> {
 
 /// What to do, in the user's language.
 pub fn advice(advice: &Advice) -> String {
-    advice.translated(&japanese)
+    japanese(&advice.text).unwrap_or(&advice.text).to_owned()
 }
 
 /// Fills the named places of a text. A value is taken as it is, whatever it looks like.
 pub fn filled(text: &str, values: &[(&str, &dyn Display)]) -> String {
-    kukuri_application::advice::filled(text, |place| {
-        let (_, value) = values.iter().find(|(name, _)| *name == place)?;
-        Some(value.to_string())
-    })
+    let mut filled = String::new();
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once('{') {
+        filled.push_str(before);
+        let known = values
+            .iter()
+            .find_map(|(name, value)| Some((value, after.strip_prefix(name)?.strip_prefix('}')?)));
+        let (value, tail) = known.map_or(("{".to_owned(), after), |(value, tail)| {
+            (value.to_string(), tail)
+        });
+        filled.push_str(&value);
+        rest = tail;
+    }
+    filled + rest
 }

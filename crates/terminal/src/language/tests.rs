@@ -9,7 +9,6 @@ use std::{
 };
 
 use kukuri_application::{
-    advice::Part,
     reasons::{Reason, SourceState},
     views::{SourceReasons, SourceView},
 };
@@ -171,12 +170,11 @@ fn a_text_is_in_the_catalogue_once() {
 #[test]
 fn both_languages_have_the_same_places() {
     let places = |text: &str| -> BTreeSet<String> {
-        Part::of(text)
-            .filter_map(|part| match part {
-                Part::Place(name) => Some(name.to_owned()),
-                Part::Text(_) => None,
-            })
-            .collect()
+        let names = text
+            .split('{')
+            .skip(1)
+            .filter_map(|rest| rest.split_once('}'));
+        names.map(|(name, _)| name.to_owned()).collect()
     };
     for (english, japanese) in entries() {
         assert_eq!(places(english), places(japanese), "{english}");
@@ -200,7 +198,7 @@ fn values_are_taken_as_they_are() {
         filled("{peer} {took}", &[("peer", name), ("took", &1)]),
         "{took} 1"
     );
-    assert_eq!(filled("no places", &[]), "no places");
+    assert_eq!(filled("an open {place} {", &[]), "an open {place} {");
 }
 
 #[test]

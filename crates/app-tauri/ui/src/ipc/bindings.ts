@@ -3,16 +3,11 @@
 
 /** What to do. */
 export type Advice = {
-  /** In English, with the names of places in braces. */
+  /** In English. */
   text: string;
-  /** What stands in each place. */
-  values: {
-    [key in string]: AdviceValue
-  };
+  /** Always empty: the text has no placeholders. */
+  values: Record<string, never>;
 };
-
-/** What stands in a place of a text. */
-export type AdviceValue = string | Advice;
 
 /** Why something was not done. */
 export type AppError = {
