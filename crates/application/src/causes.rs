@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{advice::Advice, catalogue::Words};
+use crate::catalogue::{Remedy, Words};
 
 /// What a diagnosis ends in. All of it is empty if nothing has to be mended.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -67,10 +67,10 @@ impl From<Option<Diagnosis>> for Conclusion {
         let found = diagnosis.as_ref();
         Self {
             cause: found.map(|found| found.cause.to_string()),
-            remedy: found.map(Diagnosis::remedy),
+            remedy: found.map(|found| found.remedy(Cause::remedy_with_command).en),
             cause_code: found.map(|found| found.cause.code().to_owned()),
             cause_words: found.map(|found| found.cause.words()),
-            remedy_words: found.map(|found| found.cause.remedy()),
+            remedy_words: found.map(|found| found.remedy(Cause::remedy)),
             diagnosis,
         }
     }
@@ -82,17 +82,17 @@ impl From<Option<Diagnosis>> for Conclusion {
 pub struct Diagnosis {
     /// What does not work.
     pub cause: Cause,
-    /// What to do, where the check knew better than [`Cause::remedy`].
-    pub advice: Option<Advice>,
+    /// The remedy of the failure that a check met. It replaces that of the cause.
+    #[serde(default, deserialize_with = "crate::views::known")]
+    #[cfg_attr(feature = "typescript", ts(type = "{ kind: string } | null"))]
+    pub advice: Option<Box<Remedy>>,
 }
 
 impl Diagnosis {
-    /// What to do, in English.
-    pub fn remedy(&self) -> String {
-        match &self.advice {
-            Some(advice) => advice.to_string(),
-            None => self.cause.remedy_with_command().en,
-        }
+    /// The advice, or else this remedy of the cause.
+    fn remedy(&self, of_cause: fn(Cause) -> Words) -> Words {
+        let advice = self.advice.as_deref();
+        advice.map_or_else(|| of_cause(self.cause), Remedy::words)
     }
 }
 

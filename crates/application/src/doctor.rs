@@ -17,7 +17,7 @@ use std::{convert::Infallible, net::SocketAddr, sync::Arc, time::Duration};
 use tokio::time::{Instant, timeout};
 
 use crate::{
-    Client,
+    Client, Failure,
     causes::{Cause, Conclusion, Diagnosis},
     findings::Finding,
     ports::Probe,
@@ -117,7 +117,7 @@ impl Doctor {
         {
             // Without an answer of the node, the checks observe for themselves.
             let node = timeout(CHECK_MAX, Node::of(client.clone())).await;
-            let node = node.ok().flatten();
+            let node = node.ok().and_then(Result::ok);
             let relay = node.as_ref().map(|node| node.status.discovery.relay);
             if shown.is_effect() || relay.is_some_and(|relay| relay.enabled && !relay.connected) {
                 let mut run = Run::new(ignore);
@@ -169,10 +169,9 @@ struct Node {
 }
 
 impl Node {
-    /// Returns `None` if the node has just ended. The checks then observe for themselves.
-    async fn of(client: Client) -> Option<Self> {
-        let status = client.status().await.ok()?;
-        Some(Self { client, status })
+    async fn of(client: Client) -> Result<Self, Failure> {
+        let status = client.status().await?;
+        Ok(Self { client, status })
     }
 }
 

@@ -36,7 +36,9 @@ macro_rules! say {
 }
 
 pub use say;
-pub use views::{cause, detail, finding, remedy, source_result, source_state, standing};
+pub use views::{
+    add_command, cause, detail, finding, remedy, source_result, source_state, standing,
+};
 
 /// A language that the program speaks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

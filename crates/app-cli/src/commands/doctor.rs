@@ -14,7 +14,11 @@ use kukuri_node::{
     config::{self, ConfigSources},
     home::in_home_folder,
 };
-use kukuri_terminal::{console::Console, language::say, render};
+use kukuri_terminal::{
+    console::Console,
+    language::{self, say},
+    render,
+};
 use kukuri_wiring::{checks, report, user_file};
 use serde_json::json;
 
@@ -52,7 +56,8 @@ pub async fn run(args: &ProfileArgs, bundle: Option<Bundle>) -> Result<(), Failu
         true => Ok(()),
         false => console.text(&render::check(check)),
     };
-    let found = checks::run(&place, show).await?;
+    let mut found = checks::run(&place, show).await?;
+    language::add_command(&mut found.conclusion);
     if !is_quiet {
         console.text(&render::conclusion(&found).join("\n"))?;
     }

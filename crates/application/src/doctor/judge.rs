@@ -26,7 +26,7 @@ use crate::{
 pub(super) fn failed(failure: Failure, otherwise: Cause) -> Outcome {
     let finding = finding_of(&failure);
     let cause = cause_of(failure.code).unwrap_or(otherwise);
-    let advice = failure.hint.map(Into::into);
+    let advice = failure.remedy;
     Outcome::fails(finding).with_cause(Diagnosis { cause, advice })
 }
 

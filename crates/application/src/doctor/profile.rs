@@ -57,17 +57,20 @@ async fn settled_state(probe: &dyn Probe) -> NodeState {
 
 async fn running(client: Client) -> (Outcome, Option<Node>) {
     let version = client.profile().version.clone();
-    let node = Node::of(client).await;
-    let outcome = match node
-        .as_ref()
-        .and_then(|node| node.status.other_copy.clone())
-    {
+    let node = match Node::of(client).await {
+        Ok(node) => node,
+        Err(failure) => {
+            let outcome = Outcome::fails(judge::finding_of(&failure));
+            return (outcome.with_cause(Cause::Node), None);
+        }
+    };
+    let outcome = match node.status.other_copy.clone() {
         Some(other) => Outcome::warn(Finding::NodeCopied {
             address: other.address,
         }),
         None => Outcome::ok(Finding::NodeRuns { version }),
     };
-    (outcome, node)
+    (outcome, Some(node))
 }
 
 pub(super) async fn database(probe: &dyn Probe) -> Outcome {

@@ -77,7 +77,7 @@ fn cause(found: &Conclusion) -> Option<Cause> {
     found.diagnosis.as_ref().map(|found| found.cause)
 }
 
-/// A node in one topic, without neighbours and without a relay.
+/// A node in one topic, without neighbours and without a relay. Without sources, its status is garbled.
 struct LonelyNode {
     profile: Profile,
     explained: ExplainView,
@@ -117,6 +117,7 @@ impl RemoteNode for LonelyNode {
         Ok(match request {
             Request::Explain { .. } => json!(self.explained),
             Request::Peers { .. } => json!([]),
+            Request::Status if self.explained.sources.is_empty() => json!("no status"),
             Request::Status => json!({
                 "version": "1.2.3", "profile": "default", "peer_id": peer_id, "key_store": key_store,
                 "author": { "pubkey": author, "npub": author.npub(), "name": null },
@@ -276,6 +277,25 @@ async fn a_node_that_hangs_is_named() {
         assert_eq!(named(&found, name).took_ms, 45_000, "{name:?}");
         assert_eq!(cause(&found.conclusion), Some(Cause::Node), "{name:?}");
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_with_a_garbled_status_is_named() {
+    let client = lonely_node(|view| view.sources.clear(), |_| false);
+    let found = checks(|probe| probe.node = NodeState::Running(client)).await;
+    assert_eq!(named(&found, CheckName::Node).result, CheckResult::Fails);
+    assert_eq!(cause(&found.conclusion), Some(Cause::Node));
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_remedy_of_a_failure_replaces_that_of_its_cause() {
+    let failure = Failure::from(StoreError::DiskFull("x".into()));
+    let remedy = failure.remedy.as_ref().expect("a remedy").words();
+    let found = checks(|probe| probe.room = Err(failure)).await;
+    assert_ne!(remedy, Cause::DiskFull.remedy());
+    assert_eq!(found.conclusion.remedy_words, Some(remedy));
+    let read: ChecksView = serde_json::from_value(json!(found)).expect("it reads back");
+    assert_eq!(read, found);
 }
 
 #[tokio::test(start_paused = true)]

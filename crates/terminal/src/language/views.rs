@@ -9,7 +9,8 @@ use kukuri_application::{
     views::{AttemptView, CheckView, SourceView, Standing},
 };
 
-use super::{advice, is_japanese, meaning};
+use super::is_japanese;
+use crate::remedies;
 
 /// Why an attempt of discovery ended as it did.
 pub fn detail(attempt: &AttemptView) -> String {
@@ -39,12 +40,12 @@ pub fn source_result(source: &SourceView) -> String {
 /// What a check found.
 pub fn finding(check: &CheckView) -> String {
     said(&check.detail, check.finding.as_ref(), |finding| {
-        if let Finding::Failed { code, text } = finding
-            && let Some(meaning) = meaning(code)
-        {
-            return format!("{meaning} ({text})");
+        let words = finding.words();
+        match finding {
+            // Its Japanese is only the meaning of its code.
+            Finding::Failed { text, .. } => format!("{} ({text})", words.ja),
+            _ => words.ja,
         }
-        finding.words().ja
     })
 }
 
@@ -63,10 +64,21 @@ pub fn remedy(found: &Conclusion) -> Option<String> {
         english,
         found.diagnosis.as_ref(),
         |diagnosis| match &diagnosis.advice {
-            Some(known) => advice(known),
+            Some(advice) => remedies::hint(advice).ja,
             None => diagnosis.cause.remedy_with_command().ja,
         },
     ))
+}
+
+/// Adds the terminal's command to the English remedy of a check that met a failure.
+pub fn add_command(found: &mut Conclusion) {
+    if let Some(advice) = found
+        .diagnosis
+        .as_ref()
+        .and_then(|found| found.advice.as_deref())
+    {
+        found.remedy = Some(remedies::hint(advice).en);
+    }
 }
 
 /// Whether this device belongs to a private topic.

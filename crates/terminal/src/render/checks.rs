@@ -53,6 +53,7 @@ pub(super) fn cause(found: &Conclusion) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use kukuri_application::{
+        catalogue::problems::NodeRemedy,
         causes::{Cause, Diagnosis},
         findings::Finding,
         views::CheckName,
@@ -95,14 +96,21 @@ mod tests {
         found.conclusion.remedy = Some("try again".to_owned());
         let lines = ["cause  the keys cannot be read", "do     try again"];
         assert_eq!(conclusion(&found), lines);
-        found.conclusion.diagnosis = Some(Diagnosis {
-            cause: Cause::Keys,
-            advice: Some("try again".into()),
-        });
+    }
+
+    #[test]
+    fn the_remedy_of_a_failure_gets_its_command() {
+        let cause = Cause::Keys;
+        let advice = Some(Box::new(NodeRemedy::CloseOtherProgram.into()));
+        let mut found = Conclusion::of([Diagnosis { cause, advice }]);
+        language::add_command(&mut found);
+        let remedy = "do     close that program, or use another profile with --profile NAME";
+        assert_eq!(super::cause(&found)[1], remedy);
         let lines = [
             "原因   鍵が読めません。鍵がないとノードは起動しません",
-            "対処   もう一度試してください",
+            "対処   そのプログラムを終了してください。--profile NAME で別のプロファイルも使えます",
         ];
-        in_japanese(|| assert_eq!(conclusion(&found), lines));
+        in_japanese(|| assert_eq!(super::cause(&found), lines));
+        assert_eq!(found.remedy_words.expect("words").en, "close that program");
     }
 }

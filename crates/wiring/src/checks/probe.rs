@@ -10,6 +10,7 @@ use std::{
 
 use async_trait::async_trait;
 use kukuri_application::{
+    catalogue::problems::FileProblem,
     ports::{
         Clock as _, DatabaseFile, KeyStore, NodeState, Probe, RelayError, RelayKind, StoreError,
         Timeline as _, TopicBook as _, TopicUsage, UdpTarget, VaultError, VaultState,
@@ -52,14 +53,11 @@ impl Probe for SystemProbe {
             Ok(None) if !ProfileLock::is_taken(home) => NodeState::Absent,
             Ok(None) if ProfileLock::is_starting(home) => NodeState::Starting,
             Ok(None) => NodeState::Locked(ProfileLock::holder(home)),
-            Err(error) => {
-                let failure = |code| Failure::new(code, error.to_string());
-                match &error {
-                    AttachError::Silent => NodeState::Silent,
-                    AttachError::Refused(why) => NodeState::Refused(failure(why.code)),
-                    AttachError::Foreign { .. } => NodeState::Foreign(failure(Code::InUse)),
-                    AttachError::Version { .. } => NodeState::OtherVersion(failure(Code::Protocol)),
-                }
+            Err(AttachError::Silent) => NodeState::Silent,
+            Err(error @ AttachError::Refused(_)) => NodeState::Refused(error.into()),
+            Err(error @ AttachError::Foreign { .. }) => NodeState::Foreign(error.into()),
+            Err(error @ AttachError::Version { .. }) => {
+                NodeState::OtherVersion(Failure::from(error).code(Code::Protocol))
             }
         }
     }
@@ -77,10 +75,15 @@ impl Probe for SystemProbe {
     }
 
     async fn database(&self) -> Result<Option<DatabaseFile>, Failure> {
-        let bytes = match self.0.home.database().metadata() {
+        let path = self.0.home.database();
+        let bytes = match path.metadata() {
             Ok(file) => file.len(),
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-            Err(error) => return Err(Failure::new(Code::Database, error.to_string())),
+            Err(error) => {
+                let path = path.display().to_string();
+                let failure = Failure::from(FileProblem::ProfileFileInaccessible { path });
+                return Err(failure.detail(error.to_string()));
+            }
         };
         let database = self.open_database().await?;
         // `integrity` reports what is wrong with the file.

@@ -1,14 +1,6 @@
 // Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:
 // KUKURI_TEST_WRITE=1 cargo test -p kukuri-desktop bindings
 
-/** What to do. */
-export type Advice = {
-  /** In English. */
-  text: string;
-  /** Always empty: the text has no placeholders. */
-  values: Record<string, never>;
-};
-
 /** Why something was not done. */
 export type AppError = {
   /** The public code, see docs/reference/errors.md. */
@@ -333,8 +325,8 @@ export type DhtView = {
 export type Diagnosis = {
   /** What does not work. */
   cause: Cause;
-  /** What to do, where the check knew better than `Cause::remedy`. */
-  advice: Advice | null;
+  /** The remedy of the failure that a check met. It replaces that of the cause. */
+  advice: { kind: string } | null;
 };
 
 /** The ways of finding members, for the whole node. */
@@ -723,6 +715,11 @@ export type Finding =
     "kind": "no_topic_secret";
     /** Which. */
     topic: TopicName;
+  }
+  | {
+    "kind": "unfinished";
+    /** After how long. */
+    secs: number;
   }
   | {
     "kind": "failed";
