@@ -7,6 +7,7 @@
 mod authors;
 mod bookmarks;
 mod devices;
+mod doctor;
 mod entries;
 mod events;
 mod front_end;

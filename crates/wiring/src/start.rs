@@ -7,6 +7,7 @@
 use std::{net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
 
 use kukuri_application::{
+    client::Services,
     discovery::{self, ConfiguredPeersSource, KnownPeersSource},
     engine::{self, Ports},
     keys::ProfileKeys,
@@ -31,6 +32,7 @@ use kukuri_node::{
 use tokio_util::sync::CancellationToken;
 
 use crate::{
+    checks,
     dht_nodes::{self, DhtNodes},
     https,
     keys::{KeySource, Opened},
@@ -139,6 +141,10 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     let clock: Arc<dyn Clock> = Arc::new(SystemClock::start());
     let database = Database::open(&database, options(&settings), clock.clone()).await?;
     let database = Arc::new(database);
+    let mut services = Services::default();
+    if let KeySource::Profile(place) = &keys {
+        services.doctor = Some(checks::doctor(place));
+    }
     let Opened {
         keys,
         identity,
@@ -169,7 +175,7 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
         clock,
     };
     let node = Node::start(Parts {
-        services: Default::default(),
+        services,
         ports,
         settings: discovery_settings(&settings),
         key_store,

@@ -21,9 +21,10 @@ use super::{
 use crate::Code;
 use crate::{
     Failure,
+    causes::{Cause, Conclusion},
     membership::Command,
     views::{
-        AuthorView, BookmarkView, DeviceRemovedView, EntryView, ExplainView, FoundView,
+        AuthorView, BookmarkView, ChecksView, DeviceRemovedView, EntryView, ExplainView, FoundView,
         FoundedView, InboxItemView, InviteView, LeavePreview, LeftTopicView, LogView, MembersView,
         OwnDevicesView, PeerView, PersonView, PostView, ProfileView, RemovalView, RequestView,
         SentView, StatusView, TicketView, TopicView,
@@ -510,6 +511,20 @@ requests! {
     /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::Database`].
     "explain" [Window] Explain { topic: TopicRef } -> ExplainView,
     pub fn explain = local.node()?.explain(&topic);
+
+    /// Runs the checks of `kukuri doctor` in the node's process. They take seconds if the network fails.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`]; [`Code::Refused`] from a throw-away node. A failed check is no error.
+    "doctor" [] Doctor -> ChecksView,
+    pub fn run_checks = local.run_checks();
+
+    /// What has to be mended first for a topic whose `explain` shows this cause, or none.
+    ///
+    /// # Errors
+    /// Those of [`run_checks`](Self::run_checks).
+    "doctor.cause" [] DoctorCause { #[serde(default)] shown: Option<Cause> } -> Conclusion,
+    pub fn root_cause = local.root_cause(shown);
 
     /// Looks for members of every topic at once, as after a change of the network.
     ///

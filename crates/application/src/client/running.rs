@@ -11,6 +11,7 @@ use super::{NodeEvents, Profile, Stored, TopicEvents, names::JoinTarget};
 use crate::{
     Failure,
     devices::Devices,
+    doctor::Doctor,
     engine::{Engine, Ports, Posted, TopicHandle},
     ports::{PeerSource, TopicNetwork},
     talks::Talks,
@@ -26,6 +27,8 @@ const VIEWS_AT_ONCE: usize = 16;
 /// What a node needs from its machine beyond the engine's ports. A request that needs an absent one fails.
 #[derive(Clone, Default)]
 pub struct Services {
+    /// Checks the profile, the machine and the network.
+    pub doctor: Option<Doctor>,
     /// Returns the id of this process, and its use of memory and processor.
     pub process: Option<fn() -> (u32, ProcessView)>,
 }

@@ -5,15 +5,24 @@ use std::future::pending;
 use async_trait::async_trait;
 use kukuri_domain::{AuthorId, PeerId, TopicRef, UnixMs};
 use serde_json::{Value, json};
+use tokio::task::JoinSet;
 
 use super::*;
 use crate::{
     Code, Failure,
-    client::{Profile, RemoteEvents, RemoteNode, Request},
+    client::{Profile, RemoteEvents, RemoteNode, Request, Services},
     diagnosis::tests::alone,
+    engine::{Engine, Ports, Settings},
     ports::{DatabaseFile, KeyStore, NodeState, RelayError, StoreError, TopicUsage, VaultError},
     reasons::Reason,
-    testing::probe::{FakeProbe, Port},
+    testing::{
+        book::MemoryBook,
+        clock::TokioClock,
+        network::Hub,
+        probe::{FakeProbe, Port},
+        store::MemoryStore,
+        vault::FakeIdentity,
+    },
     views::{ExplainView, Standing},
 };
 
@@ -84,19 +93,22 @@ struct LonelyNode {
     hangs_in: fn(&Request) -> bool,
 }
 
-fn lonely_node(change: impl FnOnce(&mut ExplainView), hangs_in: fn(&Request) -> bool) -> Client {
-    let profile = Profile {
+fn profile() -> Profile {
+    Profile {
         name: "default".to_owned(),
         home: "~".to_owned(),
         version: "1.2.3".to_owned(),
         author: AuthorId([1; 32]),
         peer_id: PeerId([2; 32]),
         key_store: KeyStore::Os,
-    };
+    }
+}
+
+fn lonely_node(change: impl FnOnce(&mut ExplainView), hangs_in: fn(&Request) -> bool) -> Client {
     let mut explained = alone();
     change(&mut explained);
     Client::remote(LonelyNode {
-        profile,
+        profile: profile(),
         explained,
         hangs_in,
     })
@@ -409,4 +421,42 @@ async fn an_error_of_the_listener_ends_the_run() {
     let ended = doctor.run(None, |_| Err(Code::OutputGone)).await;
     assert_eq!(ended, Err(Code::OutputGone));
     assert!(probe.contacted.lock().expect("not poisoned").is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_checks_itself_for_a_script() {
+    let clock = Arc::new(TokioClock::new(UnixMs(1_800_000_000_000)));
+    let store = Arc::new(MemoryStore::new(clock.clone()));
+    let ports = Ports {
+        store: store.clone(),
+        book: Arc::new(MemoryBook::beside(store)),
+        network: Hub::new().network(profile().peer_id),
+        sources: Vec::new(),
+        identity: Arc::new(FakeIdentity::from_seed(1)),
+        device: Arc::new(FakeIdentity::from_seed(2)),
+        clock,
+    };
+    let mut tasks = JoinSet::new();
+    let mut start = |doctor| {
+        let engine = Engine::start(ports.clone(), Settings::default());
+        let services = Services {
+            doctor,
+            ..Services::default()
+        };
+        Client::start(engine, &ports, profile(), services, &mut tasks)
+    };
+    let node = start(Some(doctor(machine(|probe| {
+        probe.multicast = Err(Reason::NoInterface)
+    }))));
+    let found = node.call(Request::Doctor).await.expect("checks");
+    assert_eq!(found["checks"][0]["detail"], "runs, version 1.2.3");
+    assert_eq!(found["cause_code"], "multicast");
+    let shown = Some(Cause::NobodyElse);
+    let found = node
+        .call(Request::DoctorCause { shown })
+        .await
+        .expect("a cause");
+    assert_eq!(found["cause_code"], "multicast");
+    let refused = start(None).run_checks().await.expect_err("no doctor");
+    assert_eq!(refused.code, Code::Refused);
 }
