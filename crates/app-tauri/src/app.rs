@@ -18,6 +18,7 @@ use std::{
 };
 
 use kukuri_application::{
+    catalogue::problems::FrontEndProblem,
     causes::{Cause, Conclusion},
     ports::KeyStore,
     views::{AuthorView, ChecksView, StatusView},
@@ -439,10 +440,8 @@ impl App {
     ) -> Result<AppState, AppError> {
         let client = self.client().await?;
         if let Some(kind) = SecretKind::in_text(name) {
-            return Err(AppError::new(
-                "usage",
-                format!("this is {kind}, not a name"),
-            ));
+            let found = kind.into();
+            return Err(AppError::of(FrontEndProblem::SecretAsAuthorName { found }));
         }
         let topics = topics.iter().map(|topic| topic.parse::<TopicRef>());
         let topics: Result<Vec<_>, _> = topics.collect();
@@ -465,6 +464,16 @@ impl App {
             return Err(closed());
         }
         Ok(self.opened_client(&mut opened).await?)
+    }
+
+    /// The client, for a command about a topic that the page named.
+    ///
+    /// # Errors
+    /// `refused` for the devices' topic; those of [`client`](Self::client).
+    pub async fn client_for(&self, topic: &TopicRef) -> Result<Client, AppError> {
+        let client = self.client().await?;
+        client.refuse_devices_topic(topic).await?;
+        Ok(client)
     }
 
     /// The settings.
@@ -542,7 +551,7 @@ impl App {
 }
 
 fn closed() -> AppError {
-    AppError::new("closed", "the profile is not open")
+    AppError::of(FrontEndProblem::ProfileNotOpen)
 }
 
 #[cfg(test)]

@@ -22,7 +22,7 @@ use kukuri_application::{
         AuthorView, BackupView, BookmarkView, ChecksView, DeviceRemovedView, DiscoveryView,
         EntryView, ExplainView, FoundView, InboxItemView, InviteView, LeavePreview, LogView,
         MembersView, OpenedBackupView, OwnDevicesView, PeerView, PersonView, PostView, ProfileView,
-        RequestView, SentView, StatusView, TicketView, TopicView,
+        RequestView, SentView, StatusView, TicketPreview, TicketView, TopicPreferences, TopicView,
     },
 };
 use kukuri_domain::{AuthorId, EntryKey, EventId, PeerId, TopicRef};
@@ -36,10 +36,7 @@ use ts_rs::{Config, TS, TypeVisitor};
 use crate::{
     app::{AppState, BackupLacks, OwnerAct, OwnerKeyView},
     chooser::FilePurpose,
-    commands::{
-        devices::{BackupProgress, BackupsView, PairingOffer, PairingProgress},
-        members::InviteClaims,
-    },
+    commands::devices::{BackupProgress, BackupsView, PairingOffer, PairingProgress},
     error::AppError,
     news::NewsBatch,
     secret::DroppedFile,
@@ -103,7 +100,6 @@ impl Types {
         types.visit::<FoundView>();
         types.visit::<InboxItemView>();
         types.visit::<InboxQuery>();
-        types.visit::<InviteClaims>();
         types.visit::<InviteView>();
         types.visit::<LeavePreview>();
         types.visit::<LogView>();
@@ -126,7 +122,9 @@ impl Types {
         types.visit::<SettingsChange>();
         types.visit::<SettingsView>();
         types.visit::<StatusView>();
+        types.visit::<TicketPreview>();
         types.visit::<TicketView>();
+        types.visit::<TopicPreferences>();
         types.visit::<TopicRef>();
         types.visit::<TopicView>();
         types

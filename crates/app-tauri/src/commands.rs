@@ -8,8 +8,9 @@ pub mod members;
 pub mod requests;
 
 use kukuri_application::{
+    catalogue::problems::FrontEndProblem,
     causes::{Cause, Conclusion},
-    views::{ChecksView, DiscoveryView, PostView, TopicView},
+    views::{ChecksView, DiscoveryView},
 };
 use kukuri_domain::{EventId, TopicRef};
 use kukuri_node::Failure;
@@ -87,7 +88,11 @@ pub async fn init_dht_discovery(app: State<'_, App>) -> Answer<DiscoveryView> {
 /// How many peers are connected in one topic, or in any.
 #[tauri::command]
 pub async fn get_peer_count(app: State<'_, App>, topic: Option<TopicRef>) -> Answer<usize> {
-    Ok(app.client().await?.peers_of(topic).await?.len())
+    let client = match &topic {
+        Some(topic) => app.client_for(topic).await?,
+        None => app.client().await?,
+    };
+    Ok(client.peers_of(topic).await?.len())
 }
 
 /// Gives the new author a name and joins the first topics.
@@ -100,63 +105,17 @@ pub async fn finish_first_start(
     app.finish_first_start(&name, topics).await
 }
 
-/// Joins a topic by name. Without `public` it refuses a name that could mean a private topic.
-#[tauri::command]
-pub async fn join_topic(app: State<'_, App>, name: String, public: bool) -> Answer<TopicView> {
-    let name: TopicRef = name.parse().map_err(Failure::from)?;
-    let client = app.client().await?;
-    Ok(match public {
-        true => client.join_public(name).await?,
-        false => client.join(name).await?,
-    })
-}
-
-/// Gives an own post another text. Returns the post anew.
-#[tauri::command]
-pub async fn edit_post(
-    app: State<'_, App>,
-    topic: TopicRef,
-    id: EventId,
-    text: String,
-) -> Answer<PostView> {
-    let client = app.client().await?;
-    client.edit(&topic, id, &text).await?;
-    one(client.posts(&topic, vec![id]).await?, id)
-}
-
-/// Reacts, or takes the own reaction of the same content back. Returns the post anew.
-#[tauri::command]
-pub async fn react(
-    app: State<'_, App>,
-    topic: TopicRef,
-    id: EventId,
-    content: String,
-) -> Answer<PostView> {
-    let client = app.client().await?;
-    let before = one(client.posts(&topic, vec![id]).await?, id)?;
-    let same = before.reactions.iter().find(|r| r.content == content);
-    match same.and_then(|reaction| reaction.own) {
-        Some(own) => client.delete(&topic, own).await?,
-        None => client.react(&topic, id, &content).await?,
-    };
-    one(client.posts(&topic, vec![id]).await?, id)
-}
-
 /// Has Rust delete an own post if the program ends before the page does that, or cancels this.
 #[tauri::command]
-pub fn delete_at_close(
+pub async fn delete_at_close(
     app: State<'_, App>,
     topic: TopicRef,
     id: EventId,
     is_pending: bool,
 ) -> Answer<()> {
+    app.client_for(&topic).await?;
     app.deletions.set(topic, id, is_pending);
     Ok(())
-}
-
-fn one(posts: Vec<PostView>, id: EventId) -> Answer<PostView> {
-    let missing = || AppError::new("no_event", format!("there is no post {} here", id.short()));
-    posts.into_iter().next().ok_or_else(missing)
 }
 
 /// Has the icon in the tray say how much is new in the inbox.
@@ -204,10 +163,10 @@ pub fn open_link(handle: AppHandle, address: String) -> Answer<()> {
     let is_web = tauri::Url::parse(&address)
         .is_ok_and(|url| matches!(url.scheme(), "http" | "https") && url.has_host());
     if !is_web {
-        return Err(AppError::new("refused", "this is no web address"));
+        return Err(AppError::of(FrontEndProblem::NoWebAddress));
     }
     let opened = handle.opener().open_url(address, None::<&str>);
-    opened.map_err(|error| AppError::new("unexpected", error.to_string()))
+    opened.map_err(|error| Failure::unexpected(error).into())
 }
 
 /// Opens the folder of the logs in the file manager.
@@ -225,7 +184,7 @@ pub fn open_data_folder(app: State<'_, App>, handle: AppHandle) -> Answer<()> {
 fn open(handle: &AppHandle, folder: std::path::PathBuf) -> Answer<()> {
     let path = folder.display().to_string();
     let opened = handle.opener().open_path(path, None::<&str>);
-    opened.map_err(|error| AppError::new("unexpected", error.to_string()))
+    opened.map_err(|error| Failure::unexpected(error).into())
 }
 
 /// From now on the window is told what happens, until it or the node is gone.
@@ -237,15 +196,14 @@ pub async fn subscribe(app: State<'_, App>, channel: Channel<NewsBatch>) -> Answ
     Ok(())
 }
 
-/// Tells the desktop of a post, which is meant for the user or for everybody. Does nothing
-/// while the window is looked at, while notifications are off, and a moment after the last one.
+/// Shows a notification if one of these new posts notifies. Does nothing while the window has the focus,
+/// while notifications are off, and for a moment after the last one.
 #[tauri::command]
 pub async fn notify(
     app: State<'_, App>,
     handle: AppHandle,
     topic: TopicRef,
-    id: EventId,
-    is_for_me: bool,
+    ids: Vec<EventId>,
 ) -> Answer<()> {
     let is_looked_at = handle
         .get_webview_window(crate::WINDOW)
@@ -254,14 +212,15 @@ pub async fn notify(
     let Some(language) = app.language_of_notices().await else {
         return Ok(());
     };
-    if is_looked_at || !app.notifier.is_due(std::time::Instant::now()) {
+    if is_looked_at || app.notifier.is_paused(std::time::Instant::now()) {
         return Ok(());
     }
-    let client = app.client().await?;
-    let post = one(client.posts(&topic, vec![id]).await?, id)?;
-    let topics = topic.meant(client.topics().await?, |view| (&view.name, &view.id));
-    if let Some(view) = topics.first() {
-        notify::show(&post, &view.name, is_for_me, language).await;
+    let client = app.client_for(&topic).await?;
+    let views = client.notifications(&topic, ids).await?;
+    if let Some(view) = views.iter().max_by_key(|view| view.is_for_me)
+        && app.notifier.is_due(std::time::Instant::now())
+    {
+        notify::show(&view.post, &view.topic, view.is_for_me, language).await;
     }
     Ok(())
 }

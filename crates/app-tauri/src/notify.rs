@@ -1,5 +1,5 @@
-//! Tells the desktop of posts while the window does not have the focus. Of which ones is set for each
-//! topic, in the window.
+//! Tells the desktop of posts while the window does not have the focus. The node says which posts
+//! notify.
 //!
 //! Owns the pace: a flood of mentions is one notification. Must never show the text of a post: a
 //! desktop may take it for markup, and shows it on a locked screen.
@@ -28,6 +28,12 @@ pub struct Notifier {
 }
 
 impl Notifier {
+    /// Whether the last notification is too recent for another.
+    pub fn is_paused(&self, now: Instant) -> bool {
+        let last = *self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        last.is_some_and(|last| now.duration_since(last) < PACE)
+    }
+
     /// Whether it is time to tell again; then this is the last time.
     pub fn is_due(&self, now: Instant) -> bool {
         let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
@@ -122,7 +128,9 @@ mod tests {
     #[test]
     fn many_at_once_are_one() {
         let (notifier, start) = (Notifier::default(), Instant::now());
+        assert!(!notifier.is_paused(start));
         assert!(notifier.is_due(start));
+        assert!(notifier.is_paused(start) && !notifier.is_paused(start + PACE));
         assert!(!notifier.is_due(start + Duration::from_millis(4_999)));
         assert!(notifier.is_due(start + PACE));
         assert!(!notifier.is_due(start + PACE));

@@ -6,6 +6,7 @@
 
 mod authors;
 mod bookmarks;
+mod composed;
 mod devices;
 mod doctor;
 mod entries;
@@ -16,6 +17,7 @@ mod members;
 mod names;
 mod owner_keys;
 mod people;
+mod preferences;
 mod quotes;
 mod remote;
 mod request;
@@ -26,7 +28,7 @@ mod talks;
 
 use std::sync::Arc;
 
-pub use crate::engine::EntryWrite;
+pub use crate::{engine::EntryWrite, preferences::INBOX_MARKS_MAX};
 use kukuri_domain::{AuthorId, EventId, PeerId, TopicName, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;

@@ -28,13 +28,15 @@ use tokio::{
 };
 
 use crate::{
-    Code, Failure,
+    Failure,
+    catalogue::problems::TalkProblem,
     engine::{Engine, EntryWrite, GroupError, GroupHandle, Ports, Roster, TopicHandle},
     invitations::{Answer, Talk, all_received, all_talks},
     membership::{Command, Refused},
     ports::{
         BookmarkNote, EntryPage, GroupAnswer, GroupLog, GroupQuestion, JoinedTopic, StoredEntry,
     },
+    preferences,
     views::{Standing, TopicEvent},
 };
 use keys::{MEMBER, SealedKey};
@@ -71,6 +73,7 @@ const TRY_AGAIN_AFTER_MAX: Duration = Duration::from_secs(5 * 60);
 pub(crate) struct Devices {
     engine: Engine,
     ports: Ports,
+    pub(crate) preferences: preferences::Writer,
     /// There may be something to follow or to tell.
     changed: Arc<Notify>,
     /// Held during a look, so that nothing is done twice.
@@ -79,7 +82,7 @@ pub(crate) struct Devices {
 
 /// The topic that the devices share.
 pub(crate) struct Shared {
-    topic: TopicHandle,
+    pub(crate) topic: TopicHandle,
     group: GroupHandle,
     pub(crate) roster: Roster,
 }
@@ -105,6 +108,7 @@ struct Entries {
 impl Devices {
     pub(crate) fn new(engine: Engine, ports: Ports) -> Self {
         Self {
+            preferences: preferences::Writer::new(engine.clone(), ports.clone()),
             engine,
             ports,
             changed: Arc::default(),
@@ -273,6 +277,7 @@ impl Devices {
             shared.topic.write_entries(writes).await?;
             writes = next;
         }
+        self.preferences.share_pending(&shared.topic).await?;
         Ok(is_in_step)
     }
 
@@ -443,7 +448,7 @@ impl Devices {
             (Thing::Topic(id), None) => drop(self.engine.leave(id).await?),
             (Thing::Topic(_), Some(topic)) => {
                 let topic = serde_json::from_str::<SharedTopic>(topic);
-                let topic = topic.map_err(|error| unexpected(&error))?;
+                let topic = topic.map_err(Failure::unexpected)?;
                 self.join(topic, shared).await?;
             }
         }
@@ -500,8 +505,7 @@ impl Devices {
                 Err(error) => tracing::debug!(%error, peer = %peer.short(), "no log of a topic"),
             }
         }
-        let message = "none of your other devices answers for this topic";
-        Err(Failure::new(Code::Network, message))
+        Err(TalkProblem::DevicesSilent.into())
     }
 
     /// Gives the other devices a place wherever this one has the member key, and takes it from those that
@@ -580,16 +584,12 @@ fn concerns(topic: &TopicName, event: &TopicEvent) -> bool {
     }
 }
 
-fn write(key: &str, value: Option<String>) -> Result<EntryWrite, Failure> {
-    let key: EntryKey = key.parse().map_err(|error| unexpected(&error))?;
+pub(crate) fn write(key: &str, value: Option<String>) -> Result<EntryWrite, Failure> {
+    let key: EntryKey = key.parse().map_err(Failure::unexpected)?;
     let value = value.map(|value| EntryValue::new(value.into_bytes()));
     Ok(EntryWrite::new(key, value.transpose()?))
 }
 
-fn json(value: &impl Serialize) -> Result<String, Failure> {
-    serde_json::to_string(value).map_err(|error| unexpected(&error))
-}
-
-fn unexpected(error: &dyn std::error::Error) -> Failure {
-    Failure::new(Code::Unexpected, error.to_string())
+pub(crate) fn json(value: &impl Serialize) -> Result<String, Failure> {
+    serde_json::to_string(value).map_err(Failure::unexpected)
 }

@@ -11,6 +11,7 @@ use kukuri_domain::{
 };
 use serde::{Deserialize, Serialize};
 
+pub(crate) use notes::NOTES;
 pub use notes::{Notes, all_received, all_talks};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;

@@ -24,6 +24,7 @@ pub mod members;
 pub mod membership;
 pub mod meters;
 pub mod ports;
+mod preferences;
 pub mod reasons;
 pub mod schedule;
 pub mod session;

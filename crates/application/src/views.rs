@@ -17,14 +17,15 @@ mod inbox;
 mod json;
 mod members;
 mod people;
+mod preferences;
 mod topics;
 
-use std::{net::SocketAddr, ops::Range};
+use std::{collections::BTreeMap, net::SocketAddr, ops::Range};
 
 use kukuri_domain::{
     AuthorId, ClockView, Epoch, EventId, PeerAddress, PeerId, SignedEvent, TopicId, TopicName,
     UnixMs,
-    event::{Meaning, Reply},
+    event::{Meaning, Reply, is_mentioned},
     peer::{ConnectionState, FoundBy, PathKind},
     topic::Visibility,
 };
@@ -49,9 +50,11 @@ pub use inbox::{FoundedView, InboxItemView, InvitedView, RequestView, TalkView};
 pub(crate) use json::known;
 pub use members::{
     DeviceView, InviteView, LogEntryView, LogView, LogWhat, MemberChange, MemberView,
-    MemberWarning, MembersView, RemovalView, Role, Standing, TicketView,
+    MemberWarning, MembersView, OwnedTopicView, RemovalView, Role, Standing, TicketPreview,
+    TicketView,
 };
 pub use people::PersonView;
+pub use preferences::{Changed, NotificationView, NotifyLevel, TopicPreferences};
 pub use topics::{LeavePreview, LeftTopicView, NamedTopic};
 
 /// How an event reached this node.
@@ -191,11 +194,19 @@ pub enum TopicEvent {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct NodeEvent {
     /// Where; `None` for [`TopicEvent::Resync`] of a subscription to all topics, and for
-    /// [`TopicEvent::Read`] of the inbox.
+    /// [`TopicEvent::Read`] with `changed`.
     pub topic: Option<TopicName>,
     /// The id of that topic.
     #[serde(default)]
     pub topic_id: Option<TopicId>,
+    /// What a `read` without a topic changed. Earlier releases do not say.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "json::known"
+    )]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub changed: Option<Changed>,
     /// What.
     #[serde(flatten)]
     pub event: TopicEvent,
@@ -207,6 +218,7 @@ impl NodeEvent {
         Self {
             topic: Some(topic.name),
             topic_id: Some(topic.id),
+            changed: None,
             event,
         }
     }
@@ -216,7 +228,16 @@ impl NodeEvent {
         Self {
             topic: None,
             topic_id: None,
+            changed: None,
             event,
+        }
+    }
+
+    /// A change of preferences. It has the type `read`, because released clients fail on an unknown type.
+    pub fn changed(changed: Changed) -> Self {
+        Self {
+            changed: Some(changed),
+            ..Self::without_topic(TopicEvent::Read)
         }
     }
 }
@@ -361,6 +382,22 @@ impl PostView {
             (None, Some(quote)) => &quote.words,
             (None, None) => self.event.content(),
         }
+    }
+
+    /// The ids of the reader's own reactions, by their content.
+    pub fn own_reactions(&self) -> BTreeMap<&str, EventId> {
+        let reactions = self.reactions.iter();
+        let own = reactions.filter_map(|given| Some((given.content.as_str(), given.own?)));
+        own.collect()
+    }
+
+    /// Whether it replies to this person, or mentions their name or key.
+    pub fn addresses(&self, person: &AuthorView) -> bool {
+        let (key, text) = (person.pubkey.to_string(), self.text());
+        let mut tags = self.event.tags();
+        tags.any(|tag| matches!(tag, [name, value, ..] if name == "p" && *value == key))
+            || is_mentioned(text, person.name.as_deref().unwrap_or_default())
+            || text.contains(&person.pubkey.npub())
     }
 }
 

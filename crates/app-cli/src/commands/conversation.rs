@@ -3,7 +3,7 @@
 //! Owns the steps that these commands share: find the post, send an event about it, and wait until
 //! a member holds that event.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::time::Duration;
 
 use kukuri_application::views::{PostView, SentView};
 use kukuri_domain::{EventId, TopicRef};
@@ -119,13 +119,6 @@ impl Target<'_> {
         self.post.event.id()
     }
 
-    /// The own reactions by what they say.
-    fn own_reactions(&self) -> BTreeMap<&str, EventId> {
-        let reactions = self.post.reactions.iter();
-        let own = reactions.filter_map(|given| Some((given.content.as_str(), given.own?)));
-        own.collect()
-    }
-
     /// Follows what was sent until somebody holds it.
     async fn follow(self, console: Console, sent: Option<SentView>) -> Option<SentView> {
         let mut sent = sent?;
@@ -190,7 +183,7 @@ pub async fn react(
 ) -> Result<(), Failure> {
     let sign = sign.unwrap_or(APPROVAL).trim();
     with_target(args, about, false, async |target, console| {
-        let (id, is_given) = (target.id(), target.own_reactions().contains_key(sign));
+        let (id, is_given) = (target.id(), target.post.own_reactions().contains_key(sign));
         let sent = match is_given {
             true => None,
             false => Some(target.client.react(&target.topic, id, sign).await?),
@@ -211,7 +204,7 @@ pub async fn undo(
     sign: Option<&str>,
 ) -> Result<(), Failure> {
     with_target(args, about, false, async |target, console| {
-        let mut own = target.own_reactions();
+        let mut own = target.post.own_reactions();
         if let Some(sign) = sign {
             own.retain(|content, _| *content == sign.trim());
         }

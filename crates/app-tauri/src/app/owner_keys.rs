@@ -2,9 +2,8 @@
 //!
 //! Must never give a key to the window, and never keep one that a file has only lent.
 
-use kukuri_application::views::{Role, Standing};
 use kukuri_domain::{AuthorId, TopicId, TopicName, TopicRef, UnixMs};
-use kukuri_node::{Client, Code, Failure, home::in_home_folder};
+use kukuri_node::home::in_home_folder;
 use kukuri_wiring::secret_file;
 use serde::{Deserialize, Serialize};
 
@@ -40,49 +39,21 @@ pub enum OwnerAct {
 }
 
 impl App {
-    /// The topics that this person has founded, or whose key is here, also after leaving.
-    /// A talk of two needs no admin.
+    /// The owned topics, each with the time at which its key moved into a file.
     ///
     /// # Errors
     /// As the client's.
     pub async fn owner_keys(&self) -> Result<Vec<OwnerKeyView>, AppError> {
-        let client = self.client().await?;
+        let owned = self.client().await?.owned_topics().await?;
         let moved = self.home.moved_owner_keys();
-        let mut keys = Vec::new();
-        for view in client.topics().await? {
-            if view.standing.is_none() || view.talk.is_some() {
-                continue;
-            }
-            let is_left = matches!(view.standing, Some(Standing::Left | Standing::Out));
-            let topic = TopicRef::IdPrefix(view.id.to_string());
-            let is_here = has_key(&client, &topic).await?;
-            let members = match view.standing {
-                Some(Standing::In) => client.members(&topic).await?.members,
-                _ => Vec::new(),
-            };
-            let mut owners = members.iter().filter(|member| member.role == Role::Owner);
-            if is_here || owners.any(|owner| owner.author.pubkey == client.author()) {
-                keys.push(OwnerKeyView {
-                    topic: view.name,
-                    topic_id: view.id,
-                    is_left,
-                    is_here,
-                    moved_at: moved.get(&view.id).copied(),
-                });
-            }
-        }
-        for left in client.left_topics().await? {
-            if left.has_owner_key && keys.iter().all(|key| key.topic_id != left.id) {
-                keys.push(OwnerKeyView {
-                    topic: left.name,
-                    topic_id: left.id,
-                    is_left: true,
-                    is_here: true,
-                    moved_at: moved.get(&left.id).copied(),
-                });
-            }
-        }
-        Ok(keys)
+        let keys = owned.into_iter().map(|owned| OwnerKeyView {
+            moved_at: moved.get(&owned.topic_id).copied(),
+            topic: owned.topic,
+            topic_id: owned.topic_id,
+            is_left: owned.is_left,
+            is_here: owned.is_here,
+        });
+        Ok(keys.collect())
     }
 
     /// Moves the key into a new file.
@@ -91,7 +62,10 @@ impl App {
     /// When the file is there already or cannot be written; then the key stays here.
     pub async fn move_owner_key(&self, topic: &TopicRef, file: &str) -> Result<(), AppError> {
         let file = in_home_folder(file.trim().as_ref());
-        Ok(secret_file::move_owner_key(&self.client().await?, &self.home, topic, &file).await?)
+        Ok(
+            secret_file::move_owner_key(&self.client_for(topic).await?, &self.home, topic, &file)
+                .await?,
+        )
     }
 
     /// Borrows the key from its file for one act.
@@ -105,9 +79,9 @@ impl App {
         act: OwnerAct,
         person: AuthorId,
     ) -> Result<(), AppError> {
-        let client = self.client().await?;
+        let client = self.client_for(topic).await?;
         let key = secret_file::read_owner_key(&in_home_folder(file.trim().as_ref()))?;
-        let was_here = has_key(&client, topic).await?;
+        let was_here = client.has_owner_key(topic).await?;
         client.take_owner_key(topic, &key).await?;
         let done = match act {
             OwnerAct::NameAdmin => client.name_admin(topic, person).await,
@@ -120,17 +94,9 @@ impl App {
     }
 }
 
-async fn has_key(client: &Client, topic: &TopicRef) -> Result<bool, Failure> {
-    match client.owner_key(topic).await {
-        Ok(_) => Ok(true),
-        Err(failure) if failure.code == Code::Refused => Ok(false),
-        Err(failure) => Err(failure),
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use kukuri_application::testing::eventually;
+    use kukuri_application::{testing::eventually, views::Role};
 
     use super::*;
     use crate::app::tests::app;

@@ -19,8 +19,8 @@ use kukuri_application::{
         MemberChange, MemberView, MemberWarning, MembersView, NodeEvent, OpenedBackupView,
         OtherCopyView, Outcome, OwnDeviceView, OwnDevicesView, PeerView, PersonView, PostView,
         ProcessView, ProfileView, QuoteView, ReactionView, RelayView, RepliesView, RequestView,
-        Role, SourceReasons, SourceView, StalledView, Standing, StatusView, TicketView, TopicEvent,
-        TopicView, TrafficView,
+        Role, SourceReasons, SourceView, StalledView, Standing, StatusView, TicketPreview,
+        TicketView, TopicEvent, TopicView, TrafficView,
     },
 };
 use kukuri_domain::{
@@ -39,10 +39,7 @@ use serde::Serialize;
 
 use crate::{
     app::{AppState, KeyStep},
-    commands::{
-        devices::{BackupProgress, BackupStep, BackupsView, PairingOffer, PairingProgress},
-        members::InviteClaims,
-    },
+    commands::devices::{BackupProgress, BackupStep, BackupsView, PairingOffer, PairingProgress},
     error::AppError,
     news::NewsBatch,
     settings::{Language, SettingsView, Theme, WindowSettings},
@@ -73,7 +70,7 @@ pub(super) fn rendered(header: &str) -> String {
     file.add("FoundView[]", vec![found()]);
     file.add("InboxItemView[]", inbox());
     file.add("BookmarkView[]", bookmarks());
-    file.add("InviteClaims", claims());
+    file.add("TicketPreview", claims());
     file.add("InviteView[]", invites());
     file.add("LogView", log());
     file.add("MembersView", members());
@@ -481,6 +478,8 @@ fn inbox() -> Vec<InboxItemView> {
         by: author(Some("Mika")),
         others: u32::from(reason == Reaction),
         post: found().post,
+        id: "0a0a0a0a0a0a0a0a".to_owned(),
+        is_new: true,
     };
     [Mention, Answer, Thread, Quote, Reaction].map(item).into()
 }
@@ -512,8 +511,8 @@ fn posts() -> Posts {
     }
 }
 
-fn claims() -> InviteClaims {
-    InviteClaims {
+fn claims() -> TicketPreview {
+    TicketPreview {
         topic: "lobby".parse().expect("a name"),
         inviter: author(None),
         once: true,
@@ -739,14 +738,11 @@ fn events() -> Vec<NodeEvent> {
     let of_lobby = |event| NodeEvent {
         topic: Some("lobby".parse().expect("a name")),
         topic_id: Some(TopicId([3; 32])),
+        changed: None,
         event,
     };
     let mut events: Vec<NodeEvent> = events.into_iter().map(of_lobby).collect();
-    events.push(NodeEvent {
-        topic: None,
-        topic_id: None,
-        event: TopicEvent::Resync,
-    });
+    events.push(NodeEvent::without_topic(TopicEvent::Resync));
     events
 }
 

@@ -8,14 +8,10 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::views::{AuthorView, TicketView, TopicView};
-use kukuri_domain::{
-    TopicName, TopicRef, UnixMs,
-    roster::{SafetyWords, Ticket},
-};
+use kukuri_application::catalogue::problems::FrontEndProblem;
+use kukuri_domain::{TopicName, TopicRef, roster::Ticket};
 use kukuri_node::Failure;
 use kukuri_wiring::user_file;
-use serde::Serialize;
 use tauri::{AppHandle, Manager as _, State};
 use zeroize::Zeroizing;
 
@@ -29,49 +25,6 @@ use crate::{
 /// Files of one name, before another folder is asked for.
 const SAME_NAME_MAX: u32 = 1_000;
 
-/// What an invite says of itself. Anybody could have written it.
-#[derive(Debug, Clone, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct InviteClaims {
-    /// The name of the topic.
-    pub topic: TopicName,
-    /// Who invites, with the name by which this device knows them.
-    pub inviter: AuthorView,
-    /// Whether it is for one person.
-    pub once: bool,
-    /// When it ends; `None` for never.
-    pub expires_at: Option<UnixMs>,
-    /// The words that the inviter sees, too, if nobody has exchanged the invite.
-    pub words: String,
-}
-
-/// Founds a private topic, which only invited people find.
-#[tauri::command]
-pub async fn create_private_topic(app: State<'_, App>, name: String) -> Answer<TopicView> {
-    let name: TopicName = name.parse().map_err(Failure::from)?;
-    Ok(app.client().await?.create_private(name).await?)
-}
-
-/// Renames a private topic for this person alone.
-#[tauri::command]
-pub async fn rename_topic(app: State<'_, App>, topic: TopicRef, name: String) -> Answer<TopicView> {
-    let name: TopicName = name.parse().map_err(Failure::from)?;
-    Ok(app.client().await?.rename(topic, name).await?)
-}
-
-/// Makes an invite that lasts for this time. Its text is a secret.
-#[tauri::command]
-pub async fn make_invite(
-    app: State<'_, App>,
-    topic: TopicRef,
-    once: bool,
-    lasts_ms: u64,
-) -> Answer<TicketView> {
-    let client = app.client().await?;
-    let expires_at = UnixMs(client.now().0.saturating_add(lasts_ms));
-    Ok(client.invite(topic, once, Some(expires_at)).await?)
-}
-
 /// Writes an invite into a new file in the folder for downloads, which only its user can read.
 /// Returns the path.
 #[tauri::command(async)]
@@ -80,11 +33,11 @@ pub fn save_invite(handle: AppHandle, ticket: String) -> Answer<String> {
     let name = Ticket::parse(&ticket, true).map_err(Failure::from)?.name;
     let paths = handle.path();
     let folder = paths.download_dir().or_else(|_| paths.home_dir());
-    let folder = folder.map_err(|error| AppError::new("unexpected", error.to_string()))?;
+    let folder = folder.map_err(Failure::unexpected)?;
     let written = write_new(&folder, &file_name(&name), &ticket);
     let path = written.map_err(|error| {
-        let message = format!("failed to write into {}: {error}", folder.display());
-        AppError::new("unexpected", message)
+        let (folder, cause) = (folder.display().to_string(), error.to_string());
+        AppError::of(FrontEndProblem::TicketNotSaved { folder, cause })
     })?;
     Ok(path.display().to_string())
 }
@@ -114,26 +67,6 @@ fn write_new(folder: &Path, name: &str, text: &str) -> io::Result<PathBuf> {
     Err(io::ErrorKind::AlreadyExists.into())
 }
 
-/// Reads an invite. Nothing is sent, and nothing changes.
-#[tauri::command]
-pub async fn read_invite(app: State<'_, App>, ticket: String) -> Answer<InviteClaims> {
-    let client = app.client().await?;
-    // Whether it may lead to this machine is judged when it is accepted.
-    let ticket = Ticket::parse(&ticket, true).map_err(Failure::from)?;
-    let (group, invite) = (ticket.group, ticket.secret.key());
-    let words = tokio::task::spawn_blocking(move || SafetyWords::of(group, invite));
-    let words = words.await;
-    Ok(InviteClaims {
-        inviter: client.profile_of(ticket.inviter).await?.author,
-        topic: ticket.name,
-        once: ticket.once,
-        expires_at: (ticket.until != 0).then(|| UnixMs(ticket.until.saturating_mul(1_000))),
-        words: words
-            .map_err(|error| AppError::new("unexpected", error.to_string()))?
-            .to_string(),
-    })
-}
-
 /// The kind of the first secret in a text, even if it is damaged. It needs no open profile.
 #[tauri::command(async)]
 pub fn find_secret(text: String) -> Answer<Option<Secret>> {
@@ -148,15 +81,12 @@ pub async fn take_dropped(app: State<'_, App>) -> Answer<Option<DroppedFile>> {
     };
     let read = tokio::task::spawn_blocking(move || {
         DroppedFile::read(&path).map_err(|error| {
-            AppError::new(
-                "not_found",
-                format!("failed to read {}: {error}", path.display()),
-            )
+            let (path, cause) = (path.display().to_string(), error.to_string());
+            AppError::of(FrontEndProblem::DroppedFileUnreadable { path, cause })
         })
     });
     let read = read.await;
-    read.map_err(|error| AppError::new("unexpected", error.to_string()))?
-        .map(Some)
+    read.map_err(Failure::unexpected)?.map(Some)
 }
 
 /// The link by which the program was opened, once. Its text may be an invite, which is a secret.
@@ -169,7 +99,7 @@ pub async fn take_link(app: State<'_, App>) -> Answer<Option<String>> {
 /// Gives a private topic a new secret, which all members get.
 #[tauri::command]
 pub async fn rotate_topic_secret(app: State<'_, App>, topic: TopicRef) -> Answer<()> {
-    Ok(app.client().await?.rotate(topic).await?)
+    Ok(app.client_for(&topic).await?.rotate(topic).await?)
 }
 
 #[cfg(test)]

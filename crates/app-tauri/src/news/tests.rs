@@ -55,6 +55,7 @@ fn numbered(number: u64) -> NodeEvent {
     NodeEvent {
         topic: Some("lobby".parse().expect("a name")),
         topic_id: Some(kukuri_domain::TopicId([3; 32])),
+        changed: None,
         event: TopicEvent::Fetched {
             peer: PeerId([7; 32]),
             new: number,

@@ -9,7 +9,7 @@ import { enterFirst } from "./ipc/mock/private";
 import { mount } from "./mount";
 import { loadScreens } from "./screens/deferred";
 import { HOSTILE, HOSTILE_NAMES, TWISTED } from "./testing/hostile";
-import { useInbox } from "./stores/inbox";
+import { keep } from "./stores/storage";
 import { useSearch } from "./stores/search";
 import { rememberSeen } from "./stores/seen";
 
@@ -61,7 +61,8 @@ rememberSeen(topicId("mesh-lab"), {
   at: Date.parse("2026-05-14T08:55:00+09:00"),
 });
 
-useInbox.setState({ marks: { until: Date.parse("2026-05-14T08:00:00+09:00"), read: [] } });
+keep("inbox", { until: Date.parse("2026-05-14T08:00:00+09:00"), read: [] });
+keep("handed-over", false);
 localStorage.setItem("kukuri.home", String(Date.parse("2026-05-14T09:05:00+09:00")));
 
 connect(mock.transport);

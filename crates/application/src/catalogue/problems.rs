@@ -28,6 +28,7 @@ mod table;
 mod codes;
 mod fields;
 mod files;
+mod front_ends;
 mod keys;
 mod membership;
 mod node;
@@ -39,6 +40,7 @@ mod topics;
 
 pub use fields::Secret;
 pub use files::{FileProblem, FileRemedy};
+pub use front_ends::FrontEndProblem;
 pub use keys::{KeyProblem, KeyRemedy};
 pub use membership::{MemberProblem, MemberRemedy};
 pub use node::{NodeProblem, NodeRemedy};
@@ -48,6 +50,7 @@ pub use topics::{TopicProblem, TopicRemedy};
 
 problem_areas! {
     File(FileProblem),
+    FrontEnd(FrontEndProblem),
     Key(KeyProblem),
     Member(MemberProblem),
     Node(NodeProblem),

@@ -4,13 +4,10 @@ use kukuri_domain::TopicName;
 use tokio::sync::broadcast::{self, error::RecvError};
 
 use super::RemoteEvents;
-use crate::views::{NodeEvent, TopicEvent};
-
-/// The entry of the topic that the devices share in which the window keeps what was read in the inbox.
-const INBOX: &str = "inbox";
-
-/// How the entries of that topic begin in which the window keeps whether a topic is muted.
-const MUTED_TOPIC: &str = "muted-topic/";
+use crate::{
+    preferences,
+    views::{NodeEvent, TopicEvent},
+};
 
 /// What happens in a topic, in order.
 #[derive(Debug)]
@@ -45,6 +42,8 @@ impl TopicEvents {
 #[derive(Debug)]
 pub struct NodeEvents {
     feed: Feed<NodeEvent>,
+    /// Events that do not come from the engine.
+    more: Option<broadcast::Receiver<NodeEvent>>,
 }
 
 impl NodeEvents {
@@ -52,31 +51,42 @@ impl NodeEvents {
     pub fn local(receiver: broadcast::Receiver<NodeEvent>) -> Self {
         Self {
             feed: Feed::Local(receiver),
+            more: None,
         }
     }
 
     pub(super) fn remote(events: Box<dyn RemoteEvents>) -> Self {
         Self {
             feed: Feed::Remote(events),
+            more: None,
         }
+    }
+
+    pub(super) fn with(mut self, more: broadcast::Receiver<NodeEvent>) -> Self {
+        self.more = Some(more);
+        self
     }
 
     /// The next event; `None` when the node is gone. A caller that is too slow gets
     /// [`TopicEvent::Resync`] without a topic in place of the events that it missed. Cancel-safe.
     pub async fn next(&mut self) -> Option<NodeEvent> {
         loop {
-            let event = match &mut self.feed {
-                Feed::Local(receiver) => local(receiver, resync).await,
-                Feed::Remote(events) => events.next().await,
+            let event = match (&mut self.feed, &mut self.more) {
+                (Feed::Local(receiver), Some(more)) => tokio::select! {
+                    Some(event) = local(more, resync) => Some(event),
+                    event = local(receiver, resync) => event,
+                },
+                (Feed::Local(receiver), None) => local(receiver, resync).await,
+                (Feed::Remote(events), _) => events.next().await,
             }?;
             if !event.topic.as_ref().is_some_and(TopicName::is_of_devices) {
                 return Some(event);
             }
-            // That topic is not shown. Some of its entries say what counts as new in the window.
-            let is_of_window = |key: &str| key == INBOX || key.starts_with(MUTED_TOPIC);
-            if matches!(&event.event, TopicEvent::Entry { entry } if is_of_window(entry.key.as_str()))
+            // That topic is hidden, but some of its entries are preferences.
+            if let TopicEvent::Entry { entry } = &event.event
+                && let Some(changed) = preferences::changed_by(entry.key.as_str())
             {
-                return Some(NodeEvent::without_topic(TopicEvent::Read));
+                return Some(NodeEvent::changed(changed));
             }
         }
     }

@@ -1,11 +1,15 @@
 //! What a front end that shows the posts of strangers may ask.
 //!
-//! Such a front end may be taken over. It must never get a key or let a device in.
+//! Such a front end may be taken over. It must never get a key, let a device in, or reach the devices'
+//! topic: the entries there make all devices of a person join and leave topics.
 
+use kukuri_domain::{TopicRef, topic::Visibility};
 use serde_json::Value;
 
-use super::{Client, Request};
-use crate::{Code, Failure};
+use super::{
+    BookmarkQuery, Client, EntryQuery, FindQuery, InboxQuery, Local, ReadQuery, Request, Way,
+};
+use crate::{Code, Failure, catalogue::problems::FrontEndProblem};
 
 /// A front end that may call only the methods whose rows name it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -21,6 +25,41 @@ impl FrontEnd {
     }
 }
 
+/// The parameters of a request as one type. Each must say which topic it names.
+pub(super) trait Query {
+    fn topic(&self) -> Option<&TopicRef>;
+}
+
+impl Query for ReadQuery {
+    fn topic(&self) -> Option<&TopicRef> {
+        Some(&self.topic)
+    }
+}
+
+impl Query for EntryQuery {
+    fn topic(&self) -> Option<&TopicRef> {
+        Some(&self.topic)
+    }
+}
+
+impl Query for FindQuery {
+    fn topic(&self) -> Option<&TopicRef> {
+        self.topic.as_ref()
+    }
+}
+
+impl Query for InboxQuery {
+    fn topic(&self) -> Option<&TopicRef> {
+        None
+    }
+}
+
+impl Query for BookmarkQuery {
+    fn topic(&self) -> Option<&TopicRef> {
+        None
+    }
+}
+
 impl Client {
     /// Makes a request for a front end, and returns the answer as JSON.
     ///
@@ -29,10 +68,41 @@ impl Client {
     pub async fn call_as(&self, front_end: FrontEnd, request: Request) -> Result<Value, Failure> {
         let method = request.method();
         if !front_end.may_call(method) {
-            let message = format!("the window may not call {method}");
-            return Err(Failure::new(Code::Refused, message));
+            let method = method.to_owned();
+            return Err(FrontEndProblem::MethodNotForWindow { method }.into());
+        }
+        for topic in request.topics() {
+            self.refuse_devices_topic(&topic).await?;
         }
         self.call(request).await
+    }
+
+    /// Checks a topic that a front end named.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if it means the devices' topic; those of [`topic`](Self::topic) except
+    /// [`Code::NotJoined`].
+    pub async fn refuse_devices_topic(&self, topic: &TopicRef) -> Result<(), Failure> {
+        let running = match (&self.way, topic) {
+            (Way::Local(Local::Running(node)), TopicRef::IdPrefix(digits)) => {
+                digits.parse().ok().and_then(|id| node.engine.topic(&id))
+            }
+            _ => None,
+        };
+        let is_meant = match (topic, running) {
+            // Also while there is no such topic: pairing may found it before the request runs.
+            (TopicRef::Name(name), _) => name.current().is_of_devices(),
+            (_, Some(running)) => running.keys().is_of_devices(),
+            (_, None) => match self.topic(topic).await {
+                Ok(view) => view.visibility == Visibility::Private && view.name.is_of_devices(),
+                Err(failure) if failure.code == Code::NotJoined => false,
+                Err(failure) => return Err(failure),
+            },
+        };
+        match is_meant {
+            true => Err(FrontEndProblem::DevicesTopic.into()),
+            false => Ok(()),
+        }
     }
 }
 

@@ -14,8 +14,9 @@ use zeroize::Zeroizing;
 
 use super::{
     BookmarkQuery, Brought, Client, Entries, EntryForm, EntryQuery, FindQuery, FrontEnd,
-    InboxQuery, Posts, ReadQuery, Way,
-    table::{Method, Params, argument, owned, requests},
+    InboxQuery, Posts, ReadQuery, Way, composed,
+    front_end::Query as _,
+    table::{Method, Params, argument, owned, requests, topics},
 };
 #[cfg(doc)]
 use crate::Code;
@@ -26,8 +27,9 @@ use crate::{
     views::{
         AuthorView, BookmarkView, ChecksView, DeviceRemovedView, EntryView, ExplainView, FoundView,
         FoundedView, InboxItemView, InviteView, LeavePreview, LeftTopicView, LogView, MembersView,
-        OwnDevicesView, PeerView, PersonView, PostView, ProfileView, RemovalView, RequestView,
-        SentView, StatusView, TicketView, TopicView,
+        NotificationView, NotifyLevel, OwnDevicesView, OwnedTopicView, PeerView, PersonView,
+        PostView, ProfileView, RemovalView, RequestView, SentView, StatusView, TicketPreview,
+        TicketView, TopicPreferences, TopicView,
     },
 };
 
@@ -43,7 +45,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] without `public` for a name that was private here or has an `@`;
     /// [`Code::Network`], [`Code::Database`] and its kin, [`Code::Closed`].
-    "topic.join" [] TopicJoin { topic: TopicRef, #[serde(default)] public: bool } -> TopicView,
+    "topic.join" [Window] TopicJoin { topic: TopicRef, #[serde(default)] public: bool } -> TopicView,
     pub fn join_topic = local.join(&topic, public);
 
     /// Leaves a topic; its posts and its owner key stay in the database.
@@ -81,6 +83,24 @@ requests! {
     "topic.show" [] TopicShow { topic: TopicRef } -> TopicView,
     pub fn topic = local.topic(&topic);
 
+    /// The preferences of each topic for which this person has ever chosen any.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    "topic.preferences" [Window] TopicPreferences -> Vec<TopicPreferences>,
+    pub fn topic_preferences = local.stored().topic_preferences();
+
+    /// Mutes or unmutes a topic on all devices, and sets which posts notify on this one. `None` changes nothing.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    "topic.set_preferences" [Window] TopicSetPreferences {
+        topic: TopicRef,
+        #[serde(default)] is_muted: Option<bool>,
+        #[serde(default)] notify: Option<NotifyLevel>,
+    } -> (),
+    pub fn set_topic_preferences = local.node()?.set_topic_preferences(&topic, is_muted, notify);
+
     // Private topics
 
     /// Founds a private topic. When it returns `Ok`, the topic and its keys are on the disk. This
@@ -89,7 +109,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if another private topic has `local_name`; [`Code::NoNode`],
     /// [`Code::DiskFull`] and its kin; then there is no topic.
-    "topic.create" [] TopicCreate {
+    "topic.create" [Window] TopicCreate {
         name: TopicName,
         #[serde(default)] local_name: Option<TopicName>,
     } -> TopicView,
@@ -100,7 +120,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if another private topic has the name; [`Code::NotPrivate`],
     /// [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.rename" [] TopicRename { topic: TopicRef, name: TopicName } -> TopicView,
+    "topic.rename" [Window] TopicRename { topic: TopicRef, name: TopicName } -> TopicView,
     pub fn rename = local.node()?.rename(&topic, name);
 
     /// Founds a private topic and invites everybody who is in `from`, but those `without`.
@@ -115,6 +135,13 @@ requests! {
         #[serde(default)] local_name: Option<TopicName>,
     } -> FoundedView,
     pub fn create_from = local.node()?.create_from(name, &from, &without, local_name);
+
+    /// What a ticket claims, and its safety words. Nothing is sent, and nothing changes.
+    ///
+    /// # Errors
+    /// [`Code::Ticket`], [`Code::Database`].
+    "ticket.preview" [Window] TicketPreview { ticket: String } -> TicketPreview,
+    pub fn preview_ticket(client) = composed::preview_ticket(client, &Zeroizing::new(ticket));
 
     /// Asks the members of a private topic to let this device in. Whether they do, the topic's view and
     /// events say. `local_name` is as in `topic.create`.
@@ -132,7 +159,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] for who may not invite; [`Code::NotPrivate`], [`Code::NotJoined`],
     /// [`Code::NoNode`].
-    "topic.invite" [] TopicInvite {
+    "topic.invite" [Window] TopicInvite {
         topic: TopicRef,
         #[serde(default)] once: bool,
         #[serde(default)] expires_at: Option<UnixMs>,
@@ -184,6 +211,13 @@ requests! {
     /// Those of [`remove_member`](Self::remove_member).
     "topic.admin" [Window] TopicAdmin { topic: TopicRef, person: AuthorId } -> (),
     pub fn name_admin = local.node()?.do_in(&topic, Command::NameAdmin(person));
+
+    /// The private topics that this person founded, or whose owner key is here; without talks.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::Database`].
+    "topic.owned" [] TopicOwned -> Vec<OwnedTopicView>,
+    pub fn owned_topics(client) = composed::owned_topics(client);
 
     /// The owner key of a private topic, also of one that was left. It is a secret.
     "topic.owner_key" [] TopicOwnerKey { topic: TopicRef } -> String,
@@ -317,7 +351,7 @@ requests! {
     /// # Errors
     /// [`Code::NotYours`], [`Code::NoEvent`] also where it was deleted, and those of
     /// [`post`](Self::post).
-    "edit" [] Edit { topic: TopicRef, id: EventId, text: String } -> SentView,
+    "edit" [Window] Edit { topic: TopicRef, id: EventId, text: String } -> SentView,
     pub fn edit = local.node()?.edit(&topic, id, &text);
 
     /// Reacts to a post of the topic with a sign or a short word.
@@ -327,12 +361,40 @@ requests! {
     "react" [] React { topic: TopicRef, id: EventId, content: String } -> SentView,
     pub fn react = local.node()?.react(&topic, id, &content);
 
+    /// Reacts, or deletes the own reaction with the same content. Returns the post as it is then.
+    ///
+    /// # Errors
+    /// Those of [`react`](Self::react).
+    "react.toggle" [Window] ReactToggle { topic: TopicRef, id: EventId, content: String } -> PostView,
+    pub fn toggle_reaction(client) = composed::toggle_reaction(client, &topic, id, &content);
+
     /// Asks everybody to delete an own event of the topic: a post or a reaction.
     ///
     /// # Errors
     /// [`Code::NotYours`], [`Code::NoEvent`], and those of [`post`](Self::post).
     "delete" [Window] Delete { topic: TopicRef, id: EventId } -> SentView,
     pub fn delete = local.node()?.delete(&topic, id);
+
+    /// The draft of a topic or of one of its threads: empty if it was cleared, `None` if there never was one.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "draft.get" [Window] DraftGet {
+        topic: TopicRef,
+        #[serde(default)] thread: Option<EventId>,
+    } -> Option<String>,
+    pub fn draft = local.stored().draft(&topic, thread);
+
+    /// Saves a draft for all devices of this person. An empty text clears it.
+    ///
+    /// # Errors
+    /// [`Code::TooLong`], [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    "draft.set" [Window] DraftSet {
+        topic: TopicRef,
+        #[serde(default)] thread: Option<EventId>,
+        text: String,
+    } -> (),
+    pub fn set_draft = local.node()?.set_draft(&topic, thread, &text);
 
     // Reading
 
@@ -380,7 +442,25 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "inbox" [Window] Inbox(query: InboxQuery) -> Vec<InboxItemView>,
-    pub fn inbox = local.stored().inbox(query);
+    pub fn inbox = local.stored().flagged_inbox(query);
+
+    /// Marks items of the inbox as read on all devices: these, and all that arrived up to `until`.
+    ///
+    /// # Errors
+    /// [`Code::Request`] for more than `INBOX_MARKS_MAX` ids; [`Code::NoNode`], [`Code::DiskFull`] and
+    /// its kin.
+    "inbox.mark_read" [Window] InboxMarkRead {
+        #[serde(default)] ids: Vec<String>,
+        #[serde(default)] until: Option<UnixMs>,
+    } -> (),
+    pub fn mark_inbox_read = local.node()?.mark_inbox_read(ids, until);
+
+    /// Those of these posts that notify under the topic's preferences, oldest first.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "notifications" [] Notifications { topic: TopicRef, ids: Vec<EventId> } -> Vec<NotificationView>,
+    pub fn notifications = local.stored().notifications(&topic, ids);
 
     /// Notes that a topic was read up to and including this post.
     ///

@@ -158,7 +158,7 @@ impl Running {
     }
 
     pub(super) fn subscribe_all(&self) -> NodeEvents {
-        NodeEvents::local(self.engine.subscribe())
+        NodeEvents::local(self.engine.subscribe()).with(self.devices.preferences.subscribe())
     }
 
     pub(super) async fn peers(&self, topic: Option<&TopicRef>) -> Result<Vec<PeerView>, Failure> {

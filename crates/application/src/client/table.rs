@@ -44,6 +44,21 @@ macro_rules! owned {
     };
 }
 
+/// The topics that a parameter names.
+macro_rules! topics {
+    ($given:ident: TopicRef) => {
+        std::slice::from_ref($given)
+    };
+    ($given:ident: Option<TopicRef>) => {
+        $given.as_slice()
+    };
+    ($given:ident: $other:ident $(<$inner:ident>)?) => {{
+        // Any other type names none.
+        let _ = $given;
+        &[]
+    }};
+}
+
 macro_rules! requests {
     (@params ($query:ident)) => { Params::Query(stringify!($query)) };
     (@params $($field:ident: $type:ty,)*) => {
@@ -88,6 +103,18 @@ macro_rules! requests {
             /// The name of its method.
             pub fn method(&self) -> &'static str {
                 match self {$(Self::$variant { .. } => $method,)+}
+            }
+
+            /// The topics that its parameters name.
+            pub(super) fn topics(&self) -> Vec<TopicRef> {
+                let mut topics = Vec::new();
+                match self {$(
+                    Self::$variant $({ $($field),+ })? $(($query))? => {
+                        $($(topics.extend_from_slice(topics!($field: $type $(<$inner>)?));)+)?
+                        $(topics.extend($query.topic().cloned());)?
+                    }
+                )+}
+                topics
             }
         }
 
@@ -134,4 +161,4 @@ macro_rules! requests {
     };
 }
 
-pub(super) use {argument, owned, requests};
+pub(super) use {argument, owned, requests, topics};

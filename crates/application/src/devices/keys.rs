@@ -9,9 +9,9 @@ use std::collections::BTreeMap;
 use kukuri_domain::{AuthorId, roster::MemberSecret};
 use serde::{Deserialize, Serialize};
 
-use super::{Devices, Shared, json, unexpected, write};
+use super::{Devices, Shared, json, write};
 use crate::{
-    Code, Failure,
+    Failure,
     engine::{EntryWrite, GroupHandle, Roster},
     membership::{Command, Done},
 };
@@ -62,7 +62,7 @@ impl Devices {
                     let sealed = device.seal(&text, first).await;
                     let key = SealedKey {
                         by: device.author(),
-                        sealed: sealed.map_err(|error| unexpected(&error))?,
+                        sealed: sealed.map_err(Failure::unexpected)?,
                     };
                     writes.push(write(&format!("{MEMBER}{member}"), Some(json(&key)?))?);
                 }
@@ -84,6 +84,6 @@ impl Devices {
 async fn member_key(group: &GroupHandle) -> Result<MemberSecret, Failure> {
     match group.command(Command::CopyMemberKey).await? {
         Done::MemberKey(key) => Ok(key),
-        _ => Err(Failure::new(Code::Unexpected, "there is no member key")),
+        _ => Err(Failure::unexpected("there is no member key")),
     }
 }

@@ -23,7 +23,7 @@ use super::{Answer, DECLINED_MS, Received, Talk, Verdict, judge};
 use crate::ports::{Clock, EntryPage, EntryStore, EventStore, Identity, Origin, Page, StoreError};
 
 /// The topic of the notes. No name and no secret leads to this id.
-const NOTES: TopicId = TopicId(*b"kukuri: notes of this profile...");
+pub(crate) const NOTES: TopicId = TopicId(*b"kukuri: notes of this profile...");
 
 /// Before the person who invites and the group.
 const INVITE: &str = "invite/";
@@ -261,10 +261,21 @@ impl Notes {
         let key: EntryKey = key.parse().map_err(|error| other(Box::new(error)))?;
         let note = serde_json::to_vec(note).map_err(|error| other(Box::new(error)))?;
         let value = EntryValue::new(note).map_err(|error| other(Box::new(error)))?;
+        self.put(&key, Some(&value), until).await
+    }
+
+    /// Writes a note, or deletes it. The caller orders the writes to one key.
+    pub(crate) async fn put(
+        &self,
+        key: &EntryKey,
+        value: Option<&EntryValue<'_>>,
+        until: Option<UnixMs>,
+    ) -> Result<(), StoreError> {
+        let other = |error: Box<dyn std::error::Error + Send + Sync>| StoreError::Other(error);
         let seen = self.store.entry_clock(NOTES).await?;
         let clock = Hlc::after(seen, self.clock.now().unix);
         let tag = TopicTag::Private(GroupId::default());
-        let draft = Draft::entry(tag, &key, Some(&value), clock, until);
+        let draft = Draft::entry(tag, key, value, clock, until);
         let signed = self.identity.sign(draft).await;
         let signed = signed.map_err(|error| other(Box::new(error)))?;
         let event = signed.verify().map_err(|error| other(Box::new(error)))?;

@@ -1,5 +1,7 @@
 //! What others wrote for the reader.
 
+use std::iter::successors;
+
 use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
@@ -27,12 +29,20 @@ pub struct InboxItemView {
     pub others: u32,
     /// What they wrote, or to which post they reacted.
     pub post: PostView,
+    /// Its id, the same on each device. Another reaction to the post gives it a new one.
+    #[serde(default)]
+    pub id: String,
+    /// Whether no device of this person has marked it as read.
+    #[serde(default)]
+    pub is_new: bool,
 }
 
 impl InboxItemView {
     /// The view of an item in the topic of this name.
     pub fn of(item: InboxItem, topic: TopicName) -> Self {
         Self {
+            id: id_of(&item),
+            is_new: false,
             topic,
             topic_id: item.topic,
             reason: item.reason,
@@ -45,6 +55,18 @@ impl InboxItemView {
             post: item.post.into(),
         }
     }
+}
+
+/// The last 16 digits of the post's id; for a reaction, `+` and its time in base 36 follow.
+fn id_of(item: &InboxItem) -> String {
+    let mut id = item.post.event.id().to_string().split_off(48);
+    if item.reason == InboxReason::Reaction {
+        let rests = successors(Some(item.at.0), |rest| (*rest >= 36).then_some(rest / 36));
+        let digits = rests.filter_map(|rest| char::from_digit((rest % 36) as u32, 36));
+        id.push('+');
+        id.extend(Vec::from_iter(digits).into_iter().rev());
+    }
+    id
 }
 
 /// Somebody invites this person to a private topic.

@@ -1,6 +1,6 @@
 //! Who belongs to a private topic, as people and scripts see it.
 
-use kukuri_domain::{AuthorId, EventId, PeerId, UnixMs, wire::GroupRefusal};
+use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, TopicName, UnixMs, wire::GroupRefusal};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, PostView, json};
@@ -144,6 +144,37 @@ pub struct DeviceView {
     #[serde(with = "json::time_option", default)]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub secret_since: Option<UnixMs>,
+}
+
+/// What a ticket claims. Anybody could have written it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct TicketPreview {
+    /// The name of the topic.
+    pub topic: TopicName,
+    /// Who invites, with the name by which this device knows them.
+    pub inviter: AuthorView,
+    /// Whether it is for one person.
+    pub once: bool,
+    /// When it ends; `None` for never.
+    #[serde(with = "json::time_option")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
+    pub expires_at: Option<UnixMs>,
+    /// The safety words. The inviter sees the same if nobody has replaced the ticket.
+    pub words: String,
+}
+
+/// A private topic that this person founded, or whose owner key is on this device.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OwnedTopicView {
+    /// The name of the topic.
+    pub topic: TopicName,
+    /// Its id.
+    pub topic_id: TopicId,
+    /// Whether this person has left the topic, or was removed from it.
+    pub is_left: bool,
+    /// Whether this device has the key.
+    pub is_here: bool,
 }
 
 /// An invite that is open.

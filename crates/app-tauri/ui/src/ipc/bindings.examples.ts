@@ -1,7 +1,7 @@
 // Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:
 // KUKURI_TEST_WRITE=1 cargo test -p kukuri-desktop bindings
 // What Rust gives, held against the types by the compiler; nothing reads it.
-import type { AppError, AppState, BackupProgress, BackupsView, ChecksView, ClockView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, FoundView, InboxItemView, BookmarkView, InviteClaims, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, PairingOffer, PairingProgress, PeerView, Posts, ProfileView, PersonView, RequestView, SettingsView, TicketView } from "./bindings";
+import type { AppError, AppState, BackupProgress, BackupsView, ChecksView, ClockView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, FoundView, InboxItemView, BookmarkView, TicketPreview, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, PairingOffer, PairingProgress, PeerView, Posts, ProfileView, PersonView, RequestView, SettingsView, TicketView } from "./bindings";
 
 export const appError: AppError = {
   "code": "corrupt",
@@ -1533,7 +1533,9 @@ export const inboxItemView: InboxItemView[] = [
         },
         "is_muted": false
       }
-    }
+    },
+    "id": "0a0a0a0a0a0a0a0a",
+    "is_new": true
   },
   {
     "topic": "lobby",
@@ -1656,7 +1658,9 @@ export const inboxItemView: InboxItemView[] = [
         },
         "is_muted": false
       }
-    }
+    },
+    "id": "0a0a0a0a0a0a0a0a",
+    "is_new": true
   },
   {
     "topic": "lobby",
@@ -1779,7 +1783,9 @@ export const inboxItemView: InboxItemView[] = [
         },
         "is_muted": false
       }
-    }
+    },
+    "id": "0a0a0a0a0a0a0a0a",
+    "is_new": true
   },
   {
     "topic": "lobby",
@@ -1902,7 +1908,9 @@ export const inboxItemView: InboxItemView[] = [
         },
         "is_muted": false
       }
-    }
+    },
+    "id": "0a0a0a0a0a0a0a0a",
+    "is_new": true
   },
   {
     "topic": "lobby",
@@ -2025,7 +2033,9 @@ export const inboxItemView: InboxItemView[] = [
         },
         "is_muted": false
       }
-    }
+    },
+    "id": "0a0a0a0a0a0a0a0a",
+    "is_new": true
   }
 ];
 
@@ -2156,7 +2166,7 @@ export const bookmarkView: BookmarkView[] = [
   }
 ];
 
-export const inviteClaims: InviteClaims = {
+export const ticketPreview: TicketPreview = {
   "topic": "lobby",
   "inviter": {
     "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
@@ -2164,7 +2174,7 @@ export const inviteClaims: InviteClaims = {
     "name": null
   },
   "once": true,
-  "expires_at": 1795253201114,
+  "expires_at": "2026-11-21T09:26:41.114Z",
   "words": "one two"
 };
 

@@ -160,6 +160,9 @@ export type BookmarkView = {
  */
 export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
 
+/** What to read again after a change on any device of this person. */
+export type Changed = "inbox" | "preferences" | "drafts";
+
 /** Something that a node needs. */
 export type CheckName = "node" | "database" | "keyring" | "clock" | "DHT" | "LAN" | "UDP" | "port" | "relay" | "pkarr_relay" | "members" | "private_topics";
 
@@ -818,6 +821,10 @@ export type InboxItemView = {
   others: number;
   /** What they wrote, or to which post they reacted. */
   post: PostView;
+  /** Its id, the same on each device. Another reaction to the post gives it a new one. */
+  id: string;
+  /** Whether no device of this person has marked it as read. */
+  is_new: boolean;
 };
 
 /** What of the inbox is wanted. */
@@ -830,20 +837,6 @@ export type InboxQuery = {
 
 /** Why something is in a reader's inbox. */
 export type InboxReason = "mention" | "answer" | "thread" | "reaction" | "quote";
-
-/** What an invite says of itself. Anybody could have written it. */
-export type InviteClaims = {
-  /** The name of the topic. */
-  topic: TopicName;
-  /** Who invites, with the name by which this device knows them. */
-  inviter: AuthorView;
-  /** Whether it is for one person. */
-  once: boolean;
-  /** When it ends; `None` for never. */
-  expires_at: UnixMs | null;
-  /** The words that the inviter sees, too, if nobody has exchanged the invite. */
-  words: string;
-};
 
 /** An invite that is open. */
 export type InviteView = {
@@ -1031,11 +1024,13 @@ export type NewsBatch = {
 export type NodeEvent = {
   /**
    * Where; `None` for `TopicEvent::Resync` of a subscription to all topics, and for
-   * `TopicEvent::Read` of the inbox.
+   * `TopicEvent::Read` with `changed`.
    */
   topic: TopicName | null;
   /** The id of that topic. */
   topic_id: TopicId | null;
+  /** What a `read` without a topic changed. Earlier releases do not say. */
+  changed?: Changed;
 } & (
   | {
     "type": "post";
@@ -1183,6 +1178,9 @@ export type NodeEvent = {
     "type": "resync"
   }
 );
+
+/** Which posts of a topic notify. */
+export type NotifyLevel = "all" | "mine" | "none";
 
 /** What an opened backup holds. */
 export type OpenedBackupView = {
@@ -1889,6 +1887,20 @@ export type TalkView = {
 /** Light or dark. */
 export type Theme = "light" | "dark" | "system";
 
+/** What a ticket claims. Anybody could have written it. */
+export type TicketPreview = {
+  /** The name of the topic. */
+  topic: TopicName;
+  /** Who invites, with the name by which this device knows them. */
+  inviter: AuthorView;
+  /** Whether it is for one person. */
+  once: boolean;
+  /** When it ends; `None` for never. */
+  expires_at: string | null;
+  /** The safety words. The inviter sees the same if nobody has replaced the ticket. */
+  words: string;
+};
+
 /** A ticket that was made just now. It is a secret. */
 export type TicketView = {
   /** The text to hand over. */
@@ -1920,6 +1932,16 @@ export type TopicId = string;
  * topic's keys derive from it.
  */
 export type TopicName = string;
+
+/** A person's choices for one topic. */
+export type TopicPreferences = {
+  /** The topic. */
+  topic_id: TopicId;
+  /** Whether it is muted on all devices. A muted topic never notifies. */
+  is_muted: boolean;
+  /** Which posts notify on this device. */
+  notify: NotifyLevel;
+};
 
 /**
  * A topic as it is named on a command line: a name with or without `#`, or `id:` and at least
@@ -2037,12 +2059,8 @@ export type Commands = {
   choose_file: { args: { title: string; purpose: FilePurpose; suggested: string }; result: string | null };
   /** Has the icon in the tray say how much is new in the inbox. */
   count_inbox: { args: { count: number }; result: null };
-  /** Founds a private topic, which only invited people find. */
-  create_private_topic: { args: { name: string }; result: TopicView };
   /** Has Rust delete an own post if the program ends before the page does that, or cancels this. */
   delete_at_close: { args: { topic: TopicRef; id: EventId; is_pending: boolean }; result: null };
-  /** Gives an own post another text. Returns the post anew. */
-  edit_post: { args: { topic: TopicRef; id: EventId; text: string }; result: PostView };
   /** The author's key, sealed with this passphrase (ncryptsec). */
   export_key: { args: { passphrase: string }; result: string };
   /** The kind of the first secret in a text, even if it is damaged. It needs no open profile. */
@@ -2060,8 +2078,6 @@ export type Commands = {
   init_dht_discovery: { args: Record<string, never>; result: DiscoveryView };
   /** Opens the profile: starts the node, or attaches to the one that runs. Again after `blocked`. */
   init_p2p: { args: Record<string, never>; result: AppState };
-  /** Joins a topic by name. Without `public` it refuses a name that could mean a private topic. */
-  join_topic: { args: { name: string; public: boolean }; result: TopicView };
   /**
    * Keeps the keys of a new profile in a file in place of the keyring, and goes on. Without a
    * passphrase kukuri makes one and keeps it on this device.
@@ -2069,15 +2085,13 @@ export type Commands = {
   keep_keys_in_file: { args: { passphrase: string | null }; result: AppState };
   /** Puts the whole profile into a new file, which this passphrase seals, and reads the file back. */
   make_backup: { args: { file: string; passphrase: string }; result: BackupView };
-  /** Makes an invite that lasts for this time. Its text is a secret. */
-  make_invite: { args: { topic: TopicRef; once: boolean; lasts_ms: number }; result: TicketView };
   /** Moves the owner key of a topic into a new file. */
   move_owner_key: { args: { topic: TopicRef; file: string }; result: null };
   /**
-   * Tells the desktop of a post, which is meant for the user or for everybody. Does nothing
-   * while the window is looked at, while notifications are off, and a moment after the last one.
+   * Shows a notification if one of these new posts notifies. Does nothing while the window has the focus,
+   * while notifications are off, and for a moment after the last one.
    */
-  notify: { args: { topic: TopicRef; id: EventId; is_for_me: boolean }; result: null };
+  notify: { args: { topic: TopicRef; ids: Array<EventId> }; result: null };
   /** Makes a ticket with which another device becomes this person, for ten minutes. */
   offer_pairing: { args: Record<string, never>; result: PairingOffer };
   /** Opens a backup at the first start. Nothing changes yet. */
@@ -2094,12 +2108,6 @@ export type Commands = {
   pair: { args: Record<string, never>; result: PeerId };
   /** How far that is. */
   pairing_progress: { args: Record<string, never>; result: PairingProgress };
-  /** Reacts, or takes the own reaction of the same content back. Returns the post anew. */
-  react: { args: { topic: TopicRef; id: EventId; content: string }; result: PostView };
-  /** Reads an invite. Nothing is sent, and nothing changes. */
-  read_invite: { args: { ticket: string }; result: InviteClaims };
-  /** Renames a private topic for this person alone. */
-  rename_topic: { args: { topic: TopicRef; name: string }; result: TopicView };
   /** Makes a request with the method and parameters of the control socket. */
   request: { args: { method: string; params: unknown }; result: unknown };
   /** Brings back the profile of the opened backup. The lost devices are shut out. */
@@ -2147,6 +2155,12 @@ export type Requests = {
   "device.list": { args: Record<string, never>; result: OwnDevicesView };
   /** Shuts a device of this person out of every private topic, for ever. */
   "device.remove": { args: { peer_id: PeerId }; result: DeviceRemovedView };
+  /** The draft of a topic or of one of its threads: empty if it was cleared, `None` if there never was one. */
+  "draft.get": { args: { topic: TopicRef; thread: EventId | null }; result: string | null };
+  /** Saves a draft for all devices of this person. An empty text clears it. */
+  "draft.set": { args: { topic: TopicRef; thread: EventId | null; text: string }; result: null };
+  /** Gives an own post of the topic another text. */
+  "edit": { args: { topic: TopicRef; id: EventId; text: string }; result: SentView };
   /** Why the topic is connected the way it is. */
   "explain": { args: { topic: TopicRef }; result: ExplainView };
   /**
@@ -2154,6 +2168,8 @@ export type Requests = {
    * reactions.
    */
   "inbox": { args: InboxQuery; result: Array<InboxItemView> };
+  /** Marks items of the inbox as read on all devices: these, and all that arrived up to `until`. */
+  "inbox.mark_read": { args: { ids: Array<string>; until: UnixMs | null }; result: null };
   /**
    * The write that counts of a key, also where it deletes or has expired; `None` if the key was
    * never written.
@@ -2194,6 +2210,8 @@ export type Requests = {
   "profile": { args: { author: AuthorId }; result: ProfileView };
   /** Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any. */
   "quote": { args: { topic: TopicRef; id: EventId; text: string; into: TopicRef | null }; result: PostView };
+  /** Reacts, or deletes the own reaction with the same content. Returns the post as it is then. */
+  "react.toggle": { args: { topic: TopicRef; id: EventId; content: string }; result: PostView };
   /** Posts of a topic, newest first; also of one that was left, as long as they are here. */
   "read": { args: ReadQuery; result: Posts };
   /** Joins the topic to which a request invites. */
@@ -2224,6 +2242,8 @@ export type Requests = {
    * the newest. Empty if the topic holds none of it.
    */
   "thread": { args: { topic: TopicRef; id: EventId }; result: Array<PostView> };
+  /** What a ticket claims, and its safety words. Nothing is sent, and nothing changes. */
+  "ticket.preview": { args: { ticket: string }; result: TicketPreview };
   /**
    * Asks the members of a private topic to let this device in. Whether they do, the topic's view and
    * events say. `local_name` is as in `topic.create`.
@@ -2231,8 +2251,21 @@ export type Requests = {
   "topic.accept": { args: { ticket: string; local_name: TopicName | null }; result: TopicView };
   /** Names an admin of a private topic. */
   "topic.admin": { args: { topic: TopicRef; person: AuthorId }; result: null };
+  /**
+   * Founds a private topic. When it returns `Ok`, the topic and its keys are on the disk. This
+   * profile calls it `local_name`; by default `name`, with a number if another private topic has that.
+   */
+  "topic.create": { args: { name: TopicName; local_name: TopicName | null }; result: TopicView };
+  /** Makes a ticket for a private topic. */
+  "topic.invite": { args: { topic: TopicRef; once: boolean; expires_at: UnixMs | null }; result: TicketView };
   /** The open invites of a private topic. */
   "topic.invites": { args: { topic: TopicRef }; result: Array<InviteView> };
+  /**
+   * Joins a public topic and begins to look for its members. Joining again changes nothing.
+   * Without a node it is noted, and the next node joins. Without `public`, the name of a joined
+   * private topic means that one.
+   */
+  "topic.join": { args: { topic: TopicRef; public: boolean }; result: TopicView };
   /** Leaves a topic; its posts and its owner key stay in the database. */
   "topic.leave": { args: { topic: TopicRef }; result: boolean };
   /** What the others lose if this person leaves a topic. */
@@ -2243,13 +2276,19 @@ export type Requests = {
   "topic.log": { args: { topic: TopicRef }; result: LogView };
   /** The members of a private topic. */
   "topic.members": { args: { topic: TopicRef }; result: MembersView };
+  /** The preferences of each topic for which this person has ever chosen any. */
+  "topic.preferences": { args: Record<string, never>; result: Array<TopicPreferences> };
   /**
    * Removes somebody from a private topic and closes all its invites. The others get a new secret.
    * With `since`, what they did as an admin after that statement is void.
    */
   "topic.remove": { args: { topic: TopicRef; person: AuthorId; since: EventId | null }; result: null };
+  /** Gives a private topic another name, for this person alone. */
+  "topic.rename": { args: { topic: TopicRef; name: TopicName }; result: TopicView };
   /** Closes one invite, or all. With `since`, who came by it after that statement is out, too. */
   "topic.revoke": { args: { topic: TopicRef; invite: EventId | null; since: EventId | null }; result: null };
+  /** Mutes or unmutes a topic on all devices, and sets which posts notify on this one. `None` changes nothing. */
+  "topic.set_preferences": { args: { topic: TopicRef; is_muted: boolean | null; notify: NotifyLevel | null }; result: null };
   /** Shows this author again. Returns whether they were muted. */
   "unmute": { args: { author: AuthorId }; result: boolean };
 };
@@ -2261,8 +2300,12 @@ export const METHODS: readonly string[] = [
   "delete",
   "device.list",
   "device.remove",
+  "draft.get",
+  "draft.set",
+  "edit",
   "explain",
   "inbox",
+  "inbox.mark_read",
   "kv.get",
   "kv.history",
   "kv.list",
@@ -2277,6 +2320,7 @@ export const METHODS: readonly string[] = [
   "posts",
   "profile",
   "quote",
+  "react.toggle",
   "read",
   "request.accept",
   "request.decline",
@@ -2286,15 +2330,22 @@ export const METHODS: readonly string[] = [
   "status",
   "talk",
   "thread",
+  "ticket.preview",
   "topic.accept",
   "topic.admin",
+  "topic.create",
+  "topic.invite",
   "topic.invites",
+  "topic.join",
   "topic.leave",
   "topic.leave_preview",
   "topic.list",
   "topic.log",
   "topic.members",
+  "topic.preferences",
   "topic.remove",
+  "topic.rename",
   "topic.revoke",
+  "topic.set_preferences",
   "unmute",
 ];

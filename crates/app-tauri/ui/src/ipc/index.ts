@@ -10,6 +10,7 @@ import type {
   InboxQuery,
   NewsBatch,
   FilePurpose,
+  NotifyLevel,
   OwnerAct,
   ReadQuery,
   SettingsChange,
@@ -47,11 +48,8 @@ async function call<K extends CommandName>(name: K, args: Args<K>): Promise<Resu
 
 export const subscribe = (onBatch: (batch: NewsBatch) => void) => transport.subscribe(onBatch);
 
-/** The topic that the user's devices share. It is in no list, so the page never learns its id. */
-export const DEVICES = "kukuri/devices";
-
 /** Requests name a topic by its id: two topics may share a name, and a name may change. */
-const ref = (topic: TopicId) => (topic === DEVICES ? topic : `id:${topic}`);
+const ref = (topic: TopicId) => `id:${topic}`;
 const refOrAll = (topic: TopicId | null) => (topic === null ? null : ref(topic));
 
 export const initP2p = () => call("init_p2p", {});
@@ -69,16 +67,17 @@ export const finishFirstStart = (name: string, topics: string[]) =>
 export const status = () => call("status", {});
 export const topics = () => call("topic.list", {});
 export const joinTopic = (name: string, isPublic: boolean) =>
-  call("join_topic", { name, public: isPublic });
+  call("topic.join", { topic: name, public: isPublic });
 export const renameTopic = (topic: TopicId, name: string) =>
-  call("rename_topic", { topic: ref(topic), name });
+  call("topic.rename", { topic: ref(topic), name });
 export const leavePreview = (topic: TopicId) => call("topic.leave_preview", { topic: ref(topic) });
 export const leaveTopic = (topic: TopicId) => call("topic.leave", { topic: ref(topic) });
-export const createPrivateTopic = (name: string) => call("create_private_topic", { name });
+export const createPrivateTopic = (name: string) =>
+  call("topic.create", { name, local_name: null });
 export const makeInvite = (topic: TopicId, once: boolean, lasts_ms: number) =>
-  call("make_invite", { topic: ref(topic), once, lasts_ms });
+  call("topic.invite", { topic: ref(topic), once, expires_at: Date.now() + lasts_ms });
 export const saveInvite = (ticket: string) => call("save_invite", { ticket });
-export const readInvite = (ticket: string) => call("read_invite", { ticket });
+export const readInvite = (ticket: string) => call("ticket.preview", { ticket });
 export const findSecret = (text: string) => call("find_secret", { text });
 export const takeDropped = () => call("take_dropped", {});
 export const takeLink = () => call("take_link", {});
@@ -104,9 +103,9 @@ export const post = (topic: TopicId, text: string, reply_to: string | null) =>
 export const quote = (topic: TopicId, id: string, text: string, into: TopicId | null) =>
   call("quote", { topic: ref(topic), id, text, into: refOrAll(into) });
 export const editPost = (topic: TopicId, id: string, text: string) =>
-  call("edit_post", { topic: ref(topic), id, text });
+  call("edit", { topic: ref(topic), id, text });
 export const react = (topic: TopicId, id: string, content: string) =>
-  call("react", { topic: ref(topic), id, content });
+  call("react.toggle", { topic: ref(topic), id, content });
 export const deleteEvent = (topic: TopicId, id: string) =>
   call("delete", { topic: ref(topic), id });
 export const deleteAtClose = (topic: TopicId, id: string, is_pending: boolean) =>
@@ -145,8 +144,19 @@ export const profile = (author: string) => call("profile", { author });
 export const person = (author: string) => call("person", { author });
 export const setProfile = (name: string, about: string | null) =>
   call("set_profile", { name, about });
-export const notify = (topic: TopicId, id: string, is_for_me: boolean) =>
-  call("notify", { topic: ref(topic), id, is_for_me });
+export const notify = (topic: TopicId, ids: string[]) => call("notify", { topic: ref(topic), ids });
+export const draft = (topic: TopicId, thread: string | null) =>
+  call("draft.get", { topic: ref(topic), thread });
+export const setDraft = (topic: TopicId, thread: string | null, text: string) =>
+  call("draft.set", { topic: ref(topic), thread, text });
+export const topicPreferences = () => call("topic.preferences", {});
+export const setTopicPreferences = (
+  topic: TopicId,
+  is_muted: boolean | null,
+  notify: NotifyLevel | null,
+) => call("topic.set_preferences", { topic: ref(topic), is_muted, notify });
+export const markInboxRead = (ids: string[], until: number | null) =>
+  call("inbox.mark_read", { ids, until });
 export const ownDevices = () => call("device.list", {});
 export const removeDevice = (device: string) => call("device.remove", { peer_id: device });
 export const offerPairing = () => call("offer_pairing", {});

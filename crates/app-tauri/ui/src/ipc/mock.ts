@@ -1,6 +1,5 @@
 // A back end in memory with invented people, for pictures, measurements and tests. Must never be
 // part of what is built for the window; a test looks for it there.
-import { DEVICES } from ".";
 import type { NewsBatch } from "./bindings";
 import { answersOf } from "./mock/commands";
 import { topicId } from "./mock/ids";
@@ -50,7 +49,6 @@ export function newMock(change: Partial<Scene> = {}): Mock {
   const failing = new Map<string, string>();
   /** Throws at a name, so that every test notices a request without an id. */
   const keyOf = (ref: string): string => {
-    if (ref === DEVICES) return ref;
     if (!/^id:[0-9a-f]{64}$/.test(ref)) throw new Error(`a request names the topic ${ref}`);
     const keys = [...world.topics.keys(), ...world.posts.keys()];
     return keys.find((key) => ref === `id:${topicId(key)}`) ?? ref;
@@ -65,12 +63,10 @@ export function newMock(change: Partial<Scene> = {}): Mock {
   };
   const transport: Transport = {
     call: (name, sent) => {
-      const args = withKeys(sent);
+      const args = name === "topic.join" ? sent : withKeys(sent);
       calls.push({ name, args });
-      // The window asks its other devices at any time: that must not use up a failure.
-      const isMeant = failing.has(name) && !JSON.stringify(args).includes(DEVICES);
-      const code = isMeant ? failing.get(name) : undefined;
-      if (isMeant) failing.delete(name);
+      const code = failing.get(name);
+      failing.delete(name);
       if (code !== undefined) {
         const error = code === "disk_full" ? DISK_FULL : mockError(code, `it failed: ${code}`);
         return Promise.reject(Object.assign(new Error(code), error));

@@ -38,7 +38,7 @@ describe("an own post", () => {
     await user.type(field(), " or not{Escape}");
     expect(screen.getByText("we meet on Saterday")).toBeVisible();
     expect(composer()).toHaveFocus();
-    expect(mock.calls.some((call) => call.name === "edit_post")).toBe(false);
+    expect(mock.calls.some((call) => call.name === "edit")).toBe(false);
   });
 
   it("leaves a right click in its field to the system, whose menu pastes", async () => {
@@ -51,7 +51,7 @@ describe("an own post", () => {
 
   it("keeps what was typed when it cannot be stored, and says why", async () => {
     const { user, mock } = await withOwnPost();
-    mock.failNext("edit_post", "disk_full");
+    mock.failNext("edit", "disk_full");
     await user.keyboard("{ArrowUp}");
     await user.type(field(), "!");
     await user.click(screen.getByRole("button", { name: "Save" }));

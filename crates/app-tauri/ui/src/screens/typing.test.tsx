@@ -74,7 +74,7 @@ it("closes a quote at once, and brings its words back if it fails", async () => 
 
 it("ends an edit at Enter, so that the next words go to the composer", async () => {
   const { user, mock } = await openMeshLab();
-  const release = holdBack(mock, "edit_post");
+  const release = holdBack(mock, "edit");
   await user.keyboard("{ArrowUp} Sorry.{Enter}and more");
   release();
   await screen.findByText(/Sorry\./);

@@ -21,7 +21,7 @@ describe("the composer has the focus", () => {
     });
     await user.keyboard("who has time on Sunday?");
     expect(composer()).toHaveValue("who has time on Sunday?");
-    expect(mock.calls.filter((call) => call.name === "join_topic")).toHaveLength(1);
+    expect(mock.calls.filter((call) => call.name === "topic.join")).toHaveLength(1);
     expect(screen.queryByRole("dialog")).toBeNull();
   });
 
@@ -104,7 +104,7 @@ describe("a letter", () => {
     expect(postWith(/13:00 works/)).toHaveFocus();
     await user.keyboard("e t");
     expect(composer()).toHaveValue("e t");
-    expect(mock.calls.slice(before).map((call) => call.name)).not.toContain("react");
+    expect(mock.calls.slice(before).map((call) => call.name)).not.toContain("react.toggle");
     expect(useView.getState().isThreadOpen).toBe(false);
   });
 

@@ -1,14 +1,15 @@
-// Drafts by topic and thread, and the posts that left the composer but are not stored yet. Both
-// survive the window: a text is dropped only when its post is stored.
+// Drafts by topic and thread, and the posts that left the composer but are not stored yet. The node keeps
+// drafts for all devices. The window's storage has each key press until then, and drops a text only when
+// its post is stored.
 import { create } from "zustand";
 import * as ipc from "../ipc";
 import type { AppError, PostView, Secret, TopicId } from "../ipc/bindings";
-import { draftElsewhere, tellDraft } from "./drafts-elsewhere";
 import { noNews } from "./news-parts";
 import { enqueue } from "./outbox";
-import { isTexts, keep, kept } from "./storage";
+import { isStrings, isTexts, keep, kept } from "./storage";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
+import { useTopics } from "./topics";
 
 export type Place = { topic: TopicId; root: string | null };
 
@@ -20,9 +21,13 @@ type ByDraft<T> = Readonly<Record<string, T>>;
 type Unsent = { text: string };
 
 const DRAFTS_MAX = 100;
+/** The pause in typing after which a draft is saved: the node keeps each write for a while. */
+const SAVE_AFTER_MS = 2000;
 
 type DraftStore = {
   texts: ByDraft<string>;
+  /** The drafts that changed since the node saved them. They override the node's. */
+  unsaved: readonly string[];
   errors: ByDraft<AppError>;
   /** Oldest first. */
   unsent: ByDraft<readonly Unsent[]>;
@@ -30,7 +35,7 @@ type DraftStore = {
   /** The secret that the user agreed to have in the next post. */
   allowed: ByDraft<string>;
   write: (place: Place, text: string) => void;
-  /** Takes over what was written on another device of this person. */
+  /** Loads the node's draft, which another device may have changed. */
   look: (key: string) => Promise<void>;
   /** Takes a pasted secret out of the draft again, and asks about it. */
   checkPasted: (place: Place, text: string) => Promise<void>;
@@ -41,6 +46,11 @@ type DraftStore = {
 };
 
 export const draftKey = ({ topic, root }: Place) => (root === null ? topic : `${topic}\n${root}`);
+
+function placeOf(key: string): Place {
+  const [topic = "", root = null] = key.split("\n");
+  return { topic, root };
+}
 
 function without<T>(all: ByDraft<T>, key: string): Record<string, T> {
   const { [key]: _gone, ...others } = all;
@@ -75,6 +85,7 @@ export const useDrafts = create<DraftStore>((set, get) => {
   };
   return {
     texts: kept("drafts", isTexts, {}),
+    unsaved: kept("unsaved-drafts", isStrings, []),
     errors: {},
     unsent: {},
     questions: {},
@@ -82,12 +93,21 @@ export const useDrafts = create<DraftStore>((set, get) => {
     write: (place, text) => {
       const key = draftKey(place);
       set({ texts: withText(get().texts, key, text) });
-      tellDraft(key, text);
+      markUnsaved(key);
     },
     look: async (key) => {
-      const text = await draftElsewhere(key);
-      if (text === null || unsentOf(key).length > 0) return;
-      if (text !== (get().texts[key] ?? "")) set({ texts: withText(get().texts, key, text) });
+      const { topic, root } = placeOf(key);
+      const before = get().texts[key] ?? "";
+      const isChanged = () =>
+        get().unsaved.includes(key) ||
+        unsentOf(key).length > 0 ||
+        (get().texts[key] ?? "") !== before;
+      if (isChanged()) return;
+      // After a failure the text of this window stays.
+      const text = await ipc.draft(topic, root).catch(() => before);
+      if (isChanged() || (text ?? "") === before) return;
+      if (text === null) markUnsaved(key);
+      else set({ texts: withText(get().texts, key, text) });
     },
     checkPasted: async (place, pasted) => {
       const key = draftKey(place);
@@ -128,6 +148,7 @@ export const useDrafts = create<DraftStore>((set, get) => {
           if (secret === null) {
             const post = await ipc.post(place.topic, text, replyTo);
             setUnsent(key, unsentOf(key).slice(1));
+            markUnsaved(key);
             show(place.topic, post);
             return post;
           }
@@ -142,7 +163,42 @@ export const useDrafts = create<DraftStore>((set, get) => {
   };
 });
 
-useDrafts.subscribe(({ texts, unsent }, before) => {
+let timer: ReturnType<typeof setTimeout> | undefined;
+let saving = Promise.resolve();
+
+const unsavedExcept = (key: string) => useDrafts.getState().unsaved.filter((one) => one !== key);
+
+/** Has a draft saved after the next pause in typing. */
+export function markUnsaved(key: string): void {
+  useDrafts.setState({ unsaved: [...unsavedExcept(key), key].slice(-2 * DRAFTS_MAX) });
+  clearTimeout(timer);
+  timer = setTimeout(() => void saveDrafts(), SAVE_AFTER_MS);
+}
+
+/** Saves the changed drafts. One call follows the other, so that an older text never comes last. */
+export const saveDrafts = (): Promise<void> => (saving = saving.then(save));
+
+async function save(): Promise<void> {
+  for (const key of useDrafts.getState().unsaved) {
+    const { topic, root } = placeOf(key);
+    const isJoined = useTopics.getState().topics.some(({ id }) => id === topic);
+    const settled = () => {
+      const { texts, unsent } = useDrafts.getState();
+      return key in unsent ? null : (texts[key] ?? "");
+    };
+    const text = settled();
+    if (!isJoined || text === null) continue;
+    try {
+      await ipc.setDraft(topic, root, text);
+      if (settled() === text) useDrafts.setState({ unsaved: unsavedExcept(key) });
+    } catch {
+      // It stays in the window, and the next save tries again.
+    }
+  }
+}
+
+useDrafts.subscribe(({ texts, unsent, unsaved }, before) => {
+  if (unsaved !== before.unsaved) keep("unsaved-drafts", unsaved);
   if (texts === before.texts && unsent === before.unsent) return;
   const waiting = Object.entries(unsent).map(([key, posts]) => [key, rejoined(posts, texts[key])]);
   keep("drafts", { ...texts, ...Object.fromEntries(waiting) });

@@ -65,7 +65,9 @@ async function save(edit: Edit, allowsSecret: boolean): Promise<Edit | null> {
   try {
     const secret = allowsSecret ? null : await ipc.findSecret(text);
     if (secret !== null) return { ...edit, error: null, secret };
-    showCopies(topic, [await ipc.editPost(topic, id, text)]);
+    await ipc.editPost(topic, id, text);
+    // The edit is stored, and its event reads the post again.
+    showCopies(topic, await ipc.readSome(topic, [id]).catch(() => []));
     return null;
   } catch (thrown) {
     return { ...edit, error: ipc.errorOf(thrown), secret: null };

@@ -1,7 +1,6 @@
 // Rewrites what earlier releases stored under topic names, so that it is stored under topic ids.
 import type { TopicView } from "../ipc/bindings";
 import { useDrafts } from "./drafts";
-import { useInbox } from "./inbox";
 import { useShelf } from "./shelf";
 import { keep, kept } from "./storage";
 
@@ -10,9 +9,6 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 const isRecords = (value: unknown): value is Record<string, unknown>[] =>
   Array.isArray(value) && value.every(isRecord);
 const isText = (value: unknown): value is string => typeof value === "string";
-
-/** The topic in the key of an inbox item: all before the event id. */
-const TOPIC_OF_ITEM = /^.*(?= [0-9a-f]{64}(?: [^ ]+)?$)/u;
 
 /** Replaces the names of these topics by their ids. Other keys stay, so a second run is harmless. */
 export function migrateNamesToIds(topics: readonly TopicView[]): void {
@@ -48,9 +44,4 @@ export function migrateNamesToIds(topics: readonly TopicView[]): void {
       idsOf(String(one["topic"])).map((topic) => ({ ...one, topic })),
     ),
   );
-  const before = useInbox.getState().marks;
-  if (before === null) return;
-  const marks = { ...before, read: before.read.map((key) => key.replace(TOPIC_OF_ITEM, idOf)) };
-  useInbox.setState({ marks });
-  keep("inbox", marks);
 }

@@ -1,8 +1,17 @@
 // Sorts a batch of events by topic and kind, so that every store can apply it in one update. Pure.
-import type { AuthorView, EntryView, NewsBatch, PostState, PostView } from "../ipc/bindings";
+import type {
+  AuthorView,
+  EntryView,
+  NewsBatch,
+  PostState,
+  PostView,
+  SignedEvent,
+} from "../ipc/bindings";
 
 export type TopicNews = {
   posts: PostView[];
+  /** Those of the posts that were written just now. */
+  live: SignedEvent[];
   /** Writes that count, in the order in which they were told. */
   entries: EntryView[];
   states: Map<string, PostState>;
@@ -14,22 +23,22 @@ export type NewsParts = {
   byTopic: Map<string, TopicNews>;
   /** Topics to be read again; null stands for all. */
   resync: Set<string | null>;
-  /** Posts that were written just now, as far as anybody knows. */
-  live: { topic: string; post: PostView }[];
   arrivals: { topic: string; peer: string; after_ms: number }[];
   /** Whether counts or states of topics may have changed, and who is connected. */
   touchesTopics: boolean;
   touchesPeers: boolean;
   /** Whether somebody sent a request, or one was answered by what happened. */
   touchesRequests: boolean;
-  /** Whether the inbox was read or a topic was muted on another device. */
+  /** Whether the inbox was read, and whether the preferences of a topic changed, on any device. */
   touchesInbox: boolean;
+  touchesPreferences: boolean;
   /** Whether somebody came to a private topic, went, or may do more. */
   touchesRosters: boolean;
 };
 
 export const noNews = (): TopicNews => ({
   posts: [],
+  live: [],
   entries: [],
   states: new Map(),
   changed: new Set(),
@@ -40,11 +49,11 @@ export function partsOf(batch: NewsBatch): NewsParts {
   const parts: NewsParts = {
     byTopic: new Map(),
     resync: new Set(),
-    live: [],
     arrivals: [],
     touchesTopics: false,
     touchesPeers: false,
     touchesInbox: false,
+    touchesPreferences: false,
     touchesRosters: false,
     touchesRequests: false,
   };
@@ -59,14 +68,15 @@ export function partsOf(batch: NewsBatch): NewsParts {
   for (const event of batch.events) {
     if (event.topic_id === null) {
       if (event.type === "resync") parts.resync.add(null);
-      if (event.type === "read") parts.touchesInbox = true;
+      if (event.changed === "inbox") parts.touchesInbox = true;
+      if (event.changed === "preferences") parts.touchesPreferences = true;
       continue;
     }
     switch (event.type) {
       case "post": {
         const { type: _type, arrival, topic: _name, topic_id: topic, ...post } = event;
         of(topic).posts.push(post);
-        if (arrival === "live") parts.live.push({ topic, post });
+        if (arrival === "live") of(topic).live.push(post.event);
         parts.touchesTopics = true;
         break;
       }

@@ -6,6 +6,7 @@ import * as ipc from "../ipc";
 import type { AuthorView, NewsBatch, NodeEvent, PostView, TopicView } from "../ipc/bindings";
 import { useBookmarks } from "./bookmarks";
 import { showCopies } from "./copies";
+import { saveDrafts } from "./drafts";
 import { useEntries } from "./entries";
 import { useEntry } from "./entry";
 import { useHome } from "./home";
@@ -15,12 +16,11 @@ import { useJoins } from "./joins";
 import { useMembers } from "./members";
 import { lookForMentions, useMentions } from "./mentions";
 import { migrateNamesToIds } from "./migration";
-import { agreeWithDevices } from "./mutes-elsewhere";
 import { partsOf, type NewsParts, type TopicNews } from "./news-parts";
+import { loadPreferences } from "./preferences";
 import { useRequests } from "./requests";
 import { useRoster } from "./roster";
 import { showWaitingInvite } from "./secrets";
-import { noticesOf, useShelf } from "./shelf";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 import { useToasts } from "./toasts";
@@ -76,9 +76,12 @@ export async function begin(
   setTimeout(() => {
     if (opens !== undefined) void firstPosts.then(() => useTimeline.getState().fill(opens.id));
     void lookForMentions(useTopics.getState().topics, isForMe);
-    useInbox.getState().refresh();
+    // The first load hands over the read marks that the inbox needs.
+    void loadPreferences().then(() => {
+      useInbox.getState().refresh();
+      return saveDrafts();
+    });
     useRequests.getState().refresh();
-    void agreeWithDevices();
   }, LOOK_AFTER_MS);
 }
 
@@ -132,23 +135,12 @@ export function applyBatch(batch: NewsBatch): void {
   if (parts.touchesPeers) useMembers.getState().refresh();
   if (parts.touchesRosters) useRoster.getState().refresh();
   if (parts.touchesRequests && useView.getState().isInboxOpen) useJoins.getState().refresh();
-  if (parts.touchesInbox || parts.resync.has(null)) void agreeWithDevices();
+  if (parts.touchesPreferences || parts.resync.has(null)) void loadPreferences();
   greet(parts);
-  const shelf = useShelf.getState();
-  for (const { topic, post } of parts.live) {
-    const notices = noticesOf(shelf, topic);
-    if (notices === "none" || post.event.pubkey === ownKey) continue;
-    const isMine = isForMe(post);
-    if (isMine || notices === "all") void tellDesktop(topic, post, isMine);
-  }
-}
-
-/** Rust decides whether the desktop is told: not while the window is looked at. */
-async function tellDesktop(topic: string, post: PostView, isForMe: boolean): Promise<void> {
-  try {
-    await ipc.notify(topic, post.event.id, isForMe);
-  } catch {
-    // The post is in the timeline; nothing is lost but the notice.
+  for (const [topic, { live }] of parts.byTopic) {
+    const ids = live.filter(({ pubkey }) => pubkey !== ownKey).map(({ id }) => id);
+    // Rust decides whether one of them notifies. A failure loses only the notification.
+    if (ids.length > 0) void ipc.notify(topic, ids).catch(() => null);
   }
 }
 

@@ -1,12 +1,9 @@
-// The user's arrangement of the topics: which are pinned, their order, and which are muted.
-// The window stores it, not the node.
+// The user's arrangement of the topics. The window stores which are pinned, and their order. The node
+// stores which are muted and what notifies; the window has a copy for its next start.
 import { create } from "zustand";
 import { groupOf, GROUPS } from "../domain/groups";
-import type { Standing, Visibility } from "../ipc/bindings";
-import { keep, kept } from "./storage";
-
-/** Of which posts of a topic the desktop is told: of every one, of those that are for me, of none. */
-export type Notices = "all" | "mine" | "none";
+import type { NotifyLevel, Standing, Visibility } from "../ipc/bindings";
+import { isStrings, keep, kept } from "./storage";
 
 export type Shelf = {
   pinned: readonly string[];
@@ -14,31 +11,21 @@ export type Shelf = {
   /** Topics that were moved, as they stand; the others follow by name. */
   order: readonly string[];
   /** Those that are not as at first: only what is for me. */
-  notices?: Readonly<Record<string, Notices>>;
+  notices?: Readonly<Record<string, NotifyLevel>>;
 };
 
 type ShelfStore = Shelf & {
   pin: (topic: string, isPinned: boolean) => void;
-  mute: (topic: string, isMuted: boolean) => void;
   setOrder: (order: readonly string[]) => void;
-  setNotices: (topic: string, notices: Notices) => void;
 };
 
-const isIds = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.every((id) => typeof id === "string");
 const isShelf = (value: unknown): value is Shelf =>
   typeof value === "object" &&
   value !== null &&
-  ["pinned", "muted", "order"].every((part) => isIds((value as Record<string, unknown>)[part]));
+  ["pinned", "muted", "order"].every((part) => isStrings((value as Record<string, unknown>)[part]));
 
-/** Of a muted topic the desktop is never told. */
-export function noticesOf({ muted, notices }: Shelf, topic: string): Notices {
-  const chosen = notices?.[topic];
-  if (muted.includes(topic)) return "none";
-  return chosen === "all" || chosen === "none" ? chosen : "mine";
-}
-
-const changed = (ids: readonly string[], id: string, isIn: boolean) => {
+/** The list with or without this id. */
+export const changed = (ids: readonly string[], id: string, isIn: boolean) => {
   const others = ids.filter((one) => one !== id);
   return isIn ? [...others, id] : others;
 };
@@ -48,14 +35,8 @@ export const useShelf = create<ShelfStore>((set, get) => ({
   pin: (topic, isPinned) => {
     set({ pinned: changed(get().pinned, topic, isPinned) });
   },
-  mute: (topic, isMuted) => {
-    set({ muted: changed(get().muted, topic, isMuted) });
-  },
   setOrder: (order) => {
     set({ order });
-  },
-  setNotices: (topic, notices) => {
-    set({ notices: { ...get().notices, [topic]: notices } });
   },
 }));
 

@@ -33,3 +33,6 @@ export const isTexts = (value: unknown): value is Record<string, string> =>
   typeof value === "object" &&
   value !== null &&
   Object.values(value).every((text) => typeof text === "string");
+
+export const isStrings = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every((text) => typeof text === "string");

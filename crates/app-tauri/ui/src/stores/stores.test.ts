@@ -327,10 +327,7 @@ describe("a draft", () => {
   });
 
   it("follows from one device to the other", async () => {
-    const { topics } = mock.world;
-    const shared = [...topics.values()][0];
-    if (shared === undefined) throw new Error("the mock has no topic");
-    topics.set("kukuri/devices", { ...shared, name: "kukuri/devices" });
+    useTopics.getState().set([...mock.world.topics.values()]);
     const { write, look } = useDrafts.getState();
     write(place, "from the laptop");
     await vi.advanceTimersByTimeAsync(2000);
@@ -562,7 +559,7 @@ describe("a post that is meant for me", () => {
     applyEvents([{ ...post, arrival: "fetched" }]);
     expect(told()).toEqual([]);
     applyEvents([{ ...post, arrival: "live" }]);
-    expect(told()).toEqual([{ topic: "mesh-lab", id: meant.event.id, is_for_me: true }]);
+    expect(told()).toEqual([{ topic: "mesh-lab", ids: [meant.event.id] }]);
   });
 });
 

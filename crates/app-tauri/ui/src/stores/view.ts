@@ -4,7 +4,7 @@ import type {
   AppError,
   AuthorView,
   EntryView,
-  InviteClaims,
+  TicketPreview,
   InviteView,
   PostView,
   Secret,
@@ -39,7 +39,7 @@ export type Overlay =
   | { kind: "shortcuts" }
   | { kind: "leave" | "rename"; topic: TopicId }
   /** An invite before it is used. Its text is a secret. */
-  | { kind: "check-invite"; ticket: string; claims: InviteClaims }
+  | { kind: "check-invite"; ticket: string; claims: TicketPreview }
   /** In a private topic: makes an invite, shows the open ones, and what was changed. */
   | { kind: "invite"; topic: TopicId }
   | { kind: "invites" | "changes" | "new-key"; topic: TopicId }

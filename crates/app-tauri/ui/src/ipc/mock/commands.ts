@@ -151,7 +151,7 @@ export function answersOf(world: World): Answers {
     },
     status: () => statusOf(world),
     "topic.list": () => statusOf(world).topics,
-    join_topic: ({ name, public: isPublic }) => {
+    "topic.join": ({ topic: name, public: isPublic }) => {
       if ([...name].length > 64) fail("usage", "a topic name has at most 64 letters");
       const named = [...world.topics.values()].filter((one) => one.name === name);
       const known = named.find((one) => !isPublic || one.visibility === "public");
@@ -225,16 +225,16 @@ export function answersOf(world: World): Answers {
       world.emit({ topic: target, type: "post", arrival: "local", ...post });
       return post;
     },
-    edit_post: ({ topic: name, id, text }) => {
+    edit: ({ topic: name, id, text }) => {
       const post = find(name, id);
       if (post.event.pubkey !== world.own.pubkey) fail("refused", "only its author may edit it");
       const edited = { id: nextId(), text, at: new Date().toISOString() };
       const next = { ...post, edited };
       replace(name, next);
       changed(name, id);
-      return shown(name, next);
+      return { id: edited.id, state: post.state };
     },
-    react: ({ topic: name, id, content }) => {
+    "react.toggle": ({ topic: name, id, content }) => {
       const post = find(name, id);
       const next = { ...post, reactions: toggled(post.reactions, content) };
       replace(name, next);
@@ -251,6 +251,29 @@ export function answersOf(world: World): Answers {
     delete_at_close: () => null,
     search: (query) => found(world, query),
     inbox: (query) => inboxOf(world, query),
+    "inbox.mark_read": ({ ids, until }) => {
+      const marks = world.inboxMarks;
+      world.inboxMarks = { until: Math.max(marks.until, until ?? 0), ids: [...marks.ids, ...ids] };
+      world.emit({ topic: null, type: "read", changed: "inbox" });
+      return null;
+    },
+    "draft.get": ({ topic: name, thread }) =>
+      world.drafts.get(`${joined(name)} ${thread ?? ""}`) ?? null,
+    "draft.set": ({ topic: name, thread, text }) => {
+      world.drafts.set(`${joined(name)} ${thread ?? ""}`, text);
+      return null;
+    },
+    "topic.preferences": () => [...world.preferences.values()],
+    "topic.set_preferences": ({ topic: name, is_muted, notify }) => {
+      const before = world.preferences.get(name);
+      world.preferences.set(name, {
+        topic_id: topic(name).id,
+        is_muted: is_muted ?? before?.is_muted ?? false,
+        notify: notify ?? before?.notify ?? "mine",
+      });
+      world.emit({ topic: null, type: "read", changed: "preferences" });
+      return null;
+    },
     count_inbox: () => null,
     "kv.list": (query) => {
       topic(query.topic);
@@ -380,7 +403,7 @@ function toggled(reactions: readonly ReactionView[], content: string): ReactionV
 
 /** Mentions and answers by their authors, and the reactions to own posts, as one for each post. */
 function inboxOf(world: World, { before, limit }: InboxQuery): InboxItemView[] {
-  const all: InboxItemView[] = [];
+  const all: Omit<InboxItemView, "id" | "is_new">[] = [];
   for (const [topic, posts] of world.posts) {
     const isOwn = (id: string | undefined) =>
       posts.some((post) => post.event.id === id && post.event.pubkey === world.own.pubkey);
@@ -430,7 +453,15 @@ function inboxOf(world: World, { before, limit }: InboxQuery): InboxItemView[] {
   return all
     .filter((item) => Date.parse(item.at) < (before ?? Infinity))
     .sort((a, b) => Date.parse(b.at) - Date.parse(a.at))
-    .slice(0, limit);
+    .slice(0, limit)
+    .map((item) => {
+      const isReaction = item.reason === "reaction";
+      const id =
+        item.post.event.id.slice(-16) + (isReaction ? `+${Date.parse(item.at).toString(36)}` : "");
+      const arrivedAt = Date.parse(isReaction ? item.at : item.post.received_at);
+      const { until, ids } = world.inboxMarks;
+      return { ...item, id, is_new: arrivedAt > until && !ids.includes(id) };
+    });
 }
 
 function found(world: World, { text, topic, before, limit }: FindQuery): FoundView[] {

@@ -2,7 +2,7 @@
 import type {
   AuthorView,
   DeviceView,
-  InviteClaims,
+  TicketPreview,
   InviteView,
   LogEntryView,
   MemberView,
@@ -208,14 +208,14 @@ function secretIn(text: string): Secret | null {
 }
 
 type PrivateCommands =
-  | "create_private_topic"
-  | "make_invite"
+  | "topic.create"
+  | "topic.invite"
   | "save_invite"
-  | "read_invite"
+  | "ticket.preview"
   | "take_link"
   | "find_secret"
   | "take_dropped"
-  | "rename_topic"
+  | "topic.rename"
   | "topic.leave_preview"
   | "topic.accept"
   | "topic.invites"
@@ -243,26 +243,26 @@ export function privateAnswers(world: World): Answers {
   };
   const freeName = (name: string): string =>
     [...world.topics.values()].some((one) => one.name === name) ? freeName(`${name}-2`) : name;
-  const claimsOf = (ticket: string): InviteClaims => {
+  const claimsOf = (ticket: string): TicketPreview => {
     if (!ticket.toLowerCase().includes(TICKET))
       fail("ticket", "the ticket is damaged or incomplete");
-    const expires_at = Date.parse("2026-05-15T09:44:00+09:00");
+    const expires_at = "2026-05-15T00:44:00.000Z";
     return { topic: "boat-share", inviter: MIKA, once: true, expires_at, words: WORDS };
   };
   return {
-    create_private_topic: ({ name }) => {
+    "topic.create": ({ name }) => {
       const free = freeName(name);
       world.rosters.set(free, founded(world.own));
       return added(topicOf(free, { visibility: "private", standing: "in", state: "alone" }));
     },
-    make_invite: ({ topic, once, lasts_ms }) => {
-      const expires_at = new Date(Date.now() + lasts_ms).toISOString();
+    "topic.invite": ({ topic, once, expires_at: end }) => {
+      const expires_at = end === null ? null : new Date(end).toISOString();
       const { id, at } = write(topic, { what: "invited", once, expires_at });
       of(topic).invites.push({ id, by: world.own, at, once, expires_at, used_by: [] });
       return { ticket: ticketFor(id), id, once, expires_at, words: WORDS };
     },
     save_invite: () => "~/Downloads/kukuri-kobo-homelab.invite",
-    read_invite: ({ ticket }) => claimsOf(ticket),
+    "ticket.preview": ({ ticket }) => claimsOf(ticket),
     find_secret: ({ text }) => secretIn(text),
     take_dropped: () => {
       const text = world.dropped;
@@ -271,7 +271,7 @@ export function privateAnswers(world: World): Answers {
       const secret = secretIn(text);
       return { secret, ticket: secret === "ticket" ? text : null };
     },
-    rename_topic: ({ topic, name }) => {
+    "topic.rename": ({ topic, name }) => {
       if (freeName(name) !== name) fail("usage", `you have a topic called ${name}`);
       const renamed = { ...(world.topics.get(topic) ?? fail("not_joined", topic)), name };
       world.topics.set(topic, renamed);

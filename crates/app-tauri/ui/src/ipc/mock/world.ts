@@ -15,6 +15,7 @@ import type {
   SettingsView,
   StatusView,
   Theme,
+  TopicPreferences,
   TopicView,
 } from "../bindings";
 import { DEVICES } from "./devices";
@@ -132,6 +133,11 @@ export type World = {
   /** Bookmarks whose posts this device does not have. */
   lackingBookmarks: BookmarkView[];
   muted: Map<string, AuthorView>;
+  /** By the key of a topic, a space, and the thread if any. */
+  drafts: Map<string, string>;
+  /** By the key of a topic. */
+  preferences: Map<string, TopicPreferences>;
+  inboxMarks: { until: number; ids: string[] };
   /** Who belongs to the private topics. */
   rosters: Map<string, Roster>;
   /** One's own devices. */
@@ -209,6 +215,9 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
     writes: new Map(scene.isEmpty ? [] : [["mesh-lab", meshLabWrites()]]),
     lackingBookmarks: [],
     muted: new Map(),
+    drafts: new Map(),
+    preferences: new Map(),
+    inboxMarks: { until: 0, ids: [] },
     rosters: new Map(),
     devices: scene.hasPrivate ? [...DEVICES] : [],
     pairing: null,
@@ -264,7 +273,7 @@ export function statusOf(world: World): StatusView {
     uptime_ms: 2_900_000,
     listen: ["0.0.0.0:24001"],
     addresses: [world.isOffline ? "127.0.0.1:24001" : "192.168.1.20:24001"],
-    topics: [...world.topics.values()].filter(({ name }) => name !== "kukuri/devices"),
+    topics: [...world.topics.values()],
     discovery: {
       dht: {
         enabled: true,

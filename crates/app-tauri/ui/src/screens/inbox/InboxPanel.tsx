@@ -16,14 +16,7 @@ import { clock, dayName, dayOf } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { InboxItemView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app";
-import {
-  countNew,
-  isNew,
-  isOfFilter,
-  placeOf,
-  useInbox,
-  type InboxFilter,
-} from "../../stores/inbox";
+import { countNew, isOfFilter, placeOf, useInbox, type InboxFilter } from "../../stores/inbox";
 import { useJoins } from "../../stores/joins";
 import { openThread, showInPlace } from "../../stores/places";
 import { useRequests } from "../../stores/requests";
@@ -36,7 +29,7 @@ const FILTERS: readonly InboxFilter[] = ["all", "mention", "answer", "reaction",
 export function InboxPanel({ onClose }: { onClose: () => void }) {
   const t = useText();
   const language = useLanguage();
-  const { items, marks, filter, hasMore, isLoaded, error } = useInbox();
+  const { items, filter, hasMore, isLoaded, error } = useInbox();
   const { setFilter, more, readAll, refresh } = useInbox.getState();
   useEffect(() => {
     refresh();
@@ -55,7 +48,7 @@ export function InboxPanel({ onClose }: { onClose: () => void }) {
   const shown = [...items.filter((item) => isOfFilter(item, filter)), ...joins].sort(
     (a, b) => Date.parse(b.at) - Date.parse(a.at),
   );
-  const news = countNew({ items, marks }) + requests.filter((one) => one.is_known).length;
+  const news = countNew({ items }) + requests.filter((one) => one.is_known).length;
   const now = Date.now();
   return (
     <>
@@ -100,11 +93,7 @@ export function InboxPanel({ onClose }: { onClose: () => void }) {
             return (
               <li key={"post" in item ? placeOf(item) : item.id}>
                 {isNewDay ? <p className="inbox-day">{dayName(at, now, language)}</p> : null}
-                {"post" in item ? (
-                  <Item item={item} isNew={isNew(item, marks)} />
-                ) : (
-                  <Joined join={item} />
-                )}
+                {"post" in item ? <Item item={item} isNew={item.is_new} /> : <Joined join={item} />}
               </li>
             );
           })}

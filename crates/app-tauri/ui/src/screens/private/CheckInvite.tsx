@@ -12,12 +12,12 @@ import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
-import type { AppError, InviteClaims } from "../../ipc/bindings";
+import type { AppError, TicketPreview } from "../../ipc/bindings";
 import { openAdded } from "../../stores/joining";
 import { useTopics } from "../../stores/topics";
 import { SafetyWords } from "./SafetyWords";
 
-type CheckProps = { ticket: string; claims: InviteClaims; onClose: () => void };
+type CheckProps = { ticket: string; claims: TicketPreview; onClose: () => void };
 
 export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
   const t = useText();
@@ -29,8 +29,9 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
   const { inviter, topic } = claims;
   const by = inviter.name === null ? null : isolated(nameOf(inviter));
   const now = Date.now();
-  const end = claims.expires_at === null ? null : moment(claims.expires_at, now, language);
-  const isExpired = claims.expires_at !== null && claims.expires_at <= now;
+  const endsAt = claims.expires_at === null ? null : Date.parse(claims.expires_at);
+  const end = endsAt === null ? null : moment(endsAt, now, language);
+  const isExpired = endsAt !== null && endsAt <= now;
   const join = async () => {
     if (isBusy) return;
     setBusy(true);

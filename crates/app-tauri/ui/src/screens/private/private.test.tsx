@@ -130,14 +130,16 @@ describe("an invite", () => {
     await user.keyboard("{Control>}i{/Control}");
     const make = dialog().getByRole("button", { name: "Make the invite" });
     expect(document.activeElement).toBe(make);
-    expect(called(mock, "make_invite")).toEqual([]);
+    expect(called(mock, "topic.invite")).toEqual([]);
     await user.click(dialog().getByRole("radio", { name: "7 days" }));
     await user.click(make);
     const text = await dialog().findByRole<HTMLInputElement>("textbox", { name: "Text" });
     expect(text.value).toMatch(/^kukuri1/);
     expect(document.activeElement?.textContent).toBe("Copy");
-    expect(called(mock, "make_invite")).toEqual([
-      { topic: NAME, once: true, lasts_ms: 7 * 86_400_000 },
+    // Within a minute.
+    const inAWeek: unknown = expect.closeTo(Date.now() + 7 * 86_400_000, -5);
+    expect(called(mock, "topic.invite")).toEqual([
+      { topic: NAME, once: true, expires_at: inAWeek },
     ]);
     expect(dialog().getByText(/harbour/).parentElement?.textContent).toBe(
       "harbour maple ticket seven lantern ",
@@ -155,7 +157,7 @@ describe("an invite", () => {
     dialog().getByText("The one above is taken back then.");
     await user.click(dialog().getByRole("button", { name: "Make a new one" }));
     await waitFor(() => {
-      expect(called(mock, "make_invite")).toHaveLength(2);
+      expect(called(mock, "topic.invite")).toHaveLength(2);
     });
     expect(called(mock, "topic.revoke")).toHaveLength(1);
   });
@@ -240,7 +242,7 @@ describe("a new private topic", () => {
     });
     await user.type(dialog().getByRole("textbox"), "family{Enter}");
     await screen.findByText("People come in by your invite.");
-    expect(called(mock, "create_private_topic")).toEqual([{ name: "family" }]);
+    expect(called(mock, "topic.create")).toEqual([{ name: "family", local_name: null }]);
     await waitFor(() => {
       expect(composer()).toHaveFocus();
     });

@@ -28,8 +28,8 @@ describe("an invite within a text", () => {
     await user.paste(MAIL);
     await user.click(await screen.findByRole("button", { name: "Check the invite" }));
     (await invite()).getByText("boat-share");
-    expect(argsOf(mock, "read_invite")).toEqual([{ ticket: MAIL }]);
-    expect([...argsOf(mock, "join_topic"), ...argsOf(mock, "create_private_topic")]).toEqual([]);
+    expect(argsOf(mock, "ticket.preview")).toEqual([{ ticket: MAIL }]);
+    expect([...argsOf(mock, "topic.join"), ...argsOf(mock, "topic.create")]).toEqual([]);
   });
 
   it("opens from the palette", async () => {
@@ -81,7 +81,7 @@ describe("an invite within a text", () => {
     await user.paste(MAIL);
     await user.keyboard("{Enter}");
     await screen.findByRole("button", { name: "Post anyway" });
-    expect(argsOf(mock, "edit_post")).toEqual([]);
+    expect(argsOf(mock, "edit")).toEqual([]);
   });
 });
 

@@ -8,7 +8,6 @@ import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, OwnDevicesView, OwnDeviceView } from "../../ipc/bindings";
-import { agreeWithDevices } from "../../stores/mutes-elsewhere";
 import { useToasts } from "../../stores/toasts";
 import { AddDevice } from "./AddDevice";
 
@@ -65,7 +64,6 @@ export function OwnDevices() {
         <AddDevice
           onAdded={(peer) => {
             setAdded(peer);
-            void agreeWithDevices();
             void load();
             useToasts.getState().show({ kind: "done", text: (text) => text.devices.added });
           }}

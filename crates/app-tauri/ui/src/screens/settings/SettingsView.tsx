@@ -9,7 +9,8 @@ import { isolated } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { AuthorView, KeyStore, StatusView } from "../../ipc/bindings";
 import { TEXT_SIZES, useSettings } from "../../stores/settings";
-import { noticesOf, useShelf, type Notices } from "../../stores/shelf";
+import { setNotifyLevel } from "../../stores/preferences";
+import { useShelf } from "../../stores/shelf";
 import { useTopics } from "../../stores/topics";
 import { useView, type SettingsGroup } from "../../stores/view";
 import { About } from "./About";
@@ -333,7 +334,7 @@ function WhenClosed() {
   );
 }
 
-const NOTICES: readonly Notices[] = ["all", "mine", "none"];
+const NOTICES = ["all", "mine", "none"] as const;
 
 /** Of what the desktop is told, topic by topic. */
 function TopicNotices({ isOn }: { isOn: boolean }) {
@@ -356,10 +357,10 @@ function TopicNotices({ isOn }: { isOn: boolean }) {
                 className="input"
                 aria-label={t.notices.of(isolated(topic.name))}
                 disabled={!isOn || isMuted}
-                value={noticesOf(shelf, topic.id)}
+                value={isMuted ? "none" : (shelf.notices?.[topic.id] ?? "mine")}
                 onChange={(event) => {
                   const chosen = NOTICES.find((one) => one === event.target.value);
-                  if (chosen !== undefined) shelf.setNotices(topic.id, chosen);
+                  if (chosen !== undefined) void setNotifyLevel(topic.id, chosen);
                 }}
               >
                 {NOTICES.map((one) => (

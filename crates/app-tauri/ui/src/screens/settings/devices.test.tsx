@@ -2,8 +2,6 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { OTHER_DEVICE, PAIRING_TEXT } from "../../ipc/mock/devices";
-import { LEA } from "../../ipc/mock/people";
-import { arrive } from "../../ipc/mock/world";
 import type { CommandName } from "../../ipc/transport";
 import { useSettings } from "../../stores/settings";
 import { useView, type SettingsGroup } from "../../stores/view";
@@ -221,19 +219,11 @@ describe("notifications", () => {
     };
     await choose("announcements", "All posts");
     await choose("rust-jp", "Nothing");
-    act(() => {
-      arrive(mock.world, "announcements", LEA, "for everybody");
-      arrive(mock.world, "rust-jp", LEA, "@Aya Kitamura not a sound");
-      arrive(mock.world, "mesh-lab", LEA, "for nobody in particular");
-      arrive(mock.world, "mesh-lab", LEA, "@Aya Kitamura for you");
-    });
-    await waitFor(() => {
-      expect(called(mock, "notify")).toHaveLength(2);
-    });
-    expect(called(mock, "notify")).toMatchObject([
-      { topic: "announcements", is_for_me: false },
-      { topic: "mesh-lab", is_for_me: true },
+    expect(called(mock, "topic.set_preferences")).toEqual([
+      { topic: "announcements", is_muted: null, notify: "all" },
+      { topic: "rust-jp", is_muted: null, notify: "none" },
     ]);
+    expect(page.getByRole("combobox", { name: /rust-jp/ })).toHaveValue("none");
   });
 });
 

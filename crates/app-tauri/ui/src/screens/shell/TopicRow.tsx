@@ -13,7 +13,7 @@ import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { inviterOf } from "../../stores/inviters";
 import { useMentions } from "../../stores/mentions";
-import { muteTopic } from "../../stores/mutes-elsewhere";
+import { muteTopic } from "../../stores/preferences";
 import { moved, useShelf } from "../../stores/shelf";
 import { useTopics } from "../../stores/topics";
 import { useView } from "../../stores/view";
@@ -127,7 +127,7 @@ function itemsOf(topic: TopicView, isPinned: boolean, isMuted: boolean, t: Text)
       label: isMuted ? t.unmuteTopic : t.muteTopic,
       icon: isMuted ? <Bell {...ICON} /> : <BellOff {...ICON} />,
       run: () => {
-        muteTopic(topic, !isMuted);
+        void muteTopic(topic.id, !isMuted);
       },
     },
     {

@@ -1,0 +1,30 @@
+//! What a front end may not ask, and the tasks that only a desktop has.
+
+use super::Secret;
+
+problems! {
+    /// A problem with a request of a front end, or with a task of the desktop.
+    FrontEndProblem {
+        MethodNotForWindow { method: String } => Refused,
+            "the window may not call {method}",
+            "ウィンドウからは {method} を呼び出せません";
+        DevicesTopic => Refused,
+            "kukuri itself uses this topic for your devices",
+            "このトピックは、端末どうしの同期のために kukuri が使っています";
+        InvalidInboxMarks { limit: usize } => Request,
+            "name at most {limit} items of the inbox by their ids",
+            "受信箱の項目は、ID で {limit} 件まで指定できます";
+
+        ProfileNotOpen => Closed, "the profile is not open", "プロファイルが開かれていません";
+        SecretAsAuthorName { found: Secret } => Usage,
+            "this is {found}, not a name",
+            "これは{found}で、名前ではありません";
+        NoWebAddress => Refused, "this is no web address", "これはウェブのアドレスではありません";
+        TicketNotSaved { folder: String, cause: String } => Unexpected,
+            "the ticket cannot be saved in {folder}: {cause}",
+            "招待券を {folder} に保存できません: {cause}";
+        DroppedFileUnreadable { path: String, cause: String } => NotFound,
+            "{path} cannot be read: {cause}",
+            "{path} を読み込めません: {cause}";
+    }
+}
