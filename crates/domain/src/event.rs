@@ -317,6 +317,17 @@ fn order_at(event: &nostr::event::Event, ms: Millisecond) -> EventOrder {
     }
 }
 
+/// When the event expires (NIP-40). The first well-formed tag counts.
+fn expiration(event: &nostr::event::Event) -> Option<UnixMs> {
+    let mut tags = event.tags.iter().map(|tag| tag.as_slice());
+    tags.find_map(|tag| {
+        let is_expiration = tag[0] == EXPIRATION_TAG;
+        // One that is no number is not well-formed, and the next may be.
+        let seconds: u64 = tag.get(1).filter(|_| is_expiration)?.parse().ok()?;
+        Some(UnixMs(seconds.saturating_mul(1_000)))
+    })
+}
+
 /// The first well-formed `ms` tag counts; without one the event is at the start of its second.
 fn ms_of(event: &nostr::event::Event) -> Millisecond {
     event

@@ -4,7 +4,7 @@
 //! never take for a write what another program could read otherwise: one key, one clock that
 //! agrees with the event's time, one form of content.
 
-use super::{AuthorId, Draft, EXPIRATION_TAG, EventOrder, TopicTag, membership::expiration};
+use super::{AuthorId, Draft, EXPIRATION_TAG, EventOrder, TopicTag, expiration};
 use crate::{
     entry::{CLOCK_TAG, ENTRY_KIND, Entry, EntryKey, EntryRank, EntryValue, Hlc},
     time::UnixMs,

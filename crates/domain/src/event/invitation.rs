@@ -3,7 +3,7 @@
 //! Owns the form of the event. Everybody in the topic keeps it and passes it on, and only the invited
 //! person can read it: the ticket is sealed, and nothing says for whom. Must never name the invited person.
 
-use super::{Draft, EXPIRATION_TAG, TopicTag, membership::expiration};
+use super::{Draft, EXPIRATION_TAG, TopicTag, expiration};
 use crate::time::UnixMs;
 
 /// Kind of these events: regular (NIP-01), and of our own.

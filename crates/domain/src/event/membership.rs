@@ -14,7 +14,7 @@
 use nostr::event::Kind;
 
 use super::{
-    EXPIRATION_TAG, EventId, EventOrder, Meaning, STATEMENT_KIND, entry_tags,
+    EventId, EventOrder, Meaning, STATEMENT_KIND, entry_tags, expiration,
     topic_tag::has_group_tags_only,
 };
 use crate::{
@@ -146,15 +146,4 @@ pub(super) fn place(event: &nostr::event::Event) -> Option<&'static str> {
     let has_name = |meaning| matches!(meaning, Meaning::Profile(told) if told.name().is_some());
     let is_profile = event.kind == Kind::Metadata && has_name(Meaning::of(event));
     is_profile.then_some("0")
-}
-
-/// The first well-formed tag counts (NIP-40).
-pub(super) fn expiration(event: &nostr::event::Event) -> Option<UnixMs> {
-    let mut tags = event.tags.iter().map(|tag| tag.as_slice());
-    tags.find_map(|tag| {
-        let is_expiration = tag[0] == EXPIRATION_TAG;
-        // One that is no number is not well-formed, and the next may be.
-        let seconds: u64 = tag.get(1).filter(|_| is_expiration)?.parse().ok()?;
-        Some(UnixMs(seconds.saturating_mul(1_000)))
-    })
 }
