@@ -34,7 +34,7 @@ use crate::{
     invitations::{Answer, Talk, all_received, all_talks},
     membership::{Command, Refused},
     ports::{
-        BookmarkNote, EntryPage, GroupAnswer, GroupLog, GroupQuestion, JoinedTopic, StoredEntry,
+        BookmarkRecord, EntryPage, GroupAnswer, GroupLog, GroupQuestion, JoinedTopic, StoredEntry,
     },
     preferences,
     views::{Standing, TopicEvent},
@@ -96,7 +96,7 @@ struct Entries {
     /// Up to where each topic was read.
     read: BTreeMap<TopicId, EventOrder>,
     /// Which posts are kept, or were once.
-    bookmarks: BTreeMap<(TopicId, EventId), BookmarkNote>,
+    bookmarks: BTreeMap<(TopicId, EventId), BookmarkRecord>,
     /// What each device had when it looked last.
     last: BTreeMap<DeviceId, BTreeSet<String>>,
     /// Requests that were declined, and when.
@@ -349,17 +349,17 @@ impl Devices {
     /// Of two notes about a post the later counts. Returns what the others do not know.
     async fn compare_bookmarks(
         &self,
-        theirs: &BTreeMap<(TopicId, EventId), BookmarkNote>,
+        theirs: &BTreeMap<(TopicId, EventId), BookmarkRecord>,
         shared: &Shared,
     ) -> Result<Vec<EntryWrite>, Failure> {
-        let ours = self.ports.store.bookmark_notes().await?;
+        let ours = self.ports.store.bookmark_records().await?;
         let by_post = ours.iter().map(|note| ((note.topic, note.post), note));
-        let by_post: BTreeMap<(TopicId, EventId), &BookmarkNote> = by_post.collect();
+        let by_post: BTreeMap<(TopicId, EventId), &BookmarkRecord> = by_post.collect();
         for (post, note) in theirs {
             if by_post.get(post).is_none_or(|known| note.replaces(known)) {
                 match self.engine.topic(&note.topic) {
-                    Some(topic) => topic.note_bookmark(note.clone()).await?,
-                    None => self.ports.store.note_bookmark(note.clone()).await?,
+                    Some(topic) => topic.set_bookmark(note.clone()).await?,
+                    None => self.ports.store.set_bookmark(note.clone()).await?,
                 };
             }
         }

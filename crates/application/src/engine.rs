@@ -406,7 +406,7 @@ impl Engine {
         let told = ports.store.profile(author).await?;
         let later = told.map_or(UnixMs::default(), |told| UnixMs(told.at.0 + 1));
         let at = ports.clock.now().unix.max(later);
-        let note = ports.store.note_profile(author, profile.clone(), at);
+        let note = ports.store.record_profile(author, profile.clone(), at);
         note.await?;
         self.inner.audience.set_name(author, profile.name());
         for topic in self.topics() {

@@ -37,12 +37,12 @@ pub use source::{
     SourceError,
 };
 pub use store::{
-    ANSWERS_COUNTED_MAX, BookmarkNote, COMPLETE_SHOWN_MAX, Commit, DELETED_SHOWN_MS,
-    EDITS_DELETED_MAX, Edited, EntryPage, EntryStore, EventLog, EventStore, Found, InboxItem,
-    InboxReason, LastReply, Origin, Page, PostState, PreferenceStore, REACTIONS_COUNTED_MAX,
-    ReactionCount, ReconcileError, ReplySummary, StoreError, StoreTrouble, StoredBookmark,
-    StoredEntry, StoredEvent, StoredPost, StoredProfile, StoredQuote, Timeline, TopicSummary,
-    horizon_max, kept_bytes,
+    BookmarkRecord, COMPLETE_SHOWN_MAX, Commit, DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited,
+    EntryPage, EntryStore, EventLog, EventStore, InboxItem, InboxReason, LastReply, Origin, Page,
+    PostState, PreferenceStore, REACTIONS_COUNTED_MAX, REPLIES_COUNTED_MAX, ReactionCount,
+    ReconcileError, ReplySummary, SearchHit, StoreError, StoreTrouble, StoredBookmark, StoredEntry,
+    StoredEvent, StoredPost, StoredProfile, StoredQuote, Timeline, TopicSummary, horizon_max,
+    kept_bytes,
 };
 #[cfg(any(test, feature = "testing"))]
 pub use vault::MockSecretVault;

@@ -455,7 +455,7 @@ pub struct SentView {
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RepliesView {
-    /// How many, up to [`ANSWERS_COUNTED_MAX`](crate::ports::ANSWERS_COUNTED_MAX).
+    /// How many, up to [`REPLIES_COUNTED_MAX`](crate::ports::REPLIES_COUNTED_MAX).
     pub count: u32,
     /// When the newest was written, by its author's clock.
     #[serde(with = "json::time_option")]

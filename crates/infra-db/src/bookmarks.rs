@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use kukuri_application::ports::{BookmarkNote, StoredBookmark, StoredPost};
+use kukuri_application::ports::{BookmarkRecord, StoredBookmark, StoredPost};
 use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, UnixMs};
 use rusqlite::{Connection, Row, params};
 
@@ -43,14 +43,14 @@ pub(crate) const SINCE: &str = "
     CROSS JOIN bookmarks b ON b.topic = ?1 AND b.post = unhex(wanted.value)
     WHERE b.is_kept";
 
-/// See `PreferenceStore::bookmark_notes`.
-pub(crate) fn notes(conn: &Connection) -> rusqlite::Result<Vec<BookmarkNote>> {
+/// See `PreferenceStore::bookmark_records`.
+pub(crate) fn notes(conn: &Connection) -> rusqlite::Result<Vec<BookmarkRecord>> {
     sql::rows(conn, NOTES, [], note)
 }
 
-fn note(row: &Row<'_>) -> rusqlite::Result<BookmarkNote> {
+fn note(row: &Row<'_>) -> rusqlite::Result<BookmarkRecord> {
     let name: String = row.get(1)?;
-    Ok(BookmarkNote {
+    Ok(BookmarkRecord {
         topic: TopicId(row.get(0)?),
         name: TopicName::kept(&name).map_err(damaged)?,
         post: EventId(row.get(2)?),
@@ -79,7 +79,7 @@ pub(crate) fn page(
         let held = view.of_ids(conn, &ids)?.into_iter();
         posts.extend(held.map(|post| ((topic, post.event.id()), post)));
     }
-    let with_post = |note: BookmarkNote| StoredBookmark {
+    let with_post = |note: BookmarkRecord| StoredBookmark {
         post: posts.remove(&(note.topic, note.post)),
         note,
     };

@@ -10,7 +10,7 @@ use std::{
 };
 
 use kukuri_application::ports::{
-    ANSWERS_COUNTED_MAX, DELETED_SHOWN_MS, LastReply, Page, REACTIONS_COUNTED_MAX, ReactionCount,
+    DELETED_SHOWN_MS, LastReply, Page, REACTIONS_COUNTED_MAX, REPLIES_COUNTED_MAX, ReactionCount,
     ReplySummary, StoredPost, StoredProfile,
 };
 use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile};
@@ -367,7 +367,7 @@ impl View {
             };
             Ok((EventId(hex_id(row, 0)?), answers))
         };
-        let values = params![self.topic.0, ids_column(ids), ANSWERS_COUNTED_MAX, self.now];
+        let values = params![self.topic.0, ids_column(ids), REPLIES_COUNTED_MAX, self.now];
         let answers = sql::rows(conn, ANSWERS, values, read)?;
         Ok(answers.into_iter().collect())
     }

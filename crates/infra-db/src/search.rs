@@ -11,7 +11,7 @@ use std::{
     sync::Arc,
 };
 
-use kukuri_application::ports::{Found, StoreError, StoredPost};
+use kukuri_application::ports::{SearchHit, StoreError, StoredPost};
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId,
     event::{EDIT_KIND, own_words},
@@ -216,7 +216,7 @@ impl Database {
         limit: u32,
         before: Option<EventOrder>,
         reader: AuthorId,
-    ) -> Result<Vec<Found>, StoreError> {
+    ) -> Result<Vec<SearchHit>, StoreError> {
         if topics.is_empty() || limit == 0 {
             // FTS5 has no question that nothing answers.
             return self.check_open().map(|()| Vec::new());
@@ -296,7 +296,12 @@ impl Database {
 }
 
 /// What was found, as a reader sees it.
-fn load(conn: &Connection, best: Best, reader: AuthorId, now: i64) -> rusqlite::Result<Vec<Found>> {
+fn load(
+    conn: &Connection,
+    best: Best,
+    reader: AuthorId,
+    now: i64,
+) -> rusqlite::Result<Vec<SearchHit>> {
     let mut ids: BTreeMap<TopicId, BTreeSet<EventId>> = BTreeMap::new();
     for (Reverse(order), topic) in best.found.keys() {
         ids.entry(*topic).or_default().insert(order.id);
@@ -310,7 +315,7 @@ fn load(conn: &Connection, best: Best, reader: AuthorId, now: i64) -> rusqlite::
     let found = best.found.into_iter();
     let found = found.filter_map(|((Reverse(order), topic), matches)| {
         let stored = stored.remove(&(topic, order.id))?;
-        Some(Found {
+        Some(SearchHit {
             topic,
             stored,
             matches,

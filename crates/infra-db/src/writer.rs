@@ -37,8 +37,8 @@ use std::{
 use kukuri_application::{
     meters::TimeMeter,
     ports::{
-        BookmarkNote, Clock, Commit, GroupSecretName, JoinedTopic, Origin, PeerContact, PostState,
-        StoreError,
+        BookmarkRecord, Clock, Commit, GroupSecretName, JoinedTopic, Origin, PeerContact,
+        PostState, StoreError,
     },
 };
 use kukuri_domain::{
@@ -128,7 +128,7 @@ pub(crate) enum Write {
     /// An author was muted, or no longer is.
     Mute { author: AuthorId, is_muted: bool },
     /// The reader keeps a post, or no longer does.
-    Bookmark(BookmarkNote),
+    Bookmark(BookmarkRecord),
     /// This profile's author told something about themselves.
     Profile {
         author: AuthorId,

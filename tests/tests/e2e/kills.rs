@@ -96,7 +96,7 @@ async fn check(
     let (held, expected) = (summary.posts, ids.len() as u64);
     anyhow::ensure!(held == expected, "{held} posts, not {expected}");
     let cut = UnixMs(unix_ms() + EVENT_FUTURE_MS_MAX);
-    let set = database.set_summary(id, cut, UnixMs(0)).await?;
+    let set = database.sync_summary(id, cut, UnixMs(0)).await?;
     database.close().await?;
     // The cut is another one for each.
     Ok(kukuri_domain::wire::SetSummary {

@@ -11,7 +11,7 @@ use super::{Local, PAGE_POSTS_MAX, Stored};
 use crate::{
     Failure,
     catalogue::problems::PostProblem,
-    ports::{BookmarkNote, StoredBookmark},
+    ports::{BookmarkRecord, StoredBookmark},
     views::BookmarkView,
 };
 
@@ -33,7 +33,7 @@ impl Local {
         id: EventId,
     ) -> Result<bool, Failure> {
         match self.stored().new_bookmark(topic, id).await? {
-            Some(note) => self.note_bookmark(note).await,
+            Some(note) => self.set_bookmark(note).await,
             None => Ok(false),
         }
     }
@@ -41,20 +41,20 @@ impl Local {
     pub(super) async fn remove_bookmark(&self, id: EventRef) -> Result<EventId, Failure> {
         let (post, notes) = self.stored().without_bookmark(id).await?;
         for note in notes {
-            self.note_bookmark(note).await?;
+            self.set_bookmark(note).await?;
         }
         Ok(post)
     }
 
-    async fn note_bookmark(&self, note: BookmarkNote) -> Result<bool, Failure> {
+    async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, Failure> {
         let node = match self {
             Self::Running(node) => node,
-            Self::Stored(stored) => return Ok(stored.store.note_bookmark(note).await?),
+            Self::Stored(stored) => return Ok(stored.store.set_bookmark(note).await?),
         };
         let counts = match node.engine.topic(&note.topic) {
-            Some(topic) => topic.note_bookmark(note).await?,
+            Some(topic) => topic.set_bookmark(note).await?,
             // It was left, and can still be read.
-            None => node.stored.store.note_bookmark(note).await?,
+            None => node.stored.store.set_bookmark(note).await?,
         };
         node.devices.changed();
         Ok(counts)
@@ -85,7 +85,7 @@ impl Stored {
         &self,
         topic: &TopicRef,
         id: EventId,
-    ) -> Result<Option<BookmarkNote>, Failure> {
+    ) -> Result<Option<BookmarkRecord>, Failure> {
         let topic = self.find_kept(topic).await?;
         let reader = self.profile.author;
         let posts = self.store.posts_by_id(topic.id, vec![id], reader).await?;
@@ -97,9 +97,9 @@ impl Stored {
         if post.deleted_at.is_some() {
             return Err(PostProblem::PostDeleted { id }.into());
         }
-        let notes = self.store.bookmark_notes().await?;
-        let is_same = |note: &&BookmarkNote| note.topic == topic.id && note.post == id;
-        Ok(Some(BookmarkNote {
+        let notes = self.store.bookmark_records().await?;
+        let is_same = |note: &&BookmarkRecord| note.topic == topic.id && note.post == id;
+        Ok(Some(BookmarkRecord {
             topic: topic.id,
             name: topic.name,
             post: id,
@@ -112,8 +112,8 @@ impl Stored {
     async fn without_bookmark(
         &self,
         id: EventRef,
-    ) -> Result<(EventId, Vec<BookmarkNote>), Failure> {
-        let mut notes = self.store.bookmark_notes().await?;
+    ) -> Result<(EventId, Vec<BookmarkRecord>), Failure> {
+        let mut notes = self.store.bookmark_records().await?;
         notes.retain(|note| note.is_kept && id.ids().contains(&note.post));
         let posts: BTreeSet<EventId> = notes.iter().map(|note| note.post).collect();
         let posts: Vec<EventId> = posts.into_iter().collect();
@@ -132,7 +132,7 @@ impl Stored {
 
     /// The time of a note that counts in place of this one, which another device may have made by a
     /// clock that is ahead.
-    fn after(&self, note: Option<&BookmarkNote>) -> UnixMs {
+    fn after(&self, note: Option<&BookmarkRecord>) -> UnixMs {
         let next = note.map_or(UnixMs(0), |note| UnixMs(note.at.0.saturating_add(1)));
         self.now().max(next)
     }

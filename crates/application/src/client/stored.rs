@@ -13,7 +13,7 @@ use kukuri_domain::{
 use super::{Before, FindQuery, InboxQuery, Profile, ReadQuery, names::JoinTarget};
 use crate::{
     Code, Failure,
-    ports::{Clock, EventStore, Found, InboxItem, InboxReason, JoinedTopic, Page, TopicBook},
+    ports::{Clock, EventStore, InboxItem, InboxReason, JoinedTopic, Page, SearchHit, TopicBook},
     views::{
         AuthorView, Counters, DiscoveryView, FlowView, FoundView, InboxItemView, PostView,
         ProcessView, ProfileView, StatusView, TopicView, TrafficView,
@@ -195,7 +195,7 @@ impl Stored {
 
     pub(super) async fn set_profile(&self, told: event::Profile) -> Result<(), Failure> {
         let (author, at) = (self.profile.author, self.now());
-        Ok(self.store.note_profile(author, told, at).await?)
+        Ok(self.store.record_profile(author, told, at).await?)
     }
 
     /// The author of what is posted here, by name.
@@ -229,7 +229,7 @@ impl Stored {
             let topic = topics.iter().find(|topic| topic.id == id);
             topic.map(|topic| topic.name.clone())
         };
-        let view = |found: Found| {
+        let view = |found: SearchHit| {
             Some(FoundView {
                 topic: name_of(found.topic)?,
                 topic_id: found.topic,
@@ -269,7 +269,7 @@ impl Stored {
     ) -> Result<Vec<InboxItem>, Failure> {
         let own = self.own_author().await?;
         let (name, key) = (own.name.unwrap_or_default(), own.pubkey.npub());
-        let is_meant = |found: &Found| {
+        let is_meant = |found: &SearchHit| {
             let text = found.stored.text();
             let is_named = event::is_mentioned(text, &name) || text.contains(&key);
             is_named && found.stored.event.author() != own.pubkey
@@ -399,7 +399,7 @@ impl Stored {
     }
 }
 
-fn mention(found: Found) -> InboxItem {
+fn mention(found: SearchHit) -> InboxItem {
     let post = found.stored;
     InboxItem {
         topic: found.topic,

@@ -4,7 +4,7 @@ use kukuri_domain::{EntryKey, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use super::BOOKMARK;
-use crate::{Failure, engine::EntryWrite, ports::BookmarkNote};
+use crate::{Failure, engine::EntryWrite, ports::BookmarkRecord};
 
 /// The value; the key says which post.
 #[derive(Serialize, Deserialize)]
@@ -16,10 +16,10 @@ struct Value {
 }
 
 /// What an entry says about a post; `None` if it is another one, or of a later version.
-pub(super) fn read(key: &EntryKey, value: &str) -> Option<BookmarkNote> {
+pub(super) fn read(key: &EntryKey, value: &str) -> Option<BookmarkRecord> {
     let (topic, post) = key.as_str().strip_prefix(BOOKMARK)?.split_once('/')?;
     let Value { name, at, is_kept } = serde_json::from_str(value).ok()?;
-    Some(BookmarkNote {
+    Some(BookmarkRecord {
         topic: topic.parse().ok()?,
         name,
         post: post.parse().ok()?,
@@ -29,7 +29,7 @@ pub(super) fn read(key: &EntryKey, value: &str) -> Option<BookmarkNote> {
 }
 
 /// The write that tells the other devices.
-pub(super) fn write(note: &BookmarkNote) -> Result<EntryWrite, Failure> {
+pub(super) fn write(note: &BookmarkRecord) -> Result<EntryWrite, Failure> {
     let value = Value {
         name: note.name.clone(),
         at: note.at,
@@ -47,7 +47,7 @@ mod tests {
 
     #[test]
     fn an_entry_says_which_post_is_kept() {
-        let note = BookmarkNote {
+        let note = BookmarkRecord {
             topic: TopicId([1; 32]),
             name: "写真".parse().expect("a name"),
             post: EventId([2; 32]),

@@ -284,7 +284,7 @@ async fn answered(
             if theirs.cut.0.abs_diff(now.0) > 4 * EVENT_FUTURE_MS_MAX {
                 return Err("its clock is too far from ours".to_owned());
             }
-            let ours = store.set_summary(topic, theirs.cut, theirs.since).await;
+            let ours = store.sync_summary(topic, theirs.cut, theirs.since).await;
             let ours = ours.map_err(failed)?;
             let compared = session::Input::Compared { peer, ours, theirs };
             return Ok((SyncAnswer::Summary(ours), Done::Session(compared)));
@@ -384,7 +384,7 @@ pub(super) async fn summarise(
     cut: UnixMs,
     since: UnixMs,
 ) -> Done {
-    let summary = match store.set_summary(topic, cut, since).await {
+    let summary = match store.sync_summary(topic, cut, since).await {
         Ok(summary) => Some(summary),
         Err(error) => {
             tracing::warn!(%error, "the database did not answer");

@@ -28,7 +28,7 @@ use crate::{
     causes::{Conclusion, Diagnosis},
     diagnosis,
     discovery::Neighbour,
-    ports::{BookmarkNote, IdentityError, Page, PostState, StoreError, StoredEvent},
+    ports::{BookmarkRecord, IdentityError, Page, PostState, StoreError, StoredEvent},
     session::Agreement,
     views::{
         AttemptView, AuthorView, Counters, ExplainView, FlowView, InStepView, PeerView, PostView,
@@ -420,9 +420,9 @@ impl TopicHandle {
     ///
     /// # Errors
     /// [`StoreError`].
-    pub async fn note_bookmark(&self, note: BookmarkNote) -> Result<bool, StoreError> {
+    pub async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, StoreError> {
         let id = note.post;
-        let counts = self.ports.store.note_bookmark(note).await?;
+        let counts = self.ports.store.set_bookmark(note).await?;
         if counts {
             self.announce(TopicEvent::PostChanged { id });
         }

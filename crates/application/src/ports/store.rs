@@ -19,10 +19,10 @@ pub use log::{
     COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, ReconcileError, StoredEvent,
     horizon_max, kept_bytes,
 };
-pub use preferences::{BookmarkNote, PreferenceStore, StoredBookmark};
+pub use preferences::{BookmarkRecord, PreferenceStore, StoredBookmark};
 pub use timeline::{
-    ANSWERS_COUNTED_MAX, DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, Found, InboxItem,
-    InboxReason, LastReply, Page, REACTIONS_COUNTED_MAX, ReactionCount, ReplySummary, StoredPost,
+    DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, InboxItem, InboxReason, LastReply, Page,
+    REACTIONS_COUNTED_MAX, REPLIES_COUNTED_MAX, ReactionCount, ReplySummary, SearchHit, StoredPost,
     StoredProfile, StoredQuote, Timeline, TopicSummary,
 };
 

@@ -22,7 +22,7 @@ use kukuri_domain::{
 use tokio::sync::watch;
 
 use crate::ports::{
-    BookmarkNote, Clock, Commit, EventStore, GroupChange, Origin, PostState, StoreError,
+    BookmarkRecord, Clock, Commit, EventStore, GroupChange, Origin, PostState, StoreError,
     StoredEvent, StoredProfile,
 };
 
@@ -76,7 +76,7 @@ struct Topic {
     rows: BTreeMap<EventOrder, Row>,
     places: HashMap<EventId, EventOrder>,
     read_up_to: Option<EventOrder>,
-    bookmarks: BTreeMap<EventId, BookmarkNote>,
+    bookmarks: BTreeMap<EventId, BookmarkRecord>,
     horizon: watch::Sender<UnixMs>,
     /// Events that came so far.
     arrived: u64,

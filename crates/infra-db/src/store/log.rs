@@ -251,7 +251,7 @@ impl EventLog for Database {
         Ok(self.sets.watch_horizon(topic))
     }
 
-    async fn set_summary(
+    async fn sync_summary(
         &self,
         topic: TopicId,
         cut: UnixMs,

@@ -1,7 +1,7 @@
 //! The port `PreferenceStore`. The queries for bookmarks are in `bookmarks`.
 
 use async_trait::async_trait;
-use kukuri_application::ports::{BookmarkNote, PreferenceStore, StoreError, StoredBookmark};
+use kukuri_application::ports::{BookmarkRecord, PreferenceStore, StoreError, StoredBookmark};
 use kukuri_domain::{AuthorId, EventOrder, TopicId, UnixMs};
 use rusqlite::Row;
 
@@ -30,14 +30,14 @@ impl PreferenceStore for Database {
             .await
     }
 
-    async fn note_bookmark(&self, note: BookmarkNote) -> Result<bool, StoreError> {
+    async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, StoreError> {
         match self.write(Write::Bookmark(note)).await? {
             Written::Changed(changed) => Ok(changed),
             _ => unreachable!("a bookmark is answered by whether it changed anything"),
         }
     }
 
-    async fn bookmark_notes(&self) -> Result<Vec<BookmarkNote>, StoreError> {
+    async fn bookmark_records(&self) -> Result<Vec<BookmarkRecord>, StoreError> {
         self.read(bookmarks::notes).await
     }
 

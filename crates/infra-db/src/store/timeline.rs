@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, ops::RangeInclusive};
 
 use async_trait::async_trait;
 use kukuri_application::ports::{
-    Found, InboxItem, Page, StoreError, StoredPost, StoredProfile, Timeline, TopicSummary,
+    InboxItem, Page, SearchHit, StoreError, StoredPost, StoredProfile, Timeline, TopicSummary,
 };
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile, search::SearchQuery,
@@ -130,7 +130,7 @@ impl Timeline for Database {
             .await
     }
 
-    async fn note_profile(
+    async fn record_profile(
         &self,
         author: AuthorId,
         profile: Profile,
@@ -168,7 +168,7 @@ impl Timeline for Database {
         limit: u32,
         before: Option<EventOrder>,
         reader: AuthorId,
-    ) -> Result<Vec<Found>, StoreError> {
+    ) -> Result<Vec<SearchHit>, StoreError> {
         self.find(topics, query, limit, before, reader).await
     }
 

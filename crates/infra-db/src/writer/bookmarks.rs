@@ -1,6 +1,6 @@
 //! Notes about posts that the reader keeps.
 
-use kukuri_application::ports::BookmarkNote;
+use kukuri_application::ports::BookmarkRecord;
 use rusqlite::{Connection, params};
 
 use crate::{convert::to_column, sql};
@@ -12,7 +12,7 @@ const NOTE: &str = "
     WHERE (excluded.at, excluded.is_kept) > (at, is_kept)";
 
 /// Returns whether the note counts now.
-pub(super) fn note(conn: &Connection, note: &BookmarkNote) -> rusqlite::Result<bool> {
+pub(super) fn note(conn: &Connection, note: &BookmarkRecord) -> rusqlite::Result<bool> {
     let values = params![
         note.topic.0,
         note.post.0,

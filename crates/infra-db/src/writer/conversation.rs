@@ -48,7 +48,7 @@ pub(crate) fn note(
         match &said.meaning {
             Meaning::Edit { target, .. } => note_edit(conn, said, *target)?,
             Meaning::Deletion { targets } => note_deletion(conn, said, targets)?,
-            Meaning::Profile(profile) => note_profile(conn, said, profile)?,
+            Meaning::Profile(profile) => record_profile(conn, said, profile)?,
             _ => {}
         }
     }
@@ -247,7 +247,7 @@ const TELL: &str = "
         at = excluded.at, id = excluded.id, name = excluded.name, about = excluded.about
     WHERE excluded.at > at OR (excluded.at = at AND excluded.id < id)";
 
-fn note_profile(conn: &Connection, said: &Said<'_>, profile: &Profile) -> rusqlite::Result<()> {
+fn record_profile(conn: &Connection, said: &Said<'_>, profile: &Profile) -> rusqlite::Result<()> {
     let (topic, id) = (&said.topic.0, &said.order.id.0);
     tell(conn, said.author, (topic, said.order.at(), id), profile)
 }

@@ -256,6 +256,6 @@ async fn a_higher_ceiling_lets_back_what_others_have() {
         .expect("stored");
     assert_eq!(db.count(TOPIC).await.expect("count"), 600);
     let cut = UnixMs(NOW.0 + 1_000);
-    let got = db.set_summary(TOPIC, cut, UnixMs(0)).await.expect("a set");
+    let got = db.sync_summary(TOPIC, cut, UnixMs(0)).await.expect("a set");
     assert_eq!((got.count, got.since), (600, UnixMs(0)));
 }

@@ -1,7 +1,9 @@
 //! Searches while the index is made, after it was made, and from beside the writer.
 
 use kukuri_application::{
-    ports::{EventLog as _, EventStore as _, Found, Origin, PreferenceStore as _, Timeline as _},
+    ports::{
+        EventLog as _, EventStore as _, Origin, PreferenceStore as _, SearchHit, Timeline as _,
+    },
     testing::contract,
     testing::deadline,
 };
@@ -23,7 +25,7 @@ fn query(text: &str) -> SearchQuery {
 }
 
 /// Everything that a search finds.
-pub(crate) async fn found(db: &Database, topics: &[TopicId], text: &str) -> Vec<Found> {
+pub(crate) async fn found(db: &Database, topics: &[TopicId], text: &str) -> Vec<SearchHit> {
     db.search(topics.to_vec(), query(text), u32::MAX, None, READER)
         .await
         .expect("search")

@@ -95,8 +95,8 @@ async fn the_set_is_that_of_a_new_file(db: &Database) {
         .expect("stored");
     for hours in [0, 48] {
         let (cut, since) = (UnixMs(NOW.0 + hours * 3_600_000), UnixMs(0));
-        let expected = new.set_summary(CONVERSATION, cut, since).await;
-        let got = db.set_summary(CONVERSATION, cut, since).await;
+        let expected = new.sync_summary(CONVERSATION, cut, since).await;
+        let got = db.sync_summary(CONVERSATION, cut, since).await;
         assert_eq!(got.expect("a set"), expected.expect("a set"));
     }
 }
@@ -197,7 +197,7 @@ async fn schemas_since_the_released_one_are_read_as_they_are() {
             contract::what_is_seen_of_the_edits(&db, EDITS).await;
         }
         assert_eq!(db.groups().await.expect("readable"), []);
-        assert_eq!(db.bookmark_notes().await.expect("readable"), []);
+        assert_eq!(db.bookmark_records().await.expect("readable"), []);
         db.close().await.expect("close");
         assert!(fs::read(home.path().join("kukuri.db")).expect("readable") == bytes);
     }

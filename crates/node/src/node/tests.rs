@@ -341,7 +341,7 @@ async fn authors_are_found_by_a_name_of_their_own_or_eight_digits() {
     }
     let other = AuthorId([7; 32]);
     let profile = Profile::new("AYA", None).expect("a name");
-    let noted = fixture.store.note_profile(other, profile, START).await;
+    let noted = fixture.store.record_profile(other, profile, START).await;
     noted.expect("noted");
     let error = find("aya").await.expect_err("two are called so");
     assert_eq!(error.code, Code::Ambiguous);

@@ -6,7 +6,7 @@
 
 use chrono::TimeZone;
 use kukuri_application::{
-    ports::{ANSWERS_COUNTED_MAX, PostState},
+    ports::{PostState, REPLIES_COUNTED_MAX},
     views::{PostView, ReactionView},
 };
 use kukuri_domain::EventId;
@@ -68,7 +68,7 @@ impl<Tz: TimeZone> Render<Tz> {
         }
         match post.replies.count {
             0 => {}
-            n @ 1..ANSWERS_COUNTED_MAX => parts.push(counted(n.into(), "answer")),
+            n @ 1..REPLIES_COUNTED_MAX => parts.push(counted(n.into(), "answer")),
             n => parts.push(say!("{n} answers or more", n = n)),
         }
         (!parts.is_empty()).then(|| parts.join(" · "))

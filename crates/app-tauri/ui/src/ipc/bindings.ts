@@ -1616,7 +1616,7 @@ export type RelayView = {
 
 /** The answers in a thread, without deleted ones and those of muted authors. */
 export type RepliesView = {
-  /** How many, up to `ANSWERS_COUNTED_MAX`. */
+  /** How many, up to `REPLIES_COUNTED_MAX`. */
   count: number;
   /** When the newest was written, by its author's clock. */
   last_at: string | null;

@@ -9,8 +9,8 @@ use super::{PostState, StoreError};
 /// stores it and updates the entry in one transaction.
 #[async_trait]
 pub trait EntryStore: Send + Sync {
-    /// The entries of one page that have a value now, by key in the order of bytes. Muting is
-    /// not heeded: members must agree on what a key holds.
+    /// One page of the entries that have a value now, sorted by the bytes of their keys. Ignores
+    /// muting: members must agree on what a key holds.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -64,20 +64,20 @@ pub trait EntryStore: Send + Sync {
 /// A write to an entry with what a reader sees beside it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredEntry {
-    /// The event, which is one ([`SignedEvent::entry`]).
+    /// The event; [`SignedEvent::entry`] returns the write.
     pub event: SignedEvent,
     /// When it was stored here.
     pub received_at: UnixMs,
-    /// How far it has come; zero for other people's writes.
+    /// Delivery state; zero for other people's writes.
     pub state: PostState,
-    /// What its author calls themselves, where that is known.
+    /// The author's name, if known.
     pub name: Option<String>,
 }
 
 /// Which entries are read.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EntryPage {
-    /// Only those whose keys begin so.
+    /// Only keys with this prefix.
     pub prefix: String,
     /// Only those after this key.
     pub after: Option<EntryKey>,

@@ -133,7 +133,7 @@ pub trait EventLog: Send + Sync {
     ///
     /// # Errors
     /// [`StoreError`].
-    async fn set_summary(
+    async fn sync_summary(
         &self,
         topic: TopicId,
         cut: UnixMs,
@@ -182,7 +182,7 @@ pub struct Commit {
     pub is_new: bool,
 }
 
-/// How far a post has come.
+/// The delivery state of an own event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct PostState {
     /// Neighbours that it was broadcast to at the latest broadcast.
@@ -198,14 +198,14 @@ pub struct StoredEvent {
     pub event: SignedEvent,
     /// When it was stored here.
     pub received_at: UnixMs,
-    /// How far it has come; zero for other people's events.
+    /// Delivery state; zero for other people's events.
     pub state: PostState,
 }
 
 /// Why a message of a reconciliation was not answered.
 #[derive(Debug, Error)]
 pub enum ReconcileError {
-    /// It makes no sense.
+    /// The message is malformed.
     #[error(transparent)]
     Malformed(#[from] MalformedMessage),
     /// The store failed.
@@ -213,12 +213,11 @@ pub enum ReconcileError {
     Store(#[from] StoreError),
 }
 
-/// Own posts whose holders grew that [`EventLog::record_synced`] returns: as many as a person
-/// looks at.
+/// The most events that [`EventLog::record_synced`] returns: more than a screen shows.
 pub const COMPLETE_SHOWN_MAX: usize = 256;
 
-/// How much of the ceiling is used after old events went, in percent: the horizon moves in steps
-/// that are worth telling others of.
+/// The share of the ceiling that remains in use after old events are dropped, so that the horizon
+/// moves in steps that are worth announcing.
 const KEPT_PERCENT: u64 = 90;
 
 /// How many bytes of a topic are kept when it has reached its ceiling.
@@ -226,8 +225,8 @@ pub fn kept_bytes(ceiling: u64) -> u64 {
     ceiling / 100 * KEPT_PERCENT
 }
 
-/// The latest that a horizon may be: nothing that a member writes now is before it, even if that
-/// member's clock is slow by as much as clocks may differ. Beyond the ceiling for that long.
+/// The latest possible horizon. No event written now lies before it, even with the greatest allowed
+/// clock skew. A topic may exceed its ceiling for that long.
 pub fn horizon_max(now: UnixMs) -> UnixMs {
     UnixMs(now.0.saturating_sub(EVENT_FUTURE_MS_MAX))
 }

@@ -22,17 +22,17 @@ pub trait PreferenceStore: Send + Sync {
     async fn read_marks(&self) -> Result<Vec<(TopicId, EventOrder)>, StoreError>;
 
     /// Sets or clears a bookmark. Returns `false` if the stored record about the post wins
-    /// ([`BookmarkNote::replaces`]).
+    /// ([`BookmarkRecord::replaces`]).
     ///
     /// # Errors
     /// [`StoreError`].
-    async fn note_bookmark(&self, note: BookmarkNote) -> Result<bool, StoreError>;
+    async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, StoreError>;
 
     /// All bookmark records, cleared ones included, in any order.
     ///
     /// # Errors
     /// [`StoreError`].
-    async fn bookmark_notes(&self) -> Result<Vec<BookmarkNote>, StoreError>;
+    async fn bookmark_records(&self) -> Result<Vec<BookmarkRecord>, StoreError>;
 
     /// Up to `limit` bookmarks set before `before`, newest first, also in topics that were left.
     /// Omits posts of muted authors.
@@ -65,24 +65,24 @@ pub trait PreferenceStore: Send + Sync {
     async fn muted(&self) -> Result<Vec<AuthorId>, StoreError>;
 }
 
-/// Whether a reader keeps a post. One who no longer does leaves such a note, too, so that their other
-/// devices hear of it.
+/// The state of one bookmark. A cleared bookmark stays as a tombstone, so that the user's other
+/// devices learn of it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct BookmarkNote {
-    /// In which topic.
+pub struct BookmarkRecord {
+    /// The topic of the post.
     pub topic: TopicId,
     /// The topic's name. The topic book forgets it when the topic is left.
     pub name: TopicName,
-    /// Which post.
+    /// The post.
     pub post: EventId,
-    /// Since when.
+    /// When it was set or cleared.
     pub at: UnixMs,
-    /// Whether the reader keeps it.
+    /// `false` for a tombstone.
     pub is_kept: bool,
 }
 
-impl BookmarkNote {
-    /// Whether it counts in place of another note about the same post.
+impl BookmarkRecord {
+    /// Whether it wins over another record about the same post.
     pub fn replaces(&self, other: &Self) -> bool {
         (self.at, self.is_kept) > (other.at, other.is_kept)
     }
@@ -91,8 +91,8 @@ impl BookmarkNote {
 /// A bookmark with its post.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredBookmark {
-    /// Which post, and since when it is kept.
-    pub note: BookmarkNote,
+    /// The bookmark.
+    pub note: BookmarkRecord,
     /// The post; `None` while the topic does not hold it.
     pub post: Option<StoredPost>,
 }

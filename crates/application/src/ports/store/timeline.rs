@@ -82,7 +82,7 @@ pub trait Timeline: Send + Sync {
     /// [`StoreError`].
     async fn edits_of(&self, topic: TopicId, post: EventId) -> Result<Vec<EventId>, StoreError>;
 
-    /// An author's latest profile, from any topic or from [`note_profile`](Self::note_profile).
+    /// An author's latest profile, from any topic or from [`record_profile`](Self::record_profile).
     ///
     /// # Errors
     /// [`StoreError`].
@@ -102,7 +102,7 @@ pub trait Timeline: Send + Sync {
     ///
     /// # Errors
     /// [`StoreError`].
-    async fn note_profile(
+    async fn record_profile(
         &self,
         author: AuthorId,
         profile: Profile,
@@ -140,7 +140,7 @@ pub trait Timeline: Send + Sync {
         limit: u32,
         before: Option<EventOrder>,
         reader: AuthorId,
-    ) -> Result<Vec<Found>, StoreError>;
+    ) -> Result<Vec<SearchHit>, StoreError>;
 
     /// Replies to, reactions to and quotes of `reader`'s posts in `topics`, before `before`, newest
     /// first, without deleted or expired ones. Reactions to one post form one item. The cost grows with
@@ -170,26 +170,26 @@ pub struct StoredPost {
     pub event: SignedEvent,
     /// When it was stored here.
     pub received_at: UnixMs,
-    /// How far it has come; zero for other people's posts.
+    /// Delivery state; zero for other people's posts.
     pub state: PostState,
-    /// What its author calls themselves, where that is known.
+    /// The author's name, if known.
     pub name: Option<String>,
-    /// The answers to it, if it is the first post of a thread.
+    /// Its replies, if it is the root of a thread.
     pub answers: ReplySummary,
-    /// What others said about it with one sign or word, in the order of their contents.
+    /// Its reactions, sorted by content.
     pub reactions: Vec<ReactionCount>,
-    /// When its author took it back, by their clock.
+    /// When its author deleted it, by their clock.
     pub deleted_at: Option<UnixMs>,
-    /// What its author made of it since.
+    /// Its latest edit.
     pub edited: Option<Edited>,
-    /// Since when this reader keeps it.
+    /// When the reader bookmarked it.
     pub bookmarked_at: Option<UnixMs>,
     /// The post that it quotes.
     pub quote: Option<StoredQuote>,
 }
 
 impl StoredPost {
-    /// What it says now, without what it quotes.
+    /// The current text, without the quoted post.
     pub fn text(&self) -> &str {
         match (&self.edited, self.event.quote()) {
             (Some(edited), _) => &edited.text,
@@ -202,66 +202,65 @@ impl StoredPost {
 /// A quoted post, as its reader sees it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredQuote {
-    /// Which.
+    /// The id of the quoted post.
     pub id: EventId,
-    /// The topic from which it was brought, if that is another one.
+    /// The topic of the quoted post, if it is a different one.
     pub from: Option<TopicName>,
-    /// The post; `None` if it is not here, or if the reader has muted its author. What it quotes itself
-    /// is not among it.
+    /// The post, without its own quote. `None` if it is not stored or its author is muted.
     pub post: Option<Box<StoredPost>>,
     /// Whether the reader has muted its author.
     pub is_muted: bool,
 }
 
-/// The latest text that an author gave an own post.
+/// The latest edit of a post.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Edited {
-    /// The event that says so.
+    /// The id of the edit.
     pub id: EventId,
-    /// What the post says now.
+    /// The new text.
     pub text: String,
     /// When it was written, by its author's clock.
     pub at: UnixMs,
 }
 
-/// The answers in a thread, without deleted ones and those of muted authors.
+/// The replies in a thread, without deleted ones and those of muted authors.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ReplySummary {
-    /// How many, up to [`ANSWERS_COUNTED_MAX`].
+    /// How many, up to [`REPLIES_COUNTED_MAX`].
     pub count: u32,
     /// The newest one.
     pub last: Option<LastReply>,
 }
 
-/// The newest answer in a thread.
+/// The newest reply in a thread.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LastReply {
-    /// Whose.
+    /// Its author.
     pub author: AuthorId,
-    /// What they call themselves, where that is known.
+    /// The author's name, if known.
     pub name: Option<String>,
     /// When it was written, by its author's clock.
     pub at: UnixMs,
 }
 
-/// How often one reaction was given to a post, without muted authors and what was taken back.
+/// The count of one reaction to a post, without deleted reactions and muted authors.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReactionCount {
-    /// The sign or word; `+` for approval.
+    /// The emoji or word; `+` for a like.
     pub content: String,
     /// By how many authors, up to [`REACTIONS_COUNTED_MAX`] for all reactions to the post.
     pub count: u32,
-    /// The reader's own one.
+    /// The reader's own reaction.
     pub own: Option<EventId>,
 }
 
-/// Answers of one thread that are counted.
-pub const ANSWERS_COUNTED_MAX: u32 = 1_000;
+/// The most replies that are counted in one thread.
+pub const REPLIES_COUNTED_MAX: u32 = 1_000;
 
-/// Reactions to one post that are counted.
+/// The most reactions that are counted for one post.
 pub const REACTIONS_COUNTED_MAX: u32 = 2_000;
 
-/// Edits of one post that are deleted with it.
+/// The most edits that are deleted together with their post.
 pub const EDITS_DELETED_MAX: u32 = 500;
 
 /// How long a deleted post keeps its place in a page.
@@ -272,11 +271,11 @@ pub const DELETED_SHOWN_MS: u64 = 24 * 60 * 60 * 1_000;
 pub struct Page {
     /// At most this many.
     pub limit: u32,
-    /// Only those before this place; from the newest on when `None`.
+    /// Only posts before this position; `None` starts at the newest.
     pub before: Option<EventOrder>,
     /// Only those of this author.
     pub author: Option<AuthorId>,
-    /// Only the first posts of threads, and answers to posts that the topic does not hold.
+    /// Only roots of threads, and replies to posts that the topic does not hold.
     pub roots: bool,
 }
 
@@ -294,8 +293,8 @@ impl Page {
 
 /// A post that a search found.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Found {
-    /// Where.
+pub struct SearchHit {
+    /// The topic.
     pub topic: TopicId,
     /// The post.
     pub stored: StoredPost,
@@ -323,28 +322,28 @@ pub enum InboxReason {
 /// Something in a reader's inbox.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InboxItem {
-    /// Where.
+    /// The topic.
     pub topic: TopicId,
-    /// Why.
+    /// Why it is in the inbox.
     pub reason: InboxReason,
     /// When it was written, by its author's clock; of several reactions the latest.
     pub at: UnixMs,
-    /// By whom.
+    /// Its author.
     pub by: AuthorId,
-    /// What they call themselves, where that is known.
+    /// The author's name, if known.
     pub name: Option<String>,
     /// How many others reacted to the same post.
     pub others: u32,
-    /// What they wrote, or to which post they reacted.
+    /// Their post, or the post that they reacted to.
     pub post: StoredPost,
 }
 
-/// What an author told about themselves.
+/// An author profile with its time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredProfile {
-    /// What.
+    /// The author profile.
     pub profile: Profile,
-    /// When, by their clock.
+    /// When it was written, by its author's clock.
     pub at: UnixMs,
 }
 
@@ -359,11 +358,11 @@ pub struct TopicSummary {
     pub unread: u64,
     /// Time of the newest post that is not muted, as its author signed it.
     pub last_post_at: Option<UnixMs>,
-    /// About how much room the events take, with all that is kept to find them.
+    /// Approximate size of the events and their indexes.
     pub bytes: u64,
-    /// The most that they may take; `None` for no ceiling.
+    /// The ceiling for `bytes`, if there is one.
     pub bytes_max: Option<u64>,
-    /// What was written before is not kept here; 0 while everything is.
+    /// Events before this time were dropped; 0 while all are kept.
     pub horizon: UnixMs,
 }
 

@@ -192,7 +192,7 @@ where
             let cut = UnixMs(BASE.0 + cut);
             set.push(
                 store
-                    .set_summary(TOPIC, cut, UnixMs(0))
+                    .sync_summary(TOPIC, cut, UnixMs(0))
                     .await
                     .expect("a set"),
             );
@@ -216,7 +216,7 @@ async fn what_lost_leaves_the_set_after_its_time(store: &impl EventStore) {
     );
     put(store, TOPIC, &[new, old], Origin::Peer).await;
     for (cut, count) in [(0, 1), (11, 1), (500, 1), (501, 1), (9_999, 1)] {
-        let set = store.set_summary(TOPIC, kept(cut), UnixMs(0)).await;
+        let set = store.sync_summary(TOPIC, kept(cut), UnixMs(0)).await;
         assert_eq!(set.expect("a set").count, count, "at {cut}");
     }
     // It is still there when somebody asks what it was.
@@ -224,7 +224,7 @@ async fn what_lost_leaves_the_set_after_its_time(store: &impl EventStore) {
     assert_eq!(writes.expect("entry_writes").len(), 2);
     // The greatest stays whatever the horizon, and what was surpassed before it does not count.
     let since = kept(501);
-    let set = store.set_summary(TOPIC, kept(9_999), since).await;
+    let set = store.sync_summary(TOPIC, kept(9_999), since).await;
     assert_eq!(set.expect("a set").count, 1);
 }
 
@@ -242,7 +242,7 @@ async fn a_deletion_by_nip_09_ends_no_entry(store: &impl EventStore) {
     put(store, TOPIC, &[deletion], Origin::Peer).await;
     assert_eq!(keys(store, page("", None, 9)).await, ["k"]);
     let set = store
-        .set_summary(TOPIC, UnixMs(BASE.0 + 100), UnixMs(0))
+        .sync_summary(TOPIC, UnixMs(BASE.0 + 100), UnixMs(0))
         .await;
     assert_eq!(set.expect("a set").count, 2);
 }
@@ -353,7 +353,7 @@ where
     // The set is in memory from now on.
     let cuts = [0, 15, 31, AHEAD + 2, AHEAD + 9].map(|cut| UnixMs(BASE.0 + cut));
     let _ = store
-        .set_summary(TOPIC, cuts[0], UnixMs(0))
+        .sync_summary(TOPIC, cuts[0], UnixMs(0))
         .await
         .expect("a set");
     put(&*store, TOPIC, &stray, Origin::Local).await;
@@ -392,11 +392,11 @@ where
     }
     for cut in cuts {
         let found = store
-            .set_summary(TOPIC, cut, UnixMs(0))
+            .sync_summary(TOPIC, cut, UnixMs(0))
             .await
             .expect("a set");
         let expected = never
-            .set_summary(TOPIC, cut, UnixMs(0))
+            .sync_summary(TOPIC, cut, UnixMs(0))
             .await
             .expect("a set");
         assert_eq!(found, expected, "{cut}");

@@ -257,7 +257,7 @@ async fn a_forged_statement_changes_nothing(book: &impl TopicBook) {
 async fn statements_are_events_of_the_topic(store: &impl EventStore, book: &impl TopicBook) {
     let mut home = founding(1);
     let topic = home.group.local_id();
-    let asked_before = store.set_summary(topic, LAST, UnixMs(0)).await;
+    let asked_before = store.sync_summary(topic, LAST, UnixMs(0)).await;
     assert_eq!(asked_before.expect("a set").count, 0);
     change(book, &home).await;
     let ids: Vec<EventId> = home.statements.iter().map(SignedEvent::id).collect();
@@ -268,7 +268,7 @@ async fn statements_are_events_of_the_topic(store: &impl EventStore, book: &impl
 
     // Members compare them however old they are, and nobody sees or sends them as own posts.
     for since in [UnixMs(0), LAST] {
-        let set = store.set_summary(topic, UnixMs(LAST.0 + 1), since).await;
+        let set = store.sync_summary(topic, UnixMs(LAST.0 + 1), since).await;
         assert_eq!(set.expect("a set").count, 2, "since {since:?}");
     }
     let reader = home.statements[0].author();
@@ -290,7 +290,7 @@ async fn statements_are_events_of_the_topic(store: &impl EventStore, book: &impl
         LAST,
     );
     put(store, topic, &[signed(9, deletion)], Origin::Peer).await;
-    let set = store.set_summary(topic, UnixMs(LAST.0 + 1), LAST).await;
+    let set = store.sync_summary(topic, UnixMs(LAST.0 + 1), LAST).await;
     assert_eq!(set.expect("a set").count, 4, "no author takes one back");
 }
 
@@ -330,7 +330,7 @@ async fn posts_are_as_in_public_topics(store: &impl EventStore) {
     let query = SearchQuery::parse("cake").expect("a query");
     let found = store.search(vec![topic], query, 9, None, reader).await;
     assert_eq!(found.expect("found").len(), 1);
-    let set = store.set_summary(topic, LAST, UnixMs(0)).await;
+    let set = store.sync_summary(topic, LAST, UnixMs(0)).await;
     assert_eq!(set.expect("a set").count, 5, "all but what was taken back");
 }
 
@@ -356,7 +356,7 @@ async fn events_of_people_who_never_came_in_leave_the_topic(
         let posts = store.posts(topic, Page::newest(9), owner).await;
         let posts = posts.expect("posts");
         let oldest = posts.last().expect("the first post");
-        let set = store.set_summary(topic, LAST, UnixMs(0)).await;
+        let set = store.sync_summary(topic, LAST, UnixMs(0)).await;
         let said = oldest.answers.count as usize + oldest.reactions.len();
         (posts.len(), said, set.expect("a set").count)
     };

@@ -16,7 +16,7 @@ use kukuri_domain::{
 };
 
 use super::{BASE, FakeIdentity, OTHER, TOPIC, assert_closed, author, event, put};
-use crate::ports::{EventStore, Found, Origin, Page, TopicSummary};
+use crate::ports::{EventStore, Origin, Page, SearchHit, TopicSummary};
 
 /// Checks the promises of [`Timeline`](crate::ports::Timeline). `make` returns a new, empty store each
 /// time, with whatever keeps it alive.
@@ -69,7 +69,7 @@ async fn search(
     query: &str,
     limit: u32,
     before: Option<EventOrder>,
-) -> Vec<Found> {
+) -> Vec<SearchHit> {
     let query = SearchQuery::parse(query).expect("a query");
     store
         .search(topics.to_vec(), query, limit, before, author(0))
@@ -80,7 +80,7 @@ async fn search(
 /// The texts that a search in the topic finds.
 pub(super) async fn found(store: &impl EventStore, query: &str) -> Vec<String> {
     let found = search(store, &[TOPIC], query, 100, None).await;
-    let text = |found: &Found| found.stored.event.content().to_owned();
+    let text = |found: &SearchHit| found.stored.event.content().to_owned();
     found.iter().map(text).collect()
 }
 
@@ -237,8 +237,8 @@ async fn a_search_sees_its_topics_only(store: &impl EventStore) {
         .record_sent(OTHER, vec![posts[1].id()], 5)
         .await
         .expect("record_sent");
-    let places = |found: &[Found]| -> Vec<(TopicId, String, u32)> {
-        let place = |f: &Found| {
+    let places = |found: &[SearchHit]| -> Vec<(TopicId, String, u32)> {
+        let place = |f: &SearchHit| {
             let text = f.stored.event.content().to_owned();
             (f.topic, text, f.stored.state.sent_to)
         };

@@ -165,7 +165,7 @@ impl EventLog for MemoryStore {
         }
     }
 
-    async fn set_summary(
+    async fn sync_summary(
         &self,
         topic: TopicId,
         cut: UnixMs,

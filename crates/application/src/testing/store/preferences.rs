@@ -6,7 +6,7 @@ use async_trait::async_trait;
 use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Meaning};
 
 use super::{MemoryStore, Row, State, Topic};
-use crate::ports::{BookmarkNote, PreferenceStore, StoreError, StoredBookmark};
+use crate::ports::{BookmarkRecord, PreferenceStore, StoreError, StoredBookmark};
 
 #[async_trait]
 impl PreferenceStore for MemoryStore {
@@ -22,11 +22,11 @@ impl PreferenceStore for MemoryStore {
         })
     }
 
-    async fn note_bookmark(&self, note: BookmarkNote) -> Result<bool, StoreError> {
-        self.write(note.topic, |t| t.note_bookmark(note))
+    async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, StoreError> {
+        self.write(note.topic, |t| t.set_bookmark(note))
     }
 
-    async fn bookmark_notes(&self) -> Result<Vec<BookmarkNote>, StoreError> {
+    async fn bookmark_records(&self) -> Result<Vec<BookmarkRecord>, StoreError> {
         self.read_all(|state| {
             let notes = state.topics.values().flat_map(|t| t.bookmarks.values());
             notes.cloned().collect()
@@ -56,7 +56,7 @@ impl PreferenceStore for MemoryStore {
 }
 
 impl Topic {
-    pub(super) fn note_bookmark(&mut self, note: BookmarkNote) -> bool {
+    pub(super) fn set_bookmark(&mut self, note: BookmarkRecord) -> bool {
         let known = self.bookmarks.get(&note.post);
         let counts = known.is_none_or(|known| note.replaces(known));
         if counts {

@@ -15,8 +15,8 @@ use kukuri_domain::{
 
 use super::{MemoryStore, Row, State, Topic};
 use crate::ports::{
-    DELETED_SHOWN_MS, Edited, Found, InboxItem, InboxReason, LastReply, Page, ReactionCount,
-    ReplySummary, StoreError, StoredPost, StoredProfile, Timeline, TopicSummary,
+    DELETED_SHOWN_MS, Edited, InboxItem, InboxReason, LastReply, Page, ReactionCount, ReplySummary,
+    SearchHit, StoreError, StoredPost, StoredProfile, Timeline, TopicSummary,
 };
 
 #[async_trait]
@@ -83,7 +83,7 @@ impl Timeline for MemoryStore {
         self.read_all(|state| state.profile_in(state.topics.get(&topic)?, author))
     }
 
-    async fn note_profile(
+    async fn record_profile(
         &self,
         author: AuthorId,
         profile: Profile,
@@ -128,7 +128,7 @@ impl Timeline for MemoryStore {
         limit: u32,
         before: Option<EventOrder>,
         reader: AuthorId,
-    ) -> Result<Vec<Found>, StoreError> {
+    ) -> Result<Vec<SearchHit>, StoreError> {
         self.read_all(|state| {
             let mut found = Vec::new();
             for topic in BTreeSet::from_iter(topics) {
@@ -141,7 +141,7 @@ impl Timeline for MemoryStore {
                         && let stored = state.seen(t, row, reader)
                         && let Some(matches) = query.find(own_words(stored.text()))
                     {
-                        found.push(Found {
+                        found.push(SearchHit {
                             topic,
                             stored,
                             matches,

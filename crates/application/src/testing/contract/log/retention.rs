@@ -9,7 +9,7 @@ use kukuri_domain::{EventId, PeerId, UnixMs, VerifiedEvent, search::SearchQuery}
 use tokio::time::{sleep, timeout};
 
 use crate::{
-    ports::{BookmarkNote, EventLog as _, EventStore, Origin, Page, horizon_max},
+    ports::{BookmarkRecord, EventLog as _, EventStore, Origin, Page, horizon_max},
     sync_set::SyncSet,
     testing::contract::{
         BASE, TOPIC, assert_closed, event, ids, private_topics::founded, put, stored_ids, tagged_at,
@@ -189,7 +189,7 @@ async fn the_set_is_a_matter_of_the_horizon(
         events.sort_by_key(|event| std::cmp::Reverse(event.order()));
     }
     if asked_before {
-        let asked = some.set_summary(TOPIC, LAST, UnixMs(0)).await;
+        let asked = some.sync_summary(TOPIC, LAST, UnixMs(0)).await;
         assert_eq!(asked.expect("a set").count, 0);
     }
     for group in events.chunks(20) {
@@ -200,9 +200,9 @@ async fn the_set_is_a_matter_of_the_horizon(
     }
     let horizon = settled(some).await;
     for (since, cut) in [(UnixMs(0), LAST), (at(150), at(280)), (at(299), LAST)] {
-        let ours = some.set_summary(TOPIC, cut, since).await.expect("a set");
+        let ours = some.sync_summary(TOPIC, cut, since).await.expect("a set");
         assert_eq!(ours.since, since.max(horizon), "the later of both");
-        let theirs = all.set_summary(TOPIC, cut, ours.since).await;
+        let theirs = all.sync_summary(TOPIC, cut, ours.since).await;
         assert_eq!(ours, theirs.expect("a set"), "since {since:?} at {cut:?}");
     }
     // Neither asks the other for anything, nor offers anything.
@@ -226,7 +226,7 @@ async fn own_events_wait_until_they_are_sent(store: &impl EventStore) {
     let unsent = store.unsent(TOPIC, 9).await.expect("unsent");
     assert_eq!(stored_ids(&unsent), [own.id()]);
     // Nobody compares it: it is before the horizon.
-    let summary = store.set_summary(TOPIC, LAST, UnixMs(0)).await;
+    let summary = store.sync_summary(TOPIC, LAST, UnixMs(0)).await;
     let events = store.newest(TOPIC, 1_000, None).await.expect("newest");
     let members = events.iter().map(|stored| stored.event.member());
     let mut expected = SyncSet::new(members, BASE);
@@ -262,14 +262,14 @@ async fn a_bookmark_keeps_its_post(store: &impl EventStore) {
     let edit = old(0, 1010, &[&["e", &id]], "corrected", 1);
     put(store, TOPIC, std::slice::from_ref(&posts[0]), Origin::Peer).await;
     put(store, TOPIC, std::slice::from_ref(&edit), Origin::Peer).await;
-    let note = |at: u64, is_kept| BookmarkNote {
+    let note = |at: u64, is_kept| BookmarkRecord {
         topic: TOPIC,
         name: "lobby".parse().expect("a name"),
         post: posts[0].id(),
         at: UnixMs(BASE.0 + at),
         is_kept,
     };
-    store.note_bookmark(note(0, true)).await.expect("noted");
+    store.set_bookmark(note(0, true)).await.expect("noted");
     let rest = posts[1..].to_vec();
     let stored = store.commit(TOPIC, rest, Origin::Peer).await;
     stored.expect("stored");
@@ -277,7 +277,7 @@ async fn a_bookmark_keeps_its_post(store: &impl EventStore) {
     let kept = [posts[0].clone(), edit, posts[1].clone()];
     assert_eq!(held(store, &kept).await, [true, true, false]);
 
-    store.note_bookmark(note(1, false)).await.expect("noted");
+    store.set_bookmark(note(1, false)).await.expect("noted");
     let more = (0..200).map(|n| event(8, &format!("more{n}"), UnixMs(at(299).0 + n)));
     let stored = store.commit(TOPIC, more.collect(), Origin::Peer).await;
     stored.expect("stored");

@@ -133,7 +133,7 @@ impl Corpus {
             let cut = UnixMs(BASE.0 + second * 1_000);
             let expected = self.set(ids).summary(cut, UnixMs(0));
             assert_eq!(expected.count, ids.len() as u64, "the corpus is consistent");
-            let got = store.set_summary(TOPIC, cut, UnixMs(0)).await;
+            let got = store.sync_summary(TOPIC, cut, UnixMs(0)).await;
             assert_eq!(
                 got.expect("a working store"),
                 expected,
@@ -163,7 +163,7 @@ where
     let corpus = Corpus::new();
     let empty = make().await;
     let nothing = SyncSet::default().summary(LAST, UnixMs(0));
-    let got = empty.set_summary(TOPIC, LAST, UnixMs(0)).await;
+    let got = empty.sync_summary(TOPIC, LAST, UnixMs(0)).await;
     assert_eq!(got.expect("a working store"), nothing);
     for seed in 0..12_usize {
         let mut events = corpus.events.clone();
@@ -177,7 +177,7 @@ where
                 let store = make().await;
                 if is_asked_before {
                     // What is in memory has to follow.
-                    let asked = store.set_summary(TOPIC, LAST, UnixMs(0)).await;
+                    let asked = store.sync_summary(TOPIC, LAST, UnixMs(0)).await;
                     asked.expect("a working store");
                 }
                 for group in events.chunks(at_once) {
@@ -190,7 +190,7 @@ where
     }
     let other = make().await;
     put(&*other, OTHER, &corpus.events, Origin::Peer).await;
-    let got = other.set_summary(TOPIC, LAST, UnixMs(0)).await;
+    let got = other.sync_summary(TOPIC, LAST, UnixMs(0)).await;
     assert_eq!(got.expect("a working store"), nothing, "of another topic");
 }
 
@@ -291,7 +291,7 @@ async fn a_member_with_the_same_set_holds_what_was_written_before(store: &impl E
 
 async fn a_closed_store_has_no_set(store: &impl EventStore) {
     store.close().await.expect("closes");
-    assert_closed(store.set_summary(TOPIC, LAST, UnixMs(0)).await);
+    assert_closed(store.sync_summary(TOPIC, LAST, UnixMs(0)).await);
     assert_closed(
         store
             .record_synced(TOPIC, PeerId([1; 32]), UnixMs(0)..LAST)

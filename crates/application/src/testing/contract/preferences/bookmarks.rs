@@ -3,13 +3,13 @@
 use kukuri_domain::{TopicId, UnixMs, VerifiedEvent};
 
 use crate::{
-    ports::{BookmarkNote, EventStore, Origin, StoredBookmark},
+    ports::{BookmarkRecord, EventStore, Origin, StoredBookmark},
     testing::contract::{BASE, OTHER, TOPIC, assert_closed, author, event, put, tagged},
 };
 
 /// What the reader does with a post after so many seconds.
-fn note(topic: TopicId, post: &VerifiedEvent, secs: u64, is_kept: bool) -> BookmarkNote {
-    BookmarkNote {
+fn note(topic: TopicId, post: &VerifiedEvent, secs: u64, is_kept: bool) -> BookmarkRecord {
+    BookmarkRecord {
         topic,
         name: "lobby".parse().expect("a name"),
         post: post.id(),
@@ -47,8 +47,8 @@ pub(super) async fn check(store: &impl EventStore) {
         note(TOPIC, &lacking, 30, true),
     ];
     for note in &notes {
-        assert!(store.note_bookmark(note.clone()).await.expect("noted"));
-        assert!(!store.note_bookmark(note.clone()).await.expect("noted"));
+        assert!(store.set_bookmark(note.clone()).await.expect("noted"));
+        assert!(!store.set_bookmark(note.clone()).await.expect("noted"));
     }
     let all = kept(store, 9, None).await;
     assert_eq!(texts(&all), [None, Some("foreign"), Some("corrected")]);
@@ -74,9 +74,9 @@ pub(super) async fn check(store: &impl EventStore) {
 
     // Of two notes the later counts, in whatever order they come; at the same time, the post is kept.
     let removed = note(TOPIC, &first, 40, false);
-    assert!(store.note_bookmark(removed.clone()).await.expect("noted"));
+    assert!(store.set_bookmark(removed.clone()).await.expect("noted"));
     let earlier = note(TOPIC, &first, 39, true);
-    assert!(!store.note_bookmark(earlier).await.expect("noted"));
+    assert!(!store.set_bookmark(earlier).await.expect("noted"));
     assert_eq!(texts(&kept(store, 9, None).await), [None, Some("foreign")]);
     let post = store
         .posts_by_id(TOPIC, vec![first.id()], author(9))
@@ -84,16 +84,16 @@ pub(super) async fn check(store: &impl EventStore) {
         .expect("posts");
     assert_eq!(post[0].bookmarked_at, None);
     let mut expected = vec![notes[1].clone(), notes[2].clone(), removed];
-    let mut known = store.bookmark_notes().await.expect("notes");
+    let mut known = store.bookmark_records().await.expect("notes");
     for notes in [&mut expected, &mut known] {
         notes.sort_by_key(|note| note.at);
     }
     assert_eq!(known, expected);
     let same_time = note(TOPIC, &first, 40, true);
-    assert!(store.note_bookmark(same_time).await.expect("noted"));
+    assert!(store.set_bookmark(same_time).await.expect("noted"));
 
     store.close().await.expect("close");
     assert_closed(store.bookmarks(author(9), 9, None).await);
-    assert_closed(store.bookmark_notes().await);
-    assert_closed(store.note_bookmark(note(TOPIC, &first, 50, false)).await);
+    assert_closed(store.bookmark_records().await);
+    assert_closed(store.set_bookmark(note(TOPIC, &first, 50, false)).await);
 }

@@ -436,8 +436,8 @@ async fn names_are_told_and_noted(store: &impl EventStore) {
     let name = |told: Option<StoredProfile>| told.map(|told| told.profile.name);
     assert_eq!(name(store.profile(author(0)).await.expect("profile")), None);
     let noted = Profile::new("Aya", Some("weaver")).expect("fine");
-    let note = |at| store.note_profile(author(0), noted.clone(), UnixMs(at));
-    note(BASE.0).await.expect("note_profile");
+    let note = |at| store.record_profile(author(0), noted.clone(), UnixMs(at));
+    note(BASE.0).await.expect("record_profile");
     let told = store.profile(author(0)).await.expect("profile");
     let expected = StoredProfile {
         profile: noted.clone(),
@@ -502,7 +502,7 @@ async fn names_are_told_and_noted(store: &impl EventStore) {
         .await
         .expect("posts");
     assert_eq!(page[0].name, None);
-    note(BASE.0 + 91_000).await.expect("note_profile");
+    note(BASE.0 + 91_000).await.expect("record_profile");
     let told = store.profile(author(0)).await.expect("profile");
     assert_eq!(name(told).as_deref(), Some("Aya"));
     assert_eq!(store.names(1).await.expect("names").len(), 1);
@@ -541,7 +541,7 @@ async fn a_closed_store_tells_nothing(store: &impl EventStore) {
     assert_closed(store.targets_of(TOPIC, vec![LOST]).await);
     assert_closed(store.profile(who).await);
     assert_closed(store.profile_in(TOPIC, who).await);
-    assert_closed(store.note_profile(who, profile, BASE).await);
+    assert_closed(store.record_profile(who, profile, BASE).await);
     assert_closed(store.names(1).await);
     assert_closed(store.authors_within(TOPIC, who..=who, 1).await);
 }

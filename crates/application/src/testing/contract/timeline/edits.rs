@@ -7,7 +7,7 @@ use std::{future::Future, ops::Deref};
 use kukuri_domain::{EventId, TopicId, VerifiedEvent, search::SearchQuery};
 
 use crate::{
-    ports::{EventStore, Found, Origin, Page, StoredPost, Timeline as _},
+    ports::{EventStore, Origin, Page, SearchHit, StoredPost, Timeline as _},
     testing::contract::{TOPIC, assert_closed, author, put, tagged},
 };
 
@@ -68,7 +68,7 @@ async fn only_post(store: &impl EventStore, topic: TopicId) -> StoredPost {
     posts.into_iter().next().expect("one")
 }
 
-async fn found(store: &impl EventStore, topic: TopicId, text: &str) -> Vec<Found> {
+async fn found(store: &impl EventStore, topic: TopicId, text: &str) -> Vec<SearchHit> {
     let query = SearchQuery::parse(text).expect("a query");
     let found = store.search(vec![topic], query, 9, None, author(1)).await;
     found.expect("search")

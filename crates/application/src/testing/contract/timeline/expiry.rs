@@ -6,7 +6,7 @@
 use kukuri_domain::{UnixMs, VerifiedEvent, search::SearchQuery};
 
 use crate::{
-    ports::{EventStore, Found, Origin, Page, StoredPost},
+    ports::{EventStore, Origin, Page, SearchHit, StoredPost},
     testing::contract::{BASE, TOPIC, author, put, tagged_at},
 };
 
@@ -94,7 +94,7 @@ pub(super) async fn what_expired_is_not_seen(store: &impl EventStore) {
 
     let query = SearchQuery::parse("gone").expect("a word");
     let found = store.search(vec![TOPIC], query, 9, None, reader).await;
-    assert_eq!(found.expect("search"), Vec::<Found>::new());
+    assert_eq!(found.expect("search"), Vec::<SearchHit>::new());
 
     let summary = store.summary(TOPIC, reader).await.expect("summary");
     assert_eq!((summary.posts, summary.unread), (5, 5));
