@@ -3,11 +3,10 @@
 //! Owns the ports, the pure machines of one topic (`session` handles its events, `discovery` finds
 //! its members, `membership` decides who belongs to a private one), the turns of all topics on the
 //! DHT (`schedule`), which invites are kept (`invitations`), the engine that drives these with tasks and timers, the use cases, and the
-//! data that people are shown (`views`, `reasons`, `findings`, `causes`, `advice`). Must never know an
+//! data that people are shown (`views`, `reasons`, `findings`, `causes`, `catalogue`). Must never know an
 //! adapter: no SQL, no QUIC, no file, no keyring. No use case may announce an event before the
 //! store has committed it.
 
-pub mod advice;
 pub mod catalogue;
 pub mod causes;
 pub mod client;

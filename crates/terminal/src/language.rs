@@ -19,8 +19,6 @@ use std::{
     },
 };
 
-use kukuri_application::advice::Advice;
-
 /// Says something in the user's language: a text with named places, as for `format!`, and a value
 /// for each. The English text is the key of the catalogue.
 #[macro_export]
@@ -122,11 +120,6 @@ pub fn meaning(code: &str) -> Option<String> {
         return None;
     }
     Some(kukuri_node::Code::from(code.to_owned()).meaning().ja)
-}
-
-/// What to do, in the user's language.
-pub fn advice(advice: &Advice) -> String {
-    japanese(&advice.text).unwrap_or(&advice.text).to_owned()
 }
 
 /// Fills the named places of a text. A value is taken as it is, whatever it looks like.
