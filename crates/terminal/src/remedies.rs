@@ -181,8 +181,8 @@ fn node(remedy: &NodeRemedy) -> Spelling {
         StartNode | RestartNode => run("up"),
         RunChecks => run("doctor"),
         CloseOtherProgram => OTHER_PROFILE,
-        FreePort | UseNewerVersion | MatchVersion | MatchVersionOrStop | ClearSocketPath
-        | EndClient => Plain,
+        FreePort | MoveMetrics | UseNewerVersion | MatchVersion | MatchVersionOrStop
+        | ClearSocketPath | EndClient => Plain,
     }
 }
 

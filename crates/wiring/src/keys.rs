@@ -24,7 +24,7 @@ use kukuri_node::{
 
 use crate::place::{Place, Reason};
 
-pub use failing::{of_first_start, of_move, of_passphrase, of_setup, of_vault};
+pub use failing::{of_first_start, of_key_text, of_move, of_passphrase, of_setup, of_vault};
 
 /// Where a node takes its keys from.
 pub enum KeySource {

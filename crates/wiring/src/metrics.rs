@@ -2,7 +2,9 @@
 
 use std::{io, net::SocketAddr, sync::Arc};
 
-use kukuri_application::{Client, Code, Failure, meters::AttemptMeter};
+use kukuri_application::{
+    Client, Code, Failure, catalogue::problems::NodeProblem, meters::AttemptMeter,
+};
 use kukuri_infra_db::Database;
 use kukuri_infra_iroh::{Network, dht::DhtClient};
 use kukuri_infra_metrics::{Directions, MetricsServer, Readings};
@@ -30,9 +32,8 @@ impl Meters {
                 io::ErrorKind::AddrInUse => Code::PortTaken,
                 _ => Code::Network,
             };
-            let message = format!("metrics cannot be served at {addr}: {error}");
-            Failure::new(code, message)
-                .hint("choose another address for metrics.addr, or leave it out")
+            let (address, cause) = (addr.to_string(), error.to_string());
+            Failure::from(NodeProblem::MetricsNotServed { address, cause }).code(code)
         })
     }
 

@@ -4,7 +4,7 @@
 
 mod pairing;
 
-use kukuri_application::views::OwnDeviceView;
+use kukuri_application::{catalogue::problems::TalkRemedy, views::OwnDeviceView};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -88,7 +88,7 @@ fn meant<'a>(digits: &str, devices: &'a [OwnDeviceView]) -> Result<&'a OwnDevice
         }
         _ => {
             let message = format!("'{}' is none of your devices", text::one_line(digits));
-            Err(Failure::new(Code::NotFound, message).hint("see your devices: kukuri device list"))
+            Err(Failure::new(Code::NotFound, message).remedy(TalkRemedy::ListDevices))
         }
     }
 }

@@ -6,8 +6,9 @@ pub(super) mod secrets;
 
 use std::{path::Path, slice::from_ref, time::Duration};
 
-use kukuri_application::views::{
-    AuthorView, MemberView, Standing, TicketView, TopicEvent, TopicView,
+use kukuri_application::{
+    catalogue::problems::MemberRemedy,
+    views::{AuthorView, MemberView, Standing, TicketView, TopicEvent, TopicView},
 };
 use kukuri_domain::{
     AuthorId, EventId, EventRef, TopicName, TopicRef, UnixMs,
@@ -488,8 +489,7 @@ async fn member_of(client: &Client, topic: &TopicRef, who: &str) -> Result<Autho
         }
         _ => {
             let message = format!("'{}' is not in {topic}", text::one_line(who));
-            Err(Failure::new(Code::NotFound, message)
-                .hint("see who is in: kukuri topic members TOPIC"))
+            Err(Failure::new(Code::NotFound, message).remedy(MemberRemedy::ListMembers))
         }
     }
 }

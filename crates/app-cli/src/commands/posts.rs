@@ -7,7 +7,10 @@ use std::{
 };
 
 use chrono::Local;
-use kukuri_application::views::{NodeEvent, PostView, TopicEvent};
+use kukuri_application::{
+    catalogue::problems::PostRemedy,
+    views::{NodeEvent, PostView, TopicEvent},
+};
 use kukuri_domain::{
     EventId, EventRef, TopicName, TopicRef, UnixMs,
     encoding::{text_of, with_plain_line_ends},
@@ -97,7 +100,7 @@ fn too_long(bytes: u64) -> Failure {
     let least = if bytes < COUNTED_MAX { "" } else { "at least " };
     let message =
         format!("the post has {least}{bytes} bytes, at most {EVENT_BYTES_MAX} are possible");
-    Failure::new(Code::TooLong, message).hint("split it into several posts")
+    Failure::new(Code::TooLong, message).remedy(PostRemedy::SplitPost)
 }
 
 /// The whole standard input, without the line's end.

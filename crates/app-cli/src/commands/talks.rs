@@ -4,7 +4,10 @@
 
 use std::time::Duration;
 
-use kukuri_application::views::{AuthorView, RequestView, Standing, TopicEvent, TopicView};
+use kukuri_application::{
+    catalogue::problems::TalkRemedy,
+    views::{AuthorView, RequestView, Standing, TopicEvent, TopicView},
+};
 use kukuri_domain::{EventId, EventRef, TopicName, TopicRef};
 use kukuri_node::{Client, Code, Failure, client::NodeEvents};
 use kukuri_terminal::{console::Console, references::author_of};
@@ -160,6 +163,6 @@ fn one_of(requests: &[RequestView], meant: EventRef) -> Result<EventId, Failure>
     let found = found.find(|id| meant.ids().contains(id));
     found.ok_or_else(|| {
         Failure::new(Code::NotFound, format!("there is no request {meant}"))
-            .hint("see which there are: kukuri inbox")
+            .remedy(TalkRemedy::OpenInbox)
     })
 }

@@ -4,6 +4,7 @@
 
 use std::time::Duration;
 
+use kukuri_application::catalogue::problems::NodeRemedy;
 use kukuri_node::{Client, Code, Failure, control};
 use kukuri_terminal::{
     console::{Console, wants_colours},
@@ -48,7 +49,7 @@ async fn sample(client: &Client) -> Result<Sample, Failure> {
     };
     asked.await.map_err(|failure: Failure| match failure.code {
         Code::Closed => {
-            Failure::new(Code::Closed, "the node has ended").hint("start it again: kukuri up")
+            Failure::new(Code::Closed, "the node has ended").remedy(NodeRemedy::RestartNode)
         }
         _ => failure,
     })

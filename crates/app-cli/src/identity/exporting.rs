@@ -74,5 +74,5 @@ fn print(console: Console, form: &str, text: &str) -> Result<(), Failure> {
 }
 
 fn failed(error: KeyTextError) -> Failure {
-    Failure::new(Code::Vault, error.to_string())
+    keys::of_key_text(error).code(Code::Vault)
 }

@@ -174,5 +174,5 @@ fn unreadable(error: &io::Error) -> Failure {
 }
 
 fn no_key(error: KeyTextError) -> Failure {
-    Failure::new(Code::Usage, error.to_string()).detail("nothing was changed")
+    keys::of_key_text(error).detail("nothing was changed")
 }

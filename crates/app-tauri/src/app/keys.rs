@@ -7,7 +7,7 @@
 use std::path::PathBuf;
 
 use kukuri_application::catalogue::problems::KeyProblem;
-use kukuri_infra_keyring::{KeyTextError, Passphrase, WrittenKey, ncryptsec};
+use kukuri_infra_keyring::{Passphrase, WrittenKey, ncryptsec};
 use kukuri_node::{Code, Exit, Failure, Home, config::KeyringStore};
 use kukuri_wiring::{
     Place,
@@ -162,7 +162,7 @@ impl App {
         let passphrase = new_passphrase(passphrase)?;
         let secret = author_key::read(&self.place()?).await?;
         let sealed = blocking(move || ncryptsec(&secret, &passphrase)).await?;
-        let sealed = sealed.map_err(no_key)?;
+        let sealed = sealed.map_err(keys::of_key_text)?;
         Ok(sealed.to_string())
     }
 }
@@ -186,7 +186,7 @@ async fn read_key(
     text: Zeroizing<String>,
     passphrase: Option<String>,
 ) -> Result<kukuri_application::ports::SecretBytes, AppError> {
-    let sealed = match WrittenKey::parse(&text).map_err(no_key)? {
+    let sealed = match WrittenKey::parse(&text).map_err(keys::of_key_text)? {
         WrittenKey::Plain(secret) => return Ok(secret),
         WrittenKey::Sealed(sealed) => sealed,
     };
@@ -194,22 +194,8 @@ async fn read_key(
         .filter(|typed| !typed.is_empty())
         .ok_or_else(|| AppError::of(KeyProblem::KeyPassphraseNeeded))?;
     let passphrase = Passphrase::new(typed).map_err(|_| wrong_passphrase())?;
-    blocking(move || sealed.open(&passphrase))
-        .await?
-        .map_err(no_key)
-}
-
-fn no_key(error: KeyTextError) -> AppError {
-    AppError::of(match error {
-        KeyTextError::NoKey => KeyProblem::NoSecretKey,
-        KeyTextError::Public => KeyProblem::PublicKey,
-        KeyTextError::Damaged => KeyProblem::DamagedSecretKey,
-        KeyTextError::WrongPassphrase => KeyProblem::WrongTypedPassphrase,
-        KeyTextError::TooMuchWork => KeyProblem::CostlySecretKey,
-        KeyTextError::PassphraseBytes | KeyTextError::Seal => KeyProblem::InvalidKey {
-            cause: error.to_string(),
-        },
-    })
+    let opened = blocking(move || sealed.open(&passphrase)).await?;
+    Ok(opened.map_err(keys::of_key_text)?)
 }
 
 /// Sealing and opening a key takes a good part of a second of a core.

@@ -3,7 +3,7 @@
 //! Owns the names of the commands and what each takes. Must never end the chat because a command
 //! failed.
 
-use kukuri_application::views::PostView;
+use kukuri_application::{catalogue::problems::PostRemedy, views::PostView};
 use kukuri_domain::{AuthorId, topic::Visibility};
 use kukuri_node::{
     Code, Failure,
@@ -296,7 +296,7 @@ impl Chat {
                 .fold(Failure::new(Code::Ambiguous, message), |failure, id| {
                     failure.detail(self.render.seen.id_of(*id))
                 });
-            return Err(failure.hint("give more digits of the id"));
+            return Err(failure.remedy(PostRemedy::GiveMoreDigits));
         }
         let post = match shown.first() {
             Some(id) => PostName::Id((*id).into()),

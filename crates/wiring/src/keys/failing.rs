@@ -8,6 +8,7 @@ use kukuri_application::{
     keys::{KeySetupError, MoveError},
     ports::{KeyStore, VaultError},
 };
+use kukuri_infra_keyring::KeyTextError;
 use kukuri_node::{Code, Failure};
 
 /// What a vault of this kind said.
@@ -108,6 +109,20 @@ pub fn of_passphrase(error: &VaultError, need: &str) -> Failure {
         Code::VaultLocked => Failure::caused(KeyProblem::PassphraseUnreadable, error),
         _ => failure,
     }
+}
+
+/// Why a key could not be read from a text, or written as one.
+pub fn of_key_text(error: KeyTextError) -> Failure {
+    let cause = error.to_string();
+    Failure::from(match error {
+        KeyTextError::NoKey => KeyProblem::NoSecretKey,
+        KeyTextError::Public => KeyProblem::PublicKey,
+        KeyTextError::Damaged => KeyProblem::DamagedSecretKey,
+        KeyTextError::WrongPassphrase => KeyProblem::WrongTypedPassphrase,
+        KeyTextError::TooMuchWork => KeyProblem::CostlySecretKey,
+        KeyTextError::PassphraseBytes => KeyProblem::UnusablePassphrase { cause },
+        KeyTextError::Seal => KeyProblem::InvalidKey { cause },
+    })
 }
 
 #[cfg(test)]

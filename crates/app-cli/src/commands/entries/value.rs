@@ -7,6 +7,7 @@ use std::{
     io::{self, IsTerminal as _, Read},
 };
 
+use kukuri_application::catalogue::problems::PostRemedy;
 use kukuri_domain::{EntryValue, limits::ENTRY_VALUE_BYTES_MAX};
 use kukuri_node::{Code, Failure, client::EntryWrite};
 use kukuri_terminal::{console, input, language::say};
@@ -64,7 +65,7 @@ fn read(from: impl Read, name: &str) -> Result<Vec<u8>, Failure> {
     if bytes.len() as u64 > most {
         let message = format!("a value has at most {most} bytes (64 KiB), {name} has more");
         let error = Failure::new(Code::TooLong, message);
-        return Err(error.hint("keep the bytes elsewhere, and here what leads to them"));
+        return Err(error.remedy(PostRemedy::StoreValueElsewhere));
     }
     Ok(bytes)
 }

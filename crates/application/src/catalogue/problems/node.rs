@@ -21,6 +21,10 @@ problems! {
             remedy = NodeRemedy::FreePort;
         NetworkFailed => Network, "the network failed", "ネットワークが使えません";
         ExchangeFailed { cause: String } => Network, "{cause}", "ピアと通信できませんでした: {cause}";
+        MetricsNotServed { address: String, cause: String } => Network,
+            "metrics cannot be served at {address}: {cause}",
+            "{address} でメトリクスを公開できません: {cause}",
+            remedy = NodeRemedy::MoveMetrics;
 
         ProfileInUse { profile: String, holder: String } => InUse,
             "profile \"{profile}\" is in use by {holder}",
@@ -85,6 +89,9 @@ remedies! {
         FreePort =>
             "close the program that uses it, or choose another port in network.bind (KUKURI_NETWORK__BIND=0.0.0.0:PORT)",
             "使っているプログラムを終えるか、network.bind（KUKURI_NETWORK__BIND=0.0.0.0:PORT）で別のポートを選んでください";
+        MoveMetrics =>
+            "choose another address for metrics.addr, or leave it out",
+            "metrics.addr に別のアドレスを設定するか、設定を外してください";
         CloseOtherProgram => "close that program", "そのプログラムを終了してください";
         UseNewerVersion => "use the newer version of kukuri", "新しいバージョンの kukuri を使ってください";
         MatchVersion =>

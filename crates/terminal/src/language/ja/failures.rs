@@ -31,10 +31,6 @@ pub const FAILURES: &[(&str, &str)] = &[
     ),
     ("connect it to a network", "ネットワークにつないでください"),
     (
-        "see your devices: kukuri device list",
-        "自分の端末を見る: kukuri device list",
-    ),
-    (
         "copy your key alone: kukuri identity export",
         "鍵だけを写してください: kukuri identity export",
     ),
@@ -133,10 +129,6 @@ pub const FAILURES: &[(&str, &str)] = &[
         "プロファイルのディスクに空きを作ってから、同じバックアップをもう一度復元してください",
     ),
     (
-        "see who is in: kukuri topic members TOPIC",
-        "メンバーを見る: kukuri topic members トピック",
-    ),
-    (
         "use it with the other commands, or run another profile with --profile NAME",
         "ほかのコマンドからこのノードを使うか、--profile NAME で別のプロファイルを動かしてください",
     ),
@@ -193,10 +185,6 @@ pub const FAILURES: &[(&str, &str)] = &[
         "ファイルの名前を確かめてください",
     ),
     (
-        "keep the bytes elsewhere, and here what leads to them",
-        "データは別の場所に置き、ここにはその場所だけを書いてください",
-    ),
-    (
         "each line is an object with 'key', and 'value' or 'value_base64'; \
          jq -c . FILE writes each object on a line",
         "一行は key と、value か value_base64 を持つオブジェクトです。\
@@ -239,18 +227,6 @@ pub const FAILURES: &[(&str, &str)] = &[
         "空きを作るか、TMPDIR に書き込めるフォルダーを設定してください",
     ),
     (
-        "start it again: kukuri up",
-        "起動し直してください: kukuri up",
-    ),
-    (
-        "split it into several posts",
-        "いくつかの投稿に分けてください",
-    ),
-    (
-        "give more digits of the id",
-        "ID の桁をもっと多く指定してください",
-    ),
-    (
         "to show the post without any: kukuri repost TOPIC ID",
         "言葉を添えずに紹介するには: kukuri repost TOPIC ID",
     ),
@@ -266,13 +242,5 @@ pub const FAILURES: &[(&str, &str)] = &[
         "give both: kukuri identity name NAME --about TEXT",
         "両方を指定してください: kukuri identity name 名前 --about 自己紹介",
     ),
-    (
-        "choose another address for metrics.addr, or leave it out",
-        "metrics.addr に別のアドレスを設定するか、設定を外してください",
-    ),
     ("end one of them", "どれか一つの接続を終えてください"),
-    (
-        "see which there are: kukuri inbox",
-        "どれがあるかを見る: kukuri inbox",
-    ),
 ];
