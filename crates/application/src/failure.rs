@@ -12,7 +12,7 @@ mod vault;
 
 use std::{error::Error as StdError, fmt};
 
-use serde::{Deserialize, Deserializer, Serialize, de::DeserializeOwned};
+use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use crate::{
@@ -40,19 +40,11 @@ pub struct Failure {
     #[serde(default)]
     pub hint: Option<String>,
     /// The message as data. `None` if only the terminal has it, or if its kind is unknown.
-    #[serde(default, deserialize_with = "if_known")]
+    #[serde(default, deserialize_with = "crate::views::known")]
     pub problem: Option<Box<Problem>>,
     /// The hint as data, likewise.
-    #[serde(default, deserialize_with = "if_known")]
+    #[serde(default, deserialize_with = "crate::views::known")]
     pub remedy: Option<Box<Remedy>>,
-}
-
-/// Reads a kind from another version as `None`, so that its English text is shown.
-fn if_known<'de, D: Deserializer<'de>, T: DeserializeOwned>(
-    from: D,
-) -> Result<Option<T>, D::Error> {
-    let value = serde_json::Value::deserialize(from)?;
-    Ok(serde_json::from_value(value).ok())
 }
 
 impl From<Problem> for Failure {

@@ -125,9 +125,9 @@ fn literals_after(begins: &[&str]) -> BTreeMap<String, PathBuf> {
     said
 }
 
-/// Advice that is given as a literal, in this crate and in those below.
+/// Hints that are given as a literal, in this crate and in those below.
 #[test]
-fn every_advice_has_its_japanese() {
+fn every_hint_has_its_japanese() {
     let advice = literals_after(&[".hint("]);
     assert!(advice.len() > 20, "the sources were not understood");
     let missing: Vec<_> = advice

@@ -3,7 +3,6 @@
 
 /// What to do.
 pub const FAILURES: &[(&str, &str)] = &[
-    ("try again", "もう一度試してください"),
     ("see kukuri --help", "kukuri --help をご覧ください"),
     (
         "add --yes to shut it out",
