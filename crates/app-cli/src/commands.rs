@@ -16,6 +16,7 @@ pub mod man;
 pub mod members;
 pub mod people;
 pub mod posts;
+mod progress;
 pub mod quotes;
 pub mod sending;
 pub mod state;

@@ -2,12 +2,11 @@
 //!
 //! Owns where the app stands. Must never start two nodes of a profile: opening waits its turn.
 
-mod backups;
 mod deletions;
 mod keys;
 mod lacks;
 mod owner_keys;
-mod pairing;
+mod setup;
 
 use std::{
     path::PathBuf,
@@ -18,8 +17,10 @@ use std::{
 };
 
 use kukuri_application::{
+    backup::Restore,
     catalogue::problems::FrontEndProblem,
     causes::{Cause, Conclusion},
+    operations::Progress,
     ports::KeyStore,
     views::{AuthorView, ChecksView, StatusView},
 };
@@ -28,11 +29,7 @@ use kukuri_node::{
     Client, Code, Failure, Home, Settings,
     logs::{self, LogOptions},
 };
-use kukuri_wiring::{
-    Access, Need, Place, Role, access,
-    backup::{Progress, Restoring},
-    checks,
-};
+use kukuri_wiring::{Access, Need, Place, Role, access, checks};
 use serde::Serialize;
 use tokio::sync::{Mutex, broadcast};
 
@@ -50,7 +47,6 @@ use deletions::PendingDeletions;
 pub use keys::KeyStep;
 pub use lacks::BackupLacks;
 pub use owner_keys::{OwnerAct, OwnerKeyView};
-use pairing::Pairing;
 
 /// What this program is called, for others who want the profile meanwhile.
 const PROGRAM: &str = "kukuri-desktop";
@@ -128,11 +124,10 @@ pub struct App {
     /// What later starts name.
     named_later: broadcast::Sender<NamedLater>,
     is_closing: AtomicBool,
-    /// The backup that is being made or opened.
-    working: std::sync::Mutex<Option<Progress>>,
+    /// The progress of a restore or a pairing at the first start.
+    setup: std::sync::Mutex<Progress>,
     /// The backup from which the profile is to come.
-    restoring: Mutex<Option<Restoring>>,
-    pairing: Pairing,
+    restore: Mutex<Option<Restore>>,
 }
 
 struct Opened {
@@ -175,9 +170,8 @@ impl App {
             link: Mutex::new(link),
             named_later: broadcast::channel(NAMED_CAPACITY).0,
             is_closing: AtomicBool::new(false),
-            working: std::sync::Mutex::default(),
-            restoring: Mutex::default(),
-            pairing: Pairing::default(),
+            setup: std::sync::Mutex::default(),
+            restore: Mutex::default(),
         }
     }
 
@@ -532,12 +526,15 @@ impl App {
     /// Carries out the pending deletions, and ends the node if it is ours.
     pub async fn close(&self) {
         self.is_closing.store(true, Ordering::Release);
-        self.stop_pairing().await;
+        self.setup().cancel();
         // The lock stays taken, so that a second call does not end the program meanwhile.
         let mut guard = self.opened.lock().await;
         let Some(opened) = guard.take() else {
             return;
         };
+        if let Err(failure) = setup::cancel_pairing(opened.access.client()).await {
+            tracing::debug!(error = failure.in_one_line(), "failed to end a ticket");
+        }
         if let Err(failure) = self.deletions.flush(opened.access.client()).await {
             tracing::warn!(error = failure.in_one_line(), "failed to delete posts");
         }
@@ -681,12 +678,8 @@ mod tests {
         first.open().await.expect("it opens");
         let begun = first.finish_first_start("Mika", vec!["lobby".to_owned()]);
         begun.await.expect("it begins");
-        let weak = first.make_backup(&file, "short".to_owned()).await;
-        assert_eq!(weak.expect_err("too short").problem.kind, "weak_passphrase");
-        let made = first.make_backup(&file, passphrase()).await;
-        assert_eq!(Some(made.expect("it is made")), first.home.last_backup());
-        let again = first.make_backup(&file, passphrase()).await;
-        assert_eq!(again.expect_err("it is there").code, "usage");
+        let made = setup::tests::back_up(&first, &file).await;
+        assert_eq!(Some(made), first.home.last_backup());
         let used = first.open_backup(&file, passphrase()).await;
         assert_eq!(used.expect_err("it is in use").code, "profile_exists");
         let author = first.client().await.expect("it is open").author();

@@ -19,10 +19,11 @@ use std::{
 use kukuri_application::{
     causes::Conclusion,
     views::{
-        AuthorView, BackupView, BookmarkView, ChecksView, DeviceRemovedView, DiscoveryView,
-        EntryView, ExplainView, FoundView, InboxItemView, InviteView, LeavePreview, LogView,
-        MembersView, OpenedBackupView, OwnDevicesView, PeerView, PersonView, PostView, ProfileView,
-        RequestView, SentView, StatusView, TicketPreview, TicketView, TopicPreferences, TopicView,
+        AuthorView, BookmarkView, ChecksView, DeviceRemovedView, DiscoveryView, EntryView,
+        ExplainView, FoundView, InboxItemView, InviteView, LeavePreview, LogView, MembersView,
+        OpenedBackupView, OperationResult, OperationView, OwnDevicesView, PairingOffer, PeerView,
+        PersonView, PostView, ProfileView, RequestView, SentView, StatusView, TicketPreview,
+        TicketView, TopicPreferences, TopicView,
     },
 };
 use kukuri_domain::{AuthorId, EntryKey, EventId, PeerId, TopicRef};
@@ -36,7 +37,7 @@ use ts_rs::{Config, TS, TypeVisitor};
 use crate::{
     app::{AppState, BackupLacks, OwnerAct, OwnerKeyView},
     chooser::FilePurpose,
-    commands::devices::{BackupProgress, BackupsView, PairingOffer, PairingProgress},
+    commands::devices::BackupsView,
     error::AppError,
     news::NewsBatch,
     secret::DroppedFile,
@@ -77,8 +78,6 @@ impl Types {
         types.visit::<AuthorId>();
         types.visit::<AuthorView>();
         types.visit::<BackupLacks>();
-        types.visit::<BackupProgress>();
-        types.visit::<BackupView>();
         types.visit::<BackupsView>();
         types.visit::<BookmarkQuery>();
         types.visit::<BookmarkView>();
@@ -105,11 +104,12 @@ impl Types {
         types.visit::<LogView>();
         types.visit::<MembersView>();
         types.visit::<NewsBatch>();
+        types.visit::<OperationResult>();
+        types.visit::<OperationView>();
         types.visit::<OwnDevicesView>();
         types.visit::<OwnerAct>();
         types.visit::<OwnerKeyView>();
         types.visit::<PairingOffer>();
-        types.visit::<PairingProgress>();
         types.visit::<PeerId>();
         types.visit::<PeerView>();
         types.visit::<PersonView>();

@@ -15,6 +15,7 @@ mod front_end;
 mod local;
 mod members;
 mod names;
+mod operations;
 mod owner_keys;
 mod people;
 mod preferences;
@@ -44,7 +45,7 @@ use crate::{
 use local::Local;
 
 pub use bookmarks::BookmarkQuery;
-pub use devices::Brought;
+pub use devices::DeviceAdmission;
 pub use entries::{Entries, EntryForm, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX};
 
 pub use events::{NodeEvents, TopicEvents};

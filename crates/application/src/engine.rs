@@ -467,6 +467,11 @@ impl Engine {
         self.inner.audience.subscribe()
     }
 
+    /// Sends an event that belongs to no topic to the subscribers of all topics.
+    pub(crate) fn broadcast(&self, event: NodeEvent) {
+        self.inner.audience.broadcast(event);
+    }
+
     /// Notifies `wake` of each event that passes `filter`, until `wake` is dropped. A subscriber would
     /// wake for every post, and get a copy of it.
     pub fn notify_on(&self, filter: EventFilter, wake: &Arc<Notify>) {

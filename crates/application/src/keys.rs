@@ -7,14 +7,23 @@
 //! entry was asked for. An entry is overwritten by [`import_identity`] only, and removed by
 //! [`move_keys`] only, after the same secrets were read back from another store.
 
+mod failures;
 mod moving;
 
+pub use failures::{of_first_start, of_move, of_passphrase, of_setup, of_vault};
 pub use moving::{MoveError, Moved, clear_leftovers, move_keys};
 
 use rand::{TryRngCore as _, rngs::OsRng};
 use thiserror::Error;
 
-use crate::ports::{SecretBytes, SecretName, SecretVault, Source, VaultError};
+use crate::{
+    catalogue::problems::KeyProblem,
+    failure::Failure,
+    ports::{SecretBytes, SecretName, SecretVault, Source, VaultError},
+};
+
+/// Fewest characters of a passphrase that a request or the window may choose.
+const PASSPHRASE_CHARS_MIN: usize = 12;
 
 /// Contexts for BLAKE3 `derive_key` over the root secret, one per derived key.
 pub mod label {
@@ -102,6 +111,29 @@ pub async fn open_or_create_keys(
     let root = existing_or_new(vault, SecretName::Root, root).await?;
     let identity = existing_or_new(vault, SecretName::Identity, identity).await?;
     Ok(ProfileKeys::new(&root, identity, created))
+}
+
+/// The secret key of the profile's author.
+///
+/// # Errors
+/// If the vault has none, or does not give it.
+pub async fn load_identity(vault: &dyn SecretVault) -> Result<SecretBytes, Failure> {
+    let name = SecretName::Identity;
+    let loaded = load(vault, name).await;
+    let found = loaded.and_then(|found| found.ok_or(KeySetupError::Missing { name }));
+    found.map_err(|error| of_setup(vault.kind(), &error))
+}
+
+/// Refuses a passphrase that is too short to seal a key or a backup.
+///
+/// # Errors
+/// [`KeyProblem::WeakPassphrase`].
+pub fn check_new_passphrase(passphrase: &str) -> Result<(), Failure> {
+    let chars_min = PASSPHRASE_CHARS_MIN;
+    match passphrase.chars().count() < chars_min {
+        true => Err(KeyProblem::WeakPassphrase { chars_min }.into()),
+        false => Ok(()),
+    }
 }
 
 /// What [`import_identity`] did.
@@ -227,7 +259,7 @@ async fn existing_or_new(
     Ok(secret)
 }
 
-fn random_secret() -> Result<SecretBytes, KeySetupError> {
+pub(crate) fn random_secret() -> Result<SecretBytes, KeySetupError> {
     let mut bytes = zeroize::Zeroizing::new([0; 32]);
     OsRng
         .try_fill_bytes(bytes.as_mut())

@@ -7,6 +7,7 @@
 //! adapter: no SQL, no QUIC, no file, no keyring. No use case may announce an event before the
 //! store has committed it.
 
+pub mod backup;
 pub mod catalogue;
 pub mod causes;
 pub mod client;
@@ -22,6 +23,8 @@ pub mod keys;
 pub mod members;
 pub mod membership;
 pub mod meters;
+pub mod operations;
+pub mod pairing;
 pub mod ports;
 mod preferences;
 pub mod reasons;

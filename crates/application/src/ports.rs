@@ -5,11 +5,14 @@
 //! Must never name iroh, SQL or a keyring. Every port has a contract suite in
 //! `testing::contract`, run against the in-memory fake and against the real adapter.
 
+mod archive;
 mod book;
 mod group_calls;
 mod groups;
 mod network;
+mod pairing;
 mod probe;
+mod profile;
 mod source;
 mod store;
 mod vault;
@@ -18,6 +21,7 @@ use std::error::Error as StdError;
 
 use kukuri_domain::Now;
 
+pub use archive::{ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup};
 pub use book::{JoinedTopic, KnownPeer, PeerContact, TopicBook};
 pub use group_calls::{
     GroupAnswer, GroupAsked, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply,
@@ -27,9 +31,11 @@ pub use network::{
     DialReport, NetworkChanges, NetworkError, NetworkEvent, NetworkStatus, OtherCopy, PeerPath,
     SyncAnswer, SyncCall, SyncRequest, TopicLink, TopicNetwork,
 };
+pub use pairing::{PairingGuest, PairingHost, PairingLink, PairingListener};
 pub use probe::{
     DatabaseFile, NodeState, Probe, RelayError, RelayKind, TopicUsage, UdpTarget, VaultState,
 };
+pub use profile::{ProfileFiles, ProfileState, Snapshot, StagedDatabase};
 #[cfg(test)]
 pub use source::MockPeerSource;
 pub use source::{

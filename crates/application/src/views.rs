@@ -16,6 +16,7 @@ mod flow;
 mod inbox;
 mod json;
 mod members;
+mod operations;
 mod people;
 mod preferences;
 mod topics;
@@ -52,6 +53,9 @@ pub use members::{
     DeviceView, InviteView, LogEntryView, LogView, LogWhat, MemberChange, MemberView,
     MemberWarning, MembersView, OwnedTopicView, RemovalView, Role, Standing, TicketPreview,
     TicketView,
+};
+pub use operations::{
+    OperationKind, OperationResult, OperationView, PairingOffer, ProgressView, Step,
 };
 pub use people::PersonView;
 pub use preferences::{Changed, NotificationView, NotifyLevel, TopicPreferences};
@@ -179,6 +183,11 @@ pub enum TopicEvent {
     Standing {
         /// What is so now.
         standing: Standing,
+    },
+    /// A long operation has advanced or finished. It belongs to no topic.
+    Operation {
+        /// Its state.
+        operation: OperationView,
     },
     /// The topic was joined.
     TopicJoined,

@@ -1,20 +1,25 @@
-//! `/kukuri/pair/1`: one device of a person waits for another one, and tells it who it is.
+//! `/kukuri/pair/1`: the pairing link over QUIC.
 //!
 //! Owns an endpoint on either side that lives as long as the exchange; the node has its own. Must never
-//! tell the identity to somebody who did not prove the ticket, and never tell it twice for one ticket.
+//! accept a guest that did not prove the ticket.
 
 use std::time::Duration;
 
+use async_trait::async_trait;
 use iroh::{
     Endpoint, SecretKey,
     endpoint::{Connection, RecvStream, SendStream},
 };
-use kukuri_application::{ports::NetworkError, reasons::Reason};
+use kukuri_application::{
+    ports::{NetworkError, PairingGuest, PairingHost, PairingLink, PairingListener, SecretBytes},
+    reasons::Reason,
+};
 use kukuri_domain::{
-    DeviceId, PeerAddress, PeerId,
+    DeviceId, PeerId,
     limits::PAIR_FRAME_BYTES_MAX,
+    peer::PeerSpec,
     roster::PairingTicket,
-    wire::{PAIR_ALPN, PairFrame, Welcomed},
+    wire::{PAIR_ALPN, PairFrame, PairingReply},
 };
 use tokio::time::timeout;
 use zeroize::Zeroizing;
@@ -42,42 +47,66 @@ const RELAY_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long either side waits for the other one to hang up.
 const GOODBYE_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The device that is the person already.
+/// Pairs devices with the network settings of a profile, on ports that the system chooses.
 #[derive(Debug)]
-pub struct PairingHost {
-    endpoint: Endpoint,
-}
+pub struct QuicPairing(pub NetworkConfig);
 
-impl PairingHost {
-    /// Waits for others from now on. `config` is that of the profile's node, which keeps its port.
-    ///
-    /// # Errors
-    /// [`NetworkError`].
-    pub async fn start(config: NetworkConfig) -> Result<Self, NetworkError> {
-        let has_relay = config.mode == NetworkMode::Internet;
-        let (endpoint, _) = open(SecretKey::generate(), config).await?;
+#[async_trait]
+impl PairingLink for QuicPairing {
+    fn is_on_loopback(&self) -> bool {
+        let bind = &self.0.bind;
+        !bind.is_empty() && bind.iter().all(|addr| addr.ip().is_loopback())
+    }
+
+    async fn listen(&self) -> Result<Box<dyn PairingListener>, NetworkError> {
+        let has_relay = self.0.mode == NetworkMode::Internet;
+        let (endpoint, _) = open(SecretKey::generate(), &self.0).await?;
         endpoint.set_alpns(vec![PAIR_ALPN.to_vec()]);
         if has_relay && timeout(RELAY_TIMEOUT, endpoint.online()).await.is_err() {
             tracing::info!("no relay answers: only devices nearby can be paired");
         }
-        Ok(Self { endpoint })
+        Ok(Box::new(Listener { endpoint }))
     }
 
-    /// Who this is.
-    pub fn peer(&self) -> PeerId {
-        peer_id(self.endpoint.id())
+    async fn connect(
+        &self,
+        endpoint_key: &SecretBytes,
+        ticket: &PairingTicket,
+        device: DeviceId,
+    ) -> Result<(PairingReply, Box<dyn PairingHost>), NetworkError> {
+        let secret = SecretKey::from_bytes(endpoint_key.expose());
+        let (endpoint, dialler) = open(secret, &self.0).await?;
+        match ask(&dialler, ticket, device).await {
+            Ok((reply, connection, send)) => {
+                let host = Host {
+                    endpoint,
+                    connection,
+                    send,
+                };
+                Ok((reply, Box::new(host)))
+            }
+            Err(error) => {
+                endpoint.close().await;
+                Err(error)
+            }
+        }
+    }
+}
+
+struct Listener {
+    endpoint: Endpoint,
+}
+
+#[async_trait]
+impl PairingListener for Listener {
+    async fn address(&self) -> PeerSpec {
+        PeerSpec {
+            peer: peer_id(self.endpoint.id()),
+            addresses: Ranking::current().await.addresses(&self.endpoint),
+        }
     }
 
-    /// Where others may reach it, the best address first.
-    pub async fn addresses(&self) -> Vec<PeerAddress> {
-        Ranking::current().await.addresses(&self.endpoint)
-    }
-
-    /// Waits for a device that has the ticket, and turns others away. Cancel-safe.
-    ///
-    /// # Errors
-    /// [`NetworkError::Closed`].
-    pub async fn guest(&self, ticket: &PairingTicket) -> Result<PairingGuest, NetworkError> {
+    async fn accept(&self, ticket: &PairingTicket) -> Result<Box<dyn PairingGuest>, NetworkError> {
         loop {
             let incoming = self.endpoint.accept().await.ok_or(NetworkError::Closed)?;
             let guest = timeout(HELLO_TIMEOUT, async {
@@ -85,19 +114,18 @@ impl PairingHost {
                 greeted(incoming.await.ok()?, ticket).await
             });
             match guest.await {
-                Ok(Some(guest)) => return Ok(guest),
+                Ok(Some(guest)) => return Ok(Box::new(guest)),
                 Ok(None) | Err(_) => tracing::info!("somebody without the ticket was turned away"),
             }
         }
     }
 
-    /// Closes the endpoint.
-    pub async fn close(self) {
+    async fn close(&self) {
         self.endpoint.close().await;
     }
 }
 
-async fn greeted(connection: Connection, ticket: &PairingTicket) -> Option<PairingGuest> {
+async fn greeted(connection: Connection, ticket: &PairingTicket) -> Option<Guest> {
     let peer = peer_id(connection.remote_id());
     // As above.
     let (mut send, mut recv) = connection.accept_bi().await.ok()?;
@@ -105,7 +133,7 @@ async fn greeted(connection: Connection, ticket: &PairingTicket) -> Option<Pairi
     if let Ok(PairFrame::Hello { proof, device }) = PairFrame::decode(&frame)
         && ticket.is_proved(peer, proof)
     {
-        return Some(PairingGuest {
+        return Some(Guest {
             peer,
             device,
             connection,
@@ -122,68 +150,34 @@ async fn greeted(connection: Connection, ticket: &PairingTicket) -> Option<Pairi
     None
 }
 
-/// A device that has proved the ticket.
-#[derive(Debug)]
-pub struct PairingGuest {
-    /// Its endpoint.
-    pub peer: PeerId,
-    /// Its key.
-    pub device: DeviceId,
+struct Guest {
+    peer: PeerId,
+    device: DeviceId,
     connection: Connection,
     send: SendStream,
     recv: RecvStream,
 }
 
-impl PairingGuest {
-    /// Tells it who it is, and waits until it has kept that.
-    ///
-    /// # Errors
-    /// [`NetworkError::Unreachable`] if it broke off.
-    pub async fn welcome(mut self, welcomed: Welcomed) -> Result<(), NetworkError> {
-        let frame = PairFrame::Welcome(welcomed).encode();
-        let told = timeout(WORK_TIMEOUT, async {
+#[async_trait]
+impl PairingGuest for Guest {
+    fn peer(&self) -> PeerId {
+        self.peer
+    }
+
+    fn device(&self) -> DeviceId {
+        self.device
+    }
+
+    async fn reply(mut self: Box<Self>, reply: PairingReply) -> Result<(), NetworkError> {
+        let frame = PairFrame::Welcome(reply).encode();
+        let confirmed = timeout(WORK_TIMEOUT, async {
             write_frame(&mut self.send, &frame).await?;
-            // An empty frame.
+            // The guest confirms with an empty frame.
             read_frame(&mut self.recv, 0).await.map(drop)
         });
-        let told = told.await.unwrap_or(Err(StreamError::Ended));
+        let confirmed = confirmed.await.unwrap_or(Err(StreamError::Ended));
         self.connection.close(0_u32.into(), b"done");
-        told.map_err(|error| broken(self.peer, &error))
-    }
-}
-
-/// What a new device was told, until it has kept that.
-#[derive(Debug)]
-pub struct Told {
-    /// What.
-    pub welcomed: Welcomed,
-    endpoint: Endpoint,
-    connection: Connection,
-    send: SendStream,
-}
-
-/// Asks the host of a ticket who this device is. `secret` is the key of its endpoint.
-///
-/// # Errors
-/// [`NetworkError::Unreachable`], and [`NetworkError::Refused`] if the host does not take the ticket.
-pub async fn pair(
-    secret: &[u8; 32],
-    config: NetworkConfig,
-    ticket: &PairingTicket,
-    device: DeviceId,
-) -> Result<Told, NetworkError> {
-    let (endpoint, dialler) = open(SecretKey::from_bytes(secret), config).await?;
-    match ask(&dialler, ticket, device).await {
-        Ok((welcomed, connection, send)) => Ok(Told {
-            welcomed,
-            endpoint,
-            connection,
-            send,
-        }),
-        Err(error) => {
-            endpoint.close().await;
-            Err(error)
-        }
+        confirmed.map_err(|error| broken(self.peer, &error))
     }
 }
 
@@ -191,7 +185,7 @@ async fn ask(
     dialler: &Dialler,
     ticket: &PairingTicket,
     device: DeviceId,
-) -> Result<(Welcomed, Connection, SendStream), NetworkError> {
+) -> Result<(PairingReply, Connection, SendStream), NetworkError> {
     let peer = ticket.host.peer;
     let addr = endpoint_addr(endpoint_id(peer)?, &ticket.host.addresses);
     let connection = dialler.connect(addr, PAIR_ALPN).await;
@@ -208,7 +202,7 @@ async fn ask(
     let answer = answer.await.unwrap_or(Err(StreamError::Ended));
     let answer = Zeroizing::new(answer.map_err(|error| broken(peer, &error))?);
     match PairFrame::decode(&answer) {
-        Ok(PairFrame::Welcome(welcomed)) => Ok((welcomed, connection, send)),
+        Ok(PairFrame::Welcome(reply)) => Ok((reply, connection, send)),
         Ok(PairFrame::Refuse | PairFrame::Hello { .. }) | Err(_) => Err(NetworkError::Refused {
             peer,
             reason: "it does not take the ticket".to_owned(),
@@ -216,24 +210,26 @@ async fn ask(
     }
 }
 
-impl Told {
-    /// Says that this device has kept what it was told, and hangs up.
-    ///
-    /// # Errors
-    /// [`NetworkError::Unreachable`] if the host is gone. Then it has taken the device out again.
-    pub async fn kept(mut self) -> Result<(), NetworkError> {
+struct Host {
+    endpoint: Endpoint,
+    connection: Connection,
+    send: SendStream,
+}
+
+#[async_trait]
+impl PairingHost for Host {
+    async fn confirm(mut self: Box<Self>) -> Result<(), NetworkError> {
         let peer = peer_id(self.connection.remote_id());
-        let told = write_frame(&mut self.send, &[]).await;
-        if told.is_ok() {
-            // The host hangs up when it has heard it.
+        let sent = write_frame(&mut self.send, &[]).await;
+        if sent.is_ok() {
+            // The host hangs up once it has the frame. If that is late, the frame is still on its way.
             let _ = timeout(GOODBYE_TIMEOUT, self.connection.closed()).await;
         }
         self.endpoint.close().await;
-        told.map_err(|error| broken(peer, &error))
+        sent.map_err(|error| broken(peer, &error))
     }
 
-    /// Hangs up without having kept anything.
-    pub async fn give_up(self) {
+    async fn abort(self: Box<Self>) {
         self.endpoint.close().await;
     }
 }
@@ -247,12 +243,14 @@ fn broken(peer: PeerId, error: &StreamError) -> NetworkError {
 
 async fn open(
     secret: SecretKey,
-    config: NetworkConfig,
+    config: &NetworkConfig,
 ) -> Result<(Endpoint, Dialler), NetworkError> {
     let bind_to = config.bind.iter().map(|addr| (addr.ip(), 0).into());
     let config = NetworkConfig {
         bind: bind_to.collect(),
-        ..config
+        // Only the node asks the router for a port.
+        port_mapping: false,
+        ..config.clone()
     };
     let (known, connections) = (KnownAddresses::default(), Connections::default());
     let endpoint = bind(secret, &config, &known, &connections).await?;

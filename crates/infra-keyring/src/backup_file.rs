@@ -29,7 +29,7 @@ mod pieces;
 
 use std::io::{self, Read, Write};
 
-use kukuri_application::ports::VaultError;
+use kukuri_application::ports::{BackupContents, VaultError};
 use thiserror::Error;
 
 use crate::{
@@ -37,8 +37,6 @@ use crate::{
     passphrase::{Passphrase, PassphraseSource},
 };
 use pieces::{Pieces, sealed_bytes};
-
-pub use contents::{BackupContents, BackupGroup};
 
 const MAGIC: [u8; 8] = *b"kukbakup";
 const VERSION: u8 = 1;
@@ -96,7 +94,12 @@ pub fn write_backup(
 ) -> Result<u64, BackupError> {
     let key = PassphraseKey::derive(passphrase.expose(), cost, salt(random()?))?;
     let (nonce, data_key) = (random()?, random()?.into());
-    let head = head(&key, nonce, &contents.encode(&data_key), database_bytes);
+    let head = head(
+        &key,
+        nonce,
+        &contents::encode(contents, &data_key),
+        database_bytes,
+    );
     out.write_all(&head)?;
     Pieces::new(&data_key, database_bytes).seal(database, out, step)?;
     Ok(head.len() as u64 + sealed_bytes(database_bytes))
@@ -242,7 +245,7 @@ impl<R: Read> SealedBackup<R> {
             let opened = key.decrypt(&self.nonce, &self.bound, &self.secrets);
             opened.ok_or(VaultError::WrongPassphrase)
         })?;
-        let (contents, data_key) = BackupContents::decode(&secrets).ok_or(BackupError::Damaged)?;
+        let (contents, data_key) = contents::decode(&secrets).ok_or(BackupError::Damaged)?;
         let pieces = Pieces::of_sealed(&data_key, self.sealed_bytes);
         Ok(OpenBackup {
             contents,

@@ -15,9 +15,7 @@ mod memory_vault;
 mod os_vault;
 mod passphrase;
 
-pub use backup_file::{
-    BackupContents, BackupError, BackupGroup, OpenBackup, SealedBackup, write_backup,
-};
+pub use backup_file::{BackupError, OpenBackup, SealedBackup, write_backup};
 pub use file_vault::FileVault;
 pub use identity::{InvalidSecret, LocalIdentity, public_key_of};
 pub use kdf::KdfCost;

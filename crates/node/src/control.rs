@@ -3,7 +3,7 @@
 //! Owns the protocol (JSON-RPC 2.0, one message per line, `hello` first), the socket's place, and
 //! both ends. Must never answer another user, and never let a client that reads slowly or writes too
 //! much grow this process. Must never carry the keys of the profile: the only secrets on the socket
-//! are tickets and owner keys of private topics.
+//! are tickets, owner keys of private topics, and the passphrase of a backup.
 
 mod message;
 mod methods;

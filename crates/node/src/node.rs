@@ -159,6 +159,9 @@ impl Node {
         let end = Instant::now() + SHUTDOWN_MAX;
         let before_closing = end - CLOSE_MAX;
         let late = |part| move |_elapsed| StopError::TimedOut { part };
+        let operations = timeout_at(before_closing, self.client.stop_operations())
+            .await
+            .map_err(late("a backup or a pairing"));
         let control = timeout_at(before_closing, async {
             if let Some(control) = self.control {
                 control.shutdown().await;
@@ -177,7 +180,7 @@ impl Node {
             Err(elapsed) => Err(late("the database")(elapsed)),
         };
         drop(self.lock);
-        control.and(topics).and(network).and(store)
+        operations.and(control).and(topics).and(network).and(store)
     }
 }
 

@@ -408,7 +408,7 @@ impl Chat {
             }
             TopicEvent::Invited { author } => self.remark(&render::invited(&author)),
             TopicEvent::Standing { standing } => self.remark(&language::standing(standing)),
-            TopicEvent::Progress { .. } | TopicEvent::Read => {}
+            TopicEvent::Progress { .. } | TopicEvent::Operation { .. } | TopicEvent::Read => {}
             // It was renamed.
             TopicEvent::TopicJoined => self.topic = self.client.topic(&self.topic).await?.named(),
             TopicEvent::TopicLeft => self.has_left = true,

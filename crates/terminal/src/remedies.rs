@@ -4,7 +4,8 @@ use kukuri_application::{
     catalogue::{
         Remedy, Words,
         problems::{
-            FileRemedy, KeyRemedy, MemberRemedy, NodeRemedy, PostRemedy, TalkRemedy, TopicRemedy,
+            BackupRemedy, FileRemedy, KeyRemedy, MemberRemedy, NodeRemedy, PairingRemedy,
+            PostRemedy, TalkRemedy, TopicRemedy,
         },
     },
     ports::KeyStore,
@@ -59,13 +60,42 @@ fn argument(topic: &TopicName) -> String {
 
 fn spelling(remedy: &Remedy) -> Spelling {
     match remedy {
+        Remedy::Backup(remedy) => backup(remedy),
         Remedy::File(remedy) => file(remedy),
         Remedy::Key(remedy) => key(remedy),
         Remedy::Member(remedy) => member(remedy),
         Remedy::Node(remedy) => node(remedy),
+        Remedy::Pairing(remedy) => pairing(remedy),
         Remedy::Post(remedy) => post(remedy),
         Remedy::Talk(remedy) => talk(remedy),
         Remedy::Topic(remedy) => topic(remedy),
+    }
+}
+
+fn backup(remedy: &BackupRemedy) -> Spelling {
+    use BackupRemedy::*;
+    match remedy {
+        ExportKey => run("identity export"),
+        NameNewFileOrReplace => Append(
+            ", or add --yes to replace this one",
+            "。--yes を付けると上書きします",
+        ),
+        NameBackup => Instead(
+            "name a file that `kukuri backup` made",
+            "`kukuri backup` で作ったファイルを指定してください",
+        ),
+        RestoreIntoNewProfile => run("--profile NAME restore FILE"),
+        NameNewBackup | NameFileOrPipe | MakeRoomForCopy | UseAnotherDisk | UseAnotherCopy
+        | CopyAgain | MakeRoomAndRestore => Plain,
+    }
+}
+
+fn pairing(remedy: &PairingRemedy) -> Spelling {
+    use PairingRemedy::*;
+    match remedy {
+        MakeAnotherTicket | MakeTicketOnHost => run("device add"),
+        PairNewProfile => run("--profile NAME device accept"),
+        UseFirstDevice | Connect => Plain,
     }
 }
 

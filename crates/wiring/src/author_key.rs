@@ -3,20 +3,17 @@
 //! Owns the steps that the command line and the window share. Must never ask anybody, and never
 //! show a key: who may see it or replace it is decided by the program.
 
-use std::sync::Arc;
-
 use kukuri_application::{
-    keys::{Imported, KeySetupError, ProfileKeys, import_identity},
-    ports::{EventStore as _, SecretBytes, SecretName},
+    keys::{Imported, import_identity, load_identity},
+    ports::{ProfileFiles as _, SecretBytes},
 };
 use kukuri_domain::AuthorId;
 use kukuri_infra_keyring::public_key_of;
-use kukuri_node::{Code, Failure, platform::SystemClock};
+use kukuri_node::{Code, Failure};
 
 use crate::{
     Place,
     keys::{self, ProfileVault},
-    start,
 };
 
 /// A profile that is about to get another author. The caller holds the profile's lock.
@@ -32,7 +29,7 @@ impl Import {
     /// # Errors
     /// [`Failure`] when the database or the vault cannot be read.
     pub async fn begin(place: Place) -> Result<Self, Failure> {
-        let is_unused = database_is_unused(&place).await?;
+        let is_unused = place.is_unused().await?;
         let found = keys::choose(&place, is_unused).await?;
         Ok(Self {
             place,
@@ -51,20 +48,12 @@ impl Import {
     /// # Errors
     /// [`Failure`]; the vault holds the old key or the new one, never neither.
     pub async fn finish(self, secret: SecretBytes) -> Result<Imported, Failure> {
-        Ok(self.finish_with_keys(secret).await?.0)
-    }
-
-    /// The same, with the keys that the profile has now.
-    pub(crate) async fn finish_with_keys(
-        self,
-        secret: SecretBytes,
-    ) -> Result<(Imported, ProfileKeys), Failure> {
         let ProfileVault { file, vault } = self.found;
         let is_unused = self.is_unused && file.keys.is_none();
         let imported = import_identity(vault.as_ref(), is_unused, secret).await;
         let (found, imported) = imported.map_err(|error| keys::of_setup(vault.kind(), &error))?;
         keys::note(&self.place, file, keys::public_keys(&found)?)?;
-        Ok((imported, found))
+        Ok(imported)
     }
 }
 
@@ -82,25 +71,5 @@ pub fn author_of(secret: &SecretBytes) -> Result<AuthorId, Failure> {
 /// # Errors
 /// [`Failure`] when the profile has none or the vault does not give it.
 pub async fn read(place: &Place) -> Result<SecretBytes, Failure> {
-    let vault = keys::existing(place)?.vault;
-    let loaded = vault.load(SecretName::Identity).await;
-    let loaded = loaded.map_err(|error| keys::of_vault(vault.kind(), &error))?;
-    loaded.ok_or_else(|| {
-        let name = SecretName::Identity;
-        keys::of_setup(vault.kind(), &KeySetupError::Missing { name })
-    })
-}
-
-/// Whether the profile was ever used; a database that is not there was not.
-pub(crate) async fn database_is_unused(place: &Place) -> Result<bool, Failure> {
-    if !place.home.database().exists() {
-        return Ok(true);
-    }
-    let clock = Arc::new(SystemClock::start());
-    let database = start::open_database(place, true, clock).await?;
-    let is_unused = database.is_unused().await;
-    let closed = database.close().await;
-    let is_unused = is_unused?;
-    closed?;
-    Ok(is_unused)
+    load_identity(place.vault()?.as_ref()).await
 }

@@ -5,8 +5,6 @@
 //! keyring that is there and does not work is never replaced by a file. What the profile says
 //! about its keys is noted before the first key goes into a keyring.
 
-mod failing;
-
 use std::sync::Arc;
 
 use kukuri_application::{
@@ -16,7 +14,7 @@ use kukuri_application::{
 };
 use kukuri_domain::{AuthorId, DeviceId};
 use kukuri_infra_keyring::{
-    FileVault, LocalIdentity, MemoryVault, OsVault, PassphraseSource, public_key_of,
+    FileVault, KeyTextError, LocalIdentity, MemoryVault, OsVault, PassphraseSource, public_key_of,
 };
 use kukuri_node::{
     Failure, IdentityFile, PublicKeys, config::KeyringStore, identity_file::KeyPlace,
@@ -24,7 +22,7 @@ use kukuri_node::{
 
 use crate::place::{Place, Reason};
 
-pub use failing::{of_first_start, of_key_text, of_move, of_passphrase, of_setup, of_vault};
+pub use kukuri_application::keys::{of_first_start, of_move, of_passphrase, of_setup, of_vault};
 
 /// Where a node takes its keys from.
 pub enum KeySource {
@@ -144,7 +142,7 @@ pub fn has_sealed_file(place: &Place) -> bool {
     place.home.vault().symlink_metadata().is_ok()
 }
 
-fn no_keys(place: &Place) -> Failure {
+pub(crate) fn no_keys(place: &Place) -> Failure {
     let profile = place.home.profile().to_owned();
     KeyProblem::NoIdentity { profile }.into()
 }
@@ -201,7 +199,7 @@ async fn first_in_keyring(place: &Place) -> Result<ProfileVault, Failure> {
 
 /// Asks whether a file shall hold the keys, where that is a question at all.
 async fn file_instead(place: &Place, error: &VaultError) -> Result<KeyringStore, Failure> {
-    let failure = failing::of_first_start(error);
+    let failure = of_first_start(error);
     let is_default = place.settings.keyring.store.is_none();
     let is_absent = matches!(error, VaultError::Unavailable(_));
     if !(is_absent && is_default) {
@@ -258,4 +256,18 @@ pub fn note(place: &Place, mut file: IdentityFile, public: PublicKeys) -> Result
         file.write(&place.home)?;
     }
     Ok(())
+}
+
+/// Why a key could not be read from a text, or written as one.
+pub fn of_key_text(error: KeyTextError) -> Failure {
+    let cause = error.to_string();
+    Failure::from(match error {
+        KeyTextError::NoKey => KeyProblem::NoSecretKey,
+        KeyTextError::Public => KeyProblem::PublicKey,
+        KeyTextError::Damaged => KeyProblem::DamagedSecretKey,
+        KeyTextError::WrongPassphrase => KeyProblem::WrongTypedPassphrase,
+        KeyTextError::TooMuchWork => KeyProblem::CostlySecretKey,
+        KeyTextError::PassphraseBytes => KeyProblem::UnusablePassphrase { cause },
+        KeyTextError::Seal => KeyProblem::InvalidKey { cause },
+    })
 }

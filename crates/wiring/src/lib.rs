@@ -6,8 +6,8 @@
 //! passes on questions and news.
 
 pub mod access;
+pub mod archive;
 pub mod author_key;
-pub mod backup;
 pub mod checks;
 #[cfg(test)]
 mod codes;
@@ -15,8 +15,8 @@ mod dht_nodes;
 mod https;
 pub mod keys;
 mod metrics;
-pub mod pairing;
 mod place;
+mod profile;
 pub mod report;
 pub mod secret_file;
 pub mod start;

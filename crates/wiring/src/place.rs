@@ -80,6 +80,15 @@ impl Place {
         })
     }
 
+    /// The same profile, for which nobody is prompted.
+    pub(crate) fn unattended(&self) -> Self {
+        let person = Arc::new(Unattended(self.person.clone()));
+        Self {
+            person,
+            ..self.clone()
+        }
+    }
+
     /// The folder, with `~` for the user's own.
     pub fn shown_home(&self) -> String {
         let folder = self.home.folder();
@@ -90,5 +99,32 @@ impl Place {
             Some(rest) => format!("~/{}", rest.display()),
             None => folder.display().to_string(),
         }
+    }
+}
+
+/// A person whom the node must not prompt, because a request comes from another process. A vault whose
+/// passphrase has to be typed therefore stays closed to the control socket.
+#[derive(Debug)]
+struct Unattended(Arc<dyn Person>);
+
+#[async_trait]
+impl Person for Unattended {
+    async fn keeps_keys_in_file(&self, _: &Path) -> Result<Option<bool>, Failure> {
+        Ok(None)
+    }
+
+    fn passphrase(&self, vault: &Path, reason: Reason) -> PassphraseSource {
+        match self.0.passphrase(vault, reason) {
+            PassphraseSource::Prompt(_) => PassphraseSource::Nobody,
+            known => known,
+        }
+    }
+
+    fn waits_for_keyring(&self) {
+        self.0.waits_for_keyring();
+    }
+
+    fn waits_for_process(&self, holder: &str) {
+        self.0.waits_for_process(holder);
     }
 }

@@ -21,6 +21,7 @@ use kukuri_infra_iroh::{
         AddressLookupConfig, DhtAddressLookup, DhtClient, DhtConfig, DhtSource, PublishedAddresses,
         PutRate, SlotTracker, TrackerPolicy,
     },
+    pairing::QuicPairing,
 };
 use kukuri_infra_metrics::MetricsServer;
 use kukuri_node::{
@@ -32,6 +33,7 @@ use kukuri_node::{
 use tokio_util::sync::CancellationToken;
 
 use crate::{
+    archive::BackupFiles,
     checks,
     dht_nodes::{self, DhtNodes},
     https,
@@ -123,6 +125,17 @@ fn options(settings: &Settings) -> OpenOptions {
     }
 }
 
+/// The link over which a profile pairs, whether its node runs or not.
+///
+/// # Errors
+/// [`Failure`] when the configured certificates cannot be read.
+pub async fn pairing_link(settings: &Settings) -> Result<QuicPairing, Failure> {
+    Ok(QuicPairing(NetworkConfig {
+        https: https::config(settings).await?,
+        ..network_config(settings, &Copies::default())
+    }))
+}
+
 /// Starts a node.
 ///
 /// # Errors
@@ -144,6 +157,12 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     let mut services = Services::default();
     if let KeySource::Profile(place) = &keys {
         services.doctor = Some(checks::doctor(place));
+        services.profile = Some(Arc::new(place.unattended()));
+        services.archives = Some(Arc::new(BackupFiles(place.home.clone())));
+        services.pairing = Some(Arc::new(QuicPairing(NetworkConfig {
+            https: https.clone(),
+            ..network_config(&settings, &Copies::default())
+        })));
     }
     let Opened {
         keys,

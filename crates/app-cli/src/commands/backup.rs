@@ -3,42 +3,36 @@
 //! Owns the questions: whether a file may be replaced, and which devices are lost. Must never shut out a
 //! device that nobody has named.
 
-use std::{
-    collections::BTreeSet,
-    io::{self, IsTerminal as _},
-    path::Path,
-    pin::pin,
-    time::Duration,
-};
+use std::{collections::BTreeSet, path::Path, sync::Arc};
 
-use kukuri_application::views::{BackupView, EarlierDeviceView};
-use kukuri_node::{Code, Failure, home::in_home_folder};
+use kukuri_application::{
+    backup::{self, Replace, Restore},
+    catalogue::problems::BackupProblem,
+    views::{BackupView, EarlierDeviceView},
+};
+use kukuri_node::{Code, Failure, home::in_home_folder, platform::SystemClock};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes, take_standard_input},
-    console::{Console, aside, in_place},
+    console::{Console, aside},
     input::STANDARD_INPUT,
     language::say,
-    render, screen,
+    render,
     stopping::StopGuard,
     text,
 };
 use kukuri_wiring::{
     Reason,
-    backup::{self, Input, Progress, Restoring, Stage, Target},
+    archive::{BackupInput, BackupOutput},
     user_file,
 };
 use serde_json::json;
-use tokio::time::{Instant, sleep};
 
-use super::waiting::SHOWN_AFTER;
+use super::progress::watched;
 use crate::{
     access::{hold, log_beside, place_of},
     args::{BackupArgs, ProfileArgs, RestoreArgs},
     person::passphrase_from,
 };
-
-/// How often the progress is drawn.
-const SHOWN_EVERY: Duration = Duration::from_millis(200);
 
 /// `kukuri backup`
 pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Failure> {
@@ -50,18 +44,14 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
         user_file::is_stream(&file),
         user_file::is_standard_output(&file),
     );
-    let target = Target {
-        may_replace: options.yes || may_replace(&file).await?,
-        file,
-    };
-    let source = passphrase_from(
-        options.passphrase_file.as_deref(),
-        &target.file,
-        Reason::Backup,
-    );
-    let progress = Progress::default();
-    let making = backup::make(&place, target, source, progress.clone());
-    let made = watched(making, &progress, console).await?;
+    let may_replace = options.yes || may_replace(&file).await?;
+    let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
+    let archive = Box::new(BackupOutput::new(&place.home, file, may_replace, source));
+    let (profile, clock) = (Arc::new(place), Arc::new(SystemClock::start()));
+    let made = watched(console, &StopGuard::watch()?, async |progress| {
+        backup::make(profile, archive, clock, progress).await
+    })
+    .await?;
     let words = |made: &BackupView| match is_stream {
         true => say!(
             "the backup went to {file}; kukuri cannot read it back from there",
@@ -87,7 +77,8 @@ async fn may_replace(file: &Path) -> Result<bool, Failure> {
         return Ok(false);
     }
     if !has_terminal() {
-        return Err(backup::is_there(file));
+        let file = file.display().to_string();
+        return Err(BackupProblem::BackupExists { file }.into());
     }
     let question = say!(
         "{file} is there already. Replace it? [y/N] ",
@@ -108,7 +99,7 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     let console = Console::of_process(args.json);
     let file = in_home_folder(&options.file);
     // Before anything is made for the profile.
-    backup::check_unused(&place)?;
+    backup::check_restorable(&place, Replace::Never).await?;
     let input = match file == Path::new("-") {
         true => {
             let stream = take_standard_input().map_err(|error| {
@@ -117,18 +108,21 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
                     format!("failed to read {STANDARD_INPUT}: {error}"),
                 )
             })?;
-            Input::from_stream(STANDARD_INPUT, stream)?
+            BackupInput::from_stream(STANDARD_INPUT, stream)?
         }
-        false => Input::open(&file)?,
+        false => BackupInput::open(&file)?,
     };
     let _lock = hold(args, &place).await?;
     let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
-    let progress = Progress::default();
-    let opening = Restoring::begin(&place, input, source, progress.clone());
-    let restoring = watched(opening, &progress, console).await?;
-    let devices = restoring.devices().await?;
+    let archive = input.with_passphrase(source);
+    let (profile, clock) = (Arc::new(place), Arc::new(SystemClock::start()));
+    let restore = watched(console, &StopGuard::watch()?, async |progress| {
+        Restore::open(profile, Replace::Never, archive, clock, progress).await
+    })
+    .await?;
+    let devices = restore.devices().await?;
     let lost = lost(&options.lost, &devices, console).await?;
-    let restored = restoring.finish(&lost).await?;
+    let restored = restore.finish(&lost).await?;
     console.answer(&restored, |restored| {
         console.render(restored.author.pubkey).restored(restored)
     })?;
@@ -199,57 +193,6 @@ fn chosen(
         chosen.extend(meant);
     }
     Ok(chosen.into_iter().map(|at| devices[at].clone()).collect())
-}
-
-/// Waits for a work. Shows how far it is if it lasts, and ends it in order by Ctrl-C.
-async fn watched<T>(
-    work: impl Future<Output = Result<T, Failure>>,
-    progress: &Progress,
-    console: Console,
-) -> Result<T, Failure> {
-    let guard = StopGuard::watch()?;
-    let is_seen = io::stderr().is_terminal() && !console.is_json;
-    let mut work = pin!(work);
-    let (mut is_shown, mut is_asked) = (false, false);
-    // Since the passphrase was typed.
-    let mut began: Option<Instant> = None;
-    let done = loop {
-        tokio::select! {
-            done = &mut work => break done,
-            () = guard.asked(), if !is_asked => {
-                is_asked = true;
-                progress.stop();
-                if progress.now().0 == Stage::Waiting {
-                    // A passphrase may have been asked for.
-                    screen::restore();
-                    break Err(Failure::interrupted());
-                }
-            }
-            () = sleep(SHOWN_EVERY) => {
-                let (stage, percent) = progress.now();
-                let is_working = stage != Stage::Waiting;
-                let began = *began.get_or_insert_with(Instant::now);
-                if is_working && is_seen && began.elapsed() >= SHOWN_AFTER {
-                    is_shown = true;
-                    in_place(&render::backup_progress(stage_text(stage), percent));
-                }
-            }
-        }
-    };
-    if is_shown {
-        in_place("");
-    }
-    done
-}
-
-fn stage_text(stage: Stage) -> String {
-    match stage {
-        Stage::Waiting => String::new(),
-        Stage::Copying => say!("copying the database"),
-        Stage::Writing => say!("writing the backup"),
-        Stage::Checking => say!("reading the backup"),
-        Stage::Restoring => say!("restoring the database"),
-    }
 }
 
 #[cfg(test)]

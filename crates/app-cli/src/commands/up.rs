@@ -141,6 +141,7 @@ fn line_of(event: &NodeEvent, authors: &HashMap<PeerId, AuthorView>) -> Option<S
         TopicEvent::TopicLeft => say!("you left the topic"),
         TopicEvent::Resync => say!("some events were not shown, the output was too slow"),
         TopicEvent::Post { .. }
+        | TopicEvent::Operation { .. }
         | TopicEvent::Entry { .. }
         | TopicEvent::Read
         | TopicEvent::PostState { .. }

@@ -286,11 +286,15 @@ fn netns_a_full_disk_is_named_and_keeps_no_empty_file() {
 mod locks {
     use std::{os::unix::fs::MetadataExt as _, sync::Arc};
 
-    use kukuri_application::ports::EventStore as _;
+    use kukuri_application::{backup, operations::Progress, ports::EventStore as _};
     use kukuri_infra_db::{Database, OpenOptions};
     use kukuri_infra_keyring::PassphraseSource;
     use kukuri_node::{Failure, platform::SystemClock};
-    use kukuri_wiring::{Person, Place, Reason, backup, checks, report, secret_file};
+    use kukuri_wiring::{
+        Person, Place, Reason,
+        archive::{BackupInput, BackupOutput},
+        checks, report, secret_file,
+    };
 
     use super::*;
 
@@ -363,12 +367,10 @@ mod locks {
             open(read_only).await.close().await.expect("closed");
             check("opening it again");
         }
-        let target = backup::Target {
-            file: home.beside("backup"),
-            may_replace: false,
-        };
         let source = PassphraseSource::File(home.passphrase());
-        let made = backup::make(&place, target, source, backup::Progress::default()).await;
+        let archive = BackupOutput::new(&place.home, home.beside("backup"), false, source);
+        let (profile, clock) = (Arc::new(place.clone()), Arc::new(SystemClock::start()));
+        let made = backup::make(profile, Box::new(archive), clock, &Progress::default()).await;
         made.expect("a backup");
         check("a backup");
         let found = checks::run(&place, |_| Ok(())).await.expect("checks");
@@ -376,7 +378,7 @@ mod locks {
         report::of_profile(&place, &found, &[]).await;
         check("a report");
         for file in &files {
-            backup::check_file(file).expect_err("it is no backup");
+            BackupInput::open(file).expect_err("it is no backup");
             secret_file::read_owner_key(file).expect_err("it is no owner key");
             check("choosing the wrong file");
         }

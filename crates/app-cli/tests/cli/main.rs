@@ -41,6 +41,8 @@ mod retention;
 mod secrets;
 #[cfg(unix)]
 mod shell;
+#[cfg(unix)]
+mod socket;
 #[cfg(target_os = "linux")]
 mod storage;
 mod talks;

@@ -22,9 +22,6 @@ use zeroize::Zeroizing;
 use super::{App, AppState};
 use crate::{error::AppError, settings};
 
-/// Fewest characters of a passphrase that somebody makes up.
-const PASSPHRASE_CHARS_MIN: usize = 12;
-
 /// What somebody at the window can do about keys that cannot be had.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
@@ -168,10 +165,7 @@ impl App {
 }
 
 pub(super) fn new_passphrase(typed: String) -> Result<Passphrase, AppError> {
-    if typed.chars().count() < PASSPHRASE_CHARS_MIN {
-        let chars_min = PASSPHRASE_CHARS_MIN;
-        return Err(AppError::of(KeyProblem::WeakPassphrase { chars_min }));
-    }
+    kukuri_application::keys::check_new_passphrase(&typed)?;
     Passphrase::new(typed).map_err(|error| {
         let cause = error.to_string();
         AppError::of(KeyProblem::UnusablePassphrase { cause })

@@ -111,8 +111,7 @@ mod tests {
         };
         found("before", 2).await;
         let file = folder.path().join("kukuri.backup").display().to_string();
-        let made = app.make_backup(&file, "correct horse battery".to_owned());
-        let made_at = made.await.expect("it is made").made_at;
+        let made_at = crate::app::setup::tests::back_up(&app, &file).await.made_at;
         // The log of a topic counts in seconds.
         let is_later = async || (client.now().0 / 1_000 > made_at.0 / 1_000).then_some(());
         kukuri_application::testing::eventually("the next second", is_later).await;

@@ -17,10 +17,11 @@ use kukuri_application::{
         DiscoveryView, EarlierDeviceView, EditedView, EntryView, ExplainView, FlowView, FoundView,
         InStepView, InboxItemView, InviteView, LogEntryView, LogView, LogWhat, MdnsView,
         MemberChange, MemberView, MemberWarning, MembersView, NodeEvent, OpenedBackupView,
-        OtherCopyView, Outcome, OwnDeviceView, OwnDevicesView, PeerView, PersonView, PostView,
-        ProcessView, ProfileView, QuoteView, ReactionView, RelayView, RepliesView, RequestView,
-        Role, SourceReasons, SourceView, StalledView, Standing, StatusView, TicketPreview,
-        TicketView, TopicEvent, TopicView, TrafficView,
+        OperationKind, OperationView, OtherCopyView, Outcome, OwnDeviceView, OwnDevicesView,
+        PairingOffer, PeerView, PersonView, PostView, ProcessView, ProfileView, ProgressView,
+        QuoteView, ReactionView, RelayView, RepliesView, RequestView, Role, SourceReasons,
+        SourceView, StalledView, Standing, StatusView, Step, TicketPreview, TicketView, TopicEvent,
+        TopicView, TrafficView,
     },
 };
 use kukuri_domain::{
@@ -39,7 +40,7 @@ use serde::Serialize;
 
 use crate::{
     app::{AppState, KeyStep},
-    commands::devices::{BackupProgress, BackupStep, BackupsView, PairingOffer, PairingProgress},
+    commands::devices::BackupsView,
     error::AppError,
     news::NewsBatch,
     settings::{Language, SettingsView, Theme, WindowSettings},
@@ -52,13 +53,6 @@ pub(super) fn rendered(header: &str) -> String {
     let mut file = Examples::default();
     file.add("AppError", error(true));
     file.add("AppState[]", states());
-    file.add(
-        "BackupProgress",
-        BackupProgress {
-            step: BackupStep::Copying,
-            percent: 7,
-        },
-    );
     file.add("BackupsView[]", backups());
     file.add("ChecksView", checks());
     file.add("ClockView[]", clocks());
@@ -83,13 +77,23 @@ pub(super) fn rendered(header: &str) -> String {
     };
     file.add("NewsBatch", batch);
     file.add("OwnDevicesView", devices());
+    let operation = OperationView {
+        id: 1,
+        kind: OperationKind::Backup,
+        progress: ProgressView {
+            step: Step::Copying,
+            done: 7,
+            total: 100,
+        },
+        is_finished: false,
+    };
+    file.add("OperationView", operation);
     let offer = PairingOffer {
+        operation: 2,
         ticket: "kukuridevice1abc".to_owned(),
-        until: AT.0,
+        expires_at: AT,
     };
     file.add("PairingOffer", offer);
-    let arrived = PairingProgress::Topics { here: 3, all: 8 };
-    file.add("PairingProgress[]", [PairingProgress::Looking, arrived]);
     file.add("PeerView[]", peers());
     file.add("Posts", posts());
     file.add("ProfileView[]", profiles());

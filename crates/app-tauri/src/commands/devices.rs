@@ -4,10 +4,9 @@
 
 use std::path::PathBuf;
 
-use kukuri_application::views::{BackupView, OpenedBackupView};
+use kukuri_application::views::{BackupView, OpenedBackupView, ProgressView};
 use kukuri_domain::{AuthorId, PeerId, TopicRef};
 use kukuri_node::home::in_home_folder;
-use kukuri_wiring::backup::Stage;
 use serde::Serialize;
 use tauri::{AppHandle, Manager as _, State, WebviewWindow};
 
@@ -28,104 +27,23 @@ pub struct BackupsView {
     pub suggested: String,
 }
 
-/// How far a backup is.
-#[derive(Debug, Clone, Copy, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct BackupProgress {
-    /// What is being done.
-    pub step: BackupStep,
-    /// How much of it is done, in percent.
-    pub percent: u64,
-}
-
-/// The steps of a backup.
-#[derive(Debug, Clone, Copy, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum BackupStep {
-    /// It begins.
-    Waiting,
-    /// The database is copied.
-    Copying,
-    /// The file is written.
-    Writing,
-    /// The file is read back.
-    Checking,
-    /// The database comes out of the file.
-    Restoring,
-}
-
-impl From<Stage> for BackupStep {
-    fn from(stage: Stage) -> Self {
-        match stage {
-            Stage::Waiting => Self::Waiting,
-            Stage::Copying => Self::Copying,
-            Stage::Writing => Self::Writing,
-            Stage::Checking => Self::Checking,
-            Stage::Restoring => Self::Restoring,
-        }
-    }
-}
-
-/// A ticket for another device of this person.
-#[derive(Clone, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct PairingOffer {
-    /// The text. The first device that uses it becomes this person.
-    pub ticket: String,
-    /// When it ends, in milliseconds since the Unix epoch.
-    pub until: u64,
-}
-
-/// How far the pairing is at the first start.
-#[derive(Debug, Clone, Copy, Serialize)]
-#[serde(tag = "step", rename_all = "snake_case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum PairingProgress {
-    /// The other device is looked for.
-    Looking,
-    /// This is the same person, and the topics arrive.
-    Topics {
-        /// How many are here.
-        here: u64,
-        /// How many there are.
-        all: u64,
-    },
-}
-
-/// Makes a ticket with which another device becomes this person, for ten minutes.
-#[tauri::command]
-pub async fn offer_pairing(app: State<'_, App>) -> Answer<PairingOffer> {
-    let (ticket, until) = app.offer_pairing().await?;
-    Ok(PairingOffer {
-        ticket: ticket.to_string(),
-        until: until.0,
-    })
-}
-
-/// Waits until a device has used the ticket and is this person. Returns which one.
-#[tauri::command]
-pub async fn pair(app: State<'_, App>) -> Answer<PeerId> {
-    app.pair().await
-}
-
-/// Ends the ticket, or the search for the other device.
-#[tauri::command]
-pub async fn stop_pairing(app: State<'_, App>) -> Answer<()> {
-    app.stop_pairing().await;
-    Ok(())
-}
-
 /// Becomes the person on another device, by its ticket, at the first start.
 #[tauri::command]
 pub async fn accept_pairing(app: State<'_, App>, ticket: String) -> Answer<AppState> {
     app.accept_pairing(ticket).await
 }
 
-/// How far that is.
+/// How far the backup is that is being opened, or the pairing, at the first start.
 #[tauri::command]
-pub fn pairing_progress(app: State<'_, App>) -> Answer<PairingProgress> {
-    Ok(app.pairing_progress())
+pub fn setup_progress(app: State<'_, App>) -> Answer<ProgressView> {
+    Ok(app.setup().get())
+}
+
+/// Cancels either.
+#[tauri::command]
+pub fn cancel_setup(app: State<'_, App>) -> Answer<()> {
+    app.setup().cancel();
+    Ok(())
 }
 
 /// The last backup, and a place for the next one.
@@ -171,29 +89,6 @@ pub async fn choose_file(
         })
     };
     chosen.map(as_text).transpose()
-}
-
-/// Puts the whole profile into a new file, which this passphrase seals, and reads the file back.
-#[tauri::command]
-pub async fn make_backup(
-    app: State<'_, App>,
-    file: String,
-    passphrase: String,
-) -> Answer<BackupView> {
-    app.make_backup(&file, passphrase).await
-}
-
-/// How far the backup is that is being made or opened; none if there is no such.
-#[tauri::command]
-pub fn backup_progress(app: State<'_, App>) -> Answer<Option<BackupProgress>> {
-    Ok(app.backup_progress())
-}
-
-/// Gives up the backup that is being made or opened.
-#[tauri::command]
-pub fn stop_backup(app: State<'_, App>) -> Answer<()> {
-    app.stop_backup();
-    Ok(())
 }
 
 /// Opens a backup at the first start. Nothing changes yet.

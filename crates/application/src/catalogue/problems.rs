@@ -25,6 +25,7 @@
 #[macro_use]
 mod table;
 
+mod backups;
 mod codes;
 mod fields;
 mod files;
@@ -32,38 +33,48 @@ mod front_ends;
 mod keys;
 mod membership;
 mod node;
+mod operations;
+mod pairing;
 mod posts;
 mod talks;
 #[cfg(test)]
 mod tests;
 mod topics;
 
+pub use backups::{BackupProblem, BackupRemedy};
 pub use fields::Secret;
 pub use files::{FileProblem, FileRemedy};
 pub use front_ends::FrontEndProblem;
 pub use keys::{KeyProblem, KeyRemedy};
 pub use membership::{MemberProblem, MemberRemedy};
 pub use node::{NodeProblem, NodeRemedy};
+pub use operations::OperationProblem;
+pub use pairing::{PairingProblem, PairingRemedy};
 pub use posts::{PostProblem, PostRemedy};
 pub use talks::{TalkProblem, TalkRemedy};
 pub use topics::{TopicProblem, TopicRemedy};
 
 problem_areas! {
+    Backup(BackupProblem),
     File(FileProblem),
     FrontEnd(FrontEndProblem),
     Key(KeyProblem),
     Member(MemberProblem),
     Node(NodeProblem),
+    Operation(OperationProblem),
+    Pairing(PairingProblem),
     Post(PostProblem),
     Talk(TalkProblem),
     Topic(TopicProblem),
 }
 
 remedy_areas! {
+    Backup(BackupRemedy),
     File(FileRemedy),
     Key(KeyRemedy),
     Member(MemberRemedy),
     Node(NodeRemedy),
+    Pairing(PairingRemedy),
     Post(PostRemedy),
     Talk(TalkRemedy),
     Topic(TopicRemedy),

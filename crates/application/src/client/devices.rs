@@ -23,7 +23,7 @@ use crate::{
 
 /// What a new device of this person needs beside the identity.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct Brought {
+pub struct DeviceAdmission {
     /// The statements of the private topic that the devices share, its `Found` first.
     pub statements: Vec<SignedEvent>,
     /// Where this node is.
@@ -79,7 +79,7 @@ impl Running {
         &self,
         device: DeviceId,
         peer_id: PeerId,
-    ) -> Result<Brought, Failure> {
+    ) -> Result<DeviceAdmission, Failure> {
         if peer_id == self.stored.profile.peer_id {
             return Err(TalkProblem::OwnDevice.into());
         }
@@ -87,7 +87,7 @@ impl Running {
         let brought = apart(async move { devices.bring(device, peer_id).await });
         let statements = brought.await?;
         let addresses = self.network.addresses_of(self.network.local_peer()).await;
-        Ok(Brought {
+        Ok(DeviceAdmission {
             statements,
             addresses,
         })

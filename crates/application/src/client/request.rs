@@ -13,7 +13,7 @@ use kukuri_domain::{
 use zeroize::Zeroizing;
 
 use super::{
-    BookmarkQuery, Brought, Client, Entries, EntryForm, EntryQuery, FindQuery, FrontEnd,
+    BookmarkQuery, Client, DeviceAdmission, Entries, EntryForm, EntryQuery, FindQuery, FrontEnd,
     InboxQuery, Posts, ReadQuery, Way, composed,
     front_end::Query as _,
     table::{Method, Params, argument, owned, requests, topics},
@@ -27,9 +27,9 @@ use crate::{
     views::{
         AuthorView, BookmarkView, ChecksView, DeviceRemovedView, EntryView, ExplainView, FoundView,
         FoundedView, InboxItemView, InviteView, LeavePreview, LeftTopicView, LogView, MembersView,
-        NotificationView, NotifyLevel, OwnDevicesView, OwnedTopicView, PeerView, PersonView,
-        PostView, ProfileView, RemovalView, RequestView, SentView, StatusView, TicketPreview,
-        TicketView, TopicPreferences, TopicView,
+        NotificationView, NotifyLevel, OperationResult, OperationView, OwnDevicesView,
+        OwnedTopicView, PairingOffer, PeerView, PersonView, PostView, ProfileView, RemovalView,
+        RequestView, SentView, StatusView, TicketPreview, TicketView, TopicPreferences, TopicView,
     },
 };
 
@@ -274,7 +274,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if only another device can do this; [`Code::NoNode`], [`Code::DiskFull`] and its
     /// kin.
-    "device.add" [] DeviceAdd { device: DeviceId, peer_id: PeerId } -> Brought,
+    "device.add" [] DeviceAdd { device: DeviceId, peer_id: PeerId } -> DeviceAdmission,
     pub fn add_device = local.node()?.add_device(device, peer_id);
 
     /// Shuts a device of this person out of every private topic, for ever.
@@ -575,6 +575,47 @@ requests! {
     /// [`Code::Database`].
     "muted" [Window] Muted -> Vec<AuthorView>,
     pub fn muted = local.stored().muted();
+
+    // Long operations
+
+    /// Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters.
+    ///
+    /// # Errors
+    /// [`Code::Usage`] for a short passphrase or a file that exists; [`Code::Busy`] while another backup
+    /// runs; [`Code::NoNode`], [`Code::ReadOnly`].
+    "backup.start" [Window] BackupStart { file: String, passphrase: String } -> OperationView,
+    pub fn start_backup = local.start_backup(&file, Zeroizing::new(passphrase));
+
+    /// Makes a ticket with which another device becomes this person, and waits for that device for ten
+    /// minutes. It ends the ticket before.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if only another device can add one; [`Code::MissingPassphrase`] if the vault's
+    /// passphrase has to be typed; [`Code::Network`], [`Code::NoNode`].
+    "pairing.start" [Window] PairingStart -> PairingOffer,
+    pub fn start_pairing = local.start_pairing();
+
+    /// The running and the last finished operations, oldest first.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`].
+    "operation.list" [] OperationList -> Vec<OperationView>,
+    pub fn operations = local.operations();
+
+    /// The result of an operation; `None` while it runs.
+    ///
+    /// # Errors
+    /// The operation's failure, which is [`Code::Interrupted`] if it was cancelled; [`Code::NotFound`],
+    /// [`Code::NoNode`].
+    "operation.result" [Window] OperationResult { id: u32 } -> Option<OperationResult>,
+    pub fn operation_result = local.operation_result(id);
+
+    /// Asks an operation to undo what it began. It may still succeed, if it was about to.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`], [`Code::NoNode`].
+    "operation.cancel" [Window] OperationCancel { id: u32 } -> (),
+    pub fn cancel_operation = local.cancel_operation(id);
 
     // The node
 

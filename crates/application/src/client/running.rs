@@ -13,7 +13,8 @@ use crate::{
     devices::Devices,
     doctor::Doctor,
     engine::{Engine, Ports, Posted, TopicHandle},
-    ports::{PeerSource, TopicNetwork},
+    operations::Operations,
+    ports::{Archives, PairingLink, PeerSource, ProfileFiles, TopicNetwork},
     talks::Talks,
     views::{
         DiscoveryView, ExplainView, PeerView, PostView, ProcessView, SentView, StatusView,
@@ -31,6 +32,12 @@ pub struct Services {
     pub doctor: Option<Doctor>,
     /// Returns the id of this process, and its use of memory and processor.
     pub process: Option<fn() -> (u32, ProcessView)>,
+    /// The profile's folder, for backups and pairing.
+    pub profile: Option<Arc<dyn ProfileFiles>>,
+    /// Where backups go.
+    pub archives: Option<Arc<dyn Archives>>,
+    /// How a new device reaches this one.
+    pub pairing: Option<Arc<dyn PairingLink>>,
 }
 
 /// A node in this process, as its client sees it.
@@ -42,6 +49,7 @@ pub(crate) struct Running {
     pub(crate) started_mono_ms: u64,
     pub(crate) devices: Devices,
     pub(crate) talks: Talks,
+    pub(crate) operations: Operations,
     pub(crate) services: Services,
 }
 
@@ -64,6 +72,7 @@ impl Running {
                 clock: ports.clock.clone(),
                 profile,
             },
+            operations: Operations::new(engine.clone()),
             engine,
             network: ports.network.clone(),
             sources: ports.sources.clone(),

@@ -175,10 +175,14 @@ impl Audience {
             wake.notify_one();
         }
         if self.news.receiver_count() > 0 {
-            let event = NodeEvent::of(NamedTopic { id, name }, event.clone());
-            // An error means that the last one stopped listening just now.
-            let _ = self.news.send(event);
+            self.broadcast(NodeEvent::of(NamedTopic { id, name }, event.clone()));
         }
+    }
+
+    /// Sends an event to the subscribers of all topics.
+    pub(super) fn broadcast(&self, event: NodeEvent) {
+        // It fails only if nobody subscribes.
+        let _ = self.news.send(event);
     }
 }
 

@@ -225,6 +225,11 @@ impl MemoryStore {
         self.is_held.send_replace(false);
     }
 
+    /// Opens it again after `close`, as the next start would.
+    pub fn reopen(&self) {
+        self.state().is_closed = false;
+    }
+
     /// What `commit` was called with, in order, also when it failed or still waits.
     pub fn commit_calls(&self) -> Vec<(TopicId, Vec<EventId>, Origin)> {
         self.state().commit_calls.clone()

@@ -236,8 +236,13 @@ impl FakeIdentity {
     pub fn from_seed(seed: u64) -> Self {
         let mut hasher = blake3::Hasher::new_derive_key("kukuri test author");
         hasher.update(&seed.to_be_bytes());
-        let secret = SecretKey::from_slice(hasher.finalize().as_bytes())
-            .expect("all but 2^-128 of the hashes are valid keys");
+        Self::from_secret(&SecretBytes::new(hasher.finalize().into()))
+    }
+
+    /// The author of this secret key.
+    pub fn from_secret(secret: &SecretBytes) -> Self {
+        let secret = SecretKey::from_slice(secret.expose());
+        let secret = secret.expect("all but 2^-128 of all values are valid keys");
         Self {
             keys: Keys::new(secret),
         }

@@ -30,14 +30,14 @@ pub enum PairFrame {
         device: DeviceId,
     },
     /// The guest is this person from now on.
-    Welcome(Welcomed),
+    Welcome(PairingReply),
     /// The proof is wrong, or the device cannot be added.
     Refuse,
 }
 
 /// What a new device of a person needs.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Welcomed {
+pub struct PairingReply {
     /// Secret key of the author.
     pub identity: [u8; 32],
     /// The statements of the private topic that the devices share, its `Found` first.
@@ -48,15 +48,15 @@ pub struct Welcomed {
     pub addresses: Vec<PeerAddress>,
 }
 
-impl Drop for Welcomed {
+impl Drop for PairingReply {
     fn drop(&mut self) {
         self.identity.zeroize();
     }
 }
 
-impl std::fmt::Debug for Welcomed {
+impl std::fmt::Debug for PairingReply {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Welcomed(..)")
+        f.write_str("PairingReply(..)")
     }
 }
 

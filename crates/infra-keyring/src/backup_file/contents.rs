@@ -3,32 +3,12 @@
 //! Owns their form inside the sealing, which never changes within a version of the file. Must never
 //! take a ticket along: a finder of the file could still let people in by it.
 
-use kukuri_application::ports::{GroupSecret, GroupSecretName, SecretBytes};
+use kukuri_application::ports::{
+    BackupContents, BackupGroup, GroupSecret, GroupSecretName, SecretBytes,
+};
 use kukuri_domain::{DeviceId, EventId, UnixMs, roster::MemberKey, topic::GroupId};
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
-
-/// What a backup holds beside the database.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct BackupContents {
-    /// When it was made.
-    pub made_at: UnixMs,
-    /// The device that made it.
-    pub device: DeviceId,
-    /// Secret key of the author.
-    pub identity: SecretBytes,
-    /// The private topics.
-    pub groups: Vec<BackupGroup>,
-}
-
-/// The secrets of a private topic.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct BackupGroup {
-    /// Which topic.
-    pub group: GroupId,
-    /// Its epochs, and the owner and member keys of the profile.
-    pub secrets: Vec<GroupSecret>,
-}
 
 /// The one place where these secrets are serialised: on their way into the sealing.
 #[derive(Serialize, Deserialize, Zeroize, ZeroizeOnDrop)]
@@ -59,34 +39,35 @@ enum NameForm {
     Member([u8; 32]),
 }
 
-impl BackupContents {
-    /// The secrets as they are sealed, with the key of the database.
-    pub(super) fn encode(&self, data_key: &Zeroizing<[u8; 32]>) -> Zeroizing<Vec<u8>> {
-        let form = Form {
-            made_at_ms: self.made_at.0,
-            device: self.device.0,
-            identity: *self.identity.expose(),
-            data_key: **data_key,
-            groups: self.groups.iter().map(GroupForm::of).collect(),
-        };
-        // Room for all at once: a growing buffer would leave copies behind.
-        let secrets: usize = form.groups.iter().map(|group| group.secrets.len()).sum();
-        let room = 256 + 64 * form.groups.len() + 72 * secrets;
-        let plain = postcard::to_extend(&form, Vec::with_capacity(room));
-        Zeroizing::new(plain.expect("numbers and bytes are what postcard encodes, and a Vec grows"))
-    }
+/// The secrets as they are sealed, with the key of the database.
+pub(super) fn encode(
+    contents: &BackupContents,
+    data_key: &Zeroizing<[u8; 32]>,
+) -> Zeroizing<Vec<u8>> {
+    let form = Form {
+        made_at_ms: contents.made_at.0,
+        device: contents.device.0,
+        identity: *contents.identity.expose(),
+        data_key: **data_key,
+        groups: contents.groups.iter().map(GroupForm::of).collect(),
+    };
+    // Room for all at once: a growing buffer would leave copies behind.
+    let secrets: usize = form.groups.iter().map(|group| group.secrets.len()).sum();
+    let room = 256 + 64 * form.groups.len() + 72 * secrets;
+    let plain = postcard::to_extend(&form, Vec::with_capacity(room));
+    Zeroizing::new(plain.expect("numbers and bytes are what postcard encodes, and a Vec grows"))
+}
 
-    pub(super) fn decode(plain: &[u8]) -> Option<(Self, Zeroizing<[u8; 32]>)> {
-        // There is nothing to say about why: the sealing was right, and the content is not.
-        let form: Form = postcard::from_bytes(plain).ok()?;
-        let contents = Self {
-            made_at: UnixMs(form.made_at_ms),
-            device: DeviceId(form.device),
-            identity: SecretBytes::new(form.identity),
-            groups: form.groups.iter().map(GroupForm::group).collect(),
-        };
-        Some((contents, form.data_key.into()))
-    }
+pub(super) fn decode(plain: &[u8]) -> Option<(BackupContents, Zeroizing<[u8; 32]>)> {
+    // There is nothing to say about why: the sealing was right, and the content is not.
+    let form: Form = postcard::from_bytes(plain).ok()?;
+    let contents = BackupContents {
+        made_at: UnixMs(form.made_at_ms),
+        device: DeviceId(form.device),
+        identity: SecretBytes::new(form.identity),
+        groups: form.groups.iter().map(GroupForm::group).collect(),
+    };
+    Some((contents, form.data_key.into()))
 }
 
 impl GroupForm {

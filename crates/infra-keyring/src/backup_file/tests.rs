@@ -2,7 +2,7 @@
 
 use std::io::Cursor;
 
-use kukuri_application::ports::{GroupSecret, GroupSecretName, SecretBytes};
+use kukuri_application::ports::{BackupGroup, GroupSecret, GroupSecretName, SecretBytes};
 use kukuri_domain::{
     DeviceId, EventId, UnixMs,
     roster::{InviteKey, MemberKey},

@@ -30,6 +30,9 @@ pub(crate) enum ConnectionRequest {
     Subscribe {
         /// To all topics when `None`.
         topic: Option<TopicRef>,
+        /// Whether the client knows events of long operations. Released clients fail on them.
+        #[serde(default)]
+        operations: bool,
     },
     Unsubscribe {
         subscription: u64,

@@ -158,7 +158,10 @@ impl RemoteNode for Remote {
             events,
             has_lagged: has_lagged.clone(),
         };
-        let request = ConnectionRequest::Subscribe { topic };
+        let request = ConnectionRequest::Subscribe {
+            topic,
+            operations: true,
+        };
         let answer = self.shared.ask(&request, Some(subscriber)).await?;
         let Subscribed { subscription } = parse_answer(answer)?;
         Ok(Box::new(Subscription {

@@ -8,7 +8,7 @@ use std::{sync::Arc, time::Duration};
 
 use futures_util::StreamExt as _;
 use interprocess::local_socket::tokio::{Listener, Stream, prelude::*};
-use kukuri_application::views::{NamedTopic, NodeEvent};
+use kukuri_application::views::{NamedTopic, NodeEvent, TopicEvent};
 use kukuri_domain::TopicRef;
 use serde_json::{Value, json};
 use tokio::{
@@ -245,8 +245,9 @@ impl Connection {
         } else {
             match parse_request(&method, params)? {
                 ConnectionRequest::Hello(hello) => Ok(json!(self.greet(&hello))),
-                ConnectionRequest::Subscribe { topic } => {
-                    self.subscribe(topic).await.map(|named| json!(named))
+                ConnectionRequest::Subscribe { topic, operations } => {
+                    let subscribed = self.subscribe(topic, operations).await;
+                    subscribed.map(|named| json!(named))
                 }
                 ConnectionRequest::Unsubscribe { subscription } => {
                     Ok(json!(self.unsubscribe(subscription)))
@@ -267,7 +268,11 @@ impl Connection {
         &self.greeting
     }
 
-    async fn subscribe(&mut self, topic: Option<TopicRef>) -> Result<Subscribed, Failure> {
+    async fn subscribe(
+        &mut self,
+        topic: Option<TopicRef>,
+        has_operations: bool,
+    ) -> Result<Subscribed, Failure> {
         while self.subscriptions.try_join_next().is_some() {}
         if self.subscriptions.len() >= SUBSCRIPTIONS_MAX {
             let message = format!("{SUBSCRIPTIONS_MAX} subscriptions are the most for one client");
@@ -283,9 +288,12 @@ impl Connection {
                 Feed::One(topic, events)
             }
         };
-        let task = self
-            .subscriptions
-            .spawn(forward(feed, subscription, self.lines.clone()));
+        let task = self.subscriptions.spawn(forward(
+            feed,
+            has_operations,
+            subscription,
+            self.lines.clone(),
+        ));
         self.named.push((subscription, task));
         Ok(Subscribed { subscription })
     }
@@ -320,8 +328,16 @@ impl Feed {
 
 /// Hands events to the client at its own pace: while it does not read, the feed overflows and
 /// tells it to read again.
-async fn forward(mut feed: Feed, subscription: u64, lines: mpsc::Sender<String>) {
+async fn forward(
+    mut feed: Feed,
+    has_operations: bool,
+    subscription: u64,
+    lines: mpsc::Sender<String>,
+) {
     while let Some(event) = feed.next().await {
+        if !has_operations && matches!(event.event, TopicEvent::Operation { .. }) {
+            continue;
+        }
         let notice = notice(&NoticeParams {
             subscription,
             event,

@@ -148,7 +148,7 @@ async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
     open_topic(&at_phone, "lobby").await?;
     at_phone.wait_for(HAS_DRAFT).await?;
 
-    got_none(&at_laptop, "pair", &marks).await?;
+    got_none(&at_laptop, "request", &marks).await?;
     got_none(&at_phone, "accept_pairing", &marks).await?;
     at_phone.quit().await?;
     at_laptop.quit().await

@@ -3,24 +3,22 @@
 //! Must never show the ticket but where it was asked for, and never end between the two halves of a
 //! pairing.
 
-use std::{
-    io::{self, IsTerminal as _},
-    path::Path,
-    time::Duration,
-};
+use std::{path::Path, time::Duration};
 
+use kukuri_application::{
+    backup::Replace,
+    pairing::{self, Host},
+    ports::Clock as _,
+};
 use kukuri_domain::{PeerId, TopicName, topic::Visibility};
-use kukuri_node::{Client, Failure};
+use kukuri_node::{Client, Failure, platform::SystemClock};
 use kukuri_terminal::{
-    console::{Console, aside, in_place},
+    console::{Console, aside},
     language::say,
     qr, render,
     stopping::StopGuard,
 };
-use kukuri_wiring::{
-    Need,
-    pairing::{self, Guest, Host},
-};
+use kukuri_wiring::{Need, start::pairing_link};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
@@ -30,6 +28,7 @@ use crate::{
     args::ProfileArgs,
     commands::{
         members::secrets::{new_file, read_ticket, write_new},
+        progress::watched,
         waiting::announced,
         with_guard,
     },
@@ -50,34 +49,31 @@ pub(super) async fn add(
     let (place, out) = (place_of(args)?, new_file(out)?);
     with_guard(args, Need::Node, async |access, console, guard| {
         let client = joined(access).await?;
-        let host = Host::start(&place, client).await?;
-        let ticket = host.ticket()?;
+        let link = pairing_link(&place.settings).await?;
+        let host = Host::start(client.clone(), &place, &link).await?;
+        let (ticket, expires_at) = (host.ticket(), host.expires_at());
         console.remark(&say!(
             "On your other device, run 'kukuri device accept' and paste this ticket. The first device that uses it becomes you: show it to nobody."
         ));
         if has_qr {
-            aside(&qr::code(&ticket)?);
+            aside(&qr::code(ticket)?);
         }
         match &out {
             Some(out) => {
-                write_new(out, &ticket)?;
-                console.answer(&json!({ "file": out, "expires_at": host.until() }), |_| {
+                write_new(out, ticket)?;
+                console.answer(&json!({ "file": out, "expires_at": expires_at }), |_| {
                     say!("the ticket is in {file}", file = out.display())
                 })?;
             }
             None => {
-                let told = json!({ "ticket": ticket.as_str(), "expires_at": host.until() });
-                console.answer(&told, |_| ticket.as_str().to_owned())?;
+                let told = json!({ "ticket": ticket, "expires_at": expires_at });
+                console.answer(&told, |_| ticket.to_owned())?;
             }
         }
         console.remark(&say!(
             "waiting for the other device, for 10 minutes (Ctrl-C ends the ticket)"
         ));
-        let guest = tokio::select! {
-            guest = host.guest() => guest?,
-            () = guard.asked() => return Err(Failure::interrupted()),
-        };
-        let peer = host.welcome(guest, client).await?;
+        let peer = watched(console, guard, async |progress| host.run(progress).await).await?;
         let is_complete = wait_for_topics(client, peer, console, guard).await?;
         if access.own_node().is_some() {
             let line = say!("waiting until the other device has your topics");
@@ -96,17 +92,18 @@ pub(super) async fn add(
 pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<(), Failure> {
     let place = place_of(args)?;
     // Before anybody types something.
-    pairing::check_new(&place)?;
-    let ticket = pairing::read_ticket(&place, &read_ticket(from)?)?;
+    pairing::check_pairable(&place, Replace::Never).await?;
+    let text = read_ticket(from)?;
+    let (link, clock) = (pairing_link(&place.settings).await?, SystemClock::start());
+    let ticket = pairing::parse_ticket(&text, &link, clock.now().unix)?;
     let lock = hold(args, &place).await?;
     let console = Console::of_process(args.json);
     console.remark(&say!("looking for your other device"));
     let guard = StopGuard::watch()?;
-    let told = tokio::select! {
-        told = Guest::ask(&place, &ticket) => told?,
-        () = guard.asked() => return Err(Failure::interrupted()),
-    };
-    told.finish().await?;
+    watched(console, &guard, async |progress| {
+        pairing::accept(&place, Replace::Never, &link, &ticket, &clock, progress).await
+    })
+    .await?;
     drop((lock, guard));
     with_guard(args, Need::Node, async |access, console, guard| {
         let client = joined(access).await?;
@@ -140,20 +137,10 @@ async fn wait_for_topics(
     console: Console,
     guard: &StopGuard,
 ) -> Result<bool, Failure> {
-    let is_seen = io::stderr().is_terminal() && !console.is_json;
-    let tell = |here, all| {
-        if is_seen {
-            in_place(&say!("topics: {here} of {all}", here = here, all = all));
-        }
-    };
-    let is_complete = tokio::select! {
-        is_complete = pairing::wait_for_topics(client, peer, tell) => is_complete?,
-        () = guard.asked() => false,
-    };
-    if is_seen {
-        in_place("");
-    }
-    Ok(is_complete)
+    watched(console, guard, async |progress| {
+        pairing::wait_for_topics(client, peer, progress).await
+    })
+    .await
 }
 
 /// Waits until the private topics have their secrets, which only members can tell.

@@ -1,18 +1,16 @@
 // How far a backup is that is being made or opened.
 import { useText } from "../i18n";
-import * as ipc from "../ipc";
-import type { BackupProgress } from "../ipc/bindings";
-import { useProgress } from "./useProgress";
+import type { ProgressView } from "../ipc/bindings";
 
-export function Working() {
-  const t = useText();
-  const progress = useProgress<BackupProgress | null>(ipc.backupProgress, null);
-  const step = progress?.step ?? "waiting";
-  const isCounted = progress !== null && step !== "waiting";
+export function Working({ progress }: { progress: ProgressView | undefined }) {
+  const { steps } = useText().devices;
+  const { step = "waiting", done = 0, total = 0 } = progress ?? {};
+  const percent = Math.floor((100 * done) / Math.max(total, 1));
   return (
     <span className="help" role="status">
-      {t.devices.steps[step]}
-      {isCounted ? ` ${String(progress.percent)} %` : ""}
+      {step === "waiting" || step === "adding" || step === "topics"
+        ? steps.waiting
+        : `${steps[step]} ${String(percent)} %`}
     </span>
   );
 }

@@ -159,11 +159,12 @@ export const markInboxRead = (ids: string[], until: number | null) =>
   call("inbox.mark_read", { ids, until });
 export const ownDevices = () => call("device.list", {});
 export const removeDevice = (device: string) => call("device.remove", { peer_id: device });
-export const offerPairing = () => call("offer_pairing", {});
-export const pair = () => call("pair", {});
-export const stopPairing = () => call("stop_pairing", {});
+export const startPairing = () => call("pairing.start", {});
+export const operationResult = (id: number) => call("operation.result", { id });
+export const cancelOperation = (id: number) => call("operation.cancel", { id });
 export const acceptPairing = (ticket: string) => call("accept_pairing", { ticket });
-export const pairingProgress = () => call("pairing_progress", {});
+export const setupProgress = () => call("setup_progress", {});
+export const cancelSetup = () => call("cancel_setup", {});
 export const backups = () => call("backups", {});
 export const backupLacks = () => call("backup_lacks", {});
 export const ownerKeys = () => call("owner_keys", {});
@@ -173,10 +174,8 @@ export const withOwnerKey = (topic: TopicId, file: string, act: OwnerAct, person
   call("use_owner_key", { topic: ref(topic), file, act, person });
 export const chooseFile = (title: string, purpose: FilePurpose, suggested: string) =>
   call("choose_file", { title, purpose, suggested });
-export const makeBackup = (file: string, passphrase: string) =>
-  call("make_backup", { file, passphrase });
-export const backupProgress = () => call("backup_progress", {});
-export const stopBackup = () => call("stop_backup", {});
+export const startBackup = (file: string, passphrase: string) =>
+  call("backup.start", { file, passphrase });
 export const openBackup = (file: string, passphrase: string) =>
   call("open_backup", { file, passphrase });
 export const restoreBackup = (lost: string[]) => call("restore_backup", { lost });

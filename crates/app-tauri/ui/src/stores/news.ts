@@ -18,6 +18,7 @@ import { lookForMentions, useMentions } from "./mentions";
 import { migrateNamesToIds } from "./migration";
 import { partsOf, type NewsParts, type TopicNews } from "./news-parts";
 import { loadPreferences } from "./preferences";
+import { applyOperations } from "./operations";
 import { useRequests } from "./requests";
 import { useRoster } from "./roster";
 import { showWaitingInvite } from "./secrets";
@@ -100,6 +101,7 @@ function withTopicId(event: NodeEvent): NodeEvent {
 }
 
 export function applyBatch(batch: NewsBatch): void {
+  applyOperations(batch);
   if (batch.is_over === true) {
     ended();
     return;

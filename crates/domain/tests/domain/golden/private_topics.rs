@@ -10,7 +10,7 @@ use kukuri_domain::{
         PairingTicket, SafetyWords, Statement, Ticket,
     },
     topic::GroupId,
-    wire::{GroupFrame, GroupRefusal, GroupRequest, PairFrame, Welcomed, seal},
+    wire::{GroupFrame, GroupRefusal, GroupRequest, PairFrame, PairingReply, seal},
 };
 
 use super::{Vectors, event, ids, put};
@@ -219,7 +219,7 @@ fn pairing(vectors: &mut Vectors) {
     let proof = ticket.proof(PeerId(range(0xa0)));
     put(vectors, "pair/proof".to_owned(), proof);
     let device = DeviceId(range(0x60));
-    let welcomed = Welcomed {
+    let welcomed = PairingReply {
         identity: range(0),
         statements: vec![event()],
         peer: PeerId(range(0x80)),

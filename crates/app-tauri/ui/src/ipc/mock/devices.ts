@@ -1,9 +1,9 @@
 // The devices of the invented person, and backups: files that are remembered by their names.
-import type { EarlierDeviceView, OwnDeviceView } from "../bindings";
+import type { AppError, EarlierDeviceView, OperationKind, OperationResult, OwnDeviceView, ProgressView } from "../bindings";
 import type { Calls } from "../transport";
 import { AYA, OWN_DEVICE } from "./people";
 import { privateAnswers } from "./private";
-import { fail, statusOf, type World } from "./world";
+import { fail, MockFailure, statusOf, type World } from "./world";
 import { topicId } from "./ids";
 import { mockError } from "./errors";
 
@@ -44,11 +44,12 @@ export const PAIRING_TEXT = `kukuridevice1${"m4x7c2wq5n7v3rk2".repeat(12)}`;
 
 type DeviceCommands =
   | "device.list"
-  | "offer_pairing"
-  | "pair"
-  | "stop_pairing"
+  | "pairing.start"
+  | "operation.result"
+  | "operation.cancel"
   | "accept_pairing"
-  | "pairing_progress"
+  | "setup_progress"
+  | "cancel_setup"
   | "device.remove"
   | "backups"
   | "backup_lacks"
@@ -56,11 +57,13 @@ type DeviceCommands =
   | "move_owner_key"
   | "use_owner_key"
   | "choose_file"
-  | "make_backup"
-  | "backup_progress"
-  | "stop_backup"
+  | "backup.start"
   | "open_backup"
   | "restore_backup";
+
+type Outcome = OperationResult | AppError;
+
+const WAITING: ProgressView = { step: "waiting", done: 0, total: 0 };
 
 type Answers = {
   [K in DeviceCommands]: (
@@ -72,6 +75,17 @@ export function deviceAnswers(world: World): Answers {
   /** The files of owner keys, by their topics. */
   const moved = new Map<string, { file: string; at: number }>();
   const first = world.backup;
+  /** How each operation ended, by its id; null while it runs. */
+  const outcomes: (Outcome | null)[] = [];
+  const start = (kind: OperationKind) => {
+    const id = outcomes.push(null) - 1;
+    return { id, kind, progress: WAITING, is_finished: false };
+  };
+  const finish = (id: number, kind: OperationKind, outcome: Outcome) => {
+    outcomes[id] = outcome;
+    const operation = { id, kind, progress: WAITING, is_finished: true };
+    world.emit({ topic: null, type: "operation", operation });
+  };
   return {
     "device.list": () => ({
       devices: [...world.devices],
@@ -84,14 +98,28 @@ export function deviceAnswers(world: World): Answers {
       world.devices = world.devices.filter((one) => one !== gone);
       return { peer_id: device, topics: [...gone.topics], kept: [], has_key_of: [] };
     },
-    offer_pairing: () => ({ ticket: PAIRING_TEXT, until: Date.now() + 600_000 }),
-    pair: () =>
-      new Promise((comes, fails) => {
-        world.pairing = { comes, fails };
-      }),
-    stop_pairing: () => {
+    "pairing.start": () => {
+      const { id } = start("pairing");
+      const end = (outcome: Outcome) => {
+        world.pairing = null;
+        finish(id, "pairing", outcome);
+      };
+      world.pairing = {
+        comes: (peer_id) => {
+          end({ kind: "pairing", peer_id });
+        },
+        fails: end,
+      };
+      const expires_at = new Date(Date.now() + 600_000).toISOString();
+      return { operation: id, ticket: PAIRING_TEXT, expires_at };
+    },
+    "operation.result": ({ id }) => {
+      const outcome = outcomes[id] ?? null;
+      if (outcome !== null && "code" in outcome) throw new MockFailure(outcome);
+      return outcome;
+    },
+    "operation.cancel": () => {
       world.pairing?.fails(mockError("interrupted", "interrupted"));
-      world.pairing = null;
       return null;
     },
     accept_pairing: ({ ticket }) => {
@@ -100,7 +128,8 @@ export function deviceAnswers(world: World): Answers {
       world.stage = "ready";
       return { stage: "ready", status: statusOf(world), attached_to: null, topic: null };
     },
-    pairing_progress: () => ({ step: "looking" }),
+    setup_progress: () => WAITING,
+    cancel_setup: () => null,
     backups: () => ({ last: world.backup, suggested: "~/Documents/kukuri.backup" }),
     backup_lacks: () =>
       world.backup === first
@@ -129,13 +158,13 @@ export function deviceAnswers(world: World): Answers {
       });
     },
     choose_file: () => world.chosenFile,
-    make_backup: ({ file, passphrase }) => {
+    "backup.start": ({ file, passphrase }) => {
       if ([...passphrase].length < 12) fail("weak_passphrase", "the passphrase is too short");
       world.backup = { file, file_bytes: 8_400_000, made_at: new Date().toISOString() };
-      return world.backup;
+      const started = start("backup");
+      finish(started.id, "backup", { kind: "backup", backup: world.backup });
+      return started;
     },
-    backup_progress: () => null,
-    stop_backup: () => null,
     open_backup: ({ file, passphrase }) => {
       if (!file.endsWith(".backup")) fail("not_found", `failed to read ${file}`);
       if (passphrase !== "correct horse") fail("wrong_passphrase", "the passphrase is wrong");

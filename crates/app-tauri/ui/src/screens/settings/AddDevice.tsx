@@ -8,6 +8,7 @@ import { ErrorNotice, Notice } from "../../components/Notice";
 import { KnotSign } from "../../components/signs/KnotSign";
 import { QrCode } from "../../components/signs/QrCode";
 import { useAsking } from "../../components/useAsking";
+import { useOperation } from "../../components/useOperation";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { PairingOffer } from "../../ipc/bindings";
@@ -21,30 +22,23 @@ export function AddDevice({ onAdded }: { onAdded: (peer: string) => void }) {
   const t = useText();
   const [offer, setOffer] = useState<PairingOffer | null>(null);
   const { isBusy, error, ask } = useAsking();
-  const isLeft = useRef(false);
+  const { run, cancel } = useOperation();
   const begin = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
-    isLeft.current = false;
-    return () => {
-      isLeft.current = true;
-      void ipc.stopPairing();
-    };
-  }, []);
+  useEffect(() => cancel, [cancel]);
+  const start = async () => {
+    const made = await ipc.startPairing();
+    setOffer(made);
+    return made.operation;
+  };
   const add = async () => {
     await ask(async () => {
-      const made = await ipc.offerPairing();
-      if (isLeft.current) {
-        await ipc.stopPairing();
-        return;
-      }
-      setOffer(made);
-      onAdded(await ipc.pair());
+      const result = await run(start());
+      if (result.kind === "pairing") onAdded(result.peer_id);
     });
-    if (isLeft.current) return;
     setOffer(null);
     requestAnimationFrame(() => begin.current?.focus());
   };
-  if (offer !== null) return <Offer offer={offer} />;
+  if (offer !== null) return <Offer offer={offer} onCancel={cancel} />;
   return (
     <div className="pairing-begin">
       {error === null ? null : (
@@ -66,10 +60,10 @@ export function AddDevice({ onAdded }: { onAdded: (peer: string) => void }) {
   );
 }
 
-function Offer({ offer }: { offer: PairingOffer }) {
+function Offer({ offer, onCancel }: { offer: PairingOffer; onCancel: () => void }) {
   const t = useText();
   const p = t.devices;
-  const minutes = useMinutesUntil(offer.until);
+  const minutes = useMinutesUntil(Date.parse(offer.expires_at));
   const copy = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     copy.current?.focus();
@@ -83,7 +77,7 @@ function Offer({ offer }: { offer: PairingOffer }) {
         if (event.key !== "Escape") return;
         event.preventDefault();
         event.stopPropagation();
-        void ipc.stopPairing();
+        onCancel();
       }}
     >
       <QrCode text={offer.ticket} />
@@ -118,7 +112,7 @@ function Offer({ offer }: { offer: PairingOffer }) {
           <p className="help grow" role="status">
             {p.waits(minutes)}
           </p>
-          <Button size="small" onClick={() => void ipc.stopPairing()}>
+          <Button size="small" onClick={onCancel}>
             {t.cancel}
           </Button>
         </div>

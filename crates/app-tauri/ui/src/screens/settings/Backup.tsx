@@ -6,6 +6,7 @@ import { FileField } from "../../components/FileField";
 import { ErrorNotice } from "../../components/Notice";
 import { NewPassphrase, SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
+import { useOperation } from "../../components/useOperation";
 import { Working } from "../../components/Working";
 import { isolated } from "../../domain/names";
 import { daysSince, moment } from "../../domain/time";
@@ -91,6 +92,7 @@ export function Backup() {
 function MakeBackup({ suggested, onEnd }: { suggested: string; onEnd: () => void }) {
   const t = useText();
   const { isBusy, error, ask, forget } = useAsking();
+  const { progress, run, cancel } = useOperation();
   const [file, setFile] = useState(suggested);
   const [passphrase, setPassphrase] = useState("");
   const [again, setAgain] = useState("");
@@ -102,7 +104,7 @@ function MakeBackup({ suggested, onEnd }: { suggested: string; onEnd: () => void
       return;
     }
     const failed = await ask(async () => {
-      await ipc.makeBackup(file, passphrase);
+      await run(ipc.startBackup(file, passphrase).then(({ id }) => id));
       useToasts.getState().show({ kind: "done", text: (text) => text.devices.done });
     });
     if (failed === null || failed.code === "interrupted") onEnd();
@@ -150,13 +152,13 @@ function MakeBackup({ suggested, onEnd }: { suggested: string; onEnd: () => void
         </Button>
         <Button
           onClick={() => {
-            if (isBusy) void ipc.stopBackup();
+            if (isBusy) cancel();
             else onEnd();
           }}
         >
           {t.cancel}
         </Button>
-        {isBusy ? <Working /> : null}
+        {isBusy ? <Working progress={progress} /> : null}
       </div>
     </form>
   );

@@ -115,9 +115,9 @@ describe("another device", () => {
     await user.type(field, "kukuridevice1used{Enter}");
     expect(await screen.findByRole("alert")).toHaveTextContent(/does not answer/);
     expect(field).toHaveFocus();
-    mock.failNext("accept_pairing", "ticket_ended");
+    mock.failNext("accept_pairing", "ticket");
     await user.keyboard("{Enter}");
-    expect(await screen.findByRole("alert")).toHaveTextContent("It failed: ticket_ended");
+    expect(await screen.findByRole("alert")).toHaveTextContent("It failed: ticket");
     await user.clear(field);
     await user.type(field, `${PAIRING_TEXT}{Enter}`);
     await screen.findByRole("navigation", { name: "Topics" });
@@ -136,10 +136,10 @@ describe("a backup", () => {
     await user.type(page.getByLabelText("Passphrase"), "correct horse battery");
     await user.type(page.getByLabelText("The same again"), "correct horse{Enter}");
     await page.findByText("The two are not the same.");
-    expect(called(mock, "make_backup")).toEqual([]);
+    expect(called(mock, "backup.start")).toEqual([]);
     await user.type(page.getByLabelText("The same again"), " battery{Enter}");
     await page.findByText("made today");
-    expect(called(mock, "make_backup")).toEqual([
+    expect(called(mock, "backup.start")).toEqual([
       { file: "~/Documents/kukuri.backup", passphrase: "correct horse battery" },
     ]);
   });
@@ -168,7 +168,7 @@ describe("a backup", () => {
     await user.click(await page.findByRole("button", { name: "Make a backup" }));
     await user.type(page.getByLabelText("Passphrase"), "correct horse battery");
     await user.type(page.getByLabelText("The same again"), "correct horse battery");
-    mock.failNext("make_backup", "disk_full");
+    mock.failNext("backup.start", "disk_full");
     await user.keyboard("{Enter}");
     expect(await page.findByRole("alert")).toHaveTextContent("No backup was made");
     expect(page.getByLabelText("Passphrase")).toHaveValue("correct horse battery");

@@ -2,15 +2,13 @@
 import { useEffect, useState, type Ref } from "react";
 import { Button } from "../../components/Button";
 import { SecretField } from "../../components/SecretField";
-import { useProgress } from "../../components/useProgress";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
-import type { PairingProgress, Secret } from "../../ipc/bindings";
+import type { Secret } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
+import { useSetupProgress } from "./useSetupProgress";
 import { WayForm, type WayHandle } from "./WayForm";
-
-const LOOKING: PairingProgress = { step: "looking" };
 
 export function OtherDevice({ handle }: { handle: Ref<WayHandle> }) {
   const t = useText();
@@ -25,7 +23,7 @@ export function OtherDevice({ handle }: { handle: Ref<WayHandle> }) {
   useEffect(
     () => () => {
       // Another way was chosen. Once the profile is open, there is nothing to stop.
-      void ipc.stopPairing();
+      void ipc.cancelSetup();
     },
     [],
   );
@@ -65,7 +63,7 @@ export function OtherDevice({ handle }: { handle: Ref<WayHandle> }) {
         </Button>
         {isBusy ? (
           <>
-            <Button onClick={() => void ipc.stopPairing()}>{t.cancel}</Button>
+            <Button onClick={() => void ipc.cancelSetup()}>{t.cancel}</Button>
             <Arriving />
           </>
         ) : null}
@@ -76,10 +74,10 @@ export function OtherDevice({ handle }: { handle: Ref<WayHandle> }) {
 
 function Arriving() {
   const p = useText().devices;
-  const progress = useProgress<PairingProgress>(ipc.pairingProgress, LOOKING);
+  const progress = useSetupProgress();
   return (
     <span className="help" role="status">
-      {progress.step === "looking" ? p.looking : p.arriveHere(progress.here, progress.all)}
+      {progress?.step === "topics" ? p.arriveHere(progress.done, progress.total) : p.looking}
     </span>
   );
 }

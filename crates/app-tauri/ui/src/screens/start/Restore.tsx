@@ -15,6 +15,7 @@ import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { OpenedBackupView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
+import { useSetupProgress } from "./useSetupProgress";
 import { isAboutPassphrase, WayForm, type WayHandle } from "./WayForm";
 
 export function Restore({ handle }: { handle: Ref<WayHandle> }) {
@@ -124,8 +125,12 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
         <Button aria-busy={isOpening} onClick={use}>
           {t.devices.open}
         </Button>
-        {isOpening ? <Working /> : null}
+        {isOpening ? <Opening /> : null}
       </div>
     </WayForm>
   );
+}
+
+function Opening() {
+  return <Working progress={useSetupProgress()} />;
 }

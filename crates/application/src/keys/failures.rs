@@ -1,15 +1,14 @@
-//! What is told when keys cannot be had: for each store what is so and what to do.
+//! Turns the errors of a vault into failures.
 //!
 //! A vault that is a file and one that is a keyring fail with the same variants of one error, and
 //! need different advice. All of these end with the exit code of vaults.
 
-use kukuri_application::{
+use crate::{
+    Code, Failure,
     catalogue::problems::{KeyProblem, KeyRemedy},
     keys::{KeySetupError, MoveError},
     ports::{KeyStore, VaultError},
 };
-use kukuri_infra_keyring::KeyTextError;
-use kukuri_node::{Code, Failure};
 
 /// What a vault of this kind said.
 pub fn of_vault(store: KeyStore, error: &VaultError) -> Failure {
@@ -111,25 +110,10 @@ pub fn of_passphrase(error: &VaultError, need: &str) -> Failure {
     }
 }
 
-/// Why a key could not be read from a text, or written as one.
-pub fn of_key_text(error: KeyTextError) -> Failure {
-    let cause = error.to_string();
-    Failure::from(match error {
-        KeyTextError::NoKey => KeyProblem::NoSecretKey,
-        KeyTextError::Public => KeyProblem::PublicKey,
-        KeyTextError::Damaged => KeyProblem::DamagedSecretKey,
-        KeyTextError::WrongPassphrase => KeyProblem::WrongTypedPassphrase,
-        KeyTextError::TooMuchWork => KeyProblem::CostlySecretKey,
-        KeyTextError::PassphraseBytes => KeyProblem::UnusablePassphrase { cause },
-        KeyTextError::Seal => KeyProblem::InvalidKey { cause },
-    })
-}
-
 #[cfg(test)]
 mod tests {
-    use kukuri_node::Exit;
-
     use super::*;
+    use crate::failure::Exit;
 
     fn all() -> Vec<VaultError> {
         vec![

@@ -1,0 +1,76 @@
+//! Shows the progress of a backup, a restore or a pairing, and cancels it on Ctrl-C.
+
+use std::{
+    io::{self, IsTerminal as _},
+    pin::pin,
+    time::Duration,
+};
+
+use kukuri_application::{
+    operations::Progress,
+    views::{ProgressView, Step},
+};
+use kukuri_node::Failure;
+use kukuri_terminal::{
+    console::{Console, in_place},
+    language::say,
+    render, screen,
+    stopping::StopGuard,
+};
+use tokio::time::{Instant, sleep};
+
+use super::waiting::SHOWN_AFTER;
+
+/// How often the progress is drawn.
+const DRAWN_EVERY: Duration = Duration::from_millis(200);
+
+/// Runs an operation, and shows its progress if it lasts.
+pub(super) async fn watched<T>(
+    console: Console,
+    guard: &StopGuard,
+    operation: impl AsyncFnOnce(&Progress) -> Result<T, Failure>,
+) -> Result<T, Failure> {
+    let is_seen = io::stderr().is_terminal() && !console.is_json;
+    let (progress, began) = (Progress::default(), Instant::now());
+    let mut operation = pin!(operation(&progress));
+    let (mut is_shown, mut is_cancelled) = (false, false);
+    let done = loop {
+        tokio::select! {
+            biased;
+            done = &mut operation => break done,
+            () = guard.asked(), if !is_cancelled => {
+                is_cancelled = true;
+                progress.cancel();
+                if progress.get().step == Step::Waiting {
+                    // Nothing has changed yet, and a prompt for a passphrase would block the end.
+                    screen::restore();
+                    break Err(Failure::interrupted());
+                }
+            }
+            () = sleep(DRAWN_EVERY) => {
+                let is_due = is_seen && began.elapsed() >= SHOWN_AFTER;
+                if let Some(line) = line(progress.get()).filter(|_| is_due) {
+                    is_shown = true;
+                    in_place(&line);
+                }
+            }
+        }
+    };
+    if is_shown {
+        in_place("");
+    }
+    done
+}
+
+fn line(progress: ProgressView) -> Option<String> {
+    let ProgressView { step, done, total } = progress;
+    let doing = match step {
+        Step::Waiting | Step::Adding => return None,
+        Step::Topics => return Some(say!("topics: {here} of {all}", here = done, all = total)),
+        Step::Copying => say!("copying the database"),
+        Step::Writing => say!("writing the backup"),
+        Step::Checking => say!("reading the backup"),
+        Step::Restoring => say!("restoring the database"),
+    };
+    Some(render::backup_progress(doing, progress.percent()))
+}

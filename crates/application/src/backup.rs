@@ -1,0 +1,91 @@
+//! Backup and restore: a profile goes into one sealed file, and comes out of it on another machine.
+//!
+//! Owns the steps of a backup: copy the database, seal it with the secrets, read the archive back, and
+//! only then give it its name. Must never put a ticket into a backup.
+
+mod restore;
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+
+use kukuri_domain::{DeviceId, UnixMs};
+
+use crate::{
+    catalogue::problems::BackupProblem,
+    failure::Failure,
+    keys::{ProfileKeys, of_setup, open_or_create_keys},
+    operations::Progress,
+    ports::{ArchiveWriter, BackupContents, Clock, GroupSecretName, ProfileFiles},
+    views::BackupView,
+};
+
+pub use restore::{Replace, Restore, check_restorable};
+
+/// Makes a backup of a profile, whether its node runs or not.
+///
+/// # Errors
+/// [`Failure`]; then there is no new file, and an old one is as it was.
+pub async fn make(
+    profile: Arc<dyn ProfileFiles>,
+    mut archive: Box<dyn ArchiveWriter>,
+    clock: Arc<dyn Clock>,
+    progress: &Progress,
+) -> Result<BackupView, Failure> {
+    let vault = profile.vault()?;
+    if !profile.state()?.has_database {
+        let profile = profile.name();
+        return Err(BackupProblem::NothingToBackUp { profile }.into());
+    }
+    // Fail before anybody types a passphrase.
+    archive.check()?;
+    let keys = open_or_create_keys(vault.as_ref(), false).await;
+    let keys = keys.map_err(|error| of_setup(vault.kind(), &error))?;
+    let steps = move |progress: &Progress| {
+        archive.begin()?;
+        let made = write(profile.as_ref(), &keys, archive, clock.now().unix, progress)?;
+        tracing::info!(made.file_bytes, "a backup was made");
+        profile.record_backup(&made);
+        Ok(made)
+    };
+    progress.blocking(steps).await
+}
+
+fn write(
+    profile: &dyn ProfileFiles,
+    keys: &ProfileKeys,
+    mut archive: Box<dyn ArchiveWriter>,
+    made_at: UnixMs,
+    progress: &Progress,
+) -> Result<BackupView, Failure> {
+    let mut snapshot = profile.snapshot(&keys.database_key, progress)?;
+    for group in &mut snapshot.groups {
+        // A ticket would let a finder of the file in, and is of no use in a restored profile.
+        let secrets = &mut group.secrets;
+        secrets.retain(|secret| !matches!(secret.name, GroupSecretName::Ticket(_)));
+    }
+    let contents = BackupContents {
+        made_at,
+        device: DeviceId(profile.public_key(&keys.device_key)?),
+        identity: keys.identity_secret.clone(),
+        groups: snapshot.groups,
+    };
+    let file = archive.name();
+    let file_bytes = archive.write(
+        &contents,
+        (&mut snapshot.database, snapshot.bytes),
+        progress,
+    )?;
+    // Free the room of the copy before the slow check.
+    drop(snapshot.database);
+    let read = archive.read_back(progress)?;
+    if read.is_some_and(|read| read != contents) {
+        return Err(BackupProblem::BackupNotKept { file }.into());
+    }
+    archive.publish()?;
+    Ok(BackupView {
+        file,
+        file_bytes,
+        made_at,
+    })
+}

@@ -1,0 +1,271 @@
+//! Restoring a profile from a backup.
+//!
+//! Owns the order: the database is staged, and published last. Until then the profile is empty for
+//! everybody else, and the restore can be repeated. Must never touch a profile that was used, and never
+//! give a device the keys of another one.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashMap},
+    sync::Arc,
+};
+
+use kukuri_domain::{
+    AuthorId, DeviceId, PeerId, TopicId, TopicName,
+    topic::{GroupId, Visibility},
+};
+
+use crate::{
+    catalogue::problems::BackupProblem,
+    failure::Failure,
+    keys::{import_identity, of_setup, random_secret},
+    membership::{Me, Membership, Refused},
+    operations::Progress,
+    ports::{
+        ArchiveReader, BackupContents, Clock, EventStore, GroupChange, GroupSecret, ProfileFiles,
+        StagedDatabase, StoreError, StoredGroup, TopicBook,
+    },
+    views::{AuthorView, BackupView, EarlierDeviceView, OpenedBackupView, RestoredView},
+};
+
+/// Which existing profile a restore or a pairing may replace.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Replace {
+    /// None.
+    Never,
+    /// One that was created but never used, as at the window's first start.
+    Unused,
+}
+
+impl Replace {
+    pub(crate) async fn allows(self, profile: &dyn ProfileFiles) -> Result<bool, Failure> {
+        match self {
+            Self::Never => profile
+                .state()
+                .map(|state| !state.has_database && !state.has_old_vault),
+            Self::Unused => profile.is_unused().await,
+        }
+    }
+}
+
+/// Refuses a profile that a restore must not replace.
+///
+/// # Errors
+/// [`Code::ProfileExists`](crate::Code::ProfileExists).
+pub async fn check_restorable(profile: &dyn ProfileFiles, replace: Replace) -> Result<(), Failure> {
+    match replace.allows(profile).await? {
+        true => Ok(()),
+        false => Err(exists(profile)),
+    }
+}
+
+fn exists(profile: &dyn ProfileFiles) -> Failure {
+    let (profile, folder) = (profile.name(), profile.folder());
+    BackupProblem::ProfileExists { profile, folder }.into()
+}
+
+/// An opened backup whose database is staged. Dropping it leaves the profile as it was.
+pub struct Restore {
+    profile: Arc<dyn ProfileFiles>,
+    contents: BackupContents,
+    author: AuthorId,
+    // These two are dropped before `database` deletes their file.
+    store: Arc<dyn EventStore>,
+    book: Arc<dyn TopicBook>,
+    database: Box<dyn StagedDatabase>,
+    clock: Arc<dyn Clock>,
+    names: HashMap<GroupId, TopicName>,
+    /// The backup itself, which becomes the profile's last one.
+    backup: BackupView,
+}
+
+impl Restore {
+    /// Opens a backup and stages its database. The caller holds the profile's lock.
+    ///
+    /// # Errors
+    /// [`Failure`]; then nothing has changed.
+    pub async fn open(
+        profile: Arc<dyn ProfileFiles>,
+        replace: Replace,
+        archive: Box<dyn ArchiveReader>,
+        clock: Arc<dyn Clock>,
+        progress: &Progress,
+    ) -> Result<Self, Failure> {
+        check_restorable(profile.as_ref(), replace).await?;
+        let (file, file_bytes) = (archive.name(), archive.file_bytes());
+        let mut database = profile.stage_database();
+        let extracting = progress.blocking(move |progress| {
+            let contents = archive.extract(&mut database, progress)?;
+            database.finish_snapshot()?;
+            Ok((contents, database))
+        });
+        let (contents, mut database) = extracting.await?;
+        let author = AuthorId(profile.public_key(&contents.identity)?);
+        // An interrupted restore leaves keys behind. Only a backup of the same author continues it.
+        let is_other = profile.state()?.author.is_some_and(|known| known != author);
+        if replace == Replace::Never && is_other {
+            return Err(exists(profile.as_ref()));
+        }
+        let (store, book) = database.open().await?;
+        let joined = book.joined().await?;
+        let names = joined.into_iter().map(|topic| (topic.id, topic.name));
+        let names: BTreeMap<TopicId, TopicName> = names.collect();
+        let groups = contents.groups.iter().map(|group| group.group);
+        let names = groups.filter_map(|id| Some((id, names.get(&id.local_id())?.clone())));
+        Ok(Self {
+            profile,
+            names: names.collect(),
+            backup: BackupView {
+                file,
+                file_bytes,
+                made_at: contents.made_at,
+            },
+            contents,
+            author,
+            store,
+            book,
+            database,
+            clock,
+        })
+    }
+
+    /// What the backup holds.
+    ///
+    /// # Errors
+    /// [`Failure`] when the database cannot be read.
+    pub async fn view(&self) -> Result<OpenedBackupView, Failure> {
+        let mut view = OpenedBackupView {
+            author: self.author_view().await?,
+            made_at: self.contents.made_at,
+            topics: 0,
+            private_topics: 0,
+            posts: 0,
+            devices: self.devices().await?,
+        };
+        let joined = self.book.joined().await?;
+        for topic in joined.iter().filter(|topic| !topic.name.is_of_devices()) {
+            view.topics += 1;
+            view.private_topics += u32::from(topic.visibility == Visibility::Private);
+            view.posts += self.store.summary(topic.id, self.author).await?.posts;
+        }
+        Ok(view)
+    }
+
+    async fn author_view(&self) -> Result<AuthorView, Failure> {
+        let stored = self.store.profile(self.author).await?;
+        Ok(AuthorView {
+            pubkey: self.author,
+            name: stored.and_then(|stored| stored.profile.name().map(str::to_owned)),
+        })
+    }
+
+    /// The earlier devices of this person that can read private topics.
+    ///
+    /// # Errors
+    /// [`Failure`] when the database cannot be read.
+    pub async fn devices(&self) -> Result<Vec<EarlierDeviceView>, Failure> {
+        // A device that is in no topic: this one has no keys yet.
+        let nobody = Me {
+            person: self.author,
+            device: DeviceId([0; 32]),
+            endpoint: PeerId([0; 32]),
+        };
+        let mut devices: BTreeMap<(DeviceId, PeerId), Vec<TopicName>> = BTreeMap::new();
+        for group in self.groups().await? {
+            let Some(name) = self.names.get(&group.group) else {
+                continue;
+            };
+            for device in self.membership(nobody, group)?.other_devices() {
+                let topics = devices.entry(device).or_default();
+                topics.extend(shown(name));
+            }
+        }
+        let devices = devices
+            .into_iter()
+            .map(|((device, peer_id), topics)| EarlierDeviceView {
+                peer_id,
+                device,
+                made_backup: device == self.contents.device,
+                topics,
+            });
+        Ok(devices.collect())
+    }
+
+    /// Makes the keys of this device, adds it to the private topics, removes the lost devices, and
+    /// publishes the database. `lost` are some of [`devices`](Self::devices).
+    ///
+    /// # Errors
+    /// [`Failure`]; then the same backup can be restored again.
+    pub async fn finish(self, lost: &[EarlierDeviceView]) -> Result<RestoredView, Failure> {
+        check_restorable(self.profile.as_ref(), Replace::Unused).await?;
+        let vault = self.profile.choose_vault().await?;
+        let is_new = self.profile.state()?.author.is_none();
+        let imported = import_identity(vault.as_ref(), is_new, self.contents.identity.clone());
+        let imported = imported.await;
+        let (keys, _) = imported.map_err(|error| of_setup(vault.kind(), &error))?;
+        let me = self.profile.record_keys(&keys)?;
+        self.database.unlock(&keys.database_key);
+        let mut restored = RestoredView {
+            author: self.author_view().await?,
+            made_at: self.contents.made_at,
+            topics: Vec::new(),
+            closed: Vec::new(),
+            lost: lost.iter().map(|device| device.peer_id).collect(),
+        };
+        let lost: BTreeSet<DeviceId> = lost.iter().map(|device| device.device).collect();
+        for group in self.groups().await? {
+            let (id, secrets) = (group.group, group.secrets.clone());
+            let learned = GroupChange {
+                learned: secrets,
+                ..GroupChange::new(id)
+            };
+            self.book.change_group(learned).await?;
+            // One that was left has no secrets, and needs no device.
+            let Some(name) = self.names.get(&id).cloned() else {
+                continue;
+            };
+            let mut membership = self.membership(me, group)?;
+            match membership.restore(&lost, self.clock.now()) {
+                Ok(change) => {
+                    self.book.change_group(change).await?;
+                    restored.topics.extend(shown(&name));
+                }
+                Err(Refused::NotTheFirstDevice) => restored.closed.extend(shown(&name)),
+                Err(refused) => return Err(refused.into()),
+            }
+        }
+        self.store.close().await?;
+        self.database.publish()?;
+        self.profile.record_backup(&self.backup);
+        Ok(restored)
+    }
+
+    /// The private topics with their secrets, which are not in the database yet.
+    async fn groups(&self) -> Result<Vec<StoredGroup>, Failure> {
+        let secrets: HashMap<GroupId, &Vec<GroupSecret>> = self
+            .contents
+            .groups
+            .iter()
+            .map(|group| (group.group, &group.secrets))
+            .collect();
+        let groups = self.book.groups().await?.into_iter();
+        let with_secrets = groups.map(|group| StoredGroup {
+            secrets: secrets
+                .get(&group.group)
+                .map_or_else(Vec::new, |secrets| (*secrets).clone()),
+            ..group
+        });
+        Ok(with_secrets.collect())
+    }
+
+    fn membership(&self, me: Me, group: StoredGroup) -> Result<Membership, Failure> {
+        let cause = "the log of a private topic does not fit together";
+        let seed = random_secret().map_err(|error| Failure::from(&error))?;
+        let membership = Membership::stored(me, group, &seed);
+        Ok(membership.ok_or_else(|| StoreError::Corrupt(cause.into()))?)
+    }
+}
+
+/// The name for users, who never see the devices' topic.
+fn shown(name: &TopicName) -> Option<TopicName> {
+    (!name.is_of_devices()).then(|| name.clone())
+}

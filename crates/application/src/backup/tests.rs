@@ -1,0 +1,226 @@
+//! Backup and restore on fake ports.
+
+use kukuri_domain::TopicName;
+use rstest::rstest;
+
+use super::*;
+use crate::{
+    Code,
+    client::ReadQuery,
+    ports::{Archives as _, SecretName},
+    testing::{
+        contract_profile::{check_archives, check_profiles},
+        network::Hub,
+        pairing::FakeLink,
+        profile::{FakeArchives, FakeNode, FakeProfile, Fault},
+        vault::VaultFault,
+        within,
+    },
+    views::{OperationResult, RestoredView, Standing, Step, TopicEvent},
+};
+
+const FILE: &str = "kukuri.backup";
+const PASSPHRASE: &str = "correct horse battery";
+
+fn family() -> TopicName {
+    "family".parse().expect("a name")
+}
+
+/// A profile with a post and an open invite in a private topic.
+async fn laptop() -> (FakeProfile, FakeNode) {
+    let profile = FakeProfile::default();
+    let node = profile.start(&Hub::new(), &FakeLink::default()).await;
+    let client = &node.client;
+    client.create_private(family()).await.expect("founded");
+    client.post(family(), "hello").await.expect("posted");
+    client.invite(family(), true, None).await.expect("invited");
+    (profile, node)
+}
+
+async fn back_up(
+    profile: &FakeProfile,
+    archives: &FakeArchives,
+    progress: &Progress,
+) -> Result<BackupView, Failure> {
+    let (archive, clock) = (archives.create(FILE, PASSPHRASE)?, profile.clock.clone());
+    make(Arc::new(profile.clone()), archive, clock, progress).await
+}
+
+/// Restores, and reports every earlier device as lost.
+async fn restore(
+    profile: &FakeProfile,
+    archives: &FakeArchives,
+    replace: Replace,
+) -> Result<RestoredView, Failure> {
+    let archive = archives.on(profile).open(FILE, PASSPHRASE)?;
+    let (clock, progress) = (profile.clock.clone(), Progress::default());
+    let profile = Arc::new(profile.clone());
+    let restore = Restore::open(profile, replace, archive, clock, &progress).await?;
+    let lost = restore.view().await?.devices;
+    restore.finish(&lost).await
+}
+
+/// The archives with a backup of a laptop.
+async fn backup() -> FakeArchives {
+    let (profile, node) = laptop().await;
+    let made = back_up(&profile, &node.archives, &Progress::default()).await;
+    made.expect("made");
+    node.archives
+}
+
+fn code<T>(result: Result<T, Failure>) -> Option<Code> {
+    result.err().map(|failure| failure.code)
+}
+
+#[tokio::test]
+async fn the_fakes_keep_the_contract() {
+    let [first, second] = [(); 2].map(|()| Arc::new(FakeProfile::default()));
+    check_archives(&first.archives(), FILE);
+    check_profiles(first, second).await;
+}
+
+#[tokio::test]
+async fn a_request_makes_a_backup_from_which_a_new_device_replaces_the_lost_one() {
+    let (profile, node) = laptop().await;
+    let client = &node.client;
+    let mut events = client.subscribe_all().await.expect("subscribed");
+    assert_eq!(
+        code(client.start_backup(FILE, "short").await),
+        Some(Code::Usage)
+    );
+    let id = client
+        .start_backup(FILE, PASSPHRASE)
+        .await
+        .expect("it starts")
+        .id;
+    let second = client.start_backup("another", PASSPHRASE).await;
+    assert_eq!(code(second), Some(Code::Busy));
+    assert_eq!(client.operation_result(id).await, Ok(None));
+    let finished = loop {
+        match within(events.next()).await.expect("the node runs").event {
+            TopicEvent::Operation { operation } if operation.is_finished => break operation,
+            _ => {}
+        }
+    };
+    assert_eq!((finished.id, finished.progress.step), (id, Step::Checking));
+    assert_eq!(client.operations().await, Ok(vec![finished]));
+    let backup = profile.last_backup().expect("it is recorded");
+    let result = Some(OperationResult::Backup { backup });
+    assert_eq!(client.operation_result(id).await, Ok(result));
+    assert_eq!(
+        code(client.operation_result(id + 1).await),
+        Some(Code::NotFound)
+    );
+    assert_eq!(
+        code(client.start_backup(FILE, PASSPHRASE).await),
+        Some(Code::Usage)
+    );
+
+    let groups = node.archives.contents(FILE).expect("it exists").groups;
+    let is_ticket = |name| matches!(name, GroupSecretName::Ticket(_));
+    assert!(!groups[0].secrets.iter().any(|one| is_ticket(one.name)));
+
+    let new = FakeProfile::default();
+    let restored = restore(&new, &node.archives, Replace::Never).await;
+    let restored = restored.expect("restored");
+    assert_eq!(restored.topics, [family()]);
+    assert_eq!(restored.lost, [client.peer_id()]);
+    assert_eq!(new.last_backup(), profile.last_backup());
+    let new = new.start(&Hub::new(), &FakeLink::default()).await;
+    assert_eq!(new.client.author(), client.author());
+    assert_ne!(new.client.peer_id(), client.peer_id());
+    let read = new.client.read(ReadQuery::newest(family(), 9)).await;
+    let read = read.expect("read");
+    assert_eq!(read.topic.standing, Some(Standing::In));
+    assert_eq!(read.posts[0].text(), "hello");
+    let devices = new.client.own_devices().await.expect("listed").devices;
+    assert!(devices.iter().all(|device| device.is_this), "{devices:?}");
+}
+
+#[rstest]
+#[case(Fault::Begin, Code::DiskFull)]
+#[case(Fault::Snapshot, Code::DiskFull)]
+#[case(Fault::Write, Code::DiskFull)]
+#[case(Fault::ReadBack, Code::DiskFull)]
+#[case(Fault::Garble, Code::Database)]
+#[case(Fault::PublishArchive, Code::DiskFull)]
+#[tokio::test]
+async fn a_backup_that_fails_leaves_no_file(#[case] fault: Fault, #[case] expected: Code) {
+    let (profile, node) = laptop().await;
+    profile.set_fault(Some(fault));
+    let made = back_up(&profile, &node.archives, &Progress::default()).await;
+    assert_eq!(code(made), Some(expected));
+    assert_eq!(node.archives.contents(FILE), None);
+    assert_eq!(profile.last_backup(), None);
+}
+
+#[tokio::test]
+async fn a_backup_needs_keys_an_open_vault_and_consent() {
+    let (empty, progress) = (FakeProfile::default(), Progress::default());
+    let made = back_up(&empty, &empty.archives(), &progress).await;
+    assert_eq!(code(made), Some(Code::NoIdentity));
+
+    let (profile, node) = laptop().await;
+    profile.vault.fail_loads(VaultFault::Locked);
+    let made = back_up(&profile, &node.archives, &progress).await;
+    assert_eq!(code(made), Some(Code::VaultLocked));
+
+    profile.vault.heal();
+    progress.cancel();
+    let made = back_up(&profile, &node.archives, &progress).await;
+    assert_eq!(code(made), Some(Code::Interrupted));
+    assert_eq!(node.archives.contents(FILE), None);
+}
+
+#[rstest]
+#[tokio::test]
+async fn a_restore_that_fails_leaves_no_database_and_can_be_repeated(
+    #[values(
+        Fault::Extract,
+        Fault::FinishSnapshot,
+        Fault::OpenDatabase,
+        Fault::ChooseVault,
+        Fault::RecordKeys,
+        Fault::PublishDatabase
+    )]
+    fault: Fault,
+) {
+    let (archives, new) = (backup().await, FakeProfile::default());
+    new.set_fault(Some(fault));
+    let failed = restore(&new, &archives, Replace::Never).await;
+    assert_eq!(code(failed), Some(Code::DiskFull));
+    assert!(!new.state().expect("read").has_database);
+
+    new.set_fault(None);
+    let restored = restore(&new, &archives, Replace::Never).await;
+    assert_eq!(restored.expect("restored").topics, [family()]);
+}
+
+#[tokio::test]
+async fn a_restore_replaces_only_what_it_may() {
+    let archives = backup().await;
+    let refused = async |profile: &FakeProfile, replace| {
+        let identity = profile.vault.entry(SecretName::Identity);
+        let result = restore(profile, &archives, replace).await;
+        assert_eq!(code(result), Some(Code::ProfileExists));
+        assert_eq!(profile.vault.entry(SecretName::Identity), identity);
+    };
+    let (used, _node) = laptop().await;
+    refused(&used, Replace::Never).await;
+    refused(&used, Replace::Unused).await;
+
+    // The restore of another person's backup was interrupted here.
+    let begun = FakeProfile::default();
+    begun.set_fault(Some(Fault::PublishDatabase));
+    let failed = restore(&begun, &backup().await, Replace::Never).await;
+    assert_eq!(code(failed), Some(Code::DiskFull));
+    begun.set_fault(None);
+    refused(&begun, Replace::Never).await;
+
+    let unused = FakeProfile::default();
+    drop(unused.start(&Hub::new(), &FakeLink::default()).await);
+    refused(&unused, Replace::Never).await;
+    let restored = restore(&unused, &archives, Replace::Unused).await;
+    let author = restored.expect("restored").author.pubkey;
+    assert_eq!(unused.state().expect("read").author, Some(author));
+}

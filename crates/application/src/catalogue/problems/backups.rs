@@ -1,0 +1,110 @@
+//! Backups and restores.
+
+use super::{FileRemedy, NodeRemedy};
+
+problems! {
+    /// A problem with a backup or a restore.
+    BackupProblem {
+        NothingToBackUp { profile: String } => NotFound,
+            "profile \"{profile}\" is empty",
+            "プロファイル「{profile}」にはバックアップするものがありません",
+            remedy = BackupRemedy::ExportKey;
+        BackupExists { file: String } => Usage,
+            "{file} is there already",
+            "{file} はすでにあります",
+            remedy = BackupRemedy::NameNewFileOrReplace;
+        PartOfProfile { file: String } => Usage,
+            "{file} is a part of the profile itself",
+            "{file} はプロファイル自身のファイルです",
+            remedy = BackupRemedy::NameNewBackup;
+        NotARegularFile { file: String } => Usage,
+            "{file} is a pipe or a device",
+            "{file} はパイプかデバイスファイルです",
+            remedy = BackupRemedy::NameNewBackup;
+        BackupToTerminal => Usage,
+            "kukuri does not write a backup to a terminal",
+            "バックアップはターミナルには書き出しません",
+            remedy = BackupRemedy::NameFileOrPipe;
+        BackupFromTerminal => Usage,
+            "kukuri does not read a backup from a terminal",
+            "バックアップはターミナルからは読み込みません",
+            remedy = BackupRemedy::NameFileOrPipe;
+        NoRoomForCopy => DiskFull,
+            "the disk is full",
+            "ディスクに空きがありません",
+            remedy = BackupRemedy::MakeRoomForCopy;
+        BackupNotKept { file: String } => Database,
+            "{file} does not keep what is written",
+            "{file} に書いた内容を読み戻せません",
+            remedy = BackupRemedy::UseAnotherDisk;
+
+        BackupMissing { file: String, cause: String } => NotFound,
+            "failed to read {file}: {cause}",
+            "{file} が見つかりません: {cause}",
+            remedy = BackupRemedy::NameBackup;
+        BackupUnreadable { file: String, cause: String } => Database,
+            "failed to read {file}: {cause}",
+            "{file} を読み込めません: {cause}";
+        NotABackup { file: String } => Corrupt,
+            "{file}: it is no backup of kukuri",
+            "{file} は kukuri のバックアップではありません",
+            remedy = BackupRemedy::NameBackup;
+        BackupDamaged { file: String } => Corrupt,
+            "{file}: its bytes have changed since it was written",
+            "{file} は壊れています。書き出したときから内容が変わっています",
+            remedy = BackupRemedy::UseAnotherCopy,
+            note = ("kukuri has changed nothing", "何も変更していません");
+        BackupCutShort { file: String, bytes: u64 } => CutShort,
+            "{file}: it ends too early, after {bytes} bytes",
+            "{file} は {bytes} バイトで途切れています",
+            remedy = BackupRemedy::CopyAgain,
+            note = ("kukuri has changed nothing", "何も変更していません");
+        NewerBackup { file: String, cause: String } => NewerSchema,
+            "{file}: {cause}",
+            "{file} は新しいバージョンの kukuri で作られています: {cause}",
+            remedy = NodeRemedy::UseNewerVersion;
+        WrongBackupPassphrase { file: String } => WrongPassphrase,
+            "the passphrase does not open {file}",
+            "このパスフレーズでは {file} を開けません",
+            note = ("kukuri has changed nothing", "何も変更していません");
+        ProfileExists { profile: String, folder: String } => ProfileExists,
+            "profile \"{profile}\" is there already, in {folder}",
+            "プロファイル「{profile}」はすでに {folder} にあります",
+            remedy = BackupRemedy::RestoreIntoNewProfile,
+            note = ("it is not replaced", "上書きはしません");
+        NoRoomToRestore { cause: String } => DiskFull,
+            "failed to write the database of the profile: {cause}",
+            "ディスクに空きがないため、プロファイルのデータベースを書き込めません: {cause}",
+            remedy = BackupRemedy::MakeRoomAndRestore;
+        RestoreNotWritten { cause: String } => ReadOnly,
+            "failed to write the database of the profile: {cause}",
+            "プロファイルのデータベースを書き込めません: {cause}",
+            remedy = FileRemedy::MakeProfileWritable;
+        NoOpenBackup => Usage, "no backup is open", "開いているバックアップがありません";
+    }
+}
+
+remedies! {
+    /// A remedy that concerns backups.
+    BackupRemedy {
+        ExportKey => "copy your key alone", "鍵だけを書き出してください";
+        NameNewFileOrReplace => "name a new file", "新しいファイルを指定してください";
+        NameNewBackup => "name a new file", "新しいファイルを指定してください";
+        NameFileOrPipe => "name a file, or use a pipe", "ファイルを指定するか、パイプを使ってください";
+        MakeRoomForCopy =>
+            "make room on the disk of the profile: a backup needs as much as the database for a moment",
+            "プロファイルのあるディスクに空きを作ってください。バックアップの間はデータベースと同じだけの空きが要ります";
+        UseAnotherDisk => "name a file on another disk", "別のディスクのファイルを指定してください";
+        NameBackup => "name a backup of kukuri", "kukuri のバックアップのファイルを指定してください";
+        UseAnotherCopy =>
+            "use another copy of the backup, or an older one",
+            "バックアップの別のコピーか、以前のバックアップを使ってください";
+        CopyAgain =>
+            "copy the whole file again, or use an older backup",
+            "ファイル全体をコピーし直すか、以前のバックアップを使ってください";
+        RestoreIntoNewProfile => "restore into a new profile", "新しいプロファイルに復元してください";
+        MakeRoomAndRestore =>
+            "make room on the disk of the profile, then restore the same backup again",
+            "プロファイルのあるディスクに空きを作り、同じバックアップからもう一度復元してください";
+    }
+}

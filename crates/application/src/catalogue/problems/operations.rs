@@ -1,0 +1,14 @@
+//! Long operations.
+
+problems! {
+    /// A problem with a long operation.
+    OperationProblem {
+        NoOperation { id: u32 } => NotFound,
+            "there is no operation {id}",
+            "{id} 番の処理はありません";
+        BackupRuns => Busy, "another backup is being made", "別のバックアップを作成中です";
+        ThrowAwayProfile => Refused,
+            "a temporary profile has no backups and no other devices",
+            "一時的なプロファイルでは、バックアップも端末の追加もできません";
+    }
+}

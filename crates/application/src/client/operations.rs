@@ -1,0 +1,79 @@
+//! The requests that start and follow long operations.
+
+use zeroize::Zeroizing;
+
+use super::{Client, Local, Way};
+use crate::{
+    backup,
+    catalogue::problems::OperationProblem,
+    failure::Failure,
+    keys::check_new_passphrase,
+    pairing,
+    views::{OperationKind, OperationResult, OperationView, PairingOffer},
+};
+
+impl Client {
+    /// Cancels the operations of a node in this process, and waits until they have finished.
+    pub async fn stop_operations(&self) {
+        if let Way::Local(Local::Running(node)) = &self.way {
+            node.operations.shutdown().await;
+        }
+    }
+}
+
+impl Local {
+    pub(super) async fn start_backup(
+        &self,
+        file: &str,
+        passphrase: Zeroizing<String>,
+    ) -> Result<OperationView, Failure> {
+        let node = self.node()?;
+        let services = &node.services;
+        let ports = services.profile.clone().zip(services.archives.as_ref());
+        let (profile, archives) = ports.ok_or(OperationProblem::ThrowAwayProfile)?;
+        check_new_passphrase(&passphrase)?;
+        let archive = archives.create(file, &passphrase)?;
+        archive.check()?;
+        let clock = node.stored.clock.clone();
+        let work = |progress| async move {
+            let backup = backup::make(profile, archive, clock, &progress).await?;
+            Ok(OperationResult::Backup { backup })
+        };
+        node.operations.start(OperationKind::Backup, work)
+    }
+
+    pub(super) async fn start_pairing(&self) -> Result<PairingOffer, Failure> {
+        let node = self.node()?;
+        let services = &node.services;
+        let ports = services.profile.as_deref().zip(services.pairing.as_deref());
+        let (profile, link) = ports.ok_or(OperationProblem::ThrowAwayProfile)?;
+        let way = Way::Local(self.clone());
+        let host = pairing::Host::start(Client { way }, profile, link).await?;
+        let (ticket, expires_at) = (host.ticket().to_owned(), host.expires_at());
+        let work = |progress| async move {
+            let peer_id = host.run(&progress).await?;
+            Ok(OperationResult::Pairing { peer_id })
+        };
+        let operation = node.operations.start(OperationKind::Pairing, work)?.id;
+        Ok(PairingOffer {
+            operation,
+            ticket,
+            expires_at,
+        })
+    }
+
+    pub(super) async fn operations(&self) -> Result<Vec<OperationView>, Failure> {
+        Ok(self.node()?.operations.list())
+    }
+
+    pub(super) async fn operation_result(
+        &self,
+        id: u32,
+    ) -> Result<Option<OperationResult>, Failure> {
+        self.node()?.operations.result(id)
+    }
+
+    pub(super) async fn cancel_operation(&self, id: u32) -> Result<(), Failure> {
+        self.node()?.operations.cancel(id)
+    }
+}

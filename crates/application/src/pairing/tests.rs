@@ -1,0 +1,207 @@
+//! Pairing on fake ports.
+
+use kukuri_domain::UnixMs;
+use rstest::rstest;
+
+use super::*;
+use crate::{
+    backup::Replace,
+    client::ReadQuery,
+    ports::{ProfileFiles as _, SecretName},
+    testing::{
+        contract_profile::check_pairing_link,
+        eventually,
+        network::Hub,
+        pairing::{FakeLink, LinkFault},
+        profile::{FakeNode, FakeProfile, Fault},
+        vault::VaultFault,
+    },
+    views::{OperationResult, PairingOffer},
+};
+
+struct Home {
+    hub: Hub,
+    link: FakeLink,
+    profile: FakeProfile,
+    laptop: FakeNode,
+}
+
+fn family() -> TopicName {
+    "family".parse().expect("a name")
+}
+
+impl Home {
+    /// A laptop with a post in a private topic.
+    async fn new() -> Self {
+        let (hub, link, profile) = (Hub::new(), FakeLink::default(), FakeProfile::default());
+        let laptop = profile.start(&hub, &link).await;
+        let client = &laptop.client;
+        client.create_private(family()).await.expect("founded");
+        client.post(family(), "hello").await.expect("posted");
+        Self {
+            hub,
+            link,
+            profile,
+            laptop,
+        }
+    }
+
+    async fn offer(&self) -> PairingOffer {
+        self.laptop.client.start_pairing().await.expect("a ticket")
+    }
+
+    async fn result(&self, offer: &PairingOffer) -> Result<OperationResult, Code> {
+        let client = &self.laptop.client;
+        let finished = async || client.operation_result(offer.operation).await.transpose();
+        let result = eventually("the pairing has finished", finished).await;
+        result.map_err(|failure| failure.code)
+    }
+
+    async fn other_devices(&self) -> usize {
+        let own = self.laptop.client.own_devices().await.expect("listed");
+        own.devices.iter().filter(|device| !device.is_this).count()
+    }
+}
+
+async fn pair(
+    profile: &FakeProfile,
+    replace: Replace,
+    link: &FakeLink,
+    offer: &PairingOffer,
+) -> Result<(), Code> {
+    let clock = profile.clock.as_ref();
+    let paired = async {
+        let ticket = parse_ticket(&offer.ticket, link, clock.now().unix)?;
+        accept(profile, replace, link, &ticket, clock, &Progress::default()).await
+    };
+    paired.await.map_err(|failure| failure.code)
+}
+
+#[tokio::test]
+async fn the_fake_keeps_the_contract() {
+    check_pairing_link(&FakeLink::default()).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_new_device_becomes_the_person_and_gets_the_posts() {
+    let (home, profile) = (Home::new().await, FakeProfile::default());
+    let offer = home.offer().await;
+    let paired = pair(&profile, Replace::Never, &home.link, &offer).await;
+    assert_eq!(paired, Ok(()));
+    let phone = profile.start(&home.hub, &home.link).await;
+    let (phone, peer_id) = (&phone.client, phone.client.peer_id());
+    let added = OperationResult::Pairing { peer_id };
+    assert_eq!(home.result(&offer).await, Ok(added));
+    assert_eq!(phone.author(), home.laptop.client.author());
+
+    for client in [phone, &home.laptop.client] {
+        let has_all = wait_for_topics(client, peer_id, &Progress::default()).await;
+        assert_eq!(has_all, Ok(true));
+    }
+    let post = eventually("the post arrives", async || {
+        let read = phone.read(ReadQuery::newest(family(), 9)).await;
+        read.ok()?.posts.pop()
+    });
+    assert_eq!(post.await.text(), "hello");
+
+    let refused = phone.start_pairing().await.err();
+    assert_eq!(refused.map(|failure| failure.code), Some(Code::Refused));
+    let again = pair(&FakeProfile::default(), Replace::Never, &home.link, &offer).await;
+    assert_eq!(again, Err(Code::Network), "a ticket is for one device");
+}
+
+#[rstest]
+#[case(Some(LinkFault::Reply), None, Code::Network)]
+#[case(Some(LinkFault::EmptyReply), None, Code::Network)]
+#[case(None, Some(Fault::OpenDatabase), Code::DiskFull)]
+#[case(Some(LinkFault::Confirm), None, Code::Network)]
+#[tokio::test(start_paused = true)]
+async fn a_pairing_that_breaks_off_changes_neither_side(
+    #[case] link_fault: Option<LinkFault>,
+    #[case] fault: Option<Fault>,
+    #[case] expected: Code,
+    #[values(Replace::Never, Replace::Unused)] replace: Replace,
+) {
+    let (home, phone) = (Home::new().await, FakeProfile::default());
+    if replace == Replace::Unused {
+        drop(phone.start(&Hub::new(), &home.link).await);
+    }
+    let state = || (phone.state(), phone.vault.entry(SecretName::Identity));
+    let (before, offer) = (state(), home.offer().await);
+    let link = link_fault.map_or(home.link.clone(), |fault| home.link.failing(fault));
+    phone.set_fault(fault);
+    assert_eq!(pair(&phone, replace, &link, &offer).await, Err(expected));
+    assert_eq!(home.result(&offer).await, Err(Code::Network));
+    assert_eq!(state(), before);
+    assert_eq!(home.other_devices().await, 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_guest_whose_vault_fails_is_not_added() {
+    let (home, phone) = (Home::new().await, FakeProfile::default());
+    let offer = home.offer().await;
+    for name in [SecretName::Root, SecretName::Identity] {
+        phone.vault.heal();
+        phone.vault.fail_create_of(name, VaultFault::Locked);
+        let paired = pair(&phone, Replace::Never, &home.link, &offer).await;
+        assert_eq!(paired, Err(Code::VaultLocked));
+    }
+    assert_eq!(home.result(&offer).await, Err(Code::Network));
+    assert_eq!(home.other_devices().await, 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_host_needs_its_vault_a_socket_and_an_address() {
+    let home = Home::new().await;
+    let start = async |link: FakeLink| {
+        let host = Host::start(home.laptop.client.clone(), &home.profile, &link).await;
+        host.err().map(|failure| failure.code)
+    };
+    let failing = |fault| start(home.link.failing(fault));
+    assert_eq!(failing(LinkFault::Listen).await, Some(Code::PortTaken));
+    assert_eq!(failing(LinkFault::NoAddress).await, Some(Code::Network));
+    home.profile.vault.fail_loads(VaultFault::Locked);
+    assert_eq!(start(home.link.clone()).await, Some(Code::VaultLocked));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_ticket_ends_by_the_next_one_by_cancelling_by_time_and_with_the_node() {
+    let home = Home::new().await;
+    let client = &home.laptop.client;
+    let check_ended = async |offer: &PairingOffer, code| {
+        assert_eq!(home.result(offer).await, Err(code));
+        let paired = pair(&FakeProfile::default(), Replace::Never, &home.link, offer).await;
+        assert_eq!(paired, Err(Code::Network));
+    };
+    let (first, second) = (home.offer().await, home.offer().await);
+    check_ended(&first, Code::Interrupted).await;
+    assert_eq!(client.operation_result(second.operation).await, Ok(None));
+    let cancelled = client.cancel_operation(second.operation).await;
+    cancelled.expect("it is known");
+    check_ended(&second, Code::Interrupted).await;
+
+    let third = home.offer().await;
+    sleep(Duration::from_secs(10 * 60)).await;
+    check_ended(&third, Code::Network).await;
+    let late = parse_ticket(
+        &third.ticket,
+        &home.link,
+        UnixMs(third.expires_at.0 + 1_000),
+    );
+    assert_eq!(late.err().map(|failure| failure.code), Some(Code::Ticket));
+
+    let fourth = home.offer().await;
+    client.stop_operations().await;
+    check_ended(&fourth, Code::Interrupted).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_used_profile_is_never_paired() {
+    let (home, other) = (Home::new().await, Home::new().await);
+    let offer = home.offer().await;
+    for replace in [Replace::Never, Replace::Unused] {
+        let paired = pair(&other.profile, replace, &home.link, &offer).await;
+        assert_eq!(paired, Err(Code::ProfileExists));
+    }
+    assert_eq!(home.other_devices().await, 0);
+}

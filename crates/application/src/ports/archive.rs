@@ -1,0 +1,108 @@
+//! The sealed file of a backup.
+//!
+//! An archive knows its location and where its passphrase comes from. Its methods block, and may ask
+//! a user for the passphrase.
+
+use std::io::{Read, Write};
+
+use kukuri_domain::{DeviceId, UnixMs, topic::GroupId};
+
+use super::{GroupSecret, SecretBytes};
+use crate::{failure::Failure, operations::Progress};
+
+/// What a backup holds beside the database.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct BackupContents {
+    /// When it was made.
+    pub made_at: UnixMs,
+    /// The device that made it.
+    pub device: DeviceId,
+    /// Secret key of the author.
+    pub identity: SecretBytes,
+    /// The private topics.
+    pub groups: Vec<BackupGroup>,
+}
+
+/// The secrets of a private topic.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct BackupGroup {
+    /// Which topic.
+    pub group: GroupId,
+    /// Its epochs, and the owner and member keys of the profile.
+    pub secrets: Vec<GroupSecret>,
+}
+
+/// Opens archives by file name, for a caller that has the passphrase at hand.
+pub trait Archives: Send + Sync {
+    /// Prepares to write a file that does not exist yet.
+    ///
+    /// # Errors
+    /// If the name means a pipe or a device, or the passphrase is empty.
+    fn create(&self, file: &str, passphrase: &str) -> Result<Box<dyn ArchiveWriter>, Failure>;
+
+    /// Opens a file and checks its header.
+    ///
+    /// # Errors
+    /// If it is missing or no backup.
+    fn open(&self, file: &str, passphrase: &str) -> Result<Box<dyn ArchiveReader>, Failure>;
+}
+
+/// An archive that is to be written. Dropping it before `publish` leaves no file.
+pub trait ArchiveWriter: Send {
+    /// Its name in messages.
+    fn name(&self) -> String;
+
+    /// Checks, without asking or changing anything, that the archive may be written.
+    ///
+    /// # Errors
+    /// If its name is taken, or the location is not writable.
+    fn check(&self) -> Result<(), Failure>;
+
+    /// Obtains the passphrase and opens the output. Comes before `write`.
+    ///
+    /// # Errors
+    /// If there is no passphrase, or the output does not open.
+    fn begin(&mut self) -> Result<(), Failure>;
+
+    /// Seals the contents and `bytes` of `database`. Returns the size of the archive.
+    ///
+    /// # Errors
+    /// If the disk fails, or `progress` is cancelled.
+    fn write(
+        &mut self,
+        contents: &BackupContents,
+        database: (&mut dyn Read, u64),
+        progress: &Progress,
+    ) -> Result<u64, Failure>;
+
+    /// Reads and authenticates all that was written. `None` for a pipe, which cannot be read back.
+    ///
+    /// # Errors
+    /// If it does not open, or `progress` is cancelled.
+    fn read_back(&mut self, progress: &Progress) -> Result<Option<BackupContents>, Failure>;
+
+    /// Gives the archive its name.
+    ///
+    /// # Errors
+    /// If the name was taken meanwhile.
+    fn publish(self: Box<Self>) -> Result<(), Failure>;
+}
+
+/// An archive whose header is valid.
+pub trait ArchiveReader: Send {
+    /// Its name in messages.
+    fn name(&self) -> String;
+
+    /// Its size.
+    fn file_bytes(&self) -> u64;
+
+    /// Unlocks it, authenticates all of it, and writes its database.
+    ///
+    /// # Errors
+    /// If the passphrase is wrong, the archive is damaged, or `progress` is cancelled.
+    fn extract(
+        self: Box<Self>,
+        database: &mut dyn Write,
+        progress: &Progress,
+    ) -> Result<BackupContents, Failure>;
+}

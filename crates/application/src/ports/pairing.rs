@@ -1,0 +1,75 @@
+//! The connection over which a person's first device (the host) adds another one (the guest).
+
+use async_trait::async_trait;
+use kukuri_domain::{DeviceId, PeerId, peer::PeerSpec, roster::PairingTicket, wire::PairingReply};
+
+use super::{NetworkError, SecretBytes};
+
+/// Opens endpoints for one pairing each, beside that of the node.
+#[async_trait]
+pub trait PairingLink: Send + Sync {
+    /// Whether the profile talks within this machine only, so that a ticket may name loopback addresses.
+    fn is_on_loopback(&self) -> bool;
+
+    /// Opens the host's endpoint.
+    ///
+    /// # Errors
+    /// If no socket can be bound.
+    async fn listen(&self) -> Result<Box<dyn PairingListener>, NetworkError>;
+
+    /// Proves the ticket to its host as `device`, and waits for the reply.
+    ///
+    /// # Errors
+    /// [`NetworkError::Unreachable`]; [`NetworkError::Refused`] if the host rejects the ticket.
+    async fn connect(
+        &self,
+        endpoint_key: &SecretBytes,
+        ticket: &PairingTicket,
+        device: DeviceId,
+    ) -> Result<(PairingReply, Box<dyn PairingHost>), NetworkError>;
+}
+
+/// The host's endpoint.
+#[async_trait]
+pub trait PairingListener: Send + Sync {
+    /// Its id and addresses, the best address first.
+    async fn address(&self) -> PeerSpec;
+
+    /// Waits for a guest that proves the ticket, and rejects others. Cancel-safe.
+    ///
+    /// # Errors
+    /// [`NetworkError::Closed`].
+    async fn accept(&self, ticket: &PairingTicket) -> Result<Box<dyn PairingGuest>, NetworkError>;
+
+    /// Closes it.
+    async fn close(&self);
+}
+
+/// The host's connection to a guest that proved the ticket.
+#[async_trait]
+pub trait PairingGuest: Send {
+    /// The guest's endpoint.
+    fn peer(&self) -> PeerId;
+
+    /// The guest's device key.
+    fn device(&self) -> DeviceId;
+
+    /// Sends the reply, and waits until the guest confirms it.
+    ///
+    /// # Errors
+    /// [`NetworkError::Unreachable`] if the guest aborts or vanishes.
+    async fn reply(self: Box<Self>, reply: PairingReply) -> Result<(), NetworkError>;
+}
+
+/// The guest's connection to a host that has replied.
+#[async_trait]
+pub trait PairingHost: Send {
+    /// Confirms that the reply is stored, and hangs up.
+    ///
+    /// # Errors
+    /// [`NetworkError::Unreachable`] if the host is gone. It has then removed this device again.
+    async fn confirm(self: Box<Self>) -> Result<(), NetworkError>;
+
+    /// Hangs up without confirming.
+    async fn abort(self: Box<Self>);
+}

@@ -1,0 +1,119 @@
+//! A profile as a whole, as a backup, a restore or a pairing needs it.
+
+use std::{
+    io::{Read, Write},
+    sync::Arc,
+};
+
+use async_trait::async_trait;
+use kukuri_domain::AuthorId;
+
+use super::{BackupGroup, EventStore, SecretBytes, SecretVault, TopicBook};
+use crate::{
+    failure::Failure, keys::ProfileKeys, membership::Me, operations::Progress, views::BackupView,
+};
+
+/// The folder of a profile, whose node may or may not run. Whoever changes it holds its lock.
+#[async_trait]
+pub trait ProfileFiles: Send + Sync {
+    /// The profile's name.
+    fn name(&self) -> String;
+
+    /// Its folder, for people.
+    fn folder(&self) -> String;
+
+    /// What the folder holds.
+    ///
+    /// # Errors
+    /// If the record of the keys cannot be read.
+    fn state(&self) -> Result<ProfileState, Failure>;
+
+    /// Whether the database is absent, or holds nothing that a user made.
+    ///
+    /// # Errors
+    /// If the database cannot be read.
+    async fn is_unused(&self) -> Result<bool, Failure>;
+
+    /// The vault of a profile that has keys.
+    ///
+    /// # Errors
+    /// [`Code::NoIdentity`](crate::Code::NoIdentity) if it has none.
+    fn vault(&self) -> Result<Arc<dyn SecretVault>, Failure>;
+
+    /// Chooses the vault of an unused profile. A second call returns the same one.
+    ///
+    /// # Errors
+    /// If there is no keyring and the user wants no file instead.
+    async fn choose_vault(&self) -> Result<Arc<dyn SecretVault>, Failure>;
+
+    /// The public key of an author's or a device's secret key.
+    ///
+    /// # Errors
+    /// For the one value in 2^128 that is no key.
+    fn public_key(&self, secret: &SecretBytes) -> Result<[u8; 32], Failure>;
+
+    /// Records and returns the public halves of the keys in the chosen vault.
+    ///
+    /// # Errors
+    /// If the folder cannot be written.
+    fn record_keys(&self, keys: &ProfileKeys) -> Result<Me, Failure>;
+
+    /// Records the last backup. A failure is only logged, because the backup exists anyway.
+    fn record_backup(&self, backup: &BackupView);
+
+    /// Copies the database as of this moment, also while a node writes to it. Blocks.
+    ///
+    /// # Errors
+    /// If the disk fails, or `progress` is cancelled.
+    fn snapshot(&self, key: &SecretBytes, progress: &Progress) -> Result<Snapshot, Failure>;
+
+    /// Begins a database that will replace the profile's.
+    fn stage_database(&self) -> Box<dyn StagedDatabase>;
+}
+
+/// What the folder of a profile holds.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct ProfileState {
+    /// Whether it has a database.
+    pub has_database: bool,
+    /// The author of the recorded keys.
+    pub author: Option<AuthorId>,
+    /// Whether it has the sealed file of an early version, which recorded no keys.
+    pub has_old_vault: bool,
+}
+
+/// A copy of a database, without the secrets of its private topics.
+pub struct Snapshot {
+    /// The copy.
+    pub database: Box<dyn Read + Send>,
+    /// Its size.
+    pub bytes: u64,
+    /// The secrets that were taken out.
+    pub groups: Vec<BackupGroup>,
+}
+
+/// A database that the profile does not use yet. It is empty, unless a [`Snapshot`] is written into it.
+/// Dropping it before `publish` deletes it.
+#[async_trait]
+pub trait StagedDatabase: Write + Send + Sync {
+    /// Puts a written snapshot on the disk and migrates it. Blocks.
+    ///
+    /// # Errors
+    /// If the disk fails, or a newer version made the snapshot.
+    fn finish_snapshot(&mut self) -> Result<(), Failure>;
+
+    /// Opens it.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    async fn open(&mut self) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure>;
+
+    /// Gives the open database the key that seals the secrets of private topics.
+    fn unlock(&self, key: &SecretBytes);
+
+    /// Makes the closed database the profile's.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    fn publish(self: Box<Self>) -> Result<(), Failure>;
+}

@@ -1,0 +1,499 @@
+//! A profile in memory, archives in memory, and a node over them.
+
+use std::{
+    collections::HashMap,
+    io::{self, Cursor, Read, Write},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+};
+
+use async_trait::async_trait;
+use kukuri_domain::{
+    AuthorId, DeviceId, PeerId, SignedEvent, TopicId, TopicName, UnixMs,
+    topic::{GroupId, Visibility},
+};
+use tokio::{runtime::Handle, task::JoinSet};
+
+use super::{
+    book::MemoryBook,
+    clock::TokioClock,
+    network::Hub,
+    pairing::FakeLink,
+    store::MemoryStore,
+    vault::{FakeIdentity, FakeVault},
+};
+use crate::{
+    catalogue::problems::{BackupProblem, KeyProblem},
+    client::{Client, Profile, Services},
+    discovery::KnownPeersSource,
+    engine::{Engine, Ports, Settings},
+    failure::Failure,
+    keys::{ProfileKeys, open_or_create_keys},
+    membership::Me,
+    operations::Progress,
+    ports::{
+        ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup, Clock, EventStore,
+        GroupChange, Identity as _, JoinedTopic, KeyStore, Origin, ProfileFiles, ProfileState,
+        SecretBytes, SecretVault, Snapshot, StagedDatabase, StoreError, TopicBook,
+    },
+    views::{BackupView, Step},
+};
+
+/// A step of a profile or an archive that can be made to fail.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(missing_docs, reason = "each is named after its method")]
+pub enum Fault {
+    ChooseVault,
+    RecordKeys,
+    Snapshot,
+    FinishSnapshot,
+    OpenDatabase,
+    PublishDatabase,
+    Begin,
+    Write,
+    ReadBack,
+    /// The archive returns other contents than were written.
+    Garble,
+    PublishArchive,
+    Extract,
+}
+
+/// A profile whose folder is in memory. Clones share it.
+#[derive(Clone)]
+pub struct FakeProfile {
+    /// Its vault.
+    pub vault: Arc<FakeVault>,
+    /// The clock of its machine.
+    pub clock: Arc<dyn Clock>,
+    folder: Arc<Mutex<Folder>>,
+}
+
+#[derive(Default)]
+struct Folder {
+    database: Option<Database>,
+    author: Option<AuthorId>,
+    last_backup: Option<BackupView>,
+    fault: Option<Fault>,
+}
+
+#[derive(Clone)]
+struct Database {
+    store: Arc<MemoryStore>,
+    book: Arc<MemoryBook>,
+}
+
+/// The content of a snapshot: topics with their events, and the membership logs.
+type Dump = (
+    Vec<(TopicId, TopicName, Visibility, Vec<SignedEvent>)>,
+    Vec<Vec<SignedEvent>>,
+);
+
+/// A node over fakes. Dropping it ends its tasks.
+pub struct FakeNode {
+    /// Its API.
+    pub client: Client,
+    /// Its archives.
+    pub archives: FakeArchives,
+    _tasks: JoinSet<()>,
+}
+
+impl Default for FakeProfile {
+    fn default() -> Self {
+        Self {
+            vault: Arc::default(),
+            clock: Arc::new(TokioClock::new(UnixMs(1_795_252_400_000))),
+            folder: Arc::default(),
+        }
+    }
+}
+
+impl FakeProfile {
+    /// Makes one step fail as on a full disk, or none.
+    pub fn set_fault(&self, fault: Option<Fault>) {
+        lock(&self.folder).fault = fault;
+    }
+
+    /// The backup that was recorded last.
+    pub fn last_backup(&self) -> Option<BackupView> {
+        lock(&self.folder).last_backup.clone()
+    }
+
+    /// New, empty archives that fail with this profile's fault.
+    pub fn archives(&self) -> FakeArchives {
+        FakeArchives {
+            files: Arc::default(),
+            profile: self.clone(),
+        }
+    }
+
+    /// Starts the profile's node with its topics. The first start makes the keys and the database.
+    ///
+    /// # Panics
+    /// If the vault or a fault refuses.
+    pub async fn start(&self, hub: &Hub, link: &FakeLink) -> FakeNode {
+        let keys = open_or_create_keys(self.vault.as_ref(), true).await;
+        let keys = keys.expect("the vault works");
+        let me = self.record_keys(&keys).expect("no fault is set");
+        let empty = || self.new_database();
+        let database = lock(&self.folder)
+            .database
+            .get_or_insert_with(empty)
+            .clone();
+        let ports = Ports {
+            store: database.store,
+            book: database.book.clone(),
+            network: hub.network(me.endpoint),
+            sources: vec![Arc::new(KnownPeersSource::new(database.book))],
+            identity: Arc::new(FakeIdentity::from_secret(&keys.identity_secret)),
+            device: Arc::new(FakeIdentity::from_secret(&keys.device_key)),
+            clock: self.clock.clone(),
+        };
+        let profile = Profile {
+            name: self.name(),
+            home: self.folder(),
+            version: "1.2.3".to_owned(),
+            author: me.person,
+            peer_id: me.endpoint,
+            key_store: KeyStore::Memory,
+        };
+        let archives = self.archives();
+        let services = Services {
+            profile: Some(Arc::new(self.clone())),
+            archives: Some(Arc::new(archives.clone())),
+            pairing: Some(Arc::new(link.clone())),
+            ..Services::default()
+        };
+        let engine = Engine::start(ports.clone(), Settings::default());
+        let mut tasks = JoinSet::new();
+        let client = Client::start(engine.clone(), &ports, profile, services, &mut tasks);
+        engine.join_noted().await.expect("the topics are joined");
+        FakeNode {
+            client,
+            archives,
+            _tasks: tasks,
+        }
+    }
+
+    fn new_database(&self) -> Database {
+        let store = Arc::new(MemoryStore::new(self.clock.clone()));
+        let book = Arc::new(MemoryBook::beside(store.clone()));
+        Database { store, book }
+    }
+
+    fn database(&self) -> Option<Database> {
+        lock(&self.folder).database.clone()
+    }
+
+    fn pass(&self, step: Fault) -> Result<(), Failure> {
+        match lock(&self.folder).fault == Some(step) {
+            true => Err(StoreError::DiskFull(format!("at {step:?}").into()).into()),
+            false => Ok(()),
+        }
+    }
+}
+
+#[async_trait]
+impl ProfileFiles for FakeProfile {
+    fn name(&self) -> String {
+        "default".to_owned()
+    }
+
+    fn folder(&self) -> String {
+        "~/kukuri".to_owned()
+    }
+
+    fn state(&self) -> Result<ProfileState, Failure> {
+        let folder = lock(&self.folder);
+        Ok(ProfileState {
+            has_database: folder.database.is_some(),
+            author: folder.author,
+            has_old_vault: false,
+        })
+    }
+
+    async fn is_unused(&self) -> Result<bool, Failure> {
+        match self.database() {
+            Some(database) => Ok(database.book.joined().await?.is_empty()),
+            None => Ok(true),
+        }
+    }
+
+    fn vault(&self) -> Result<Arc<dyn SecretVault>, Failure> {
+        let profile = self.name();
+        let author = self.state()?.author;
+        author.ok_or(KeyProblem::NoIdentity { profile })?;
+        Ok(self.vault.clone())
+    }
+
+    async fn choose_vault(&self) -> Result<Arc<dyn SecretVault>, Failure> {
+        self.pass(Fault::ChooseVault)?;
+        Ok(self.vault.clone())
+    }
+
+    fn public_key(&self, secret: &SecretBytes) -> Result<[u8; 32], Failure> {
+        Ok(FakeIdentity::from_secret(secret).author().0)
+    }
+
+    fn record_keys(&self, keys: &ProfileKeys) -> Result<Me, Failure> {
+        self.pass(Fault::RecordKeys)?;
+        let person = AuthorId(self.public_key(&keys.identity_secret)?);
+        lock(&self.folder).author = Some(person);
+        Ok(Me {
+            person,
+            device: DeviceId(self.public_key(&keys.device_key)?),
+            endpoint: PeerId(*keys.endpoint_key.expose()),
+        })
+    }
+
+    fn record_backup(&self, backup: &BackupView) {
+        lock(&self.folder).last_backup = Some(backup.clone());
+    }
+
+    fn snapshot(&self, _: &SecretBytes, progress: &Progress) -> Result<Snapshot, Failure> {
+        self.pass(Fault::Snapshot)?;
+        report(progress, Step::Copying)?;
+        let Database { store, book } = self.database().expect("the profile has a database");
+        let store: Arc<dyn EventStore> = store;
+        let (mut dump, mut groups) = (Dump::default(), Vec::new());
+        Handle::current().block_on(async {
+            for topic in book.joined().await? {
+                let events = store.newest(topic.id, u32::MAX, None).await?.into_iter();
+                let events = events.map(|stored| stored.event).collect();
+                dump.0
+                    .push((topic.id, topic.name, topic.visibility, events));
+            }
+            for stored in book.groups().await? {
+                let (group, secrets) = (stored.group, stored.secrets);
+                groups.push(BackupGroup { group, secrets });
+                dump.1.push(stored.statements);
+            }
+            Ok::<_, Failure>(())
+        })?;
+        let json = serde_json::to_vec(&dump).map_err(Failure::unexpected)?;
+        Ok(Snapshot {
+            bytes: json.len() as u64,
+            database: Box::new(Cursor::new(json)),
+            groups,
+        })
+    }
+
+    fn stage_database(&self) -> Box<dyn StagedDatabase> {
+        Box::new(Staged {
+            database: self.new_database(),
+            profile: self.clone(),
+            written: Vec::new(),
+            dump: Dump::default(),
+        })
+    }
+}
+
+struct Staged {
+    profile: FakeProfile,
+    written: Vec<u8>,
+    dump: Dump,
+    database: Database,
+}
+
+impl Write for Staged {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.written.write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+#[async_trait]
+impl StagedDatabase for Staged {
+    fn finish_snapshot(&mut self) -> Result<(), Failure> {
+        self.profile.pass(Fault::FinishSnapshot)?;
+        let dump = serde_json::from_slice(&self.written);
+        self.dump = dump.map_err(|error| StoreError::Corrupt(error.into()))?;
+        Ok(())
+    }
+
+    async fn open(&mut self) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure> {
+        self.profile.pass(Fault::OpenDatabase)?;
+        let Database { store, book } = self.database.clone();
+        let store: Arc<dyn EventStore> = store;
+        let (topics, logs) = std::mem::take(&mut self.dump);
+        for statements in logs {
+            let change = GroupChange::new(GroupId(statements[0].id().0));
+            let change = GroupChange {
+                statements,
+                ..change
+            };
+            book.change_group(change).await?;
+        }
+        for (id, name, visibility, events) in topics {
+            let joined = JoinedTopic {
+                id,
+                name,
+                visibility,
+                epoch: kukuri_domain::Epoch(0),
+                joined_at: self.profile.clock.now().unix,
+            };
+            book.join(joined).await?;
+            let events = events.into_iter().filter_map(|event| event.verify().ok());
+            store.commit(id, events.collect(), Origin::Local).await?;
+        }
+        Ok((store, book))
+    }
+
+    fn unlock(&self, _: &SecretBytes) {}
+
+    fn publish(self: Box<Self>) -> Result<(), Failure> {
+        self.profile.pass(Fault::PublishDatabase)?;
+        self.database.store.reopen();
+        lock(&self.profile.folder).database = Some(self.database);
+        Ok(())
+    }
+}
+
+/// Archives in memory, by name. Clones share them.
+#[derive(Clone)]
+pub struct FakeArchives {
+    files: Arc<Mutex<HashMap<String, Sealed>>>,
+    profile: FakeProfile,
+}
+
+#[derive(Clone)]
+struct Sealed {
+    passphrase: String,
+    contents: BackupContents,
+    database: Vec<u8>,
+}
+
+struct Archive {
+    archives: FakeArchives,
+    file: String,
+    passphrase: String,
+    sealed: Option<Sealed>,
+}
+
+impl FakeArchives {
+    /// The same archives, read on the machine of another profile and failing with its fault.
+    pub fn on(&self, profile: &FakeProfile) -> Self {
+        let (files, profile) = (self.files.clone(), profile.clone());
+        Self { files, profile }
+    }
+
+    /// The secrets in an archive, if it exists.
+    pub fn contents(&self, file: &str) -> Option<BackupContents> {
+        Some(lock(&self.files).get(file)?.contents.clone())
+    }
+
+    fn archive(&self, file: &str, passphrase: &str) -> Box<Archive> {
+        Box::new(Archive {
+            archives: self.clone(),
+            file: file.to_owned(),
+            passphrase: passphrase.to_owned(),
+            sealed: lock(&self.files).get(file).cloned(),
+        })
+    }
+}
+
+impl Archives for FakeArchives {
+    fn create(&self, file: &str, passphrase: &str) -> Result<Box<dyn ArchiveWriter>, Failure> {
+        Ok(self.archive(file, passphrase))
+    }
+
+    fn open(&self, file: &str, passphrase: &str) -> Result<Box<dyn ArchiveReader>, Failure> {
+        let archive = self.archive(file, passphrase);
+        let (file, cause) = (file.to_owned(), "no such file".to_owned());
+        match archive.sealed {
+            Some(_) => Ok(archive),
+            None => Err(BackupProblem::BackupMissing { file, cause }.into()),
+        }
+    }
+}
+
+impl ArchiveWriter for Archive {
+    fn name(&self) -> String {
+        self.file.clone()
+    }
+
+    fn check(&self) -> Result<(), Failure> {
+        let file = self.file.clone();
+        match self.archives.contents(&file) {
+            Some(_) => Err(BackupProblem::BackupExists { file }.into()),
+            None => Ok(()),
+        }
+    }
+
+    fn begin(&mut self) -> Result<(), Failure> {
+        self.archives.profile.pass(Fault::Begin)
+    }
+
+    fn write(
+        &mut self,
+        contents: &BackupContents,
+        (from, bytes): (&mut dyn Read, u64),
+        progress: &Progress,
+    ) -> Result<u64, Failure> {
+        self.archives.profile.pass(Fault::Write)?;
+        report(progress, Step::Writing)?;
+        let mut database = Vec::new();
+        let read = from.read_to_end(&mut database);
+        read.map_err(Failure::unexpected)?;
+        self.sealed = Some(Sealed {
+            passphrase: self.passphrase.clone(),
+            contents: contents.clone(),
+            database,
+        });
+        Ok(bytes)
+    }
+
+    fn read_back(&mut self, progress: &Progress) -> Result<Option<BackupContents>, Failure> {
+        self.archives.profile.pass(Fault::ReadBack)?;
+        report(progress, Step::Checking)?;
+        let mut contents = self.sealed.clone().expect("it was written").contents;
+        if self.archives.profile.pass(Fault::Garble).is_err() {
+            contents.identity = SecretBytes::new([1; 32]);
+        }
+        Ok(Some(contents))
+    }
+
+    fn publish(self: Box<Self>) -> Result<(), Failure> {
+        self.archives.profile.pass(Fault::PublishArchive)?;
+        self.check()?;
+        let sealed = self.sealed.expect("it was written");
+        lock(&self.archives.files).insert(self.file, sealed);
+        Ok(())
+    }
+}
+
+impl ArchiveReader for Archive {
+    fn name(&self) -> String {
+        self.file.clone()
+    }
+
+    fn file_bytes(&self) -> u64 {
+        let sealed = self.sealed.as_ref();
+        sealed.map_or(0, |sealed| sealed.database.len() as u64)
+    }
+
+    fn extract(
+        self: Box<Self>,
+        database: &mut dyn Write,
+        progress: &Progress,
+    ) -> Result<BackupContents, Failure> {
+        let sealed = self.sealed.expect("it exists");
+        if sealed.passphrase != self.passphrase {
+            return Err(BackupProblem::WrongBackupPassphrase { file: self.file }.into());
+        }
+        self.archives.profile.pass(Fault::Extract)?;
+        report(progress, Step::Restoring)?;
+        let written = database.write_all(&sealed.database);
+        written.map_err(Failure::unexpected)?;
+        Ok(sealed.contents)
+    }
+}
+
+fn report(progress: &Progress, step: Step) -> Result<(), Failure> {
+    progress.report(step, 1, 1).map_err(Failure::unexpected)
+}
+
+pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}

@@ -1,0 +1,106 @@
+//! Long operations: how far one is, and what came of it.
+
+use kukuri_domain::{PeerId, UnixMs};
+use serde::{Deserialize, Serialize};
+
+use super::{BackupView, json};
+
+/// A long operation of a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct OperationView {
+    /// Its number, which is unique while the node runs.
+    pub id: u32,
+    /// What it does.
+    pub kind: OperationKind,
+    /// How far it is.
+    pub progress: ProgressView,
+    /// Whether it has succeeded, failed or was cancelled.
+    pub is_finished: bool,
+}
+
+/// What an operation does.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum OperationKind {
+    /// It makes a backup.
+    Backup,
+    /// It adds a device.
+    Pairing,
+}
+
+/// How far an operation is.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct ProgressView {
+    /// The current step.
+    pub step: Step,
+    /// The bytes or topics of this step that are done.
+    #[cfg_attr(feature = "typescript", ts(type = "number"))]
+    pub done: u64,
+    /// How many the step has.
+    #[cfg_attr(feature = "typescript", ts(type = "number"))]
+    pub total: u64,
+}
+
+impl ProgressView {
+    /// How much of the step is done, from 0 to 100.
+    pub fn percent(&self) -> u64 {
+        let hundredfold = self.done.min(self.total).saturating_mul(100);
+        hundredfold / self.total.max(1)
+    }
+}
+
+/// A step of a backup, a restore or a pairing.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum Step {
+    /// Waiting for a passphrase or for the other device.
+    #[default]
+    Waiting,
+    /// Copying the database.
+    Copying,
+    /// Writing the backup.
+    Writing,
+    /// Reading the backup back.
+    Checking,
+    /// Extracting the database from a backup.
+    Restoring,
+    /// Adding a device to the private topics. This step cannot be cancelled.
+    Adding,
+    /// Waiting until a new device has the topics.
+    Topics,
+}
+
+/// The result of an operation that succeeded.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum OperationResult {
+    /// The backup is written and was read back.
+    Backup {
+        /// The backup.
+        backup: BackupView,
+    },
+    /// The device is this person now.
+    Pairing {
+        /// Its endpoint.
+        peer_id: PeerId,
+    },
+}
+
+/// A pairing that waits for another device.
+#[derive(Clone, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct PairingOffer {
+    /// The operation that waits.
+    pub operation: u32,
+    /// The ticket. It is a secret: the first device that uses it becomes this person.
+    pub ticket: String,
+    /// When the ticket expires.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub expires_at: UnixMs,
+}

@@ -1,0 +1,160 @@
+//! Writes a backup beside its file and names it last; a pipe or a device is written directly.
+//!
+//! Must never replace a file that the caller did not allow to be replaced.
+
+use std::{
+    fs::File,
+    io::{self, BufReader, BufWriter, IsTerminal as _, Read, Seek as _, Write as _},
+    path::PathBuf,
+};
+
+use kukuri_application::{
+    catalogue::problems::BackupProblem,
+    operations::Progress,
+    ports::{ArchiveWriter, BackupContents},
+    views::Step,
+};
+use kukuri_infra_keyring::{
+    BackupError, KdfCost, Passphrase, PassphraseSource, SealedBackup, write_backup,
+};
+use kukuri_node::{Failure, Home};
+
+use super::not_opened;
+use crate::{
+    keys,
+    user_file::{self, StagedFile, not_written},
+};
+
+/// A backup that is to be written.
+pub struct BackupOutput {
+    path: PathBuf,
+    may_replace: bool,
+    /// The files of the profile itself, which a backup must not replace.
+    own_files: [PathBuf; 2],
+    source: PassphraseSource,
+    open: Option<(Output, Passphrase)>,
+}
+
+enum Output {
+    Stream(File),
+    File(StagedFile),
+}
+
+impl BackupOutput {
+    /// Names a file, a pipe, a device or [`user_file::STANDARD_OUTPUT`]. Links are followed.
+    pub fn new(home: &Home, path: PathBuf, may_replace: bool, source: PassphraseSource) -> Self {
+        Self {
+            path,
+            may_replace,
+            own_files: [home.database(), home.vault()],
+            source,
+            open: None,
+        }
+    }
+
+    fn failure(&self, error: &io::Error) -> Failure {
+        match error.kind() {
+            io::ErrorKind::AlreadyExists => {
+                BackupProblem::BackupExists { file: self.name() }.into()
+            }
+            _ => not_written(&self.path, error),
+        }
+    }
+}
+
+impl ArchiveWriter for BackupOutput {
+    fn name(&self) -> String {
+        self.path.display().to_string()
+    }
+
+    fn check(&self) -> Result<(), Failure> {
+        let (path, file) = (&self.path, self.name());
+        let is_target = |own: &PathBuf| user_file::is_same_file(path, own);
+        if self.own_files.iter().any(is_target) {
+            return Err(BackupProblem::PartOfProfile { file }.into());
+        }
+        if !self.may_replace && user_file::is_occupied(path) {
+            return Err(BackupProblem::BackupExists { file }.into());
+        }
+        if user_file::is_standard_output(path) && io::stdout().is_terminal() {
+            return Err(BackupProblem::BackupToTerminal.into());
+        }
+        user_file::check_writable(path)
+    }
+
+    fn begin(&mut self) -> Result<(), Failure> {
+        let passphrase = self.source.for_creating();
+        let passphrase = passphrase
+            .map_err(|error| keys::of_passphrase(&error, "the backup needs a passphrase"))?;
+        let output = match user_file::is_stream(&self.path) {
+            true => user_file::open_stream(&self.path).map(Output::Stream),
+            false => StagedFile::create(&self.path).map(Output::File),
+        };
+        let output = output.map_err(|error| self.failure(&error))?;
+        if matches!(&output, Output::Stream(stream) if stream.is_terminal()) {
+            return Err(BackupProblem::BackupToTerminal.into());
+        }
+        self.open = Some((output, passphrase));
+        Ok(())
+    }
+
+    fn write(
+        &mut self,
+        contents: &BackupContents,
+        (mut database, bytes): (&mut dyn Read, u64),
+        progress: &Progress,
+    ) -> Result<u64, Failure> {
+        let (output, passphrase) = self.open.as_ref().expect("`begin` comes before `write`");
+        let file = match output {
+            Output::Stream(stream) => stream,
+            Output::File(staged) => staged.file(),
+        };
+        let mut out = BufWriter::new(file);
+        let written = write_backup(
+            &mut out,
+            (passphrase, KdfCost::PRODUCTION),
+            contents,
+            (&mut database, bytes),
+            &mut |done| progress.report(Step::Writing, done, bytes),
+        );
+        let written = written.and_then(|file_bytes| {
+            out.flush()?;
+            // Some disks report an error only now.
+            user_file::if_supported(file.sync_all())?;
+            Ok(file_bytes)
+        });
+        written.map_err(|error| match error {
+            BackupError::Access(error) => self.failure(&error),
+            other => not_opened(&self.name(), &other),
+        })
+    }
+
+    fn read_back(&mut self, progress: &Progress) -> Result<Option<BackupContents>, Failure> {
+        let Some((Output::File(staged), passphrase)) = &self.open else {
+            return Ok(None);
+        };
+        let mut file = staged.file();
+        let mut read = || {
+            file.rewind()?;
+            let bytes = file.metadata()?.len();
+            let sealed = SealedBackup::read(BufReader::new(file), Some(bytes))?;
+            let open = sealed.unlock(&PassphraseSource::Given(passphrase.clone()))?;
+            let (contents, total) = (open.contents.clone(), open.database_bytes());
+            let report = &mut |done| progress.report(Step::Checking, done, total);
+            open.copy_database(&mut io::sink(), report)?;
+            Ok(Some(contents))
+        };
+        read().map_err(|error: BackupError| {
+            let failure = Failure::from(BackupProblem::BackupNotKept { file: self.name() });
+            failure.causes(&error).detail(error.to_string())
+        })
+    }
+
+    fn publish(mut self: Box<Self>) -> Result<(), Failure> {
+        let Some((Output::File(staged), _)) = self.open.take() else {
+            return Ok(());
+        };
+        let published = staged.publish(self.may_replace);
+        published.map_err(|error| self.failure(&error))
+    }
+}

@@ -1,0 +1,132 @@
+//! The port [`ProfileFiles`] over a profile's folder, its vault and SQLite.
+
+mod staged;
+#[cfg(test)]
+mod tests;
+
+use std::{
+    fs::File,
+    io::{self, Read},
+    sync::Arc,
+};
+
+use async_trait::async_trait;
+use kukuri_application::{
+    catalogue::problems::BackupProblem,
+    keys::ProfileKeys,
+    membership::Me,
+    operations::Progress,
+    ports::{
+        BackupGroup, EventStore as _, ProfileFiles, ProfileState, SecretBytes, SecretVault,
+        Snapshot, StagedDatabase, StoreError,
+    },
+    views::{BackupView, Step},
+};
+use kukuri_infra_db::DatabaseCopy;
+use kukuri_node::{Failure, home, platform::SystemClock};
+
+use crate::{Place, author_key::author_of, keys, start};
+
+pub(crate) use staged::not_restored;
+
+#[async_trait]
+impl ProfileFiles for Place {
+    fn name(&self) -> String {
+        self.home.profile().to_owned()
+    }
+
+    fn folder(&self) -> String {
+        self.shown_home()
+    }
+
+    fn state(&self) -> Result<ProfileState, Failure> {
+        let recorded = keys::recorded(self)?;
+        Ok(ProfileState {
+            has_database: self.home.database().symlink_metadata().is_ok(),
+            has_old_vault: recorded.is_none() && keys::has_sealed_file(self),
+            author: recorded.and_then(|file| Some(file.keys?.author)),
+        })
+    }
+
+    async fn is_unused(&self) -> Result<bool, Failure> {
+        if !self.home.database().exists() {
+            return Ok(true);
+        }
+        let database = start::open_database(self, true, Arc::new(SystemClock::start())).await?;
+        let is_unused = database.is_unused().await;
+        let closed = database.close().await;
+        Ok(is_unused.and_then(|is_unused| closed.map(|()| is_unused))?)
+    }
+
+    fn vault(&self) -> Result<Arc<dyn SecretVault>, Failure> {
+        Ok(keys::existing(self)?.vault)
+    }
+
+    async fn choose_vault(&self) -> Result<Arc<dyn SecretVault>, Failure> {
+        let chosen = keys::choose(self, true).await?;
+        chosen.file.write(&self.home)?;
+        Ok(chosen.vault)
+    }
+
+    fn public_key(&self, secret: &SecretBytes) -> Result<[u8; 32], Failure> {
+        Ok(author_of(secret)?.0)
+    }
+
+    fn record_keys(&self, keys: &ProfileKeys) -> Result<Me, Failure> {
+        let public = keys::public_keys(keys)?;
+        let file = keys::recorded(self)?.ok_or_else(|| keys::no_keys(self))?;
+        keys::note(self, file, public)?;
+        Ok(Me {
+            person: public.author,
+            device: public.device,
+            endpoint: public.peer_id,
+        })
+    }
+
+    fn record_backup(&self, backup: &BackupView) {
+        if let Err(error) = self.home.note_backup(backup) {
+            tracing::warn!(%error, "failed to record the time of the backup");
+        }
+    }
+
+    fn snapshot(&self, key: &SecretBytes, progress: &Progress) -> Result<Snapshot, Failure> {
+        let copy = || {
+            let go_on = |done, total| progress.report(Step::Copying, done, total).is_ok();
+            let (copy, secrets) = DatabaseCopy::make(&self.home.database(), key, &go_on)?;
+            let (file, bytes) = copy.open().map_err(store_error)?;
+            let group = |(group, secrets)| BackupGroup { group, secrets };
+            Ok(Snapshot {
+                database: Box::new(OpenCopy { file, _copy: copy }),
+                bytes,
+                groups: secrets.into_iter().map(group).collect(),
+            })
+        };
+        copy().map_err(|error| match error {
+            StoreError::DiskFull(_) => Failure::from(BackupProblem::NoRoomForCopy).causes(&error),
+            other => other.into(),
+        })
+    }
+
+    fn stage_database(&self) -> Box<dyn StagedDatabase> {
+        Box::new(staged::Staged::beside(self.home.database()))
+    }
+}
+
+/// Reads a copy of the database, which is deleted with this.
+struct OpenCopy {
+    file: File,
+    _copy: DatabaseCopy,
+}
+
+impl Read for OpenCopy {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.file.read(buffer)
+    }
+}
+
+fn store_error(error: io::Error) -> StoreError {
+    match home::is_full(&error) {
+        true => StoreError::DiskFull(Box::new(error)),
+        false => StoreError::Other(Box::new(error)),
+    }
+}

@@ -1,0 +1,127 @@
+//! The file `kukuri.db.part`, which becomes the database of a new profile.
+//!
+//! Must never leave half a database behind.
+
+use std::{
+    fs::{self, File},
+    io::{self, Write},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use async_trait::async_trait;
+use kukuri_application::{
+    catalogue::problems::BackupProblem,
+    ports::{EventStore, SecretBytes, StagedDatabase, TopicBook},
+};
+use kukuri_infra_db::{Database, OpenOptions, bring_up_to_date};
+use kukuri_node::{Failure, home, platform::SystemClock};
+
+use super::store_error;
+
+/// The endings of a database's files: the database, its log and its shared memory.
+const ENDINGS: [&str; 3] = ["", "-wal", "-shm"];
+
+pub(super) struct Staged {
+    path: PathBuf,
+    target: PathBuf,
+    /// Created by the first write, so that an interrupted prompt for the passphrase leaves no file.
+    file: Option<File>,
+    database: Option<Arc<Database>>,
+}
+
+impl Staged {
+    /// Deletes what a crash may have left beside `target`. The caller holds the profile's lock.
+    pub(super) fn beside(target: PathBuf) -> Self {
+        let mut path = target.as_os_str().to_owned();
+        path.push(".part");
+        remove(path.as_ref(), &ENDINGS);
+        Self {
+            path: path.into(),
+            target,
+            file: None,
+            database: None,
+        }
+    }
+
+    fn file(&mut self) -> io::Result<&File> {
+        let file = match self.file.take() {
+            Some(file) => file,
+            None => home::private_options()
+                .write(true)
+                .create_new(true)
+                .open(&self.path)?,
+        };
+        Ok(self.file.insert(file))
+    }
+}
+
+impl Write for Staged {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.file()?.write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.file()?.sync_all()
+    }
+}
+
+#[async_trait]
+impl StagedDatabase for Staged {
+    fn finish_snapshot(&mut self) -> Result<(), Failure> {
+        self.flush().map_err(|error| not_restored(&error))?;
+        self.file = None;
+        Ok(bring_up_to_date(&self.path)?)
+    }
+
+    async fn open(&mut self) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure> {
+        let clock = Arc::new(SystemClock::start());
+        let database = Database::open(&self.path, OpenOptions::default(), clock).await?;
+        let database = self.database.insert(Arc::new(database));
+        Ok((database.clone(), database.clone()))
+    }
+
+    fn unlock(&self, key: &SecretBytes) {
+        if let Some(database) = &self.database {
+            database.unlock(key);
+        }
+    }
+
+    fn publish(self: Box<Self>) -> Result<(), Failure> {
+        // The log of an unused database must not be applied to this one.
+        remove(&self.target, &ENDINGS[1..]);
+        let renamed = fs::rename(&self.path, &self.target);
+        let synced = renamed.and_then(|()| home::sync_folder(&self.target));
+        Ok(synced.map_err(store_error)?)
+    }
+}
+
+impl Drop for Staged {
+    fn drop(&mut self) {
+        (self.file, self.database) = (None, None);
+        remove(&self.path, &ENDINGS);
+    }
+}
+
+/// The failure when the disk of the new profile does not take the database.
+pub(crate) fn not_restored(error: &io::Error) -> Failure {
+    let cause = error.to_string();
+    match home::is_full(error) {
+        true => BackupProblem::NoRoomToRestore { cause }.into(),
+        false => BackupProblem::RestoreNotWritten { cause }.into(),
+    }
+}
+
+/// Removes the files of this name with these endings.
+fn remove(path: &Path, endings: &[&str]) {
+    for ending in endings {
+        let mut file = path.as_os_str().to_owned();
+        file.push(ending);
+        match fs::remove_file(&file) {
+            Err(error) if error.kind() != io::ErrorKind::NotFound => {
+                tracing::warn!(%error, "a part of a new profile stays behind");
+            }
+            _ => {}
+        }
+    }
+}
