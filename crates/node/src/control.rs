@@ -78,7 +78,7 @@ pub enum AttachError {
 /// [`AttachError`].
 pub async fn attach(home: &Home) -> Result<Option<Client>, AttachError> {
     let place = SocketPlace::of_running(home);
-    let stream = match place.connect().await {
+    let stream = match place.connect(home).await {
         Ok(stream) => stream,
         Err(error) if is_absent(&error) => return Ok(None),
         Err(error) => {

@@ -58,7 +58,10 @@ impl SocketPlace {
         &self.path
     }
 
-    pub(crate) async fn connect(&self) -> io::Result<Stream> {
+    /// Connects, unless another user made the socket, as anybody can in the folder for temporary files.
+    /// Commands send tickets and passphrases over it.
+    pub(crate) async fn connect(&self, home: &Home) -> io::Result<Stream> {
+        check_owner(&self.path, home.folder())?;
         Stream::connect(self.name()?).await
     }
 
@@ -91,6 +94,23 @@ fn runtime_folder() -> PathBuf {
         Some(folder) if !folder.is_empty() => PathBuf::from(folder),
         _ => std::env::temp_dir(),
     }
+}
+
+/// Accepts a socket of this user, or of the profile's owner, whose node root may use.
+#[cfg(unix)]
+fn check_owner(socket: &Path, profile: &Path) -> io::Result<()> {
+    use std::os::unix::fs::MetadataExt as _;
+    let owner = std::fs::symlink_metadata(socket)?.uid();
+    if owner == rustix::process::geteuid().as_raw() || owner == std::fs::metadata(profile)?.uid() {
+        return Ok(());
+    }
+    let why = format!("its owner is the user {owner}");
+    Err(io::Error::new(io::ErrorKind::PermissionDenied, why))
+}
+
+#[cfg(not(unix))]
+fn check_owner(_socket: &Path, _profile: &Path) -> io::Result<()> {
+    Ok(())
 }
 
 #[cfg(unix)]
@@ -140,6 +160,21 @@ mod tests {
         assert!(short.as_os_str().len() <= PATH_BYTES_MAX, "{short:?}");
         assert_eq!(short, place(&long));
         assert_ne!(short, place(&format!("{long}y")));
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn a_socket_of_another_user_is_refused() {
+        let own = tempfile::tempdir().expect("a temporary folder");
+        let socket = own.path().join("control.sock");
+        std::fs::write(&socket, "").expect("written");
+        check_owner(&socket, own.path()).expect("it is ours");
+        // Root can give a file away. To everybody else, the root folder is another user's.
+        let is_given = std::os::unix::fs::chown(&socket, Some(54_321), None).is_ok();
+        let foreign = if is_given { &socket } else { Path::new("/") };
+        let error = check_owner(foreign, own.path()).expect_err("it is not ours");
+        assert_eq!(error.kind(), io::ErrorKind::PermissionDenied);
+        check_owner(foreign, foreign).expect("it is of the profile's owner");
     }
 
     #[test]
