@@ -296,14 +296,7 @@ impl Engine {
         let joined_at = ports.clock.now().unix;
         let link = ports.network.join(keys.clone()).await?;
         if coming == Coming::Asked {
-            let topic = JoinedTopic {
-                id: keys.id,
-                name: keys.name.clone(),
-                visibility: keys.visibility,
-                epoch: keys.epoch,
-                joined_at,
-            };
-            ports.book.join(topic).await?;
+            ports.book.join(JoinedTopic::of(&keys, joined_at)).await?;
         }
         let begun = self.begin(ports.clone(), keys, link, is_looked_at, None);
         // On the heap, since the caller's stack may be small.
@@ -402,12 +395,8 @@ impl Engine {
         let _one_at_a_time = self.inner.changing.lock().await;
         let ports = &self.inner.ports;
         let author = ports.identity.author();
-        // The latest counts, also if the clock was ahead when it was told.
-        let told = ports.store.profile(author).await?;
-        let later = told.map_or(UnixMs::default(), |told| UnixMs(told.at.0 + 1));
-        let at = ports.clock.now().unix.max(later);
-        let note = ports.store.record_profile(author, profile.clone(), at);
-        note.await?;
+        let now = ports.clock.now().unix;
+        record_own_profile(ports.store.as_ref(), author, profile.clone(), now).await?;
         self.inner.audience.set_name(author, profile.name());
         for topic in self.topics() {
             topic.tell_profile(&profile).await?;
@@ -544,6 +533,18 @@ async fn introduce(topic: &TopicHandle) -> Result<(), StoreError> {
         tracing::warn!(%error, "a topic was not told who posts here");
     }
     Ok(())
+}
+
+/// Stores this author's own profile. It replaces the last one, also if the clock was ahead then.
+pub(crate) async fn record_own_profile(
+    store: &dyn EventStore,
+    author: AuthorId,
+    profile: Profile,
+    now: UnixMs,
+) -> Result<(), StoreError> {
+    let last = store.profile(author).await?;
+    let at = last.map_or(now, |last| now.max(UnixMs(last.at.0 + 1)));
+    store.record_profile(author, profile, at).await
 }
 
 async fn finish(joined: Joined) {

@@ -1,14 +1,17 @@
-//! A profile that is open in this process, with or without a node.
+//! The use cases that work with or without a node.
 //!
-//! Owns which of the two answers a request.
+//! Each is written once. Where a node runs, its engine makes the change, so that it can tell the topics
+//! and the subscribers; otherwise the next node finds the change in the database.
 
 use std::sync::Arc;
 
-use kukuri_domain::{AuthorId, EventId, TopicRef, event};
+use kukuri_domain::{AuthorId, EventId, TopicKeys, TopicRef, event, topic::Visibility};
 
-use super::{Posts, ReadQuery, Running, Stored};
+use super::{Posts, ReadQuery, Running, Stored, names::JoinTarget};
 use crate::{
     Code, Failure,
+    engine::record_own_profile,
+    ports::JoinedTopic,
     views::{ProfileView, StatusView, TopicView},
 };
 
@@ -23,9 +26,13 @@ pub(super) enum Local {
 impl Local {
     /// The node, for a request that needs one.
     pub(super) fn node(&self) -> Result<&Running, Failure> {
+        self.running().ok_or_else(Failure::no_node)
+    }
+
+    fn running(&self) -> Option<&Running> {
         match self {
-            Self::Running(node) => Ok(node),
-            Self::Stored(_) => Err(Failure::no_node()),
+            Self::Running(node) => Some(node),
+            Self::Stored(_) => None,
         }
     }
 
@@ -42,17 +49,31 @@ impl Local {
         topic: &TopicRef,
         is_public: bool,
     ) -> Result<TopicView, Failure> {
-        match self {
-            Self::Running(node) => node.join(topic, is_public).await,
-            Self::Stored(stored) => stored.join(topic, is_public).await,
-        }
+        let stored = self.stored();
+        let id = match (stored.join_target(topic, is_public).await?, self.running()) {
+            (JoinTarget::Private(joined), _) => joined.id,
+            (JoinTarget::Public(name), Some(node)) => node.engine.join(name).await?.keys().id,
+            (JoinTarget::Public(name), None) => {
+                let keys = TopicKeys::public(name);
+                stored
+                    .book
+                    .join(JoinedTopic::of(&keys, stored.now()))
+                    .await?;
+                keys.id
+            }
+        };
+        self.topic(&TopicRef::IdPrefix(id.to_string())).await
     }
 
     pub(super) async fn leave(&self, topic: &TopicRef) -> Result<bool, Failure> {
-        match self {
-            Self::Running(node) => node.leave(topic).await,
-            Self::Stored(stored) => stored.leave(topic).await,
+        let joined = self.stored().find(topic).await?;
+        if self.running().is_none() && joined.visibility == Visibility::Public {
+            return Ok(self.stored().book.leave(joined.id).await?);
         }
+        // Leaving a private topic needs a node, which tells the members.
+        let node = self.node()?;
+        let id = node.handle(topic).await?.keys().id;
+        Ok(node.engine.leave(id).await?)
     }
 
     pub(super) async fn topics(&self) -> Result<Vec<TopicView>, Failure> {
@@ -79,9 +100,11 @@ impl Local {
     }
 
     pub(super) async fn mark_read(&self, topic: &TopicRef, up_to: EventId) -> Result<(), Failure> {
-        match self {
-            Self::Running(node) => node.mark_read(topic, up_to).await,
-            Self::Stored(stored) => stored.mark_read(topic, up_to).await,
+        let (id, order) = self.stored().place_of(topic, up_to).await?;
+        // A topic that was left can still be read.
+        match self.running().and_then(|node| node.engine.topic(&id)) {
+            Some(topic) => Ok(topic.mark_read(order).await?),
+            None => Ok(self.stored().store.mark_read(id, order).await?),
         }
     }
 
@@ -90,34 +113,33 @@ impl Local {
         name: &str,
         about: Option<&str>,
     ) -> Result<ProfileView, Failure> {
-        let told = event::Profile::new(name, about)?;
-        match self {
-            Self::Running(node) => node.engine.set_profile(told).await?,
-            Self::Stored(stored) => stored.set_profile(told).await?,
+        let (stored, profile) = (self.stored(), event::Profile::new(name, about)?);
+        let author = stored.profile.author;
+        match self.running() {
+            Some(node) => node.engine.set_profile(profile).await?,
+            None => {
+                record_own_profile(stored.store.as_ref(), author, profile, stored.now()).await?
+            }
         }
-        self.stored().profile_of(self.stored().profile.author).await
+        stored.profile_of(author).await
     }
 
-    pub(super) async fn mute(&self, author: AuthorId) -> Result<bool, Failure> {
-        match self {
-            Self::Running(node) => {
-                let has_changed = node.engine.mute(author).await?;
-                node.devices.changed();
-                Ok(has_changed)
-            }
-            Self::Stored(stored) => stored.mute(author).await,
+    pub(super) async fn set_muted(
+        &self,
+        author: AuthorId,
+        is_muted: bool,
+    ) -> Result<bool, Failure> {
+        let store = &self.stored().store;
+        let has_changed = match (self.running(), is_muted) {
+            (Some(node), true) => node.engine.mute(author).await?,
+            (Some(node), false) => node.engine.unmute(author).await?,
+            (None, true) => store.mute(author).await?,
+            (None, false) => store.unmute(author).await?,
+        };
+        if let Some(node) = self.running() {
+            node.devices.changed();
         }
-    }
-
-    pub(super) async fn unmute(&self, author: AuthorId) -> Result<bool, Failure> {
-        match self {
-            Self::Running(node) => {
-                let has_changed = node.engine.unmute(author).await?;
-                node.devices.changed();
-                Ok(has_changed)
-            }
-            Self::Stored(stored) => stored.unmute(author).await,
-        }
+        Ok(has_changed)
     }
 
     pub(super) async fn look_again(&self) -> Result<(), Failure> {
@@ -132,5 +154,37 @@ impl Local {
             Self::Running(node) => node.status().await,
             Self::Stored(stored) => stored.status().await,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_domain::{PeerId, UnixMs};
+
+    use super::*;
+    use crate::{
+        client::{Client, Profile},
+        ports::KeyStore,
+        testing::{book::MemoryBook, clock::ManualClock, store::MemoryStore},
+    };
+
+    #[tokio::test]
+    async fn without_a_node_a_new_name_counts_also_after_the_clock_was_ahead() {
+        let clock = Arc::new(ManualClock::new(UnixMs(9_000)));
+        let store = Arc::new(MemoryStore::new(clock.clone()));
+        let profile = Profile {
+            name: "default".to_owned(),
+            home: "~/kukuri".to_owned(),
+            version: "1.2.3".to_owned(),
+            author: AuthorId([1; 32]),
+            peer_id: PeerId([2; 32]),
+            key_store: KeyStore::Memory,
+        };
+        let book = Arc::new(MemoryBook::default());
+        let client = Client::offline(store, book, clock.clone(), profile);
+        client.set_profile("Mika", None).await.expect("stored");
+        clock.set(UnixMs(1_000));
+        let stored = client.set_profile("Mika K", None).await.expect("stored");
+        assert_eq!(stored.author.name.as_deref(), Some("Mika K"));
     }
 }

@@ -560,14 +560,14 @@ requests! {
     /// # Errors
     /// [`Code::Database`] and its kin.
     "mute" [Window] Mute { author: AuthorId } -> bool,
-    pub fn mute = local.mute(author);
+    pub fn mute = local.set_muted(author, true);
 
     /// Shows this author again. Returns whether they were muted.
     ///
     /// # Errors
     /// [`Code::Database`] and its kin.
     "unmute" [Window] Unmute { author: AuthorId } -> bool,
-    pub fn unmute = local.unmute(author);
+    pub fn unmute = local.set_muted(author, false);
 
     /// The muted authors.
     ///

@@ -7,7 +7,7 @@ use kukuri_domain::{EventId, TopicId, TopicRef};
 
 use tokio::task::JoinSet;
 
-use super::{NodeEvents, Profile, Stored, TopicEvents, names::JoinTarget};
+use super::{NodeEvents, Profile, Stored, TopicEvents};
 use crate::{
     Failure,
     devices::Devices,
@@ -81,24 +81,6 @@ impl Running {
             talks,
             services,
         }
-    }
-
-    pub(super) async fn join(
-        &self,
-        topic: &TopicRef,
-        is_public: bool,
-    ) -> Result<TopicView, Failure> {
-        match self.stored.join_target(topic, is_public).await? {
-            JoinTarget::Private(joined) => {
-                self.topic(&TopicRef::IdPrefix(joined.id.to_string())).await
-            }
-            JoinTarget::Public(name) => Ok(self.engine.join(name).await?.view().await?),
-        }
-    }
-
-    pub(super) async fn leave(&self, topic: &TopicRef) -> Result<bool, Failure> {
-        let id = self.handle(topic).await?.keys().id;
-        Ok(self.engine.leave(id).await?)
     }
 
     pub(super) async fn topics(&self) -> Result<Vec<TopicView>, Failure> {
@@ -201,16 +183,6 @@ impl Running {
             }
         }
         Ok(all)
-    }
-
-    pub(super) async fn mark_read(&self, topic: &TopicRef, up_to: EventId) -> Result<(), Failure> {
-        let (id, order) = self.stored.place_of(topic, up_to).await?;
-        match self.engine.topic(&id) {
-            Some(topic) => topic.mark_read(order).await?,
-            // It was left, and can still be read.
-            None => self.stored.store.mark_read(id, order).await?,
-        }
-        Ok(())
     }
 
     pub(super) async fn explain(&self, topic: &TopicRef) -> Result<ExplainView, Failure> {

@@ -10,7 +10,7 @@ use kukuri_domain::{
     event, search::SearchQuery, topic::Visibility,
 };
 
-use super::{Before, FindQuery, InboxQuery, Profile, ReadQuery, names::JoinTarget};
+use super::{Before, FindQuery, InboxQuery, Profile, ReadQuery};
 use crate::{
     Code, Failure,
     ports::{Clock, EventStore, InboxItem, InboxReason, JoinedTopic, Page, SearchHit, TopicBook},
@@ -73,13 +73,7 @@ impl Stored {
         for name in [name.clone(), name.current()] {
             let keys = TopicKeys::public(name);
             if self.store.count(keys.id).await? > 0 {
-                return Ok(JoinedTopic {
-                    id: keys.id,
-                    name: keys.name,
-                    visibility: keys.visibility,
-                    epoch: keys.epoch,
-                    joined_at: UnixMs(0),
-                });
+                return Ok(JoinedTopic::of(&keys, UnixMs(0)));
             }
         }
         Err(not_joined)
@@ -88,37 +82,6 @@ impl Stored {
     /// A topic for reading, as it stands here.
     pub(super) async fn kept(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
         self.view(self.find_kept(topic).await?).await
-    }
-
-    /// Notes that a topic is joined; the next node joins it.
-    pub(super) async fn join(
-        &self,
-        topic: &TopicRef,
-        is_public: bool,
-    ) -> Result<TopicView, Failure> {
-        let keys = match self.join_target(topic, is_public).await? {
-            JoinTarget::Private(joined) => return self.view(joined).await,
-            JoinTarget::Public(name) => TopicKeys::public(name),
-        };
-        let topic = JoinedTopic {
-            id: keys.id,
-            name: keys.name.clone(),
-            visibility: keys.visibility,
-            epoch: keys.epoch,
-            joined_at: self.now(),
-        };
-        self.book.join(topic.clone()).await?;
-        self.view(topic).await
-    }
-
-    /// Notes that the topic was left.
-    pub(super) async fn leave(&self, topic: &TopicRef) -> Result<bool, Failure> {
-        let joined = self.find(topic).await?;
-        if joined.visibility == Visibility::Private {
-            // The others are to be told.
-            return Err(Failure::no_node());
-        }
-        Ok(self.book.leave(joined.id).await?)
     }
 
     pub(super) async fn read(
@@ -191,11 +154,6 @@ impl Stored {
             author: AuthorView { pubkey, name },
             about,
         })
-    }
-
-    pub(super) async fn set_profile(&self, told: event::Profile) -> Result<(), Failure> {
-        let (author, at) = (self.profile.author, self.now());
-        Ok(self.store.record_profile(author, told, at).await?)
     }
 
     /// The author of what is posted here, by name.
@@ -301,11 +259,6 @@ impl Stored {
         Ok(items)
     }
 
-    pub(super) async fn mark_read(&self, topic: &TopicRef, up_to: EventId) -> Result<(), Failure> {
-        let (topic, order) = self.place_of(topic, up_to).await?;
-        Ok(self.store.mark_read(topic, order).await?)
-    }
-
     /// The topic, and the place of one of its events.
     pub(super) async fn place_of(
         &self,
@@ -314,14 +267,6 @@ impl Stored {
     ) -> Result<(TopicId, EventOrder), Failure> {
         let topic = self.find_kept(topic).await?.id;
         Ok((topic, self.order_of(topic, Before::Event(event)).await?))
-    }
-
-    pub(super) async fn mute(&self, author: AuthorId) -> Result<bool, Failure> {
-        Ok(self.store.mute(author).await?)
-    }
-
-    pub(super) async fn unmute(&self, author: AuthorId) -> Result<bool, Failure> {
-        Ok(self.store.unmute(author).await?)
     }
 
     pub(super) async fn muted(&self) -> Result<Vec<AuthorView>, Failure> {

@@ -2,7 +2,9 @@
 //! peers it remembers.
 
 use async_trait::async_trait;
-use kukuri_domain::{Epoch, PeerAddress, PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
+use kukuri_domain::{
+    Epoch, PeerAddress, PeerId, TopicId, TopicKeys, TopicName, UnixMs, topic::Visibility,
+};
 
 use super::{GroupChange, StoreError, StoredGroup};
 
@@ -19,6 +21,19 @@ pub struct JoinedTopic {
     pub epoch: Epoch,
     /// When it was joined.
     pub joined_at: UnixMs,
+}
+
+impl JoinedTopic {
+    /// The topic of these keys.
+    pub fn of(keys: &TopicKeys, joined_at: UnixMs) -> Self {
+        Self {
+            id: keys.id,
+            name: keys.name.clone(),
+            visibility: keys.visibility,
+            epoch: keys.epoch,
+            joined_at,
+        }
+    }
 }
 
 /// A peer that was a member of a topic before.

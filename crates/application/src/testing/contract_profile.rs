@@ -43,13 +43,7 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
         let mut staged = first.stage_database();
         let (store, book) = staged.open().await.expect("it opens");
         assert_eq!(book.joined().await.expect("read"), [], "it begins empty");
-        let joined = JoinedTopic {
-            id: lobby.id,
-            name: lobby.name.clone(),
-            visibility: lobby.visibility,
-            epoch: lobby.epoch,
-            joined_at: UnixMs(1),
-        };
+        let joined = JoinedTopic::of(&lobby, UnixMs(1));
         book.join(joined).await.expect("written");
         store.close().await.expect("closed");
         if is_published {
