@@ -26,7 +26,7 @@ use kukuri_application::{
 };
 use kukuri_domain::{TopicName, TopicRef, roster::SecretKind};
 use kukuri_node::{
-    Client, Code, Failure, Home, Settings,
+    Client, Failure, Home, Settings,
     logs::{self, LogOptions},
 };
 use kukuri_wiring::{Access, Need, Place, Role, access, checks};
@@ -218,7 +218,7 @@ impl App {
         let Opening(task) = begun.unwrap_or_else(|| self.begin_opening());
         match task
             .await
-            .unwrap_or_else(|error| Err(Failure::new(Code::Unexpected, error.to_string())))
+            .unwrap_or_else(|error| Err(Failure::unexpected(error)))
         {
             Ok(now_open) => *opened = Some(now_open),
             Err(failure) => *self.failed_ahead.lock().await = Some(failure),
@@ -335,10 +335,7 @@ impl App {
     async fn refuse_begun(&self, client: &Client) -> Result<(), AppError> {
         match self.is_first_start(&client.status().await?).await {
             true => Ok(()),
-            false => Err(AppError::new(
-                "profile_exists",
-                "this profile is in use by its author; another one needs a profile of their own",
-            )),
+            false => Err(AppError::of(FrontEndProblem::ProfileBegun)),
         }
     }
 
@@ -357,8 +354,7 @@ impl App {
             Some(Opened { access, .. }) if access.own_node().is_some() => access,
             other => {
                 *opened = other;
-                let message = "another program runs the node of this profile";
-                return Err(AppError::new("in_use", message));
+                return Err(AppError::of(FrontEndProblem::NodeOfOtherProgram));
             }
         };
         let changed = async {

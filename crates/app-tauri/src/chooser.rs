@@ -69,8 +69,8 @@ pub async fn choose(
         dialog.show();
     };
     let shown = window.run_on_main_thread(show);
-    shown.map_err(|error| AppError::new("unexpected", error.to_string()))?;
-    let ended = |_| AppError::new("interrupted", "the window has ended");
+    shown.map_err(kukuri_node::Failure::unexpected)?;
+    let ended = |_| kukuri_node::Failure::interrupted().into();
     chosen.await.map_err(ended)
 }
 
@@ -85,8 +85,8 @@ pub async fn choose(
     _purpose: FilePurpose,
     _suggested: PathBuf,
 ) -> Result<Option<PathBuf>, AppError> {
-    let message = "kukuri has no dialog for files on this system yet; type the path";
-    Err(AppError::new("unexpected", message))
+    use kukuri_application::catalogue::problems::FrontEndProblem;
+    Err(AppError::of(FrontEndProblem::NoFileDialog))
 }
 
 /// The folder in which the dialog begins, if it is there.

@@ -5,7 +5,7 @@ use kukuri_application::catalogue::{
     Problem, Remedy, Words,
     problems::{PostRemedy, TopicRemedy},
 };
-use kukuri_node::{Code, Failure};
+use kukuri_node::Failure;
 use serde::Serialize;
 
 /// Why something was not done.
@@ -40,14 +40,6 @@ impl AppError {
     /// The error of a problem.
     pub fn of(problem: impl Into<Problem>) -> Self {
         Failure::from(problem.into()).into()
-    }
-
-    /// An error that has no problem in the catalogue. The meaning of its code heads it.
-    pub fn new(code: &str, message: impl Into<String>) -> Self {
-        Self {
-            code: code.to_owned(),
-            ..Failure::new(Code::from(code.to_owned()), message).into()
-        }
     }
 }
 
@@ -94,6 +86,7 @@ fn needs_terminal(remedy: &Remedy) -> bool {
 #[cfg(test)]
 mod tests {
     use kukuri_application::{membership::Refused, ports::StoreError};
+    use kukuri_node::Code;
 
     use super::*;
 

@@ -9,6 +9,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use kukuri_application::catalogue::problems::FileProblem;
 use kukuri_node::{
     Failure, Home,
     config::{self, ConfigSources, NetworkMode},
@@ -313,9 +314,10 @@ fn with_keys<'a>(
         Err(error) if error.kind() == io::ErrorKind::NotFound => String::new(),
         Err(error) => return Err(not_written(&path, &error)),
     };
-    let mut document: DocumentMut = text
-        .parse()
-        .map_err(|error| AppError::new("config", format!("{}: {error}", path.display())))?;
+    let mut document: DocumentMut = text.parse().map_err(|error| {
+        let cause = format!("{}: {error}", path.display());
+        AppError::of(FileProblem::ConfigUnreadable { cause })
+    })?;
     for (key, item) in keys {
         set(&mut document, key, item);
     }
@@ -409,11 +411,11 @@ impl Drop for Part {
 
 /// The error about a file that could not be written.
 pub fn not_written(path: &Path, error: &io::Error) -> AppError {
-    let code = match is_full(error) {
-        true => "disk_full",
-        false => "read_only",
-    };
-    AppError::new(code, format!("{}: {error}", path.display()))
+    let (path, cause) = (path.display().to_string(), error.to_string());
+    AppError::of(match is_full(error) {
+        true => FileProblem::PathFull { path, cause },
+        false => FileProblem::PathReadOnly { path, cause },
+    })
 }
 
 #[cfg(test)]

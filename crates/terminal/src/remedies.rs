@@ -5,7 +5,7 @@ use kukuri_application::{
         Remedy, Words,
         problems::{
             BackupRemedy, FileRemedy, KeyRemedy, MemberRemedy, NodeRemedy, PairingRemedy,
-            PostRemedy, TalkRemedy, TopicRemedy,
+            PostRemedy, Secret, TalkRemedy, TopicRemedy, UserFileRemedy,
         },
     },
     ports::KeyStore,
@@ -69,6 +69,7 @@ fn spelling(remedy: &Remedy) -> Spelling {
         Remedy::Post(remedy) => post(remedy),
         Remedy::Talk(remedy) => talk(remedy),
         Remedy::Topic(remedy) => topic(remedy),
+        Remedy::UserFile(remedy) => user_file(remedy),
     }
 }
 
@@ -85,8 +86,8 @@ fn backup(remedy: &BackupRemedy) -> Spelling {
             "`kukuri backup` で作ったファイルを指定してください",
         ),
         RestoreIntoNewProfile => run("--profile NAME restore FILE"),
-        NameNewBackup | NameFileOrPipe | MakeRoomForCopy | UseAnotherDisk | UseAnotherCopy
-        | CopyAgain | MakeRoomAndRestore => Plain,
+        NameFileOrPipe | MakeRoomForCopy | UseAnotherDisk | UseAnotherCopy | CopyAgain
+        | MakeRoomAndRestore => Plain,
     }
 }
 
@@ -96,6 +97,35 @@ fn pairing(remedy: &PairingRemedy) -> Spelling {
         MakeAnotherTicket | MakeTicketOnHost => run("device add"),
         PairNewProfile => run("--profile NAME device accept"),
         UseFirstDevice | Connect => Plain,
+    }
+}
+
+fn user_file(remedy: &UserFileRemedy) -> Spelling {
+    use UserFileRemedy::*;
+    match remedy {
+        NameFileOnDiskOrCopy => Append(
+            ", or add --copy to keep the key on this device too",
+            "。--copy を付けると、鍵をこの端末にも残します",
+        ),
+        NameFileWith { secret } => match secret {
+            Secret::Ticket => Instead(
+                "run `kukuri topic accept` alone and paste it, or give the name of a file",
+                "`kukuri topic accept` だけを実行して貼り付けるか、ファイルの名前を指定してください",
+            ),
+            Secret::DeviceTicket => Instead(
+                "run `kukuri device accept` alone and paste it, or give the name of a file",
+                "`kukuri device accept` だけを実行して貼り付けるか、ファイルの名前を指定してください",
+            ),
+            Secret::OwnerKey => Append(
+                ": kukuri topic owner NAME --from FILE",
+                ": kukuri topic owner NAME --from FILE",
+            ),
+        },
+        NameNewFile
+        | NameWritableFile
+        | MakeRoomOrNameAnother
+        | CheckPipeReader
+        | NameFileOnDisk => Plain,
     }
 }
 
@@ -110,6 +140,8 @@ fn file(remedy: &FileRemedy) -> Spelling {
             Append(", or name another folder with --home DIR", OTHER_FOLDER_JA)
         }
         MakeFolderWritable => Append(", or name another with --home DIR", OTHER_FOLDER_JA),
+        JoinFirstTopic => run("topic join lobby"),
+        StartNodeOnce => run("up"),
         SetHome => Append(", or name a folder with --home DIR", OTHER_FOLDER_JA),
         RenameProfile => Append(" with --profile NAME", ": --profile NAME"),
         MigrateDatabase => Instead(

@@ -6,10 +6,13 @@
 
 use std::{sync::Arc, time::Duration};
 
-use kukuri_application::ports::{Clock, EventStore as _, KeyStore};
+use kukuri_application::{
+    catalogue::problems::FileProblem,
+    ports::{Clock, EventStore as _, KeyStore},
+};
 use kukuri_infra_db::Database;
 use kukuri_node::{
-    Client, Code, Failure, LockError, ProfileLock,
+    Client, Failure, LockError, ProfileLock,
     client::Profile,
     control::{self, AttachError},
     identity_file::{IdentityFile, PublicKeys},
@@ -54,14 +57,14 @@ pub enum Need {
 /// Takes the lock of a profile for a command that works on its keys.
 ///
 /// # Errors
-/// [`Failure`] with [`Code::InUse`] when another process does not let go of it in time.
+/// [`Failure`] with [`Code::InUse`](kukuri_node::Code::InUse) when another process does not let go of it in time.
 pub async fn hold(place: &Place) -> Result<ProfileLock, Failure> {
     let (home, program) = (place.home.clone(), place.program);
     let taken =
         tokio::task::spawn_blocking(move || ProfileLock::take(&home, program, LOCK_PATIENCE));
     match taken.await {
         Ok(taken) => Ok(taken?),
-        Err(panic) => Err(Failure::new(Code::Unexpected, panic.to_string())),
+        Err(panic) => Err(Failure::unexpected(panic)),
     }
 }
 
@@ -147,10 +150,8 @@ impl Access {
 
     async fn read_only(place: &Place) -> Result<Self, Failure> {
         if !place.home.database().exists() {
-            let message = format!("profile \"{}\" is empty", place.home.profile());
-            return Err(Failure::new(Code::NotFound, message)
-                .detail(format!("there is no database in {}", place.shown_home()))
-                .hint("join a topic first: kukuri topic join lobby"));
+            let (profile, folder) = (place.home.profile().to_owned(), place.shown_home());
+            return Err(FileProblem::EmptyProfile { profile, folder }.into());
         }
         Self::offline(place, true, None).await
     }
@@ -266,13 +267,8 @@ fn keys_of(place: &Place) -> Result<Option<(PublicKeys, KeyStore)>, Failure> {
 }
 
 fn offline_profile(place: &Place) -> Result<Profile, Failure> {
-    let (keys, key_store) = keys_of(place)?.ok_or_else(|| {
-        let message = format!(
-            "profile \"{}\" does not name its keys",
-            place.home.profile()
-        );
-        Failure::new(Code::Vault, message).hint("start its node once: kukuri up")
-    })?;
+    let profile = place.home.profile().to_owned();
+    let (keys, key_store) = keys_of(place)?.ok_or(FileProblem::KeysNotRecorded { profile })?;
     Ok(Profile {
         name: place.home.profile().to_owned(),
         home: place.shown_home(),

@@ -4,12 +4,13 @@
 //! show a key: who may see it or replace it is decided by the program.
 
 use kukuri_application::{
+    catalogue::problems::KeyProblem,
     keys::{Imported, import_identity, load_identity},
     ports::{ProfileFiles as _, SecretBytes},
 };
 use kukuri_domain::AuthorId;
 use kukuri_infra_keyring::public_key_of;
-use kukuri_node::{Code, Failure};
+use kukuri_node::Failure;
 
 use crate::{
     Place,
@@ -60,10 +61,10 @@ impl Import {
 /// The author that a secret key makes.
 ///
 /// # Errors
-/// [`Failure`] with [`Code::Usage`] for the one value in 2^128 that is no key.
+/// [`Failure`] with [`Code::Usage`](kukuri_node::Code::Usage) for the one value in 2^128 that is no key.
 pub fn author_of(secret: &SecretBytes) -> Result<AuthorId, Failure> {
     let public = public_key_of(secret).map(AuthorId);
-    public.map_err(|error| Failure::new(Code::Usage, error.to_string()))
+    public.map_err(|error| Failure::caused(KeyProblem::NoSecretKey, &error))
 }
 
 /// The secret key of the profile's author.

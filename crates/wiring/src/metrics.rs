@@ -3,7 +3,9 @@
 use std::{io, net::SocketAddr, sync::Arc};
 
 use kukuri_application::{
-    Client, Code, Failure, catalogue::problems::NodeProblem, meters::AttemptMeter,
+    Client, Code, Failure,
+    catalogue::problems::{NodeProblem},
+    meters::AttemptMeter,
 };
 use kukuri_infra_db::Database;
 use kukuri_infra_iroh::{Network, dht::DhtClient};
@@ -28,12 +30,12 @@ impl Meters {
         let events = client.subscribe_all().await?;
         let server = MetricsServer::start(addr, client, events, Box::new(move || self.read()));
         server.await.map_err(|error| {
-            let code = match error.kind() {
-                io::ErrorKind::AddrInUse => Code::PortTaken,
-                _ => Code::Network,
-            };
             let (address, cause) = (addr.to_string(), error.to_string());
-            Failure::from(NodeProblem::MetricsNotServed { address, cause }).code(code)
+            let failure = Failure::from(NodeProblem::MetricsNotServed { address, cause });
+            match error.kind() {
+                io::ErrorKind::AddrInUse => failure.code(Code::PortTaken),
+                _ => failure,
+            }
         })
     }
 

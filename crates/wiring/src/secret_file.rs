@@ -8,6 +8,7 @@ use std::{
     path::Path,
 };
 
+use kukuri_application::catalogue::problems::{UserFileProblem, UserFileRemedy};
 use kukuri_domain::{
     TopicRef,
     encoding::{foreign_encoding, text_of},
@@ -16,7 +17,7 @@ use kukuri_domain::{
         SecretKind, TICKET_PREFIX,
     },
 };
-use kukuri_node::{Client, Code, Failure, Home};
+use kukuri_node::{Client, Failure, Home};
 use zeroize::Zeroizing;
 
 use crate::user_file;
@@ -46,14 +47,14 @@ pub fn write_new(path: &Path, text: &str) -> Result<(), Failure> {
 }
 
 fn exists(path: &Path) -> Failure {
-    let message = format!("{} is there already", path.display());
-    Failure::new(Code::Usage, message).hint("name a new file")
+    let file = path.display().to_string();
+    UserFileProblem::FileExists { file }.into()
 }
 
 /// Refuses a secret that was given in place of a file name, without repeating it.
 ///
 /// # Errors
-/// [`Code::Usage`].
+/// [`Code::Usage`](kukuri_node::Code::Usage).
 pub fn refuse_as_name(path: &Path) -> Result<(), Failure> {
     let name = path.to_string_lossy().to_lowercase();
     let prefixes = [
@@ -71,22 +72,12 @@ pub fn refuse_as_name(path: &Path) -> Result<(), Failure> {
     else {
         return Ok(());
     };
-    let (what, hint) = match kind {
-        SecretKind::Ticket => (
-            "a ticket",
-            "run `kukuri topic accept` alone and paste it, or give the name of a file",
-        ),
-        SecretKind::Pairing => (
-            "a ticket",
-            "run `kukuri device accept` alone and paste it, or give the name of a file",
-        ),
-        SecretKind::OwnerKey => (
-            "an owner key",
-            "to use the owner key, run: kukuri topic owner NAME --from FILE",
-        ),
+    let problem = match kind {
+        SecretKind::Ticket | SecretKind::Pairing => UserFileProblem::TicketAsFileName,
+        SecretKind::OwnerKey => UserFileProblem::OwnerKeyAsFileName,
     };
-    let message = format!("{what} is a secret, and other programs can read arguments");
-    Err(Failure::new(Code::Usage, message).hint(hint))
+    let secret = kind.into();
+    Err(Failure::from(problem).remedy(UserFileRemedy::NameFileWith { secret }))
 }
 
 /// Reads a text that may hold a ticket or an owner key. Stops one byte after
@@ -131,10 +122,7 @@ pub fn read_owner_key(path: &Path) -> Result<Zeroizing<String>, Failure> {
         true => read_text(io::stdin().lock()),
         false => File::open(path).and_then(read_text),
     };
-    let text = text.map_err(|error| {
-        let message = format!("failed to read {}: {error}", path.display());
-        Failure::new(Code::NotFound, message)
-    })?;
+    let text = text.map_err(|error| user_file::not_read(path, &error))?;
     Ok(OwnerKey::parse(&text)?.encode())
 }
 
@@ -157,8 +145,8 @@ fn write_owner_key(key: &str, file: &Path) -> Result<(), Failure> {
     }
     let kept = File::open(file).and_then(read_text);
     if !kept.is_ok_and(|kept| kept.trim_end() == key) {
-        let message = format!("{} does not keep the key", file.display());
-        return Err(Failure::new(Code::Unexpected, message).hint("name a file on a disk"));
+        let file = file.display().to_string();
+        return Err(UserFileProblem::OwnerKeyNotKept { file }.into());
     }
     Ok(())
 }
@@ -166,7 +154,7 @@ fn write_owner_key(key: &str, file: &Path) -> Result<(), Failure> {
 /// Copies the owner key into a new file, and then deletes it on this device.
 ///
 /// # Errors
-/// Those of [`copy_owner_key`], and [`Code::Usage`] for a pipe or a device; then the key stays here.
+/// Those of [`copy_owner_key`], and [`Code::Usage`](kukuri_node::Code::Usage) for a pipe or a device; then the key stays here.
 pub async fn move_owner_key(
     client: &Client,
     home: &Home,
@@ -175,9 +163,7 @@ pub async fn move_owner_key(
 ) -> Result<(), Failure> {
     let key = client.owner_key(topic).await?;
     if user_file::is_stream(user_file::dash_as_output(file)) {
-        let message = "kukuri cannot read the key back from a pipe or a device, so it stays here";
-        return Err(Failure::new(Code::Usage, message)
-            .hint("name a file on a disk, or add --copy to keep the key on this device too"));
+        return Err(UserFileProblem::OwnerKeyIntoStream.into());
     }
     // The topic may have been left, so its id comes from the key.
     let id = OwnerKey::parse(&key)?.group.local_id();

@@ -25,7 +25,7 @@ use kukuri_infra_iroh::{
 };
 use kukuri_infra_metrics::MetricsServer;
 use kukuri_node::{
-    Client, Code, Failure, Node, Parts, ProfileLock, Settings,
+    Client, Failure, Node, Parts, ProfileLock, Settings,
     config::{NetworkMode, PublishAddresses},
     node::StopError,
     platform::SystemClock,
@@ -104,7 +104,7 @@ pub async fn start_profile(
 /// Opens the database of a profile without a node: for reading only, or, with its lock, to write.
 ///
 /// # Errors
-/// [`Failure`] with [`Code::Database`].
+/// [`Failure`] with [`Code::Database`](kukuri_node::Code::Database).
 pub async fn open_database(
     place: &Place,
     read_only: bool,
@@ -443,7 +443,7 @@ impl Running {
         self.cancel.cancel();
         stopped.map_err(|error| match error {
             StopError::Store(error) => error.into(),
-            error @ StopError::TimedOut { .. } => Failure::new(Code::Unexpected, error.to_string()),
+            error @ StopError::TimedOut { .. } => Failure::unexpected(error),
         })
     }
 }

@@ -8,8 +8,9 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use kukuri_application::catalogue::problems::{UserFileProblem, UserFileRemedy};
 use kukuri_node::{
-    Code, Failure,
+    Failure,
     home::{is_full, private_options, sync_folder},
 };
 use tempfile::NamedTempFile;
@@ -58,7 +59,7 @@ pub fn is_occupied(path: &Path) -> bool {
 /// Checks that `path` can be written, so that a command fails before it asks or changes anything.
 ///
 /// # Errors
-/// [`Code::ReadOnly`], [`Code::DiskFull`].
+/// [`Code::ReadOnly`](kukuri_node::Code::ReadOnly), [`Code::DiskFull`](kukuri_node::Code::DiskFull).
 pub fn check_writable(path: &Path) -> Result<(), Failure> {
     // Opening and closing a pipe would end its reader.
     if !is_stream(path) {
@@ -92,16 +93,21 @@ pub fn write(path: &Path, text: &str, may_replace: bool) -> io::Result<()> {
 
 /// The failure for a file that could not be written.
 pub fn not_written(path: &Path, error: &io::Error) -> Failure {
-    let message = format!("failed to write {}: {error}", path.display());
+    let (file, cause) = (path.display().to_string(), error.to_string());
     if is_full(error) {
-        return Failure::new(Code::DiskFull, message)
-            .hint("make room on this disk, or name a file on another one");
+        return UserFileProblem::NoRoomForFile { file, cause }.into();
     }
-    let failure = Failure::new(Code::ReadOnly, message);
+    let failure = Failure::from(UserFileProblem::FileNotWritten { file, cause });
     match error.kind() {
-        io::ErrorKind::BrokenPipe => failure.hint("check the program that reads from the pipe"),
-        _ => failure.hint("name a file in a folder that you can write to"),
+        io::ErrorKind::BrokenPipe => failure.remedy(UserFileRemedy::CheckPipeReader),
+        _ => failure,
     }
+}
+
+/// The failure for a file that could not be read.
+pub fn not_read(path: &Path, error: &io::Error) -> Failure {
+    let (file, cause) = (path.display().to_string(), error.to_string());
+    UserFileProblem::FileUnreadable { file, cause }.into()
 }
 
 /// Opens a [stream](is_stream) for writing. Blocks until a named pipe has a reader.

@@ -4,7 +4,10 @@
 
 use std::path::PathBuf;
 
-use kukuri_application::views::{BackupView, OpenedBackupView, ProgressView};
+use kukuri_application::{
+    catalogue::problems::UserFileProblem,
+    views::{BackupView, OpenedBackupView, ProgressView},
+};
 use kukuri_domain::{AuthorId, PeerId, TopicRef};
 use kukuri_node::home::in_home_folder;
 use serde::Serialize;
@@ -84,8 +87,8 @@ pub async fn choose_file(
     let chosen = chooser::choose(window, title, purpose, suggested).await?;
     let as_text = |file: PathBuf| {
         file.into_os_string().into_string().map_err(|file| {
-            let message = format!("{} has a name that is no text", file.display());
-            AppError::new("usage", message)
+            let file = file.display().to_string();
+            AppError::of(UserFileProblem::FileNameNotText { file })
         })
     };
     chosen.map(as_text).transpose()

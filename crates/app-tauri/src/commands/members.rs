@@ -80,10 +80,7 @@ pub async fn take_dropped(app: State<'_, App>) -> Answer<Option<DroppedFile>> {
         return Ok(None);
     };
     let read = tokio::task::spawn_blocking(move || {
-        DroppedFile::read(&path).map_err(|error| {
-            let (path, cause) = (path.display().to_string(), error.to_string());
-            AppError::of(FrontEndProblem::DroppedFileUnreadable { path, cause })
-        })
+        DroppedFile::read(&path).map_err(|error| user_file::not_read(&path, &error).into())
     });
     let read = read.await;
     read.map_err(Failure::unexpected)?.map(Some)

@@ -40,6 +40,7 @@ mod talks;
 #[cfg(test)]
 mod tests;
 mod topics;
+mod user_files;
 
 pub use backups::{BackupProblem, BackupRemedy};
 pub use fields::Secret;
@@ -53,6 +54,7 @@ pub use pairing::{PairingProblem, PairingRemedy};
 pub use posts::{PostProblem, PostRemedy};
 pub use talks::{TalkProblem, TalkRemedy};
 pub use topics::{TopicProblem, TopicRemedy};
+pub use user_files::{UserFileProblem, UserFileRemedy};
 
 problem_areas! {
     Backup(BackupProblem),
@@ -66,6 +68,7 @@ problem_areas! {
     Post(PostProblem),
     Talk(TalkProblem),
     Topic(TopicProblem),
+    UserFile(UserFileProblem),
 }
 
 remedy_areas! {
@@ -78,4 +81,5 @@ remedy_areas! {
     Post(PostRemedy),
     Talk(TalkRemedy),
     Topic(TopicRemedy),
+    UserFile(UserFileRemedy),
 }

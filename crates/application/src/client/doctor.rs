@@ -3,7 +3,7 @@
 use super::{Client, Local, Way};
 use crate::{
     Failure,
-    catalogue::problems::NodeProblem,
+    catalogue::problems::OperationProblem,
     causes::{Cause, Conclusion},
     doctor::Doctor,
     views::ChecksView,
@@ -23,6 +23,9 @@ impl Local {
     fn doctor(&self) -> Result<(&Doctor, Client), Failure> {
         let doctor = self.node()?.services.doctor.as_ref();
         let way = Way::Local(self.clone());
-        Ok((doctor.ok_or(NodeProblem::NothingToCheck)?, Client { way }))
+        Ok((
+            doctor.ok_or(OperationProblem::ThrowAwayProfile)?,
+            Client { way },
+        ))
     }
 }

@@ -8,7 +8,10 @@ use std::{sync::Arc, time::Duration};
 
 use futures_util::StreamExt as _;
 use interprocess::local_socket::tokio::{Listener, Stream, prelude::*};
-use kukuri_application::views::{NamedTopic, NodeEvent, TopicEvent};
+use kukuri_application::{
+    catalogue::problems::NodeProblem,
+    views::{NamedTopic, NodeEvent, TopicEvent},
+};
 use kukuri_domain::TopicRef;
 use serde_json::{Value, json};
 use tokio::{
@@ -31,7 +34,7 @@ use super::{
     methods::parse_request,
 };
 use crate::{
-    Code, Failure,
+    Failure,
     client::{Client, NodeEvents, Request, TopicEvents},
     home::Home,
 };
@@ -138,8 +141,7 @@ async fn accept(
 
 async fn refuse(stream: Stream) {
     let mut sender = stream;
-    let error = Failure::new(Code::Busy, format!("{CLIENTS_MAX} clients are connected"))
-        .hint("end one of them");
+    let error = NodeProblem::TooManyClients { limit: CLIENTS_MAX }.into();
     let mut line = answer(&Value::Null, Err(RpcError::Failed(error)));
     line.push('\n');
     if let Err(error) = sender.write_all(line.as_bytes()).await {
@@ -236,8 +238,7 @@ impl Connection {
 
     async fn handle(&mut self, message: Message) -> Result<Value, RpcError> {
         if !self.is_greeted && message.method != "hello" {
-            let error = Failure::new(Code::Request, "the first request must be hello");
-            return Err(RpcError::Failed(error));
+            return Err(RpcError::Failed(NodeProblem::NoHello.into()));
         }
         let Message { method, params, .. } = message;
         let answer = if Request::METHODS.iter().any(|known| known.name == method) {
@@ -275,8 +276,8 @@ impl Connection {
     ) -> Result<Subscribed, Failure> {
         while self.subscriptions.try_join_next().is_some() {}
         if self.subscriptions.len() >= SUBSCRIPTIONS_MAX {
-            let message = format!("{SUBSCRIPTIONS_MAX} subscriptions are the most for one client");
-            return Err(Failure::new(Code::Busy, message));
+            let limit = SUBSCRIPTIONS_MAX;
+            return Err(NodeProblem::TooManySubscriptions { limit }.into());
         }
         let subscription = self.next_subscription;
         self.next_subscription += 1;

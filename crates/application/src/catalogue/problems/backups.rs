@@ -1,6 +1,6 @@
 //! Backups and restores.
 
-use super::{FileRemedy, NodeRemedy};
+use super::{FileRemedy, NodeRemedy, UserFileRemedy};
 
 problems! {
     /// A problem with a backup or a restore.
@@ -16,11 +16,11 @@ problems! {
         PartOfProfile { file: String } => Usage,
             "{file} is a part of the profile itself",
             "{file} はプロファイル自身のファイルです",
-            remedy = BackupRemedy::NameNewBackup;
+            remedy = UserFileRemedy::NameNewFile;
         NotARegularFile { file: String } => Usage,
             "{file} is a pipe or a device",
             "{file} はパイプかデバイスファイルです",
-            remedy = BackupRemedy::NameNewBackup;
+            remedy = UserFileRemedy::NameNewFile;
         BackupToTerminal => Usage,
             "kukuri does not write a backup to a terminal",
             "バックアップはターミナルには書き出しません",
@@ -89,7 +89,6 @@ remedies! {
     BackupRemedy {
         ExportKey => "copy your key alone", "鍵だけを書き出してください";
         NameNewFileOrReplace => "name a new file", "新しいファイルを指定してください";
-        NameNewBackup => "name a new file", "新しいファイルを指定してください";
         NameFileOrPipe => "name a file, or use a pipe", "ファイルを指定するか、パイプを使ってください";
         MakeRoomForCopy =>
             "make room on the disk of the profile: a backup needs as much as the database for a moment",

@@ -34,6 +34,14 @@ problems! {
             "保存できませんでした",
             remedy = NodeRemedy::RunChecks;
 
+        EmptyProfile { profile: String, folder: String } => NotFound,
+            "profile \"{profile}\" is empty: there is no database in {folder}",
+            "プロファイル「{profile}」は空です。{folder} にデータベースがありません",
+            remedy = FileRemedy::JoinFirstTopic;
+        KeysNotRecorded { profile: String } => Vault,
+            "profile \"{profile}\" does not name its keys",
+            "プロファイル「{profile}」には鍵の記録がありません",
+            remedy = FileRemedy::StartNodeOnce;
         NoHomeFolder => Config,
             "the home directory of this user is not known",
             "このユーザーのホームディレクトリがわかりません",
@@ -123,6 +131,8 @@ remedies! {
             "start the node once: it brings the database up to date",
             "一度ノードを起動してください。データベースが新しい形になります";
         RestoreFile => "put a backup of the file in its place", "ファイルをバックアップから戻してください";
+        JoinFirstTopic => "join a topic first", "先にトピックに参加してください";
+        StartNodeOnce => "start its node once", "一度ノードを起動してください";
         SetHome => "set HOME", "HOME を設定してください";
         RenameProfile => "choose another name", "別の名前を選んでください";
         MoveFileAway => "move it away", "それを別の場所に移してください";

@@ -16,6 +16,15 @@ problems! {
             "受信箱の項目は、ID で {limit} 件まで指定できます";
 
         ProfileNotOpen => Closed, "the profile is not open", "プロファイルが開かれていません";
+        ProfileBegun => ProfileExists,
+            "this profile is in use by its author; another one needs a profile of their own",
+            "このプロファイルはすでに使われています。別の人には別のプロファイルが必要です";
+        NodeOfOtherProgram => InUse,
+            "another program runs the node of this profile",
+            "このプロファイルのノードは別のプログラムが動かしています";
+        NoFileDialog => Unexpected,
+            "kukuri has no dialog for files on this system yet; type the path",
+            "このシステムではまだファイルを選ぶ画面を使えません。パスを入力してください";
         SecretAsAuthorName { found: Secret } => Usage,
             "this is {found}, not a name",
             "これは{found}で、名前ではありません";
@@ -23,8 +32,5 @@ problems! {
         TicketNotSaved { folder: String, cause: String } => Unexpected,
             "the ticket cannot be saved in {folder}: {cause}",
             "招待券を {folder} に保存できません: {cause}";
-        DroppedFileUnreadable { path: String, cause: String } => NotFound,
-            "{path} cannot be read: {cause}",
-            "{path} を読み込めません: {cause}";
     }
 }

@@ -64,9 +64,6 @@ problems! {
         InvalidRequest { cause: String } => Request,
             "{cause}",
             "ノードへの要求が正しくありません: {cause}";
-        NothingToCheck => Refused,
-            "this node has no profile to check",
-            "このノードには検査するプロファイルがありません";
         NoHello => Request,
             "the first request must be hello",
             "最初の要求は hello でなければなりません";

@@ -8,7 +8,7 @@ problems! {
             "{id} 番の処理はありません";
         BackupRuns => Busy, "another backup is being made", "別のバックアップを作成中です";
         ThrowAwayProfile => Refused,
-            "a temporary profile has no backups and no other devices",
-            "一時的なプロファイルでは、バックアップも端末の追加もできません";
+            "this is not possible in a temporary profile",
+            "一時的なプロファイルではできません";
     }
 }

@@ -9,67 +9,6 @@ pub const FAILURES: &[(&str, &str)] = &[
         "締め出すには --yes を付けてください",
     ),
     (
-        "run the command on the device that added this one",
-        "この端末を追加した端末で実行してください",
-    ),
-    (
-        "make another one: kukuri device add",
-        "新しい券を作る: kukuri device add",
-    ),
-    (
-        "make a new ticket on your other device: kukuri device add",
-        "もう一方の端末で新しい券を作ってください: kukuri device add",
-    ),
-    (
-        "use a new profile: kukuri --profile NAME device accept",
-        "新しいプロファイルを使ってください: kukuri --profile NAME device accept",
-    ),
-    (
-        "run `kukuri device accept` alone and paste it, or give the name of a file",
-        "`kukuri device accept` だけを実行して貼り付けるか、ファイルの名前を指定してください",
-    ),
-    ("connect it to a network", "ネットワークにつないでください"),
-    (
-        "copy your key alone: kukuri identity export",
-        "鍵だけを写してください: kukuri identity export",
-    ),
-    (
-        "name a file on another disk",
-        "別のディスクのファイルを指定してください",
-    ),
-    (
-        "name a new file, or add --yes to replace this one",
-        "新しいファイルの名前を指定するか、--yes を付けて置き換えてください",
-    ),
-    (
-        "make room on this disk, or name a file on another one",
-        "このディスクに空きを作るか、別のディスクのファイルを指定してください",
-    ),
-    (
-        "name a file in a folder that you can write to",
-        "書き込めるフォルダーのファイルを指定してください",
-    ),
-    (
-        "make room on the disk of the profile: a backup needs as much as the database for a moment",
-        "プロファイルのあるディスクに空きを作ってください。バックアップには一時的にデータベースと同じ大きさが要ります",
-    ),
-    (
-        "name a file that `kukuri backup` made",
-        "`kukuri backup` が作ったファイルを指定してください",
-    ),
-    (
-        "use another copy of the backup, or an older one",
-        "バックアップの別の写しか、前のものを使ってください",
-    ),
-    (
-        "copy the whole file again, or use an older backup",
-        "ファイル全体をもう一度写すか、前のバックアップを使ってください",
-    ),
-    (
-        "restore into a new profile: kukuri --profile NAME restore FILE",
-        "新しいプロファイルに復元してください: kukuri --profile 名前 restore ファイル",
-    ),
-    (
         "add --yes if you trust the ticket",
         "招待券を信頼できるなら、--yes を付けてください",
     ),
@@ -95,49 +34,12 @@ pub const FAILURES: &[(&str, &str)] = &[
         "ノードを動かし続けてください。頼み続けます: kukuri up",
     ),
     (
-        "to use the owner key, run: kukuri topic owner NAME --from FILE",
-        "所有者の鍵を使う: kukuri topic owner 名前 --from ファイル",
-    ),
-    (
-        "name a file on a disk",
-        "ディスク上のファイルを指定してください",
-    ),
-    ("name a new file", "新しいファイルの名前を指定してください"),
-    (
-        "run `kukuri topic accept` alone and paste it, or give the name of a file",
-        "`kukuri topic accept` だけを実行して貼り付けるか、ファイルの名前を指定してください",
-    ),
-    (
         "name another file, or replace it with --overwrite",
         "別のファイルを指定するか、--overwrite で置き換えてください",
     ),
     (
-        "name a file on a disk, or add --copy to keep the key on this device too",
-        "ディスク上のファイルを指定するか、--copy を付けて鍵をこの端末にも残してください",
-    ),
-    (
-        "name a file, or use a pipe",
-        "ファイルを指定するか、パイプを使ってください",
-    ),
-    (
-        "check the program that reads from the pipe",
-        "パイプから読むプログラムを確かめてください",
-    ),
-    (
-        "make room on the disk of the profile, then restore the same backup again",
-        "プロファイルのディスクに空きを作ってから、同じバックアップをもう一度復元してください",
-    ),
-    (
         "use it with the other commands, or run another profile with --profile NAME",
         "ほかのコマンドからこのノードを使うか、--profile NAME で別のプロファイルを動かしてください",
-    ),
-    (
-        "make the profile's folder and files writable for this user",
-        "プロファイルのフォルダーとファイルをこのユーザーが書き込めるようにしてください",
-    ),
-    (
-        "use the newer version of kukuri",
-        "新しいバージョンの kukuri を使ってください",
     ),
     (
         "run it again with the release build on a machine that is otherwise idle",
@@ -214,14 +116,6 @@ pub const FAILURES: &[(&str, &str)] = &[
         "投稿は文字です。入力を UTF-8 に変換してください",
     ),
     (
-        "join a topic first: kukuri topic join lobby",
-        "先にトピックに参加してください: kukuri topic join lobby",
-    ),
-    (
-        "start its node once: kukuri up",
-        "一度ノードを起動してください: kukuri up",
-    ),
-    (
         "make room, or set TMPDIR to a folder that can be written",
         "空きを作るか、TMPDIR に書き込めるフォルダーを設定してください",
     ),
@@ -241,5 +135,4 @@ pub const FAILURES: &[(&str, &str)] = &[
         "give both: kukuri identity name NAME --about TEXT",
         "両方を指定してください: kukuri identity name 名前 --about 自己紹介",
     ),
-    ("end one of them", "どれか一つの接続を終えてください"),
 ];

@@ -1,0 +1,60 @@
+//! Files that a user names: for a ticket, an owner key or a backup.
+
+use super::Secret;
+
+problems! {
+    /// A problem with a file that a user named.
+    UserFileProblem {
+        FileExists { file: String } => Usage,
+            "{file} is there already",
+            "{file} はすでにあります",
+            remedy = UserFileRemedy::NameNewFile;
+        FileUnreadable { file: String, cause: String } => NotFound,
+            "failed to read {file}: {cause}",
+            "{file} を読み込めません: {cause}";
+        FileNotWritten { file: String, cause: String } => ReadOnly,
+            "failed to write {file}: {cause}",
+            "{file} に書き込めません: {cause}",
+            remedy = UserFileRemedy::NameWritableFile;
+        NoRoomForFile { file: String, cause: String } => DiskFull,
+            "failed to write {file}: {cause}",
+            "ディスクに空きがないため、{file} に書き込めません: {cause}",
+            remedy = UserFileRemedy::MakeRoomOrNameAnother;
+        FileNameNotText { file: String } => Usage,
+            "{file} has a name that is no text",
+            "{file} の名前には文字として読めない部分があります";
+        TicketAsFileName => Usage,
+            "a ticket is a secret, and other programs can read arguments",
+            "招待券は秘密です。引数はほかのプログラムから読めます";
+        OwnerKeyAsFileName => Usage,
+            "an owner key is a secret, and other programs can read arguments",
+            "所有者の鍵は秘密です。引数はほかのプログラムから読めます";
+        OwnerKeyNotKept { file: String } => Unexpected,
+            "{file} does not keep the key",
+            "{file} に書いた鍵を読み戻せません",
+            remedy = UserFileRemedy::NameFileOnDisk;
+        OwnerKeyIntoStream => Usage,
+            "kukuri cannot read the key back from a pipe or a device, so it stays here",
+            "パイプやデバイスファイルからは鍵を読み戻せないため、鍵はこの端末に残します",
+            remedy = UserFileRemedy::NameFileOnDiskOrCopy;
+    }
+}
+
+remedies! {
+    /// A remedy that concerns a file that a user named.
+    UserFileRemedy {
+        NameNewFile => "name a new file", "新しいファイルを指定してください";
+        NameWritableFile =>
+            "name a file in a folder that you can write to",
+            "書き込めるフォルダーのファイルを指定してください";
+        MakeRoomOrNameAnother =>
+            "make room on this disk, or name a file on another one",
+            "ディスクに空きを作るか、別のディスクのファイルを指定してください";
+        CheckPipeReader =>
+            "check the program that reads from the pipe",
+            "パイプから読むプログラムを確かめてください";
+        NameFileOnDisk => "name a file on a disk", "ディスク上のファイルを指定してください";
+        NameFileOnDiskOrCopy => "name a file on a disk", "ディスク上のファイルを指定してください";
+        NameFileWith { secret: Secret } => "give the name of a file", "ファイルの名前を指定してください";
+    }
+}
