@@ -11,7 +11,7 @@ mod topics;
 use std::{collections::BTreeMap, sync::Arc};
 
 use kukuri_domain::{AuthorId, EntryKey, SignedEvent, TopicId, entry::Entry, topic::Visibility};
-use tokio::sync::{Mutex, broadcast};
+use tokio::sync::Mutex;
 
 use crate::{
     Failure,
@@ -29,9 +29,6 @@ const PENDING: &str = "pending/";
 
 /// Entries that are read at once.
 const PAGE: u32 = 500;
-
-/// Changes that a subscriber may lag behind before it must read everything again.
-const CHANGES_CAPACITY: usize = 256;
 
 /// Reads the preferences of a profile. It needs no node.
 pub(crate) struct Reader<'a> {
@@ -51,8 +48,6 @@ pub(crate) struct Writer {
     ports: Ports,
     /// Held during a change, so that an older value is never written last.
     writing: Arc<Mutex<()>>,
-    /// Changes to notes. The engine reports those to shared entries.
-    changes: broadcast::Sender<NodeEvent>,
 }
 
 /// What a write to this key of the devices' topic changes, if it is a preference.
@@ -146,12 +141,7 @@ impl Writer {
             engine,
             ports,
             writing: Arc::default(),
-            changes: broadcast::channel(CHANGES_CAPACITY).0,
         }
-    }
-
-    pub(crate) fn subscribe(&self) -> broadcast::Receiver<NodeEvent> {
-        self.changes.subscribe()
     }
 
     /// Shares the changes that wait, and the read marks that the other devices lack.
@@ -214,9 +204,9 @@ impl Writer {
         Ok(notes.put(&note.key, note.value.as_ref(), None).await?)
     }
 
+    /// Reports a change to a note. The engine reports those to shared entries.
     fn notify(&self, changed: Changed) {
-        // It fails only if nobody subscribes.
-        let _ = self.changes.send(NodeEvent::changed(changed));
+        self.engine.broadcast(NodeEvent::changed(changed));
     }
 }
 

@@ -42,8 +42,6 @@ impl TopicEvents {
 #[derive(Debug)]
 pub struct NodeEvents {
     feed: Feed<NodeEvent>,
-    /// Events that do not come from the engine.
-    more: Option<broadcast::Receiver<NodeEvent>>,
 }
 
 impl NodeEvents {
@@ -51,33 +49,22 @@ impl NodeEvents {
     pub fn local(receiver: broadcast::Receiver<NodeEvent>) -> Self {
         Self {
             feed: Feed::Local(receiver),
-            more: None,
         }
     }
 
     pub(super) fn remote(events: Box<dyn RemoteEvents>) -> Self {
         Self {
             feed: Feed::Remote(events),
-            more: None,
         }
-    }
-
-    pub(super) fn with(mut self, more: broadcast::Receiver<NodeEvent>) -> Self {
-        self.more = Some(more);
-        self
     }
 
     /// The next event; `None` when the node is gone. A caller that is too slow gets
     /// [`TopicEvent::Resync`] without a topic in place of the events that it missed. Cancel-safe.
     pub async fn next(&mut self) -> Option<NodeEvent> {
         loop {
-            let event = match (&mut self.feed, &mut self.more) {
-                (Feed::Local(receiver), Some(more)) => tokio::select! {
-                    Some(event) = local(more, resync) => Some(event),
-                    event = local(receiver, resync) => event,
-                },
-                (Feed::Local(receiver), None) => local(receiver, resync).await,
-                (Feed::Remote(events), _) => events.next().await,
+            let event = match &mut self.feed {
+                Feed::Local(receiver) => local(receiver, resync).await,
+                Feed::Remote(events) => events.next().await,
             }?;
             if !event.topic.as_ref().is_some_and(TopicName::is_of_devices) {
                 return Some(event);

@@ -149,7 +149,7 @@ impl Running {
     }
 
     pub(super) fn subscribe_all(&self) -> NodeEvents {
-        NodeEvents::local(self.engine.subscribe()).with(self.devices.preferences.subscribe())
+        NodeEvents::local(self.engine.subscribe())
     }
 
     pub(super) async fn peers(&self, topic: Option<&TopicRef>) -> Result<Vec<PeerView>, Failure> {
