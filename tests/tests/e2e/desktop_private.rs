@@ -213,7 +213,10 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
                 "a key reached the page: {text}"
             );
         }
-        let is_asked = text.starts_with("ipc://localhost/make_invite ");
+        // Only the answer to `topic.invite` has both fields.
+        let is_asked = text.starts_with("ipc://localhost/request ")
+            && text.contains(r#""ticket":"#)
+            && text.contains(r#""words":"#);
         ensure!(
             text.contains(&ticket) == is_asked,
             "the invite came by: {text}"
