@@ -6,7 +6,6 @@ use std::path::Path;
 /// names.
 const COMMANDS: &[&str] = &[
     "accept_pairing",
-    "backup_lacks",
     "backups",
     "cancel_setup",
     "change_settings",

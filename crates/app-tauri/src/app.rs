@@ -4,7 +4,6 @@
 
 mod deletions;
 mod keys;
-mod lacks;
 mod owner_keys;
 mod setup;
 
@@ -45,7 +44,6 @@ use crate::{
 
 use deletions::PendingDeletions;
 pub use keys::KeyStep;
-pub use lacks::BackupLacks;
 pub use owner_keys::{OwnerAct, OwnerKeyView};
 
 /// What this program is called, for others who want the profile meanwhile.

@@ -19,11 +19,11 @@ use std::{
 use kukuri_application::{
     causes::Conclusion,
     views::{
-        AuthorView, BookmarkView, ChecksView, DeviceRemovedView, DiscoveryView, EntryView,
-        ExplainView, FoundView, InboxItemView, InviteView, LeavePreview, LogView, MembersView,
-        OpenedBackupView, OperationResult, OperationView, OwnDevicesView, PairingOffer, PeerView,
-        PersonView, PostView, ProfileView, RequestView, SentView, StatusView, TicketPreview,
-        TicketView, TopicPreferences, TopicView,
+        AuthorView, BackupLacks, BookmarkView, ChecksView, DeviceRemovedView, DiscoveryView,
+        EntryView, ExplainView, FoundView, InboxItemView, InviteView, LeavePreview, LogView,
+        MembersView, OpenedBackupView, OperationResult, OperationView, OwnDevicesView,
+        PairingOffer, PeerView, PersonView, PostView, ProfileView, RequestView, SentView,
+        StatusView, TicketPreview, TicketView, TopicPreferences, TopicView,
     },
 };
 use kukuri_domain::{AuthorId, EntryKey, EventId, PeerId, TopicRef};
@@ -35,7 +35,7 @@ use syn::{FnArg, GenericArgument, Item, ItemFn, Pat, PathArguments, ReturnType, 
 use ts_rs::{Config, TS, TypeVisitor};
 
 use crate::{
-    app::{AppState, BackupLacks, OwnerAct, OwnerKeyView},
+    app::{AppState, OwnerAct, OwnerKeyView},
     chooser::FilePurpose,
     commands::devices::BackupsView,
     error::AppError,

@@ -175,7 +175,6 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
         .manage(app)
         .invoke_handler(tauri::generate_handler![
             commands::devices::accept_pairing,
-            commands::devices::backup_lacks,
             commands::devices::backups,
             commands::devices::cancel_setup,
             commands::change_settings,

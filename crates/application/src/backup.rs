@@ -3,6 +3,7 @@
 //! Owns the steps of a backup: copy the database, seal it with the secrets, read the archive back, and
 //! only then give it its name. Must never put a ticket into a backup.
 
+mod lacks;
 mod restore;
 #[cfg(test)]
 mod tests;
@@ -20,6 +21,7 @@ use crate::{
     views::BackupView,
 };
 
+pub(crate) use lacks::lacks;
 pub use restore::{Replace, Restore, check_restorable};
 
 /// Makes a backup of a profile, whether its node runs or not.

@@ -36,7 +36,7 @@ use crate::ports::{
     Edited, KeyStore, OtherCopy, PostState, ReactionCount, StoreTrouble, StoredPost,
 };
 
-pub use backups::{BackupView, EarlierDeviceView, OpenedBackupView, RestoredView};
+pub use backups::{BackupLacks, BackupView, EarlierDeviceView, OpenedBackupView, RestoredView};
 pub use bookmarks::BookmarkView;
 pub use checks::{CheckName, CheckResult, CheckView, ChecksView};
 pub use counters::Counters;

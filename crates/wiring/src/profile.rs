@@ -89,6 +89,10 @@ impl ProfileFiles for Place {
         }
     }
 
+    fn last_backup(&self) -> Option<BackupView> {
+        self.home.last_backup()
+    }
+
     fn snapshot(&self, key: &SecretBytes, progress: &Progress) -> Result<Snapshot, Failure> {
         let copy = || {
             let go_on = |done, total| progress.report(Step::Copying, done, total).is_ok();

@@ -15,7 +15,7 @@ use tauri::{AppHandle, Manager as _, State, WebviewWindow};
 
 use super::Answer;
 use crate::{
-    app::{App, AppState, BackupLacks, OwnerAct, OwnerKeyView},
+    app::{App, AppState, OwnerAct, OwnerKeyView},
     chooser::{self, FilePurpose},
     error::AppError,
 };
@@ -108,12 +108,6 @@ pub async fn open_backup(
 #[tauri::command]
 pub async fn restore_backup(app: State<'_, App>, lost: Vec<PeerId>) -> Answer<AppState> {
     app.restore_backup(&lost).await
-}
-
-/// What came after the last backup; nothing if there is no backup.
-#[tauri::command]
-pub async fn backup_lacks(app: State<'_, App>) -> Answer<BackupLacks> {
-    app.backup_lacks().await
 }
 
 /// Where the owner keys of this person's topics are.

@@ -104,7 +104,8 @@ async fn a_request_makes_a_backup_from_which_a_new_device_replaces_the_lost_one(
     };
     assert_eq!((finished.id, finished.progress.step), (id, Step::Checking));
     assert_eq!(client.operations().await, Ok(vec![finished]));
-    let backup = profile.last_backup().expect("it is recorded");
+    let backup = client.last_backup().await.expect("a node runs");
+    let backup = backup.expect("it is recorded");
     let result = Some(OperationResult::Backup { backup });
     assert_eq!(client.operation_result(id).await, Ok(result));
     assert_eq!(

@@ -9,7 +9,7 @@ use crate::{
     failure::Failure,
     keys::check_new_passphrase,
     pairing,
-    views::{OperationKind, OperationResult, OperationView, PairingOffer},
+    views::{BackupView, OperationKind, OperationResult, OperationView, PairingOffer},
 };
 
 impl Client {
@@ -40,6 +40,11 @@ impl Local {
             Ok(OperationResult::Backup { backup })
         };
         node.operations.start(OperationKind::Backup, work)
+    }
+
+    pub(super) async fn last_backup(&self) -> Result<Option<BackupView>, Failure> {
+        let profile = self.node()?.services.profile.as_ref();
+        Ok(profile.and_then(|profile| profile.last_backup()))
     }
 
     pub(super) async fn start_pairing(&self) -> Result<PairingOffer, Failure> {

@@ -21,15 +21,16 @@ use super::{
 #[cfg(doc)]
 use crate::Code;
 use crate::{
-    Failure,
+    Failure, backup,
     causes::{Cause, Conclusion},
     membership::Command,
     views::{
-        AuthorView, BookmarkView, ChecksView, DeviceRemovedView, EntryView, ExplainView, FoundView,
-        FoundedView, InboxItemView, InviteView, LeavePreview, LeftTopicView, LogView, MembersView,
-        NotificationView, NotifyLevel, OperationResult, OperationView, OwnDevicesView,
-        OwnedTopicView, PairingOffer, PeerView, PersonView, PostView, ProfileView, RemovalView,
-        RequestView, SentView, StatusView, TicketPreview, TicketView, TopicPreferences, TopicView,
+        AuthorView, BackupLacks, BackupView, BookmarkView, ChecksView, DeviceRemovedView,
+        EntryView, ExplainView, FoundView, FoundedView, InboxItemView, InviteView, LeavePreview,
+        LeftTopicView, LogView, MembersView, NotificationView, NotifyLevel, OperationResult,
+        OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView, PersonView,
+        PostView, ProfileView, RemovalView, RequestView, SentView, StatusView, TicketPreview,
+        TicketView, TopicPreferences, TopicView,
     },
 };
 
@@ -585,6 +586,20 @@ requests! {
     /// runs; [`Code::NoNode`], [`Code::ReadOnly`].
     "backup.start" [Window] BackupStart { file: String, passphrase: String } -> OperationView,
     pub fn start_backup = local.start_backup(&file, Zeroizing::new(passphrase));
+
+    /// The last backup that was made of this profile, or from which it was restored.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`].
+    "backup.last" [] BackupLast -> Option<BackupView>,
+    pub fn last_backup = local.last_backup();
+
+    /// What a backup that was made at this time lacks.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::Database`].
+    "backup.lacks" [Window] BackupLacks { since: UnixMs } -> BackupLacks,
+    pub fn backup_lacks(client) = backup::lacks(client, since);
 
     /// Makes a ticket with which another device becomes this person, and waits for that device for ten
     /// minutes. It ends the ticket before.

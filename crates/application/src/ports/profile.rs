@@ -61,6 +61,9 @@ pub trait ProfileFiles: Send + Sync {
     /// Records the last backup. A failure is only logged, because the backup exists anyway.
     fn record_backup(&self, backup: &BackupView);
 
+    /// The backup that was recorded last.
+    fn last_backup(&self) -> Option<BackupView>;
+
     /// Copies the database as of this moment, also while a node writes to it. Blocks.
     ///
     /// # Errors

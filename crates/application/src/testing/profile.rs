@@ -112,11 +112,6 @@ impl FakeProfile {
         lock(&self.folder).fault = fault;
     }
 
-    /// The backup that was recorded last.
-    pub fn last_backup(&self) -> Option<BackupView> {
-        lock(&self.folder).last_backup.clone()
-    }
-
     /// New, empty archives that fail with this profile's fault.
     pub fn archives(&self) -> FakeArchives {
         FakeArchives {
@@ -246,6 +241,10 @@ impl ProfileFiles for FakeProfile {
 
     fn record_backup(&self, backup: &BackupView) {
         lock(&self.folder).last_backup = Some(backup.clone());
+    }
+
+    fn last_backup(&self) -> Option<BackupView> {
+        lock(&self.folder).last_backup.clone()
     }
 
     fn snapshot(&self, _: &SecretBytes, progress: &Progress) -> Result<Snapshot, Failure> {

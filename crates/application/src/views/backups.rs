@@ -20,6 +20,16 @@ pub struct BackupView {
     pub made_at: UnixMs,
 }
 
+/// What came after a backup.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct BackupLacks {
+    /// The private topics that this person has entered since.
+    pub topics: Vec<TopicName>,
+    /// At least so many posts have come since.
+    pub posts: usize,
+}
+
 /// An earlier device of the person whose profile comes out of a backup.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

@@ -60,7 +60,7 @@ async fn desktop_a_backup_brings_everything_back() -> anyhow::Result<()> {
     window.named("Use the file").await?;
     keep(&window, "owner-key-en.png").await?;
     marks.push(std::fs::read_to_string(key)?.trim().to_owned());
-    got_none(&window, "backup_lacks", &marks).await?;
+    got_none(&window, "move_owner_key", &marks).await?;
     window.quit().await?;
     drop(lost);
 

@@ -166,7 +166,7 @@ export const acceptPairing = (ticket: string) => call("accept_pairing", { ticket
 export const setupProgress = () => call("setup_progress", {});
 export const cancelSetup = () => call("cancel_setup", {});
 export const backups = () => call("backups", {});
-export const backupLacks = () => call("backup_lacks", {});
+export const backupLacks = (since: number) => call("backup.lacks", { since });
 export const ownerKeys = () => call("owner_keys", {});
 export const moveOwnerKey = (topic: TopicId, file: string) =>
   call("move_owner_key", { topic: ref(topic), file });

@@ -52,7 +52,7 @@ type DeviceCommands =
   | "cancel_setup"
   | "device.remove"
   | "backups"
-  | "backup_lacks"
+  | "backup.lacks"
   | "owner_keys"
   | "move_owner_key"
   | "use_owner_key"
@@ -131,7 +131,7 @@ export function deviceAnswers(world: World): Answers {
     setup_progress: () => WAITING,
     cancel_setup: () => null,
     backups: () => ({ last: world.backup, suggested: "~/Documents/kukuri.backup" }),
-    backup_lacks: () =>
+    "backup.lacks": () =>
       world.backup === first
         ? { topics: world.scene.hasPrivate ? ["北村家"] : [], posts: 2310 }
         : { topics: [], posts: 0 },

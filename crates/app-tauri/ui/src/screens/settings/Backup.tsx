@@ -26,8 +26,9 @@ export function Backup() {
   const [isMaking, setMaking] = useState(false);
   const load = async () => {
     try {
-      setBackups(await ipc.backups());
-      setLacks(await ipc.backupLacks());
+      const known = await ipc.backups();
+      setBackups(known);
+      if (known.last !== null) setLacks(await ipc.backupLacks(Date.parse(known.last.made_at)));
     } catch {
       // Then there is a backup, or not; making one tells what is wrong.
     }
