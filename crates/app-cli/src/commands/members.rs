@@ -10,10 +10,7 @@ use kukuri_application::{
     catalogue::problems::MemberRemedy,
     views::{AuthorView, MemberView, Standing, TicketView, TopicEvent, TopicView},
 };
-use kukuri_domain::{
-    AuthorId, EventId, EventRef, TopicName, TopicRef, UnixMs,
-    roster::{SafetyWords, Ticket},
-};
+use kukuri_domain::{AuthorId, EventId, EventRef, TopicName, TopicRef, UnixMs, roster::Ticket};
 use kukuri_node::{Client, Code, Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -149,7 +146,7 @@ pub(super) async fn accept(
     let ticket = Ticket::parse(&text, true)?;
     with_client(args, Need::Node, async |access, console| {
         let client = access.client();
-        confirm(client, &ticket, options.yes).await?;
+        confirm(client, &text, options.yes).await?;
         let id = TopicRef::IdPrefix(ticket.group.local_id().to_string());
         let known = client.topic(&id).await;
         let is_new = known.is_err_and(|failure| failure.code == Code::NotJoined);
@@ -174,7 +171,7 @@ pub(super) async fn accept(
     .await
 }
 
-async fn confirm(client: &Client, ticket: &Ticket, is_agreed: bool) -> Result<(), Failure> {
+async fn confirm(client: &Client, ticket: &str, is_agreed: bool) -> Result<(), Failure> {
     if is_agreed {
         return Ok(());
     }
@@ -184,11 +181,7 @@ async fn confirm(client: &Client, ticket: &Ticket, is_agreed: bool) -> Result<()
                 .hint("add --yes if you trust the ticket"),
         );
     }
-    let inviter = client.profile_of(ticket.inviter).await?.author;
-    let (group, invite) = (ticket.group, ticket.secret.key());
-    let words = tokio::task::spawn_blocking(move || SafetyWords::of(group, invite)).await;
-    let words = words.map_err(|error| Failure::new(Code::Unexpected, error.to_string()))?;
-    let shown = render::ticket(ticket, words, &inviter, client.now());
+    let shown = render::ticket(&client.preview_ticket(ticket).await?, client.now());
     let answer = ask(format!("{shown}\n{}", say!("Join? [y/N] "))).await?;
     match is_yes(&answer) {
         true => Ok(()),

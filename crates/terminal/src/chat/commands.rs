@@ -84,8 +84,7 @@ impl Chat {
                 let sign = if sign.is_empty() { APPROVAL } else { sign };
                 let post = self.post_called(id, None).await?;
                 let id = post.event.id();
-                let mut given = post.reactions.iter().filter(|given| given.own.is_some());
-                if given.any(|given| given.content == sign) {
+                if post.own_reactions().contains_key(sign) {
                     self.remark(&render::reacted(id, sign, None));
                 } else {
                     self.client.react(&self.topic, id, sign).await?;

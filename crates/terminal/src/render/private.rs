@@ -5,12 +5,9 @@
 use chrono::TimeZone;
 use kukuri_application::views::{
     AuthorView, InviteView, LogEntryView, LogWhat, MemberChange, MemberView, MemberWarning, Role,
-    TicketView, TopicView,
+    TicketPreview, TicketView, TopicView,
 };
-use kukuri_domain::{
-    UnixMs,
-    roster::{SafetyWords, Ticket},
-};
+use kukuri_domain::UnixMs;
 
 use super::{
     Render, counted,
@@ -51,21 +48,17 @@ pub fn ticket_intro(ticket: &TicketView, now: UnixMs) -> String {
     format!("{whom} {end}\n{words}")
 }
 
-/// What a ticket claims, before somebody joins with it. `words` are the safety words.
-pub fn ticket(ticket: &Ticket, words: SafetyWords, inviter: &AuthorView, now: UnixMs) -> String {
+/// What a ticket claims, before somebody joins with it.
+pub fn ticket(ticket: &TicketPreview, now: UnixMs) -> String {
+    let inviter = &ticket.inviter;
     let by = match &inviter.name {
         Some(name) => format!("{} ({})", text::one_line(name), inviter.pubkey.npub()),
         None => inviter.pubkey.npub(),
     };
-    let end = match ticket.until {
-        0 => say!("it has no end"),
-        until => {
-            let left_ms = until.saturating_mul(1_000).saturating_sub(now.0);
-            match left_ms {
-                0 => say!("it has ended"),
-                left_ms => say!("it ends in {time}", time = time_left(left_ms)),
-            }
-        }
+    let end = match ticket.expires_at.map(|at| at.0.saturating_sub(now.0)) {
+        None => say!("it has no end"),
+        Some(0) => say!("it has ended"),
+        Some(left_ms) => say!("it ends in {time}", time = time_left(left_ms)),
     };
     say!(
         "ticket for the private topic #{topic}\n\
@@ -73,10 +66,10 @@ pub fn ticket(ticket: &Ticket, words: SafetyWords, inviter: &AuthorView, now: Un
          {end}\n\
          safety words: {words}\n\
          Ask the person who invites you for the words. If their words differ, do not join.",
-        topic = ticket.name,
+        topic = ticket.topic,
         by = by,
         end = end,
-        words = words
+        words = ticket.words
     )
 }
 
