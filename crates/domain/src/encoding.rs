@@ -38,16 +38,6 @@ impl NotText {
     pub fn is_whole_input(&self) -> bool {
         matches!(self, NotText::Encoding(_))
     }
-
-    /// What to do about it.
-    pub fn hint(&self) -> &'static str {
-        match self {
-            NotText::Encoding(_) => {
-                "save it as UTF-8, or convert it: iconv -f UTF-16 -t UTF-8 FILE"
-            }
-            NotText::Zero { .. } | NotText::NotUtf8 { .. } => "convert it to UTF-8",
-        }
-    }
 }
 
 /// The text of these bytes, without the byte-order mark before it. Line ends stay as they are.
