@@ -89,12 +89,16 @@ impl Talks {
         }
         let _one_at_a_time = self.beginning.lock().await;
         self.engine.all_topics().await;
+        Box::pin(self.resume_talks_with(person)).await?;
         if let Some((talk, topic, group)) = self.current(person).await? {
             match group.standing() {
                 Standing::In => {
                     let is_due = |at: UnixMs| at.0.saturating_add(DAY_MS) <= self.now().0;
-                    if !has_come(&group, person).await? && talk.asked_at.is_none_or(is_due) {
-                        Box::pin(self.ask(&talk, &topic, &group)).await?;
+                    if !has_come(&group, person).await?
+                        && talk.asked_at.is_none_or(is_due)
+                        && Box::pin(self.send_request(person, &topic, &group)).await?
+                    {
+                        self.record_request(&talk).await?;
                     }
                     return Ok(topic);
                 }
@@ -130,10 +134,33 @@ impl Talks {
             asked_at: None,
             moved_from: None,
         };
-        self.notes().note_talk(&talk).await?;
         let group = topic.group().cloned().ok_or_else(Failure::closed)?;
-        Box::pin(self.ask(&talk, &topic, &group)).await?;
+        let sending = async {
+            self.notes().note_talk(&talk).await?;
+            self.send_request(person, &topic, &group).await
+        };
+        match Box::pin(sending).await {
+            Ok(true) => self.record_request(&talk).await?,
+            Ok(false) => {}
+            Err(failure) => {
+                // Show no talk that the other person will never hear of.
+                if let Err(error) = Box::pin(self.engine.leave(talk.topic)).await {
+                    tracing::warn!(%error, "failed to leave a talk whose request was not sent");
+                }
+                return Err(failure);
+            }
+        }
         Ok(topic)
+    }
+
+    /// Restarts the talks with a person that are still joined but do not run, because leaving them failed.
+    async fn resume_talks_with(&self, person: AuthorId) -> Result<(), Failure> {
+        for talk in all_talks(self.ports.store.as_ref()).await? {
+            if talk.person == person && self.engine.topic(&talk.topic).is_none() {
+                self.engine.resume(talk.topic).await?;
+            }
+        }
+        Ok(())
     }
 
     /// Joins the topic to which a request invites.
@@ -265,22 +292,31 @@ impl Talks {
         Ok((ticket.encode(is_on_loopback)?, until))
     }
 
-    /// Sends the other one a request through topics that both share.
-    async fn ask(
+    /// Sends `person` a request through shared topics. Returns `false` if there is no shared topic, and
+    /// fails only if it sent nothing.
+    async fn send_request(
         &self,
-        talk: &Talk,
+        person: AuthorId,
         topic: &TopicHandle,
         group: &GroupHandle,
-    ) -> Result<(), Failure> {
-        let through = self.topics_with(talk.person).await?;
-        if through.is_empty() {
+    ) -> Result<bool, Failure> {
+        let through = self.topics_with(person).await?;
+        let Some((first, others)) = through.split_first() else {
             tracing::info!(topic = %topic.name(), "the other one shares no topic any more");
-            return Ok(());
-        }
+            return Ok(false);
+        };
         let (ticket, until) = self.ticket(group, true).await?;
-        for shared in through {
-            shared.send_invite(talk.person, &ticket, until).await?;
+        first.send_invite(person, &ticket, until).await?;
+        for other in others {
+            if let Err(error) = other.send_invite(person, &ticket, until).await {
+                tracing::warn!(%error, "failed to send a request through a further topic");
+            }
         }
+        Ok(true)
+    }
+
+    /// Records that the request for `talk` was sent now.
+    async fn record_request(&self, talk: &Talk) -> Result<(), Failure> {
         let asked = Talk {
             asked_at: Some(self.now()),
             ..talk.clone()
@@ -339,16 +375,26 @@ impl Talks {
             false => ticket.name.clone(),
         };
         let naming = Naming::chosen_or(local_name, &name);
-        let topic = Box::pin(self.engine.accept_as(ticket, naming)).await?;
+        let mut joined = None;
         if received.is_talk() {
+            // Record the talk first, so that a failure leaves no topic that is not known as a talk.
             let talk = Talk {
-                topic: topic.keys().id,
+                topic: ticket.group.local_id(),
                 person: received.by,
                 asked_at: None,
                 moved_from: None,
             };
             self.notes().note_talk(&talk).await?;
+            // An earlier try may have joined it and then failed to record the answer.
+            let is_in = |topic: &TopicHandle| {
+                topic.group().map(GroupHandle::standing) == Some(Standing::In)
+            };
+            joined = self.engine.topic(&talk.topic).filter(is_in);
         }
+        let topic = match joined {
+            Some(topic) => topic,
+            None => Box::pin(self.engine.accept_as(ticket, naming)).await?,
+        };
         self.notes().answer(received, Answer::Accepted).await?;
         Ok(topic)
     }
