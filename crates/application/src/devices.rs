@@ -7,6 +7,8 @@ mod bookmarks;
 mod keys;
 mod merge;
 mod names;
+#[cfg(test)]
+mod tests;
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -3,6 +3,9 @@
 //! Owns that two people have one talk, also if both ask at the same time. Must never tell anybody that a
 //! request was declined, and never ask somebody again on the same day.
 
+#[cfg(test)]
+mod tests;
+
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::Arc,

@@ -63,6 +63,8 @@ struct State {
     dht_nodes: Vec<String>,
     groups: HashMap<GroupId, StoredGroup>,
     fault: Option<StoreFault>,
+    /// Writes that still succeed before `fault` applies.
+    writes_left: usize,
     /// How often all topics were asked for.
     listed: usize,
 }
@@ -86,7 +88,13 @@ impl MemoryBook {
 
     /// From now on every write fails and changes nothing; `None` heals.
     pub fn set_fault(&self, fault: Option<StoreFault>) {
-        self.state().fault = fault;
+        self.set_fault_after(0, fault);
+    }
+
+    /// Like [`set_fault`](Self::set_fault), but lets the next `writes` writes succeed.
+    pub fn set_fault_after(&self, writes: usize, fault: Option<StoreFault>) {
+        let mut state = self.state();
+        (state.writes_left, state.fault) = (writes, fault);
     }
 
     /// How often all joined topics were asked for.
@@ -99,11 +107,12 @@ impl MemoryBook {
     }
 
     fn writable(&self) -> Result<MutexGuard<'_, State>, StoreError> {
-        let state = self.state();
-        match state.fault {
-            Some(fault) => Err(fault.error()),
-            None => Ok(state),
+        let mut state = self.state();
+        if let Some(fault) = state.fault {
+            let left = state.writes_left.checked_sub(1);
+            state.writes_left = left.ok_or_else(|| fault.error())?;
         }
+        Ok(state)
     }
 }
 

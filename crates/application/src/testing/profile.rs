@@ -112,6 +112,22 @@ impl FakeProfile {
         lock(&self.folder).fault = fault;
     }
 
+    /// The event store of its database.
+    ///
+    /// # Panics
+    /// If the profile has no database yet.
+    pub fn store(&self) -> Arc<MemoryStore> {
+        self.database().expect("the profile has a database").store
+    }
+
+    /// The topic book of its database.
+    ///
+    /// # Panics
+    /// If the profile has no database yet.
+    pub fn book(&self) -> Arc<MemoryBook> {
+        self.database().expect("the profile has a database").book
+    }
+
     /// New, empty archives that fail with this profile's fault.
     pub fn archives(&self) -> FakeArchives {
         FakeArchives {

@@ -1,7 +1,5 @@
 //! Nodes over the application's fakes: what the client answers, and how a node stops.
 
-mod talks;
-
 use std::{
     sync::{
         Arc,
