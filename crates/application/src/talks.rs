@@ -1,7 +1,7 @@
-//! Private topics to which people invite each other through a topic that they share.
+//! Talks and other private topics that people join by a request, sent through a shared topic.
 //!
-//! Owns that two people have one talk, also if both ask at the same time. Must never tell anybody that a
-//! request was declined, and never ask somebody again on the same day.
+//! Ensures that two people have one talk, even if both send a request at the same time. Must never reveal
+//! that a request was declined, and never repeat a request within a day.
 
 #[cfg(test)]
 mod tests;
@@ -34,22 +34,22 @@ use crate::{
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
-/// Topics through which somebody is asked who is in none of them now.
-const THROUGH_MAX: usize = 3;
+/// Most topics that carry a request to a person who is not connected.
+const REQUEST_TOPICS_MAX: usize = 3;
 
-/// The newest events of a topic, whose authors count as its people.
-const EVENTS_OF_PEOPLE: u32 = 2_000;
+/// The authors of this many newest events count as a public topic's members.
+const RECENT_EVENTS: u32 = 2_000;
 
-/// Own posts that are brought along if two talks become one.
-const BROUGHT_POSTS: u32 = 1_000;
+/// Most own posts that are moved when two talks merge.
+const MOVED_POSTS_MAX: u32 = 1_000;
 
 /// The talks of this profile. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Talks {
     engine: Engine,
     ports: Ports,
-    /// Held while a talk begins, so that nobody has two with the same person.
-    beginning: Arc<Mutex<()>>,
+    /// Held while a talk is opened or a request answered, so that no person gets two talks.
+    opening: Arc<Mutex<()>>,
 }
 
 impl Talks {
@@ -57,7 +57,7 @@ impl Talks {
         Self {
             engine,
             ports,
-            beginning: Arc::default(),
+            opening: Arc::default(),
         }
     }
 
@@ -73,31 +73,32 @@ impl Talks {
         self.ports.identity.author()
     }
 
-    /// Does what follows from the requests of others, until it is dropped.
+    /// Resolves incoming requests as they arrive, until the future is dropped.
     pub(crate) async fn run(self) {
         let changed = Arc::new(Notify::new());
-        self.engine.notify_on(concerns, &changed);
+        self.engine.notify_on(triggers_resolving, &changed);
         loop {
-            if let Err(failure) = self.settle().await {
-                tracing::info!(why = %failure.in_one_line(), "a talk is not settled yet");
+            if let Err(failure) = self.resolve_requests().await {
+                tracing::info!(why = %failure.in_one_line(), "failed to resolve the requests for talks");
             }
             changed.notified().await;
         }
     }
 
-    /// The talk with a person: the one that there is, or a new one to which they are invited.
+    /// Returns the talk with a person. If there is none, accepts their request, or founds one and sends
+    /// them a request.
     pub(crate) async fn open(&self, person: AuthorId) -> Result<TopicHandle, Failure> {
         if person == self.me() {
             return Err(TalkProblem::TalkWithSelf.into());
         }
-        let _one_at_a_time = self.beginning.lock().await;
+        let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
         Box::pin(self.resume_talks_with(person)).await?;
         if let Some((talk, topic, group)) = self.current(person).await? {
             match group.standing() {
                 Standing::In => {
                     let is_due = |at: UnixMs| at.0.saturating_add(DAY_MS) <= self.now().0;
-                    if !has_come(&group, person).await?
+                    if !is_member(&group, person).await?
                         && talk.asked_at.is_none_or(is_due)
                         && Box::pin(self.send_request(person, &topic, &group)).await?
                     {
@@ -106,7 +107,7 @@ impl Talks {
                     return Ok(topic);
                 }
                 Standing::Waiting => return Ok(topic),
-                // Nobody can come back there; what was written stays in the database.
+                // This person cannot re-enter that talk. Its posts stay in the database.
                 _ => drop(Box::pin(self.engine.leave(talk.topic)).await?),
             }
         }
@@ -115,11 +116,11 @@ impl Talks {
         let theirs = received
             .iter()
             .find(|one| one.by == person && one.is_talk() && one.until > now);
-        // Also one that was declined before.
+        // Accept their request even if it was declined earlier.
         if let Some(theirs) = theirs.filter(|one| one.answer != Some(Answer::Accepted)) {
             return Box::pin(self.join(theirs, None)).await;
         }
-        if self.topics_with(person).await?.is_empty() {
+        if self.request_topics(person).await?.is_empty() {
             return Err(TalkProblem::NoSharedTopic.into());
         }
         let talks = all_talks(self.ports.store.as_ref()).await?;
@@ -172,14 +173,14 @@ impl Talks {
         id: EventId,
         local_name: Option<TopicName>,
     ) -> Result<TopicHandle, Failure> {
-        let _one_at_a_time = self.beginning.lock().await;
+        let _one_at_a_time = self.opening.lock().await;
         let received = self.received(id).await?;
         Box::pin(self.join(&received, local_name)).await
     }
 
-    /// Declines a request. The sender is not told.
+    /// Declines a request. The sender is not notified.
     pub(crate) async fn decline(&self, id: EventId) -> Result<(), Failure> {
-        let _one_at_a_time = self.beginning.lock().await;
+        let _one_at_a_time = self.opening.lock().await;
         let received = self.received(id).await?;
         let answer = Answer::Declined(self.now());
         Ok(self.notes().answer(&received, answer).await?)
@@ -193,8 +194,8 @@ impl Talks {
         received.ok_or_else(|| TalkProblem::NoRequest.into())
     }
 
-    /// Founds a private topic and invites everybody who is in another one but those `without`. Returns whom
-    /// it invited, and whether they are connected now.
+    /// Founds a private topic and invites the members of `from`, except those in `without`. Returns the
+    /// topic, and each invited person with whether they are connected.
     pub(crate) async fn found_from(
         &self,
         name: &TopicName,
@@ -214,16 +215,16 @@ impl Talks {
         for person in &people {
             from.send_invite(*person, &ticket, until).await?;
         }
-        let here = connected(from).await?;
+        let online = connected(from).await?;
         let people = people.into_iter();
         Ok((
             topic,
-            people.map(|one| (one, here.contains(&one))).collect(),
+            people.map(|one| (one, online.contains(&one))).collect(),
         ))
     }
 
-    /// Everybody else in a topic, as far as this node knows: its members, or in a public one who wrote there
-    /// lately or is connected, and is not muted.
+    /// The other members of a topic. In a public topic, these are the recent or connected authors who are
+    /// not muted.
     async fn people_of(&self, topic: &TopicHandle) -> Result<Vec<AuthorId>, Failure> {
         let store = &self.ports.store;
         let mut people: Vec<AuthorId> = match topic.group() {
@@ -232,12 +233,10 @@ impl Talks {
                 members.map(|member| member.author.pubkey).collect()
             }
             None => {
-                let newest = store
-                    .newest(topic.keys().id, EVENTS_OF_PEOPLE, None)
-                    .await?;
+                let newest = store.newest(topic.keys().id, RECENT_EVENTS, None).await?;
                 let authors = newest.iter().map(|stored| stored.event.author());
-                let (here, muted) = (connected(topic).await?, store.muted().await?);
-                let all = here.into_iter().chain(authors);
+                let (online, muted) = (connected(topic).await?, store.muted().await?);
+                let all = online.into_iter().chain(authors);
                 all.filter(|person| !muted.contains(person)).collect()
             }
         };
@@ -246,7 +245,7 @@ impl Talks {
         Ok(people)
     }
 
-    /// The talk with a person that is joined here.
+    /// The joined talk with a person, if any.
     async fn current(
         &self,
         person: AuthorId,
@@ -259,23 +258,23 @@ impl Talks {
                 let group = topic.group()?.clone();
                 Some((talk, topic, group))
             });
-        // Of several the one that works.
+        // If there are several, prefer a usable one, then the one requested last.
         Ok(joined.max_by_key(|(talk, _, group)| {
             let works = matches!(group.standing(), Standing::In | Standing::Waiting);
             (works, talk.asked_at)
         }))
     }
 
-    /// What a talk with a person is called here.
+    /// Chooses an unused local name for a talk with a person.
     async fn name_for(&self, person: AuthorId) -> Result<TopicName, Failure> {
-        let told = self.ports.store.profile(person).await?;
-        let name = told.as_ref().and_then(|told| told.profile.name());
+        let stored = self.ports.store.profile(person).await?;
+        let name = stored.as_ref().and_then(|stored| stored.profile.name());
         let joined = self.ports.book.joined().await?;
         let is_free = |name: &TopicName| joined.iter().all(|topic| topic.name != *name);
         Ok(TopicName::of_talk_with(person, name, is_free))
     }
 
-    /// A ticket of a topic, and when it ends.
+    /// Creates an invite. Returns its ticket and its expiry.
     async fn ticket(
         &self,
         group: &GroupHandle,
@@ -303,9 +302,9 @@ impl Talks {
         topic: &TopicHandle,
         group: &GroupHandle,
     ) -> Result<bool, Failure> {
-        let through = self.topics_with(person).await?;
+        let through = self.request_topics(person).await?;
         let Some((first, others)) = through.split_first() else {
-            tracing::info!(topic = %topic.name(), "the other one shares no topic any more");
+            tracing::info!(topic = %topic.name(), "no shared topic is left for a request");
             return Ok(false);
         };
         let (ticket, until) = self.ticket(group, true).await?;
@@ -327,9 +326,9 @@ impl Talks {
         Ok(self.notes().note_talk(&asked).await?)
     }
 
-    /// Where a person can be asked: the one topic in which they are now, or some in which they were.
-    /// Private topics come first, because fewer people see that somebody is asked.
-    async fn topics_with(&self, person: AuthorId) -> Result<Vec<TopicHandle>, Failure> {
+    /// The topics that should carry a request to a person: one in which they are connected, or else a few
+    /// in which they were seen. Private topics come first, because fewer people see the request there.
+    async fn request_topics(&self, person: AuthorId) -> Result<Vec<TopicHandle>, Failure> {
         let store = &self.ports.store;
         let talks = all_talks(store.as_ref()).await?;
         let is_talk = |id: TopicId| talks.iter().any(|talk| talk.topic == id);
@@ -339,11 +338,11 @@ impl Talks {
             if topic.keys().is_of_devices() || is_talk(id) {
                 continue;
             }
-            let is_here = connected(&topic).await?.contains(&person);
+            let is_connected = connected(&topic).await?.contains(&person);
             let is_known = match topic.group() {
-                Some(group) => group.standing() == Standing::In && has_come(group, person).await?,
+                Some(group) => group.standing() == Standing::In && is_member(group, person).await?,
                 None => {
-                    is_here
+                    is_connected
                         || store.profile_in(id, person).await?.is_some()
                         || !store
                             .authors_within(id, person..=person, 1)
@@ -352,15 +351,15 @@ impl Talks {
                 }
             };
             if is_known {
-                found.push((!is_here, !is_private, topic));
+                found.push((!is_connected, !is_private, topic));
             }
         }
         found.sort_by_key(|(is_away, is_public, _)| (*is_away, *is_public));
-        let most = match found.first() {
+        let limit = match found.first() {
             Some((false, ..)) => 1,
-            _ => THROUGH_MAX,
+            _ => REQUEST_TOPICS_MAX,
         };
-        let found = found.into_iter().take(most);
+        let found = found.into_iter().take(limit);
         Ok(found.map(|(_, _, topic)| topic).collect())
     }
 
@@ -402,9 +401,10 @@ impl Talks {
         Ok(topic)
     }
 
-    /// Answers the requests that this person has answered already, by asking the same or by joining.
-    async fn settle(&self) -> Result<(), Failure> {
-        let _one_at_a_time = self.beginning.lock().await;
+    /// Resolves the requests that need no answer from the user, who has joined that talk already or has
+    /// sent the same person a request.
+    async fn resolve_requests(&self) -> Result<(), Failure> {
+        let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
         let now = self.now();
         let received = all_received(self.ports.store.as_ref()).await?;
@@ -419,7 +419,7 @@ impl Talks {
             if group.id().0 == theirs.group.0 {
                 match is_in {
                     true => self.notes().answer(theirs, Answer::Accepted).await?,
-                    // The earlier invite had ended.
+                    // The earlier invite had expired.
                     false => drop(Box::pin(self.join(theirs, None)).await?),
                 }
                 continue;
@@ -427,10 +427,10 @@ impl Talks {
             let Some(asked_at) = talk.asked_at else {
                 continue;
             };
-            if has_come(&group, theirs.by).await? {
+            if is_member(&group, theirs.by).await? {
                 continue;
             }
-            // Both have asked.
+            // Both have sent a request, and only one of the two talks stays.
             let is_asked = asked_at.0.saturating_add(INVITATION_MS) > now.0;
             if is_asked && stays_mine(self.me(), theirs.by) {
                 self.notes().answer(theirs, Answer::Accepted).await?;
@@ -447,11 +447,11 @@ impl Talks {
             };
             self.notes().note_talk(&moved).await?;
         }
-        Box::pin(self.bring_posts()).await
+        Box::pin(self.move_posts()).await
     }
 
-    /// Posts once more what was written while both people had a topic of their own.
-    async fn bring_posts(&self) -> Result<(), Failure> {
+    /// Copies this person's posts from an abandoned talk into the one that replaced it.
+    async fn move_posts(&self) -> Result<(), Failure> {
         for talk in all_talks(self.ports.store.as_ref()).await? {
             let Some(old) = talk.moved_from else { continue };
             let Some(topic) = self.engine.topic(&talk.topic) else {
@@ -462,7 +462,7 @@ impl Talks {
             }
             let page = Page {
                 author: Some(self.me()),
-                ..Page::newest(BROUGHT_POSTS)
+                ..Page::newest(MOVED_POSTS_MAX)
             };
             let posts = self.ports.store.posts(old, page, self.me()).await?;
             let posts = posts.iter().rev().filter(|post| post.deleted_at.is_none());
@@ -471,43 +471,43 @@ impl Talks {
                     .post_again(post.text(), post.event.order().at())
                     .await?;
             }
-            let settled = Talk {
+            let done = Talk {
                 moved_from: None,
                 ..talk
             };
-            self.notes().note_talk(&settled).await?;
+            self.notes().note_talk(&done).await?;
         }
         Ok(())
     }
 
-    /// Whether the other one is in, for each talk that is joined.
-    pub(crate) async fn who_has_come(&self) -> Result<BTreeMap<TopicId, bool>, Failure> {
-        let mut come = BTreeMap::new();
+    /// Returns for each joined talk whether the other person has joined it too.
+    pub(crate) async fn joined_by_other(&self) -> Result<BTreeMap<TopicId, bool>, Failure> {
+        let mut joined = BTreeMap::new();
         for talk in all_talks(self.ports.store.as_ref()).await? {
             let topic = self.engine.topic(&talk.topic);
             if let Some(group) = topic.as_ref().and_then(TopicHandle::group) {
-                come.insert(talk.topic, has_come(group, talk.person).await?);
+                joined.insert(talk.topic, is_member(group, talk.person).await?);
             }
         }
-        Ok(come)
+        Ok(joined)
     }
 }
 
-/// Whether a person is in the private topic.
-async fn has_come(group: &GroupHandle, person: AuthorId) -> Result<bool, Failure> {
+/// Whether a person is a member of the private topic.
+async fn is_member(group: &GroupHandle, person: AuthorId) -> Result<bool, Failure> {
     let members = members::members(&group.roster().await?).members;
     Ok(members.iter().any(|member| member.author.pubkey == person))
 }
 
-/// Who is connected in a topic.
+/// The authors of a topic's connected peers.
 async fn connected(topic: &TopicHandle) -> Result<BTreeSet<AuthorId>, Failure> {
     let peers = topic.peers().await?.into_iter();
     let authors = peers.filter_map(|peer| peer.author);
     Ok(authors.map(|author| author.pubkey).collect())
 }
 
-/// Whether there may be something to settle.
-fn concerns(_topic: &TopicName, event: &TopicEvent) -> bool {
+/// Whether an event may leave a request to resolve.
+fn triggers_resolving(_topic: &TopicName, event: &TopicEvent) -> bool {
     matches!(
         event,
         TopicEvent::Invited { .. } | TopicEvent::Standing { .. } | TopicEvent::Resync

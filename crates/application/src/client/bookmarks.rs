@@ -1,6 +1,6 @@
-//! The posts that the reader keeps, and how this profile notes them.
+//! Adding, removing and listing bookmarks.
 //!
-//! Owns which note is made. Must never tell other people: a bookmark is for the reader alone.
+//! Owns the record that each change stores. Must never reveal a bookmark to other people.
 
 use std::collections::BTreeSet;
 
@@ -33,31 +33,31 @@ impl Local {
         id: EventId,
     ) -> Result<bool, Failure> {
         match self.stored().new_bookmark(topic, id).await? {
-            Some(note) => self.set_bookmark(note).await,
+            Some(record) => self.set_bookmark(record).await,
             None => Ok(false),
         }
     }
 
     pub(super) async fn remove_bookmark(&self, id: EventRef) -> Result<EventId, Failure> {
-        let (post, notes) = self.stored().without_bookmark(id).await?;
-        for note in notes {
-            self.set_bookmark(note).await?;
+        let (post, records) = self.stored().tombstones(id).await?;
+        for record in records {
+            self.set_bookmark(record).await?;
         }
         Ok(post)
     }
 
-    async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, Failure> {
+    async fn set_bookmark(&self, record: BookmarkRecord) -> Result<bool, Failure> {
         let node = match self {
             Self::Running(node) => node,
-            Self::Stored(stored) => return Ok(stored.store.set_bookmark(note).await?),
+            Self::Stored(stored) => return Ok(stored.store.set_bookmark(record).await?),
         };
-        let counts = match node.engine.topic(&note.topic) {
-            Some(topic) => topic.set_bookmark(note).await?,
-            // It was left, and can still be read.
-            None => node.stored.store.set_bookmark(note).await?,
+        let is_applied = match node.engine.topic(&record.topic) {
+            Some(topic) => topic.set_bookmark(record).await?,
+            // A topic that was left can still be read.
+            None => node.stored.store.set_bookmark(record).await?,
         };
         node.devices.changed();
-        Ok(counts)
+        Ok(is_applied)
     }
 }
 
@@ -80,13 +80,13 @@ impl Stored {
         Ok(kept.into_iter().map(view).collect())
     }
 
-    /// The note that keeps a post; `None` if it is kept already.
+    /// The record that bookmarks a post. Returns `None` if it is bookmarked already.
     async fn new_bookmark(
         &self,
         topic: &TopicRef,
         id: EventId,
     ) -> Result<Option<BookmarkRecord>, Failure> {
-        let topic = self.find_kept(topic).await?;
+        let topic = self.find_readable(topic).await?;
         let reader = self.profile.author;
         let posts = self.store.posts_by_id(topic.id, vec![id], reader).await?;
         let post = posts.first();
@@ -97,25 +97,22 @@ impl Stored {
         if post.deleted_at.is_some() {
             return Err(PostProblem::PostDeleted { id }.into());
         }
-        let notes = self.store.bookmark_records().await?;
-        let is_same = |note: &&BookmarkRecord| note.topic == topic.id && note.post == id;
+        let records = self.store.bookmark_records().await?;
+        let is_same = |record: &&BookmarkRecord| record.topic == topic.id && record.post == id;
         Ok(Some(BookmarkRecord {
             topic: topic.id,
             name: topic.name,
             post: id,
-            at: self.after(notes.iter().find(is_same)),
+            at: self.timestamp_after(records.iter().find(is_same)),
             is_kept: true,
         }))
     }
 
-    /// The post that is meant, and the notes that it is kept no longer: one for each topic.
-    async fn without_bookmark(
-        &self,
-        id: EventRef,
-    ) -> Result<(EventId, Vec<BookmarkRecord>), Failure> {
-        let mut notes = self.store.bookmark_records().await?;
-        notes.retain(|note| note.is_kept && id.ids().contains(&note.post));
-        let posts: BTreeSet<EventId> = notes.iter().map(|note| note.post).collect();
+    /// Resolves a bookmarked post. Returns it with the records that remove its bookmark, one per topic.
+    async fn tombstones(&self, id: EventRef) -> Result<(EventId, Vec<BookmarkRecord>), Failure> {
+        let mut records = self.store.bookmark_records().await?;
+        records.retain(|record| record.is_kept && id.ids().contains(&record.post));
+        let posts: BTreeSet<EventId> = records.iter().map(|record| record.post).collect();
         let posts: Vec<EventId> = posts.into_iter().collect();
         let [post] = posts.as_slice() else {
             return Err(match posts.is_empty() {
@@ -123,17 +120,16 @@ impl Stored {
                 false => Failure::ambiguous_post(id, &posts),
             });
         };
-        for note in &mut notes {
-            note.at = self.after(Some(note));
-            note.is_kept = false;
+        for record in &mut records {
+            record.at = self.timestamp_after(Some(record));
+            record.is_kept = false;
         }
-        Ok((*post, notes))
+        Ok((*post, records))
     }
 
-    /// The time of a note that counts in place of this one, which another device may have made by a
-    /// clock that is ahead.
-    fn after(&self, note: Option<&BookmarkRecord>) -> UnixMs {
-        let next = note.map_or(UnixMs(0), |note| UnixMs(note.at.0.saturating_add(1)));
+    /// A timestamp that supersedes `record`, even if the clock of the device that wrote it is ahead.
+    fn timestamp_after(&self, record: Option<&BookmarkRecord>) -> UnixMs {
+        let next = record.map_or(UnixMs(0), |record| UnixMs(record.at.0.saturating_add(1)));
         self.now().max(next)
     }
 }

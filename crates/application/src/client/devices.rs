@@ -1,7 +1,7 @@
-//! The devices of the person whose profile this is.
+//! Listing, adding and removing the devices of this profile's person.
 //!
-//! Owns what belongs together: a device has a place in each private topic, and goes out of all of them
-//! at once. Must never put out a device of somebody else.
+//! Adds a device to all private topics together, and removes it from all together. Must never remove
+//! another person's device.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ use crate::{
 pub struct DeviceAdmission {
     /// The statements of the private topic that the devices share, its `Found` first.
     pub statements: Vec<SignedEvent>,
-    /// Where this node is.
+    /// This node's addresses.
     pub addresses: Vec<PeerAddress>,
 }
 
@@ -35,28 +35,31 @@ impl Running {
         let profile = &self.stored.profile;
         let mut devices: BTreeMap<PeerId, OwnDeviceView> = BTreeMap::new();
         let shared = self.devices.shared().await?;
-        let (behind, topics) = match &shared {
-            Some(shared) => self.devices.behind(shared).await?,
+        let (missing, topics) = match &shared {
+            Some(shared) => self.devices.missing_topics(shared).await?,
             None => Default::default(),
         };
         for (topic, roster) in self.private_topics().await? {
             let known = members::members(&roster).members.into_iter();
             let own = known.filter(|member| member.author.pubkey == profile.author);
             let own: Vec<_> = own.flat_map(|member| member.devices).collect();
-            for place in self.own_places(&roster) {
-                let known = own.iter().find(|device| device.peer_id == place.endpoint);
+            for member_device in self.own_member_devices(&roster) {
+                let known = own
+                    .iter()
+                    .find(|device| device.peer_id == member_device.endpoint);
                 let since = known.map(|device| device.since);
-                let device = devices
-                    .entry(place.endpoint)
-                    .or_insert_with(|| OwnDeviceView {
-                        peer_id: place.endpoint,
-                        device: place.device,
-                        is_this: place.endpoint == profile.peer_id,
-                        since,
-                        last_seen: None,
-                        topics: Vec::new(),
-                        lacks: behind.get(&place.device).copied(),
-                    });
+                let device =
+                    devices
+                        .entry(member_device.endpoint)
+                        .or_insert_with(|| OwnDeviceView {
+                            peer_id: member_device.endpoint,
+                            device: member_device.device,
+                            is_this: member_device.endpoint == profile.peer_id,
+                            since,
+                            last_seen: None,
+                            topics: Vec::new(),
+                            lacks: missing.get(&member_device.device).copied(),
+                        });
                 device.since = device.since.min(since).or(device.since).or(since);
                 device.last_seen = device
                     .last_seen
@@ -84,8 +87,8 @@ impl Running {
             return Err(TalkProblem::OwnDevice.into());
         }
         let devices = self.devices.clone();
-        let brought = apart(async move { devices.bring(device, peer_id).await });
-        let statements = brought.await?;
+        let admitted = apart(async move { devices.admit(device, peer_id).await });
+        let statements = admitted.await?;
         let addresses = self.network.addresses_of(self.network.local_peer()).await;
         Ok(DeviceAdmission {
             statements,
@@ -109,9 +112,9 @@ impl Running {
         let (mut is_known, mut is_shared) = (false, false);
         for (topic, roster) in self.private_topics().await? {
             let Some(group) = topic.group() else { continue };
-            let places = self.own_places(&roster);
-            let devices = places.filter(|place| place.endpoint == peer_id);
-            let devices: Vec<DeviceId> = devices.map(|place| place.device).collect();
+            let own = self.own_member_devices(&roster);
+            let devices = own.filter(|one| one.endpoint == peer_id);
+            let devices: Vec<DeviceId> = devices.map(|one| one.device).collect();
             let (name, is_hidden) = (topic.name(), topic.keys().is_of_devices());
             for device in devices {
                 is_known = true;
@@ -119,7 +122,7 @@ impl Running {
                     Ok(_) if is_hidden => {}
                     Ok(_) => {
                         removed.topics.push(name.clone());
-                        if has_joined(&roster, device) {
+                        if made_member_key(&roster, device) {
                             removed.has_key_of.push(name.clone());
                         }
                     }
@@ -133,7 +136,7 @@ impl Running {
                 }
             }
         }
-        // In a topic that another device joined first, that one puts it out now.
+        // Where another device holds the member key, the sync makes that device remove it.
         self.devices.changed();
         if !is_known {
             return Err(TalkProblem::NoDevice { peer_id }.into());
@@ -144,12 +147,12 @@ impl Running {
         Ok(removed)
     }
 
-    /// The places that members of this person brought.
-    fn own_places<'a>(&self, roster: &'a Roster) -> impl Iterator<Item = Place> + use<'a> {
+    /// The devices that this person's member keys admitted to a topic.
+    fn own_member_devices<'a>(&self, roster: &'a Roster) -> impl Iterator<Item = Place> + use<'a> {
         roster.state.places_of(self.stored.profile.author)
     }
 
-    /// The private topics that are joined, by name.
+    /// The joined private topics, sorted by name.
     async fn private_topics(&self) -> Result<Vec<(TopicHandle, Roster)>, Failure> {
         let mut topics = Vec::new();
         for topic in self.engine.all_topics().await {
@@ -162,8 +165,8 @@ impl Running {
     }
 }
 
-/// Whether the device made a member key that is in.
-fn has_joined(roster: &Roster, device: DeviceId) -> bool {
+/// Whether the device created a member key that is still valid in the topic.
+fn made_member_key(roster: &Roster, device: DeviceId) -> bool {
     let mut statements = roster.log.iter().flat_map(|log| log.statements());
     statements.any(|statement| {
         matches!(statement.act(), Act::Join(join) if join.claim.device == device)

@@ -1,6 +1,6 @@
-//! Entries: what is asked about them and how it is answered, whichever way the client goes.
+//! The requests for entries and their responses, for local and remote clients.
 //!
-//! Owns the requests as plain data and their limits. Must never decide which write counts.
+//! Owns the requests as plain data and their limits. Must never decide which write wins.
 
 use data_encoding::BASE64;
 use kukuri_domain::{EntryKey, EntryValue, TopicRef};
@@ -23,7 +23,7 @@ pub const PAGE_ENTRIES_MAX: u32 = 1_000;
 /// Most writes of one request.
 pub const WRITES_MAX: usize = 256;
 
-/// About how many bytes of values one answer has at most; the asker goes on after its last key.
+/// Approximate size limit of one page. The caller continues after its last key.
 const PAGE_BYTES_MAX: usize = 8 * 1024 * 1024;
 
 /// A write to an entry in JSON, as it goes over the control socket and comes from the window.
@@ -125,8 +125,8 @@ pub struct Entries {
 
 impl Client {
     /// Writes entries: signs, stores and hands them to the members that are connected. When it
-    /// returns `Ok`, all are on the disk. The conditions are looked at before any is written, in
-    /// what is stored here: another member may write the same key at the same time.
+    /// returns `Ok`, all are on the disk. The conditions are checked before any write, against
+    /// the local store only: another member may write the same key at the same time.
     ///
     /// # Errors
     /// [`Code::NoEntry`] and [`Code::Conflict`] if a condition does not hold, and nothing was
@@ -183,14 +183,14 @@ impl Stored {
         topic: &TopicRef,
         key: EntryKey,
     ) -> Result<Option<EntryView>, Failure> {
-        let topic = self.find_kept(topic).await?.id;
+        let topic = self.find_readable(topic).await?.id;
         let found = self.store.entries_of(topic, vec![key]).await?;
-        let counting = found.into_iter().next();
-        Ok(counting.and_then(|stored| EntryView::counting(stored, self.now())))
+        let current = found.into_iter().next();
+        Ok(current.and_then(|stored| EntryView::counting(stored, self.now())))
     }
 
     pub(super) async fn entries(&self, query: &EntryQuery) -> Result<Entries, Failure> {
-        let topic = self.find_kept(&query.topic).await?.id;
+        let topic = self.find_readable(&query.topic).await?.id;
         let limit = query.limit.clamp(1, PAGE_ENTRIES_MAX);
         let page = EntryPage {
             prefix: query.prefix.clone(),
@@ -205,13 +205,13 @@ impl Stored {
             bytes += stored.event.encoded_len();
             is_first || bytes <= PAGE_BYTES_MAX
         });
-        // Those that have expired since the page was read stay: they are shown as such.
+        // Keep entries that expired after the page was read: the view marks them as expired.
         let entries = entries.filter_map(|stored| EntryView::counting(stored, now));
         let entries: Vec<EntryView> = entries.collect();
-        let goes_on = is_full || entries.len() < all;
+        let has_more = is_full || entries.len() < all;
         let last = entries.last().map(|entry| entry.key.clone());
         Ok(Entries {
-            next: last.filter(|_| goes_on),
+            next: last.filter(|_| has_more),
             entries,
         })
     }
@@ -222,13 +222,13 @@ impl Stored {
         key: EntryKey,
         limit: u32,
     ) -> Result<Vec<EntryView>, Failure> {
-        let topic = self.find_kept(topic).await?.id;
+        let topic = self.find_readable(topic).await?.id;
         let limit = limit.clamp(1, PAGE_ENTRIES_MAX);
         let writes = self.store.entry_writes(topic, key, limit).await?;
         let mut writes = writes.into_iter();
-        let counting = writes.next();
-        let counting = counting.and_then(|stored| EntryView::counting(stored, self.now()));
-        Ok(counting
+        let current = writes.next();
+        let current = current.and_then(|stored| EntryView::counting(stored, self.now()));
+        Ok(current
             .into_iter()
             .chain(writes.filter_map(EntryView::lost))
             .collect())

@@ -92,7 +92,9 @@ impl Local {
 
     pub(super) async fn read(&self, query: &ReadQuery) -> Result<Posts, Failure> {
         let topic = match self.topic(&query.topic).await {
-            Err(error) if error.code == Code::NotJoined => self.stored().kept(&query.topic).await?,
+            Err(error) if error.code == Code::NotJoined => {
+                self.stored().readable_view(&query.topic).await?
+            }
             joined => joined?,
         };
         let posts = self.stored().read(topic.id, query).await?;
@@ -100,7 +102,7 @@ impl Local {
     }
 
     pub(super) async fn mark_read(&self, topic: &TopicRef, up_to: EventId) -> Result<(), Failure> {
-        let (id, order) = self.stored().place_of(topic, up_to).await?;
+        let (id, order) = self.stored().position_of(topic, up_to).await?;
         // A topic that was left can still be read.
         match self.running().and_then(|node| node.engine.topic(&id)) {
             Some(topic) => Ok(topic.mark_read(order).await?),

@@ -1,4 +1,4 @@
-//! Private topics: who belongs to them, and what their members do about that.
+//! The requests for private topics: founding, inviting, joining and listing members.
 //!
 //! Owns how a ticket gets the addresses of its peers. Must never put a ticket or a key into a log or an
 //! error.
@@ -35,7 +35,7 @@ impl Local {
         topic: &TopicRef,
     ) -> Result<Option<Vec<RemovalView>>, Failure> {
         let stored = self.stored();
-        let topic = stored.find_kept(topic).await?;
+        let topic = stored.find_readable(topic).await?;
         if topic.visibility == Visibility::Public {
             return Ok(None);
         }
@@ -51,7 +51,7 @@ impl Local {
                 group.and_then(|group| Roster::stored(group, stored.now()))
             }
         };
-        // Without a log, as on a device that still waits to be let in, no removal is known.
+        // Without a log, as on a device that still awaits admission, no removal is known.
         let removals = roster.map(|roster| members::removals(&roster, stored.profile.peer_id));
         Ok(Some(removals.unwrap_or_default()))
     }
@@ -89,7 +89,11 @@ impl Running {
         Ok(self.engine.leave_preview(&topic).await?)
     }
 
-    pub(super) async fn do_in(&self, topic: &TopicRef, command: Command) -> Result<(), Failure> {
+    pub(super) async fn run_command(
+        &self,
+        topic: &TopicRef,
+        command: Command,
+    ) -> Result<(), Failure> {
         let topic = self.handle(topic).await?;
         group_of(&topic)?.command(command).await?;
         Ok(())
@@ -139,7 +143,7 @@ impl Running {
     pub(super) async fn invites(&self, topic: &TopicRef) -> Result<Vec<InviteView>, Failure> {
         let topic = self.handle(topic).await?;
         let mut invites = members::invites(&group_of(&topic)?.roster().await?);
-        let mut names = Names::of(self);
+        let mut names = NameCache::of(self);
         for invite in &mut invites {
             names.fill(&mut invite.by).await?;
             for author in &mut invite.used_by {
@@ -152,7 +156,7 @@ impl Running {
     pub(super) async fn members(&self, topic: &TopicRef) -> Result<MembersView, Failure> {
         let topic = self.handle(topic).await?;
         let mut view = members::members(&group_of(&topic)?.roster().await?);
-        let mut names = Names::of(self);
+        let mut names = NameCache::of(self);
         for member in &mut view.members {
             names.fill(&mut member.author).await?;
         }
@@ -172,7 +176,7 @@ impl Running {
     pub(super) async fn topic_log(&self, topic: &TopicRef) -> Result<LogView, Failure> {
         let topic = self.handle(topic).await?;
         let mut view = members::log(&group_of(&topic)?.roster().await?);
-        let mut names = Names::of(self);
+        let mut names = NameCache::of(self);
         for entry in &mut view.log {
             let other = match &mut entry.what {
                 LogWhat::NamedAdmin { member } | LogWhat::Removed { member } => member.as_mut(),
@@ -186,7 +190,7 @@ impl Running {
     }
 }
 
-/// Where the peers of a ticket can be reached, as far as this node knows.
+/// Fills in the best known addresses of a ticket's peers.
 pub(crate) async fn add_addresses(
     network: &dyn TopicNetwork,
     specs: &mut [PeerSpec],
@@ -198,7 +202,7 @@ pub(crate) async fn add_addresses(
     }
 }
 
-/// Whether a node talks within this machine only, as in a trial.
+/// Whether the node listens only on loopback addresses, as in a local trial.
 pub(crate) async fn is_on_loopback(network: &dyn TopicNetwork) -> bool {
     let listen = network.status().await.listen;
     !listen.is_empty() && listen.iter().all(|socket| socket.ip().is_loopback())
@@ -252,13 +256,13 @@ fn is_private(ip: std::net::IpAddr) -> bool {
     }
 }
 
-/// Names of authors, each looked up once.
-struct Names<'a> {
+/// A cache of authors' names.
+struct NameCache<'a> {
     node: &'a Running,
     known: HashMap<AuthorId, Option<String>>,
 }
 
-impl<'a> Names<'a> {
+impl<'a> NameCache<'a> {
     fn of(node: &'a Running) -> Self {
         let known = HashMap::new();
         Self { node, known }

@@ -1,4 +1,4 @@
-//! The topic that a request means, and the names of private topics.
+//! Resolves the topic that a request names, and renames private topics.
 //!
 //! Owns the failures for what `topic_names` decides. Must never advise joining a public topic by a name
 //! that is reserved for private use.
@@ -20,35 +20,35 @@ use crate::{
     views::{LeftTopicView, TopicView},
 };
 
-/// What `topic.join` is to do.
+/// The action that a `topic.join` request resolves to.
 pub(super) enum JoinTarget {
-    /// Open this private topic, which is joined. A name lets nobody into one.
+    /// Open this joined private topic. A name alone never admits anybody to one.
     Private(JoinedTopic),
     /// Join the public topic of this name.
     Public(TopicName),
 }
 
 impl Stored {
-    /// The joined topics, by name.
+    /// The joined topics, sorted by name.
     pub(super) async fn joined(&self) -> Result<Vec<JoinedTopic>, Failure> {
         Ok(topic_names::joined(self.book.as_ref()).await?)
     }
 
-    /// The joined topic that is meant.
+    /// Resolves `topic` among the joined topics.
     pub(super) async fn find(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
-        if let Some(joined) = only(topic, self.joined().await?)? {
+        if let Some(joined) = unique_match(topic, self.joined().await?)? {
             return Ok(joined);
         }
         let failure = Failure::not_joined(topic);
         Err(
             match topic_names::reserved(self.book.as_ref(), topic).await? {
-                Some(reserved) => failure.remedy(way_in(reserved)),
+                Some(reserved) => failure.remedy(remedy_for(reserved)),
                 None => failure,
             },
         )
     }
 
-    /// With `is_public`, the user asks for the public topic whatever else the name means.
+    /// With `is_public`, picks the public topic even if the name also matches a private one.
     pub(super) async fn join_target(
         &self,
         topic: &TopicRef,
@@ -56,7 +56,7 @@ impl Stored {
     ) -> Result<JoinTarget, Failure> {
         let mut joined = self.joined().await?;
         if !is_public {
-            match only(topic, joined.clone())? {
+            match unique_match(topic, joined.clone())? {
                 Some(meant) if meant.visibility == Visibility::Private => {
                     return Ok(JoinTarget::Private(meant));
                 }
@@ -105,8 +105,8 @@ impl Running {
         Ok(topic_names::left(self.stored.book.as_ref()).await?)
     }
 
-    /// The private topic that is meant among those that were left. Of several with one name, those
-    /// with an owner key count.
+    /// Resolves `topic` among the private topics that were left. If several match, prefers those whose
+    /// owner key is here.
     pub(super) async fn find_left(
         &self,
         topic: &TopicRef,
@@ -135,8 +135,11 @@ impl From<NameTaken> for Failure {
     }
 }
 
-/// The one of `joined` that is meant, if any.
-fn only(topic: &TopicRef, joined: Vec<JoinedTopic>) -> Result<Option<JoinedTopic>, Failure> {
+/// The single match in `joined`, if any. Fails if several match.
+fn unique_match(
+    topic: &TopicRef,
+    joined: Vec<JoinedTopic>,
+) -> Result<Option<JoinedTopic>, Failure> {
     let mut meant = topic_names::meant(topic, joined);
     check_unique(topic, meant.iter().map(|meant| (&meant.name, &meant.id)))?;
     Ok(meant.pop())
@@ -157,7 +160,7 @@ fn check_unique<'a>(
     })
 }
 
-fn way_in(reserved: Reserved) -> Remedy {
+fn remedy_for(reserved: Reserved) -> Remedy {
     match reserved {
         Reserved::Private => TopicRemedy::AskToComeBack.into(),
         Reserved::Talk => TalkRemedy::BeginTalk.into(),

@@ -1,7 +1,6 @@
-//! The owner keys of private topics, on their way to a file and back.
+//! Export and import of the owner keys of private topics.
 //!
-//! Owns that a key can still be moved after its topic was left. Must never put a key into a log or an
-//! error.
+//! A key can still be exported after its topic was left. Must never put a key into a log or an error.
 
 use kukuri_domain::{
     TopicId, TopicRef,
@@ -17,8 +16,8 @@ use crate::{
     membership::{Command, Done},
 };
 
-/// The topic whose owner key is meant.
-enum Owned {
+/// The topic of an owner key.
+enum KeyTopic {
     Joined(TopicHandle),
     Left(TopicId),
 }
@@ -38,12 +37,14 @@ impl Client {
 
 impl Running {
     pub(super) async fn owner_key(&self, topic: &TopicRef) -> Result<String, Failure> {
-        let key = match self.owned(topic).await? {
-            Owned::Joined(topic) => match group_of(&topic)?.command(Command::CopyOwnerKey).await? {
-                Done::OwnerKey(key) => Some(*key),
-                _ => None,
-            },
-            Owned::Left(id) => self.engine.stored_owner_key(id).await?,
+        let key = match self.key_topic(topic).await? {
+            KeyTopic::Joined(topic) => {
+                match group_of(&topic)?.command(Command::CopyOwnerKey).await? {
+                    Done::OwnerKey(key) => Some(*key),
+                    _ => None,
+                }
+            }
+            KeyTopic::Left(id) => self.engine.stored_owner_key(id).await?,
         };
         let mut key = key.ok_or_else(|| MemberProblem::OwnerKeyElsewhere {
             topic: topic.clone(),
@@ -57,16 +58,16 @@ impl Running {
     }
 
     pub(super) async fn forget_owner_key(&self, topic: &TopicRef) -> Result<(), Failure> {
-        match self.owned(topic).await? {
-            Owned::Joined(topic) => {
+        match self.key_topic(topic).await? {
+            KeyTopic::Joined(topic) => {
                 group_of(&topic)?.command(Command::ForgetOwnerKey).await?;
             }
-            Owned::Left(id) => self.engine.forget_left_owner_key(id).await?,
+            KeyTopic::Left(id) => self.engine.forget_left_owner_key(id).await?,
         }
         Ok(())
     }
 
-    /// A profile that is not in the topic enters it.
+    /// Imports an owner key. A profile that is not a member joins the topic with it.
     pub(super) async fn take_owner_key(&self, topic: &TopicRef, key: &str) -> Result<(), Failure> {
         let mut key = Box::new(OwnerKey::parse(key)?);
         let is_on_loopback = self.is_on_loopback().await;
@@ -74,7 +75,10 @@ impl Running {
             spec.addresses
                 .retain(|address| Ticket::may_name(address, is_on_loopback));
         }
-        let failure = match self.do_in(topic, Command::TakeOwnerKey(key.clone())).await {
+        let failure = match self
+            .run_command(topic, Command::TakeOwnerKey(key.clone()))
+            .await
+        {
             Err(failure) if matches!(failure.code, Code::NotJoined | Code::NotPrivate) => failure,
             taken => return taken,
         };
@@ -89,15 +93,15 @@ impl Running {
         apart(async move { Ok(engine.reclaim(key, name).await.map(drop)?) }).await
     }
 
-    async fn owned(&self, topic: &TopicRef) -> Result<Owned, Failure> {
+    async fn key_topic(&self, topic: &TopicRef) -> Result<KeyTopic, Failure> {
         let joined = match self.handle(topic).await {
-            Ok(joined) if joined.group().is_some() => return Ok(Owned::Joined(joined)),
+            Ok(joined) if joined.group().is_some() => return Ok(KeyTopic::Joined(joined)),
             Err(failure) if failure.code != Code::NotJoined => return Err(failure),
             public_or_none => public_or_none,
         };
         match self.find_left(topic).await? {
-            Some(left) => Ok(Owned::Left(left.id)),
-            None => joined.map(Owned::Joined),
+            Some(left) => Ok(KeyTopic::Left(left.id)),
+            None => joined.map(KeyTopic::Joined),
         }
     }
 }

@@ -1,6 +1,6 @@
-//! A person of the joined topics.
+//! A person's author profile, and the joined topics that they are in.
 //!
-//! Must never name a private topic from which the person was removed, where a node knows that.
+//! Must never name a private topic from which the person was removed, if the node knows of it.
 
 use kukuri_domain::{AuthorId, TopicId, TopicName};
 
@@ -24,7 +24,7 @@ impl Running {
                 topics.push((topic.name(), topic.keys().id));
             }
         }
-        self.stored.person_in(author, topics).await
+        self.stored.person_view(author, topics).await
     }
 
     async fn is_in(&self, topic: &TopicHandle, author: AuthorId) -> Result<bool, Failure> {
@@ -49,26 +49,26 @@ impl Stored {
                 topics.push((topic.name, topic.id));
             }
         }
-        self.person_in(author, topics).await
+        self.person_view(author, topics).await
     }
 
-    /// Whether somebody has posted in a topic, or told it their name.
+    /// Whether somebody has posted in a topic, or published their name there.
     async fn was_in(&self, topic: TopicId, author: AuthorId) -> Result<bool, Failure> {
         let posted = self.store.authors_within(topic, author..=author, 1).await?;
         Ok(!posted.is_empty() || self.store.profile_in(topic, author).await?.is_some())
     }
 
-    async fn person_in(
+    async fn person_view(
         &self,
         author: AuthorId,
         mut topics: Vec<(TopicName, TopicId)>,
     ) -> Result<PersonView, Failure> {
         topics.sort();
         let (topics, topic_ids) = topics.into_iter().unzip();
-        let told = self.profile_of(author).await?;
+        let profile = self.profile_of(author).await?;
         Ok(PersonView {
-            author: told.author,
-            about: told.about,
+            author: profile.author,
+            about: profile.about,
             topics,
             topic_ids,
             is_muted: self.store.muted().await?.contains(&author),

@@ -1,6 +1,6 @@
-//! Posts that show another one: with words about it, or without, as a repost.
+//! Quotes and reposts. A repost is a quote without text.
 //!
-//! Owns which post may go where. Must never take a post out of a private topic.
+//! Decides into which topics a post may be quoted. Must never copy a post out of a private topic.
 
 use kukuri_domain::{EventId, TopicRef, event::Quoted, topic::Visibility};
 
@@ -15,7 +15,7 @@ impl Running {
         text: &str,
         into: Option<&TopicRef>,
     ) -> Result<PostView, Failure> {
-        let from = self.stored.find_kept(topic).await?;
+        let from = self.stored.find_readable(topic).await?;
         let target = self.handle(into.unwrap_or(topic)).await?;
         let mut is_foreign = target.keys().id != from.id;
         if is_foreign && from.visibility == Visibility::Private {
@@ -28,7 +28,7 @@ impl Running {
         if post.text().is_empty()
             && let Some(quote) = post.quote.take()
         {
-            // Of a repost, what it shows is meant.
+            // Quoting a repost quotes its original.
             is_foreign |= quote.from.is_some();
             let original = quote.post.map(|original| *original);
             post = original.ok_or_else(|| Failure::no_post(&from.name, quote.id.into()))?;
@@ -45,7 +45,7 @@ impl Running {
             is_foreign,
         };
         let posted = target.quote(quoted, text).await?;
-        // As its author sees it.
+        // Read the new post back, to return the same view as `read`.
         let (topic, ids) = (target.keys().id, vec![posted.id]);
         let seen = self.stored.store.posts_by_id(topic, ids, reader).await?;
         let seen = seen.into_iter().next().map(PostView::from);

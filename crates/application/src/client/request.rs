@@ -184,7 +184,7 @@ requests! {
         #[serde(default)] invite: Option<EventId>,
         #[serde(default)] since: Option<EventId>,
     } -> (),
-    pub fn revoke = local.node()?.do_in(&topic, Command::Withdraw { invite, since });
+    pub fn revoke = local.node()?.run_command(&topic, Command::Withdraw { invite, since });
 
     /// The members of a private topic.
     ///
@@ -204,14 +204,14 @@ requests! {
         person: AuthorId,
         #[serde(default)] since: Option<EventId>,
     } -> (),
-    pub fn remove_member = local.node()?.do_in(&topic, Command::Remove { person, since });
+    pub fn remove_member = local.node()?.run_command(&topic, Command::Remove { person, since });
 
     /// Names an admin of a private topic.
     ///
     /// # Errors
     /// Those of [`remove_member`](Self::remove_member).
     "topic.admin" [Window] TopicAdmin { topic: TopicRef, person: AuthorId } -> (),
-    pub fn name_admin = local.node()?.do_in(&topic, Command::NameAdmin(person));
+    pub fn name_admin = local.node()?.run_command(&topic, Command::NameAdmin(person));
 
     /// The private topics that this person founded, or whose owner key is here; without talks.
     ///
@@ -244,7 +244,7 @@ requests! {
     /// # Errors
     /// Those of [`remove_member`](Self::remove_member).
     "topic.rotate" [] TopicRotate { topic: TopicRef } -> (),
-    pub fn rotate = local.node()?.do_in(&topic, Command::Rotate);
+    pub fn rotate = local.node()?.run_command(&topic, Command::Rotate);
 
     /// What was written about who belongs to a private topic.
     ///

@@ -1,6 +1,6 @@
-//! A profile's database without a running node: what can be read and noted down offline.
+//! The requests that need only a profile's database, and so work without a running node.
 //!
-//! Owns reading for a running node too, so that both answer the same. Must never wait for a
+//! A running node reads through them too, so both give the same answers. Must never wait for the
 //! network.
 
 use std::{cmp::Reverse, collections::BTreeSet, sync::Arc};
@@ -23,11 +23,10 @@ use crate::{
 /// Most posts of one page.
 pub const PAGE_POSTS_MAX: u32 = 1_000;
 
-/// Posts that are named when several are meant.
-const MEANT_MAX: u32 = 5;
+/// Most posts that the error for an ambiguous id lists.
+const MATCHES_MAX: u32 = 5;
 
-/// Posts that are looked through at a time for mentions, and how often at most: a name may be a word
-/// that everybody uses.
+/// Page size and page limit of the search for mentions. It is bounded because a name may be a common word.
 const MENTIONS_PAGE: u32 = 100;
 const MENTION_PAGES_MAX: u32 = 20;
 
@@ -59,9 +58,8 @@ impl Stored {
         Ok(view)
     }
 
-    /// The topic that is meant for reading: a joined one, or one that was left and whose posts are
-    /// still here.
-    pub(super) async fn find_kept(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
+    /// Resolves a topic for reading: a joined one, or a public one that was left and still has events.
+    pub(super) async fn find_readable(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
         let not_joined = match self.find(topic).await {
             Err(error) if error.code == Code::NotJoined => error,
             found => return found,
@@ -79,9 +77,9 @@ impl Stored {
         Err(not_joined)
     }
 
-    /// A topic for reading, as it stands here.
-    pub(super) async fn kept(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        self.view(self.find_kept(topic).await?).await
+    /// The view of a topic that [`find_readable`](Self::find_readable) resolves.
+    pub(super) async fn readable_view(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
+        self.view(self.find_readable(topic).await?).await
     }
 
     pub(super) async fn read(
@@ -108,7 +106,7 @@ impl Stored {
         topic: &TopicRef,
         root: EventId,
     ) -> Result<Vec<PostView>, Failure> {
-        let (topic, reader) = (self.find_kept(topic).await?.id, self.profile.author);
+        let (topic, reader) = (self.find_readable(topic).await?.id, self.profile.author);
         let limit = PAGE_POSTS_MAX;
         let posts = self.store.thread(topic, root, limit, reader).await?;
         Ok(posts.into_iter().map(PostView::from).collect())
@@ -119,7 +117,7 @@ impl Stored {
         topic: &TopicRef,
         mut ids: Vec<EventId>,
     ) -> Result<Vec<PostView>, Failure> {
-        let (topic, reader) = (self.find_kept(topic).await?.id, self.profile.author);
+        let (topic, reader) = (self.find_readable(topic).await?.id, self.profile.author);
         ids.truncate(PAGE_POSTS_MAX as usize);
         let posts = self.store.posts_by_id(topic, ids, reader).await?;
         Ok(posts.into_iter().map(PostView::from).collect())
@@ -130,23 +128,26 @@ impl Stored {
         topic: &TopicRef,
         post: EventRef,
     ) -> Result<PostView, Failure> {
-        let (joined, reader) = (self.find_kept(topic).await?, self.profile.author);
-        let meant = self
+        let (joined, reader) = (self.find_readable(topic).await?, self.profile.author);
+        let matches = self
             .store
-            .posts_within(joined.id, post.ids(), MEANT_MAX, reader)
+            .posts_within(joined.id, post.ids(), MATCHES_MAX, reader)
             .await?;
-        if meant.len() > 1 {
-            let ids: Vec<EventId> = meant.iter().map(|post| post.event.id()).collect();
+        if matches.len() > 1 {
+            let ids: Vec<EventId> = matches.iter().map(|post| post.event.id()).collect();
             return Err(Failure::ambiguous_post(post, &ids));
         }
-        let meant = meant.into_iter().next().map(PostView::from);
-        meant.ok_or_else(|| Failure::no_post(&joined.name, post))
+        let matches = matches.into_iter().next().map(PostView::from);
+        matches.ok_or_else(|| Failure::no_post(&joined.name, post))
     }
 
-    /// Without a name where nothing is known.
+    /// An author's profile. Name and description are `None` if none is stored.
     pub(super) async fn profile_of(&self, author: AuthorId) -> Result<ProfileView, Failure> {
         let (name, about) = match self.store.profile(author).await? {
-            Some(told) => (told.profile.name().map(str::to_owned), told.profile.about),
+            Some(stored) => (
+                stored.profile.name().map(str::to_owned),
+                stored.profile.about,
+            ),
             None => (None, None),
         };
         let pubkey = author;
@@ -156,7 +157,7 @@ impl Stored {
         })
     }
 
-    /// The author of what is posted here, by name.
+    /// This profile's author, with their name.
     pub(super) async fn own_author(&self) -> Result<AuthorView, Failure> {
         Ok(self.profile_of(self.profile.author).await?.author)
     }
@@ -175,7 +176,7 @@ impl Stored {
     pub(super) async fn search(&self, query: &FindQuery) -> Result<Vec<FoundView>, Failure> {
         let words = SearchQuery::parse(&query.text)?;
         let topics = match &query.topic {
-            Some(topic) => vec![self.find_kept(topic).await?],
+            Some(topic) => vec![self.find_readable(topic).await?],
             None => self.joined().await?,
         };
         let before = query.before.map(order_at);
@@ -204,10 +205,10 @@ impl Stored {
         let limit = query.limit.min(PAGE_POSTS_MAX);
         let (reader, before) = (self.profile.author, query.before);
         let mut items = self.store.inbox(ids.clone(), reader, limit, before).await?;
-        let answers = items.iter().map(|item| (item.topic, item.post.event.id()));
-        let answers: BTreeSet<(TopicId, EventId)> = answers.collect();
+        let replies = items.iter().map(|item| (item.topic, item.post.event.id()));
+        let replies: BTreeSet<(TopicId, EventId)> = replies.collect();
         let mut mentions = self.mentions(ids, limit, before).await?;
-        mentions.retain(|item| !answers.contains(&(item.topic, item.post.event.id())));
+        mentions.retain(|item| !replies.contains(&(item.topic, item.post.event.id())));
         items.append(&mut mentions);
         items.sort_by_key(|item| Reverse((item.at, item.post.event.id())));
         items.truncate(limit as usize);
@@ -218,7 +219,7 @@ impl Stored {
         Ok(items.into_iter().filter_map(view).collect())
     }
 
-    /// Posts of others that name this author: by the name, or by the key as other programs do.
+    /// Posts of others that mention this author: by name, or by `npub` as other clients do.
     async fn mentions(
         &self,
         topics: Vec<TopicId>,
@@ -227,14 +228,14 @@ impl Stored {
     ) -> Result<Vec<InboxItem>, Failure> {
         let own = self.own_author().await?;
         let (name, key) = (own.name.unwrap_or_default(), own.pubkey.npub());
-        let is_meant = |found: &SearchHit| {
+        let is_mention = |found: &SearchHit| {
             let text = found.stored.text();
             let is_named = event::is_mentioned(text, &name) || text.contains(&key);
             is_named && found.stored.event.author() != own.pubkey
         };
         let mut items: Vec<InboxItem> = Vec::new();
         for words in [&name, &key] {
-            // A name may be without a letter.
+            // A name may contain no searchable word.
             let Ok(words) = SearchQuery::parse(words) else {
                 continue;
             };
@@ -248,7 +249,7 @@ impl Stored {
                 let found = search.await?;
                 let is_last = found.len() < MENTIONS_PAGE as usize;
                 next = found.last().map(|found| found.stored.event.order());
-                items.extend(found.into_iter().filter(is_meant).map(mention));
+                items.extend(found.into_iter().filter(is_mention).map(mention));
                 if is_last || items.len() >= wanted {
                     break;
                 }
@@ -259,13 +260,13 @@ impl Stored {
         Ok(items)
     }
 
-    /// The topic, and the place of one of its events.
-    pub(super) async fn place_of(
+    /// Resolves a topic, and returns its id with the event's position in it.
+    pub(super) async fn position_of(
         &self,
         topic: &TopicRef,
         event: EventId,
     ) -> Result<(TopicId, EventOrder), Failure> {
-        let topic = self.find_kept(topic).await?.id;
+        let topic = self.find_readable(topic).await?.id;
         Ok((topic, self.order_of(topic, Before::Event(event)).await?))
     }
 
@@ -281,7 +282,7 @@ impl Stored {
         Ok(self.status_of(self.topics().await?, self.own_author().await?))
     }
 
-    /// What is so whether a node runs or not.
+    /// The status, with only the fields that need no running node filled in.
     pub(super) fn status_of(&self, topics: Vec<TopicView>, author: AuthorView) -> StatusView {
         let profile = &self.profile;
         StatusView {
@@ -303,10 +304,11 @@ impl Stored {
         }
     }
 
-    /// As the topic says it in which most members told their time.
+    /// The clock estimate of the topic in which the most members reported their time.
     fn clock_view(&self, topics: &[TopicView]) -> ClockView {
-        let told = topics.iter().map(|topic| topic.clock);
-        told.filter(|clock| clock.members > 0)
+        let estimates = topics.iter().map(|topic| topic.clock);
+        estimates
+            .filter(|clock| clock.members > 0)
             .max_by_key(|clock| clock.members)
             .unwrap_or_else(|| ClockView::of(Vec::new(), self.clock.is_synchronised()))
     }
@@ -357,7 +359,7 @@ fn mention(found: SearchHit) -> InboxItem {
     }
 }
 
-/// The place before every event of this time.
+/// The position before every event of this time.
 fn order_at(at: UnixMs) -> EventOrder {
     EventOrder {
         created_at: at.secs(),

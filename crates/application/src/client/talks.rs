@@ -1,6 +1,6 @@
 //! Talks between two people, and the requests that others sent through shared topics.
 //!
-//! Owns what is shown of them. Must never show a request of somebody who is muted.
+//! Owns their views. Must never show a request from a muted author.
 
 use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef};
 
@@ -60,16 +60,16 @@ impl Running {
         })
     }
 
-    /// Adds with whom one talks in topics of two, and whether they have come.
+    /// Adds to the view of each talk the other person, and whether they have joined.
     pub(super) async fn name_talks(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
         self.stored.name_talks(topics).await?;
         if topics.iter().all(|topic| topic.talk.is_none()) {
             return Ok(());
         }
-        let come = self.talks.who_has_come().await?;
+        let joined = self.talks.joined_by_other().await?;
         for topic in topics {
             if let Some(talk) = &mut topic.talk {
-                talk.has_come = come.get(&topic.id).copied();
+                talk.has_come = joined.get(&topic.id).copied();
             }
         }
         Ok(())
@@ -77,7 +77,7 @@ impl Running {
 }
 
 impl Stored {
-    /// Adds with whom one talks in topics of two.
+    /// Adds the other person to the view of each talk.
     pub(super) async fn name_talks(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
         let talks = all_talks(self.store.as_ref()).await?;
         for topic in topics {
@@ -97,7 +97,7 @@ impl Stored {
         let mut requests = Vec::new();
         for received in all_received(self.store.as_ref()).await? {
             let through = joined.iter().find(|topic| topic.id == received.through);
-            // After leaving the topic one does not share it any more.
+            // Hide a request that came through a topic that was left since.
             let Some(through) = through.filter(|_| received.is_open(now)) else {
                 continue;
             };

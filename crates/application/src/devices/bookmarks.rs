@@ -1,21 +1,21 @@
-//! The entry of a post that the reader keeps, or kept once.
+//! The entry of a bookmark, present or removed.
 
 use kukuri_domain::{EntryKey, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
-use super::BOOKMARK;
+use super::entries::BOOKMARK;
 use crate::{Failure, engine::EntryWrite, ports::BookmarkRecord};
 
-/// The value; the key says which post.
+/// The entry's value. Its key names the post.
 #[derive(Serialize, Deserialize)]
 struct Value {
-    /// Of the topic.
+    /// The topic's name.
     name: TopicName,
     at: UnixMs,
     is_kept: bool,
 }
 
-/// What an entry says about a post; `None` if it is another one, or of a later version.
+/// Parses a bookmark entry. Returns `None` for another key or an unknown format.
 pub(super) fn read(key: &EntryKey, value: &str) -> Option<BookmarkRecord> {
     let (topic, post) = key.as_str().strip_prefix(BOOKMARK)?.split_once('/')?;
     let Value { name, at, is_kept } = serde_json::from_str(value).ok()?;
@@ -28,14 +28,14 @@ pub(super) fn read(key: &EntryKey, value: &str) -> Option<BookmarkRecord> {
     })
 }
 
-/// The write that tells the other devices.
-pub(super) fn write(note: &BookmarkRecord) -> Result<EntryWrite, Failure> {
+/// The write that publishes a bookmark to the other devices.
+pub(super) fn write(record: &BookmarkRecord) -> Result<EntryWrite, Failure> {
     let value = Value {
-        name: note.name.clone(),
-        at: note.at,
-        is_kept: note.is_kept,
+        name: record.name.clone(),
+        at: record.at,
+        is_kept: record.is_kept,
     };
-    let key = format!("{BOOKMARK}{}/{}", note.topic, note.post);
+    let key = format!("{BOOKMARK}{}/{}", record.topic, record.post);
     super::write(&key, Some(super::json(&value)?))
 }
 
@@ -46,19 +46,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_entry_says_which_post_is_kept() {
-        let note = BookmarkRecord {
+    fn a_bookmark_survives_the_round_trip_through_its_entry() {
+        let record = BookmarkRecord {
             topic: TopicId([1; 32]),
             name: "写真".parse().expect("a name"),
             post: EventId([2; 32]),
             at: UnixMs(7),
             is_kept: true,
         };
-        let written = write(&note).expect("an entry");
+        let written = write(&record).expect("an entry");
         let Some(EntryValue::Text(value)) = &written.value else {
             panic!("it is no text: {written:?}");
         };
-        assert_eq!(read(&written.key, value), Some(note));
+        assert_eq!(read(&written.key, value), Some(record));
         for (key, value) in [("read/1", &**value), ("bookmark/1/2", value)] {
             assert_eq!(read(&key.parse().expect("a key"), value), None, "{key}");
         }

@@ -1,6 +1,6 @@
-//! The member keys of later devices, on their way to the first device.
+//! Sends the member keys of later devices to the first device.
 //!
-//! Only a member key puts devices out. So the first device needs the key of each private topic that a later
+//! Removing a device takes a member key. So the first device needs the key of each private topic that a later
 //! device joined or founded. The later device seals it for the member key of the devices' own topic, which only
 //! the first device and its backup have. Must never let another later device read a key.
 
@@ -9,14 +9,14 @@ use std::collections::BTreeMap;
 use kukuri_domain::{AuthorId, roster::MemberSecret};
 use serde::{Deserialize, Serialize};
 
-use super::{Devices, Shared, json, write};
+use super::{Devices, DevicesTopic, json, write};
 use crate::{
     Failure,
     engine::{EntryWrite, GroupHandle, Roster},
     membership::{Command, Done},
 };
 
-/// The entry with a sealed member key, before its public half.
+/// Key prefix of a sealed member key. Its public key follows.
 pub(super) const MEMBER: &str = "member/";
 
 /// A member key that only the first device can open.
@@ -28,21 +28,22 @@ pub(super) struct SealedKey {
 }
 
 impl Devices {
-    /// The first device takes the keys that it lacks. A later device returns those that it has not sent.
+    /// On the first device, imports the keys that it lacks. On a later one, returns the writes for the keys
+    /// that it has not sent.
     pub(super) async fn exchange_member_keys(
         &self,
         sent: &BTreeMap<AuthorId, SealedKey>,
-        shared: &Shared,
+        shared: &DevicesTopic,
     ) -> Result<Vec<EntryWrite>, Failure> {
         let first = self
-            .brought_by(&shared.roster)
+            .own_member_key(&shared.roster)
             .ok_or_else(Failure::closed)?;
         let is_first = shared.roster.has_member_key;
         let mut writes = Vec::new();
         for topic in self.engine.all_topics().await {
             let Some(group) = topic.group() else { continue };
             let roster = group.roster().await?;
-            let Some(member) = self.brought_by(&roster) else {
+            let Some(member) = self.own_member_key(&roster) else {
                 continue;
             };
             match (is_first, roster.has_member_key, sent.get(&member)) {
@@ -72,12 +73,12 @@ impl Devices {
         Ok(writes)
     }
 
-    /// The member key of this person by which this device is in a topic.
-    fn brought_by(&self, roster: &Roster) -> Option<AuthorId> {
+    /// The public member key that admitted this device to a topic.
+    fn own_member_key(&self, roster: &Roster) -> Option<AuthorId> {
         let (person, device) = (self.ports.identity.author(), self.ports.device.author());
-        let mut places = roster.state.places_of(person);
-        let place = places.find(|place| place.device.0 == device.0)?;
-        Some(AuthorId(place.member.0))
+        let mut own = roster.state.places_of(person);
+        let this = own.find(|one| one.device.0 == device.0)?;
+        Some(AuthorId(this.member.0))
     }
 }
 

@@ -1,7 +1,7 @@
-//! What the devices of one person have in common, and what each has to do about it.
+//! Three-way merge of the joined topics and muted authors of a person's devices.
 //!
-//! Pure. A device remembers what it had when it looked last. So it can tell what changed here from what
-//! changed on another device. Must never undo what somebody did elsewhere.
+//! Pure. The base is the set of items that a device had at its last sync, which separates its own changes
+//! from those of other devices. Must never undo a change of another device.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -12,33 +12,33 @@ use std::{
 use kukuri_domain::{AuthorId, EntryKey, EventId, TopicId, TopicName};
 use serde::{Deserialize, Serialize};
 
-/// Something that all devices of a person have, or none.
+/// An element of the set that the devices keep in sync.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Thing {
+pub(super) enum Item {
     /// A joined topic.
     Topic(TopicId),
     /// A muted author.
     Muted(AuthorId),
 }
 
-/// Digits by which a device remembers a thing.
-const DIGITS: usize = 16;
+/// Hex digits of an id in an item's short form.
+const SHORT_DIGITS: usize = 16;
 
-impl Thing {
-    /// As a device remembers it: all that it has stand in one entry.
+impl Item {
+    /// The short form, in which all items of a device's last sync fit into one entry.
     pub(super) fn short(&self) -> String {
         let (kind, digits) = match self {
             Self::Topic(id) => ('t', id.to_string()),
             Self::Muted(author) => ('m', author.to_string()),
         };
         iter::once(kind)
-            .chain(digits.chars().take(DIGITS))
+            .chain(digits.chars().take(SHORT_DIGITS))
             .collect()
     }
 }
 
-/// The key of its entry.
-impl fmt::Display for Thing {
+/// Formats the key of the item's entry.
+impl fmt::Display for Item {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Topic(id) => write!(f, "topic/{id}"),
@@ -47,8 +47,8 @@ impl fmt::Display for Thing {
     }
 }
 
-impl Thing {
-    /// What an entry is about; `None` if it is about something else, perhaps of a later version.
+impl Item {
+    /// Parses the key of an item's entry. Returns `None` for any other key.
     pub(super) fn of(key: &EntryKey) -> Option<Self> {
         fn id<T: FromStr>(text: &str) -> Option<T> {
             text.parse().ok()
@@ -61,41 +61,41 @@ impl Thing {
     }
 }
 
-/// A joined topic, as another device needs it. It is the value of its entry.
+/// The value of a topic's entry: what another device needs to join it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct SharedTopic {
+pub(super) struct TopicEntry {
     pub(super) name: TopicName,
-    /// The statement that founded it, if it is a private one.
+    /// The founding statement, if the topic is private.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) found: Option<EventId>,
-    /// With whom, if it is a topic of two.
+    /// The other person, if the topic is a talk.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) with: Option<AuthorId>,
 }
 
-/// Things with what their entries say.
-pub(super) type Things = BTreeMap<Thing, String>;
+/// Items with the values of their entries.
+pub(super) type Items = BTreeMap<Item, String>;
 
-/// What is to be done about a thing that is not on both sides.
+/// The action for an item that only one side has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Step {
-    /// It changed elsewhere: do the same here.
-    Follow,
-    /// It changed here: tell the others.
-    Tell,
+    /// Another device changed it: apply that change here.
+    Apply,
+    /// This device changed it: publish that change.
+    Publish,
 }
 
-/// `last` is what was here when this device looked last.
-pub(super) fn steps(here: &Things, shared: &Things, last: &BTreeSet<String>) -> Vec<(Thing, Step)> {
-    let all: BTreeSet<&Thing> = here.keys().chain(shared.keys()).collect();
+/// Returns a step for each difference. `last` holds the short forms of the local items at the last sync.
+pub(super) fn steps(local: &Items, shared: &Items, last: &BTreeSet<String>) -> Vec<(Item, Step)> {
+    let all: BTreeSet<&Item> = local.keys().chain(shared.keys()).collect();
     let differ = all
         .into_iter()
-        .filter(|thing| here.contains_key(thing) != shared.contains_key(thing));
-    let step = |thing: &Thing| match here.contains_key(thing) == last.contains(&thing.short()) {
-        true => Step::Follow,
-        false => Step::Tell,
+        .filter(|item| local.contains_key(item) != shared.contains_key(item));
+    let step = |item: &Item| match local.contains_key(item) == last.contains(&item.short()) {
+        true => Step::Apply,
+        false => Step::Publish,
     };
-    differ.map(|thing| (*thing, step(thing))).collect()
+    differ.map(|item| (*item, step(item))).collect()
 }
 
 #[cfg(test)]
@@ -104,95 +104,95 @@ mod tests {
 
     use super::*;
 
-    /// A device with what it remembers.
+    /// A device's items, now and at its last sync.
     #[derive(Debug, Clone, Default)]
     struct Device {
-        here: Things,
+        local: Items,
         last: BTreeSet<String>,
     }
 
-    fn thing(n: u8) -> Thing {
+    fn item(n: u8) -> Item {
         match n % 2 {
-            0 => Thing::Topic(TopicId([n; 32])),
-            _ => Thing::Muted(AuthorId([n; 32])),
+            0 => Item::Topic(TopicId([n; 32])),
+            _ => Item::Muted(AuthorId([n; 32])),
         }
     }
 
     impl Device {
-        fn look(&mut self, shared: &mut Things) {
-            for (thing, step) in steps(&self.here, shared, &self.last) {
+        fn sync(&mut self, shared: &mut Items) {
+            for (item, step) in steps(&self.local, shared, &self.last) {
                 let (from, to) = match step {
-                    Step::Follow => (&*shared, &mut self.here),
-                    Step::Tell => (&self.here, &mut *shared),
+                    Step::Apply => (&*shared, &mut self.local),
+                    Step::Publish => (&self.local, &mut *shared),
                 };
-                match from.get(&thing).cloned() {
-                    Some(value) => to.insert(thing, value),
-                    None => to.remove(&thing),
+                match from.get(&item).cloned() {
+                    Some(value) => to.insert(item, value),
+                    None => to.remove(&item),
                 };
             }
-            self.last = self.here.keys().map(Thing::short).collect();
+            self.last = self.local.keys().map(Item::short).collect();
         }
 
         fn change(&mut self, n: u8, is_there: bool) {
             match is_there {
-                true => self.here.insert(thing(n), n.to_string()),
-                false => self.here.remove(&thing(n)),
+                true => self.local.insert(item(n), n.to_string()),
+                false => self.local.remove(&item(n)),
             };
         }
     }
 
     #[test]
     fn a_new_device_gets_everything_and_later_changes_go_both_ways() {
-        let (mut a, mut b, mut shared) = (Device::default(), Device::default(), Things::new());
+        let (mut a, mut b, mut shared) = (Device::default(), Device::default(), Items::new());
         for n in [1, 2, 3] {
             a.change(n, true);
         }
-        a.look(&mut shared);
-        b.look(&mut shared);
-        assert_eq!(a.here, b.here);
+        a.sync(&mut shared);
+        b.sync(&mut shared);
+        assert_eq!(a.local, b.local);
         // Each does something while it does not see the other.
         a.change(1, false);
         b.change(4, true);
         b.change(3, false);
         for device in [&mut a, &mut b] {
-            device.look(&mut shared);
+            device.sync(&mut shared);
         }
-        a.look(&mut shared);
-        assert_eq!(a.here, b.here);
-        let left: Vec<Thing> = a.here.into_keys().collect();
-        assert_eq!(left, [thing(2), thing(4)]);
+        a.sync(&mut shared);
+        assert_eq!(a.local, b.local);
+        let left: Vec<Item> = a.local.into_keys().collect();
+        assert_eq!(left, [item(2), item(4)]);
     }
 
     #[test]
-    fn an_entry_says_what_it_is_about() {
+    fn the_key_of_an_entry_names_its_item() {
         for n in 0..4 {
-            let key: EntryKey = thing(n).to_string().parse().expect("a key");
-            assert_eq!(Thing::of(&key), Some(thing(n)));
+            let key: EntryKey = item(n).to_string().parse().expect("a key");
+            assert_eq!(Item::of(&key), Some(item(n)));
         }
         for other in ["topic/1", "later/0000", "topic"] {
-            assert_eq!(Thing::of(&other.parse().expect("a key")), None, "{other}");
+            assert_eq!(Item::of(&other.parse().expect("a key")), None, "{other}");
         }
     }
 
     proptest! {
         #[test]
-        fn devices_agree_once_each_has_looked_twice(
+        fn devices_agree_once_each_has_synced_twice(
             changes in prop::collection::vec((0_usize..3, 0_u8..6, any::<bool>(), any::<bool>()), 0..40)
         ) {
-            let (mut devices, mut shared) = (vec![Device::default(); 3], Things::new());
-            for (device, n, is_there, looks) in changes {
+            let (mut devices, mut shared) = (vec![Device::default(); 3], Items::new());
+            for (device, n, is_there, syncs) in changes {
                 devices[device].change(n, is_there);
-                if looks {
-                    devices[device].look(&mut shared);
+                if syncs {
+                    devices[device].sync(&mut shared);
                 }
             }
             for _ in 0..2 {
                 for device in &mut devices {
-                    device.look(&mut shared);
+                    device.sync(&mut shared);
                 }
             }
             for device in &devices {
-                prop_assert_eq!(&device.here, &shared);
+                prop_assert_eq!(&device.local, &shared);
             }
         }
     }

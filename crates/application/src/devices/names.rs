@@ -1,6 +1,6 @@
 //! A private topic that the user renames gets the new name on all their devices.
 //!
-//! Only renaming writes these entries. A default name never follows: it could give a name that scripts
+//! Only renaming writes these entries. A default name is never synced: it could give a name that scripts
 //! use for one topic to another one.
 
 use std::collections::BTreeMap;
@@ -13,13 +13,13 @@ use crate::{
     engine::{PrivateError, TopicHandle},
 };
 
-/// The entry with the name that the user gave a topic, before its id.
+/// Key prefix of the name that the user gave a topic. The topic's id follows.
 pub(super) const NAME: &str = "name/";
 
 impl Devices {
     /// Renames a private topic here, and on the other devices when they next sync.
     pub(crate) async fn rename(&self, topic: &TopicHandle, name: TopicName) -> Result<(), Failure> {
-        let _one_at_a_time = self.looking.lock().await;
+        let _one_at_a_time = self.syncing.lock().await;
         let entry = write(&format!("{NAME}{}", topic.keys().id), Some(json(&name)?))?;
         self.engine.rename(topic, name).await?;
         if let Some(shared) = self.shared().await? {
@@ -29,7 +29,7 @@ impl Devices {
     }
 
     /// Gives the private topics the names that the user gave them on any device.
-    pub(super) async fn follow_names(
+    pub(super) async fn apply_names(
         &self,
         names: &BTreeMap<TopicId, TopicName>,
     ) -> Result<(), Failure> {
@@ -41,7 +41,7 @@ impl Devices {
                 continue;
             }
             match self.engine.rename(&topic, name.clone()).await {
-                // The topic that has the name may be renamed next, and then this is tried again.
+                // The topic that has the name may be renamed too. The next sync tries again.
                 Ok(()) | Err(PrivateError::Name(_)) => {}
                 Err(error) => return Err(error.into()),
             }
