@@ -1,7 +1,7 @@
 // Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:
 // KUKURI_TEST_WRITE=1 cargo test -p kukuri-desktop bindings
 // What Rust gives, held against the types by the compiler; nothing reads it.
-import type { AppError, AppState, BackupProgress, BackupsView, ChecksView, ClockView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, FoundView, InboxItemView, BookmarkView, TicketPreview, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, PairingOffer, PairingProgress, PeerView, Posts, ProfileView, PersonView, RequestView, SettingsView, TicketView } from "./bindings";
+import type { AppError, AppState, BackupsView, ChecksView, ClockView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, FoundView, InboxItemView, BookmarkView, TicketPreview, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, OperationView, PairingOffer, PeerView, Posts, ProfileView, PersonView, RequestView, SettingsView, TicketView } from "./bindings";
 
 export const appError: AppError = {
   "code": "corrupt",
@@ -493,11 +493,6 @@ export const appState: AppState[] = [
   }
 ];
 
-export const backupProgress: BackupProgress = {
-  "step": "copying",
-  "percent": 7
-};
-
 export const backupsView: BackupsView[] = [
   {
     "last": null,
@@ -528,6 +523,10 @@ export const checksView: ChecksView = {
           "stored": "1 KiB",
           "most": "1 GiB"
         }
+      },
+      "words": {
+        "en": "1 MiB, looked through without finding damage; #lobby takes 1 KiB of at most 1 GiB",
+        "ja": "1 MiB、破損なし。#lobby は 1 KiB（上限 1 GiB）"
       }
     },
     {
@@ -540,6 +539,10 @@ export const checksView: ChecksView = {
         "why": {
           "kind": "no_interface"
         }
+      },
+      "words": {
+        "en": "multicast is not possible here: no network interface is up",
+        "ja": "この環境ではマルチキャストを使えません: 有効なネットワークインターフェースがありません"
       }
     },
     {
@@ -549,6 +552,10 @@ export const checksView: ChecksView = {
       "took_ms": 1,
       "finding": {
         "kind": "udp_blocked"
+      },
+      "words": {
+        "en": "blocked; TCP works",
+        "ja": "遮断されています。TCP は使えます"
       }
     },
     {
@@ -558,6 +565,10 @@ export const checksView: ChecksView = {
       "took_ms": 1,
       "finding": {
         "kind": "no_node"
+      },
+      "words": {
+        "en": "none is running for this profile",
+        "ja": "このプロファイルのノードは動いていません"
       }
     }
   ],
@@ -567,6 +578,14 @@ export const checksView: ChecksView = {
   "diagnosis": {
     "cause": "udp_blocked",
     "advice": null
+  },
+  "cause_words": {
+    "en": "UDP to the internet is blocked by this network (TCP works)",
+    "ja": "このネットワークはインターネットへの UDP を遮断しています（TCP は使えます）"
+  },
+  "remedy_words": {
+    "en": "allow outgoing UDP; or use a relay over HTTPS (network.mode = \"internet\", network.relays), and join by a ticket or by network.peers",
+    "ja": "外向きの UDP を許可してください。または HTTPS で届くリレーを使い（network.mode は internet、network.relays）、招待券か network.peers で参加してください"
   }
 };
 
@@ -1089,6 +1108,10 @@ export const explainView: ExplainView = {
           "kind": "other",
           "text": "words"
         }
+      },
+      "words": {
+        "en": "no answer in time",
+        "ja": "時間内に応答なし"
       }
     },
     {
@@ -3086,21 +3109,22 @@ export const ownDevicesView: OwnDevicesView = {
   "can_add": true
 };
 
-export const pairingOffer: PairingOffer = {
-  "ticket": "kukuridevice1abc",
-  "until": 1795253201114
+export const operationView: OperationView = {
+  "id": 1,
+  "kind": "backup",
+  "progress": {
+    "step": "copying",
+    "done": 7,
+    "total": 100
+  },
+  "is_finished": false
 };
 
-export const pairingProgress: PairingProgress[] = [
-  {
-    "step": "looking"
-  },
-  {
-    "step": "topics",
-    "here": 3,
-    "all": 8
-  }
-];
+export const pairingOffer: PairingOffer = {
+  "operation": 2,
+  "ticket": "kukuridevice1abc",
+  "expires_at": "2026-11-21T09:26:41.114Z"
+};
 
 export const peerView: PeerView[] = [
   {

@@ -86,24 +86,13 @@ export type AuthorView = {
   name: string | null;
 };
 
-/** What came after the last backup. */
+/** What came after a backup. */
 export type BackupLacks = {
   /** The private topics that this person has entered since. */
   topics: Array<TopicName>;
   /** At least so many posts have come since. */
   posts: number;
 };
-
-/** How far a backup is. */
-export type BackupProgress = {
-  /** What is being done. */
-  step: BackupStep;
-  /** How much of it is done, in percent. */
-  percent: number;
-};
-
-/** The steps of a backup. */
-export type BackupStep = "waiting" | "copying" | "writing" | "checking" | "restoring";
 
 /** A backup that was made and read back. */
 export type BackupView = {
@@ -329,7 +318,9 @@ export type Diagnosis = {
   /** What does not work. */
   cause: Cause;
   /** The remedy of the failure that a check met. It replaces that of the cause. */
-  advice: { kind: string } | null;
+  advice: {
+    kind: string
+  } | null;
 };
 
 /** The ways of finding members, for the whole node. */
@@ -1169,6 +1160,11 @@ export type NodeEvent = {
     standing: Standing;
   }
   | {
+    "type": "operation";
+    /** Its state. */
+    operation: OperationView;
+  }
+  | {
     "type": "topic_joined"
   }
   | {
@@ -1196,6 +1192,34 @@ export type OpenedBackupView = {
   posts: number;
   /** The earlier devices that can read private topics. */
   devices: Array<EarlierDeviceView>;
+};
+
+/** What an operation does. */
+export type OperationKind = "backup" | "pairing";
+
+/** The result of an operation that succeeded. */
+export type OperationResult =
+  | {
+    "kind": "backup";
+    /** The backup. */
+    backup: BackupView;
+  }
+  | {
+    "kind": "pairing";
+    /** Its endpoint. */
+    peer_id: PeerId;
+  };
+
+/** A long operation of a node. */
+export type OperationView = {
+  /** Its number, which is unique while the node runs. */
+  id: number;
+  /** What it does. */
+  kind: OperationKind;
+  /** How far it is. */
+  progress: ProgressView;
+  /** Whether it has succeeded, failed or was cancelled. */
+  is_finished: boolean;
 };
 
 /** Another process that uses the keys of this profile. */
@@ -1257,26 +1281,15 @@ export type OwnerKeyView = {
   moved_at: number | null;
 };
 
-/** A ticket for another device of this person. */
+/** A pairing that waits for another device. */
 export type PairingOffer = {
-  /** The text. The first device that uses it becomes this person. */
+  /** The operation that waits. */
+  operation: number;
+  /** The ticket. It is a secret: the first device that uses it becomes this person. */
   ticket: string;
-  /** When it ends, in milliseconds since the Unix epoch. */
-  until: number;
+  /** When the ticket expires. */
+  expires_at: string;
 };
-
-/** How far the pairing is at the first start. */
-export type PairingProgress =
-  | {
-    "step": "looking"
-  }
-  | {
-    "step": "topics";
-    /** How many are here. */
-    here: number;
-    /** How many there are. */
-    all: number;
-  };
 
 /** The kind of path that packets to a peer take. */
 export type PathKind = "direct" | "relay" | "lan" | "none";
@@ -1385,6 +1398,16 @@ export type ProfileView = {
   author: AuthorView;
   /** A few words. */
   about: string | null;
+};
+
+/** How far an operation is. */
+export type ProgressView = {
+  /** The current step. */
+  step: Step;
+  /** The bytes or topics of this step that are done. */
+  done: number;
+  /** How many the step has. */
+  total: number;
 };
 
 /** A quoted post. */
@@ -1870,6 +1893,9 @@ export type StatusView = {
   process: ProcessView;
 };
 
+/** A step of a backup, a restore or a pairing. */
+export type Step = "waiting" | "copying" | "writing" | "checking" | "restoring" | "adding" | "topics";
+
 /** What keeps a store from taking events, as far as a person can mend it. */
 export type StoreTrouble = "disk_full" | "read_only" | "database";
 
@@ -2043,12 +2069,10 @@ export type Words = {
 export type Commands = {
   /** Becomes the person on another device, by its ticket, at the first start. */
   accept_pairing: { args: { ticket: string }; result: AppState };
-  /** What came after the last backup; nothing if there is no backup. */
-  backup_lacks: { args: Record<string, never>; result: BackupLacks };
-  /** How far the backup is that is being made or opened; none if there is no such. */
-  backup_progress: { args: Record<string, never>; result: BackupProgress | null };
   /** The last backup, and a place for the next one. */
   backups: { args: Record<string, never>; result: BackupsView };
+  /** Cancels either. */
+  cancel_setup: { args: Record<string, never>; result: null };
   /** Changes settings; all of them, or none if one is refused. */
   change_settings: { args: { change: SettingsChange }; result: SettingsView };
   /** Looks whether the disk or the network is behind the cause that a topic shows. */
@@ -2083,8 +2107,6 @@ export type Commands = {
    * passphrase kukuri makes one and keeps it on this device.
    */
   keep_keys_in_file: { args: { passphrase: string | null }; result: AppState };
-  /** Puts the whole profile into a new file, which this passphrase seals, and reads the file back. */
-  make_backup: { args: { file: string; passphrase: string }; result: BackupView };
   /** Moves the owner key of a topic into a new file. */
   move_owner_key: { args: { topic: TopicRef; file: string }; result: null };
   /**
@@ -2092,8 +2114,6 @@ export type Commands = {
    * while notifications are off, and for a moment after the last one.
    */
   notify: { args: { topic: TopicRef; ids: Array<EventId> }; result: null };
-  /** Makes a ticket with which another device becomes this person, for ten minutes. */
-  offer_pairing: { args: Record<string, never>; result: PairingOffer };
   /** Opens a backup at the first start. Nothing changes yet. */
   open_backup: { args: { file: string; passphrase: string }; result: OpenedBackupView };
   /** Opens the folder of the profile in the file manager. */
@@ -2104,10 +2124,6 @@ export type Commands = {
   open_log_folder: { args: Record<string, never>; result: null };
   /** Where the owner keys of this person's topics are. */
   owner_keys: { args: Record<string, never>; result: Array<OwnerKeyView> };
-  /** Waits until a device has used the ticket and is this person. Returns which one. */
-  pair: { args: Record<string, never>; result: PeerId };
-  /** How far that is. */
-  pairing_progress: { args: Record<string, never>; result: PairingProgress };
   /** Makes a request with the method and parameters of the control socket. */
   request: { args: { method: string; params: unknown }; result: unknown };
   /** Brings back the profile of the opened backup. The lost devices are shut out. */
@@ -2121,10 +2137,8 @@ export type Commands = {
   save_invite: { args: { ticket: string }; result: string };
   /** The settings. */
   settings: { args: Record<string, never>; result: SettingsView };
-  /** Gives up the backup that is being made or opened. */
-  stop_backup: { args: Record<string, never>; result: null };
-  /** Ends the ticket, or the search for the other device. */
-  stop_pairing: { args: Record<string, never>; result: null };
+  /** How far the backup is that is being opened, or the pairing, at the first start. */
+  setup_progress: { args: Record<string, never>; result: ProgressView };
   /** The file that was dropped on the window, once. */
   take_dropped: { args: Record<string, never>; result: DroppedFile | null };
   /** The link by which the program was opened, once. Its text may be an invite, which is a secret. */
@@ -2143,6 +2157,10 @@ export type Channels = {
 
 /** The methods that the command `request` takes. */
 export type Requests = {
+  /** What a backup that was made at this time lacks. */
+  "backup.lacks": { args: { since: UnixMs }; result: BackupLacks };
+  /** Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters. */
+  "backup.start": { args: { file: string; passphrase: string }; result: OperationView };
   /** Keeps a post for the reader. Returns whether it was not kept before. */
   "bookmark.add": { args: { topic: TopicRef; id: EventId }; result: boolean };
   /** The posts that the reader keeps, in all topics, the newest bookmark first. */
@@ -2195,6 +2213,15 @@ export type Requests = {
   "mute": { args: { author: AuthorId }; result: boolean };
   /** The muted authors. */
   "muted": { args: Record<string, never>; result: Array<AuthorView> };
+  /** Asks an operation to undo what it began. It may still succeed, if it was about to. */
+  "operation.cancel": { args: { id: number }; result: null };
+  /** The result of an operation; `None` while it runs. */
+  "operation.result": { args: { id: number }; result: OperationResult | null };
+  /**
+   * Makes a ticket with which another device becomes this person, and waits for that device for ten
+   * minutes. It ends the ticket before.
+   */
+  "pairing.start": { args: Record<string, never>; result: PairingOffer };
   /** Who is connected in this topic, or in any. */
   "peers": { args: { topic: TopicRef | null }; result: Array<PeerView> };
   /** What a person says about themselves, and which topics the reader shares with them. */
@@ -2294,6 +2321,8 @@ export type Requests = {
 };
 
 export const METHODS: readonly string[] = [
+  "backup.lacks",
+  "backup.start",
   "bookmark.add",
   "bookmark.list",
   "bookmark.remove",
@@ -2314,6 +2343,9 @@ export const METHODS: readonly string[] = [
   "mark_read",
   "mute",
   "muted",
+  "operation.cancel",
+  "operation.result",
+  "pairing.start",
   "peers",
   "person",
   "post",

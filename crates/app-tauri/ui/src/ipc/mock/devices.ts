@@ -1,5 +1,12 @@
 // The devices of the invented person, and backups: files that are remembered by their names.
-import type { AppError, EarlierDeviceView, OperationKind, OperationResult, OwnDeviceView, ProgressView } from "../bindings";
+import type {
+  AppError,
+  EarlierDeviceView,
+  OperationKind,
+  OperationResult,
+  OwnDeviceView,
+  ProgressView,
+} from "../bindings";
 import type { Calls } from "../transport";
 import { AYA, OWN_DEVICE } from "./people";
 import { privateAnswers } from "./private";
