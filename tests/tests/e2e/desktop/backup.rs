@@ -71,7 +71,7 @@ async fn desktop_a_backup_brings_everything_back() -> anyhow::Result<()> {
     is_chosen(&window, &file).await?;
     let passphrase = window.client().active_element().await?;
     passphrase.send_keys(&format!("wrong{ENTER}")).await?;
-    window.wait_for_text("The passphrase is wrong").await?;
+    window.wait_for_text("The passphrase does not open").await?;
     passphrase.clear().await?;
     passphrase
         .send_keys(&format!("{PASSPHRASE}{ENTER}"))
