@@ -24,7 +24,7 @@ impl Archives for BackupFiles {
     fn create(&self, file: &str, passphrase: &str) -> Result<Box<dyn ArchiveWriter>, Failure> {
         let path = in_home_folder(file.as_ref());
         // Nobody could cancel the wait for a pipe's reader, and a node's output is its log.
-        if user_file::is_stream(&path) {
+        if user_file::is_stream(&path) || path.file_name().is_none() {
             let file = file.to_owned();
             return Err(BackupProblem::NotARegularFile { file }.into());
         }

@@ -37,7 +37,7 @@ pub trait Archives: Send + Sync {
     /// Prepares to write a file that does not exist yet.
     ///
     /// # Errors
-    /// If the name means a pipe or a device, or the passphrase is empty.
+    /// If the name is that of no regular file, or the passphrase is empty.
     fn create(&self, file: &str, passphrase: &str) -> Result<Box<dyn ArchiveWriter>, Failure>;
 
     /// Opens a file and checks its header.

@@ -66,9 +66,9 @@ fn files_keep_the_contract() {
     let file = folder.path().join("kukuri.backup");
     check_archives(&files, file.to_str().expect("a text"));
     #[cfg(unix)]
-    {
-        let device = files.create("/dev/null", "a passphrase").err();
-        assert_eq!(device.map(|failure| failure.code), Some(Code::Usage));
+    for name in ["", "/dev/null"] {
+        let refused = files.create(name, "a passphrase").err();
+        assert_eq!(refused.map(|failure| failure.code), Some(Code::Usage));
     }
 }
 

@@ -18,8 +18,8 @@ problems! {
             "{file} はプロファイル自身のファイルです",
             remedy = UserFileRemedy::NameNewFile;
         NotARegularFile { file: String } => Usage,
-            "{file} is a pipe or a device",
-            "{file} はパイプかデバイスファイルです",
+            "'{file}' does not name a regular file",
+            "'{file}' は通常のファイルの名前ではありません",
             remedy = UserFileRemedy::NameNewFile;
         BackupToTerminal => Usage,
             "kukuri does not write a backup to a terminal",

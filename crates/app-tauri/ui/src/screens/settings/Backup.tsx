@@ -105,7 +105,7 @@ function MakeBackup({ suggested, onEnd }: { suggested: string; onEnd: () => void
       return;
     }
     const failed = await ask(async () => {
-      await run(ipc.startBackup(file, passphrase).then(({ id }) => id));
+      await run(ipc.startBackup(file.trim(), passphrase).then(({ id }) => id));
       useToasts.getState().show({ kind: "done", text: (text) => text.devices.done });
     });
     if (failed === null || failed.code === "interrupted") onEnd();
