@@ -55,7 +55,8 @@ pub fn parse_ticket(
 /// do not drop this future: the host counts on this device.
 ///
 /// # Errors
-/// [`Failure`]; then the profile has the identity and the database that it had.
+/// [`Failure`]; then the profile has the identity and the database that it had. Only if the disk fails
+/// after the confirmation does the identity stay; a pairing with a new ticket then completes the profile.
 pub async fn accept(
     profile: &dyn ProfileFiles,
     replace: Replace,

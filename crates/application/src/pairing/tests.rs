@@ -136,6 +136,26 @@ async fn a_pairing_that_breaks_off_changes_neither_side(
     assert_eq!(home.other_devices().await, 0);
 }
 
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn a_guest_whose_disk_fails_first_or_last_pairs_with_the_next_ticket(
+    #[values(Fault::ChooseVault, Fault::PublishDatabase, Fault::RecordKeys)] fault: Fault,
+) {
+    let (home, profile) = (Home::new().await, FakeProfile::default());
+    profile.set_fault(Some(fault));
+    let failed = pair(&profile, Replace::Never, &home.link, &home.offer().await).await;
+    assert_eq!(failed, Err(Code::DiskFull));
+    profile.set_fault(None);
+    // With its database published, the profile records its keys at its first start.
+    if fault != Fault::RecordKeys {
+        let paired = pair(&profile, Replace::Never, &home.link, &home.offer().await).await;
+        assert_eq!(paired, Ok(()));
+    }
+    let phone = profile.start(&home.hub, &home.link).await.client;
+    assert_eq!(phone.author(), home.laptop.client.author());
+    assert_eq!(home.other_devices().await, 1);
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_guest_whose_vault_fails_is_not_added() {
     let (home, phone) = (Home::new().await, FakeProfile::default());
