@@ -36,6 +36,8 @@ export function handOver(): Promise<boolean> {
 }
 
 async function run(): Promise<void> {
+  // Read before the first request: the user's later choices follow the handover.
+  const { muted, notices } = useShelf.getState();
   /** Entries that the other devices did not get. They override what these say. */
   const unshared = kept("untold", isTexts, {});
   for (const key of Object.keys(unshared)) {
@@ -44,7 +46,6 @@ async function run(): Promise<void> {
   const { until, read } = kept("inbox", isMarks, { until: OPENED_AT, read: [] });
   await ipc.markInboxRead(read.flatMap(idOfMark), until);
   const known = new Set((await ipc.topicPreferences()).map((one) => one.topic_id));
-  const { muted, notices } = useShelf.getState();
   const { texts, look } = useDrafts.getState();
   for (const { id } of useTopics.getState().topics) {
     const isNews = `muted-topic/${id}` in unshared || (muted.includes(id) && !known.has(id));

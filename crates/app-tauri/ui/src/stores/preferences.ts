@@ -34,9 +34,12 @@ export function setNotifyLevel(topic: TopicId, level: NotifyLevel): Promise<void
 /** Shows a change at once, and undoes it if the node refuses. */
 async function change(shown: Partial<Shelf>, request: () => Promise<null>): Promise<void> {
   const { muted, notices = {} } = useShelf.getState();
+  const handover = handOver();
   version += 1;
   useShelf.setState(shown);
   try {
+    // The handover must not overwrite this choice with the one before.
+    await handover;
     await request();
   } catch (thrown) {
     useShelf.setState({ muted, notices });

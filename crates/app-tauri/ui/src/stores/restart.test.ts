@@ -148,3 +148,13 @@ it("keeps a post that was not stored when the window ended", async () => {
   write(place, "yes");
   expect(localStorage.getItem("kukuri.drafts")).toBe(JSON.stringify({ [place.topic]: "ok\nyes" }));
 });
+
+it("sends a choice once, and after what an earlier release stored", async () => {
+  const topic = topicId("rust-jp");
+  const shelf = { pinned: [], muted: [], order: [], notices: { [topic]: "all" } };
+  localStorage.setItem("kukuri.shelf", JSON.stringify(shelf));
+  await (await start()).setNotifyLevel(topic, "none");
+  await vi.advanceTimersByTimeAsync(3000);
+  const sent = mock.calls.filter((call) => call.name === "topic.set_preferences");
+  expect(sent.map((call) => call.args)).toMatchObject([{ notify: "all" }, { notify: "none" }]);
+});

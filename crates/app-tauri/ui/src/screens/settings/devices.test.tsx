@@ -219,10 +219,12 @@ describe("notifications", () => {
     };
     await choose("announcements", "All posts");
     await choose("rust-jp", "Nothing");
-    expect(called(mock, "topic.set_preferences")).toEqual([
-      { topic: "announcements", is_muted: null, notify: "all" },
-      { topic: "rust-jp", is_muted: null, notify: "none" },
-    ]);
+    await waitFor(() => {
+      expect(called(mock, "topic.set_preferences")).toEqual([
+        { topic: "announcements", is_muted: null, notify: "all" },
+        { topic: "rust-jp", is_muted: null, notify: "none" },
+      ]);
+    });
     expect(page.getByRole("combobox", { name: /rust-jp/ })).toHaveValue("none");
   });
 });
