@@ -20,10 +20,10 @@ use kukuri_application::{
     causes::Conclusion,
     views::{
         AuthorView, BackupLacks, BookmarkView, ChecksView, DeviceRemovedView, DiscoveryView,
-        EntryView, ExplainView, FoundView, InboxItemView, InviteView, LeavePreview, LogView,
-        MembersView, OpenedBackupView, OperationResult, OperationView, OwnDevicesView,
-        PairingOffer, PeerView, PersonView, PostView, ProfileView, RequestView, SentView,
-        StatusView, TicketPreview, TicketView, TopicPreferences, TopicView,
+        EntryView, ExplainView, FoundView, HeardView, InboxItemView, InviteView, LeavePreview,
+        LeftTopicView, LogView, Loss, MembersView, OpenedBackupView, OperationResult,
+        OperationView, OwnDevicesView, PairingOffer, PeerView, PersonView, PostView, ProfileView,
+        RequestView, SentView, StatusView, TicketPreview, TicketView, TopicPreferences, TopicView,
     },
 };
 use kukuri_domain::{AuthorId, EntryKey, EventId, PeerId, TopicRef};
@@ -97,11 +97,14 @@ impl Types {
         types.visit::<FilePurpose>();
         types.visit::<FindQuery>();
         types.visit::<FoundView>();
+        types.visit::<HeardView>();
         types.visit::<InboxItemView>();
         types.visit::<InboxQuery>();
         types.visit::<InviteView>();
         types.visit::<LeavePreview>();
+        types.visit::<LeftTopicView>();
         types.visit::<LogView>();
+        types.visit::<Loss>();
         types.visit::<MembersView>();
         types.visit::<NewsBatch>();
         types.visit::<OperationResult>();

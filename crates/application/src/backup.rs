@@ -89,5 +89,6 @@ fn write(
         file,
         file_bytes,
         made_at,
+        missing_keys: Vec::new(), // UNFINISHED
     })
 }

@@ -12,6 +12,7 @@ mod doctor;
 mod entries;
 mod events;
 mod front_end;
+mod leaving;
 mod local;
 mod members;
 mod names;
@@ -24,6 +25,7 @@ mod remote;
 mod request;
 mod running;
 mod stored;
+mod sync;
 mod table;
 mod talks;
 
@@ -40,7 +42,7 @@ use crate::{
     Failure,
     engine::{Engine, Ports},
     ports::{Clock, EventStore, KeyStore, TopicBook},
-    views::{PeerView, PostView, TopicView},
+    views::{InviteView, PeerView, PostView, TicketView, TopicView},
 };
 use local::Local;
 
@@ -253,6 +255,27 @@ impl Client {
     /// Those of [`accept_as`](Self::accept_as).
     pub async fn accept(&self, ticket: &str) -> Result<TopicView, Failure> {
         self.accept_as(ticket, None).await
+    }
+
+    /// [`invite_labelled`](Self::invite_labelled) without a label.
+    ///
+    /// # Errors
+    /// Those of [`invite_labelled`](Self::invite_labelled).
+    pub async fn invite(
+        &self,
+        topic: impl Into<TopicRef>,
+        once: bool,
+        expires_at: Option<UnixMs>,
+    ) -> Result<TicketView, Failure> {
+        self.invite_labelled(topic, once, expires_at, None).await
+    }
+
+    /// The open invites of a private topic.
+    ///
+    /// # Errors
+    /// Those of [`list_invites`](Self::list_invites).
+    pub async fn invites(&self, topic: impl Into<TopicRef>) -> Result<Vec<InviteView>, Failure> {
+        self.list_invites(topic, false).await
     }
 
     /// Signs and stores a post and hands it to the members that are connected. When it returns

@@ -2,17 +2,18 @@
 //!
 //! Owns how keys become people. Must never show somebody as a member whom the state does not have.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, PeerId, UnixMs,
+    limits::INVITE_JOINS_MAX,
     roster::{Act, InviteKey, Log, MemberKey, SignerKey, State, Statement},
 };
 
 use crate::{
     engine::Roster,
     views::{
-        AuthorView, DeviceView, InviteView, LogEntryView, LogView, LogWhat, MemberView,
+        Access, AuthorView, DeviceView, InviteView, LogEntryView, LogView, LogWhat, MemberView,
         MemberWarning, MembersView, RemovalView, Role,
     },
 };
@@ -29,6 +30,10 @@ struct Keys<'a> {
     founder: Option<AuthorId>,
     /// The `Admin` that named the founder, and the key that it named.
     founding: Option<(EventId, SignerKey)>,
+    /// The statements that do not count.
+    void: BTreeSet<EventId>,
+    /// The member keys that are in, or were until a removal.
+    admitted: HashSet<SignerKey>,
 }
 
 impl<'a> Keys<'a> {
@@ -40,6 +45,13 @@ impl<'a> Keys<'a> {
             invites: HashMap::new(),
             founder: None,
             founding: None,
+            void: roster.log.as_ref().map(Log::void).unwrap_or_default(),
+            admitted: roster
+                .state
+                .members
+                .keys()
+                .map(|key| SignerKey(key.0))
+                .collect(),
         };
         for statement in keys.statements() {
             match statement.act() {
@@ -60,6 +72,9 @@ impl<'a> Keys<'a> {
                 }
                 Act::Invite { key, .. } => {
                     keys.invites.entry(*key).or_insert(statement.id());
+                }
+                Act::Remove(member) if !keys.void.contains(&statement.id()) => {
+                    keys.admitted.insert(SignerKey(member.0));
                 }
                 _ => {}
             }
@@ -92,6 +107,23 @@ impl<'a> Keys<'a> {
     fn person(&self, key: impl Into<[u8; 32]>) -> Option<AuthorView> {
         let person = self.people.get(&SignerKey(key.into()));
         person.map(|(person, _)| AuthorView::from(*person))
+    }
+
+    /// The people who came in by each invite, in the order of the log.
+    fn newcomers(&self) -> HashMap<EventId, Vec<AuthorId>> {
+        let mut newcomers: HashMap<EventId, Vec<AuthorId>> = HashMap::new();
+        for statement in self.statements() {
+            if let Act::Join(join) = statement.act()
+                && let Some(invite) = self.invites.get(&join.claim.invite)
+                && self.admitted.contains(&statement.by())
+            {
+                let people = newcomers.entry(*invite).or_default();
+                if !people.contains(&join.claim.person) {
+                    people.push(join.claim.person);
+                }
+            }
+        }
+        newcomers
     }
 
     fn written_at(&self, id: EventId) -> UnixMs {
@@ -156,12 +188,34 @@ pub fn members(roster: &Roster) -> MembersView {
         }
     }
     // A person who left has put out all their devices.
-    let members = members.into_values();
-    let members = members.filter(|member| !member.devices.is_empty());
-    let mut members: Vec<MemberView> = members.collect();
+    let (left, mut members): (Vec<MemberView>, Vec<MemberView>) = members
+        .into_values()
+        .partition(|member| member.devices.is_empty());
     members.sort_by_key(|member| (member.role, member.since, member.author.pubkey));
-    let warnings = warnings(&keys);
-    MembersView { members, warnings }
+    MembersView {
+        members,
+        warnings: warnings(&keys),
+        left: left.into_iter().map(|member| member.author).collect(),
+        access: None,
+    }
+}
+
+/// What the device of `person` at `endpoint` may do.
+pub(crate) fn access(roster: &Roster, person: AuthorId, endpoint: PeerId) -> Access {
+    let state = &roster.state;
+    let is_admin = |key: MemberKey| state.members.get(&key).is_some_and(|it| it.is_admin);
+    let own: Vec<_> = state.places_of(person).collect();
+    if own.is_empty() {
+        Access::Out
+    } else if own.iter().all(|place| place.endpoint != endpoint) {
+        Access::DeviceRemoved
+    } else if !own.iter().any(|place| is_admin(place.member)) {
+        Access::Member
+    } else if roster.has_member_key {
+        Access::Admin
+    } else {
+        Access::KeyElsewhere
+    }
 }
 
 /// A warning about members ends with their removal.
@@ -220,28 +274,25 @@ fn warnings(keys: &Keys<'_>) -> Vec<MemberWarning> {
     over_quota.chain(reused).chain(stranger).collect()
 }
 
-/// The invites by which somebody may still come.
+/// The invites that count, the closed ones too. Their labels are not known here.
 pub fn invites(roster: &Roster) -> Vec<InviteView> {
     let keys = Keys::of(roster);
+    let mut newcomers = keys.newcomers();
     let view = |statement: &Statement| {
-        let Act::Invite { key, once, until } = statement.act() else {
+        let Act::Invite { once, until, .. } = statement.act() else {
             return None;
         };
-        let id = statement.id();
-        if !is_open_invite(statement, &roster.state, roster.at) {
-            return None;
-        }
-        let joins = keys.statements().filter_map(|other| match other.act() {
-            Act::Join(join) if join.claim.invite == *key => Some(join.claim.person),
-            _ => None,
-        });
+        let id = Some(statement.id()).filter(|id| !keys.void.contains(id))?;
+        let used_by = newcomers.remove(&id).unwrap_or_default();
         Some(InviteView {
             id,
             by: keys.person(statement.by().0)?,
             at: keys.written_at(id),
             once: *once,
             expires_at: end_of(*until),
-            used_by: joins.map(AuthorView::from).collect(),
+            used_by: used_by.into_iter().map(AuthorView::from).collect(),
+            label: None,
+            is_closed: !is_open_invite(statement, &roster.state, roster.at),
         })
     };
     keys.statements().filter_map(view).collect()
@@ -250,7 +301,11 @@ pub fn invites(roster: &Roster) -> Vec<InviteView> {
 /// Everything that was written about who belongs to the topic.
 pub fn log(roster: &Roster) -> LogView {
     let keys = Keys::of(roster);
-    let void = roster.log.as_ref().map(Log::void).unwrap_or_default();
+    let used_up: HashSet<EventId> = invites(roster)
+        .into_iter()
+        .filter(|invite| invite.used_by.len() >= if invite.once { 1 } else { INVITE_JOINS_MAX })
+        .map(|invite| invite.id)
+        .collect();
     let owner = keys.statements().next().map(Statement::by);
     let entry = |statement: &Statement| {
         let what = match statement.act() {
@@ -265,9 +320,13 @@ pub fn log(roster: &Roster) -> LogView {
                 once: *once,
                 expires_at: end_of(*until),
             },
-            Act::Withdraw(invite) => LogWhat::Withdrew { invite: *invite },
+            Act::Withdraw(invite) => LogWhat::Withdrew {
+                invite: *invite,
+                is_used: invite.is_some_and(|id| used_up.contains(&id)),
+            },
             Act::Join(join) => LogWhat::Joined {
                 invite: keys.invites.get(&join.claim.invite).copied(),
+                is_refused: !keys.admitted.contains(&statement.by()),
             },
             Act::Device { endpoint, .. } => LogWhat::AddedDevice { peer_id: *endpoint },
             Act::PutOut(device) => LogWhat::PutOutDevice {
@@ -280,17 +339,18 @@ pub fn log(roster: &Roster) -> LogView {
         let is_owners = Some(statement.by()) == owner;
         let by_owner_key = match what {
             LogWhat::Founded => false,
-            LogWhat::Joined { invite: None } => Some(statement.by()) != founder,
+            LogWhat::Joined { invite: None, .. } => Some(statement.by()) != founder,
             _ => is_owners && Some(statement.id()) != naming,
         };
-        let device = by.filter(|_| !(is_owners && by_owner_key));
+        // A member key and the owner key may be on several devices.
+        let device = by.filter(|_| matches!(what, LogWhat::Joined { .. } | LogWhat::NewSecret));
         LogEntryView {
             id: statement.id(),
             at: keys.written_at(statement.id()),
             by: by.map(|(person, _)| AuthorView::from(*person)),
             device: device.map(|(_, endpoint)| *endpoint),
             by_owner_key,
-            is_void: void.contains(&statement.id()),
+            is_void: keys.void.contains(&statement.id()),
             what,
         }
     };

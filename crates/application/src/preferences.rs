@@ -1,4 +1,4 @@
-//! Drafts, the preferences of topics, and the read marks of the inbox.
+//! Drafts, the preferences of topics, the labels of invites, and the read marks of the inbox.
 //!
 //! They are entries in the devices' topic, in the forms that released windows read. While this device cannot
 //! write there, a change waits among the profile's notes and overrides the shared entry. What concerns only
@@ -6,6 +6,7 @@
 
 mod drafts;
 mod inbox;
+mod labels;
 mod topics;
 
 use std::{collections::BTreeMap, sync::Arc};
@@ -23,6 +24,7 @@ use crate::{
 };
 
 pub use inbox::INBOX_MARKS_MAX;
+pub(crate) use labels::InviteLabel;
 
 /// The prefix of a note that waits to become the shared entry with the rest of its key.
 const PENDING: &str = "pending/";

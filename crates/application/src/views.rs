@@ -7,6 +7,7 @@
 
 mod backups;
 mod bookmarks;
+mod checklist;
 mod checks;
 mod counters;
 mod devices;
@@ -36,11 +37,15 @@ use crate::ports::{
     Edited, KeyStore, OtherCopy, PostState, ReactionCount, StoreTrouble, StoredPost,
 };
 
-pub use backups::{BackupLacks, BackupView, EarlierDeviceView, OpenedBackupView, RestoredView};
+pub use backups::{
+    BackupLacks, BackupView, EarlierDeviceView, KeyKind, MissingKeyView, OpenedBackupView,
+    RestoredView,
+};
 pub use bookmarks::BookmarkView;
+pub use checklist::{ChecklistLine, ChecklistView, Cure, RemovedDeviceView};
 pub use checks::{CheckName, CheckResult, CheckView, ChecksView};
 pub use counters::Counters;
-pub use devices::{DeviceRemovedView, OwnDeviceView, OwnDevicesView};
+pub use devices::{DeviceKind, DeviceRemovedView, Loss, OwnDeviceView, OwnDevicesView};
 pub use discovery::{
     AttemptResult, AttemptView, DhtView, DiscoveryView, ExplainView, MdnsView, RelayView,
     SourceReasons, SourceView,
@@ -50,16 +55,16 @@ pub use flow::{FlowView, ProcessView, TrafficView};
 pub use inbox::{FoundedView, InboxItemView, InvitedView, RequestView, TalkView};
 pub(crate) use json::known;
 pub use members::{
-    DeviceView, InviteView, LogEntryView, LogView, LogWhat, MemberChange, MemberView,
-    MemberWarning, MembersView, OwnedTopicView, RemovalView, Role, Standing, TicketPreview,
-    TicketView,
+    Access, DeviceView, HeardView, InviteView, LogEntryView, LogView, LogWhat, MemberChange,
+    MemberView, MemberWarning, MembersView, OwnedTopicView, RemovalView, Role, Standing,
+    TicketPreview, TicketView,
 };
 pub use operations::{
     OperationKind, OperationResult, OperationView, PairingOffer, ProgressView, Step,
 };
 pub use people::PersonView;
 pub use preferences::{Changed, NotificationView, NotifyLevel, TopicPreferences};
-pub use topics::{LeavePreview, LeftTopicView, NamedTopic};
+pub use topics::{LeavePreview, LeftTopicView, NamedTopic, SyncView};
 
 /// How an event reached this node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -64,7 +64,9 @@ async fn remove(args: &ProfileArgs, device: &str, is_agreed: bool) -> Result<(),
                 return Err(failure.detail("nothing was changed"));
             }
         }
-        let removed = client.remove_device(meant.peer_id).await?;
+        let removed = client
+            .remove_device(meant.peer_id, Default::default())
+            .await?;
         let topics = Vec::from_iter(removed.topics.iter().cloned().map(Into::into));
         waiting::until_heard(access, console, &topics).await;
         console.answer(&removed, render::device_removed)

@@ -144,14 +144,14 @@ pub(super) mod tests {
         let client = laptop.client().await.expect("it is open");
         phone.open().await.expect("it opens");
 
-        let ended = client.start_pairing().await.expect("a ticket");
+        let ended = client.start_pairing(None).await.expect("a ticket");
         cancel_pairing(&client).await.expect("it is cancelled");
         let failed = async || client.operation_result(ended.operation).await.err();
         eventually("the ticket has ended", failed).await;
         let refused = phone.accept_pairing(ended.ticket).await;
         assert_eq!(refused.expect_err("nobody waits").code, "network");
 
-        let offer = client.start_pairing().await.expect("a ticket");
+        let offer = client.start_pairing(None).await.expect("a ticket");
         let state = phone.accept_pairing(offer.ticket).await;
         let AppState::Ready { status, .. } = state.expect("it is Mika") else {
             panic!("expected the profile");

@@ -12,14 +12,15 @@ use kukuri_application::{
     ports::{InboxReason, KeyStore, PostState, StoreError, StoreTrouble},
     reasons::{Reason, SourceState},
     views::{
-        Arrival, AttemptResult, AttemptView, AuthorView, BackupView, BookmarkView, CheckName,
-        CheckResult, CheckView, ChecksView, Counters, DeviceRemovedView, DeviceView, DhtView,
-        DiscoveryView, EarlierDeviceView, EditedView, EntryView, ExplainView, FlowView, FoundView,
-        InStepView, InboxItemView, InviteView, LogEntryView, LogView, LogWhat, MdnsView,
-        MemberChange, MemberView, MemberWarning, MembersView, NodeEvent, OpenedBackupView,
-        OperationKind, OperationView, OtherCopyView, Outcome, OwnDeviceView, OwnDevicesView,
-        PairingOffer, PeerView, PersonView, PostView, ProcessView, ProfileView, ProgressView,
-        QuoteView, ReactionView, RelayView, RepliesView, RequestView, Role, SourceReasons,
+        Access, Arrival, AttemptResult, AttemptView, AuthorView, BackupView, BookmarkView,
+        CheckName, CheckResult, CheckView, ChecklistLine, ChecklistView, ChecksView, Counters,
+        Cure, DeviceKind, DeviceRemovedView, DeviceView, DhtView, DiscoveryView, EarlierDeviceView,
+        EditedView, EntryView, ExplainView, FlowView, FoundView, InStepView, InboxItemView,
+        InviteView, KeyKind, LogEntryView, LogView, LogWhat, MdnsView, MemberChange, MemberView,
+        MemberWarning, MembersView, MissingKeyView, NodeEvent, OpenedBackupView, OperationKind,
+        OperationView, OtherCopyView, Outcome, OwnDeviceView, OwnDevicesView, PairingOffer,
+        PeerView, PersonView, PostView, ProcessView, ProfileView, ProgressView, QuoteView,
+        ReactionView, RelayView, RemovedDeviceView, RepliesView, RequestView, Role, SourceReasons,
         SourceView, StalledView, Standing, StatusView, Step, TicketPreview, TicketView, TopicEvent,
         TopicView, TrafficView,
     },
@@ -145,6 +146,10 @@ fn backups() -> Vec<BackupsView> {
         file: "/media/usb/kukuri.backup".to_owned(),
         file_bytes: 7,
         made_at: AT,
+        missing_keys: vec![MissingKeyView {
+            topic: "lobby".parse().expect("a name"),
+            key: KeyKind::Owner,
+        }],
     };
     let view = |last| BackupsView {
         last,
@@ -159,6 +164,7 @@ fn removed() -> DeviceRemovedView {
         topics: vec!["lobby".parse().expect("a name")],
         kept: Vec::new(),
         has_key_of: Vec::new(),
+        is_closed: true,
     }
 }
 
@@ -188,11 +194,31 @@ fn devices() -> OwnDevicesView {
         last_seen: at,
         topics: Vec::new(),
         lacks: at.map(|_| 1),
+        name: at.map(|_| "laptop".to_owned()),
+        kind: at.map(|_| DeviceKind::Full),
     };
     OwnDevicesView {
         devices: [None, Some(AT)].map(device).into(),
         topics: 1,
         can_add: true,
+        is_closed: false,
+        is_removed: false,
+        checklist: ChecklistView {
+            removed: vec![RemovedDeviceView {
+                peer_id: PeerId([4; 32]),
+                name: None,
+                is_wiped: false,
+            }],
+            unpaired: vec![PeerId([5; 32])],
+            lines: vec![ChecklistLine {
+                topic: "lobby".parse().expect("a name"),
+                topic_id: TopicId([3; 32]),
+                cure: Cure::TalkAnew {
+                    with: author(None).pubkey,
+                },
+            }],
+            open_requests: vec![author(None).pubkey],
+        },
     }
 }
 
@@ -348,6 +374,7 @@ fn requests() -> Vec<RequestView> {
         at: AT,
         expires_at: AT,
         is_known: invited_to.is_none(),
+        anew_words: invited_to.is_none().then(|| "one two".to_owned()),
     };
     vec![request(None), request(Some("den"))]
 }
@@ -533,6 +560,8 @@ fn invites() -> Vec<InviteView> {
         once,
         expires_at: once.then_some(AT),
         used_by: vec![author(None)],
+        label: once.then(|| "for Oma".to_owned()),
+        is_closed: once,
     };
     vec![invite(true), invite(false)]
 }
@@ -544,6 +573,7 @@ fn ticket() -> TicketView {
         once: true,
         expires_at: Some(AT),
         words: "one two".to_owned(),
+        has_meeting_place: true,
     }
 }
 
@@ -561,6 +591,8 @@ fn members() -> MembersView {
         devices: vec![device(None), device(Some(AT))],
     };
     MembersView {
+        left: vec![author(None)],
+        access: Some(Access::KeyElsewhere),
         warnings: vec![
             MemberWarning::OverQuota {
                 member: author(None),
@@ -592,8 +624,14 @@ fn log() -> LogView {
             once: true,
             expires_at,
         },
-        LogWhat::Withdrew { invite },
-        LogWhat::Joined { invite },
+        LogWhat::Withdrew {
+            invite,
+            is_used: true,
+        },
+        LogWhat::Joined {
+            invite,
+            is_refused: false,
+        },
         LogWhat::AddedDevice { peer_id },
         LogWhat::PutOutDevice { peer_id: None },
         LogWhat::NewSecret,

@@ -118,6 +118,7 @@ impl Restore {
                 file,
                 file_bytes,
                 made_at: contents.made_at,
+                missing_keys: Vec::new(),
             },
             contents,
             author,

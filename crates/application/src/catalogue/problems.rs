@@ -27,6 +27,7 @@ mod table;
 
 mod backups;
 mod codes;
+mod devices;
 mod fields;
 mod files;
 mod front_ends;
@@ -43,6 +44,7 @@ mod topics;
 mod user_files;
 
 pub use backups::{BackupProblem, BackupRemedy};
+pub use devices::DeviceProblem;
 pub use fields::Secret;
 pub use files::{FileProblem, FileRemedy};
 pub use front_ends::FrontEndProblem;
@@ -58,6 +60,7 @@ pub use user_files::{UserFileProblem, UserFileRemedy};
 
 problem_areas! {
     Backup(BackupProblem),
+    Device(DeviceProblem),
     File(FileProblem),
     FrontEnd(FrontEndProblem),
     Key(KeyProblem),

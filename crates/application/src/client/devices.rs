@@ -14,11 +14,11 @@ use serde::{Deserialize, Serialize};
 use super::{Running, apart};
 use crate::{
     Failure,
-    catalogue::problems::TalkProblem,
+    catalogue::problems::DeviceProblem,
     engine::{GroupError, Roster, TopicHandle},
     members,
     membership::{Command, Refused},
-    views::{DeviceRemovedView, OwnDeviceView, OwnDevicesView},
+    views::{ChecklistView, DeviceKind, DeviceRemovedView, Loss, OwnDeviceView, OwnDevicesView},
 };
 
 /// What a new device of this person needs beside the identity.
@@ -59,6 +59,8 @@ impl Running {
                             last_seen: None,
                             topics: Vec::new(),
                             lacks: missing.get(&member_device.device).copied(),
+                            name: None, // UNFINISHED
+                            kind: None,
                         });
                 device.since = device.since.min(since).or(device.since).or(since);
                 device.last_seen = device
@@ -75,6 +77,9 @@ impl Running {
             devices,
             topics,
             can_add: shared.is_none_or(|shared| shared.roster.has_member_key),
+            is_closed: false, // UNFINISHED
+            is_removed: false,
+            checklist: ChecklistView::default(),
         })
     }
 
@@ -84,7 +89,7 @@ impl Running {
         peer_id: PeerId,
     ) -> Result<DeviceAdmission, Failure> {
         if peer_id == self.stored.profile.peer_id {
-            return Err(TalkProblem::OwnDevice.into());
+            return Err(DeviceProblem::OwnDevice.into());
         }
         let devices = self.devices.clone();
         let admitted = apart(async move { devices.admit(device, peer_id).await });
@@ -96,18 +101,36 @@ impl Running {
         })
     }
 
+    pub(super) async fn confirm_device(
+        &self,
+        _peer_id: PeerId,
+        _kind: DeviceKind,
+    ) -> Result<(), Failure> {
+        Err(Failure::unexpected("UNFINISHED"))
+    }
+
+    pub(super) async fn rename_device(
+        &self,
+        _peer_id: Option<PeerId>,
+        _name: &str,
+    ) -> Result<(), Failure> {
+        Err(Failure::unexpected("UNFINISHED"))
+    }
+
     pub(super) async fn remove_device(
         &self,
         peer_id: PeerId,
+        _loss: Loss,
     ) -> Result<DeviceRemovedView, Failure> {
         if peer_id == self.stored.profile.peer_id {
-            return Err(TalkProblem::OwnDevice.into());
+            return Err(DeviceProblem::OwnDevice.into());
         }
         let mut removed = DeviceRemovedView {
             peer_id,
             topics: Vec::new(),
             kept: Vec::new(),
             has_key_of: Vec::new(),
+            is_closed: false,
         };
         let (mut is_known, mut is_shared) = (false, false);
         for (topic, roster) in self.private_topics().await? {
@@ -139,10 +162,10 @@ impl Running {
         // Where another device holds the member key, the sync makes that device remove it.
         self.devices.changed();
         if !is_known {
-            return Err(TalkProblem::NoDevice { peer_id }.into());
+            return Err(DeviceProblem::NoDevice { peer_id }.into());
         }
         if is_shared && removed.topics.is_empty() && removed.kept.is_empty() {
-            return Err(TalkProblem::AddedByOtherDevice.into());
+            return Err(DeviceProblem::AddedByOtherDevice.into());
         }
         Ok(removed)
     }

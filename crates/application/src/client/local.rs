@@ -93,7 +93,7 @@ impl Local {
     pub(super) async fn read(&self, query: &ReadQuery) -> Result<Posts, Failure> {
         let topic = match self.topic(&query.topic).await {
             Err(error) if error.code == Code::NotJoined => {
-                self.stored().readable_view(&query.topic).await?
+                self.stored().left_view(&query.topic).await?
             }
             joined => joined?,
         };

@@ -22,6 +22,7 @@ use crate::{
     members,
     membership::{Command, Done},
     ports::TopicNetwork,
+    preferences::InviteLabel,
     topic_names::Naming,
     views::{
         AuthorView, InviteView, LeavePreview, LogView, LogWhat, MemberWarning, MembersView,
@@ -104,7 +105,9 @@ impl Running {
         topic: &TopicRef,
         once: bool,
         expires_at: Option<UnixMs>,
+        label: Option<&str>,
     ) -> Result<TicketView, Failure> {
+        let label = label.map(InviteLabel::new).transpose()?;
         let topic = self.handle(topic).await?;
         let group = group_of(&topic)?;
         let talks = all_talks(self.stored.store.as_ref()).await?;
@@ -127,12 +130,17 @@ impl Running {
             |statement| matches!(statement.act(), Act::Invite { key, .. } if *key == invite),
         );
         let id = invites.next().map(|statement| statement.id());
+        let id = id.ok_or_else(|| Failure::unexpected("no invite was made"))?;
+        if let Some(label) = label {
+            self.label_invite(id, label).await?;
+        }
         Ok(TicketView {
             ticket: ticket.encode(is_on_loopback)?.as_str().to_owned(),
-            id: id.ok_or_else(|| Failure::unexpected("no invite was made"))?,
+            id,
             once,
             expires_at: (until != 0).then(|| UnixMs(until * 1_000)),
             words: words.to_string(),
+            has_meeting_place: until != 0,
         })
     }
 
@@ -140,11 +148,18 @@ impl Running {
         is_on_loopback(self.network.as_ref()).await
     }
 
-    pub(super) async fn invites(&self, topic: &TopicRef) -> Result<Vec<InviteView>, Failure> {
+    pub(super) async fn invites(
+        &self,
+        topic: &TopicRef,
+        all: bool,
+    ) -> Result<Vec<InviteView>, Failure> {
         let topic = self.handle(topic).await?;
         let mut invites = members::invites(&group_of(&topic)?.roster().await?);
         let mut names = NameCache::of(self);
+        invites.retain(|invite| all || !invite.is_closed);
+        let preferences = self.stored.preferences().await?;
         for invite in &mut invites {
+            invite.label = preferences.invite_label(invite.id).await?;
             names.fill(&mut invite.by).await?;
             for author in &mut invite.used_by {
                 names.fill(author).await?;
@@ -155,10 +170,13 @@ impl Running {
 
     pub(super) async fn members(&self, topic: &TopicRef) -> Result<MembersView, Failure> {
         let topic = self.handle(topic).await?;
-        let mut view = members::members(&group_of(&topic)?.roster().await?);
+        let (roster, me) = (group_of(&topic)?.roster().await?, &self.stored.profile);
+        let mut view = members::members(&roster);
+        view.access = Some(members::access(&roster, me.author, me.peer_id));
         let mut names = NameCache::of(self);
-        for member in &mut view.members {
-            names.fill(&mut member.author).await?;
+        let members = view.members.iter_mut().map(|member| &mut member.author);
+        for author in members.chain(&mut view.left) {
+            names.fill(author).await?;
         }
         for warning in &mut view.warnings {
             let named = match warning {

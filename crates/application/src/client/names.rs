@@ -100,9 +100,11 @@ impl Running {
         self.devices.rename(&topic, name).await?;
         self.view(&topic).await
     }
+}
 
+impl Stored {
     pub(super) async fn left_topics(&self) -> Result<Vec<LeftTopicView>, Failure> {
-        Ok(topic_names::left(self.stored.book.as_ref()).await?)
+        Ok(topic_names::left(self.book.as_ref()).await?)
     }
 
     /// Resolves `topic` among the private topics that were left. If several match, prefers those whose

@@ -9,7 +9,7 @@ use crate::{
     failure::Failure,
     keys::check_new_passphrase,
     pairing,
-    views::{BackupView, OperationKind, OperationResult, OperationView, PairingOffer},
+    views::{BackupView, DeviceKind, OperationKind, OperationResult, OperationView, PairingOffer},
 };
 
 impl Client {
@@ -47,7 +47,7 @@ impl Local {
         Ok(profile.and_then(|profile| profile.last_backup()))
     }
 
-    pub(super) async fn start_pairing(&self) -> Result<PairingOffer, Failure> {
+    pub(super) async fn start_pairing(&self, _kind: DeviceKind) -> Result<PairingOffer, Failure> {
         let node = self.node()?;
         let services = &node.services;
         let ports = services.profile.as_deref().zip(services.pairing.as_deref());

@@ -83,7 +83,7 @@ impl Running {
             taken => return taken,
         };
         // The user names the topic as its founder does, or as this profile did before it left.
-        let (id, left) = (key.group.local_id(), self.left_topics().await?);
+        let (id, left) = (key.group.local_id(), self.stored.left_topics().await?);
         let former = left.into_iter().find(|left| left.id == id);
         let names = key.name().into_iter().chain(former.map(|left| left.name));
         let meant = topic.meant(names.map(|name| (name, id)), |(name, id)| (name, id));
@@ -99,7 +99,7 @@ impl Running {
             Err(failure) if failure.code != Code::NotJoined => return Err(failure),
             public_or_none => public_or_none,
         };
-        match self.find_left(topic).await? {
+        match self.stored.find_left(topic).await? {
             Some(left) => Ok(KeyTopic::Left(left.id)),
             None => joined.map(KeyTopic::Joined),
         }

@@ -6,12 +6,12 @@ use super::{InboxQuery, Running, Stored};
 use crate::{
     Failure,
     engine::TopicHandle,
-    preferences::{Reader, Writer},
+    preferences::{InviteLabel, Reader, Writer},
     views::{InboxItemView, NotificationView, NotifyLevel, TopicPreferences},
 };
 
 impl Stored {
-    async fn preferences(&self) -> Result<Reader<'_>, Failure> {
+    pub(super) async fn preferences(&self) -> Result<Reader<'_>, Failure> {
         Reader::open(self.store.as_ref(), self.book.as_ref(), self.profile.author).await
     }
 
@@ -106,6 +106,17 @@ impl Running {
         let writer = &self.devices.preferences;
         writer
             .mark_inbox_read(shared.as_ref(), ids, until, &newest)
+            .await
+    }
+
+    pub(super) async fn label_invite(
+        &self,
+        invite: EventId,
+        label: InviteLabel<'_>,
+    ) -> Result<(), Failure> {
+        let (shared, writer) = (self.shared().await?, &self.devices.preferences);
+        writer
+            .set_invite_label(shared.as_ref(), invite, label)
             .await
     }
 

@@ -25,12 +25,13 @@ use crate::{
     causes::{Cause, Conclusion},
     membership::Command,
     views::{
-        AuthorView, BackupLacks, BackupView, BookmarkView, ChecksView, DeviceRemovedView,
-        EntryView, ExplainView, FoundView, FoundedView, InboxItemView, InviteView, LeavePreview,
-        LeftTopicView, LogView, MembersView, NotificationView, NotifyLevel, OperationResult,
-        OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView, PersonView,
-        PostView, ProfileView, RemovalView, RequestView, SentView, StatusView, TicketPreview,
-        TicketView, TopicPreferences, TopicView,
+        AuthorView, BackupLacks, BackupView, BookmarkView, ChecksView, DeviceKind,
+        DeviceRemovedView, EntryView, ExplainView, FoundView, FoundedView, HeardView,
+        InboxItemView, InviteView, LeavePreview, LeftTopicView, LogView, Loss, MembersView,
+        NotificationView, NotifyLevel, OperationResult, OperationView, OwnDevicesView,
+        OwnedTopicView, PairingOffer, PeerView, PersonView, PostView, ProfileView, RemovalView,
+        RequestView, SentView, StatusView, SyncView, TicketPreview, TicketView, TopicPreferences,
+        TopicView,
     },
 };
 
@@ -49,7 +50,7 @@ requests! {
     "topic.join" [Window] TopicJoin { topic: TopicRef, #[serde(default)] public: bool } -> TopicView,
     pub fn join_topic = local.join(&topic, public);
 
-    /// Leaves a topic; its posts and its owner key stay in the database.
+    /// Leaves a topic on all devices. Its posts and its keys stay in the database.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`] and its kin.
@@ -63,12 +64,27 @@ requests! {
     "topic.leave_preview" [Window] TopicLeavePreview { topic: TopicRef } -> LeavePreview,
     pub fn leave_preview = local.node()?.leave_preview(&topic);
 
-    /// The private topics that were left, by name; without talks.
+    /// The private topics and talks that were left, by name.
     ///
     /// # Errors
-    /// [`Code::NoNode`], [`Code::Database`].
-    "topic.left" [] TopicLeft -> Vec<LeftTopicView>,
-    pub fn left_topics = local.node()?.left_topics();
+    /// [`Code::Database`].
+    "topic.left" [Window] TopicLeft -> Vec<LeftTopicView>,
+    pub fn left_topics = local.stored().left_topics();
+
+    /// Deletes the posts, the log and the keys of a topic that this device is not in. Nobody is told.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if it is in; [`Code::NotJoined`] if nothing of the topic is here;
+    /// [`Code::Ambiguous`], [`Code::Database`] and its kin.
+    "topic.erase" [Window] TopicErase { topic: TopicRef } -> (),
+    pub fn erase_topic = local.erase_topic(&topic);
+
+    /// Looks for members of one topic or of all, and exchanges events with them for at most `timeout_ms`.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`]. To meet nobody is no error.
+    "topic.sync" [] TopicSync { #[serde(default)] topic: Option<TopicRef>, timeout_ms: u64 } -> Vec<SyncView>,
+    pub fn sync = local.node()?.sync(topic.as_ref(), timeout_ms);
 
     /// The joined topics, by name.
     ///
@@ -155,7 +171,7 @@ requests! {
     } -> TopicView,
     pub fn accept_as = local.node()?.accept(&Zeroizing::new(ticket), local_name);
 
-    /// Makes a ticket for a private topic.
+    /// Makes a ticket for a private topic. Only the devices of this person see the `label`.
     ///
     /// # Errors
     /// [`Code::Refused`] for who may not invite; [`Code::NotPrivate`], [`Code::NotJoined`],
@@ -164,15 +180,30 @@ requests! {
         topic: TopicRef,
         #[serde(default)] once: bool,
         #[serde(default)] expires_at: Option<UnixMs>,
+        #[serde(default)] label: Option<String>,
     } -> TicketView,
-    pub fn invite = local.node()?.invite(&topic, once, expires_at);
+    pub fn invite_labelled = local.node()?.invite(&topic, once, expires_at, label.as_deref());
 
-    /// The open invites of a private topic.
+    /// The open invites of a private topic; with `all`, the closed ones too.
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.invites" [Window] TopicInvites { topic: TopicRef } -> Vec<InviteView>,
-    pub fn invites = local.node()?.invites(&topic);
+    "topic.invites" [Window] TopicInvites { topic: TopicRef, #[serde(default)] all: bool } -> Vec<InviteView>,
+    pub fn list_invites = local.node()?.invites(&topic, all);
+
+    /// Whether another member has heard of this device's latest removal, invite or leave.
+    ///
+    /// # Errors
+    /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "topic.heard" [Window] TopicHeard { topic: TopicRef } -> HeardView,
+    pub fn heard = local.heard(&topic);
+
+    /// The private topics, joined or left, in which other members have yet to hear of such a change.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    "topic.unheard" [Window] TopicUnheard -> Vec<HeardView>,
+    pub fn unheard = local.unheard();
 
     /// Closes one invite, or all. With `since`, who came by it after that statement is out, too.
     ///
@@ -239,6 +270,14 @@ requests! {
     "topic.forget_owner_key" [] TopicForgetOwnerKey { topic: TopicRef } -> (),
     pub fn forget_owner_key = local.node()?.forget_owner_key(&topic);
 
+    /// Joins again with the owner key on this device and a new member key. Once it has compared logs with
+    /// another person, the node revokes all invites and removes the owner's other member keys.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] without the owner key; [`Code::NotJoined`], [`Code::NoNode`].
+    "topic.return" [Window] TopicReturn { topic: TopicRef } -> TopicView,
+    pub fn return_as_owner = local.node()?.return_as_owner(&topic);
+
     /// Gives a private topic a new secret.
     ///
     /// # Errors
@@ -278,13 +317,28 @@ requests! {
     "device.add" [] DeviceAdd { device: DeviceId, peer_id: PeerId } -> DeviceAdmission,
     pub fn add_device = local.node()?.add_device(device, peer_id);
 
-    /// Shuts a device of this person out of every private topic, for ever.
+    /// Completes a pairing that the added device has confirmed. A full device gets the member keys.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] if it was not added; those of [`add_device`](Self::add_device).
+    "device.confirm" [] DeviceConfirm { peer_id: PeerId, kind: DeviceKind } -> (),
+    pub fn confirm_device = local.node()?.confirm_device(peer_id, kind);
+
+    /// Names this device, or another one of this person.
+    ///
+    /// # Errors
+    /// [`Code::TooLong`], [`Code::Empty`], [`Code::NotFound`], [`Code::NoNode`].
+    "device.rename" [Window] DeviceRename { #[serde(default)] peer_id: Option<PeerId>, name: String } -> (),
+    pub fn rename_device = local.node()?.rename_device(peer_id, &name);
+
+    /// Puts a device of this person out of every private topic, now and later. `device.list` then has the
+    /// checklist.
     ///
     /// # Errors
     /// [`Code::NotFound`] if it has no place in any; [`Code::Refused`] for this device;
     /// [`Code::NoNode`], [`Code::DiskFull`] and its kin.
-    "device.remove" [Window] DeviceRemove { peer_id: PeerId } -> DeviceRemovedView,
-    pub fn remove_device = local.node()?.remove_device(peer_id);
+    "device.remove" [Window] DeviceRemove { peer_id: PeerId, #[serde(default)] loss: Loss } -> DeviceRemovedView,
+    pub fn remove_device = local.node()?.remove_device(peer_id, loss);
 
     /// The private topic of two with a person. If there is none yet, it is founded, and the other one is
     /// asked through a topic that both share; or their request is accepted.
@@ -602,13 +656,13 @@ requests! {
     pub fn backup_lacks(client) = backup::lacks(client, since);
 
     /// Makes a ticket with which another device becomes this person, and waits for that device for ten
-    /// minutes. It ends the ticket before.
+    /// minutes. It ends the ticket before. The device is limited unless `kind` says otherwise.
     ///
     /// # Errors
     /// [`Code::Refused`] if only another device can add one; [`Code::MissingPassphrase`] if the vault's
     /// passphrase has to be typed; [`Code::Network`], [`Code::NoNode`].
-    "pairing.start" [Window] PairingStart -> PairingOffer,
-    pub fn start_pairing = local.start_pairing();
+    "pairing.start" [Window] PairingStart { #[serde(default)] kind: Option<DeviceKind> } -> PairingOffer,
+    pub fn start_pairing = local.start_pairing(kind.unwrap_or(DeviceKind::Limited));
 
     /// The running and the last finished operations, oldest first.
     ///

@@ -6,17 +6,18 @@
 use std::{cmp::Reverse, collections::BTreeSet, sync::Arc};
 
 use kukuri_domain::{
-    AuthorId, ClockView, EventId, EventOrder, EventRef, TopicId, TopicKeys, TopicRef, UnixMs,
-    event, search::SearchQuery, topic::Visibility,
+    AuthorId, ClockView, Epoch, EventId, EventOrder, EventRef, TopicId, TopicKeys, TopicRef,
+    UnixMs, event, search::SearchQuery, topic::Visibility,
 };
 
 use super::{Before, FindQuery, InboxQuery, Profile, ReadQuery};
 use crate::{
     Code, Failure,
+    engine::Roster,
     ports::{Clock, EventStore, InboxItem, InboxReason, JoinedTopic, Page, SearchHit, TopicBook},
     views::{
         AuthorView, Counters, DiscoveryView, FlowView, FoundView, InboxItemView, PostView,
-        ProcessView, ProfileView, StatusView, TopicView, TrafficView,
+        ProcessView, ProfileView, Standing, StatusView, TopicView, TrafficView,
     },
 };
 
@@ -47,23 +48,26 @@ impl Stored {
                 views.push(self.view(topic).await?);
             }
         }
-        self.name_talks(&mut views).await?;
+        self.complete(&mut views).await?;
         Ok(views)
     }
 
     pub(super) async fn topic(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
         let mut view = [self.view(self.find(topic).await?).await?];
-        self.name_talks(&mut view).await?;
+        self.complete(&mut view).await?;
         let [view] = view;
         Ok(view)
     }
 
-    /// Resolves a topic for reading: a joined one, or a public one that was left and still has events.
+    /// Resolves a topic for reading: a joined one, or one that was left and still has events.
     pub(super) async fn find_readable(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
         let not_joined = match self.find(topic).await {
             Err(error) if error.code == Code::NotJoined => error,
             found => return found,
         };
+        if let Some(left) = self.left_private(topic).await? {
+            return Ok(left);
+        }
         // The book forgets a topic that was left. The id of a public one follows from its name.
         let TopicRef::Name(name) = topic else {
             return Err(not_joined);
@@ -77,9 +81,59 @@ impl Stored {
         Err(not_joined)
     }
 
-    /// The view of a topic that [`find_readable`](Self::find_readable) resolves.
-    pub(super) async fn readable_view(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        self.view(self.find_readable(topic).await?).await
+    /// The private topic or talk that had this name last, and is not joined and not erased.
+    async fn left_private(&self, topic: &TopicRef) -> Result<Option<JoinedTopic>, Failure> {
+        // For a topic that an earlier version left, only the log still has a name.
+        let left = self.left_topics().await?.into_iter();
+        let names = left.map(|left| (left.id, left.name));
+        let names = names.chain(self.book.private_names().await?);
+        let names = names.filter(|(_, name)| !name.is_of_devices());
+        for (id, name) in topic
+            .meant(names, |(id, name)| (name, id))
+            .into_iter()
+            .rev()
+        {
+            if self.book.joined_topic(id).await?.is_none() && self.store.count(id).await? > 0 {
+                return Ok(Some(JoinedTopic {
+                    id,
+                    name,
+                    visibility: Visibility::Private,
+                    epoch: Epoch(0),
+                    joined_at: UnixMs(0),
+                }));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The view of a topic that was left, as [`find_readable`](Self::find_readable) resolves it.
+    pub(super) async fn left_view(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
+        let mut view = [self.view(self.find_readable(topic).await?).await?];
+        self.complete(&mut view).await?;
+        let [mut view] = view;
+        view.standing = (view.visibility == Visibility::Private).then_some(Standing::Left);
+        Ok(view)
+    }
+
+    /// Adds to the views of private topics the epoch that the log names, and the other person of a talk.
+    async fn complete(&self, views: &mut [TopicView]) -> Result<(), Failure> {
+        if views
+            .iter()
+            .all(|view| view.visibility == Visibility::Public)
+        {
+            return Ok(());
+        }
+        for group in self.book.groups().await? {
+            if let Some(view) = views
+                .iter_mut()
+                .find(|view| view.id == group.group.local_id())
+                && let Some(roster) = Roster::stored(group, self.now())
+                && let Some(best) = roster.state.epochs.first()
+            {
+                view.epoch = best.epoch;
+            }
+        }
+        self.name_talks(views).await
     }
 
     pub(super) async fn read(

@@ -85,6 +85,8 @@ impl Stored {
                 topic.talk = Some(TalkView {
                     with: self.profile_of(talk.person).await?.author,
                     has_come: None,
+                    is_over: false, // UNFINISHED
+                    words: None,
                 });
             }
         }
@@ -113,6 +115,7 @@ impl Stored {
                 at: received.at,
                 expires_at: received.until,
                 is_known: received.is_known,
+                anew_words: None, // UNFINISHED
             });
         }
         requests.sort_by_key(|request| !request.is_known);

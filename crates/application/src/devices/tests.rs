@@ -71,7 +71,7 @@ impl Device {
     /// Pairs a new device and starts it. An error is the one that this device reports.
     async fn pair(&self) -> Result<Self, Code> {
         let (client, link, profile) = (&self.client, &self.link, FakeProfile::default());
-        let offer = client.start_pairing().await.expect("a ticket");
+        let offer = client.start_pairing(None).await.expect("a ticket");
         let ticket = parse_ticket(&offer.ticket, link, client.now()).expect("a ticket");
         let (clock, progress) = (profile.clock.as_ref(), Progress::default());
         let accepted = accept(&profile, Replace::Never, link, &ticket, clock, &progress).await;
@@ -200,7 +200,11 @@ async fn a_device_whose_admission_fails_at_any_write_can_be_removed() {
         sleep(OUTAGE).await;
         for (peer, topics) in laptop.others().await {
             was_in_a_topic |= !topics.is_empty();
-            laptop.client.remove_device(peer).await.expect("removed");
+            laptop
+                .client
+                .remove_device(peer, Default::default())
+                .await
+                .expect("removed");
         }
         sleep(OUTAGE).await;
         assert_eq!(laptop.others().await, [], "after {writes} writes");

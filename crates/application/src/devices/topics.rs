@@ -13,7 +13,7 @@ use kukuri_domain::{
 use super::{Devices, DevicesTopic, merge::TopicEntry};
 use crate::{
     Failure,
-    catalogue::problems::TalkProblem,
+    catalogue::problems::DeviceProblem,
     engine::{GroupError, Roster},
     invitations::Talk,
     membership::{Command, Refused},
@@ -81,7 +81,7 @@ impl Devices {
                 Err(error) => tracing::debug!(%error, peer = %peer.short(), "no log of a topic"),
             }
         }
-        Err(TalkProblem::DevicesSilent.into())
+        Err(DeviceProblem::DevicesSilent.into())
     }
 
     /// Adds the person's devices to each topic whose member key this device holds, and removes those

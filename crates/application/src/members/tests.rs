@@ -122,9 +122,59 @@ fn the_log_marks_statements_that_do_not_count_and_those_of_the_owner_key() {
     assert_eq!(topic.lines_with(|line| line.is_void), void);
     assert_eq!(topic.lines_with(|line| line.by_owner_key), [named, undo]);
     assert_eq!(
-        topic.lines_with(|line| line.device.is_none()),
-        [named, undo]
+        topic.lines_with(|line| line.device.is_some()),
+        topic.lines_with(|line| matches!(line.what, LogWhat::Joined { .. }))
     );
+}
+
+#[test]
+fn the_log_tells_a_refused_try_from_a_join_and_a_used_invite_from_a_revoked_one() {
+    let mut topic = Topic::new();
+    let used = invites(&topic.roster)[0].id;
+    topic.join(2);
+    let closing = topic.write(FOUNDER, &Act::Withdraw(Some(used)));
+    let late = topic.join(3);
+    let (key, once, until) = (InviteSecret::new([22; 32]).expect("a key").key(), true, 0);
+    let unused = topic.write_on(vec![closing], FOUNDER, &Act::Invite { key, once, until });
+    topic.write_on(vec![unused], FOUNDER, &Act::Withdraw(Some(unused)));
+    topic.write(FOUNDER, &Act::Remove(self::key(2).key()));
+
+    let refused = |line: &LogEntryView| {
+        matches!(
+            line.what,
+            LogWhat::Joined {
+                is_refused: true,
+                ..
+            }
+        )
+    };
+    assert_eq!(topic.lines_with(refused), [late]);
+    let is_used =
+        |line: &LogEntryView| matches!(line.what, LogWhat::Withdrew { is_used: true, .. });
+    assert_eq!(topic.lines_with(is_used), [closing]);
+    let invites = invites(&topic.roster).into_iter();
+    let invites: Vec<_> = invites.map(|it| (it.is_closed, it.used_by)).collect();
+    assert_eq!(invites, [(true, vec![person(2)]), (true, Vec::new())]);
+}
+
+#[test]
+fn a_device_knows_what_it_may_do_and_who_has_left() {
+    let mut topic = Topic::new();
+    let of = |topic: &Topic, n: u8, device: u8| {
+        access(&topic.roster, person(n).pubkey, PeerId([device; 32]))
+    };
+    topic.join(2);
+    assert_eq!(of(&topic, FOUNDER, FOUNDER), Access::Admin);
+    assert_eq!(of(&topic, 2, 2), Access::Member);
+    assert_eq!(of(&topic, FOUNDER, 7), Access::DeviceRemoved);
+    topic.roster.has_member_key = false;
+    assert_eq!(of(&topic, FOUNDER, FOUNDER), Access::KeyElsewhere);
+
+    topic.write(2, &Act::PutOut(DeviceId([2; 32])));
+    assert_eq!(of(&topic, 2, 2), Access::Out);
+    assert_eq!(members(&topic.roster).left, [person(2)]);
+    topic.write(FOUNDER, &Act::Remove(key(2).key()));
+    assert_eq!(members(&topic.roster).left, []);
 }
 
 #[test]

@@ -16,7 +16,7 @@ use crate::{
     keys::{load_identity, random_secret},
     operations::Progress,
     ports::{PairingGuest, PairingLink, PairingListener, ProfileFiles, SecretBytes},
-    views::Step,
+    views::{Loss, Step},
 };
 
 /// How long a ticket is valid.
@@ -108,7 +108,7 @@ impl Host {
             return Ok(peer);
         };
         // The guest may be in some topics by now, and may have the identity. It must read nothing.
-        match self.client.remove_device(peer).await {
+        match self.client.remove_device(peer, Loss::default()).await {
             Err(error) if error.code != Code::NotFound => Err(error),
             _ => Err(failure),
         }

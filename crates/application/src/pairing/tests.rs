@@ -47,7 +47,11 @@ impl Home {
     }
 
     async fn offer(&self) -> PairingOffer {
-        self.laptop.client.start_pairing().await.expect("a ticket")
+        self.laptop
+            .client
+            .start_pairing(None)
+            .await
+            .expect("a ticket")
     }
 
     async fn result(&self, offer: &PairingOffer) -> Result<OperationResult, Code> {
@@ -104,7 +108,7 @@ async fn a_new_device_becomes_the_person_and_gets_the_posts() {
     });
     assert_eq!(post.await.text(), "hello");
 
-    let refused = phone.start_pairing().await.err();
+    let refused = phone.start_pairing(None).await.err();
     assert_eq!(refused.map(|failure| failure.code), Some(Code::Refused));
     let again = pair(&FakeProfile::default(), Replace::Never, &home.link, &offer).await;
     assert_eq!(again, Err(Code::Network), "a ticket is for one device");

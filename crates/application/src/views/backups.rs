@@ -18,6 +18,30 @@ pub struct BackupView {
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub made_at: UnixMs,
+    /// The keys of this person that the file lacks.
+    #[serde(default)]
+    pub missing_keys: Vec<MissingKeyView>,
+}
+
+/// A key that is not on the device that made a backup.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct MissingKeyView {
+    /// Of which topic.
+    pub topic: TopicName,
+    /// Which.
+    pub key: KeyKind,
+}
+
+/// A key of a private topic.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum KeyKind {
+    /// Without it, a restored device needs a new ticket.
+    Member,
+    /// Without it, a restored device cannot name or remove admins.
+    Owner,
 }
 
 /// What came after a backup.
@@ -28,6 +52,12 @@ pub struct BackupLacks {
     pub topics: Vec<TopicName>,
     /// At least so many posts have come since.
     pub posts: usize,
+    /// The private topics that have had their first newcomer since. The backup knows nobody to ask there.
+    #[serde(default)]
+    pub first_newcomers: Vec<TopicName>,
+    /// Whether a device was added since.
+    #[serde(default)]
+    pub has_new_device: bool,
 }
 
 /// An earlier device of the person whose profile comes out of a backup.

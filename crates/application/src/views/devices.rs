@@ -3,7 +3,37 @@
 use kukuri_domain::{DeviceId, PeerId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
-use super::json;
+use super::{ChecklistView, json};
+
+/// What a device may do for its person.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum DeviceKind {
+    /// It has the person's member keys: it can invite, remove, add devices and make a complete backup.
+    Full,
+    /// It reads, writes and lets invited people in.
+    Limited,
+}
+
+/// What the user knows about a device that they remove. The default assumes the worst.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Loss {
+    /// Nobody can get into it: it was erased or destroyed.
+    pub is_wiped: bool,
+    /// The person's owner keys were on it.
+    pub had_owner_keys: bool,
+}
+
+impl Default for Loss {
+    fn default() -> Self {
+        Self {
+            is_wiped: false,
+            had_owner_keys: true,
+        }
+    }
+}
 
 /// A device of the person whose profile this is.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,6 +59,12 @@ pub struct OwnDeviceView {
     /// How many of the joined topics it does not have yet; `None` if it has not looked yet, or was not
     /// added by `kukuri device add`.
     pub lacks: Option<u64>,
+    /// Its name; `None` if it has not told one.
+    #[serde(default)]
+    pub name: Option<String>,
+    /// What it may do; `None` if it has not told.
+    #[serde(default)]
+    pub kind: Option<DeviceKind>,
 }
 
 /// The devices of this person, this one first.
@@ -39,8 +75,17 @@ pub struct OwnDevicesView {
     pub devices: Vec<OwnDeviceView>,
     /// How many joined topics they share.
     pub topics: u64,
-    /// Whether this device can add others. A device that was added itself cannot.
+    /// Whether this device can add others. A limited one cannot.
     pub can_add: bool,
+    /// Whether the loss of a full device has ended the sync. The devices must be paired again.
+    #[serde(default)]
+    pub is_closed: bool,
+    /// Whether another device of the person has removed this one.
+    #[serde(default)]
+    pub is_removed: bool,
+    /// What is left to do after devices were removed.
+    #[serde(default)]
+    pub checklist: ChecklistView,
 }
 
 /// What came of shutting out a device.
@@ -55,4 +100,7 @@ pub struct DeviceRemovedView {
     pub kept: Vec<TopicName>,
     /// Those of `topics` that it joined or founded itself. It has their member key, with which a thief can return.
     pub has_key_of: Vec<TopicName>,
+    /// Whether the removal has ended the sync. The other devices must be paired again.
+    #[serde(default)]
+    pub is_closed: bool,
 }

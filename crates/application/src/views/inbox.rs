@@ -94,6 +94,9 @@ pub struct RequestView {
     pub expires_at: UnixMs,
     /// Whether this person ever wrote with them.
     pub is_known: bool,
+    /// The safety words, if the two have a talk already. A thief could ask too, so only `talk` accepts.
+    #[serde(default)]
+    pub anew_words: Option<String>,
 }
 
 /// The other one in a private topic of two.
@@ -104,6 +107,12 @@ pub struct TalkView {
     pub with: AuthorView,
     /// Whether they are in; `None` while no node is running.
     pub has_come: Option<bool>,
+    /// Whether either has left it, or somebody else has used its ticket. `talk` then founds a new one.
+    #[serde(default)]
+    pub is_over: bool,
+    /// The safety words of the request, until the other has come. They see them if the two had a talk.
+    #[serde(default)]
+    pub words: Option<String>,
 }
 
 /// A private topic that was founded for the people of another one.

@@ -85,6 +85,45 @@ pub struct MembersView {
         ts(as = "Option<Vec<MemberWarning>>", optional)
     )]
     pub warnings: Vec<MemberWarning>,
+    /// Those who left and were not removed. Their member key is still in, so an admin can remove them.
+    #[serde(default)]
+    pub left: Vec<AuthorView>,
+    /// What this device may do; `None` from a node of an earlier release.
+    #[serde(default)]
+    pub access: Option<Access>,
+}
+
+/// What this device may do in a private topic.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum Access {
+    /// It can invite and remove.
+    Admin,
+    /// Its person is an admin, but the key is on another device.
+    KeyElsewhere,
+    /// Its person is a plain member.
+    Member,
+    /// It is out, and its person is still in with another device.
+    DeviceRemoved,
+    /// Its person is not in.
+    Out,
+}
+
+/// Whether the latest removal, invite or leave of this device has reached anybody.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct HeardView {
+    /// The topic, which may have been left.
+    pub topic: TopicName,
+    /// Its id.
+    pub topic_id: TopicId,
+    /// Whether a device of another person has it.
+    pub heard: bool,
+    /// Whether there is another person who could hear it.
+    pub has_others: bool,
+    /// Another device of this person that has it, and passes it on.
+    pub own_device: Option<PeerId>,
 }
 
 /// A sign that somebody may be in a topic who should not be.
@@ -177,7 +216,7 @@ pub struct OwnedTopicView {
     pub is_here: bool,
 }
 
-/// An invite that is open.
+/// An invite.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct InviteView {
@@ -197,6 +236,12 @@ pub struct InviteView {
     pub expires_at: Option<UnixMs>,
     /// Who has come by it.
     pub used_by: Vec<AuthorView>,
+    /// What the inviter noted, such as "for Oma". Only their own devices know it.
+    #[serde(default)]
+    pub label: Option<String>,
+    /// Whether it is used up, has ended or was revoked.
+    #[serde(default)]
+    pub is_closed: bool,
 }
 
 /// A ticket that was made just now. It is a secret.
@@ -215,6 +260,9 @@ pub struct TicketView {
     pub expires_at: Option<UnixMs>,
     /// The words that both sides see.
     pub words: String,
+    /// Whether any member who is online can answer it. If not, only the devices that it names can.
+    #[serde(default)]
+    pub has_meeting_place: bool,
 }
 
 impl std::fmt::Debug for TicketView {
@@ -268,7 +316,7 @@ pub struct LogEntryView {
     pub at: UnixMs,
     /// Who wrote it; `None` where no statement says whose the key is.
     pub by: Option<AuthorView>,
-    /// The first device of the key that wrote it.
+    /// The device that wrote a join or a new secret. Any device with the key may have written the others.
     pub device: Option<PeerId>,
     /// Whether the owner key signed it, or let its author in, after the founding. Anybody may hold that key:
     /// `by` names the founder for its signature.
@@ -314,11 +362,17 @@ pub enum LogWhat {
     Withdrew {
         /// Which; `None` for all that there were.
         invite: Option<EventId>,
+        /// Whether it was for one person, who had come.
+        #[serde(default)]
+        is_used: bool,
     },
     /// Somebody came by an invite.
     Joined {
         /// By which; `None` for the founder.
         invite: Option<EventId>,
+        /// Whether it was only a try, which did not let them in.
+        #[serde(default)]
+        is_refused: bool,
     },
     /// A member brought a device.
     AddedDevice {

@@ -72,6 +72,20 @@ impl LeavePreview {
     }
 }
 
+/// What came of one topic's sync.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct SyncView {
+    /// The topic.
+    pub topic: TopicName,
+    /// Its id.
+    pub topic_id: TopicId,
+    /// Whether a member answered.
+    pub met: bool,
+    /// Whether that member and this device hold the same events now.
+    pub complete: bool,
+}
+
 /// The placeholder for an id that a node of an earlier version does not send.
 pub(super) fn unknown_id() -> TopicId {
     TopicId([0; 32])

@@ -178,6 +178,7 @@ mod tests {
                 file: "/media/usb/kukuri.backup".to_owned(),
                 file_bytes: 7,
                 made_at: kukuri_domain::UnixMs(made_at),
+                missing_keys: Vec::new(),
             };
             home.note_backup(&made).expect("noted");
             assert_eq!(home.last_backup(), Some(made));

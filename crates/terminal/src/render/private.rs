@@ -209,7 +209,7 @@ impl<Tz: TimeZone> Render<Tz> {
         // A founder need not be told how they came in.
         let is_founding = |entry: &&LogEntryView| match &entry.what {
             _ if entry.by_owner_key => false,
-            LogWhat::Joined { invite } => invite.is_none(),
+            LogWhat::Joined { invite, .. } => invite.is_none(),
             LogWhat::NamedAdmin { member } => *member == entry.by,
             _ => false,
         };
@@ -255,9 +255,10 @@ impl<Tz: TimeZone> Render<Tz> {
                 say!("{who} made a ticket for one person", who = who)
             }
             LogWhat::Invited { .. } => say!("{who} made a ticket", who = who),
-            LogWhat::Withdrew { invite: None } => say!("{who} closed all invites", who = who),
+            LogWhat::Withdrew { invite: None, .. } => say!("{who} closed all invites", who = who),
             LogWhat::Withdrew {
                 invite: Some(invite),
+                ..
             } => say!(
                 "{who} closed the invite {invite}",
                 who = who,
@@ -265,12 +266,15 @@ impl<Tz: TimeZone> Render<Tz> {
             ),
             LogWhat::Joined {
                 invite: Some(invite),
+                ..
             } => say!(
                 "{who} joined by the invite {invite}",
                 who = who,
                 invite = invite.short()
             ),
-            LogWhat::Joined { invite: None } => say!("{who} joined by the owner key", who = who),
+            LogWhat::Joined { invite: None, .. } => {
+                say!("{who} joined by the owner key", who = who)
+            }
             LogWhat::AddedDevice { peer_id } => say!(
                 "{who} added the device {device}",
                 who = who,

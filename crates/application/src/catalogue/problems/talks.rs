@@ -1,11 +1,11 @@
-//! Talks, requests, and a person's own devices.
+//! Talks and requests.
 
-use kukuri_domain::{PeerId, TopicName};
+use kukuri_domain::TopicName;
 
 use super::TopicRemedy;
 
 problems! {
-    /// A problem with a talk, a request or a device.
+    /// A problem with a talk or a request.
     TalkProblem {
         TalkWithSelf => Refused,
             "you cannot talk with yourself",
@@ -35,22 +35,6 @@ problems! {
             "{talk} is for two people",
             "{talk} は二人だけの会話です",
             remedy = TopicRemedy::CreateAnotherTopic;
-
-        NoDevice { peer_id: PeerId } => NotFound,
-            "you have no device {peer_id}",
-            "{peer_id} という端末はありません",
-            remedy = TalkRemedy::ListDevices;
-        AddedByOtherDevice => Refused,
-            "only the device that added it can remove it",
-            "この端末を外せるのは、それを追加した端末だけです",
-            remedy = TalkRemedy::UseAnotherDevice;
-        OwnDevice => Refused,
-            "this is the device that you are using",
-            "これは今使っている端末です",
-            remedy = TalkRemedy::UseAnotherDevice;
-        DevicesSilent => Network,
-            "none of your other devices answers for this topic",
-            "このトピックについて、ほかのどの端末からも応答がありません";
     }
 }
 

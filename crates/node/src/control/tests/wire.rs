@@ -267,7 +267,9 @@ async fn ask_about_members(client: &Client) {
     let added = client.add_device(kukuri_domain::DeviceId([3; 32]), me);
     let added = added.await.map(drop);
     assert_eq!(added.map_err(|error| error.code), Err(Code::Refused));
-    let removed = client.remove_device(kukuri_domain::PeerId([3; 32])).await;
+    let removed = client
+        .remove_device(kukuri_domain::PeerId([3; 32]), Default::default())
+        .await;
     assert_eq!(removed.map_err(|error| error.code), Err(Code::NotFound));
 }
 
