@@ -26,7 +26,10 @@ pub use book::{JoinedTopic, KnownPeer, PeerContact, TopicBook};
 pub use group_calls::{
     GroupAnswer, GroupAsked, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply,
 };
-pub use groups::{GroupChange, GroupSecret, GroupSecretName, StoredGroup};
+pub use groups::{
+    BookChange, GroupChange, GroupSecret, GroupSecretName, RecordChanges, Records, StoredGroup,
+    apply_records,
+};
 pub use network::{
     DialReport, NetworkChanges, NetworkError, NetworkEvent, NetworkStatus, OtherCopy, PeerPath,
     SyncAnswer, SyncCall, SyncRequest, TopicLink, TopicNetwork,

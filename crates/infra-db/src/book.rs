@@ -1,7 +1,8 @@
 //! The port `TopicBook`: its queries, and its changes as handed to the writer.
 
 use kukuri_application::ports::{
-    GroupChange, JoinedTopic, KnownPeer, PeerContact, StoreError, StoredGroup, TopicBook,
+    GroupChange, GroupSecretName, JoinedTopic, KnownPeer, PeerContact, RecordChanges, Records,
+    StoreError, StoredGroup, TopicBook,
 };
 use kukuri_domain::{PeerId, TopicId, TopicName, UnixMs};
 use sea_orm::{
@@ -12,7 +13,7 @@ use crate::{
     convert,
     database::Database,
     entities::{self, dht_node, known_peer, topic},
-    sql,
+    groups, records, sql,
     writer::{Write, Written},
 };
 
@@ -117,5 +118,31 @@ impl TopicBook for Database {
 
     async fn groups(&self) -> Result<Vec<StoredGroup>, StoreError> {
         self.read_groups().await
+    }
+
+    async fn group(&self, topic: TopicId) -> Result<Option<StoredGroup>, StoreError> {
+        self.read_group(topic).await
+    }
+
+    async fn secret_names(&self, topic: TopicId) -> Result<Vec<GroupSecretName>, StoreError> {
+        self.read(move |conn| groups::secret_names(conn, topic))
+            .await
+    }
+
+    async fn group_records(&self, topic: TopicId) -> Result<Records, StoreError> {
+        self.read(move |conn| records::read(conn, Some(&topic)))
+            .await
+    }
+
+    async fn records(&self) -> Result<Records, StoreError> {
+        self.read(|conn| records::read(conn, None)).await
+    }
+
+    async fn change_records(&self, changes: RecordChanges) -> Result<(), StoreError> {
+        self.write(Write::Records(changes)).await.map(drop)
+    }
+
+    async fn erase(&self, topic: TopicId) -> Result<(), StoreError> {
+        self.write(Write::Erase(topic)).await.map(drop)
     }
 }

@@ -20,6 +20,12 @@ impl EntryClocks {
         clocks.insert(topic, clock);
     }
 
+    /// The topic was erased.
+    pub(crate) fn forget(&self, topic: &TopicId) {
+        let mut clocks = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        clocks.remove(topic);
+    }
+
     pub(crate) fn get(&self, topic: &TopicId) -> Option<Hlc> {
         let clocks = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         clocks.get(topic).copied()

@@ -4,7 +4,8 @@
 //! which it belongs.
 
 use kukuri_application::ports::{
-    GroupChange, GroupSecret, GroupSecretName, SecretBytes, StoreError, StoredGroup,
+    BookChange, GroupChange, GroupSecret, GroupSecretName, Records, SecretBytes, StoreError,
+    StoredGroup,
 };
 use kukuri_domain::{EventId, SignedEvent, TopicId, VerifiedEvent, topic::GroupId};
 use rusqlite::{Connection, Row};
@@ -12,12 +13,15 @@ use rusqlite::{Connection, Row};
 use crate::{
     convert::{secret_name, signed_event},
     database::Database,
+    records,
     sealing::{SEALED_BYTES, Sealer},
     sql,
     writer::{Write, Written},
 };
 
 const GROUPS: &str = "SELECT group_id FROM private_topics ORDER BY group_id";
+
+const GROUP: &str = "SELECT group_id FROM private_topics WHERE topic = ?1";
 
 const STATEMENTS: &str = "
     SELECT e.* FROM statements s CROSS JOIN events e ON e.id = s.id
@@ -38,6 +42,7 @@ struct Kept {
     group: GroupId,
     statements: Vec<SignedEvent>,
     secrets: Vec<SealedSecret>,
+    records: Records,
 }
 
 impl Database {
@@ -59,7 +64,7 @@ impl Database {
 
     pub(crate) async fn write_group(&self, change: GroupChange) -> Result<bool, StoreError> {
         let (group, topic) = (change.group, change.group.local_id());
-        // Statements are never removed: what is there now is there when the change is made.
+        // Only erasing removes statements, and nobody changes a topic that is being erased.
         let needed = change.needed();
         if !self.read(move |conn| have(conn, topic, &needed)).await? {
             let cause = "a secret came without the statement to which it belongs";
@@ -67,6 +72,7 @@ impl Database {
         }
         let learned = change.learned.iter().map(|secret| self.seal(group, secret));
         let learned = learned.collect::<Result<Vec<_>, _>>()?;
+        let is_left = change.book == Some(BookChange::Leave);
         let change = Write::Group {
             topic,
             group,
@@ -75,9 +81,15 @@ impl Database {
             forgotten: change.forgotten,
             shut_out: change.shut_out,
             let_in: change.let_in,
+            records: change.records,
+            book: change.book,
             received_at: self.clock.now().unix,
         };
-        match self.write(change).await? {
+        let written = self.write(change).await;
+        if is_left {
+            self.sets.forget(topic);
+        }
+        match written? {
             Written::Changed(has_moved) => Ok(has_moved),
             _ => unreachable!("a change is answered by whether events moved"),
         }
@@ -97,6 +109,14 @@ impl Database {
         kept.map(|kept| self.opened(kept)).collect()
     }
 
+    pub(crate) async fn read_group(
+        &self,
+        topic: TopicId,
+    ) -> Result<Option<StoredGroup>, StoreError> {
+        let kept = self.read(move |conn| one(conn, topic)).await?;
+        kept.map(|kept| self.opened(kept)).transpose()
+    }
+
     fn opened(&self, kept: Kept) -> Result<StoredGroup, StoreError> {
         let group = kept.group;
         let secrets = match self.sealer.get() {
@@ -111,6 +131,7 @@ impl Database {
             group,
             statements: kept.statements,
             secrets,
+            records: kept.records,
         })
     }
 }
@@ -127,7 +148,18 @@ pub(crate) fn sealed_secrets(
     secrets.collect()
 }
 
-/// One of them in the clear.
+/// The names of the secrets of one topic, in order.
+pub(crate) fn secret_names(
+    conn: &Connection,
+    topic: TopicId,
+) -> rusqlite::Result<Vec<GroupSecretName>> {
+    let secrets = sql::rows(conn, SECRETS, [topic.0], sealed_secret)?;
+    let mut names: Vec<_> = secrets.into_iter().map(|secret| secret.name).collect();
+    names.sort();
+    Ok(names)
+}
+
+/// A secret in the clear.
 ///
 /// # Errors
 /// [`StoreError::Corrupt`] if another key sealed it.
@@ -156,15 +188,26 @@ fn all(conn: &Connection) -> rusqlite::Result<Vec<Kept>> {
     // All as of one moment: a secret and its statement are never apart.
     let moment = conn.unchecked_transaction()?;
     let groups = sql::rows(&moment, GROUPS, [], |row| row.get(0).map(GroupId))?;
-    let kept = groups.into_iter().map(|group| {
-        let TopicId(topic) = group.local_id();
-        Ok(Kept {
-            group,
-            statements: sql::rows(&moment, STATEMENTS, [topic], signed_event)?,
-            secrets: sql::rows(&moment, SECRETS, [topic], sealed_secret)?,
-        })
-    });
-    kept.collect()
+    groups
+        .into_iter()
+        .map(|group| read(&moment, group))
+        .collect()
+}
+
+fn one(conn: &Connection, topic: TopicId) -> rusqlite::Result<Option<Kept>> {
+    let moment = conn.unchecked_transaction()?;
+    let group = sql::first(&moment, GROUP, [topic.0], |row| row.get(0).map(GroupId))?;
+    group.map(|group| read(&moment, group)).transpose()
+}
+
+fn read(conn: &Connection, group: GroupId) -> rusqlite::Result<Kept> {
+    let topic = group.local_id();
+    Ok(Kept {
+        group,
+        statements: sql::rows(conn, STATEMENTS, [topic.0], signed_event)?,
+        secrets: sql::rows(conn, SECRETS, [topic.0], sealed_secret)?,
+        records: records::read(conn, Some(&topic))?,
+    })
 }
 
 fn sealed_secret(row: &Row<'_>) -> rusqlite::Result<SealedSecret> {

@@ -23,6 +23,7 @@ mod migrations;
 mod posts;
 mod quotes;
 mod readers;
+mod records;
 mod room;
 mod sealing;
 mod search;

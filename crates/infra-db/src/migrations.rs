@@ -16,6 +16,7 @@ mod m0009_bookmarks;
 mod m0010_quotes;
 mod m0011_tokenizer;
 mod m0012_private_names;
+mod m0013_records;
 
 use kukuri_application::ports::StoreError;
 use rusqlite::Connection;
@@ -26,7 +27,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 12] {
+fn all() -> [M<'static>; 13] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -50,6 +51,7 @@ fn all() -> [M<'static>; 12] {
         }),
         M::up(m0011_tokenizer::SQL),
         M::up(m0012_private_names::SQL),
+        M::up(m0013_records::SQL),
     ]
 }
 
@@ -104,6 +106,7 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     // The newest first: an older file lacks a longer start of the list.
     const ADDED: &[&str] = &[
+        m0013_records::EMPTY,
         m0012_private_names::TEMPORARY,
         m0010_quotes::EMPTY,
         m0009_bookmarks::EMPTY,
@@ -111,12 +114,13 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        12 => 0,
-        10 | 11 => 1,
-        9 => 2,
-        8 => 3,
-        7 => 4,
-        6 => 5,
+        13 => 0,
+        12 => 1,
+        10 | 11 => 2,
+        9 => 3,
+        8 => 4,
+        7 => 5,
+        6 => 6,
         _ => return None,
     };
     Some(&ADDED[..missing])

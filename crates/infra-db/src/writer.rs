@@ -11,6 +11,7 @@ mod aside;
 mod bookmarks;
 pub(crate) mod conversation;
 pub(crate) mod entries;
+mod erasure;
 mod events;
 mod groups;
 mod index;
@@ -37,8 +38,8 @@ use std::{
 use kukuri_application::{
     meters::TimeMeter,
     ports::{
-        BookmarkRecord, Clock, Commit, GroupSecretName, JoinedTopic, Origin, PeerContact,
-        PostState, StoreError,
+        BookChange, BookmarkRecord, Clock, Commit, GroupSecretName, JoinedTopic, Origin,
+        PeerContact, PostState, RecordChanges, StoreError,
     },
 };
 use kukuri_domain::{
@@ -106,8 +107,14 @@ pub(crate) enum Write {
         forgotten: Vec<GroupSecretName>,
         shut_out: Vec<AuthorId>,
         let_in: Vec<AuthorId>,
+        records: RecordChanges,
+        book: Option<BookChange>,
         received_at: UnixMs,
     },
+    /// Records of the profile changed.
+    Records(RecordChanges),
+    /// A topic was erased.
+    Erase(TopicId),
     /// A topic was joined.
     Join(JoinedTopic),
     /// A private topic got a name.
@@ -150,6 +157,7 @@ impl Write {
     fn forgets(&self) -> bool {
         match self {
             Write::Group { forgotten, .. } => !forgotten.is_empty(),
+            Write::Erase(_) => true,
             _ => false,
         }
     }
@@ -159,6 +167,8 @@ impl Write {
         match self {
             Write::Commit { origin, .. } => *origin == Origin::Local,
             Write::Group { .. }
+            | Write::Records(_)
+            | Write::Erase(_)
             | Write::Join(_)
             | Write::NamePrivate(..)
             | Write::Leave(_)
@@ -601,7 +611,21 @@ impl Writer {
             .iter()
             .map(|total| (total.topic, total.bytes));
         self.retention.note(room, self.clock.now().unix);
+        for write in writes {
+            if let Write::Erase(topic) = write {
+                self.forget(*topic);
+            }
+        }
         Ok(applied.written)
+    }
+
+    /// Drops what is in memory of an erased topic.
+    fn forget(&mut self, topic: TopicId) {
+        self.sets.forget(topic);
+        self.sets.forget_before(topic, UnixMs(0));
+        self.entry_clocks.forget(&topic);
+        // Its texts may be among those that are being split.
+        self.splitting = None;
     }
 
     fn finish(self) -> Result<(), StoreError> {

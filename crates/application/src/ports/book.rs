@@ -6,7 +6,7 @@ use kukuri_domain::{
     Epoch, PeerAddress, PeerId, TopicId, TopicKeys, TopicName, UnixMs, topic::Visibility,
 };
 
-use super::{GroupChange, StoreError, StoredGroup};
+use super::{GroupChange, GroupSecretName, RecordChanges, Records, StoreError, StoredGroup};
 
 /// A topic that the profile has joined and not left.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -137,7 +137,8 @@ pub trait TopicBook: Send + Sync {
     /// cut. What is there already stays as it is.
     ///
     /// Statements are events of the topic [`GroupId::local_id`](kukuri_domain::topic::GroupId::local_id):
-    /// [`EventLog`](super::EventLog) has them too, members compare them, and nothing removes them.
+    /// [`EventLog`](super::EventLog) has them too, members compare them, and only [`erase`](Self::erase)
+    /// removes them.
     ///
     /// Returns whether events left the topic or came back, because their authors did.
     ///
@@ -153,4 +154,42 @@ pub trait TopicBook: Send + Sync {
     /// # Errors
     /// [`StoreError`].
     async fn groups(&self) -> Result<Vec<StoredGroup>, StoreError>;
+
+    /// One of the [`groups`](Self::groups).
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn group(&self, topic: TopicId) -> Result<Option<StoredGroup>, StoreError>;
+
+    /// Which secrets of a private topic are stored, in order. Needs no database key.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn secret_names(&self, topic: TopicId) -> Result<Vec<GroupSecretName>, StoreError>;
+
+    /// The records of a private topic, without reading its log. Empty for an unknown topic.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn group_records(&self, topic: TopicId) -> Result<Records, StoreError>;
+
+    /// The records of the profile that belong to no topic.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn records(&self) -> Result<Records, StoreError>;
+
+    /// Changes the profile's [`records`](Self::records), in one transaction that survives a power cut.
+    ///
+    /// # Errors
+    /// [`StoreError`]; then nothing has changed.
+    async fn change_records(&self, changes: RecordChanges) -> Result<(), StoreError>;
+
+    /// Deletes a topic in one transaction: its events with all that derives from them, its bookmarks and
+    /// peers, and the log, secrets and records of a private one. Its
+    /// [`private_names`](Self::private_names) stay. The topic must not be running.
+    ///
+    /// # Errors
+    /// [`StoreError`]; then nothing has changed.
+    async fn erase(&self, topic: TopicId) -> Result<(), StoreError>;
 }

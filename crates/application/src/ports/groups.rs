@@ -1,6 +1,8 @@
-//! Private topics as the profile keeps them: the statements, and the secrets that belong to them.
+//! Private topics as the profile keeps them: the statements, their secrets, and local records.
 //!
 //! Owns what one transaction changes. A statement and the secret that it needs are never apart.
+
+use std::collections::BTreeMap;
 
 use kukuri_domain::{
     AuthorId, EventId, SignedEvent,
@@ -8,7 +10,24 @@ use kukuri_domain::{
     topic::GroupId,
 };
 
-use super::SecretBytes;
+use super::{JoinedTopic, SecretBytes};
+
+/// Small values by name that only this profile knows. They are not sealed, and backups carry them. A
+/// name begins with the module that owns it, as in `engine/stopped`.
+pub type Records = BTreeMap<String, Vec<u8>>;
+
+/// Records to set, or to delete (`None`).
+pub type RecordChanges = BTreeMap<String, Option<Vec<u8>>>;
+
+/// Changes records in memory as a [`TopicBook`](super::TopicBook) changes the stored ones.
+pub fn apply_records(records: &mut Records, changes: &RecordChanges) {
+    for (name, value) in changes {
+        match value {
+            Some(value) => records.insert(name.clone(), value.clone()),
+            None => records.remove(name),
+        };
+    }
+}
 
 /// Which secret of a private topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -46,6 +65,15 @@ pub struct GroupSecret {
     pub bytes: SecretBytes,
 }
 
+/// A change of the joined topics that is part of a [`GroupChange`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum BookChange {
+    /// As [`TopicBook::join`](super::TopicBook::join).
+    Join(JoinedTopic),
+    /// As [`TopicBook::leave`](super::TopicBook::leave).
+    Leave,
+}
+
 /// What one transaction changes in a private topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GroupChange {
@@ -62,6 +90,10 @@ pub struct GroupChange {
     pub shut_out: Vec<AuthorId>,
     /// People who came in, as the statements say now. Events that left the topic come back.
     pub let_in: Vec<AuthorId>,
+    /// Records of the topic to set or delete.
+    pub records: RecordChanges,
+    /// Joins or leaves the topic.
+    pub book: Option<BookChange>,
 }
 
 impl GroupChange {
@@ -74,6 +106,8 @@ impl GroupChange {
             forgotten: Vec::new(),
             shut_out: Vec::new(),
             let_in: Vec::new(),
+            records: RecordChanges::new(),
+            book: None,
         }
     }
 
@@ -96,4 +130,18 @@ pub struct StoredGroup {
     pub statements: Vec<SignedEvent>,
     /// Its secrets; none if the store was not given the profile's key for them.
     pub secrets: Vec<GroupSecret>,
+    /// Its records.
+    pub records: Records,
+}
+
+impl StoredGroup {
+    /// A topic of which nothing is stored yet.
+    pub fn new(group: GroupId) -> Self {
+        Self {
+            group,
+            statements: Vec::new(),
+            secrets: Vec::new(),
+            records: Records::new(),
+        }
+    }
 }

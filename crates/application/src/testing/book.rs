@@ -5,15 +5,14 @@
 
 use std::{
     cmp::Reverse,
-    collections::HashMap,
+    collections::{BTreeMap, HashMap},
     sync::{Arc, Mutex, MutexGuard},
 };
 
 use async_trait::async_trait;
 use kukuri_domain::{
     EventId, PeerId, SignedEvent, TopicId, TopicName, UnixMs, VerifiedEvent,
-    limits::PEER_ADDRESSES_MAX,
-    topic::{GroupId, Visibility},
+    limits::PEER_ADDRESSES_MAX, topic::Visibility,
 };
 
 use super::{
@@ -21,7 +20,8 @@ use super::{
     store::{MemoryStore, StoreFault},
 };
 use crate::ports::{
-    GroupChange, JoinedTopic, KnownPeer, PeerContact, StoreError, StoredGroup, TopicBook,
+    BookChange, GroupChange, GroupSecretName, JoinedTopic, KnownPeer, PeerContact, RecordChanges,
+    Records, StoreError, StoredGroup, TopicBook, apply_records,
 };
 
 /// Peers that are remembered per topic.
@@ -36,7 +36,7 @@ pub const FORGET_AFTER_FAILURES: u32 = 20;
 const SCORE_MAX: i32 = 10;
 
 /// A remembered peer, and how often it failed since it was reached.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct Remembered {
     known: KnownPeer,
     failures: u32,
@@ -55,13 +55,14 @@ impl Default for MemoryBook {
     }
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 struct State {
     topics: Vec<JoinedTopic>,
     private_names: Vec<(TopicId, TopicName)>,
     peers: HashMap<TopicId, Vec<Remembered>>,
     dht_nodes: Vec<String>,
-    groups: HashMap<GroupId, StoredGroup>,
+    groups: BTreeMap<TopicId, StoredGroup>,
+    records: Records,
     fault: Option<StoreFault>,
     /// Writes that still succeed before `fault` applies.
     writes_left: usize,
@@ -70,6 +71,21 @@ struct State {
 }
 
 impl State {
+    fn join(&mut self, topic: JoinedTopic) {
+        if self.topics.iter().all(|t| t.id != topic.id) {
+            if topic.visibility == Visibility::Private {
+                self.add_private_name(topic.id, topic.name.clone());
+            }
+            self.topics.push(topic);
+        }
+    }
+
+    fn leave(&mut self, topic: TopicId) -> bool {
+        let before = self.topics.len();
+        self.topics.retain(|t| t.id != topic);
+        self.topics.len() < before
+    }
+
     fn add_private_name(&mut self, topic: TopicId, name: TopicName) {
         let named = (topic, name);
         self.private_names.retain(|known| *known != named);
@@ -84,6 +100,16 @@ impl MemoryBook {
             state: Mutex::default(),
             store,
         }
+    }
+
+    /// A copy of all that is stored, without faults, beside the [fork](MemoryStore::fork) of its store.
+    #[must_use]
+    pub fn fork(&self, store: Arc<MemoryStore>) -> Self {
+        let state = Mutex::new(State {
+            fault: None,
+            ..self.state().clone()
+        });
+        Self { state, store }
     }
 
     /// From now on every write fails and changes nothing; `None` heals.
@@ -106,7 +132,13 @@ impl MemoryBook {
         self.state.lock().expect("no holder of the lock panics")
     }
 
+    /// The state for a write that does not go to the store.
     fn writable(&self) -> Result<MutexGuard<'_, State>, StoreError> {
+        self.store.count_write()?;
+        self.unless_faulty()
+    }
+
+    fn unless_faulty(&self) -> Result<MutexGuard<'_, State>, StoreError> {
         let mut state = self.state();
         if let Some(fault) = state.fault {
             let left = state.writes_left.checked_sub(1);
@@ -125,13 +157,7 @@ fn rank(peer: &Remembered) -> (Reverse<i32>, Reverse<Option<UnixMs>>, PeerId) {
 #[async_trait]
 impl TopicBook for MemoryBook {
     async fn join(&self, topic: JoinedTopic) -> Result<(), StoreError> {
-        let mut state = self.writable()?;
-        if state.topics.iter().all(|t| t.id != topic.id) {
-            if topic.visibility == Visibility::Private {
-                state.add_private_name(topic.id, topic.name.clone());
-            }
-            state.topics.push(topic);
-        }
+        self.writable()?.join(topic);
         Ok(())
     }
 
@@ -150,10 +176,7 @@ impl TopicBook for MemoryBook {
     }
 
     async fn leave(&self, topic: TopicId) -> Result<bool, StoreError> {
-        let mut state = self.writable()?;
-        let before = state.topics.len();
-        state.topics.retain(|t| t.id != topic);
-        Ok(state.topics.len() < before)
+        Ok(self.writable()?.leave(topic))
     }
 
     async fn joined_topic(&self, topic: TopicId) -> Result<Option<JoinedTopic>, StoreError> {
@@ -177,7 +200,11 @@ impl TopicBook for MemoryBook {
         contact: PeerContact,
         at: UnixMs,
     ) -> Result<(), StoreError> {
-        let mut state = self.writable()?;
+        // A node can learn this again, so a crash here shows nothing.
+        let mut state = match self.store.has_crashed() {
+            true => self.writable()?,
+            false => self.unless_faulty()?,
+        };
         let peers = state.peers.entry(topic).or_default();
         let place = peers.iter().position(|p| p.known.peer == peer);
         match (contact, place) {
@@ -249,32 +276,43 @@ impl TopicBook for MemoryBook {
     }
 
     async fn change_group(&self, change: GroupChange) -> Result<bool, StoreError> {
-        let needed = change.needed();
-        let statements = change.statements.iter().cloned().map(SignedEvent::verify);
+        let (topic, needed) = (change.group.local_id(), change.needed());
+        let mut state = self.unless_faulty()?;
+        let known = state.groups.get(&topic).into_iter();
+        let known: HashMap<EventId, &SignedEvent> = known
+            .flat_map(|group| &group.statements)
+            .map(|statement| (statement.id(), statement))
+            .collect();
+        let new = change.statements.iter();
+        let new = new.filter(|statement| known.get(&statement.id()) != Some(statement));
+        let new: Vec<SignedEvent> = new.cloned().collect();
+        let statements = new.iter().cloned().map(SignedEvent::verify);
         let statements = statements.collect::<Result<Vec<VerifiedEvent>, _>>();
         let statements = statements.map_err(|error| StoreError::Other(Box::new(error)))?;
-        let mut state = self.writable()?;
-        let known = state.groups.get(&change.group).into_iter();
-        let known: Vec<EventId> = known
-            .flat_map(|group| &group.statements)
-            .map(SignedEvent::id)
-            .collect();
-        if !needed.iter().all(|id| known.contains(id)) {
+        if !needed.iter().all(|id| known.contains_key(id)) {
             return Err(StoreError::Other("a secret without its statement".into()));
         }
         let has_moved = self.store.change_group(&change, statements)?;
-        let group = state.groups.entry(change.group);
+        match change.book {
+            Some(BookChange::Join(joined)) => state.join(joined),
+            Some(BookChange::Leave) => {
+                state.leave(topic);
+            }
+            None => {}
+        }
+        let group = state.groups.entry(topic);
         let StoredGroup {
             statements,
             secrets,
+            records,
             ..
-        } = group.or_insert_with(|| StoredGroup {
-            group: change.group,
-            statements: Vec::new(),
-            secrets: Vec::new(),
-        });
-        let is_new = |statement: &SignedEvent| !known.contains(&statement.id());
-        statements.extend(change.statements.into_iter().filter(is_new));
+        } = group.or_insert_with(|| StoredGroup::new(change.group));
+        apply_records(records, &change.records);
+        for statement in new {
+            if statements.iter().all(|known| known.id() != statement.id()) {
+                statements.push(statement);
+            }
+        }
         secrets.retain(|secret| !change.forgotten.contains(&secret.name));
         for secret in change.learned {
             if secrets.iter().all(|known| known.name != secret.name) {
@@ -286,6 +324,43 @@ impl TopicBook for MemoryBook {
 
     async fn groups(&self) -> Result<Vec<StoredGroup>, StoreError> {
         Ok(self.state().groups.values().cloned().collect())
+    }
+
+    async fn group(&self, topic: TopicId) -> Result<Option<StoredGroup>, StoreError> {
+        Ok(self.state().groups.get(&topic).cloned())
+    }
+
+    async fn secret_names(&self, topic: TopicId) -> Result<Vec<GroupSecretName>, StoreError> {
+        let state = self.state();
+        let secrets = state.groups.get(&topic).into_iter();
+        let secrets = secrets.flat_map(|group| &group.secrets);
+        let mut names: Vec<_> = secrets.map(|secret| secret.name).collect();
+        names.sort();
+        Ok(names)
+    }
+
+    async fn group_records(&self, topic: TopicId) -> Result<Records, StoreError> {
+        let state = self.state();
+        let records = state.groups.get(&topic).map(|group| group.records.clone());
+        Ok(records.unwrap_or_default())
+    }
+
+    async fn records(&self) -> Result<Records, StoreError> {
+        Ok(self.state().records.clone())
+    }
+
+    async fn change_records(&self, changes: RecordChanges) -> Result<(), StoreError> {
+        apply_records(&mut self.writable()?.records, &changes);
+        Ok(())
+    }
+
+    async fn erase(&self, topic: TopicId) -> Result<(), StoreError> {
+        let mut state = self.unless_faulty()?;
+        self.store.erase(topic)?;
+        state.leave(topic);
+        state.peers.remove(&topic);
+        state.groups.remove(&topic);
+        Ok(())
     }
 }
 

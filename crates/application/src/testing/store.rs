@@ -68,6 +68,24 @@ struct State {
     room: Option<usize>,
     commit_calls: Vec<(TopicId, Vec<EventId>, Origin)>,
     is_closed: bool,
+    /// Writes that still succeed before a crash.
+    writes_until_crash: Option<usize>,
+    has_crashed: bool,
+}
+
+impl State {
+    /// Counts a write, and refuses it after a crash.
+    fn count_write(&mut self) -> Result<(), StoreError> {
+        match &mut self.writes_until_crash {
+            Some(0) => {
+                self.has_crashed = true;
+                return Err(StoreFault::Other.error());
+            }
+            Some(writes) => *writes -= 1,
+            None => {}
+        }
+        Ok(())
+    }
 }
 
 #[derive(Default)]
@@ -84,6 +102,7 @@ struct Topic {
     shut_out: BTreeMap<AuthorId, Vec<(VerifiedEvent, UnixMs)>>,
 }
 
+#[derive(Clone)]
 struct Row {
     event: SignedEvent,
     /// When it ends by itself (NIP-40).
@@ -94,7 +113,7 @@ struct Row {
     own: Option<Own>,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Own {
     sent_to: u32,
     holders: BTreeSet<PeerId>,
@@ -130,6 +149,19 @@ impl Row {
 }
 
 impl Topic {
+    fn fork(&self) -> Self {
+        Self {
+            now: self.now,
+            rows: self.rows.clone(),
+            places: self.places.clone(),
+            read_up_to: self.read_up_to,
+            bookmarks: self.bookmarks.clone(),
+            horizon: watch::Sender::new(self.horizon()),
+            arrived: self.arrived,
+            shut_out: self.shut_out.clone(),
+        }
+    }
+
     fn own_mut(&mut self, id: &EventId) -> Option<&mut Own> {
         let place = self.places.get(id)?;
         self.rows.get_mut(place)?.own.as_mut()
@@ -204,6 +236,39 @@ impl MemoryStore {
         self
     }
 
+    /// An open copy of all that is stored, without faults.
+    #[must_use]
+    pub fn fork(&self, clock: Arc<dyn Clock>) -> Self {
+        let state = self.state();
+        let topics = state.topics.iter().map(|(id, topic)| (*id, topic.fork()));
+        Self {
+            ceiling: self.ceiling,
+            state: Mutex::new(State {
+                topics: topics.collect(),
+                muted: state.muted.clone(),
+                profiles: state.profiles.clone(),
+                ..State::default()
+            }),
+            ..Self::new(clock)
+        }
+    }
+
+    /// Lets `writes` more writes succeed, here and in the book beside it. All later ones fail and change
+    /// nothing, as if the process had ended.
+    pub fn crash_after(&self, writes: usize) {
+        self.state().writes_until_crash = Some(writes);
+    }
+
+    /// Whether [`crash_after`](Self::crash_after) has made a write fail.
+    pub fn has_crashed(&self) -> bool {
+        self.state().has_crashed
+    }
+
+    /// Counts a write of the book beside it.
+    pub(super) fn count_write(&self) -> Result<(), StoreError> {
+        self.state().count_write()
+    }
+
     /// From now on every write fails and changes nothing; `None` heals.
     pub fn set_fault(&self, fault: Option<StoreFault>) {
         self.state().fault = fault;
@@ -268,6 +333,11 @@ impl MemoryStore {
         })
     }
 
+    /// Deletes all events of a topic, with its read mark and bookmarks.
+    pub(super) fn erase(&self, topic: TopicId) -> Result<(), StoreError> {
+        self.write_all(|state| drop(state.topics.remove(&topic)))
+    }
+
     fn state(&self) -> MutexGuard<'_, State> {
         let mut state = self.state.lock().expect("no holder of the lock panics");
         state.now = self.clock.now().unix;
@@ -305,6 +375,7 @@ impl MemoryStore {
         if state.is_closed {
             return Err(StoreError::Closed);
         }
+        state.count_write()?;
         match state.fault {
             Some(fault) => Err(fault.error()),
             None => Ok(write(&mut state)),
@@ -324,8 +395,8 @@ impl EventStore for MemoryStore {
 mod tests {
     use super::*;
     use crate::{
-        ports::EventLog as _,
-        testing::{clock::ManualClock, contract},
+        ports::{EventLog as _, TopicBook as _},
+        testing::{book::MemoryBook, clock::ManualClock, contract},
     };
 
     fn store() -> MemoryStore {
@@ -385,6 +456,34 @@ mod tests {
             }]
         );
         assert_eq!(store.commit_calls().len(), 2);
+    }
+
+    #[tokio::test]
+    async fn a_fork_has_what_was_written_before_a_crash() {
+        let (store, topic) = (Arc::new(store()), TopicId([1; 32]));
+        let book = MemoryBook::beside(store.clone());
+        let [first, second] = [1, 2].map(|n| contract::event(1, "hi", UnixMs(n)));
+        let commit = async |store: &MemoryStore, event: &VerifiedEvent| {
+            let events = vec![event.clone()];
+            store.commit(topic, events, Origin::Local).await
+        };
+        store.crash_after(2);
+        commit(&store, &first).await.expect("before the crash");
+        let nodes = vec!["127.0.0.1:1".to_owned()];
+        let remembered = book.remember_dht_nodes(nodes.clone()).await;
+        remembered.expect("before the crash");
+        assert!(!store.has_crashed());
+        commit(&store, &second).await.expect_err("after the crash");
+        let forgotten = book.remember_dht_nodes(Vec::new()).await;
+        forgotten.expect_err("after the crash");
+        assert!(store.has_crashed());
+
+        let fork = Arc::new(store.fork(store.clock.clone()));
+        let book = book.fork(fork.clone());
+        assert_eq!(book.dht_nodes().await.expect("readable"), nodes);
+        commit(&fork, &second).await.expect("the fork works");
+        assert_eq!(fork.ids(topic), [first.id(), second.id()].into());
+        assert_eq!(store.ids(topic), [first.id()].into());
     }
 
     #[tokio::test]

@@ -404,11 +404,7 @@ impl World {
 
     fn write(&mut self, node: usize, change: GroupChange) {
         let Node { disk, stored, .. } = &mut self.nodes[node];
-        let disk = disk.get_or_insert_with(|| StoredGroup {
-            group: change.group,
-            statements: Vec::new(),
-            secrets: Vec::new(),
-        });
+        let disk = disk.get_or_insert_with(|| StoredGroup::new(change.group));
         for event in change.statements {
             if stored.insert(event.id()) {
                 disk.statements.push(event);

@@ -5,12 +5,12 @@
 
 use std::ops::Range;
 
-use kukuri_application::ports::{JoinedTopic, PostState};
+use kukuri_application::ports::{BookChange, JoinedTopic, PostState};
 use kukuri_domain::{EventId, PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
 use rusqlite::{Connection, Row, params};
 
 use super::{
-    Write, Written, aside, bookmarks, conversation, events, groups,
+    Write, Written, aside, bookmarks, conversation, erasure, events, groups,
     membership::Change,
     peers,
     reading::{self, Total},
@@ -18,6 +18,7 @@ use super::{
 };
 use crate::{
     convert::{event_id, to_column, visibility_column},
+    records,
     sets::SyncSets,
     sql,
 };
@@ -71,15 +72,31 @@ pub(super) fn all(
                 forgotten,
                 shut_out,
                 let_in,
+                records,
+                book,
                 received_at,
             } => {
                 groups::change(conn, (*topic, *group), statements, learned, forgotten)?;
+                records::change(conn, Some(topic), records)?;
+                match book {
+                    Some(BookChange::Join(joined)) => join(conn, joined)?,
+                    Some(BookChange::Leave) => leave(conn, topic)?,
+                    None => Written::Done,
+                };
                 let people = (&shut_out[..], &let_in[..]);
                 let moved = aside::change(conn, *topic, people, *received_at, sets)?;
                 let has_moved = !moved.changes.is_empty();
                 inserted.changes.extend(moved.changes);
                 inserted.totals.extend(moved.totals);
                 Written::Changed(has_moved)
+            }
+            Write::Records(changes) => {
+                records::change(conn, None, changes)?;
+                Written::Done
+            }
+            Write::Erase(topic) => {
+                erasure::erase(conn, *topic)?;
+                Written::Done
             }
             Write::Join(topic) => join(conn, topic)?,
             Write::NamePrivate(topic, name) => name_private(conn, topic, name)?,

@@ -5,18 +5,18 @@ use std::{fs, path::Path, time::Duration};
 
 use kukuri_application::{
     ports::{
-        EventLog as _, EventStore as _, GroupChange, GroupSecret, GroupSecretName, SecretBytes,
-        StoreError, TopicBook as _,
+        EventLog as _, EventStore as _, GroupChange, GroupSecret, GroupSecretName, Origin,
+        SecretBytes, StoreError, TopicBook as _,
     },
     testing::contract,
     testing::{deadline, within},
 };
-use kukuri_domain::{EventId, topic::GroupId};
+use kukuri_domain::{EventId, UnixMs, topic::GroupId};
 use kukuri_infra_db::Database;
 use rusqlite::Connection;
 use tokio::time::{Instant, sleep};
 
-use crate::{NOW, home, open, open_read_only};
+use crate::{NOW, home, indexed, number, open, open_read_only, search::found};
 
 /// The database key of the tests.
 pub(crate) const KEY: [u8; 32] = [0x4b; 32];
@@ -128,6 +128,32 @@ async fn forgotten_secrets_are_in_no_file() {
     let db = unlocked(home.path()).await;
     let groups = db.groups().await.expect("readable");
     assert_eq!(groups[0].secrets.len(), 20);
+}
+
+#[tokio::test]
+async fn an_erased_topic_is_in_no_file() {
+    let home = home();
+    let db = unlocked(home.path()).await;
+    let change = change();
+    let topic = change.group.local_id();
+    db.change_group(change.clone()).await.expect("stored");
+    let posts = (0..300).map(|n| contract::event(1, "quokkas at noon", UnixMs(NOW.0 + n)));
+    let committed = db.commit(topic, posts.collect(), Origin::Peer).await;
+    committed.expect("stored");
+    indexed(&db).await;
+    assert!(!found(&db, &[topic], "quokkas").await.is_empty());
+    let mut texts = sealed(home.path(), &ids(&change.learned));
+    texts.push(b"quokkas at noon".to_vec());
+    assert_eq!(shown(home.path(), &texts), [true; 61]);
+
+    db.erase(topic).await.expect("erased");
+    gone(home.path(), &texts).await;
+    assert!(found(&db, &[topic], "quokkas").await.is_empty());
+    let path = home.path().join("kukuri.db");
+    for table in ["events", "indexed", "terms('quokkas')"] {
+        assert_eq!(number(&path, &format!("SELECT COUNT(*) FROM {table}")), 0);
+    }
+    db.check_integrity().await.expect("sound");
 }
 
 #[tokio::test]

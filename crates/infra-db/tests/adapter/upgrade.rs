@@ -2,7 +2,8 @@
 //! when that does not work.
 //!
 //! `fixtures/schema-N.db` was made by the program whose schema was N, with the same content in
-//! each. To add a schema, make one with the program before it and check it in.
+//! each; `schema-12.db` is `schema-11.db` after migration 12. To add a schema, check in a file of the
+//! one before it.
 
 use std::{
     fs,
@@ -33,7 +34,7 @@ const CONVERSATION: TopicId = TopicId([4; 32]);
 const EDITS: TopicId = TopicId([5; 32]);
 
 /// The newest schema, of which there is no fixture.
-const KNOWN: i64 = 12;
+const KNOWN: i64 = 13;
 
 fn fixture_of(schema: i64) -> PathBuf {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
@@ -197,6 +198,7 @@ async fn schemas_since_the_released_one_are_read_as_they_are() {
             contract::what_is_seen_of_the_edits(&db, EDITS).await;
         }
         assert_eq!(db.groups().await.expect("readable"), []);
+        assert!(db.records().await.expect("readable").is_empty());
         assert_eq!(db.bookmark_records().await.expect("readable"), []);
         db.close().await.expect("close");
         assert!(fs::read(home.path().join("kukuri.db")).expect("readable") == bytes);

@@ -3,6 +3,9 @@
 //! Owns a small topic of genuine statements. Whether statements count is `kukuri_domain::roster`'s
 //! matter; here they only have to be there, with the secrets that belong to them.
 
+mod erasing;
+mod records;
+
 use std::{collections::BTreeSet, future::Future, ops::Deref};
 
 use kukuri_domain::{
@@ -55,6 +58,12 @@ where
     posts_are_as_in_public_topics(&*store).await;
     let (store, book) = make().await;
     events_of_people_who_never_came_in_leave_the_topic(&*store, &*book).await;
+    let (_store, book) = make().await;
+    records::records_belong_to_their_topic_or_the_profile(&*book).await;
+    let (_store, book) = make().await;
+    records::a_change_joins_and_leaves_or_does_nothing(&*book).await;
+    let (store, book) = make().await;
+    erasing::only_the_name_of_an_erased_topic_stays(&*store, &*book).await;
 }
 
 /// The statement that founds a private topic, and the topic.
@@ -129,6 +138,10 @@ async fn check(book: &impl TopicBook, expected: &GroupChange) {
         secrets
     };
     assert_eq!(sorted(&kept.secrets), sorted(&expected.learned));
+    let names = book.secret_names(expected.group.local_id()).await;
+    let learned = sorted(&expected.learned);
+    let learned: Vec<_> = learned.iter().map(|secret| secret.name).collect();
+    assert_eq!(names.expect("readable"), learned);
 }
 
 async fn what_is_kept_comes_back(book: &impl TopicBook) {
