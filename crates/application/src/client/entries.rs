@@ -11,9 +11,10 @@ use super::{Client, Running, Stored};
 use crate::Code;
 use crate::{
     Failure,
-    catalogue::problems::PostProblem,
+    catalogue::problems::{FrontEndProblem, PostProblem},
     engine::{Condition, EntryWrite},
     ports::{EntryPage, StoredEntry},
+    preferences,
     views::EntryView,
 };
 
@@ -162,6 +163,12 @@ impl Running {
         let writes: Vec<EntryWrite> = writes.collect::<Result<_, _>>()?;
         check_count(writes.len())?;
         let handle = self.handle(topic).await?;
+        // Other entries there make devices join, leave and share keys. Released windows write preferences.
+        let is_preference =
+            |write: &EntryWrite| preferences::changed_by(write.key.as_str()).is_some();
+        if handle.keys().is_of_devices() && !writes.iter().all(is_preference) {
+            return Err(FrontEndProblem::DevicesTopic.into());
+        }
         let posted = handle.write_entries(writes).await?;
         let (name, now) = (handle.own_author().name, self.stored.now());
         let views = posted.into_iter().filter_map(|posted| {

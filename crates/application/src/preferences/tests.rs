@@ -22,6 +22,7 @@ use crate::{
     testing::{
         book::MemoryBook,
         clock::TokioClock,
+        eventually,
         network::{Hub, address_of},
         store::MemoryStore,
         vault::FakeIdentity,
@@ -515,4 +516,44 @@ async fn the_preview_of_a_ticket_has_the_words_of_its_inviter_and_joins_nothing(
     assert_eq!(bob.client.topics().await.expect("read").len(), 1);
     let damaged = bob.client.preview_ticket(&made.ticket[..40]).await;
     assert_eq!(damaged.map_err(|error| error.code), Err(Code::Ticket));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_script_writes_nothing_but_preferences_into_the_devices_topic() {
+    let hub = Hub::new();
+    let ann = Device::new(&hub, 1, 1).await;
+    let _phone = ann.pair(&hub).await;
+    let writes =
+        ["inbox", "topic/00"].map(|key| EntryWrite::new(key.parse().expect("a key"), None));
+    let written = ann
+        .client
+        .write_entries(TopicName::of_devices(), writes.into());
+    assert_eq!(written.await, Err(FrontEndProblem::DevicesTopic.into()));
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_label_of_an_invite_reaches_a_device_that_is_paired_later() {
+    let hub = Hub::new();
+    let ann = Device::new(&hub, 1, 1).await;
+    let family: TopicName = "family".parse().expect("a name");
+    ann.client
+        .create_private(family.clone())
+        .await
+        .expect("founded");
+    let invite = |label| ann.client.invite_labelled(&family, true, None, Some(label));
+    let long = "あ".repeat(81);
+    for wrong in [" ", "two\nlines", &long] {
+        assert_eq!(invite(wrong).await.map_err(|it| it.code), Err(Code::Usage));
+    }
+    invite(" for Oma ").await.expect("invited");
+
+    let phone = ann.pair(&hub).await;
+    let labels = async || {
+        let invites = phone.client.list_invites(&family, true).await.ok()?;
+        let labels = invites.into_iter().map(|invite| invite.label);
+        labels
+            .collect::<Option<Vec<_>>>()
+            .filter(|all| !all.is_empty())
+    };
+    assert_eq!(eventually("the label", labels).await, ["for Oma"]);
 }
