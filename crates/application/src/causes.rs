@@ -218,6 +218,11 @@ causes! {
     /// A check of `doctor` did not end.
     CheckHangs = "check_hangs",
 
+    /// A device was removed, and its checklist has open steps.
+    LostDevice = "lost_device",
+    /// The log of a private topic names no other person, though it may be older than their joins.
+    KnowsNobody = "knows_nobody",
+
     /// The clock is wrong by less than what others refuse.
     ClockOff = "clock_off",
     /// The DHT needs more time than it gets.

@@ -147,11 +147,13 @@ fn of_sources(explained: &ExplainView) -> Option<Cause> {
         )
     };
     let is_stranger = |why: &Reason| matches!(why, Reason::StrangersOnLan);
+    // The tag of a private topic does not come from its name.
+    let is_public = explained.topic.visibility == Visibility::Public;
     if says(SourceKind::Dht, is_unreachable) {
         Some(Cause::Dht)
     } else if says(SourceKind::Dht, is_late) {
         Some(Cause::TimeLimit)
-    } else if says(SourceKind::Mdns, is_stranger) {
+    } else if is_public && says(SourceKind::Mdns, is_stranger) {
         Some(Cause::NameOrClock)
     } else if says(SourceKind::Mdns, has_no_way) {
         Some(Cause::Multicast)

@@ -225,6 +225,8 @@ pub enum Finding {
         /// Where it stands.
         standing: Standing,
     },
+    /// The checklist of a removed device has open steps.
+    ChecklistOpen,
     /// It belongs to one, and no member has told it the secret yet.
     NoTopicSecret {
         /// Which.

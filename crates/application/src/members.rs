@@ -218,6 +218,13 @@ pub(crate) fn access(roster: &Roster, person: AuthorId, endpoint: PeerId) -> Acc
     }
 }
 
+/// Whether the log names one person only, who has had another device. That one may have let others in
+/// after this log went into a backup.
+pub(crate) fn may_miss_everybody(roster: &Roster) -> bool {
+    let keys = Keys::of(roster);
+    roster.state.authors.len() == 1 && keys.devices.len() > 1
+}
+
 /// A warning about members ends with their removal.
 fn warnings(keys: &Keys<'_>) -> Vec<MemberWarning> {
     let Roster {

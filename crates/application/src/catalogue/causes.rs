@@ -190,6 +190,14 @@ impl Cause {
                 "the clock of a member is wrong; this machine's clock is right",
                 "あるメンバーの時計がずれています。この端末の時計は合っています"
             ),
+            Cause::LostDevice => words!(
+                "a device that you removed may still read private topics, or return to them",
+                "外した端末が、まだ非公開のトピックを読めるか、戻ってこられる可能性があります"
+            ),
+            Cause::KnowsNobody => words!(
+                "this device knows no other member of this private topic",
+                "この端末は、この非公開のトピックのほかのメンバーを知りません"
+            ),
             Cause::NobodyElse => words!(
                 "everything works, and nobody else is in the topic now",
                 "すべて正常ですが、今このトピックにはほかに誰もいません"
@@ -368,6 +376,14 @@ impl Cause {
                 "ask that member to set the clock, best by switching on network time",
                 "その人に、時計を合わせるよう頼んでください。ネットワーク時刻を有効にするのが確実です"
             ),
+            Cause::LostDevice => words!(
+                "follow the checklist in the list of your devices",
+                "端末の一覧にあるチェックリストに従ってください"
+            ),
+            Cause::KnowsNobody => words!(
+                "invite somebody; if people joined after your backup was made, name the node of one of them in network.peers",
+                "誰かを招待してください。バックアップの後に参加した人がいるなら、その人のノードを network.peers に書いてください"
+            ),
             Cause::NobodyElse => words!(
                 "tell others the name of the topic, or invite them if it is private; leave kukuri running, and it connects when they come",
                 "トピックの名前をほかの人に伝えてください。非公開のトピックには招待が必要です。kukuri を動かしておけば、来た人と自動でつながります"
@@ -383,6 +399,7 @@ impl Cause {
         match self {
             Cause::Keys => run("kukuri status"),
             Cause::Node => run("kukuri up"),
+            Cause::LostDevice => run("kukuri device list"),
             Cause::Removed | Cause::InviteEnded | Cause::InviteWithdrawn | Cause::NotInTopic => {
                 run("kukuri topic accept")
             }

@@ -221,6 +221,10 @@ impl Finding {
                 "{topics} 個のトピックのメンバーです"
             ),
             Finding::NotInTopic { topic, standing } => in_topic(topic, standing.words()),
+            Finding::ChecklistOpen => words!(
+                "a device that you removed is not shut out everywhere yet",
+                "外した端末を、まだすべてのトピックからは締め出せていません"
+            ),
             Finding::NoTopicSecret { topic } => words!(
                 "#{topic}: its secret is not here yet",
                 "#{topic}: 秘密がまだ届いていません"

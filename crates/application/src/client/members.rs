@@ -17,6 +17,7 @@ use super::{Local, Running, apart, names::check_name};
 use crate::{
     Failure,
     catalogue::problems::TalkProblem,
+    causes::{Cause, Conclusion},
     engine::{GroupHandle, PrivateError, Roster, TopicHandle},
     invitations::all_talks,
     members,
@@ -25,8 +26,8 @@ use crate::{
     preferences::InviteLabel,
     topic_names::Naming,
     views::{
-        AuthorView, InviteView, LeavePreview, LogView, LogWhat, MemberWarning, MembersView,
-        RemovalView, TicketView, TopicView,
+        AuthorView, ExplainView, InviteView, LeavePreview, LogView, LogWhat, MemberWarning,
+        MembersView, RemovalView, TicketView, TopicView,
     },
 };
 
@@ -189,6 +190,18 @@ impl Running {
             }
         }
         Ok(view)
+    }
+
+    /// Why a topic is connected the way it is. Only the log says whether a private one has anybody to find.
+    pub(super) async fn explain_topic(&self, topic: &TopicRef) -> Result<ExplainView, Failure> {
+        let mut explained = self.explain(topic).await?;
+        if explained.conclusion.diagnosis == Some(Cause::NobodyElse.into())
+            && let Some(group) = self.handle(topic).await?.group()
+            && members::may_miss_everybody(&group.roster().await?)
+        {
+            explained.conclusion = Conclusion::of([Cause::KnowsNobody.into()]);
+        }
+        Ok(explained)
     }
 
     pub(super) async fn topic_log(&self, topic: &TopicRef) -> Result<LogView, Failure> {

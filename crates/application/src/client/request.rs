@@ -327,7 +327,7 @@ requests! {
     /// Names this device, or another one of this person.
     ///
     /// # Errors
-    /// [`Code::TooLong`], [`Code::Empty`], [`Code::NotFound`], [`Code::NoNode`].
+    /// [`Code::Profile`] for a name that no person could have; [`Code::NotFound`], [`Code::NoNode`].
     "device.rename" [Window] DeviceRename { #[serde(default)] peer_id: Option<PeerId>, name: String } -> (),
     pub fn rename_device = local.node()?.rename_device(peer_id, &name);
 
@@ -700,7 +700,7 @@ requests! {
     /// # Errors
     /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::Database`].
     "explain" [Window] Explain { topic: TopicRef } -> ExplainView,
-    pub fn explain = local.node()?.explain(&topic);
+    pub fn explain = local.node()?.explain_topic(&topic);
 
     /// Runs the checks of `kukuri doctor` in the node's process. They take seconds if the network fails.
     ///

@@ -166,6 +166,10 @@ fn the_sources_tell_why_nobody_is_found() {
         &says(SourceKind::Mdns, Reason::StrangersOnLan),
         Some(Cause::NameOrClock),
     );
+    let private = with(says(SourceKind::Mdns, Reason::StrangersOnLan), |topic| {
+        topic.visibility = Visibility::Private;
+    });
+    check(&private, Some(Cause::NobodyElse));
     let why = Box::new(Reason::other("forbidden"));
     let view = says(SourceKind::Mdns, unreachable(Reason::NoMulticast { why }));
     check(&view, Some(Cause::Multicast));

@@ -56,8 +56,14 @@ pub(super) fn standing(topics: &[TopicView]) -> Option<Outcome> {
     judge::private_topics(private)
 }
 
-/// Refines the outcome of [`standing`]: only the node knows whether a peer has answered.
+/// Refines the outcome of [`standing`]: only the node knows whether a peer has answered, and what the
+/// loss of a device has left to do.
 pub(super) async fn private(client: &Client, outcome: Outcome) -> Outcome {
+    // A node that does not answer is the finding of another check.
+    let devices = client.own_devices().await;
+    if devices.is_ok_and(|devices| devices.checklist.is_open()) {
+        return Outcome::warn(Finding::ChecklistOpen).with_cause(Cause::LostDevice);
+    }
     // A topic that was left meanwhile has nothing to add.
     if let Finding::NotInTopic { topic, .. } = &outcome.finding
         && let Ok(explained) = client.explain(TopicRef::from(topic)).await

@@ -129,6 +129,14 @@ impl RemoteNode for LonelyNode {
         Ok(match request {
             Request::Explain { .. } => json!(self.explained),
             Request::Peers { .. } => json!([]),
+            Request::DeviceList => json!({
+                "devices": [], "topics": 1, "can_add": true,
+                "checklist": {
+                    "removed": [], "lines": [], "open_requests": [],
+                    // A test asks for an open checklist by the topic's name.
+                    "unpaired": Vec::from_iter((self.explained.topic.name.as_str() == "lost").then_some(peer_id)),
+                },
+            }),
             Request::Status if self.explained.sources.is_empty() => json!("no status"),
             Request::Status => json!({
                 "version": "1.2.3", "profile": "default", "peer_id": peer_id, "key_store": key_store,
@@ -384,6 +392,19 @@ async fn a_running_node_answers_for_its_port_its_dht_and_its_topics() {
         assert_eq!(named(&found, name).detail, detail);
     }
     assert_eq!(cause(&found.conclusion), Some(Cause::Removed));
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_open_checklist_is_a_warning() {
+    let lost = |view: &mut ExplainView| {
+        view.topic.name = "lost".parse().expect("a name");
+        view.topic.standing = Some(Standing::In);
+    };
+    let client = lonely_node(lost, |_| false);
+    let found = doctor(machine(|_| {})).run_quietly(Some(client)).await;
+    let check = named(&found, CheckName::PrivateTopics);
+    let detail = "a device that you removed is not shut out everywhere yet";
+    assert_eq!((check.result, &*check.detail), (CheckResult::Warn, detail));
 }
 
 #[tokio::test(start_paused = true)]
