@@ -4,6 +4,9 @@ use std::{net::SocketAddr, path::PathBuf};
 
 use clap::{Args, Parser, Subcommand};
 
+/// How long `sync` and `kv get --fresh` look for a member by default.
+pub const SYNC_WAIT_SECS: u64 = 30;
+
 const EXAMPLES: &str = "\
 Examples:
   kukuri demo                          # three nodes on this machine find each other and talk
@@ -204,6 +207,9 @@ pub enum Command {
     Talk {
         /// A name that only one author has, at least the first 8 digits of the key, or npub1...
         person: String,
+        /// Do not ask whether to begin anew, if they want to
+        #[arg(long)]
+        yes: bool,
     },
     /// Keep posts for yourself, and find them again
     #[command(subcommand, after_help = bookmarks::BOOKMARK_EXAMPLES)]
@@ -242,18 +248,27 @@ pub enum Command {
     /// List the topics that you have joined
     #[command(hide = true, after_help = topics::TOPIC_EXAMPLES)]
     Topics,
-    /// Leave a topic; its posts stay in the database
+    /// Leave a topic; you can still read its posts
     #[command(hide = true, after_help = topics::TOPIC_EXAMPLES)]
     Leave {
         /// Name of the topic, or id: and the beginning of its id
         topic: String,
-        /// Do not ask the owner or the last admin whether to leave
+        /// Do not ask whether to leave a private topic
         #[arg(long)]
         yes: bool,
     },
     /// Join, leave and list topics; make private ones and decide who belongs to them
     #[command(subcommand, after_help = topics::TOPIC_EXAMPLES)]
     Topic(TopicCommand),
+    /// Meet a member, exchange posts and values, and end
+    #[command(after_help = SYNC_EXAMPLES)]
+    Sync {
+        /// Only in this topic
+        topic: Option<String>,
+        /// Seconds to look for members and to exchange, at most
+        #[arg(long, value_name = "SECS", default_value_t = SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
+        wait: u64,
+    },
     /// List the connected members
     #[command(after_help = PEERS_EXAMPLES)]
     Peers {
@@ -357,7 +372,7 @@ Examples:
 const READ_EXAMPLES: &str = "\
 Before each post, kukuri prints the first digits of its id, which other commands take. The oldest
 post comes first, so that the newest stands above the prompt; with --json, the newest comes first.
-You can still read a public topic that you have left.
+You can still read a topic that you have left.
 
 Examples:
   kukuri topic join lobby
@@ -421,7 +436,8 @@ const TALK_EXAMPLES: &str = "\
 kukuri makes a private topic for the two of you, and sends a request through a topic that you share.
 The others there can see that you asked somebody, but not whom. The request ends after 14 days.
 
-If they have asked you, you accept. If the talk is there already, it stays the same one.
+If they have asked you, you accept. If the talk is there already, it stays the same one, unless one of
+you has left it, or they ask to begin anew.
 
 Examples:
   kukuri talk henrik
@@ -454,6 +470,16 @@ Examples:
   kukuri mute npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg
   kukuri mute
   kukuri unmute 7e7e9c42";
+
+const SYNC_EXAMPLES: &str = "\
+Use it where no node keeps running, for example from cron. The exit code is 0 if kukuri met a member
+in at least one of the topics, and 5 if it met none.
+
+Examples:
+  kukuri topic join lobby
+  kukuri sync
+  kukuri sync lobby --wait 60 && kukuri read lobby
+  kukuri sync --json";
 
 const PEERS_EXAMPLES: &str = "\
 Examples:
@@ -537,7 +563,7 @@ mod topics;
 pub use backup::{BackupArgs, RestoreArgs};
 pub use bookmarks::BookmarkCommand;
 pub use devices::DeviceCommand;
-pub use entries::{DeletionArgs, HistoryArgs, KvCommand, PageArgs, PutArgs, WatchArgs};
+pub use entries::{DeletionArgs, GetArgs, HistoryArgs, KvCommand, PageArgs, PutArgs, WatchArgs};
 pub use help::{help_text, in_users_language, wrong_usage_text};
 pub use identity::{ExportArgs, IdentityArgs, IdentityCommand, ImportArgs, NameArgs};
 pub use quotes::QuoteArgs;

@@ -20,6 +20,7 @@ mod progress;
 pub mod quotes;
 pub mod sending;
 pub mod state;
+pub mod sync;
 pub mod talks;
 pub mod top;
 pub mod topics;
@@ -54,7 +55,21 @@ where
     .await
 }
 
-/// The same for a command that ends by itself where an end is asked for.
+/// Runs one command with a node that has joined its topics.
+pub async fn with_node<F>(args: &ProfileArgs, work: F) -> Result<(), Failure>
+where
+    F: AsyncFnOnce(&Access, Console) -> Result<(), Failure>,
+{
+    with_client(args, Need::Node, async |access, console| {
+        if let Some(node) = access.own_node() {
+            node.join_noted_topics().await?;
+        }
+        work(access, console).await
+    })
+    .await
+}
+
+/// [`with_client`] for a command that ends by itself where an end is asked for.
 pub async fn with_guard<F>(args: &ProfileArgs, need: Need, work: F) -> Result<(), Failure>
 where
     F: AsyncFnOnce(&Access, Console, &StopGuard) -> Result<(), Failure>,

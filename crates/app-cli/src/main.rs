@@ -159,15 +159,18 @@ async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Inbox {
             limit, requests, ..
         } => inbox::inbox(args, limit, requests).await,
-        Command::Talk { person } => commands::talks::talk(args, &person).await,
+        Command::Talk { person, yes } => commands::talks::talk(args, &person, yes).await,
         Command::Bookmark(command) => bookmarks::run(args, &command).await,
         Command::Profile { author } => people::profile(args, author.as_deref()).await,
         Command::Mute { author } => authors::mute(args, author.as_deref()).await,
         Command::Unmute { author } => authors::unmute(args, &author).await,
         Command::Topic(command) => topics::run(args, &command).await,
-        Command::Topics => topics::run(args, &TopicCommand::List { left: false }).await,
+        Command::Topics => topics::list(args).await,
         Command::Leave { topic, yes } => {
             topics::run(args, &TopicCommand::Leave { topic, yes }).await
+        }
+        Command::Sync { topic, wait } => {
+            commands::sync::run(args, topic.as_deref(), Duration::from_secs(wait)).await
         }
         Command::Peers { topic } => state::peers(args, topic.as_deref()).await,
         Command::Status => state::status(args).await,

@@ -24,10 +24,10 @@ use crate::{
     access::home_of,
     args::{ProfileArgs, PutArgs, ShellCommand},
     commands::{
-        entries::{KvTopic, deletion_of, key_of, no_value, write_of},
+        entries::{KvTopic, deletion_of, is_conditional, key_of, no_value, write_of},
         posts,
         sending::{Sending, Sent},
-        state, topics, with_guard,
+        state, sync, topics, with_guard,
     },
 };
 use line::Parsed;
@@ -44,7 +44,7 @@ pub async fn run(args: &ProfileArgs, topic: Option<&str>, wait: Duration) -> Res
         false => Need::Node,
     };
     with_guard(args, need, async |access, console, guard| {
-        let opened = Shell::open(args, access, console, topic.as_ref());
+        let opened = Shell::open(args, access, console, topic.as_ref(), wait);
         let mut shell = tokio::select! {
             opened = opened => opened?,
             () = guard.asked() => return Err(Failure::interrupted()),
@@ -77,6 +77,8 @@ struct Shell<'a> {
     topic: Option<NamedTopic>,
     /// What was written last, to see it off.
     last: Option<(NamedTopic, Sent)>,
+    /// How long a conditional write waits for a member.
+    wait: Duration,
     /// Whether members are looked for before it is said who is there.
     looks_for_members: bool,
 }
@@ -87,6 +89,7 @@ impl<'a> Shell<'a> {
         access: &'a Access,
         console: Console,
         topic: Option<&TopicRef>,
+        wait: Duration,
     ) -> Result<Self, Failure> {
         if let Some(node) = access.own_node() {
             node.join_noted_topics().await?;
@@ -109,6 +112,7 @@ impl<'a> Shell<'a> {
             console,
             topic,
             last: None,
+            wait,
             looks_for_members: false,
         })
     }
@@ -151,7 +155,11 @@ impl<'a> Shell<'a> {
         let (client, console) = (self.client(), self.console);
         match command {
             ShellCommand::Add { put } => self.add(&put).await,
-            ShellCommand::Get { key } => self.kv()?.get(key_of(&key)?, true).await,
+            ShellCommand::Get { get } => {
+                let (kv, key) = (self.kv()?, key_of(&get.key)?);
+                kv.refresh(&get).await?;
+                kv.get(key, true).await
+            }
             ShellCommand::List { page } => self.kv()?.list(page).await,
             ShellCommand::Delete { deletion } => self.write(deletion_of(&deletion)?).await,
             ShellCommand::Watch { watch } => self.kv()?.watch(watch).await,
@@ -161,6 +169,10 @@ impl<'a> Shell<'a> {
             ShellCommand::Read { limit } => {
                 let query = ReadQuery::newest(self.topic()?, limit);
                 posts::print_page(client, console, &query).await
+            }
+            ShellCommand::Sync { wait } => {
+                let topic = Some(self.topic()?.into());
+                sync::show(client, console, topic, Duration::from_secs(wait)).await
             }
             ShellCommand::Topics => topics::show_all(client, console).await,
             ShellCommand::Use { topic } => self.use_topic(&topic).await,
@@ -194,6 +206,9 @@ impl<'a> Shell<'a> {
 
     async fn write(&mut self, write: kukuri_node::client::EntryWrite) -> Result<(), Failure> {
         let kv = self.kv()?;
+        if is_conditional(&write) {
+            sync::before_write(kv.client, kv.console, &(&kv.topic).into(), self.wait).await?;
+        }
         let entry = kv.write(write).await?;
         let sent = Sent::Entry(entry.key.clone(), entry.revision);
         self.last = Some((kv.topic.clone(), sent));

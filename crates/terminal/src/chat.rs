@@ -15,7 +15,9 @@ mod shown;
 use std::{collections::BTreeSet, time::Duration};
 
 use chrono::Local;
-use kukuri_application::views::{Arrival, AuthorView, NamedTopic, PeerView, TopicEvent, TopicView};
+use kukuri_application::views::{
+    Arrival, AuthorView, MemberChange, NamedTopic, PeerView, TopicEvent, TopicView,
+};
 use kukuri_domain::{
     EventId, EventOrder, PeerId, UnixMs, peer::ConnectionState, roster::SecretKind,
 };
@@ -28,6 +30,7 @@ use tokio::{
 use crate::{
     failure, input,
     language::{self, say},
+    newcomer::backup_advice_on_arrival,
     references::{learn, with_quote},
     render::{self, Layout, Render, Rest, Seen},
     screen::Typed,
@@ -405,6 +408,12 @@ impl Chat {
             TopicEvent::Member { author, change } => {
                 let news = self.render.member_changed(&author, change);
                 self.remark(&news);
+                let topic = (&self.topic).into();
+                if change == MemberChange::Came
+                    && let Some(advice) = backup_advice_on_arrival(&self.client, &topic).await
+                {
+                    self.remark(&advice);
+                }
             }
             TopicEvent::Invited { author } => self.remark(&render::invited(&author)),
             TopicEvent::Standing { standing } => self.remark(&language::standing(standing)),

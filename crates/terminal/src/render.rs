@@ -23,6 +23,7 @@ mod quotes;
 mod removals;
 mod seen;
 mod standing;
+mod sync;
 mod talks;
 mod words;
 
@@ -58,6 +59,7 @@ pub use standing::{
     begin_of, identity_intro, joined, name_with_kind, node_status, other_copy, status, storage,
     topic, topic_intro, topics, up_intro,
 };
+pub use sync::synced;
 pub use talks::invited;
 pub use words::state;
 
@@ -394,7 +396,7 @@ pub fn help() -> String {
      /peers           list the connected members, and how kukuri found them\n\
      /explain         show how kukuri looked for members, and what it found\n\
      /status          show the state of this topic and this node\n\
-     /leave           leave the topic for good\n\
+     /leave           leave the topic; its posts stay here\n\
      /quit            end the chat and stay a member (also Ctrl-D and Ctrl-C)\n\
      /help            show this list\n\
      //text           post a line that begins with /"

@@ -32,8 +32,9 @@ pub enum KvCommand {
     Get {
         /// Name of the topic, or id: and the beginning of its id
         topic: String,
-        /// The key
-        key: String,
+        /// Which key, and how recent a value.
+        #[command(flatten)]
+        get: GetArgs,
     },
     /// List the keys that have a value, with their values
     #[command(alias = "ls", after_help = LIST_EXAMPLES)]
@@ -104,6 +105,19 @@ pub enum KvCommand {
     },
 }
 
+/// Which key is read.
+#[derive(Debug, Clone, Args)]
+pub struct GetArgs {
+    /// The key
+    pub key: String,
+    /// Sync with a member first; fail with the exit code 5 if none answers
+    #[arg(long)]
+    pub fresh: bool,
+    /// Seconds to look for members and to exchange, at most
+    #[arg(long, value_name = "SECS", requires = "fresh", default_value_t = super::SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
+    pub wait: u64,
+}
+
 /// A page of keys.
 #[derive(Debug, Clone, Args)]
 pub struct PageArgs {
@@ -162,8 +176,9 @@ pub struct PutArgs {
     pub file: Option<PathBuf>,
     /// Write only if the key is at this revision here; 'none' means that the key holds nothing here
     ///
-    /// kukuri checks this machine only. Another member may write to the same key at the same time;
-    /// then the later write counts for everybody, and 'why' shows both.
+    /// kukuri first syncs with a member, if one answers within the time of --wait. It is no lock: another
+    /// member may write to the same key at the same time; then the later write counts for everybody, and
+    /// 'why' shows both.
     #[arg(long, value_name = "REVISION|none", value_parser = condition)]
     pub if_revision: Option<Condition>,
     /// The value expires after this time: 90s, 15m, 12h or 30d
@@ -239,6 +254,7 @@ Examples:
   kukuri topic join lobby
   kukuri kv put lobby config/colour indigo
   kukuri kv get lobby config/colour
+  kukuri kv get lobby config/colour --fresh
   kukuri kv get lobby config/colour > colour.txt
   kukuri kv get lobby config/colour --json";
 

@@ -3,7 +3,7 @@
 
 use clap::{Parser, Subcommand};
 
-use super::{DeletionArgs, HistoryArgs, PageArgs, PutArgs, WatchArgs};
+use super::{DeletionArgs, GetArgs, HistoryArgs, PageArgs, PutArgs, WatchArgs};
 
 /// A line of the shell.
 #[derive(Debug, Parser)]
@@ -33,8 +33,9 @@ pub enum ShellCommand {
     },
     /// Print the value of a key
     Get {
-        /// The key
-        key: String,
+        /// Which key, and how recent a value.
+        #[command(flatten)]
+        get: GetArgs,
     },
     /// List the keys that have a value, with their values
     #[command(alias = "ls")]
@@ -78,6 +79,12 @@ pub enum ShellCommand {
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=1000))]
         limit: u32,
     },
+    /// Meet a member of the topic, and exchange posts and values
+    Sync {
+        /// Seconds to look for members and to exchange, at most
+        #[arg(long, value_name = "SECS", default_value_t = super::SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
+        wait: u64,
+    },
     /// List the topics that you have joined
     Topics,
     /// Go to another of your topics
@@ -98,9 +105,9 @@ pub enum ShellCommand {
 }
 
 pub(super) const SHELL_EXAMPLES: &str = "\
-Commands: add, get, list, delete, watch, history, why, post, read, topics, use, status, peers, info,
-explain, help, exit. 'help COMMAND' explains a command. Put a value with spaces in quotes: 'single'
-quotes take it as it is, \"double\" quotes understand \\n, \\t, \\\\, \\\" and \\u{1f411}. Tab
+Commands: add, get, list, delete, watch, history, why, post, read, sync, topics, use, status, peers,
+info, explain, help, exit. 'help COMMAND' explains a command. Put a value with spaces in quotes:
+'single' quotes take it as it is, \"double\" quotes understand \\n, \\t, \\\\, \\\" and \\u{1f411}. Tab
 completes commands, topics and keys, Ctrl-C clears the line, Ctrl-D ends the shell. New posts of
 others appear above the line.
 

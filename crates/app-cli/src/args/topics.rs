@@ -16,6 +16,9 @@ pub enum TopicCommand {
         /// List the private topics that you have left, and whether their owner keys are here
         #[arg(long)]
         left: bool,
+        /// Also list the private topics that you have left
+        #[arg(long, conflicts_with = "left")]
+        all: bool,
     },
     /// Show one of your topics
     Show {
@@ -33,12 +36,21 @@ pub enum TopicCommand {
         #[arg(long)]
         public: bool,
     },
-    /// Leave a topic; its posts stay in the database
+    /// Leave a topic; you can still read its posts
     #[command(after_help = LEAVE_EXAMPLES)]
     Leave {
         /// Name of the topic, or id: and the beginning of its id
         topic: String,
-        /// Do not ask the owner or the last admin whether to leave
+        /// Do not ask whether to leave a private topic
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Delete the posts and keys of a topic that you are not in from this device
+    #[command(after_help = ERASE_EXAMPLES)]
+    Erase {
+        /// Name of the topic, or id: and the beginning of its id
+        topic: String,
+        /// Do not ask whether to erase the topic
         #[arg(long)]
         yes: bool,
     },
@@ -84,6 +96,9 @@ pub enum TopicCommand {
         /// Name of the topic, or id: and the beginning of its id
         #[arg(required = true)]
         topic: Option<String>,
+        /// Also list the invites that are used up, ended or closed
+        #[arg(long)]
+        all: bool,
         /// What to do instead.
         #[command(subcommand)]
         command: Option<InvitesCommand>,
@@ -100,7 +115,7 @@ pub enum TopicCommand {
     /// Decide who may invite and remove people in a private topic
     #[command(subcommand, after_help = ADMIN_EXAMPLES)]
     Admin(AdminCommand),
-    /// Move the owner key of a private topic to a file, or back
+    /// Move the owner key of a private topic to a file or back, or join again with it
     #[command(after_help = OWNER_EXAMPLES)]
     Owner(OwnerArgs),
     /// Give a private topic a new secret
@@ -152,6 +167,9 @@ pub struct InviteArgs {
     /// The ticket ends after this time: 90s, 15m, 12h or 30d; 'never' for no end
     #[arg(long, value_name = "TIME", default_value = "7d", value_parser = end_ms)]
     pub expires: End,
+    /// A note for 'kukuri topic invites', such as whom it is for; only your devices see it
+    #[arg(long, value_name = "TEXT")]
+    pub label: Option<String>,
     /// Also show the ticket as a QR code, on standard error
     #[arg(long)]
     pub qr: bool,
@@ -188,7 +206,7 @@ pub struct OwnerArgs {
     #[arg(
         long,
         value_name = "FILE",
-        required_unless_present = "from",
+        required_unless_present_any = ["from", "returns"],
         conflicts_with = "from"
     )]
     pub to: Option<PathBuf>,
@@ -198,6 +216,9 @@ pub struct OwnerArgs {
     /// Bring the owner key from this file to this device
     #[arg(long, value_name = "FILE")]
     pub from: Option<PathBuf>,
+    /// Join again with the owner key on this device, and remove your earlier member keys
+    #[arg(long = "return", conflicts_with_all = ["to", "from", "copy"])]
+    pub returns: bool,
 }
 
 /// What `kukuri topic remove` takes.
@@ -238,13 +259,23 @@ Examples:
   kukuri topic members family";
 
 const LEAVE_EXAMPLES: &str = "\
-You leave on all your devices. To come back to a private topic you need a new ticket, or its owner
-key. Leaving never deletes an owner key: kukuri topic owner still moves it to a file afterwards.
+You leave on all your devices, and nothing is deleted: 'kukuri read' still shows the posts, and an
+owner key stays. To come back to a private topic you need a new ticket, or its owner key.
 
 Examples:
   kukuri topic create family --private
   kukuri topic leave family --yes
-  kukuri topic list --left";
+  kukuri topic list --all
+  kukuri read family";
+
+const ERASE_EXAMPLES: &str = "\
+It deletes the posts, the log and the keys, also an owner key, and cannot be undone. Nobody is told,
+and your other devices keep their copies. Leave the topic first.
+
+Examples:
+  kukuri topic create club --private
+  kukuri topic leave club --yes
+  kukuri topic erase club --yes";
 
 const RENAME_EXAMPLES: &str = "\
 Your other devices get the new name. The other members keep theirs, and tickets carry the name that
@@ -276,6 +307,7 @@ Examples:
   kukuri topic create family --private
   kukuri topic invite family
   kukuri topic invite family --once --expires 2h
+  kukuri topic invite family --once --label 'for Oma'
   kukuri topic invite family --out ticket.txt
   kukuri topic invite family --json";
 
@@ -296,7 +328,8 @@ Examples:
   kukuri topic create family --private
   kukuri topic invite family
   kukuri topic invites family
-  kukuri topic invites revoke family all";
+  kukuri topic invites revoke family all
+  kukuri topic invites family --all";
 
 const MEMBERS_EXAMPLES: &str = "\
 Examples:
@@ -323,10 +356,14 @@ The holder of the owner key decides for ever who is an admin of the topic, and w
 file away from your devices, so that a thief of one of them cannot take the topic. Give a copy to one
 person whom you trust. To name or remove an admin, bring the key back.
 
+Use --return after you left, or after you lost a device that had your member key. Once your node has
+met another member, it closes all invites and removes your earlier member keys.
+
 Examples:
   kukuri topic create family --private
   kukuri topic owner family --to owner.key
-  kukuri topic owner family --from owner.key";
+  kukuri topic owner family --from owner.key
+  kukuri topic owner family --return";
 
 const ROTATE_EXAMPLES: &str = "\
 kukuri does this by itself each week, and when somebody is removed. Do it yourself if you think that

@@ -10,7 +10,7 @@ mod reading;
 mod value;
 mod watching;
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use kukuri_application::{
     engine::Condition,
@@ -30,9 +30,9 @@ use serde_json::{Value, json};
 
 use super::{
     sending::{Sending, Sent},
-    with_client,
+    sync, with_client, with_node,
 };
-use crate::args::{DeletionArgs, KvCommand, ProfileArgs, PutArgs};
+use crate::args::{DeletionArgs, GetArgs, KvCommand, ProfileArgs, PutArgs};
 
 pub use value::{no_value, write_of};
 
@@ -40,10 +40,7 @@ pub use value::{no_value, write_of};
 pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> {
     match command {
         KvCommand::Put { topic, put, wait } => self::put(args, &topic, &put, wait).await,
-        KvCommand::Get { topic, key } => {
-            let key = key_of(&key)?;
-            with_kv(args, &topic, async |kv| kv.get(key, false).await).await
-        }
+        KvCommand::Get { topic, get } => self::get(args, &topic, &get).await,
         KvCommand::List { topic, page } => {
             with_kv(args, &topic, async |kv| kv.list(page).await).await
         }
@@ -69,6 +66,20 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
     }
 }
 
+async fn get(args: &ProfileArgs, topic: &str, get: &GetArgs) -> Result<(), Failure> {
+    let key = key_of(&get.key)?;
+    if !get.fresh {
+        return with_kv(args, topic, async |kv| kv.get(key, false).await).await;
+    }
+    let topic: TopicRef = topic.parse()?;
+    with_node(args, async |access, console| {
+        let kv = KvTopic::open(access.client(), console, &topic).await?;
+        kv.refresh(get).await?;
+        kv.get(key, false).await
+    })
+    .await
+}
+
 async fn put(args: &ProfileArgs, topic: &str, put: &PutArgs, wait: u64) -> Result<(), Failure> {
     // What is wrong with the topic is said before anybody is asked for a value.
     topic.parse::<TopicRef>()?;
@@ -83,9 +94,14 @@ async fn written(
     wait: u64,
 ) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
-    with_client(args, Need::Node, async |access, console| {
-        let sending = Sending::begin(access, &topic, Duration::from_secs(wait)).await?;
+    with_node(args, async |access, console| {
         let kv = KvTopic::open(access.client(), console, &topic).await?;
+        let (began, mut wait) = (Instant::now(), Duration::from_secs(wait));
+        if is_conditional(&write) && !sync::before_write(kv.client, console, &topic, wait).await? {
+            // Both waits are for a member, so they share `--wait`.
+            wait = wait.saturating_sub(began.elapsed());
+        }
+        let sending = Sending::begin(access, &topic, wait).await?;
         let mut entry = kv.write(write).await?;
         let sent = Sent::Entry(entry.key.clone(), entry.revision);
         let held = sending.wait_for_holder(console, sent, &mut entry.state);
@@ -115,6 +131,14 @@ where
 /// A key as it was typed.
 pub fn key_of(text: &str) -> Result<EntryKey, Failure> {
     EntryKey::new(text).map_err(Failure::from)
+}
+
+/// Whether the user named a revision that the write depends on.
+pub fn is_conditional(write: &EntryWrite) -> bool {
+    matches!(
+        write.only_if,
+        Some(Condition::Absent | Condition::Revision(_))
+    )
 }
 
 /// A deletion, of this write alone if one is named.
@@ -151,6 +175,15 @@ impl<'a> KvTopic<'a> {
             console,
             topic,
         })
+    }
+
+    /// Syncs with a member, if `--fresh` asks for it.
+    pub async fn refresh(&self, get: &GetArgs) -> Result<(), Failure> {
+        if !get.fresh {
+            return Ok(());
+        }
+        let (topic, wait) = ((&self.topic).into(), Duration::from_secs(get.wait));
+        sync::before_read(self.client, self.console, &topic, wait).await
     }
 
     /// Makes one write.

@@ -2,15 +2,16 @@
 //!
 //! Must never print a ticket anywhere but where it was asked for.
 
+pub(super) mod invites;
 pub(super) mod secrets;
 
-use std::{path::Path, slice::from_ref, time::Duration};
+use std::{path::Path, time::Duration};
 
 use kukuri_application::{
     catalogue::problems::MemberRemedy,
-    views::{AuthorView, MemberView, Standing, TicketView, TopicEvent, TopicView},
+    views::{AuthorView, Standing, TopicEvent, TopicView},
 };
-use kukuri_domain::{AuthorId, EventId, EventRef, TopicName, TopicRef, UnixMs, roster::Ticket};
+use kukuri_domain::{AuthorId, EventId, EventRef, TopicName, TopicRef, roster::Ticket};
 use kukuri_node::{Client, Code, Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -20,14 +21,14 @@ use kukuri_terminal::{
     render, text,
 };
 use kukuri_wiring::{Access, Need, secret_file, user_file};
-use secrets::{new_file, read_owner_key, read_ticket, write_new};
+use secrets::{read_owner_key, read_ticket};
 use serde_json::json;
 use tokio::time::{Instant, timeout_at};
 
-use super::{waiting, with_client};
+use super::{waiting, with_client, with_node};
 use crate::{
     access::home_of,
-    args::{AcceptArgs, InviteArgs, OwnerArgs, ProfileArgs, RemoveArgs},
+    args::{AcceptArgs, OwnerArgs, ProfileArgs, RemoveArgs},
 };
 
 /// How often it is looked at what no event tells: whether a member holds the same.
@@ -40,10 +41,7 @@ where
     F: AsyncFnOnce(&Access, Console, &TopicRef) -> Result<(), Failure>,
 {
     let topic: TopicRef = topic.parse()?;
-    with_client(args, Need::Node, async |access, console| {
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
-        }
+    with_node(args, async |access, console| {
         work(access, console, &topic).await
     })
     .await
@@ -91,6 +89,7 @@ pub(super) async fn create_from(
         let asked = local_name.clone().unwrap_or_else(|| name.clone());
         let founded = client.create_from(name, from, left_out, local_name).await?;
         remark_on_number(console, &asked, &founded.topic);
+        waiting::until_own_device_has(access, console, (&founded.topic.named()).into()).await;
         let render = console.render(client.author());
         console.answer(&founded, |founded| render.founded(founded))
     })
@@ -104,37 +103,6 @@ fn remark_on_number(console: Console, asked: &TopicName, topic: &TopicView) {
     }
 }
 
-/// `kukuri topic invite`
-pub(super) async fn invite(args: &ProfileArgs, options: &InviteArgs) -> Result<(), Failure> {
-    let out = new_file(options.out.as_deref())?;
-    with_topic(args, &options.topic, async |access, console, topic| {
-        let client = access.client();
-        let expires_at = options.expires.0.map(|ms| UnixMs(client.now().0 + ms));
-        let made = client.invite(topic, options.once, expires_at).await?;
-        waiting::until_heard(access, console, from_ref(topic)).await;
-        console.remark(&render::ticket_intro(&made, client.now()));
-        if options.qr {
-            kukuri_terminal::console::aside(&kukuri_terminal::qr::code(&made.ticket)?);
-        }
-        match out {
-            Some(out) => {
-                write_new(&out, &made.ticket)?;
-                let told = json!({ "id": made.id, "once": made.once, "expires_at": json_time(&made), "words": made.words, "file": out });
-                console.answer(&told, |_| {
-                    say!("the ticket is in {file}", file = out.display())
-                })
-            }
-            None => console.answer(&made, |made| made.ticket.clone()),
-        }
-    })
-    .await
-}
-
-/// As the ticket has it in JSON.
-fn json_time(made: &TicketView) -> serde_json::Value {
-    json!(made)["expires_at"].take()
-}
-
 /// `kukuri topic accept`
 pub(super) async fn accept(
     args: &ProfileArgs,
@@ -144,16 +112,24 @@ pub(super) async fn accept(
     let text = read_ticket(options.from.as_deref())?;
     // Whether it is on loopback the node knows; here it is only shown.
     let ticket = Ticket::parse(&text, true)?;
-    with_client(args, Need::Node, async |access, console| {
+    with_node(args, async |access, console| {
         let client = access.client();
         confirm(client, &text, options.yes).await?;
         let id = TopicRef::IdPrefix(ticket.group.local_id().to_string());
         let known = client.topic(&id).await;
+        let was_in = known
+            .as_ref()
+            .is_ok_and(|known| known.standing == Some(Standing::In));
         let is_new = known.is_err_and(|failure| failure.code == Code::NotJoined);
         let asked = local_name.clone().unwrap_or_else(|| ticket.name.clone());
         let topic = client.accept_as(&text, local_name).await?;
         if is_new {
             remark_on_number(console, &asked, &topic);
+        }
+        if was_in && topic.standing == Some(Standing::In) {
+            return console.answer(&topic, |topic| {
+                say!("you are in #{topic} already", topic = topic.name)
+            });
         }
         let wait = Duration::from_secs(options.wait);
         let view = wait_to_be_let_in(client, &id, console, wait).await?;
@@ -241,49 +217,18 @@ async fn wait_to_be_let_in(
     }
 }
 
-/// `kukuri topic invites`
-pub(super) async fn invites(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
-    with_topic(args, topic, async |access, console, topic| {
-        let client = access.client();
-        let invites = client.invites(topic).await?;
-        let render = console.render(client.author());
-        let shown = json!({ "invites": invites });
-        console.answer(&shown, |_| render.invites(&invites, client.now()))
-    })
-    .await
-}
-
-/// `kukuri topic invites revoke`
-pub(super) async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Result<(), Failure> {
-    let invite = match invite {
-        "all" => None,
-        id => Some(statement_ref(id)?),
-    };
-    with_topic(args, topic, async |access, console, topic| {
-        let client = access.client();
-        let open = client.invites(topic).await?;
-        let meant = match invite {
-            None => None,
-            Some(id) => Some(one_of(open.iter().map(|invite| invite.id), id, "invite")?),
-        };
-        let revoked = client.revoke(topic, meant, None);
-        waiting::announced(console, waiting::comparing_logs(), revoked).await?;
-        waiting::until_heard(access, console, from_ref(topic)).await;
-        let closed = meant.map_or(open.len(), |_| 1);
-        console.answer(&json!({ "closed": closed }), |_| {
-            say!("closed: {n}; nobody can join by them", n = closed)
-        })
-    })
-    .await
-}
-
 /// `kukuri topic members`
 pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failure> {
     with_topic(args, name, async |access, console, topic| {
         let client = access.client();
         let members = client.members(topic).await?;
         let render = console.render(client.author());
-        console.answer(&members, |view| render.members(&view.members, client.now()))?;
+        console.answer(&members, |view| render.members(view, client.now()))?;
+        if !members.left.is_empty() {
+            console.remark(&say!(
+                "Somebody who has left can return with a backup. An admin ends that: kukuri topic remove TOPIC PERSON"
+            ));
+        }
         for warning in &members.warnings {
             console.remark(&render.member_warning(warning));
         }
@@ -304,7 +249,9 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
     let since = options.since.as_deref().map(statement_ref).transpose()?;
     with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
-        let person = member_of(client, topic, &options.person).await?;
+        let view = client.members(topic).await?;
+        let people = view.members.into_iter().map(|member| member.author);
+        let person = person_among(client, people.chain(view.left), topic, &options.person)?;
         let since = match since {
             None => None,
             Some(id) => {
@@ -329,12 +276,18 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
         }
         let removed = client.remove_member(topic, person.pubkey, since);
         waiting::announced(console, waiting::comparing_logs(), removed).await?;
-        waiting::until_heard(access, console, from_ref(topic)).await;
-        console.answer(&json!({ "removed": person }), |_| {
-            say!(
-                "{who} is removed; all invites are closed, and the others get a new secret",
-                who = who
-            )
+        let heard = waiting::heard(access, console, topic).await;
+        console.answer(&json!({ "removed": person, "heard": heard.json() }), |_| {
+            heard.below(match heard.is_pending() {
+                false => say!(
+                    "{who} is removed; all invites are closed, and the others get a new secret",
+                    who = who
+                ),
+                true => say!(
+                    "{who} is removed on this device, but still gets posts from members who have not heard of it",
+                    who = who
+                ),
+            })
         })
     })
     .await
@@ -348,9 +301,11 @@ pub(super) async fn name_admin(
 ) -> Result<(), Failure> {
     with_topic(args, topic, async |access, console, topic| {
         let client = access.client();
-        let person = member_of(client, topic, person).await?;
+        let members = client.members(topic).await?.members;
+        let people = members.into_iter().map(|member| member.author);
+        let person = person_among(client, people, topic, person)?;
         client.name_admin(topic, person.pubkey).await?;
-        waiting::until_heard(access, console, from_ref(topic)).await;
+        waiting::until_other_is_connected(access, console, topic).await;
         console.answer(&json!({ "admin": person }), |_| {
             say!(
                 "{who} can invite and remove people now",
@@ -407,11 +362,29 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
     .await
 }
 
+/// `kukuri topic owner --return`
+pub(super) async fn return_as_owner(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
+    with_topic(args, topic, async |access, console, topic| {
+        let view = access.client().return_as_owner(topic).await?;
+        let heard = waiting::heard(access, console, &(&view.named()).into()).await;
+        let mut form = json!(view);
+        form["heard"] = json!(heard.json());
+        console.answer(&form, |_| {
+            heard.below(say!(
+                "you are in #{topic} with a new member key\n\
+                 Once your node has met another member, it closes all invites and removes your earlier member keys.",
+                topic = view.name
+            ))
+        })
+    })
+    .await
+}
+
 /// `kukuri topic rotate`
 pub(super) async fn rotate(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
     with_topic(args, topic, async |access, console, topic| {
         access.client().rotate(topic).await?;
-        waiting::until_heard(access, console, from_ref(topic)).await;
+        waiting::until_other_is_connected(access, console, topic).await;
         console.answer(&json!({ "rotated": true }), |_| {
             say!("{topic} has a new secret", topic = topic)
         })
@@ -459,12 +432,15 @@ fn one_of(
     }
 }
 
-/// The member who is meant by a name, by the begin of a key, or by a whole one.
-async fn member_of(client: &Client, topic: &TopicRef, who: &str) -> Result<AuthorView, Failure> {
-    let members = client.members(topic).await?.members;
+/// The one of a topic's `people` who is meant by a name, by the beginning of a key, or by a whole one.
+fn person_among(
+    client: &Client,
+    people: impl Iterator<Item = AuthorView>,
+    topic: &TopicRef,
+    who: &str,
+) -> Result<AuthorView, Failure> {
     let who = who.trim();
-    let is_meant = |member: &MemberView| {
-        let author = &member.author;
+    let is_meant = |author: &AuthorView| {
         let digits = who.to_ascii_lowercase();
         let by_digits = digits.len() >= 8 && author.pubkey.to_string().starts_with(&digits);
         let name = author.name.as_ref().map(|name| name.trim().to_lowercase());
@@ -473,9 +449,9 @@ async fn member_of(client: &Client, topic: &TopicRef, who: &str) -> Result<Autho
             || AuthorId::parse(who).is_ok_and(|key| key == author.pubkey)
             || (author.pubkey == client.author() && (who == "you" || who == say!("you")))
     };
-    let mut meant = members.into_iter().filter(is_meant);
+    let mut meant = people.filter(is_meant);
     match (meant.next(), meant.next()) {
-        (Some(member), None) => Ok(member.author),
+        (Some(person), None) => Ok(person),
         (Some(_), Some(_)) => {
             let message = format!("'{}' fits more than one member", text::one_line(who));
             Err(Failure::new(Code::Ambiguous, message).hint("give the first digits of the key"))

@@ -5,7 +5,7 @@ use std::time::Duration;
 use kukuri_application::causes::Cause;
 use kukuri_domain::{TopicRef, peer::ConnectionState};
 use kukuri_node::{Client, Failure};
-use kukuri_terminal::{console::Console, language::say, render};
+use kukuri_terminal::{console::Console, heard, language::say, newcomer::backup_advice, render};
 use kukuri_wiring::{Access, Need, checks};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
@@ -31,13 +31,26 @@ pub async fn status(args: &ProfileArgs) -> Result<(), Failure> {
 /// Prints how the node and its topics stand.
 pub async fn show_status(client: &Client, console: Console) -> Result<(), Failure> {
     let status = client.status().await?;
-    let peers = match client.has_node() && !console.is_json {
+    // A node of an earlier release cannot tell, and the rest of the status still helps.
+    let unheard = client.unheard().await.ok();
+    if console.is_json {
+        let mut form = json!(status);
+        form["heard"] = json!(unheard.as_ref().map(Vec::is_empty));
+        form["unheard"] = json!(unheard.unwrap_or_default());
+        return console.json(&form);
+    }
+    let peers = match client.has_node() {
         true => client.all_peers().await?,
         false => Vec::new(),
     };
-    console.answer(&status, |status| {
-        render::node_status(status, &peers, client.now())
-    })
+    let mut lines = vec![render::node_status(&status, &peers, client.now())];
+    for view in unheard.iter().flatten() {
+        lines.extend(heard::status_line(client, view).await);
+    }
+    for topic in &status.topics {
+        lines.extend(backup_advice(client, topic).await);
+    }
+    console.text(&lines.join("\n"))
 }
 
 /// `kukuri peers`

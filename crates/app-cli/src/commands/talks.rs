@@ -10,26 +10,56 @@ use kukuri_application::{
 };
 use kukuri_domain::{EventId, EventRef, TopicName, TopicRef};
 use kukuri_node::{Client, Code, Failure, client::NodeEvents};
-use kukuri_terminal::{console::Console, references::author_of};
-use kukuri_wiring::{Access, Need};
+use kukuri_terminal::{
+    asking::{ask, has_terminal, is_yes},
+    console::Console,
+    language::say,
+    references::author_of,
+};
+use kukuri_wiring::Access;
 use tokio::time::{Instant, timeout_at};
 
-use super::{waiting, with_client};
+use super::{waiting, with_node};
 use crate::args::ProfileArgs;
 
 /// How long a command waits to be let in. The node goes on asking whenever it runs.
 const LET_IN_WITHIN: Duration = Duration::from_secs(10);
 
 /// `kukuri talk`
-pub async fn talk(args: &ProfileArgs, who: &str) -> Result<(), Failure> {
+pub async fn talk(args: &ProfileArgs, who: &str, is_agreed: bool) -> Result<(), Failure> {
     with_requests(args, async |access, console| {
         let client = access.client();
         let person = person_of(client, who).await?;
+        if !is_agreed {
+            confirm_new_talk(client, console, &person).await?;
+        }
         let mut events = client.subscribe_all().await?;
         let talk = client.talk(person.pubkey).await?;
         show(access, console, talk, &mut events).await
     })
     .await
+}
+
+/// Asks first if `talk` would accept a request to begin anew: the user may only mean to open the old talk.
+async fn confirm_new_talk(
+    client: &Client,
+    console: Console,
+    person: &AuthorView,
+) -> Result<(), Failure> {
+    let requests = client.requests().await?.into_iter();
+    let mut theirs = requests.filter(|request| request.by.pubkey == person.pubkey);
+    let Some(words) = theirs.find_map(|request| request.anew_words) else {
+        return Ok(());
+    };
+    let warning = console.render(client.author()).begins_anew(person, &words);
+    if !has_terminal() {
+        console.remark(&warning);
+        return Ok(());
+    }
+    match is_yes(&ask(format!("{warning}\n{}", say!("Begin anew? [y/N] "))).await?) {
+        true => Ok(()),
+        false => Err(Failure::new(Code::NotConfirmed, "you keep the old talk")),
+    }
 }
 
 /// `kukuri topic accept --request`
@@ -72,11 +102,8 @@ async fn with_requests<F>(args: &ProfileArgs, work: F) -> Result<(), Failure>
 where
     F: AsyncFnOnce(&Access, Console) -> Result<(), Failure>,
 {
-    with_client(args, Need::Node, async |access, console| {
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
-            waiting::until_anybody_is_connected(access, console).await;
-        }
+    with_node(args, async |access, console| {
+        waiting::until_anybody_is_connected(access, console).await;
         work(access, console).await
     })
     .await
@@ -98,6 +125,7 @@ async fn show(
         }
         _ if access.own_node().is_some() => {
             waiting::until_held(console, &topic.name, events).await;
+            waiting::until_own_device_has(access, console, id).await;
             topic
         }
         _ => topic,

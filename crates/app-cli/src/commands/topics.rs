@@ -1,5 +1,6 @@
 //! `kukuri topic`: which function does what, and the commands that are not about private topics alone.
 
+mod erasing;
 mod leaving;
 
 use kukuri_domain::{TopicKeys, TopicName, TopicRef, topic::Visibility};
@@ -14,8 +15,9 @@ use crate::args::{AcceptArgs, AdminCommand, InvitesCommand, ProfileArgs, TopicCo
 /// Runs the command.
 pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failure> {
     match command {
-        TopicCommand::List { left: false } => list(args).await,
-        TopicCommand::List { left: true } => leaving::list(args).await,
+        TopicCommand::List { left: true, .. } => leaving::list(args).await,
+        TopicCommand::List { all: true, .. } => leaving::list_all(args).await,
+        TopicCommand::List { .. } => list(args).await,
         TopicCommand::Show {
             topic,
             tracker: true,
@@ -23,6 +25,7 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
         TopicCommand::Show { topic, .. } => show(args, topic).await,
         TopicCommand::Join { topic, public } => join(args, topic, *public).await,
         TopicCommand::Leave { topic, yes } => leaving::leave(args, topic, *yes).await,
+        TopicCommand::Erase { topic, yes } => erasing::erase(args, topic, *yes).await,
         TopicCommand::Rename { topic, name } => rename(args, topic, name).await,
         TopicCommand::Create {
             name,
@@ -37,7 +40,7 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             local_name,
             ..
         } => members::create(args, name, *private, parsed(local_name)?).await,
-        TopicCommand::Invite(options) => members::invite(args, options).await,
+        TopicCommand::Invite(options) => members::invites::invite(args, options).await,
         TopicCommand::Accept(AcceptArgs {
             request: Some(request),
             local_name,
@@ -49,14 +52,17 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
         TopicCommand::Invites {
             command: Some(InvitesCommand::Revoke { topic, invite }),
             ..
-        } => members::revoke(args, topic, invite).await,
-        TopicCommand::Invites { topic, .. } => {
-            members::invites(args, topic.as_deref().unwrap_or_default()).await
+        } => members::invites::revoke(args, topic, invite).await,
+        TopicCommand::Invites { topic, all, .. } => {
+            members::invites::list(args, topic.as_deref().unwrap_or_default(), *all).await
         }
         TopicCommand::Members { topic } => members::members(args, topic).await,
         TopicCommand::Remove(options) => members::remove(args, options).await,
         TopicCommand::Admin(AdminCommand::Add { topic, person }) => {
             members::name_admin(args, topic, person).await
+        }
+        TopicCommand::Owner(options) if options.returns => {
+            members::return_as_owner(args, &options.topic).await
         }
         TopicCommand::Owner(options) => members::owner(args, options).await,
         TopicCommand::Rotate { topic } => members::rotate(args, topic).await,
@@ -69,7 +75,8 @@ fn parsed(local_name: &Option<String>) -> Result<Option<TopicName>, Failure> {
     Ok(local_name.as_deref().map(str::parse).transpose()?)
 }
 
-async fn list(args: &ProfileArgs) -> Result<(), Failure> {
+/// `kukuri topic list`
+pub async fn list(args: &ProfileArgs) -> Result<(), Failure> {
     with_client(args, Need::Read, async |access, console| {
         show_all(access.client(), console).await
     })

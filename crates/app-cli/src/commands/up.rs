@@ -5,12 +5,13 @@
 use std::{collections::HashMap, net::SocketAddr, pin::pin};
 
 use chrono::Local;
-use kukuri_application::views::{AuthorView, NodeEvent, OtherCopyView, TopicEvent};
-use kukuri_domain::PeerId;
-use kukuri_node::{Code, Failure};
+use kukuri_application::views::{AuthorView, MemberChange, NodeEvent, OtherCopyView, TopicEvent};
+use kukuri_domain::{PeerId, TopicRef};
+use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     console::Console,
     language::{self, say},
+    newcomer::backup_advice_on_arrival,
     render, text,
 };
 use kukuri_wiring::{Access, Need, Running};
@@ -96,6 +97,9 @@ async fn tell(access: &Access, console: Console) -> Result<(), Failure> {
         } else if let Some(line) = line_of(&event, &authors) {
             console.text(&format!("{}  {line}", Local::now().format("%H:%M:%S")))?;
         }
+        if let Some(advice) = backup_advice(client, &event).await {
+            console.remark(&advice);
+        }
         if let TopicEvent::PeerAuthor { peer, author } = event.event {
             if authors.len() >= AUTHORS_MAX {
                 authors.clear();
@@ -104,6 +108,19 @@ async fn tell(access: &Access, console: Console) -> Result<(), Failure> {
         }
     }
     Ok(())
+}
+
+/// Proposes a backup if the event announces the first newcomer of a topic.
+async fn backup_advice(client: &Client, event: &NodeEvent) -> Option<String> {
+    let TopicEvent::Member {
+        change: MemberChange::Came,
+        ..
+    } = event.event
+    else {
+        return None;
+    };
+    let topic = TopicRef::IdPrefix(event.topic_id?.to_string());
+    backup_advice_on_arrival(client, &topic).await
 }
 
 /// Another process that uses the keys of this profile, once one is seen.

@@ -6,10 +6,14 @@ use std::{pin::pin, time::Duration};
 
 use kukuri_application::views::TopicEvent;
 use kukuri_domain::{TopicName, TopicRef};
-use kukuri_node::{Client, client::NodeEvents};
-use kukuri_terminal::{console::Console, language::say};
+use kukuri_node::{Client, Failure, client::NodeEvents};
+use kukuri_terminal::{
+    console::Console,
+    heard::{CONNECTED_WITHIN, Heard},
+    language::say,
+};
 use kukuri_wiring::Access;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
 /// How long a command waits for other members. Those who are away get its events later.
 const MEMBER_WITHIN: Duration = Duration::from_secs(10);
@@ -32,11 +36,37 @@ pub async fn until_connected(access: &Access, console: Console, topic: &TopicRef
     for_member(access, console, connected(access.client(), topic)).await;
 }
 
-/// Waits until a member of each private topic is connected, who then gets this device's changes. Passes over
-/// topics without other members.
-pub async fn until_heard(access: &Access, console: Console, topics: &[TopicRef]) {
+/// Waits until a member has heard of this device's latest removal, invite or leave in a topic. A node that
+/// goes on running waits only for those who are connected.
+pub async fn heard(access: &Access, console: Console, topic: &TopicRef) -> Heard {
     let client = access.client();
-    let heard = async |topic: &TopicRef| {
+    if access.own_node().is_none() {
+        return Heard::wait(client, topic, CONNECTED_WITHIN).await;
+    }
+    let heard = Heard::wait(client, topic, MEMBER_WITHIN);
+    announced(console, looking_for_member(MEMBER_WITHIN), heard).await
+}
+
+/// Waits until a member of each private topic has heard of this device's changes.
+pub async fn until_heard(access: &Access, console: Console, topics: &[TopicRef]) {
+    let within = match access.own_node() {
+        Some(_) => MEMBER_WITHIN,
+        None => CONNECTED_WITHIN,
+    };
+    let deadline = Instant::now() + within;
+    let all = async {
+        for topic in topics {
+            let left = deadline.saturating_duration_since(Instant::now());
+            Heard::wait(access.client(), topic, left).await;
+        }
+    };
+    announced(console, looking_for_member(within), all).await;
+}
+
+/// Waits until a member of a private topic is connected, if it has other members.
+pub async fn until_other_is_connected(access: &Access, console: Console, topic: &TopicRef) {
+    let client = access.client();
+    let other = async {
         let members = client.members(topic).await.ok()?.members;
         let mut authors = members.iter().map(|member| member.author.pubkey);
         match authors.all(|author| author == client.author()) {
@@ -44,12 +74,21 @@ pub async fn until_heard(access: &Access, console: Console, topics: &[TopicRef])
             false => connected(client, topic).await,
         }
     };
-    let all = async {
-        for topic in topics {
-            heard(topic).await;
+    for_member(access, console, other).await;
+}
+
+/// Waits until another device of this person has a new topic, so that it can let people in after the command.
+pub async fn until_own_device_has(access: &Access, console: Console, topic: TopicRef) {
+    let client = access.client();
+    let synced = async {
+        if client.own_devices().await?.devices.len() > 1 {
+            client
+                .sync(Some(topic), MEMBER_WITHIN.as_secs() * 1_000)
+                .await?;
         }
+        Ok::<_, Failure>(())
     };
-    for_member(access, console, all).await;
+    for_member(access, console, synced).await;
 }
 
 /// Waits until a member of any topic is connected.
@@ -84,6 +123,14 @@ pub async fn until_held(console: Console, own: &TopicName, events: &mut NodeEven
     let _ = timeout(MEMBER_WITHIN, announced(console, stored_here(), held)).await;
 }
 
+/// The line of a command that waits for any member.
+pub fn looking_for_member(within: Duration) -> String {
+    say!(
+        "looking for another member, for up to {n} seconds",
+        n = within.as_secs()
+    )
+}
+
 /// The line of a command that has stored an event and waits for a member to receive it.
 pub fn stored_here() -> String {
     say!("stored here; looking for a member to receive it (Ctrl-C leaves, nothing is lost)")
@@ -106,10 +153,7 @@ async fn for_member(access: &Access, console: Console, wait: impl Future) {
     if access.own_node().is_none() {
         return;
     }
-    let line = say!(
-        "looking for another member, for up to {n} seconds",
-        n = MEMBER_WITHIN.as_secs()
-    );
+    let line = looking_for_member(MEMBER_WITHIN);
     // The command goes on without a member.
     let _ = timeout(MEMBER_WITHIN, announced(console, line, wait)).await;
 }

@@ -132,7 +132,7 @@ const PROVOKED: &[Provoked] = &[
         let put = ["kv", "put", "lobby", "a", "1", "--wait", "0"];
         run(&mut home.kukuri(&put), "").check(0, &[]);
         let put = ["kv", "put", "lobby", "a", "2", "--if-revision", "none"];
-        fails(&home, &put)
+        fails(&home, &[&put[..], &["--wait", "0"]].concat())
     }),
     ("too_long", || {
         fails(&joined(), &["kv", "get", "lobby", &"k".repeat(257)])

@@ -23,7 +23,7 @@ use rustix::process::{Pid, Signal, kill_process_group};
 use crate::program::{Home, write_private};
 
 /// Commands that are not run here, by a part of them, and why.
-const NOT_HERE: [(&str, &str); 22] = [
+const NOT_HERE: [(&str, &str); 24] = [
     ("cargo ", "it builds the program"),
     ("kukuri demo", "it has a test of its own"),
     ("docker compose", "`cargo xtask compose` has the containers"),
@@ -52,6 +52,8 @@ const NOT_HERE: [(&str, &str); 22] = [
     ("device remove 3f3f3f3f", "it needs another device"),
     ("admin add team", "it needs another member"),
     ("kukuri talk", "it needs another person"),
+    ("kukuri sync", "it needs another member"),
+    (" --fresh", "it needs another member"),
     ("join @henrik", "it needs another person"),
     ("--from family", "it needs another member"),
     ("--request 3f3f3f3f", "it needs somebody who invites"),

@@ -1,4 +1,6 @@
-//! Leaving a private topic: who is asked first, and that the owner key stays.
+//! Leaving and erasing a private topic: who is asked first, and what stays.
+
+use serde_json::json;
 
 use crate::{
     family::{Node, accept, create, named, ok, pair, texts, topics},
@@ -46,11 +48,63 @@ fn leaving_on_a_second_device_leaves_the_owner_key_on_the_first() {
     let (laptop, desktop) = (named("mika"), Home::new());
     create(&laptop, "family");
     let _laptop = up(&laptop);
+    ok(&laptop, &["post", "family", "hello"]);
     pair(&laptop, &desktop);
     let _desktop = up(&desktop);
     says(&desktop, &["topic", "leave", "family"]).check(0, &["is not on this device"]);
     until("the laptop leaves too", || topics(&laptop).is_empty());
+    assert_eq!(texts(&laptop, "family"), ["hello"]);
     move_key(&laptop, "family", "owner.key");
+}
+
+#[test]
+fn a_topic_that_was_left_can_be_read_until_it_is_erased() {
+    for node in [Node::PerCommand, Node::Running] {
+        let home = named("mika");
+        let _node = node.start(&home);
+        create(&home, "family");
+        ok(&home, &["post", "family", "door code", "--wait", "0"]);
+        let erase = ["topic", "erase", "family", "--yes"];
+        says(&home, &erase).check(9, &["family"]);
+        ok(&home, &["topic", "leave", "family"]);
+
+        let all = || json_of(&home, &["topic", "list", "--all"]);
+        assert_eq!(all()["left"][0]["name"], "family");
+        assert!(
+            ok(&home, &["topic", "list", "--all"])
+                .out
+                .contains("#family")
+        );
+        let found = json_of(&home, &["search", "door", "--topic", "family"]);
+        assert_eq!(found["posts"][0]["event"]["content"], "door code");
+        says(&home, &erase[..3]).check(2, &["The owner key of #family goes too", "add --yes"]);
+        assert_eq!(texts(&home, "family"), ["door code"]);
+
+        assert_eq!(json_of(&home, &erase)["had_owner_key"], true);
+        assert_eq!(all(), json!({ "topics": [], "left": [] }));
+        says(&home, &["read", "family"]).check(8, &[]);
+        says(&home, &["topic", "owner", "family", "--return"]).check(8, &[]);
+        says(&home, &erase).check(8, &[]);
+    }
+}
+
+#[test]
+fn a_terminal_erases_only_after_a_yes() {
+    let home = named("mika");
+    ok(&home, &["topic", "join", "lobby"]);
+    ok(&home, &["post", "lobby", "hello", "--wait", "0"]);
+    ok(&home, &["topic", "leave", "lobby"]);
+    let answer = |keys: &str| {
+        let mut terminal = Terminal::start(&mut home.kukuri(&["topic", "erase", "lobby"]));
+        terminal.wait_for("with 1 post");
+        terminal.wait_for("Erase #lobby? [y/N] ");
+        terminal.press(keys);
+        terminal.end()
+    };
+    assert_eq!(answer("\r"), Some(9));
+    assert_eq!(texts(&home, "lobby"), ["hello"]);
+    assert_eq!(answer("y\r"), Some(0));
+    says(&home, &["read", "lobby"]).check(8, &[]);
 }
 
 #[test]
@@ -67,7 +121,7 @@ fn a_backup_has_the_owner_key_of_a_topic_that_was_left() {
 }
 
 #[test]
-fn a_terminal_asks_the_owner_and_the_last_admin_but_no_member() {
+fn a_terminal_asks_first_and_warns_the_owner_and_the_last_admin() {
     let (mika, ken, aoi) = (named("mika"), named("ken"), named("aoi"));
     create(&mika, "family");
     let _nodes = [&mika, &ken, &aoi].map(up);
@@ -98,12 +152,15 @@ fn a_terminal_asks_the_owner_and_the_last_admin_but_no_member() {
     assert_eq!(chat.end(), Some(0));
 
     until("ken knows that mika has left", || {
-        !ok(&ken, &["topic", "members", "family"])
-            .out
-            .contains("mika")
+        json_of(&ken, &["topic", "members", "family"])["left"][0]["name"] == "mika"
     });
     decline(&ken, "You are the last admin of #family");
-    assert_eq!(leave(&aoi).end(), Some(0));
+    decline(&aoi, "To come back, you need a new ticket.");
+    let mut terminal = leave(&aoi);
+    terminal.wait_for("Leave #family? [y/N] ");
+    terminal.press("y\r");
+    terminal.wait_for("you can still read its posts");
+    assert_eq!(terminal.end(), Some(0));
     assert_eq!(topics(&aoi), [""; 0]);
 }
 

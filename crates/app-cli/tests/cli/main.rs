@@ -26,6 +26,7 @@ mod keyring;
 mod language;
 #[cfg(unix)]
 mod leaving;
+mod life_cycle;
 mod metrics;
 mod monitoring;
 mod names;
@@ -45,6 +46,7 @@ mod shell;
 mod socket;
 #[cfg(target_os = "linux")]
 mod storage;
+mod sync;
 mod talks;
 #[cfg(unix)]
 mod terminal;

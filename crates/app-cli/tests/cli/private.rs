@@ -158,11 +158,9 @@ fn three_people_share_a_private_topic_until_one_is_removed() {
     let (by, whom) = (&removal["by"]["name"], &removal["member"]["name"]);
     assert_eq!((by, whom), (&json!("mika"), &json!("ken")));
     let told = aoi.says(&["topic", "log", "family"]);
-    let device = &removal["device"].as_str().expect("an id")[..8];
-    for line in [
-        &format!("mika removed ken (device {device})"),
-        "the owner key made you an admin\n",
-    ] {
+    // Any device with her key may have signed it.
+    assert_eq!(removal["device"], Value::Null);
+    for line in ["mika removed ken", "the owner key made you an admin\n"] {
         assert!(told.out.contains(line), "{}", told.out);
     }
     assert_eq!(
@@ -229,7 +227,7 @@ fn a_revoked_ticket_lets_nobody_in() {
     let open = mika.json(&["topic", "invites", "family"]);
     let id = &open["invites"][0]["id"].as_str().expect("an id")[..8];
     let revoke = ["topic", "invites", "revoke", "family", id];
-    assert_eq!(mika.json(&revoke), json!({ "closed": 1 }));
+    assert_eq!(mika.json(&revoke), json!({ "closed": 1, "heard": null }));
     mika.says(&revoke).check(8, &["there is no invite"]);
     let ken = named("ken");
     run(
@@ -272,7 +270,10 @@ fn the_others_hear_of_somebody_who_leaves_without_a_node() {
     until("ken is in", || members() == 2);
 
     let leave = ["topic", "leave", "family"];
-    run(&mut ken.kukuri(&leave), "").check(0, &[]);
+    assert_eq!(
+        json_of(&ken, &leave),
+        json!({ "left": true, "heard": true })
+    );
     until("mika knows that he left", || members() == 1);
     run(&mut ken.kukuri(&leave), "").check(8, &["family"]);
 }

@@ -208,6 +208,13 @@ fn check_answers(home: &Home, answers: &[(&[&str], &str)], changed: &[&str]) {
                 topic.remove("fingerprint");
             }
         }
+        // That release guessed a device for statements that do not prove one.
+        let log = then.pointer_mut("/0/log").and_then(Value::as_array_mut);
+        for entry in log.into_iter().flatten() {
+            if entry["what"] != "joined" && entry["what"] != "new_secret" {
+                entry["device"] = Value::Null;
+            }
+        }
         check_holds(&without(&said(home, args), &names), &then, file);
     }
 }

@@ -5,9 +5,12 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use crate::program::{Home, Running, json_of, run, says, until, up};
 #[cfg(unix)]
 use crate::terminal::Terminal;
+use crate::{
+    family::id_of,
+    program::{Home, Running, json_of, run, says, until, up},
+};
 
 /// Somebody with a name and a node that stays up, who knows these peers.
 fn person(name: &str, peers: &[String]) -> (Home, Running) {
@@ -217,4 +220,32 @@ fn a_topic_that_is_founded_anew_invites_everybody_who_was_there() {
             .iter()
             .any(|request| request["invited_to"] == "den2")
     });
+}
+
+#[test]
+fn after_one_has_left_the_other_accepts_a_new_talk_and_keeps_the_old_one() {
+    let (aoi, _aoi) = person("aoi", &[]);
+    let (ken, _ken) = person("ken", &[peer_of(&aoi)]);
+    says(&ken, &["post", "lobby", "hello"]).check(0, &[]);
+    until("aoi asks ken", || {
+        says(&aoi, &["talk", "ken"]).code == Some(0)
+    });
+    until("ken is asked", || list(&requests(&ken)).len() == 1);
+    let old = json_of(&ken, &["talk", "aoi"]);
+    says(&ken, &["post", "@aoi", "old words"]).check(0, &[]);
+    says(&aoi, &["topic", "leave", "@ken"]).check(0, &[]);
+    until("ken sees that it is over", || {
+        says(&ken, &["topic", "list"]).out.contains("talk is over")
+    });
+
+    let asked = json_of(&aoi, &["talk", "ken"]);
+    let words = asked["talk"]["words"].as_str().expect("safety words");
+    until("ken is asked anew", || list(&requests(&ken)).len() == 1);
+    let inbox = says(&ken, &["inbox", "--requests"]).out;
+    assert!(
+        inbox.contains("aoi wants to begin your talk anew") && inbox.contains(words),
+        "{inbox}"
+    );
+    assert_eq!(json_of(&ken, &["talk", "aoi"])["id"], asked["id"]);
+    assert_eq!(texts(&ken, &id_of(&old)), ["old words"]);
 }

@@ -334,7 +334,7 @@ fn a_private_topic_can_be_left_in_the_chat() {
     terminal.press("hello\r");
     terminal.wait_for("you       hello");
     terminal.press("/leave yes\r");
-    terminal.wait_for("you left #family\r\n");
+    terminal.wait_for("you left #family; its posts stay here");
     assert_eq!(terminal.end(), Some(0));
 }
 

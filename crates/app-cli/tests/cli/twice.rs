@@ -32,9 +32,9 @@ use First::{Fails, Keeps, Needs, Removes};
 /// The commands in the order in which they run. `POST` and `DEVICE` stand for ids; files lie beside the
 /// profile.
 const COMMANDS: &[(First, &str)] = &[
-    (Fails, "topic accept family.ticket --yes"),
-    (Fails, "topic accept club.ticket --yes"),
-    (Fails, "topic accept club.ticket --yes --as choir"),
+    (Keeps, "topic accept family.ticket --yes"),
+    (Keeps, "topic accept club.ticket --yes"),
+    (Keeps, "topic accept club.ticket --yes --as club"),
     (Keeps, "topic accept team.ticket --yes"),
     (Keeps, "topic create family --private"),
     (Keeps, "topic create shed --private --as hut"),
@@ -44,9 +44,13 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "topic join family"),
     (Keeps, "topic list"),
     (Keeps, "topic list --left"),
+    (Keeps, "topic list --all"),
+    (Fails, "topic erase family --yes"),
     (Keeps, "topic show family"),
     (Keeps, "topic invite family --out new.ticket"),
+    (Keeps, "topic invite family --label oma"),
     (Keeps, "topic invites family"),
+    (Keeps, "topic invites family --all"),
     (Keeps, "topic invites revoke family all"),
     (Keeps, "topic members family"),
     (Keeps, "topic admin add family ken"),
@@ -70,6 +74,9 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "delete family POST --wait 0"),
     (Keeps, "kv put family door 1234 --wait 0"),
     (Keeps, "kv get family door"),
+    (Keeps, "kv get family door --fresh"),
+    (Keeps, "kv put family lock 1 --if-revision none"),
+    (Keeps, "sync family"),
     (Keeps, "kv list family"),
     (Keeps, "kv history family door"),
     (Keeps, "kv why family door"),
@@ -106,7 +113,11 @@ const COMMANDS: &[(First, &str)] = &[
     (Removes, "topic leave family"),
     (Removes, "topic owner family --to left.key"),
     (Keeps, "topic owner family --from left.key"),
+    (Keeps, "topic owner family --return"),
     (Removes, "topic leave lobby"),
+    (Removes, "topic leave club"),
+    (Fails, "topic erase club"),
+    (Removes, "topic erase club --yes"),
 ];
 
 /// Commands that the table lacks, and why.

@@ -3,8 +3,11 @@
 //! Owns the names of the commands and what each takes. Must never end the chat because a command
 //! failed.
 
-use kukuri_application::{catalogue::problems::PostRemedy, views::PostView};
-use kukuri_domain::{AuthorId, topic::Visibility};
+use kukuri_application::{
+    catalogue::problems::PostRemedy,
+    views::{PostView, Standing},
+};
+use kukuri_domain::AuthorId;
 use kukuri_node::{
     Code, Failure,
     client::{Before, FindQuery, ReadQuery},
@@ -14,6 +17,7 @@ use super::{Chat, Ended};
 use crate::{
     asking::is_yes,
     failure,
+    heard::{self, Heard},
     language::say,
     references::{APPROVAL, PostName, author_of, learn, post_ref},
     render, text,
@@ -170,27 +174,30 @@ impl Chat {
         self.output.complete(typed, start, &found);
     }
 
-    /// Leaves the topic. The owner and the last admin first hear what the others lose.
+    /// Leaves the topic. A member of a private one first hears what that means.
     async fn leave(&mut self, is_agreed: bool) -> Result<Option<Ended>, Failure> {
-        let visibility = self.client.topic(&self.topic).await?.visibility;
-        if visibility == Visibility::Private && !is_agreed {
+        let view = self.client.topic(&self.topic).await?;
+        if view.standing == Some(Standing::In) && !is_agreed {
             let preview = self.client.leave_preview(&self.topic).await?;
-            if preview.needs_confirmation() {
-                self.remark_plainly(&render::leaving::losses(&self.topic.name, &preview));
-                self.remark_plainly(&say!("To leave all the same: /leave yes"));
-                return Ok(None);
-            }
+            self.remark_plainly(&render::leaving::consequences(&view, &preview));
+            self.remark_plainly(&say!("To leave all the same: /leave yes"));
+            return Ok(None);
         }
         self.client.leave(&self.topic).await?;
         self.has_left = true;
-        self.remark(&match visibility {
-            Visibility::Public => say!(
-                "you left #{topic}; its posts stay here: kukuri read {topic}",
-                topic = self.topic
-            ),
-            // Its posts cannot be read by its name.
-            Visibility::Private => say!("you left #{topic}", topic = self.topic),
-        });
+        let heard = match view.standing {
+            Some(Standing::In) => {
+                Heard::wait(&self.client, &(&self.topic).into(), heard::CONNECTED_WITHIN).await
+            }
+            _ => Heard::NobodyToTell,
+        };
+        self.remark(&say!(
+            "you left #{topic}; its posts stay here: kukuri read {topic}",
+            topic = self.topic
+        ));
+        if let Some(line) = heard.line() {
+            self.remark_plainly(&line);
+        }
         Ok(Some(Ended::Left))
     }
 
@@ -200,6 +207,12 @@ impl Chat {
             let peers = self.client.peers(&self.topic).await?;
             let status = render::status(&status, topic, &peers, self.client.now());
             self.output.print(&status);
+        }
+        // A public topic has no such changes, and a node of an earlier release cannot tell.
+        if let Ok(view) = self.client.heard(&self.topic).await
+            && let Some(line) = heard::status_line(&self.client, &view).await
+        {
+            self.output.print(&line);
         }
         Ok(())
     }

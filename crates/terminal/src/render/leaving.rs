@@ -1,9 +1,27 @@
-//! What leaving a private topic costs, and the topics that were left.
+//! What leaving or erasing a topic costs, and the topics that were left.
 
-use kukuri_application::views::{LeavePreview, LeftTopicView};
+use kukuri_application::views::{LeavePreview, LeftTopicView, TopicView};
 use kukuri_domain::TopicName;
 
-use crate::language::say;
+use super::counted;
+use crate::{heard::Heard, language::say};
+
+/// What a member hears before leaving a private topic.
+pub fn consequences(topic: &TopicView, preview: &LeavePreview) -> String {
+    let mut lines = vec![say!(
+        "You leave #{topic} on all your devices. You can still read its posts, but get no new ones.",
+        topic = topic.name
+    )];
+    if topic.talk.is_some() {
+        lines.push(say!("This ends the talk for both of you."));
+    } else if !preview.has_owner_key {
+        lines.push(say!("To come back, you need a new ticket."));
+    }
+    if preview.needs_confirmation() {
+        lines.push(losses(&topic.name, preview));
+    }
+    lines.join("\n")
+}
 
 /// What the owner or the last admin hears before leaving.
 pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
@@ -35,6 +53,28 @@ pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
     lines.join("\n")
 }
 
+/// What `kukuri topic erase` is about to delete.
+pub fn erasure(topic: &TopicView, has_owner_key: bool, heard: &Heard) -> String {
+    let mut lines = vec![say!(
+        "This deletes #{topic} from this device for ever, with {posts}. Your other devices and your backups keep their copies.",
+        topic = topic.name,
+        posts = counted(topic.posts, "post")
+    )];
+    if has_owner_key {
+        lines.push(say!(
+            "The owner key of #{topic} goes too. To keep it: kukuri topic owner id:{id} --to FILE",
+            topic = topic.name,
+            id = topic.id.short()
+        ));
+    }
+    if *heard == Heard::NotYet {
+        lines.push(say!(
+            "No member has heard yet that you left, and afterwards this device cannot tell them."
+        ));
+    }
+    lines.join("\n")
+}
+
 /// `kukuri topic list --left`
 pub fn list(left: &[LeftTopicView]) -> String {
     if left.is_empty() {
@@ -48,4 +88,34 @@ pub fn list(left: &[LeftTopicView]) -> String {
         }
     };
     left.iter().map(line).collect::<Vec<_>>().join("\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::render::tests::topic;
+
+    #[test]
+    fn a_member_hears_of_the_ticket_and_the_owner_of_the_key() {
+        let member = consequences(&topic(), &LeavePreview::default());
+        assert!(member.contains("all your devices") && member.ends_with("a new ticket."));
+        let owner = LeavePreview {
+            is_owner: true,
+            has_owner_key: true,
+            is_last_admin: true,
+            others: 2,
+        };
+        let owner = consequences(&topic(), &owner);
+        assert!(owner.contains("The owner key stays") && !owner.contains("a new ticket"));
+    }
+
+    #[test]
+    fn erasing_names_the_owner_key_and_an_unheard_leave() {
+        assert_eq!(
+            erasure(&topic(), false, &Heard::ByMember).lines().count(),
+            1
+        );
+        let shown = erasure(&topic(), true, &Heard::NotYet);
+        assert!(shown.contains("The owner key of #") && shown.contains("cannot tell them"));
+    }
 }

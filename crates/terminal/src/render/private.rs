@@ -4,8 +4,8 @@
 
 use chrono::TimeZone;
 use kukuri_application::views::{
-    AuthorView, InviteView, LogEntryView, LogWhat, MemberChange, MemberView, MemberWarning, Role,
-    TicketPreview, TicketView, TopicView,
+    AuthorView, InviteView, LogEntryView, LogWhat, MemberChange, MemberView, MemberWarning,
+    MembersView, Role, TicketPreview, TicketView, TopicView,
 };
 use kukuri_domain::UnixMs;
 
@@ -45,7 +45,14 @@ pub fn ticket_intro(ticket: &TicketView, now: UnixMs) -> String {
         "They see these words if nobody has exchanged it: {words}",
         words = ticket.words
     );
-    format!("{whom} {end}\n{words}")
+    let mut intro = format!("{whom} {end}\n{words}");
+    if !ticket.has_meeting_place {
+        intro.push('\n');
+        intro.push_str(&say!(
+            "Only the devices that the ticket names can let them in: this one, and members who are connected now."
+        ));
+    }
+    intro
 }
 
 /// What a ticket claims, before somebody joins with it.
@@ -97,7 +104,7 @@ fn role(role: Role) -> String {
 
 impl<Tz: TimeZone> Render<Tz> {
     /// `kukuri topic members`
-    pub fn members(&self, members: &[MemberView], now: UnixMs) -> String {
+    pub fn members(&self, view: &MembersView, now: UnixMs) -> String {
         let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
         let mut rows = vec![[
             say!("member"),
@@ -106,7 +113,7 @@ impl<Tz: TimeZone> Render<Tz> {
             say!("devices"),
             say!("last seen"),
         ]];
-        rows.extend(members.iter().map(|member| {
+        rows.extend(view.members.iter().map(|member| {
             let seen = member.devices.iter().filter_map(|device| device.last_seen);
             let is_own = member.author.pubkey == self.own;
             [
@@ -119,6 +126,16 @@ impl<Tz: TimeZone> Render<Tz> {
                     Some(at) => say!("{time} ago", time = ago(at)),
                     None => "-".to_owned(),
                 },
+            ]
+        }));
+        let none = || "-".to_owned();
+        rows.extend(view.left.iter().map(|author| {
+            [
+                self.who(author),
+                say!("has left"),
+                none(),
+                "0".to_owned(),
+                none(),
             ]
         }));
         table(&rows)
@@ -180,6 +197,7 @@ impl<Tz: TimeZone> Render<Tz> {
             say!("for"),
             say!("ends"),
             say!("used by"),
+            say!("label"),
         ]];
         rows.extend(invites.iter().map(|invite| {
             let used_by: Vec<String> = invite.used_by.iter().map(|who| self.who(who)).collect();
@@ -192,6 +210,7 @@ impl<Tz: TimeZone> Render<Tz> {
                 },
                 match invite.expires_at {
                     Some(at) if at <= now => say!("has ended"),
+                    _ if invite.is_closed => say!("closed"),
                     Some(at) => say!("in {time}", time = time_left(at.0.saturating_sub(now.0))),
                     None => say!("never"),
                 },
@@ -199,6 +218,10 @@ impl<Tz: TimeZone> Render<Tz> {
                     true => "-".to_owned(),
                     false => used_by.join(", "),
                 },
+                invite
+                    .label
+                    .as_deref()
+                    .map_or_else(|| "-".to_owned(), text::one_line),
             ]
         }));
         table(&rows)
@@ -219,14 +242,23 @@ impl<Tz: TimeZone> Render<Tz> {
                 None => "-".to_owned(),
             };
             let mut told = self.told(entry);
-            if let Some(device) = entry.device {
+            // A node of an earlier release also names a device where any with the key may have signed.
+            let is_by_device = matches!(entry.what, LogWhat::Joined { .. } | LogWhat::NewSecret);
+            if let Some(device) = entry.device.filter(|_| is_by_device) {
                 told = say!(
                     "{what} (device {device})",
                     what = told,
                     device = device.short()
                 );
             }
-            if entry.is_void {
+            let is_refused = matches!(
+                entry.what,
+                LogWhat::Joined {
+                    is_refused: true,
+                    ..
+                }
+            );
+            if entry.is_void && !is_refused {
                 told = say!("does not count: {what}", what = told);
             }
             format!("{}  {at}  {told}", entry.id.short())
@@ -258,12 +290,19 @@ impl<Tz: TimeZone> Render<Tz> {
             LogWhat::Withdrew { invite: None, .. } => say!("{who} closed all invites", who = who),
             LogWhat::Withdrew {
                 invite: Some(invite),
+                is_used: true,
+            } => say!("the invite {invite} is used up", invite = invite.short()),
+            LogWhat::Withdrew {
+                invite: Some(invite),
                 ..
             } => say!(
                 "{who} closed the invite {invite}",
                 who = who,
                 invite = invite.short()
             ),
+            LogWhat::Joined {
+                is_refused: true, ..
+            } => say!("{who} tried to join, and was refused", who = who),
             LogWhat::Joined {
                 invite: Some(invite),
                 ..
@@ -281,7 +320,7 @@ impl<Tz: TimeZone> Render<Tz> {
                 device = peer_id.short()
             ),
             LogWhat::PutOutDevice { peer_id } => say!(
-                "{who} put out the device {device}",
+                "{who} removed the device {device}",
                 who = who,
                 device = peer_id.map_or_else(|| "-".to_owned(), |peer| peer.short())
             ),
@@ -312,5 +351,79 @@ impl<Tz: TimeZone> Render<Tz> {
             true => say!("you"),
             false => self.name_within(author, super::PERSON_COLUMNS),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_domain::{AuthorId, EventId, PeerId};
+
+    use super::*;
+    use crate::console::Console;
+
+    const INVITE: EventId = EventId([0x3f; 32]);
+
+    fn render() -> Render<chrono::Local> {
+        Console::of_process(true).render(AuthorId([1; 32]))
+    }
+
+    fn ken() -> AuthorView {
+        AuthorView {
+            pubkey: AuthorId([2; 32]),
+            name: Some("ken".to_owned()),
+        }
+    }
+
+    #[test]
+    fn the_log_says_only_what_a_statement_proves() {
+        let invite = Some(INVITE);
+        let joined = |is_refused| LogWhat::Joined { invite, is_refused };
+        let withdrew = |is_used| LogWhat::Withdrew { invite, is_used };
+        for (what, expected) in [
+            (
+                joined(false),
+                "ken joined by the invite 3f3f3f3f (device 7e7e7e7e)",
+            ),
+            (
+                joined(true),
+                "ken tried to join, and was refused (device 7e7e7e7e)",
+            ),
+            (withdrew(false), "ken closed the invite 3f3f3f3f"),
+            (withdrew(true), "the invite 3f3f3f3f is used up"),
+            (
+                LogWhat::NewSecret,
+                "ken gave the topic a new secret (device 7e7e7e7e)",
+            ),
+        ] {
+            let shown = render().membership_log(&[LogEntryView {
+                id: EventId([9; 32]),
+                at: UnixMs(0),
+                by: Some(ken()),
+                device: Some(PeerId([0x7e; 32])),
+                by_owner_key: false,
+                is_void: false,
+                what,
+            }]);
+            assert!(shown.ends_with(&format!("  {expected}")), "{shown}");
+        }
+    }
+
+    #[test]
+    fn a_closed_invite_shows_its_label_as_text_and_who_used_it() {
+        let invite = InviteView {
+            id: INVITE,
+            by: AuthorId([1; 32]).into(),
+            at: UnixMs(0),
+            once: true,
+            expires_at: None,
+            used_by: vec![ken()],
+            label: Some("for\u{1b}[2J Ken".to_owned()),
+            is_closed: true,
+        };
+        let shown = render().invites(&[invite], UnixMs(1));
+        for part in ["closed", "ken", "for\\x1b[2J Ken"] {
+            assert!(shown.contains(part), "{shown}");
+        }
+        assert!(!shown.contains("never"), "{shown}");
     }
 }

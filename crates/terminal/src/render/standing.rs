@@ -16,7 +16,7 @@ use super::{
     figures::{duration, table},
     grouped,
     members::named,
-    talks::{name_of_talk, waits_for},
+    talks::{after_talk, name_of_talk, talk_state},
     words,
 };
 use crate::{
@@ -27,7 +27,8 @@ use crate::{
 /// The first line: where you are, and who can be there.
 pub fn topic_intro(topic: &TopicView) -> String {
     if topic.talk.is_some() {
-        let meaning = say!("private topic: only the two of you can read it");
+        let meaning = after_talk(topic)
+            .unwrap_or_else(|| say!("private topic: only the two of you can read it"));
         return format!("{}  {meaning}", topic.name);
     }
     let meaning = match topic.visibility {
@@ -236,7 +237,7 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
             name_with_kind(topic),
             match stays_out(topic) {
                 Some(standing) => language::standing(standing),
-                None => waits_for(topic)
+                None => talk_state(topic)
                     .or_else(|| topic.state.map(words::state))
                     .unwrap_or_else(|| "-".to_owned()),
             },
@@ -269,7 +270,7 @@ fn stays_out(topic: &TopicView) -> Option<Standing> {
 pub(super) fn membership(topic: &TopicView) -> Option<String> {
     match stays_out(topic) {
         Some(standing @ Standing::Waiting) => Some(say!(
-            "{standing}: kukuri goes on asking the peers of the ticket",
+            "{standing}: kukuri goes on asking while your node runs",
             standing = language::standing(standing)
         )),
         Some(standing) => Some(say!(

@@ -25,7 +25,7 @@ impl<Tz: TimeZone> Render<Tz> {
             };
         };
         let who = self.name_within(&talk.with, super::PERSON_COLUMNS);
-        match (topic.standing, talk.has_come) {
+        let state = match (topic.standing, talk.has_come) {
             (Some(Standing::Waiting), _) => say!(
                 "{who} lets you in as soon as both of your nodes run; keep yours running: kukuri up",
                 who = who
@@ -41,7 +41,16 @@ impl<Tz: TimeZone> Render<Tz> {
                 who = who,
                 topic = name
             ),
-        }
+        };
+        let Some(words) = &talk.words else {
+            return state;
+        };
+        let words = say!(
+            "If you had a talk before, {who} sees these safety words: {words}",
+            who = who,
+            words = text::one_line(words)
+        );
+        format!("{state}\n{words}")
     }
 
     /// `kukuri inbox --not-now`
@@ -70,19 +79,32 @@ impl<Tz: TimeZone> Render<Tz> {
         lines
     }
 
+    /// What it means that somebody asks for a second talk.
+    pub fn begins_anew(&self, by: &AuthorView, words: &str) -> String {
+        say!(
+            "{who} wants to begin your talk anew. Somebody who stole their device could ask this too.\n\
+             Ask {who} for the safety words by another way: {words}\n\
+             If you accept, you leave the old talk, and can still read it.",
+            who = self.name_within(by, super::PERSON_COLUMNS),
+            words = text::one_line(words)
+        )
+    }
+
     fn request(&self, request: &RequestView) -> String {
         let who = self.name_within(&request.by, super::PERSON_COLUMNS);
         let id = request.id.short();
-        let (what, yes) = match &request.invited_to {
-            None => (
+        let talk = format!("kukuri talk {}", request.by.pubkey.short());
+        let (what, yes) = match (&request.invited_to, &request.anew_words) {
+            (None, Some(words)) => (self.begins_anew(&request.by, words), talk),
+            (None, None) => (
                 say!(
                     "{who} asks to talk. You are both in #{topic}. Only the two of you could read it.",
                     who = who,
                     topic = request.topic
                 ),
-                format!("kukuri talk {}", request.by.pubkey.short()),
+                talk,
             ),
-            Some(name) => (
+            (Some(name), _) => (
                 say!(
                     "{who} invites you to the private topic #{name}, through #{topic}.",
                     who = who,
@@ -147,10 +169,75 @@ pub(super) fn name_of_talk(topic: &TopicView) -> Option<String> {
     )
 }
 
-/// For whom a talk waits.
-pub(super) fn waits_for(topic: &TopicView) -> Option<String> {
+/// How to go on after a talk that is over.
+pub(super) fn after_talk(topic: &TopicView) -> Option<String> {
+    let talk = topic.talk.as_ref().filter(|talk| talk.is_over)?;
+    Some(say!(
+        "this talk is over; begin a new one: kukuri talk {who}",
+        who = talk.with.pubkey.short()
+    ))
+}
+
+/// That a talk is over, or for whom it waits.
+pub(super) fn talk_state(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref()?;
+    if talk.is_over {
+        return Some(say!("talk is over"));
+    }
     let name = talk.with.name.as_deref().map(text::one_line);
     let who = name.unwrap_or_else(|| talk.with.pubkey.short());
     (talk.has_come == Some(false)).then(|| say!("waits for {who}", who = who))
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_application::views::TalkView;
+    use kukuri_domain::{AuthorId, EventId, UnixMs};
+
+    use super::*;
+    use crate::{console::Console, render::tests::topic};
+
+    fn ken() -> AuthorView {
+        AuthorView {
+            pubkey: AuthorId([0x7e; 32]),
+            name: Some("ken".to_owned()),
+        }
+    }
+
+    #[test]
+    fn a_request_to_begin_anew_shows_the_safety_words() {
+        let request = RequestView {
+            id: EventId([0x3f; 32]),
+            by: ken(),
+            topic: topic().name,
+            topic_id: topic().id,
+            invited_to: None,
+            at: UnixMs(0),
+            expires_at: UnixMs(1),
+            is_known: true,
+            anew_words: Some("supper comic freckle flat travel".to_owned()),
+        };
+        let render = Console::of_process(true).render(AuthorId([1; 32]));
+        let shown = render.requests(&[request], false).concat();
+        for part in ["ken wants to begin", "freckle flat", "kukuri talk 7e7e7e7e"] {
+            assert!(shown.contains(part), "{shown}");
+        }
+    }
+
+    #[test]
+    fn a_talk_that_is_over_waits_for_nobody() {
+        let talk = |is_over| TopicView {
+            talk: Some(TalkView {
+                with: ken(),
+                has_come: Some(false),
+                is_over,
+                words: None,
+            }),
+            ..topic()
+        };
+        assert_eq!(talk_state(&talk(false)).as_deref(), Some("waits for ken"));
+        assert_eq!(after_talk(&talk(false)), None);
+        assert_eq!(talk_state(&talk(true)).as_deref(), Some("talk is over"));
+        assert!(after_talk(&talk(true)).is_some_and(|line| line.ends_with("talk 7e7e7e7e")));
+    }
 }

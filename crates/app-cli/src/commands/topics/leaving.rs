@@ -2,13 +2,13 @@
 //!
 //! Must never ask a script: without a terminal it leaves, and says what the others lose.
 
-use std::slice::from_ref;
-
+use kukuri_application::views::Standing;
 use kukuri_domain::{TopicRef, topic::Visibility};
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     console::Console,
+    heard::Heard,
     language::say,
     render,
 };
@@ -46,7 +46,6 @@ async fn leave_now(
     let client = access.client();
     if let Some(node) = access.own_node() {
         node.join_noted_topics().await?;
-        waiting::until_heard(access, console, from_ref(topic)).await;
     }
     let view = client.topic(topic).await?;
     let (topic, is_private) = (view.named(), view.visibility == Visibility::Private);
@@ -54,23 +53,27 @@ async fn leave_now(
         true => client.leave_preview(&topic).await?,
         false => Default::default(),
     };
-    if preview.needs_confirmation() {
-        let losses = render::leaving::losses(&topic.name, &preview);
-        if is_agreed || !has_terminal() {
-            console.remark(&losses);
-        } else {
-            let question = say!("Leave #{topic}? [y/N] ", topic = topic);
-            if !is_yes(&ask(format!("{losses}\n{question}")).await?) {
-                return Err(Failure::new(Code::Refused, "you did not leave"));
-            }
+    // A device that is not in stops the topic only for itself.
+    let is_in = view.standing == Some(Standing::In);
+    if is_in && !is_agreed && has_terminal() {
+        let consequences = render::leaving::consequences(&view, &preview);
+        let question = say!("Leave #{topic}? [y/N] ", topic = topic);
+        if !is_yes(&ask(format!("{consequences}\n{question}")).await?) {
+            return Err(Failure::new(Code::Refused, "you did not leave"));
         }
+    } else if preview.needs_confirmation() {
+        console.remark(&render::leaving::losses(&topic.name, &preview));
     }
     let left = client.leave(&topic).await?;
-    console.answer(&json!({ "left": left }), |_| {
-        say!(
-            "left {topic}; its posts stay in the database",
+    let heard = match is_in {
+        true => waiting::heard(access, console, &(&topic).into()).await,
+        false => Heard::NobodyToTell,
+    };
+    console.answer(&json!({ "left": left, "heard": heard.json() }), |_| {
+        heard.below(say!(
+            "left {topic}; you can still read its posts",
             topic = TopicRef::from(&topic.name)
-        )
+        ))
     })?;
     if is_private {
         warn_if_public_now(client, console, &topic.name).await;
@@ -78,11 +81,28 @@ async fn leave_now(
     Ok(())
 }
 
-/// `kukuri topic list --left`. Only a node can tell which keys are here.
+/// `kukuri topic list --left`
 pub(super) async fn list(args: &ProfileArgs) -> Result<(), Failure> {
-    with_client(args, Need::Node, async |access, console| {
+    with_client(args, Need::Read, async |access, console| {
         let left = access.client().left_topics().await?;
         console.answer(&json!({ "topics": left }), |_| render::leaving::list(&left))
+    })
+    .await
+}
+
+/// `kukuri topic list --all`
+pub(super) async fn list_all(args: &ProfileArgs) -> Result<(), Failure> {
+    with_client(args, Need::Read, async |access, console| {
+        let client = access.client();
+        let (topics, left) = (client.topics().await?, client.left_topics().await?);
+        console.answer(&json!({ "topics": topics, "left": left }), |_| {
+            let joined = render::topics(&topics, client.now());
+            if left.is_empty() {
+                return joined;
+            }
+            let heading = say!("private topics that you have left:");
+            format!("{joined}\n\n{heading}\n{}", render::leaving::list(&left))
+        })
     })
     .await
 }

@@ -45,7 +45,7 @@ pub const SAID: Pairs = &[
          /peers           list the connected members, and how kukuri found them\n\
          /explain         show how kukuri looked for members, and what it found\n\
          /status          show the state of this topic and this node\n\
-         /leave           leave the topic for good\n\
+         /leave           leave the topic; its posts stay here\n\
          /quit            end the chat and stay a member (also Ctrl-D and Ctrl-C)\n\
          /help            show this list\n\
          //text           post a line that begins with /",
@@ -63,7 +63,7 @@ pub const SAID: Pairs = &[
          /peers           接続中の参加者と、見つけた方法を表示する\n\
          /explain         参加者を探すために何を試し、どうなったか\n\
          /status          このトピックとノードの状態を表示する\n\
-         /leave           トピックから抜ける\n\
+         /leave           トピックから抜ける。投稿はここに残る\n\
          /quit            チャットを終える。参加は続く（Ctrl-D、Ctrl-C でも）\n\
          /help            この一覧を表示する\n\
          //本文           / で始まる行を投稿する",

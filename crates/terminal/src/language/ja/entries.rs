@@ -38,10 +38,6 @@ pub const HELP: Pairs = &[
         "ここでキーがこのリビジョンのときだけ書き込む。none は、ここでキーに値がないことを表す",
     ),
     (
-        "kukuri checks this machine only. Another member may write to the same key at the same time; then the later write counts for everybody, and 'why' shows both.",
-        "kukuri が確かめるのはこのマシンだけである。ほかの参加者が同時に同じキーに書くこともあり、そのときは後の書き込みが全員で有効になる。両方の書き込みは why で見られる。",
-    ),
-    (
         "The value expires after this time: 90s, 15m, 12h or 30d",
         "この時間がたつと値の期限が切れる。90s、15m、12h、30d のように書く",
     ),
@@ -161,12 +157,12 @@ pub const HELP: Pairs = &[
         "ノードが動いていないとき、投稿と値を受け取る人を最後に待つ秒数",
     ),
     (
-        "Commands: add, get, list, delete, watch, history, why, post, read, topics, use, status, peers, info,\n\
-         explain, help, exit. 'help COMMAND' explains a command. Put a value with spaces in quotes: 'single'\n\
-         quotes take it as it is, \"double\" quotes understand \\n, \\t, \\\\, \\\" and \\u{1f411}. Tab\n\
+        "Commands: add, get, list, delete, watch, history, why, post, read, sync, topics, use, status, peers,\n\
+         info, explain, help, exit. 'help COMMAND' explains a command. Put a value with spaces in quotes:\n\
+         'single' quotes take it as it is, \"double\" quotes understand \\n, \\t, \\\\, \\\" and \\u{1f411}. Tab\n\
          completes commands, topics and keys, Ctrl-C clears the line, Ctrl-D ends the shell. New posts of\n\
          others appear above the line.",
-        "コマンドは add、get、list、delete、watch、history、why、post、read、topics、use、status、peers、info、\n\
+        "コマンドは add、get、list、delete、watch、history、why、post、read、sync、topics、use、status、peers、info、\n\
          explain、help、exit。詳しくは help COMMAND。空白を含む値は引用符で囲む。'単引用符' はそのまま、\n\
          \"二重引用符\" では \\n、\\t、\\\\、\\\"、\\u{1f411} が使える。Tab でコマンド、トピック、キーを補完し、\n\
          Ctrl-C で行を消し、Ctrl-D で終わる。ほかの人の投稿は行の上に表示される。",
@@ -206,6 +202,14 @@ pub const HELP: Pairs = &[
     (
         "Leave the shell (also Ctrl-D)",
         "シェルを終わる（Ctrl-D でも）",
+    ),
+    (
+        "kukuri first syncs with a member, if one answers within the time of --wait. It is no lock: another member may write to the same key at the same time; then the later write counts for everybody, and 'why' shows both.",
+        "--wait の時間内に応答する参加者がいれば、先に同期してから確かめる。ロックではない。ほかの参加者が同時に同じキーに書くこともあり、そのときは後の書き込みが全員で有効になる。両方の書き込みは why で見られる。",
+    ),
+    (
+        "Sync with a member first; fail with the exit code 5 if none answers",
+        "先に参加者と同期する。誰も応答しなければ終了コード 5 で失敗する",
     ),
 ];
 
@@ -317,4 +321,8 @@ pub const SAID: Pairs = &[
         "行の履歴を保存できません: {why}",
     ),
     ("(search: {term}) ", "（検索: {term}）"),
+    (
+        "no member answered, so kukuri compares with the revision that is stored here",
+        "応答する参加者がいないので、ここに保存されているリビジョンと比べます",
+    ),
 ];

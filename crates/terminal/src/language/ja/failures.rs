@@ -20,6 +20,18 @@ pub const FAILURES: &[(&str, &str)] = &[
         "give at least the first 8 digits that are shown",
         "表示された ID の最初の 8 桁以上を指定してください",
     ),
+    (
+        "add --yes to erase it",
+        "消去するには --yes を付けてください",
+    ),
+    (
+        "leave it first: kukuri topic leave TOPIC",
+        "先に抜けてください: kukuri topic leave トピック",
+    ),
+    (
+        "try again when a member is online, or see why none is found: kukuri explain TOPIC",
+        "メンバーがオンラインのときにやり直すか、見つからない理由を調べてください: kukuri explain トピック",
+    ),
     ("give more digits", "もっと多くの桁を指定してください"),
     (
         "give the first digits of the key",

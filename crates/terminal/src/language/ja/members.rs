@@ -119,8 +119,8 @@ pub const HELP: Pairs = &[
         "管理者を決められるのも、管理者を外せるのも、所有者だけです。",
     ),
     (
-        "Move the owner key of a private topic to a file, or back",
-        "非公開のトピックの所有者の鍵をファイルに移す、または戻す",
+        "Move the owner key of a private topic to a file or back, or join again with it",
+        "非公開のトピックの所有者の鍵をファイルに移す、戻す、またはその鍵で参加し直す",
     ),
     (
         "Move the owner key into this new file, which only you can read",
@@ -180,10 +180,6 @@ pub const HELP: Pairs = &[
          誰かに申し込んだことは見えますが、相手は分かりません。申し込みは 14 日で終わります。",
     ),
     (
-        "If they have asked you, you accept. If the talk is there already, it stays the same one.",
-        "相手から申し込みが届いていれば、それを受けます。会話がすでにあれば、同じ会話のままです。",
-    ),
-    (
         "Invite everybody who is in this topic",
         "このトピックにいる全員を招待する",
     ),
@@ -200,6 +196,34 @@ pub const HELP: Pairs = &[
          wrote there lately or are connected. Use it if you lost the owner key, or if somebody stole it.",
         "--from を付けると、元のトピックの全員に招待が届きます。公開トピックでは、最近書いた人と接続中の人に\n\
          届きます。所有者の鍵をなくしたときや盗まれたときに使ってください。",
+    ),
+    (
+        "Also list the invites that are used up, ended or closed",
+        "使用済み、期限切れ、取り消し済みの招待も表示する",
+    ),
+    (
+        "A note for 'kukuri topic invites', such as whom it is for; only your devices see it",
+        "kukuri topic invites に表示するメモ。誰宛てかなど。自分の端末でだけ見える",
+    ),
+    (
+        "Join again with the owner key on this device, and remove your earlier member keys",
+        "この端末にある所有者の鍵で参加し直し、以前の自分のメンバーの鍵を外す",
+    ),
+    (
+        "Use --return after you left, or after you lost a device that had your member key. Once your node has\n\
+         met another member, it closes all invites and removes your earlier member keys.",
+        "--return は、抜けたあとや、メンバーの鍵が入った端末をなくしたあとに使います。ノードがほかのメンバーに\n\
+         会うと、招待をすべて取り消し、以前の自分のメンバーの鍵を外します。",
+    ),
+    (
+        "If they have asked you, you accept. If the talk is there already, it stays the same one, unless one of\n\
+         you has left it, or they ask to begin anew.",
+        "相手から申し込みが届いていれば、それを受けます。会話がすでにあれば、同じ会話のままです。ただし、\n\
+         どちらかが抜けたときや、相手が新しく始めたいと申し込んだときは、新しい会話になります。",
+    ),
+    (
+        "Do not ask whether to begin anew, if they want to",
+        "相手が会話を新しく始めたいときも、確認しない",
     ),
 ];
 
@@ -256,8 +280,8 @@ pub const SAID: Pairs = &[
     ),
     ("#{topic} (private)", "#{topic}（非公開）"),
     (
-        "{standing}: kukuri goes on asking the peers of the ticket",
-        "{standing}。kukuri は招待券にあるピアに頼み続けます",
+        "{standing}: kukuri goes on asking while your node runs",
+        "{standing}。ノードが動いている間、kukuri は頼み続けます",
     ),
     (
         "{standing}: ask an admin for a ticket",
@@ -348,7 +372,7 @@ pub const SAID: Pairs = &[
         "{who} が端末 {device} を加えました",
     ),
     (
-        "{who} put out the device {device}",
+        "{who} removed the device {device}",
         "{who} が端末 {device} を外しました",
     ),
     (
@@ -460,4 +484,83 @@ pub const SAID: Pairs = &[
         "private topic: only the two of you can read it",
         "非公開トピック: 読めるのは二人だけ",
     ),
+    (
+        "another member has heard of it",
+        "ほかのメンバーに届きました",
+    ),
+    (
+        "no member has heard of it yet; your device {device} has it, and passes it on while it runs",
+        "まだどのメンバーにも届いていません。あなたの端末 {device} には届いていて、動いている間にメンバーへ伝えます",
+    ),
+    (
+        "no member has heard of it yet; keep your node running: kukuri up",
+        "まだどのメンバーにも届いていません。ノードを動かし続けてください: kukuri up",
+    ),
+    (
+        "#{topic}: your latest removal, invite or leave: {heard}",
+        "#{topic}: 最後に行った除外・招待・退出: {heard}",
+    ),
+    (
+        "#{topic}: no backup knows its members yet; make one: kukuri backup FILE",
+        "#{topic}: メンバーを含むバックアップがまだありません。作成してください: kukuri backup FILE",
+    ),
+    (
+        "Only the devices that the ticket names can let them in: this one, and members who are connected now.",
+        "参加を受け付けられるのは、招待券に書かれた端末（この端末と、いま接続中のメンバー）だけです。",
+    ),
+    (
+        "Nobody else is in the topic yet, so one of your devices must run when they join.",
+        "ほかのメンバーがまだいないので、相手が参加するときは自分の端末を動かしておいてください。",
+    ),
+    ("has left", "退出済み"),
+    ("label", "メモ"),
+    ("closed", "終了"),
+    (
+        "Somebody who has left can return with a backup. An admin ends that: kukuri topic remove TOPIC PERSON",
+        "退出した人は、バックアップを使って戻れることがあります。管理者が外すと戻れなくなります: kukuri topic remove トピック 相手",
+    ),
+    (
+        "the invite {invite} is used up",
+        "招待 {invite} は使用済みになりました",
+    ),
+    (
+        "{who} tried to join, and was refused",
+        "{who} が参加しようとしましたが、断られました",
+    ),
+    (
+        "you are in #{topic} already",
+        "#{topic} にはすでに参加しています",
+    ),
+    (
+        "{who} is removed on this device, but still gets posts from members who have not heard of it",
+        "この端末では {who} を外しました。まだ知らないメンバーからは、引き続き投稿が届きます",
+    ),
+    (
+        "closed on this device: {n}; members who have not heard of it still let people in",
+        "この端末で取り消した招待: {n}。まだ知らないメンバーは、引き続き参加を受け付けます",
+    ),
+    (
+        "you are in #{topic} with a new member key\n\
+         Once your node has met another member, it closes all invites and removes your earlier member keys.",
+        "新しいメンバーの鍵で #{topic} に参加しました\n\
+         ノードがほかのメンバーに会うと、招待をすべて取り消し、以前のメンバーの鍵を外します。",
+    ),
+    (
+        "{who} wants to begin your talk anew. Somebody who stole their device could ask this too.\n\
+         Ask {who} for the safety words by another way: {words}\n\
+         If you accept, you leave the old talk, and can still read it.",
+        "{who} さんから、会話を新しく始めたいという申し込み。端末を盗んだ人も同じ申し込みができます。\n\
+         別の手段で {who} さんに照合ワードを確かめてください: {words}\n\
+         受けると前の会話から抜けます。前の会話は引き続き読めます。",
+    ),
+    ("Begin anew? [y/N] ", "新しく始めますか？ [y/N] "),
+    (
+        "If you had a talk before, {who} sees these safety words: {words}",
+        "前にも会話があった場合、{who} さんには次の照合ワードが表示されます: {words}",
+    ),
+    (
+        "this talk is over; begin a new one: kukuri talk {who}",
+        "この会話は終わりました。新しく始める: kukuri talk {who}",
+    ),
+    ("talk is over", "会話は終了"),
 ];

@@ -8,6 +8,24 @@ pub const HELP: Pairs = &[
         "Show how kukuri looked for members of a topic, and what it found",
         "参加者をどう見つけたか、何を試して何がうまくいかなかったか",
     ),
+    (
+        "Meet a member, exchange posts and values, and end",
+        "参加者に会い、投稿と値を交換して終了する",
+    ),
+    (
+        "Meet a member of the topic, and exchange posts and values",
+        "トピックの参加者に会い、投稿と値を交換する",
+    ),
+    (
+        "Seconds to look for members and to exchange, at most",
+        "参加者を探して交換するのにかける最長の秒数",
+    ),
+    (
+        "Use it where no node keeps running, for example from cron. The exit code is 0 if kukuri met a member\n\
+         in at least one of the topics, and 5 if it met none.",
+        "cron など、ノードを動かし続けない場所で使う。どれか一つのトピックで参加者に会えたら終了コードは 0、\n\
+         誰にも会えなければ 5 になる。",
+    ),
 ];
 
 pub const SAID: Pairs = &[
@@ -146,4 +164,16 @@ pub const SAID: Pairs = &[
     ("result", "結果"),
     ("at", "時点"),
     ("took", "所要"),
+    (
+        "#{topic}: in step with a member",
+        "#{topic}: 参加者と同じ内容になりました",
+    ),
+    (
+        "#{topic}: met a member, but the exchange is not complete",
+        "#{topic}: 参加者に会えましたが、交換は終わっていません",
+    ),
+    (
+        "#{topic}: no member answered",
+        "#{topic}: 応答する参加者がいません",
+    ),
 ];

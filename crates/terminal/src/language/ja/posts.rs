@@ -24,9 +24,9 @@ pub const HELP: Pairs = &[
     (
         "Before each post, kukuri prints the first digits of its id, which other commands take. The oldest\n\
          post comes first, so that the newest stands above the prompt; with --json, the newest comes first.\n\
-         You can still read a public topic that you have left.",
+         You can still read a topic that you have left.",
         "投稿の前には ID の先頭が表示される。ほかのコマンドではこれで投稿を指定する。古い投稿から順に表示し、\n\
-         最新の投稿がプロンプトのすぐ上に来る。--json では新しい順になる。抜けた公開トピックも読める。",
+         最新の投稿がプロンプトのすぐ上に来る。--json では新しい順になる。抜けたトピックも読める。",
     ),
     (
         "Print a post with its answers, oldest first",

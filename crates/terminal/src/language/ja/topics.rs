@@ -25,26 +25,12 @@ pub const HELP: Pairs = &[
         "トピックに参加する。抜けるまで参加は続く",
     ),
     (
-        "Leave a topic; its posts stay in the database",
-        "トピックから抜ける。投稿はデータベースに残る",
-    ),
-    (
         "List the private topics that you have left, and whether their owner keys are here",
         "抜けた非公開トピックと、その所有者の鍵がここにあるかどうかを表示する",
     ),
     (
         "Join the public topic of this name, also if the name is or was private here, or has an @",
         "非公開トピックに使った名前や @ を含む名前でも、その名前の公開トピックに参加する",
-    ),
-    (
-        "Do not ask the owner or the last admin whether to leave",
-        "所有者や最後の管理者でも、確認せずに抜ける",
-    ),
-    (
-        "You leave on all your devices. To come back to a private topic you need a new ticket, or its owner\n\
-         key. Leaving never deletes an owner key: kukuri topic owner still moves it to a file afterwards.",
-        "自分のすべての端末で抜けます。非公開トピックに戻るには、新しいチケットか所有者の鍵が必要です。\n\
-         抜けても所有者の鍵は消えません。あとから kukuri topic owner でファイルに移せます。",
     ),
     (
         "Give a private topic another name, for you alone",
@@ -60,6 +46,38 @@ pub const HELP: Pairs = &[
     (
         "Your own name for the topic; by default its name, with a number if you have another of that name",
         "自分だけが使うトピックの名前。既定は元の名前で、同じ名前のトピックがあれば番号が付く",
+    ),
+    (
+        "Leave a topic; you can still read its posts",
+        "トピックから抜ける。投稿は引き続き読める",
+    ),
+    (
+        "Do not ask whether to leave a private topic",
+        "非公開トピックでも、確認せずに抜ける",
+    ),
+    (
+        "Also list the private topics that you have left",
+        "抜けた非公開トピックも表示する",
+    ),
+    (
+        "Delete the posts and keys of a topic that you are not in from this device",
+        "参加していないトピックの投稿と鍵を、この端末から消去する",
+    ),
+    (
+        "Do not ask whether to erase the topic",
+        "確認せずにトピックを消去する",
+    ),
+    (
+        "You leave on all your devices, and nothing is deleted: 'kukuri read' still shows the posts, and an\n\
+         owner key stays. To come back to a private topic you need a new ticket, or its owner key.",
+        "自分のすべての端末で抜けます。何も消えません。投稿は kukuri read で読め、所有者の鍵も残ります。\n\
+         非公開トピックに戻るには、新しい招待券か所有者の鍵が必要です。",
+    ),
+    (
+        "It deletes the posts, the log and the keys, also an owner key, and cannot be undone. Nobody is told,\n\
+         and your other devices keep their copies. Leave the topic first.",
+        "投稿、メンバーの記録、鍵（所有者の鍵も）を消去します。元には戻せません。誰にも通知されず、\n\
+         自分のほかの端末には残ります。先にトピックから抜けてください。",
     ),
 ];
 
@@ -204,7 +222,44 @@ pub const SAID: Pairs = &[
         "トピックのハッシュ  {id}\nトラッカーの値      {secret}\nどちらも名前 #{name} から決まり、秘密ではありません。",
     ),
     (
-        "left {topic}; its posts stay in the database",
-        "{topic} から抜けました。投稿はデータベースに残ります",
+        "left {topic}; you can still read its posts",
+        "{topic} から抜けました。投稿は引き続き読めます",
+    ),
+    (
+        "You leave #{topic} on all your devices. You can still read its posts, but get no new ones.",
+        "自分のすべての端末で #{topic} から抜けます。これまでの投稿は読めますが、新しい投稿は届きません。",
+    ),
+    (
+        "This ends the talk for both of you.",
+        "この会話は、相手の側でも終わります。",
+    ),
+    (
+        "To come back, you need a new ticket.",
+        "戻るには、新しい招待券が必要です。",
+    ),
+    (
+        "private topics that you have left:",
+        "抜けた非公開トピック:",
+    ),
+    (
+        "This deletes #{topic} from this device for ever, with {posts}. Your other devices and your backups keep their copies.",
+        "#{topic}（{posts}）をこの端末から完全に消去します。ほかの端末とバックアップには残ります。",
+    ),
+    (
+        "The owner key of #{topic} goes too. To keep it: kukuri topic owner id:{id} --to FILE",
+        "#{topic} の所有者の鍵も消えます。残すには: kukuri topic owner id:{id} --to ファイル",
+    ),
+    (
+        "No member has heard yet that you left, and afterwards this device cannot tell them.",
+        "あなたが抜けたことは、まだどのメンバーにも届いていません。消去すると、この端末からは伝えられなくなります。",
+    ),
+    ("Erase #{topic}? [y/N] ", "#{topic} を消去しますか？ [y/N] "),
+    (
+        "#{topic} is erased from this device",
+        "#{topic} をこの端末から消去しました",
+    ),
+    (
+        "#{topic} and its owner key are erased from this device",
+        "#{topic} とその所有者の鍵をこの端末から消去しました",
     ),
 ];

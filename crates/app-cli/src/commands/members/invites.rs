@@ -1,0 +1,97 @@
+//! `kukuri topic invite` and `kukuri topic invites`
+//!
+//! Must never print a ticket anywhere but where it was asked for.
+
+use kukuri_domain::UnixMs;
+use kukuri_node::Failure;
+use kukuri_terminal::{console::aside, heard::Heard, language::say, qr, render};
+use serde_json::json;
+
+use super::{
+    one_of,
+    secrets::{new_file, write_new},
+    statement_ref, with_topic,
+};
+use crate::{
+    args::{InviteArgs, ProfileArgs},
+    commands::waiting,
+};
+
+/// `kukuri topic invite`
+pub async fn invite(args: &ProfileArgs, options: &InviteArgs) -> Result<(), Failure> {
+    let out = new_file(options.out.as_deref())?;
+    with_topic(args, &options.topic, async |access, console, topic| {
+        let client = access.client();
+        let expires_at = options.expires.0.map(|ms| UnixMs(client.now().0 + ms));
+        let label = options.label.as_deref();
+        let made = client.invite_labelled(topic, options.once, expires_at, label);
+        let made = made.await?;
+        let heard = waiting::heard(access, console, topic).await;
+        console.remark(&heard.below(render::ticket_intro(&made, client.now())));
+        if heard == Heard::NobodyToTell {
+            console.remark(&say!(
+                "Nobody else is in the topic yet, so one of your devices must run when they join."
+            ));
+        }
+        if options.qr {
+            aside(&qr::code(&made.ticket)?);
+        }
+        let mut form = json!(made);
+        form["heard"] = json!(heard.json());
+        form["label"] = json!(options.label);
+        let Some(out) = out else {
+            return console.answer(&form, |_| made.ticket.clone());
+        };
+        write_new(&out, &made.ticket)?;
+        if let Some(fields) = form.as_object_mut() {
+            fields.remove("ticket");
+        }
+        form["file"] = json!(out);
+        console.answer(&form, |_| {
+            say!("the ticket is in {file}", file = out.display())
+        })
+    })
+    .await
+}
+
+/// `kukuri topic invites`
+pub async fn list(args: &ProfileArgs, topic: &str, all: bool) -> Result<(), Failure> {
+    with_topic(args, topic, async |access, console, topic| {
+        let client = access.client();
+        let invites = client.list_invites(topic, all).await?;
+        let render = console.render(client.author());
+        let shown = json!({ "invites": invites });
+        console.answer(&shown, |_| render.invites(&invites, client.now()))
+    })
+    .await
+}
+
+/// `kukuri topic invites revoke`
+pub async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Result<(), Failure> {
+    let invite = match invite {
+        "all" => None,
+        id => Some(statement_ref(id)?),
+    };
+    with_topic(args, topic, async |access, console, topic| {
+        let client = access.client();
+        let open = client.invites(topic).await?;
+        let meant = match invite {
+            None => None,
+            Some(id) => Some(one_of(open.iter().map(|invite| invite.id), id, "invite")?),
+        };
+        let revoked = client.revoke(topic, meant, None);
+        waiting::announced(console, waiting::comparing_logs(), revoked).await?;
+        let heard = waiting::heard(access, console, topic).await;
+        let closed = meant.map_or(open.len(), |_| 1);
+        console.answer(&json!({ "closed": closed, "heard": heard.json() }), |_| {
+            heard.below(match heard.is_pending() {
+                false => say!("closed: {n}; nobody can join by them", n = closed),
+                true => say!(
+                    "closed on this device: {n}; members who have not heard of it still let people in",
+                    n = closed
+                ),
+            })
+        })
+    })
+    .await
+}

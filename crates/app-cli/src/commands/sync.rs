@@ -1,0 +1,114 @@
+//! `kukuri sync`, and the sync that precedes a fresh read or a conditional write.
+//!
+//! Must never let a script take stale data for fresh: if no member answers, `sync` and `--fresh` fail.
+
+use std::time::Duration;
+
+use kukuri_application::views::SyncView;
+use kukuri_domain::{TopicRef, peer::ConnectionState};
+use kukuri_node::{Client, Code, Failure};
+use kukuri_terminal::{console::Console, language::say, render};
+use serde_json::json;
+
+use super::{waiting, with_node};
+use crate::args::ProfileArgs;
+
+/// `kukuri sync`
+pub async fn run(args: &ProfileArgs, topic: Option<&str>, wait: Duration) -> Result<(), Failure> {
+    let topic: Option<TopicRef> = topic.map(str::parse).transpose()?;
+    with_node(args, async |access, console| {
+        show(access.client(), console, topic, wait).await
+    })
+    .await
+}
+
+/// Syncs one topic or all, and prints what came of each.
+pub async fn show(
+    client: &Client,
+    console: Console,
+    topic: Option<TopicRef>,
+    wait: Duration,
+) -> Result<(), Failure> {
+    let topics = sync(client, console, topic, wait).await?;
+    let met = has_met(&topics);
+    console.answer(&json!({ "met": met, "topics": topics }), |_| {
+        let lines: Vec<String> = topics.iter().map(render::synced).collect();
+        match lines.is_empty() {
+            true => render::topics(&[], client.now()),
+            false => lines.join("\n"),
+        }
+    })?;
+    match met {
+        true => Ok(()),
+        false => Err(nobody_answered()),
+    }
+}
+
+/// Syncs a topic for `--fresh`. Fails if no member answers.
+pub async fn before_read(
+    client: &Client,
+    console: Console,
+    topic: &TopicRef,
+    wait: Duration,
+) -> Result<(), Failure> {
+    let topics = sync(client, console, Some(topic.clone()), wait).await?;
+    if !has_met(&topics) {
+        return Err(nobody_answered());
+    }
+    for incomplete in topics.iter().filter(|topic| !topic.complete) {
+        console.remark(&render::synced(incomplete));
+    }
+    Ok(())
+}
+
+/// Syncs a topic for `--if-revision`, and returns whether a member answered. The write goes on without one.
+pub async fn before_write(
+    client: &Client,
+    console: Console,
+    topic: &TopicRef,
+    wait: Duration,
+) -> Result<bool, Failure> {
+    if wait.is_zero() {
+        return Ok(false);
+    }
+    let met = match client.topic(topic).await?.state {
+        // The node has just asked everybody, so a script of many writes does not wait at each.
+        Some(ConnectionState::Alone) => false,
+        _ => match sync(client, console, Some(topic.clone()), wait).await {
+            Ok(topics) => has_met(&topics),
+            // A node of an earlier release has no such request, and syncs by itself while it runs.
+            Err(failure) if failure.code == Code::Request => return Ok(false),
+            Err(failure) => return Err(failure),
+        },
+    };
+    if !met {
+        console.remark(&say!(
+            "no member answered, so kukuri compares with the revision that is stored here"
+        ));
+    }
+    Ok(met)
+}
+
+async fn sync(
+    client: &Client,
+    console: Console,
+    topic: Option<TopicRef>,
+    wait: Duration,
+) -> Result<Vec<SyncView>, Failure> {
+    let timeout_ms = u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
+    let synced = client.sync(topic, timeout_ms);
+    // Cron mails whatever a job prints on standard error.
+    match console.is_terminal {
+        true => waiting::announced(console, waiting::looking_for_member(wait), synced).await,
+        false => synced.await,
+    }
+}
+
+fn has_met(topics: &[SyncView]) -> bool {
+    topics.iter().any(|topic| topic.met)
+}
+
+fn nobody_answered() -> Failure {
+    Failure::new(Code::Network, "no member answered")
+        .hint("try again when a member is online, or see why none is found: kukuri explain TOPIC")
+}

@@ -1,0 +1,273 @@
+//! Coming, going and coming back in a private topic, while some of its members are offline.
+
+use serde_json::{Value, json};
+
+use crate::{
+    family::{accept, create, named, ok, pair, texts, topics},
+    program::{Home, Running, json_of, says, until, up},
+};
+
+/// Mika, who owns #family and whose node runs.
+fn owner() -> (Home, Running) {
+    let mika = named("mika");
+    create(&mika, "family");
+    let node = up(&mika);
+    (mika, node)
+}
+
+fn ticket(owner: &Home, args: &[&str]) -> String {
+    ok(owner, &[&["topic", "invite", "family"], args].concat()).out
+}
+
+/// A new member of #family, whose node does not run.
+fn member(owner: &Home, name: &str) -> Home {
+    let home = named(name);
+    accept(&home, &ticket(owner, &[]), &[]).check(0, &[]);
+    until("the owner knows the name", || {
+        ok(owner, &["topic", "members", "family"])
+            .out
+            .contains(name)
+    });
+    home
+}
+
+fn members(home: &Home) -> Value {
+    json_of(home, &["topic", "members", "family"])
+}
+
+fn standing(home: &Home) -> Value {
+    json_of(home, &["topic", "show", "family"])["standing"].take()
+}
+
+/// Runs `backup` or `restore` on the backup beside `maker`.
+fn with_backup(home: &Home, command: &str, maker: &Home) {
+    let paths = [maker.beside("backup"), maker.passphrase()];
+    let [file, passphrase] = paths.map(|path| path.display().to_string());
+    ok(home, &[command, &file, "--passphrase-file", &passphrase]);
+}
+
+/// Starts a node with one setting.
+fn up_with(home: &Home, setting: &str) -> Running {
+    let mut node = Running::start(&mut home.kukuri(&["--set", setting, "up"]));
+    node.wait_for("Ctrl-C");
+    node
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("a text")
+}
+
+#[test]
+fn accepting_a_ticket_twice_without_a_node_loses_nothing() {
+    let (mika, node) = owner();
+    ok(&mika, &["post", "family", "hello"]);
+    let (ken, ticket) = (named("ken"), ticket(&mika, &["--once"]));
+    accept(&ken, &ticket, &[]).check(0, &[]);
+    drop(node);
+
+    let again = accept(&ken, &ticket, &[]);
+    again.check(0, &[]);
+    assert_eq!(again.out, "you are in #family already");
+    assert_eq!(texts(&ken, "family"), ["hello"]);
+    ok(&ken, &["post", "family", "still here", "--wait", "0"]);
+}
+
+#[test]
+fn a_removal_is_heard_only_when_another_member_has_it() {
+    let (mika, _mika) = owner();
+    let (_ken, aoi) = (member(&mika, "ken"), member(&mika, "aoi"));
+    let removed = ok(&mika, &["topic", "remove", "family", "ken", "--yes"]).out;
+    for part in ["ken is removed on this device", "keep your node running"] {
+        assert!(removed.contains(part), "{removed}");
+    }
+    let status = json_of(&mika, &["status"]);
+    assert_eq!(status["heard"], false);
+    assert_eq!(status["unheard"][0]["topic"], "family");
+    assert!(ok(&mika, &["status"]).out.contains("no member has heard"));
+
+    let _aoi = up(&aoi);
+    until("aoi has heard", || {
+        json_of(&mika, &["status"])["heard"] == true
+    });
+    assert_eq!(members(&aoi)["members"].as_array().map(Vec::len), Some(2));
+    assert!(!ok(&mika, &["status"]).out.contains("no member has heard"));
+}
+
+#[test]
+fn a_leave_with_nobody_online_is_told_later() {
+    let (mika, node) = owner();
+    let ken = member(&mika, "ken");
+    let address = json_of(&mika, &["status"])["listen"][0].take();
+    drop(node);
+    let node = up(&ken);
+    let left = json_of(&ken, &["topic", "leave", "family"]);
+    assert_eq!(left, json!({ "left": true, "heard": false }));
+    drop(node);
+    assert_eq!(json_of(&ken, &["status"])["heard"], false);
+
+    // Ken knows only this address.
+    let _mika = up_with(&mika, &format!("network.bind={}", text(&address)));
+    let _ken = up(&ken);
+    until("mika has heard", || {
+        json_of(&ken, &["status"])["heard"] == true
+    });
+    assert_eq!(members(&mika)["left"][0]["name"], "ken");
+}
+
+#[test]
+fn somebody_who_left_is_listed_and_a_backup_does_not_outlast_their_removal() {
+    let (mika, _mika) = owner();
+    let bob = member(&mika, "bob");
+    with_backup(&bob, "backup", &bob);
+    assert_eq!(json_of(&bob, &["topic", "leave", "family"])["heard"], true);
+    let listed = ok(&mika, &["topic", "members", "family"]).out;
+    let is_marked = |line: &str| line.starts_with("bob") && line.contains("has left");
+    assert!(listed.lines().any(is_marked), "{listed}");
+
+    ok(&mika, &["topic", "remove", "family", "bob", "--yes"]);
+    assert_eq!(members(&mika)["left"], json!([]));
+    ok(&mika, &["post", "family", "about bob"]);
+    let restored = Home::new();
+    with_backup(&restored, "restore", &bob);
+    let _restored = up(&restored);
+    until("he has asked everybody", || {
+        let topic = json_of(&restored, &["topic", "show", "family"]);
+        topic["standing"] != "in" || topic["state"] == "alone"
+    });
+    assert_eq!(texts(&restored, "family"), [""; 0]);
+}
+
+#[test]
+fn a_backup_from_before_the_first_newcomer_finds_a_configured_peer() {
+    let (mika, node) = owner();
+    with_backup(&mika, "backup", &mika);
+    let advice = "no backup knows its members";
+    assert!(!ok(&mika, &["status"]).out.contains(advice));
+    // A statement has only whole seconds.
+    let second = || {
+        std::time::UNIX_EPOCH
+            .elapsed()
+            .expect("after 1970")
+            .as_secs()
+    };
+    let backed_up = second();
+    until("the next second", || second() > backed_up);
+    let ken = member(&mika, "ken");
+    assert!(ok(&mika, &["status"]).out.contains(advice));
+    drop(node);
+
+    let _ken = up(&ken);
+    ok(&ken, &["post", "family", "hello"]);
+    let status = json_of(&ken, &["status"]);
+    let (id, address) = (text(&status["peer_id"]), text(&status["addresses"][0]));
+    let restored = Home::new();
+    with_backup(&restored, "restore", &mika);
+    let _restored = up_with(&restored, &format!("network.peers={id}@{address}"));
+    until("she has the post", || {
+        texts(&restored, "family") == ["hello"]
+    });
+}
+
+#[test]
+fn a_refused_ticket_counts_for_nothing_after_a_restart() {
+    let (mika, _mika) = owner();
+    ok(&mika, &["post", "family", "hello"]);
+    let used = ticket(&mika, &["--once", "--label", "for Oma"]);
+    accept(&named("oma"), &used, &[]).check(0, &[]);
+    let ken = named("ken");
+    accept(&ken, &used, &[]).check(9, &["who has used it"]);
+    let _ken = up(&ken);
+    assert_eq!(topics(&ken), [""; 0]);
+    assert_eq!(members(&mika)["members"].as_array().map(Vec::len), Some(2));
+
+    let invites = || json_of(&mika, &["topic", "invites", "family", "--all"])["invites"].take();
+    until("mika knows who used it", || {
+        invites()[0]["used_by"][0]["name"] == "oma"
+    });
+    assert_eq!(invites()[0]["used_by"].as_array().map(Vec::len), Some(1));
+    assert_eq!(invites()[0]["label"], "for Oma");
+    assert_eq!(invites()[0]["is_closed"], true);
+    let log = ok(&mika, &["topic", "log", "family"]).out;
+    assert_eq!(log.matches("joined by").count(), 1, "{log}");
+    assert!(!log.contains("closed the invite"), "{log}");
+
+    accept(&ken, &ticket(&mika, &["--once"]), &[]).check(0, &[]);
+    assert_eq!(texts(&ken, "family"), ["hello"]);
+}
+
+#[test]
+fn somebody_who_was_removed_while_offline_is_told_and_can_come_back() {
+    let (mika, _mika) = owner();
+    let [ken, aoi] = ["ken", "aoi"].map(|name| member(&mika, name));
+    let _ken = up(&ken);
+    ok(&mika, &["topic", "remove", "family", "aoi", "--yes"]);
+    ok(&mika, &["post", "family", "meanwhile"]);
+    let _aoi = up(&aoi);
+    until("aoi is told", || standing(&aoi) == "out");
+    assert_eq!(
+        json_of(&aoi, &["explain", "family"])["cause_code"],
+        "removed"
+    );
+    assert_eq!(texts(&aoi, "family"), [""; 0]);
+
+    accept(&aoi, &ticket(&mika, &[]), &[]).check(0, &[]);
+    until("she reads on", || texts(&aoi, "family") == ["meanwhile"]);
+}
+
+#[test]
+fn a_new_ticket_works_before_its_holder_has_heard_of_their_removal() {
+    let (mika, _mika) = owner();
+    let ken = member(&mika, "ken");
+    ok(&mika, &["topic", "remove", "family", "ken", "--yes"]);
+    accept(&ken, &ticket(&mika, &[]), &[]).check(0, &[]);
+    assert_eq!(members(&mika)["members"][1]["author"]["name"], "ken");
+}
+
+#[test]
+fn all_devices_come_back_with_a_new_ticket() {
+    let (mika, _mika) = owner();
+    let (laptop, phone) = (member(&mika, "ken"), Home::new());
+    let _laptop = up(&laptop);
+    pair(&laptop, &phone);
+    let _phone = up(&phone);
+    ok(&mika, &["post", "family", "before"]);
+    until("the phone reads", || texts(&phone, "family").len() == 1);
+    ok(&mika, &["topic", "remove", "family", "ken", "--yes"]);
+    for home in [&laptop, &phone] {
+        until("it is out", || standing(home) == "out");
+    }
+
+    accept(&laptop, &ticket(&mika, &[]), &[]).check(0, &[]);
+    ok(&mika, &["post", "family", "after"]);
+    until("the phone reads again", || {
+        texts(&phone, "family").len() == 2
+    });
+}
+
+#[test]
+fn the_owner_returns_with_a_new_member_key_and_closes_the_invites() {
+    let (mika, _mika) = owner();
+    let ken = member(&mika, "ken");
+    let _ken = up(&ken);
+    let returns = ["topic", "owner", "family", "--return"];
+    says(&ken, &returns).check(9, &["owner key"]);
+    ok(&mika, &["topic", "leave", "family"]);
+    until("ken knows", || members(&ken)["left"][0]["name"] == "mika");
+
+    assert!(ok(&mika, &returns).out.contains("with a new member key"));
+    until("she is the owner again, and no invite is open", || {
+        let invites = json_of(&ken, &["topic", "invites", "family"]);
+        members(&ken)["members"][0]["role"] == "owner" && invites == json!({ "invites": [] })
+    });
+    ok(&mika, &["post", "family", "back"]);
+    until("ken reads her", || texts(&ken, "family") == ["back"]);
+}
+
+#[test]
+fn a_ticket_without_an_end_says_who_can_answer_it() {
+    let (mika, _mika) = owner();
+    let limit = "Only the devices that the ticket names";
+    let invite = ["topic", "invite", "family", "--expires", "never"];
+    says(&mika, &invite).check(0, &[limit, "one of your devices must run"]);
+    assert_eq!(json_of(&mika, &invite)["has_meeting_place"], false);
+}

@@ -1,0 +1,155 @@
+//! Whether another member has heard of a removal, an invite or a leave.
+//!
+//! Must never fail a command: the change is stored, whatever the node says about it afterwards.
+
+use std::time::Duration;
+
+use kukuri_application::views::HeardView;
+use kukuri_domain::{PeerId, TopicRef};
+use kukuri_node::Client;
+use tokio::time::{Instant, sleep};
+
+use crate::{language::say, text};
+
+/// The time in which a member who is already connected hears of a change.
+pub const CONNECTED_WITHIN: Duration = Duration::from_secs(2);
+
+/// How often the node is asked. It sends no event when a member has heard.
+const POLL_EVERY: Duration = Duration::from_millis(50);
+
+/// How far this device's latest change in a private topic has come.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Heard {
+    /// A device of another person has it.
+    ByMember,
+    /// Only the user's own device of this name has it.
+    ByOwnDevice(String),
+    /// Only this device has it.
+    NotYet,
+    /// The topic has no other person.
+    NobodyToTell,
+    /// The node cannot tell, for example because it is of an earlier release.
+    Unknown,
+}
+
+impl Heard {
+    /// Waits up to `timeout` until a member has heard. Once an own device has the change, it waits only
+    /// for members who are connected.
+    pub async fn wait(client: &Client, topic: &TopicRef, timeout: Duration) -> Self {
+        let mut deadline = Instant::now() + timeout;
+        loop {
+            let Ok(view) = client.heard(topic).await else {
+                return Self::Unknown;
+            };
+            if view.heard || !view.has_others || Instant::now() >= deadline {
+                return Self::of(client, &view).await;
+            }
+            if view.own_device.is_some() {
+                deadline = deadline.min(Instant::now() + CONNECTED_WITHIN);
+            }
+            sleep(POLL_EVERY).await;
+        }
+    }
+
+    /// Reads a view, and looks up the name of the own device in it.
+    pub async fn of(client: &Client, view: &HeardView) -> Self {
+        match view.own_device {
+            _ if !view.has_others => Self::NobodyToTell,
+            _ if view.heard => Self::ByMember,
+            Some(device) => Self::ByOwnDevice(device_name(client, device).await),
+            None => Self::NotYet,
+        }
+    }
+
+    /// Whether other members still act as if nothing had changed.
+    pub fn is_pending(&self) -> bool {
+        self.json() == Some(false)
+    }
+
+    /// The value of `heard` in JSON.
+    pub fn json(&self) -> Option<bool> {
+        match self {
+            Self::ByMember => Some(true),
+            Self::ByOwnDevice(_) | Self::NotYet => Some(false),
+            Self::NobodyToTell | Self::Unknown => None,
+        }
+    }
+
+    /// The line for the user, if there is anything to say.
+    pub fn line(&self) -> Option<String> {
+        Some(match self {
+            Self::ByMember => say!("another member has heard of it"),
+            Self::ByOwnDevice(device) => say!(
+                "no member has heard of it yet; your device {device} has it, and passes it on while it runs",
+                device = device
+            ),
+            Self::NotYet => {
+                say!("no member has heard of it yet; keep your node running: kukuri up")
+            }
+            Self::NobodyToTell | Self::Unknown => return None,
+        })
+    }
+
+    /// What a command has done, with [`line`](Self::line) below it.
+    pub fn below(&self, done: String) -> String {
+        match self.line() {
+            Some(line) => format!("{done}\n{line}"),
+            None => done,
+        }
+    }
+}
+
+/// The line of `status` for a topic whose members have yet to hear of a change.
+pub async fn status_line(client: &Client, view: &HeardView) -> Option<String> {
+    let heard = Heard::of(client, view).await;
+    let line = heard.line().filter(|_| heard.is_pending())?;
+    Some(say!(
+        "#{topic}: your latest removal, invite or leave: {heard}",
+        topic = view.topic,
+        heard = line
+    ))
+}
+
+async fn device_name(client: &Client, peer: PeerId) -> String {
+    // Without a running node the names are unknown, and the id serves.
+    let devices = client.own_devices().await.map(|own| own.devices);
+    let mut devices = devices.unwrap_or_default().into_iter();
+    let device = devices.find(|device| device.peer_id == peer);
+    match device.and_then(|device| device.name) {
+        Some(name) => text::one_line(&name),
+        None => peer.short(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_another_persons_device_counts_as_heard() {
+        let server = Heard::ByOwnDevice("server".to_owned());
+        for (heard, json, end) in [
+            (
+                Heard::ByMember,
+                Some(true),
+                "another member has heard of it",
+            ),
+            (
+                server,
+                Some(false),
+                "server has it, and passes it on while it runs",
+            ),
+            (
+                Heard::NotYet,
+                Some(false),
+                "keep your node running: kukuri up",
+            ),
+            (Heard::NobodyToTell, None, "done"),
+            (Heard::Unknown, None, "done"),
+        ] {
+            assert_eq!(heard.json(), json, "{heard:?}");
+            let shown = heard.below("done".to_owned());
+            assert!(shown.starts_with("done") && shown.ends_with(end), "{shown}");
+        }
+    }
+}
