@@ -145,7 +145,7 @@ pub const TOPIC_PERSONS_MAX: usize = 100;
 pub const MEMBER_DEVICES_AT_ONCE_MAX: usize = 16;
 
 /// Greatest number of open invites in a private topic. An admin counts them before inviting.
-pub const OPEN_INVITES_MAX: usize = 64;
+pub const OPEN_INVITES_MAX: usize = 128;
 
 /// Statements that one member key may write before others have to build on them. A person who moves
 /// to a new device each year writes fewer in a lifetime.

@@ -8,6 +8,7 @@
 //! author on which nobody builds. They are equal again when others have written on top.
 
 mod bringing;
+mod departures;
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -19,7 +20,7 @@ use super::{
     waiting::{Remembered, Waiting},
 };
 use crate::{
-    event::EventId,
+    event::{DeviceId, EventId},
     limits::{REFUSED_STATEMENTS_MAX, STATEMENT_PARENTS_MAX, WAITING_STATEMENTS_MAX},
 };
 
@@ -151,6 +152,30 @@ impl Log {
     /// Whether the statement waits for others.
     pub fn waits(&self, id: EventId) -> bool {
         self.waiting.get(id).is_some()
+    }
+
+    /// The statement with this id, if it entered.
+    pub fn get(&self, id: EventId) -> Option<&Statement> {
+        Some(&self.graph.nodes()[self.graph.place(id)?].statement)
+    }
+
+    /// The statement `id` and all that it knows. Empty if it did not enter.
+    pub fn history(&self, id: EventId) -> BTreeSet<EventId> {
+        let mut history = BTreeSet::new();
+        let mut stack = vec![id];
+        while let Some(id) = stack.pop() {
+            if let Some(statement) = self.get(id)
+                && history.insert(id)
+            {
+                stack.extend(statement.parents());
+            }
+        }
+        history
+    }
+
+    /// How many more epochs the quota of a device allows.
+    pub fn epochs_left(&self, device: DeviceId) -> usize {
+        self.quotas.epochs_left(device)
     }
 
     /// How many statements stand below this one on the longest way; `None` if it did not enter.

@@ -106,6 +106,12 @@ impl Quotas {
         }
     }
 
+    /// How many more statements a device key may sign.
+    pub(super) fn epochs_left(&self, device: DeviceId) -> usize {
+        let pool = Pool::Device(device);
+        self.most(pool).saturating_sub(self.count(pool))
+    }
+
     /// What is beyond a quota.
     pub(super) fn aside(&self) -> &Remembered {
         &self.aside

@@ -114,14 +114,19 @@ impl MemberSecret {
         Zeroizing::new(hex::encode(self.expose()))
     }
 
+    /// Reads what [`to_text`](Self::to_text) wrote; `None` for any other text.
+    pub fn from_text(text: &str) -> Option<Self> {
+        let mut bytes = Zeroizing::new([0; 32]);
+        hex::decode_to_slice(text, &mut *bytes).ok()?;
+        Self::new(*bytes)
+    }
+
     /// The member key that `sender` sealed for this one; `None` for any other text.
     pub fn open(&self, sealed: &str, sender: AuthorId) -> Option<Self> {
         let secret = SecretKey::from_slice(self.expose()).ok()?;
         let sender = PublicKey::from_byte_array(sender.0);
         let text = Zeroizing::new(nip44::decrypt(&secret, &sender, sealed).ok()?);
-        let mut bytes = Zeroizing::new([0; 32]);
-        hex::decode_to_slice(text.as_bytes(), &mut *bytes).ok()?;
-        Self::new(*bytes)
+        Self::from_text(&text)
     }
 }
 

@@ -2,6 +2,7 @@
 //! statements.
 
 mod cost;
+mod departures;
 mod flood;
 mod form;
 mod histories;
