@@ -9,29 +9,38 @@
 //! Each input may change what is due. So every input is followed by the same look at everything that
 //! time and the state ask for: `entering` (a newcomer asks to be admitted), `seeking` (secrets),
 //! `following` (epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach),
-//! `closing` (used invites) and `refresh` (commands that wait for other members' logs). `admission`
-//! answers peers, `commands` the user.
+//! `introducing` (a log that names nobody else), `telling` (changes that no member has heard),
+//! `comeback` (an owner's return), `closing` (used invites) and `refresh` (commands that wait for other
+//! members' logs). `admission` and `dismissal` answer peers, `commands` and `leaving` the user.
 
 mod admission;
 mod asking;
 mod closing;
+mod comeback;
 mod commands;
+mod dismissal;
 mod entering;
 mod entropy;
 mod epochs;
 mod following;
 mod founding;
 mod hearing;
+mod introducing;
 mod io;
+mod keys;
+mod leaving;
 mod ledger;
 mod lots;
+mod meeting;
 mod news;
 mod ownership;
 mod presence;
+mod records;
 mod refresh;
 mod restoring;
 mod returning;
 mod seeking;
+mod telling;
 mod tries;
 mod writing;
 
@@ -41,17 +50,25 @@ use std::{
 };
 
 use kukuri_domain::{
-    EventId, Now, PeerId, TopicName, VerifiedEvent,
-    roster::{Act, EpochSecret, Log, MemberSecret, OwnerSecret, SignerKey, State, Statement},
+    AuthorId, EventId, Now, PeerId, TopicName, VerifiedEvent,
+    roster::{
+        Act, EpochSecret, Log, MemberKey, MemberSecret, OwnerSecret, Place, SignerKey, State,
+        Statement,
+    },
     topic::GroupId,
 };
 use rand::{SeedableRng as _, rngs::StdRng};
 
-use crate::ports::{GroupSecretName, SecretBytes, StoredGroup};
+use crate::{
+    ports::{GroupSecretName, SecretBytes, StoredGroup},
+    views::Standing,
+};
 
 use admission::Admission;
 use asking::About;
 use closing::Closing;
+use comeback::Comeback;
+use dismissal::Dismissed;
 use entering::Entering;
 use entropy::Entropy;
 use epochs::Beginning;
@@ -63,9 +80,13 @@ use presence::Presence;
 use refresh::Refresh;
 use returning::Returning;
 use seeking::Seeking;
+use telling::Telling;
 use tries::Tries;
 
+pub use leaving::is_left;
 pub use lots::ROTATE_DAYS;
+pub use meeting::EndingInvite;
+pub use telling::Unheard;
 
 pub use io::{
     Answer, AskToken, Command, CommandToken, Done, Effect, Followed, Input, Me, News, Question,
@@ -80,6 +101,8 @@ pub struct Membership {
     log: Option<Log>,
     /// What the log says. Says that nobody is in while there is no log.
     state: State,
+    /// The member keys that have left.
+    departed: BTreeSet<MemberKey>,
     /// The events of all statements that entered.
     events: HashMap<EventId, VerifiedEvent>,
     /// Those of statements that wait for others.
@@ -88,7 +111,7 @@ pub struct Membership {
     fresh: Vec<VerifiedEvent>,
 
     owner: Option<OwnerSecret>,
-    /// One for each time that this profile joined.
+    /// One for each time that this profile joined, and those that paired devices gave it.
     members: Vec<MemberSecret>,
     secrets: BTreeMap<EventId, EpochSecret>,
     /// For secrets.
@@ -101,8 +124,10 @@ pub struct Membership {
     next_ask: AskToken,
     claiming: Option<Claiming>,
     beginning: Option<Beginning>,
-    entering: Option<Entering>,
-    /// Whom an owner asks who has come back with the owner key alone.
+    entering: Entering,
+    comeback: Option<Comeback>,
+    telling: Telling,
+    /// The peers that are shown a log that names no other person.
     former_peers: Tries,
     seeking: Seeking,
     following: Following,
@@ -110,12 +135,15 @@ pub struct Membership {
     presence: Presence,
     returning: Returning,
     admission: Admission,
+    dismissed: Dismissed,
     closing: Closing,
     refreshes: Vec<Refresh>,
     /// Who is known to write more than one key may.
     exceeding: BTreeSet<SignerKey>,
-    /// The user left. What remains is to tell the others.
+    /// The user left on this device. What remains is to tell the others.
     has_left: bool,
+    /// Whether this device was in when the state was computed last.
+    was_in: bool,
     wakes_at_ms: Option<u64>,
 }
 
@@ -130,6 +158,7 @@ impl Membership {
             group,
             log: None,
             state: State::default(),
+            departed: BTreeSet::new(),
             events: HashMap::new(),
             early: HashMap::new(),
             fresh: Vec::new(),
@@ -143,7 +172,9 @@ impl Membership {
             next_ask: 0,
             claiming: None,
             beginning: None,
-            entering: None,
+            entering: Entering::default(),
+            comeback: None,
+            telling: Telling::default(),
             former_peers: Tries::eager(),
             seeking: Seeking::default(),
             following: Following::default(),
@@ -151,10 +182,12 @@ impl Membership {
             presence: Presence::default(),
             returning: Returning::default(),
             admission: Admission::default(),
+            dismissed: Dismissed::default(),
             closing: Closing::default(),
             refreshes: Vec::new(),
             exceeding: BTreeSet::new(),
             has_left: false,
+            was_in: false,
             wakes_at_ms: None,
         }
     }
@@ -163,6 +196,10 @@ impl Membership {
     /// must be verified: who stored them did that.
     pub fn stored(me: Me, stored: StoredGroup, random: &SecretBytes) -> Option<Self> {
         let mut this = Self::new(me, stored.group, random);
+        this.has_left = is_left(&stored);
+        this.entering = Entering::stored(&stored.records, me, stored.group);
+        this.comeback = records::read(&stored.records, records::COMEBACK);
+        this.telling = Telling::stored(&stored.records);
         for secret in stored.secrets {
             let bytes = *secret.bytes.expose();
             match secret.name {
@@ -178,12 +215,14 @@ impl Membership {
         let events: Vec<VerifiedEvent> = events
             .map(|event| event.verify().ok())
             .collect::<Option<_>>()?;
-        // A newcomer stores its `Join` before it has the `Found`.
+        // Earlier releases stored a newcomer's `Join` before the `Found`.
         let (found, others): (Vec<_>, Vec<_>) = events
             .into_iter()
             .partition(|event| event.id().0 == stored.group.0);
         if found.is_empty() {
-            this.entering = others.into_iter().next_back().map(Entering::again);
+            if let Some(join) = others.into_iter().next_back() {
+                this.resume_stored_join(join);
+            }
             return Some(this);
         }
         let events: Vec<VerifiedEvent> = found.into_iter().chain(others).collect();
@@ -196,7 +235,9 @@ impl Membership {
             .into_iter()
             .map(|event| (event.id(), event))
             .collect();
-        this.state = this.log.as_ref()?.state();
+        let log = this.log.as_ref()?;
+        (this.state, this.departed) = (log.state(), leaving::departed(log));
+        this.was_in = this.is_in();
         this.ledger.begin_with(&this.state.authors);
         Some(this)
     }
@@ -212,11 +253,7 @@ impl Membership {
             Input::EpochSigned(event) => self.epoch_signed(event, now),
             Input::Stored(is_done) => self.ledger.stored(is_done, now.mono_ms),
             Input::Heard { from, way, events } => {
-                if self.state.has_place(from) {
-                    self.presence.see(from, now);
-                }
-                self.hear(Some(from), way, events);
-                self.ask_for_missing(from);
+                self.heard(from, way, events, now);
             }
             Input::Asked {
                 ask,
@@ -227,6 +264,7 @@ impl Membership {
             Input::NeighbourUp { epoch, peer } => self.neighbour_up(epoch, peer, now),
             Input::NeighbourDown { epoch, peer } => self.presence.down(epoch, peer, now),
             Input::Candidate(peer) => self.candidate(peer),
+            Input::Listed(peer) => self.listed(peer),
             Input::NetworkChanged => self.network_changed(now),
             Input::Tick => self.wakes_at_ms = None,
         }
@@ -239,14 +277,28 @@ impl Membership {
         &self.state
     }
 
-    /// Whether this device waits to be let in.
-    pub fn is_entering(&self) -> bool {
-        self.entering.is_some() || self.claiming.is_some()
+    /// Where this device stands, as its user is told.
+    pub fn standing(&self) -> Standing {
+        match self.entering.refusal() {
+            _ if self.is_entering() => Standing::Waiting,
+            _ if self.has_left => Standing::Left,
+            Some(refusal) => refusal,
+            None if self.is_in() => Standing::In,
+            None => Standing::Out,
+        }
     }
 
-    /// Whether this device has the key of its member, and so can bring devices and put them out.
-    pub fn has_member_key(&self) -> bool {
-        self.member().is_some()
+    /// Whether this device takes part: it has a place by a key that has not left, and its user has not
+    /// left here.
+    pub fn is_in(&self) -> bool {
+        !self.has_left && self.own_places().next().is_some()
+    }
+
+    /// Whether this device waits to be let in.
+    pub fn is_entering(&self) -> bool {
+        let claiming = self.claiming.as_ref();
+        self.entering.is_waiting()
+            || claiming.is_some_and(|claiming| claiming.is_by_ticket() || !self.is_in())
     }
 
     /// The statements that this device has.
@@ -262,10 +314,12 @@ impl Membership {
 
     /// Does what is due. Each part says when it wants to be asked again.
     fn look_at_everything(&mut self, now: Now) {
+        self.finish_comeback(now);
         let wakes = [
             self.poll_refreshes(now),
             self.keep_entering(now),
             self.ask_former_peers(now),
+            self.keep_telling(now),
             self.return_to_others(now),
             self.seek_secrets(now),
             self.follow_epochs(now),
@@ -295,11 +349,32 @@ impl Membership {
         }
     }
 
-    /// Whether this device is in.
-    fn is_in(&self) -> bool {
-        let me = (self.me.device, self.me.endpoint);
-        let mut places = self.state.places.iter();
-        !self.has_left && places.any(|place| (place.device, place.endpoint) == me)
+    /// The places of this device, without those by keys that have left.
+    fn own_places(&self) -> impl Iterator<Item = &Place> {
+        self.state.places.iter().filter(|place| {
+            (place.device, place.endpoint) == (self.me.device, self.me.endpoint)
+                && !self.departed.contains(&place.member)
+        })
+    }
+
+    /// Whose devices are at this endpoint.
+    fn persons_at(&self, peer: PeerId) -> impl Iterator<Item = AuthorId> {
+        let places = self.state.places.iter();
+        let places = places.filter(move |place| place.endpoint == peer);
+        let members = places.filter_map(move |place| self.state.members.get(&place.member));
+        members.flat_map(|member| member.people.iter().copied())
+    }
+
+    /// Whether a member key that is in belongs to this person.
+    fn is_own(&self, member: MemberKey) -> bool {
+        let member = self.state.members.get(&member);
+        member.is_some_and(|member| member.people.contains(&self.me.person))
+    }
+
+    /// The places of other persons' devices.
+    fn others_places(&self) -> impl Iterator<Item = &Place> {
+        let places = self.state.places.iter();
+        places.filter(|place| !self.is_own(place.member))
     }
 
     /// The name of the topic, as its `Found` says.

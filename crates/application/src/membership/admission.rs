@@ -1,7 +1,7 @@
 //! Admission: what others ask of this device, and what they get.
 //!
 //! Owns who is let in, and who is told the log or a secret. The state decides, not a shared key. Must
-//! never tell anything to an endpoint without a place.
+//! never tell anything to an endpoint without a place, except that it is out (`dismissal`).
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
 
@@ -12,7 +12,8 @@ use kukuri_domain::{
     wire::GroupRefusal,
 };
 
-use super::{Answer, AskToken, Effect, Membership, News, Question, Way};
+use super::{Answer, AskToken, Effect, Membership, News, Question, Way, leaving};
+use crate::safeguard::Safeguard;
 
 /// How often in a minute somebody without a place may show a log: each costs a look at all of it.
 const SHOWN_PER_MINUTE_MAX: usize = 10;
@@ -123,7 +124,9 @@ impl Membership {
             let statements = statements.filter(|event| !self.events.contains_key(&event.id()));
             joined.add_all(statements.filter_map(|event| Statement::read(event, self.group).ok()));
             if !self.admits_shown(peer, &joined, now) {
-                return Err(GroupRefusal::Unknown);
+                return self
+                    .dismiss(peer, &joined, &events)
+                    .ok_or(GroupRefusal::Unknown);
             }
         }
         let held: Vec<EventId> = events.iter().map(VerifiedEvent::id).collect();
@@ -131,11 +134,15 @@ impl Membership {
         Ok(self.log_beyond(&held))
     }
 
-    /// Whether `peer` has a place in `joined`, the union of both logs. A place that rests on a `Join`
-    /// that is new here must pass the checks of `Enter`, unless a member has accepted that `Join`.
+    /// Whether `peer` has a place in `joined`, the union of both logs, by a key that has not left. A
+    /// place that rests on a `Join` that is new here must pass the checks of `Enter`, unless a member has
+    /// built on that `Join`.
     fn admits_shown(&self, peer: PeerId, joined: &Log, now: Now) -> bool {
         let state = joined.state();
-        let places = state.places.iter().filter(|place| place.endpoint == peer);
+        let departed = leaving::departed(joined);
+        let places = state.places.iter();
+        let places =
+            places.filter(|place| place.endpoint == peer && !departed.contains(&place.member));
         let keys: HashSet<SignerKey> = places.map(|place| SignerKey(place.member.0)).collect();
         if keys.is_empty() {
             return false;
@@ -147,7 +154,10 @@ impl Membership {
                 return false;
             };
             let check = || self.check_invite(joined, &state, one.by(), &join.claim, now);
-            self.events.contains_key(&one.id()) || endorsed.contains(&one.id()) || check().is_ok()
+            self.events.contains_key(&one.id())
+                || endorsed.contains(&one.id())
+                || check().is_ok()
+                || !Safeguard::CheckShownJoins.is_on()
         })
     }
 
@@ -216,9 +226,9 @@ impl Membership {
         let id = event.id();
         self.hear(Some(peer), Way::Stream, vec![event]);
         let is_taken = self.log.as_ref().is_some_and(|log| log.contains(id));
-        match is_taken {
+        match is_taken && self.state.has_place(peer) {
             true => Ok(()),
-            // As many came by it as can.
+            // As many came by it as can, or the device came by this `Join` before and was put out.
             false => Err(GroupRefusal::Used),
         }
     }

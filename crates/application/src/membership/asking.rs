@@ -3,7 +3,9 @@
 //! Owns which questions are open. Must never believe an answer by itself: statements are signed, and a
 //! secret is compared with its `Epoch`.
 
-use kukuri_domain::{EventId, Now, PeerId, wire::GroupRefusal};
+use std::collections::BTreeSet;
+
+use kukuri_domain::{EventId, Now, PeerId, roster::InviteKey, wire::GroupRefusal};
 
 use super::{Answer, AskToken, Effect, Membership, Question, Way};
 
@@ -12,18 +14,12 @@ use super::{Answer, AskToken, Effect, Membership, Question, Way};
 pub(super) enum About {
     Log,
     Show,
-    Enter,
+    Enter(InviteKey),
     Key(EventId),
 }
 
 impl Membership {
-    pub(super) fn ask(&mut self, peer: PeerId, question: Question) {
-        let about = match &question {
-            Question::Log(_) => About::Log,
-            Question::Show(_) => About::Show,
-            Question::Enter(_) => About::Enter,
-            Question::Key(epoch) => About::Key(*epoch),
-        };
+    pub(super) fn ask(&mut self, peer: PeerId, about: About, question: Question) {
         self.next_ask += 1;
         let ask = self.next_ask;
         self.asked.insert(ask, (peer, about));
@@ -38,6 +34,16 @@ impl Membership {
         self.asked.values().any(|asked| *asked == (peer, about))
     }
 
+    /// The peers that owe an answer to such a question.
+    pub(super) fn peers_asked(&self, is_meant: impl Fn(About) -> bool) -> BTreeSet<PeerId> {
+        let asked = self.asked.values().filter(|(_, about)| is_meant(*about));
+        asked.map(|(peer, _)| *peer).collect()
+    }
+
+    pub(super) fn show_log(&mut self, peer: PeerId) {
+        self.ask(peer, About::Show, Question::Show(self.events_without(&[])));
+    }
+
     pub(super) fn answered(&mut self, ask: AskToken, answer: Option<Answer>, now: Now) {
         let Some((peer, about)) = self.asked.remove(&ask) else {
             return;
@@ -45,19 +51,19 @@ impl Membership {
         if answer.is_some() {
             self.presence.see(peer, now);
         }
-        if let (About::Enter, Some(entering)) = (about, &mut self.entering) {
-            entering.note_answer(peer, answer.is_some());
+        if about == About::Show {
+            self.entering.shown(peer, answer.as_ref());
         }
         match (about, answer) {
-            (About::Enter, Some(Answer::Log { give, .. })) => {
-                self.let_in(peer, give);
-                self.returning.is_new_here();
-                self.compared(peer, now);
-            }
-            (About::Enter, Some(Answer::Refuse(reason))) => self.not_let_in(reason),
+            (About::Enter(invite), answer) => self.entry_answered(peer, invite, answer, now),
             (About::Log | About::Show, Some(Answer::Log { give, held })) => {
                 self.hear(Some(peer), Way::Stream, give);
                 self.give_what_lacks(peer, &held);
+                // A member who tells this device that it is out answers a `Show` too, and takes nothing.
+                match about {
+                    About::Log => self.told(peer, ask),
+                    _ => self.telling.hurry(peer, now),
+                }
                 self.compared(peer, now);
             }
             (About::Key(epoch), Some(Answer::Key(secret))) => {
@@ -70,8 +76,13 @@ impl Membership {
                 self.not_told_secret(epoch, answer.as_ref() == Some(&refused), now);
                 self.show_if_unknown(peer, answer);
             }
-            (About::Log, answer) => self.show_if_unknown(peer, answer),
-            (About::Show | About::Enter, _) => {}
+            (About::Log, answer) => {
+                if answer == Some(Answer::Refuse(GroupRefusal::Unknown)) {
+                    self.refused_by(peer);
+                }
+                self.show_if_unknown(peer, answer);
+            }
+            (About::Show, _) => {}
         }
     }
 
@@ -80,7 +91,7 @@ impl Membership {
         let is_unknown = answer == Some(Answer::Refuse(GroupRefusal::Unknown));
         let may = self.is_in() && self.state.has_place(peer) && !self.is_asking(peer, About::Show);
         if is_unknown && may {
-            self.ask(peer, Question::Show(self.events_without(&[])));
+            self.show_log(peer);
         }
     }
 }

@@ -14,7 +14,7 @@ use kukuri_domain::{
 };
 
 use super::{Effect, Membership, News};
-use crate::members::is_open_invite;
+use crate::{members::is_open_invite, safeguard::Safeguard};
 
 const DAY_MS: u64 = 24 * 60 * 60_000;
 
@@ -35,15 +35,15 @@ impl Closing {
 }
 
 impl Membership {
-    /// The own member key, if it is an admin's.
-    pub(super) fn admin(&self) -> Option<MemberKey> {
-        let key = self.member()?.key();
-        self.state.members.get(&key)?.is_admin.then_some(key)
-    }
-
     pub(super) fn close_invites(&mut self, now: Now) -> Option<u64> {
         if std::mem::take(&mut self.closing.is_stale) {
             self.note_closings(now);
+        }
+        if !self.is_in() {
+            return None;
+        }
+        if !Safeguard::KeepEndedInvites.is_on() {
+            self.withdraw_ended_invites(now);
         }
         if !self.returning.is_up_to_date() {
             return None;
@@ -54,10 +54,7 @@ impl Membership {
             .extract_if(.., |_, at_ms| *at_ms <= now.mono_ms);
         let due: Vec<EventId> = due.map(|(id, _)| id).collect();
         for id in due {
-            let is_open = self.log.as_ref().is_some_and(|log| {
-                let invite = log.statements().find(|one| one.id() == id);
-                invite.is_some_and(|invite| is_open_invite(invite, &self.state, now.unix))
-            });
+            let is_open = self.is_open(id, now);
             let withdraw = Act::Withdraw(Some(id));
             // Who has written too much to close it leaves that to others.
             if is_open && self.write_as_member(&withdraw, None, now).is_ok() {
@@ -65,6 +62,25 @@ impl Membership {
             }
         }
         self.closing.due.values().min().copied()
+    }
+
+    fn is_open(&self, invite: EventId, now: Now) -> bool {
+        let invite = self.log.as_ref().and_then(|log| log.get(invite));
+        invite.is_some_and(|invite| is_open_invite(invite, &self.state, now.unix))
+    }
+
+    /// The fault that [`Safeguard::KeepEndedInvites`] prevents. Only the simulation gets here.
+    fn withdraw_ended_invites(&mut self, now: Now) {
+        for id in self.state.open_invites.clone() {
+            let is_due = self.admin().is_some() && !self.is_open(id, now);
+            if is_due
+                && self
+                    .write_as_member(&Act::Withdraw(Some(id)), None, now)
+                    .is_ok()
+            {
+                self.look_anew();
+            }
+        }
     }
 
     fn note_closings(&mut self, now: Now) {

@@ -3,22 +3,21 @@
 //! Owns who may do what, and what each command writes. What one writes is stored together. Must never
 //! write half of a command: it is checked before the first statement.
 
-use std::collections::BTreeSet;
-
 use kukuri_domain::{
-    AuthorId, DeviceId, EventId, Now, PeerId,
-    limits::{MEMBER_DEVICES_AT_ONCE_MAX, OPEN_INVITES_MAX, TICKET_PEERS_MAX},
+    AuthorId, EventId, Now, PeerId,
+    limits::{OPEN_INVITES_MAX, TICKET_PEERS_MAX},
     peer::PeerSpec,
     roster::{Act, Log, MemberKey, Ticket},
 };
 
-use super::{Command, CommandToken, Done, Effect, Membership, News, Refused, founding::Claimant};
+use super::{Command, CommandToken, Done, Membership, Refused};
 use crate::{members::is_open_invite, ports::GroupSecretName};
 
 impl Membership {
     pub(super) fn command(&mut self, token: CommandToken, command: Command, now: Now) {
         // A command that will be refused does not wait.
         match command {
+            _ if !self.is_in() => self.execute(token, command, now),
             Command::Withdraw { invite, since } if self.check_withdrawal(invite, since).is_ok() => {
                 self.refresh_before(token, command, None, now);
             }
@@ -39,8 +38,16 @@ impl Membership {
                 Ok(()) => return,
                 Err(refused) => Err(refused),
             },
+            Command::Return => match self.begin_comeback(token) {
+                Ok(()) => return,
+                Err(refused) => Err(refused),
+            },
+            Command::Leave => Ok(self.leave_topic(now)),
+            Command::TakeLog(events) => self.take_log(events),
             Command::Rotate if self.is_in() => return self.begin_epoch(Some(token), now),
-            // The owner key outlasts the membership.
+            // Keys outlast the membership.
+            Command::CopyMemberKeys => Ok(self.copy_member_keys()),
+            Command::TakeMemberKey(member) => self.take_member_key(member),
             Command::CopyOwnerKey if self.owner.is_some() => self.copy_owner_key(now),
             Command::ForgetOwnerKey if self.owner.is_some() => self.forget_owner_key(),
             _ if !self.is_in() => Err(Refused::NotAMember),
@@ -54,29 +61,12 @@ impl Membership {
             Command::CopyOwnerKey | Command::ForgetOwnerKey => Err(Refused::NotTheOwner),
             Command::TakeOwnerKey(key) => self.take_owner_key(key.secret),
             Command::CopyMemberKey => self.copy_member_key(),
-            Command::TakeMemberKey(member) => self.take_member_key(member),
-            Command::Leave => self.leave_topic(now),
         };
         self.done(Some(token), outcome);
     }
 
-    fn accept(&mut self, token: CommandToken, ticket: Ticket) -> Result<(), Refused> {
-        if ticket.group != self.group {
-            return Err(Refused::OtherTopic);
-        }
-        if self.is_in() || self.claiming.is_some() {
-            return Err(Refused::AlreadyIn);
-        }
-        self.claim(
-            ticket.secret.clone(),
-            Claimant::Newcomer(token, Box::new(ticket)),
-        );
-        self.start_claiming();
-        Ok(())
-    }
-
     fn invite(&mut self, once: bool, until: u64, now: Now) -> Result<Ticket, Refused> {
-        self.admin().ok_or(Refused::NotAnAdmin)?;
+        self.admin().ok_or_else(|| self.why_no_admin())?;
         let statements = self.log.iter().flat_map(Log::statements);
         let open = statements.filter(|statement| is_open_invite(statement, &self.state, now.unix));
         if open.count() >= OPEN_INVITES_MAX {
@@ -86,7 +76,8 @@ impl Membership {
         let secret = self.entropy.invite();
         let key = secret.key();
         let invite = Act::Invite { key, once, until };
-        self.write_as_member(&invite, None, now)?;
+        let id = self.write_as_member(&invite, None, now)?;
+        self.await_hearing(id);
         self.ledger
             .learn(GroupSecretName::Ticket(key), secret.expose());
         self.look_anew();
@@ -108,9 +99,7 @@ impl Membership {
         most: usize,
         now: Now,
     ) -> Vec<PeerSpec> {
-        let own = self.member().map(|member| member.key());
-        let places = self.state.places.iter();
-        let own = places.filter(|place| Some(place.member) == own);
+        let own = self.state.places_of(self.me.person);
         let own = own.map(|place| place.endpoint);
         let seen = self.presence.seen_lately(now);
         let seen = seen.filter(|peer| self.state.has_place(*peer));
@@ -136,7 +125,8 @@ impl Membership {
     ) -> Result<Done, Refused> {
         self.check_withdrawal(invite, since)?;
         let parents = since.as_ref().map(std::slice::from_ref);
-        self.write_as_member(&Act::Withdraw(invite), parents, now)?;
+        let id = self.write_as_member(&Act::Withdraw(invite), parents, now)?;
+        self.await_hearing(id);
         self.look_anew();
         Ok(Done::Stored)
     }
@@ -146,7 +136,7 @@ impl Membership {
         invite: Option<EventId>,
         since: Option<EventId>,
     ) -> Result<(), Refused> {
-        self.admin().ok_or(Refused::NotAnAdmin)?;
+        self.admin().ok_or_else(|| self.why_no_admin())?;
         self.check_there(since)?;
         match invite.is_some_and(|id| !self.state.open_invites.contains(&id)) {
             true => Err(Refused::NoSuchThing),
@@ -167,7 +157,7 @@ impl Membership {
         if by_owner && self.owner.is_none() {
             return Err(match self.admin() {
                 Some(_) => Refused::NotTheOwner,
-                None => Refused::NotAnAdmin,
+                None => self.why_no_admin(),
             });
         }
         Ok((keys, by_owner))
@@ -184,7 +174,7 @@ impl Membership {
         let (keys, by_owner) = self.plan_removal(person, since)?;
         if self.admin().is_none() && !self.state.open_invites.is_empty() {
             // The owner key cannot withdraw invites, so its holder becomes an admin.
-            let own = self.member().ok_or(Refused::NotTheFirstDevice)?.key();
+            let own = self.member_key().ok_or(Refused::NotTheFirstDevice)?;
             self.write_as_owner(&Act::Admin(own), None, now)?;
             self.look_anew();
         }
@@ -194,10 +184,11 @@ impl Membership {
         let parents = since.as_ref().map(std::slice::from_ref);
         for key in keys {
             let remove = Act::Remove(key);
-            match by_owner {
+            let id = match by_owner {
                 true => self.write_as_owner(&remove, parents, now)?,
                 false => self.write_as_member(&remove, parents, now)?,
             };
+            self.await_hearing(id);
         }
         self.look_anew();
         if self.is_in() {
@@ -211,71 +202,28 @@ impl Membership {
         if self.owner.is_none() {
             return Err(Refused::NotTheOwner);
         }
-        for key in self.keys_of(person)? {
-            self.write_as_owner(&Act::Admin(key), None, now)?;
+        let mut keys = self.keys_of(person)?;
+        keys.retain(|key| !self.departed.contains(key));
+        if keys.is_empty() {
+            return Err(Refused::NoSuchPerson);
+        }
+        for key in keys {
+            let id = self.write_as_owner(&Act::Admin(key), None, now)?;
+            self.await_hearing(id);
         }
         self.look_anew();
         Ok(Done::Stored)
     }
 
-    fn add_device(
-        &mut self,
-        device: DeviceId,
-        endpoint: PeerId,
-        now: Now,
-    ) -> Result<Done, Refused> {
-        if self.own_devices()?.len() >= MEMBER_DEVICES_AT_ONCE_MAX {
-            return Err(Refused::Full);
+    /// Why this device cannot sign as an admin.
+    fn why_no_admin(&self) -> Refused {
+        match self.own_places().any(|place| self.is_admin(place.member)) {
+            true => Refused::NotTheFirstDevice,
+            false => Refused::NotAnAdmin,
         }
-        self.write_as_member(&Act::Device { device, endpoint }, None, now)?;
-        self.look_anew();
-        Ok(Done::Stored)
     }
 
-    fn put_out(&mut self, device: DeviceId, now: Now) -> Result<Done, Refused> {
-        if !self.own_devices()?.contains(&device) {
-            return Err(Refused::NoSuchThing);
-        }
-        self.write_as_member(&Act::PutOut(device), None, now)?;
-        self.look_anew();
-        if self.is_in() {
-            self.returning.record_removal(now);
-            self.begin_epoch(None, now);
-        }
-        Ok(Done::Stored)
-    }
-
-    /// The others begin a new epoch without this person. A further device has no key to say that it
-    /// leaves; the first one puts it out. The owner key stays: it may be the only copy.
-    fn leave_topic(&mut self, now: Now) -> Result<Done, Refused> {
-        if let Ok(devices) = self.own_devices() {
-            for device in devices {
-                self.write_as_member(&Act::PutOut(device), None, now)?;
-            }
-        }
-        for member in std::mem::take(&mut self.members) {
-            self.ledger.forget(GroupSecretName::Member(member.key()));
-        }
-        self.has_left = true;
-        self.look_anew();
-        self.ledger.push(Effect::Tell(News::Left));
-        // This device may be gone before gossip has carried that.
-        for peer in self.presence.neighbours() {
-            if self.state.has_place(peer) {
-                self.compare_with(peer);
-            }
-        }
-        Ok(Done::Stored)
-    }
-
-    /// The devices that the own member key brought.
-    pub(super) fn own_devices(&self) -> Result<BTreeSet<DeviceId>, Refused> {
-        let member = self.member().ok_or(Refused::NotTheFirstDevice)?.key();
-        let places = self.state.places.iter();
-        let own = places.filter(|place| place.member == member);
-        Ok(own.map(|place| place.device).collect())
-    }
-
+    /// The person's member keys that are in, also those that have left.
     fn keys_of(&self, person: AuthorId) -> Result<Vec<MemberKey>, Refused> {
         let members = self.state.members.iter();
         let keys = members.filter(|(_, member)| member.people.contains(&person));

@@ -14,10 +14,11 @@ use kukuri_domain::{
     topic::GroupId,
 };
 
-use super::{
-    CommandToken, Done, Effect, Me, Membership, News, Refused, entering::Entering, ledger::Ledger,
+use super::{CommandToken, Done, Effect, Me, Membership, News, Refused, ledger::Ledger};
+use crate::{
+    ports::{GroupSecretName, SecretBytes},
+    safeguard::Safeguard,
 };
-use crate::ports::{GroupSecretName, SecretBytes};
 
 /// A claim that the person has not signed yet.
 #[derive(Debug)]
@@ -35,6 +36,14 @@ pub(super) enum Claimant {
     Newcomer(CommandToken, Box<Ticket>),
     /// Somebody who brings the owner key.
     Owner(CommandToken),
+    /// An owner who replaces their old member keys.
+    ReturningOwner(CommandToken),
+}
+
+impl Claiming {
+    pub(super) fn is_by_ticket(&self) -> bool {
+        matches!(self.claimant, Claimant::Newcomer(..))
+    }
 }
 
 impl Membership {
@@ -93,9 +102,9 @@ impl Membership {
         let join = event.and_then(|event| self.join(&claiming, &event, now));
         let Some(join) = join else {
             match claiming.claimant {
-                Claimant::Newcomer(token, _) | Claimant::Owner(token) => {
-                    self.done(Some(token), Err(Refused::Unsigned))
-                }
+                Claimant::Newcomer(token, _)
+                | Claimant::Owner(token)
+                | Claimant::ReturningOwner(token) => self.done(Some(token), Err(Refused::Unsigned)),
                 Claimant::Founder => {
                     // Nothing of it is stored, and nobody was told.
                     self.log = None;
@@ -105,17 +114,17 @@ impl Membership {
             }
             return;
         };
-        let name = GroupSecretName::Member(claiming.member.key());
-        self.ledger.learn(name, claiming.member.expose());
-        self.ledger.add(&join);
         let member = claiming.member.key();
-        self.members.push(claiming.member);
-        self.has_left = false;
+        self.keep_member_key(claiming.member);
+        let replaces_old_keys = matches!(claiming.claimant, Claimant::ReturningOwner(_));
         match claiming.claimant {
             Claimant::Newcomer(token, ticket) => {
                 let name = GroupSecretName::Ticket(ticket.secret.key());
                 self.ledger.learn(name, ticket.secret.expose());
-                self.entering = Some(Entering::by(*ticket, join));
+                if !Safeguard::HoldBackJoins.is_on() {
+                    self.ledger.add(&join);
+                }
+                self.begin_wait(&ticket, join);
                 self.done(Some(token), Ok(Done::Stored));
             }
             Claimant::Founder => {
@@ -123,15 +132,34 @@ impl Membership {
                     self.begin_epoch(None, now);
                 }
             }
-            Claimant::Owner(token) => {
+            Claimant::Owner(token) | Claimant::ReturningOwner(token) => {
                 let vouched = self.vouch(member, join, now);
-                self.done(Some(token), vouched.map(|()| Done::Stored));
+                if let Ok(naming) = vouched {
+                    self.await_hearing(naming);
+                    self.undo_leave();
+                    self.end_attempts();
+                    if replaces_old_keys {
+                        self.record_comeback(member, naming);
+                        self.finish_comeback(now);
+                    }
+                }
+                self.done(Some(token), vouched.map(|_| Done::Stored));
             }
         }
     }
 
-    /// Lets the own `Join` count without an invite: the owner key names its member key admin.
-    fn vouch(&mut self, member: MemberKey, join: VerifiedEvent, now: Now) -> Result<(), Refused> {
+    /// Lets the own `Join` count without an invite: the owner key names its member key admin. Returns
+    /// the id of that `Admin`.
+    fn vouch(
+        &mut self,
+        member: MemberKey,
+        join: VerifiedEvent,
+        now: Now,
+    ) -> Result<EventId, Refused> {
+        if self.owner.is_none() {
+            return Err(Refused::NotTheOwner);
+        }
+        self.ledger.add(&join);
         // It waits in the log for the owner's word, which comes with the `Admin`.
         let id = join.id();
         if let (Ok(statement), Some(log)) = (Statement::read(&join, self.group), &mut self.log) {
@@ -139,9 +167,9 @@ impl Membership {
         }
         self.events.insert(id, join);
         let found = EventId(self.group.0);
-        self.write_as_owner(&Act::Admin(member), Some(&[found, id]), now)?;
+        let naming = self.write_as_owner(&Act::Admin(member), Some(&[found, id]), now)?;
         self.look_anew();
-        Ok(())
+        Ok(naming)
     }
 
     fn join(&self, claiming: &Claiming, event: &SignedEvent, now: Now) -> Option<VerifiedEvent> {

@@ -3,11 +3,36 @@
 //! Owns which are read, which are stored, and which are told on. Must never take what is no statement
 //! of this topic, and never asks twice for the same in one breath.
 
-use kukuri_domain::{EventId, PeerId, VerifiedEvent, roster::Statement};
+use kukuri_domain::{
+    EventId, Now, PeerId, VerifiedEvent,
+    roster::{Act, Log, MemberKey, Statement},
+};
 
 use super::{Effect, Membership, Question, Way, asking::About};
 
 impl Membership {
+    /// Takes statements that a peer sent unasked.
+    pub(super) fn heard(&mut self, from: PeerId, way: Way, events: Vec<VerifiedEvent>, now: Now) {
+        if self.state.has_place(from) {
+            self.presence.see(from, now);
+        } else if way == Way::Stream && self.dismissed.contains(from) {
+            return;
+        }
+        self.hear(Some(from), way, events);
+        self.ask_for_missing(from);
+    }
+
+    /// Begins the log with the `Found` among `events`, unless there is a log. `None` if there is neither.
+    pub(super) fn begin_log(&mut self, events: &[VerifiedEvent]) -> Option<()> {
+        if self.log.is_none() {
+            let found = events.iter().find(|event| event.id().0 == self.group.0)?;
+            self.log = Some(Log::new(Statement::read(found, self.group).ok()?)?);
+            self.ledger.add(found);
+            self.events.insert(found.id(), found.clone());
+        }
+        Some(())
+    }
+
     /// Takes statements. `from` delivered them.
     pub(super) fn hear(&mut self, from: Option<PeerId>, way: Way, events: Vec<VerifiedEvent>) {
         let Some(log) = &mut self.log else {
@@ -41,13 +66,27 @@ impl Membership {
         }
         let log = &*log;
         self.early.retain(|id, _| log.waits(*id));
-        if !entered.is_empty() {
-            self.look_anew();
+        if entered.is_empty() {
+            return;
         }
+        let own_device = from.filter(|from| self.persons_at(*from).any(|id| id == self.me.person));
+        if let Some(from) = own_device {
+            let put_outs = entered.into_iter().filter(|id| self.is_own_put_out(*id));
+            let put_outs: Vec<EventId> = put_outs.collect();
+            self.await_hearing_of_own_device(from, &put_outs);
+        }
+        self.look_anew();
+    }
+
+    fn is_own_put_out(&self, id: EventId) -> bool {
+        let statement = self.log.as_ref().and_then(|log| log.get(id));
+        statement.is_some_and(|one| {
+            matches!(one.act(), Act::PutOut(_)) && self.is_own(MemberKey(one.by().0))
+        })
     }
 
     /// Compares logs with who delivered a statement, if that builds on others that are not here.
-    pub(super) fn ask_for_missing(&mut self, from: PeerId) {
+    fn ask_for_missing(&mut self, from: PeerId) {
         let is_missing = self
             .log
             .as_ref()
@@ -63,7 +102,7 @@ impl Membership {
             && !self.is_asking(peer, About::Log)
         {
             let held = log.held();
-            self.ask(peer, Question::Log(held));
+            self.ask(peer, About::Log, Question::Log(held));
         }
     }
 

@@ -53,7 +53,8 @@ pub enum Command {
         /// Shut out who came by it after this statement, too.
         since: Option<EventId>,
     },
-    /// To join by a ticket.
+    /// To join by a ticket. The same ticket again reuses the `Join`. A device that is in uses a ticket
+    /// only if it turns out to be out.
     Accept(Ticket),
     /// To remove a person.
     Remove {
@@ -71,7 +72,7 @@ pub enum Command {
         /// Its endpoint.
         endpoint: PeerId,
     },
-    /// To put out one of the own devices.
+    /// To put out one of the own devices, with every member key here that gives it a place.
     PutOut(DeviceId),
     /// To have the owner key, for a file. Answered by [`Done::OwnerKey`].
     CopyOwnerKey,
@@ -79,13 +80,21 @@ pub enum Command {
     ForgetOwnerKey,
     /// To have the owner key here again, or here as well. A device that is not in enters by it.
     TakeOwnerKey(Box<OwnerKey>),
-    /// To have the member key, for the first device of this person. Answered by [`Done::MemberKey`].
+    /// To join with a new member key, by the owner key on this device. Once another person has compared
+    /// logs, it withdraws all invites and removes this person's other member keys.
+    Return,
+    /// To have the member key with which this device signs. Answered by [`Done::MemberKey`].
     CopyMemberKey,
-    /// To have the member key that brought this device here as well.
+    /// To have all member keys here whose `Join` is in the log. Answered by [`Done::MemberKeys`].
+    CopyMemberKeys,
+    /// To keep a member key of this person here as well.
     TakeMemberKey(MemberSecret),
+    /// To merge the log that a paired device gave. If it gives this device a place, the device is in,
+    /// also after leaving.
+    TakeLog(Vec<VerifiedEvent>),
     /// To begin a new epoch.
     Rotate,
-    /// To leave the topic with all own devices.
+    /// To leave the topic with all own devices. A device that is not in leaves only for itself.
     Leave,
 }
 
@@ -100,6 +109,8 @@ pub enum Done {
     OwnerKey(Box<OwnerKey>),
     /// The member key.
     MemberKey(MemberSecret),
+    /// The member keys.
+    MemberKeys(Vec<MemberSecret>),
 }
 
 /// Why a command was not done. Nothing was changed.
@@ -114,7 +125,7 @@ pub enum Refused {
     /// Only who has the owner key can do this.
     #[error("only the owner key can do this")]
     NotTheOwner,
-    /// The member key is on the first device.
+    /// This device has no member key that can do it.
     #[error("only the first device of a member can do this")]
     NotTheFirstDevice,
     /// Nobody of this name is in.
@@ -234,8 +245,11 @@ pub enum Input {
         /// Who.
         peer: PeerId,
     },
-    /// Somebody who may be of this topic can be reached: a peer of a ticket, or one on the LAN.
+    /// Somebody who may be of this topic can be reached: a known peer, or a configured one.
     Candidate(PeerId),
+    /// A peer is listed at the meeting place of the invite by which this device waits to join. Anybody
+    /// who knows the invite can list a peer there.
+    Listed(PeerId),
     /// The machine's network, or the reach of a source of members, has changed.
     NetworkChanged,
     /// The time of [`Effect::Wake`] has come.

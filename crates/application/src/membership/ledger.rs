@@ -7,6 +7,7 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use kukuri_domain::{AuthorId, VerifiedEvent, topic::GroupId};
+use serde::Serialize;
 
 use super::Effect;
 use crate::ports::{GroupChange, GroupSecret, GroupSecretName, SecretBytes};
@@ -61,6 +62,16 @@ impl Ledger {
         // One that was not stored yet must not come after its own deletion.
         self.staged.learned.retain(|secret| secret.name != name);
         self.staged.forgotten.push(name);
+    }
+
+    /// Sets a local record of the topic.
+    pub(super) fn set_record(&mut self, name: &str, value: &impl Serialize) {
+        let json = serde_json::to_vec(value).expect("records have no maps and no floats");
+        self.staged.records.insert(name.to_owned(), Some(json));
+    }
+
+    pub(super) fn delete_record(&mut self, name: &str) {
+        self.staged.records.insert(name.to_owned(), None);
     }
 
     /// Hands out an effect that tells others or the user something, as soon as everything is stored
@@ -128,7 +139,10 @@ impl Ledger {
 }
 
 fn is_empty(change: &GroupChange) -> bool {
-    change.statements.is_empty() && change.learned.is_empty() && change.forgotten.is_empty()
+    change.statements.is_empty()
+        && change.learned.is_empty()
+        && change.forgotten.is_empty()
+        && change.records.is_empty()
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@ use std::{cmp::Reverse, collections::BTreeSet};
 use kukuri_domain::{DeviceId, EventId, Now, PeerId};
 
 use super::Membership;
+use crate::safeguard::Safeguard;
 
 /// How long a device waits for each one before it, in milliseconds.
 const TURN_MS: u64 = 2_000;
@@ -28,6 +29,10 @@ const STRANGER_EVERY_MS: u64 = 60 * 60_000;
 
 /// The devices of a topic change to a new epoch within this time after the old one has aged.
 const SPREAD_MS: u64 = 60 * 60_000;
+
+/// Epochs of its quota that a device saves for removals and leaks. It spends none of them because an
+/// epoch is old.
+const SAVED_EPOCHS: usize = 32;
 
 const DAY_MS: u64 = 24 * 60 * 60_000;
 
@@ -85,7 +90,13 @@ impl Membership {
 
     pub(super) fn draw_lot(&mut self, now: Now) -> Option<u64> {
         let (about, from_ms) = match self.due(now) {
-            Some(due) if self.is_in() && self.beginning.is_none() => due,
+            Some(due)
+                if self.is_in()
+                    && self.beginning.is_none()
+                    && self.has_epochs(self.me.device, 0) =>
+            {
+                due
+            }
             _ => {
                 self.lots.drawn = None;
                 return None;
@@ -132,6 +143,9 @@ impl Membership {
             // The secret of another member's new epoch may be on its way.
             return Some((current, now.mono_ms + GRACE_MS));
         }
+        if !self.has_epochs(self.me.device, SAVED_EPOCHS) {
+            return None;
+        }
         let old_ms = self
             .lots
             .rotate_days
@@ -154,8 +168,16 @@ impl Membership {
         let seen = places.filter(|place| seen.contains(&place.endpoint));
         let devices: BTreeSet<DeviceId> = seen.map(|place| place.device).collect();
         let own = self.lot(about, self.me.device);
-        let before = devices.iter().filter(|id| self.lot(about, **id) < own);
+        let before = devices
+            .iter()
+            .filter(|id| self.lot(about, **id) < own && self.has_epochs(**id, 0));
         before.count() as u64
+    }
+
+    /// Whether the quota of a device allows more than `saved` further epochs.
+    fn has_epochs(&self, device: DeviceId, saved: usize) -> bool {
+        let left = self.log.as_ref().map_or(0, |log| log.epochs_left(device));
+        left > saved || !Safeguard::SaveEpochs.is_on()
     }
 
     fn lot(&self, about: EventId, device: DeviceId) -> u128 {

@@ -9,7 +9,7 @@ use kukuri_domain::{
     roster::{MemberKey, SignerKey, State},
 };
 
-use super::{Effect, Membership, News};
+use super::{Effect, Membership, News, leaving};
 
 impl Membership {
     /// The log has more than before.
@@ -18,13 +18,17 @@ impl Membership {
             return;
         };
         let exceeding: Vec<SignerKey> = log.exceeding().iter().copied().collect();
-        let was_in = self.is_in();
         let before = mem::replace(&mut self.state, log.state());
+        self.departed = leaving::departed(log);
+        let is_in = self.is_in();
+        let was_in = mem::replace(&mut self.was_in, is_in);
         self.closing.look_anew();
         self.returning.look_anew();
 
         let mut news = Vec::new();
-        match (was_in, self.is_in()) {
+        match (was_in, is_in) {
+            // The end of the wait says where this device stands.
+            (false, true) | (true, false) if self.entering.is_waiting() => {}
             (false, true) => news.push(News::In),
             (true, false) => news.push(News::Out),
             (true, true) => news.extend(changes(&before, &self.state)),

@@ -1,5 +1,4 @@
-//! Where the keys that decide are: the owner key on this device or in a file, and the member key on
-//! another device of the same person.
+//! Where the owner key is: on this device or in a file.
 //!
 //! Owns the way back for somebody who has only the owner's file: they name themselves admin, and show
 //! that to the members whom the file lists. Must never take the key of another topic, and never delete
@@ -8,13 +7,18 @@
 use kukuri_domain::{
     EventId, Now,
     limits::OWNER_KEY_PEERS_MAX,
-    roster::{Act, Log, MemberSecret, OwnerKey, OwnerSecret, Statement, WayBack},
+    roster::{OwnerKey, OwnerSecret, WayBack},
 };
 
-use super::{CommandToken, Done, Membership, Question, Refused, asking::About, founding::Claimant};
+use super::{CommandToken, Done, Membership, Refused, founding::Claimant};
 use crate::ports::GroupSecretName;
 
 impl Membership {
+    /// Whether this device has the owner key.
+    pub fn has_owner_key(&self) -> bool {
+        self.owner.is_some()
+    }
+
     /// The owner key for a file, if this device has it.
     pub fn owner_key(&self, now: Now) -> Option<OwnerKey> {
         let secret = self.owner.clone()?;
@@ -64,10 +68,7 @@ impl Membership {
         }
         if self.log.is_none() {
             let WayBack { found, peers } = key.way_back.ok_or(Refused::NotAMember)?;
-            let first = Statement::read(&found, self.group).map_err(|_| Refused::OtherTopic)?;
-            self.log = Log::new(first);
-            self.ledger.add(&found);
-            self.events.insert(found.id(), found);
+            self.begin_log(&[found]).ok_or(Refused::OtherTopic)?;
             for spec in peers {
                 self.former_peers.add(spec.peer, 0);
             }
@@ -77,47 +78,5 @@ impl Membership {
         self.claim(invite, Claimant::Owner(token));
         self.start_claiming();
         Ok(())
-    }
-
-    /// Whether the log names no other member, present or former.
-    pub(super) fn knows_nobody(&self) -> bool {
-        let statements = self.log.iter().flat_map(Log::statements);
-        let mut joins = statements.filter(|statement| matches!(statement.act(), Act::Join(_)));
-        joins.nth(1).is_none()
-    }
-
-    /// Shows the own statements to the peers of the owner's file, until one answers with the log.
-    pub(super) fn ask_former_peers(&mut self, now: Now) -> Option<u64> {
-        self.former_peers.next_ms().filter(|_| self.is_in())?;
-        let (is_needed, me) = (self.knows_nobody(), self.me.endpoint);
-        self.former_peers.retain(|peer| is_needed && *peer != me);
-        let peers = &mut self.former_peers;
-        for peer in peers.take_due(now.mono_ms, OWNER_KEY_PEERS_MAX, &mut self.rng) {
-            if !self.is_asking(peer, About::Show) {
-                self.ask(peer, Question::Show(self.events_without(&[])));
-            }
-        }
-        self.former_peers.next_ms()
-    }
-
-    /// The member key, for the first device of this person.
-    pub(super) fn copy_member_key(&self) -> Result<Done, Refused> {
-        let member = self.member().ok_or(Refused::NotTheFirstDevice)?;
-        Ok(Done::MemberKey(member.clone()))
-    }
-
-    /// Takes the key that brought this device.
-    pub(super) fn take_member_key(&mut self, member: MemberSecret) -> Result<Done, Refused> {
-        let mut places = self.state.places.iter();
-        if !places.any(|place| (place.member, place.device) == (member.key(), self.me.device)) {
-            return Err(Refused::OtherTopic);
-        }
-        if !self.members.contains(&member) {
-            let name = GroupSecretName::Member(member.key());
-            self.ledger.learn(name, member.expose());
-            self.members.push(member);
-            self.closing.look_anew();
-        }
-        Ok(Done::Stored)
     }
 }

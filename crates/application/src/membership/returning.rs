@@ -55,6 +55,8 @@ pub(super) struct Returning {
     /// The log has changed.
     has_news: bool,
     compared_at_ms: Option<u64>,
+    /// A device with a place has compared logs with this one since the start.
+    has_compared: bool,
     /// Neighbours without a place, and since when.
     strangers: BTreeMap<PeerId, u64>,
     told: BTreeSet<PeerId>,
@@ -94,11 +96,18 @@ impl Returning {
 }
 
 impl Membership {
+    /// Whether this device has compared logs with a device that has a place, since the start.
+    pub fn has_compared(&self) -> bool {
+        self.returning.has_compared
+    }
+
     pub(super) fn neighbour_up(&mut self, epoch: EventId, peer: PeerId, now: Now) {
         let was_here = self.presence.has(peer);
         self.presence.up(epoch, peer, now);
-        if !was_here && self.state.has_place(peer) {
-            self.compare_with(peer);
+        match self.state.has_place(peer) {
+            _ if was_here => {}
+            true => self.compare_with(peer),
+            false => self.introduce_to(peer),
         }
     }
 
@@ -106,20 +115,22 @@ impl Membership {
     pub(super) fn network_changed(&mut self, now: Now) {
         let tries = &mut self.returning.tries;
         tries.begin_anew(now.mono_ms, &mut self.rng);
-        if let Some(entering) = &mut self.entering {
-            entering.try_anew(now, &mut self.rng);
-        }
+        self.entering.try_anew(now, &mut self.rng);
     }
 
     /// The logs of both are equal now, as far as one exchange can do that.
     pub(super) fn compared(&mut self, peer: PeerId, now: Now) {
         self.returning.compared_at_ms = Some(now.mono_ms);
         self.refreshed_by(peer, now);
-        let mut persons = self.persons_at(peer).peekable();
-        if persons.peek().is_none() {
+        let persons: Vec<AuthorId> = self.persons_at(peer).collect();
+        if persons.is_empty() || !self.is_in() {
             return;
         }
-        let persons: Vec<AuthorId> = persons.collect();
+        self.returning.has_compared = true;
+        if !self.entering.is_waiting() {
+            // A member serves this device, so the refusal of a ticket no longer matters.
+            self.end_attempts();
+        }
         if let Some(catching_up) = &mut self.returning.catching_up {
             catching_up.persons.extend(persons);
             let until_ms = now.mono_ms + CATCH_UP_MS;
@@ -152,12 +163,9 @@ impl Membership {
         if self.returning.catching_up.is_none() && now.mono_ms - alone_since_ms >= ALONE_MS {
             self.returning.catching_up = Some(CatchingUp::default());
         }
-        let others = self
-            .state
-            .members
-            .values()
-            .flat_map(|member| &member.people);
-        let others: BTreeSet<&AuthorId> = others.filter(|id| **id != self.me.person).collect();
+        let others = self.others_places();
+        let others = others.filter_map(|place| self.state.members.get(&place.member));
+        let others: BTreeSet<&AuthorId> = others.flat_map(|member| &member.people).collect();
         let enough = others.len().min(PERSONS_BEFORE_POST);
         let catching_up = self.returning.catching_up.take_if(|catching_up| {
             catching_up.persons.len() >= enough
@@ -264,13 +272,5 @@ impl Membership {
             }
         }
         next
-    }
-
-    /// Whose devices are at this endpoint.
-    fn persons_at(&self, peer: PeerId) -> impl Iterator<Item = AuthorId> {
-        let places = self.state.places.iter();
-        let places = places.filter(move |place| place.endpoint == peer);
-        let members = places.filter_map(move |place| self.state.members.get(&place.member));
-        members.flat_map(|member| member.people.iter().copied())
     }
 }

@@ -77,7 +77,7 @@ impl Membership {
                 Some(peer) => {
                     let seek = self.seeking.wanted.entry(*id).or_default();
                     seek.tried.insert(peer);
-                    self.ask(peer, Question::Key(*id));
+                    self.ask(peer, About::Key(*id), Question::Key(*id));
                 }
                 None => {
                     let seek = self.seeking.wanted.entry(*id).or_default();

@@ -61,6 +61,10 @@ impl Tries {
         self.peers.contains_key(&peer)
     }
 
+    pub(super) fn all(&self) -> impl Iterator<Item = PeerId> {
+        self.peers.keys().copied()
+    }
+
     /// Gives a peer a turn at this time, if it would have a later one.
     pub(super) fn hurry(&mut self, peer: PeerId, at_ms: u64) {
         self.add(peer, at_ms);

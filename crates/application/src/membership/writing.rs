@@ -5,18 +5,12 @@
 
 use kukuri_domain::{
     EventId, Now, VerifiedEvent,
-    roster::{Act, MemberSecret, Statement},
+    roster::{Act, MemberKey, Statement},
 };
 
 use super::{Membership, Refused};
 
 impl Membership {
-    /// The member key by which this device is in. Further devices have none.
-    pub(super) fn member(&self) -> Option<&MemberSecret> {
-        let mut members = self.members.iter().rev();
-        members.find(|member| self.state.members.contains_key(&member.key()))
-    }
-
     pub(super) fn write_as_owner(
         &mut self,
         act: &Act,
@@ -35,8 +29,19 @@ impl Membership {
         parents: Option<&[EventId]>,
         now: Now,
     ) -> Result<EventId, Refused> {
+        let key = self.member_key().ok_or(Refused::NotTheFirstDevice)?;
+        self.write_as(key, act, parents, now)
+    }
+
+    pub(super) fn write_as(
+        &mut self,
+        key: MemberKey,
+        act: &Act,
+        parents: Option<&[EventId]>,
+        now: Now,
+    ) -> Result<EventId, Refused> {
         let draft = self.draft(act, parents, now)?;
-        let member = self.member().ok_or(Refused::NotTheFirstDevice)?;
+        let member = self.member_secret(key).ok_or(Refused::NotTheFirstDevice)?;
         let event = member.sign(draft).map_err(|_| Refused::Full)?;
         self.take_own(event)
     }

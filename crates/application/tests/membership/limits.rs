@@ -99,9 +99,9 @@ fn ten_a_minute_show_their_logs() {
 }
 
 #[test]
-fn sixty_four_invites_are_open_at_once() {
+fn a_hundred_and_twenty_eight_invites_are_open_at_once() {
     let mut world = founder();
-    for _ in 0..64 {
+    for _ in 0..128 {
         world.invite(0, true);
     }
     let another = Command::Invite {

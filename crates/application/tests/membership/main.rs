@@ -1,15 +1,20 @@
 //! A private topic as its members act in it: many of them on one virtual clock.
 
+mod comeback;
 mod coming;
 mod crashes;
 mod crowd;
+mod dismissal;
 mod ended;
 mod floods;
 mod halves;
+mod hearing;
+mod keys;
 mod leaving;
 mod limits;
 mod removing;
 mod restoring;
 mod returning;
 mod rotating;
+mod waiting;
 mod world;

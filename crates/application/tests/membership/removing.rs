@@ -1,6 +1,9 @@
 //! A removed member learns nothing any more.
 
-use kukuri_application::membership::{Answer, Command, Question};
+use kukuri_application::{
+    membership::{Answer, Command, Question},
+    ports::GroupSecretName,
+};
 use kukuri_domain::{EventId, roster::Act, wire::GroupRefusal};
 
 use crate::world::World;
@@ -81,12 +84,15 @@ fn a_member_who_leaves_is_out_and_the_others_go_on() {
     world.run_until("the others begin a new epoch", 20_000, |world| {
         world.is_one([0, 1, 3]) && !world.sees(0, 2)
     });
-    world.run_for(11_000);
-    let disk = world.nodes[2].disk.as_ref().expect("its log is there");
-    assert!(disk.secrets.iter().all(|secret| matches!(
-        secret.name,
-        kukuri_application::ports::GroupSecretName::Ticket(_)
-    )));
+    assert!(world.machine(2).has_left());
+    let names: Vec<_> = world.backup(2).secrets.iter().map(|one| one.name).collect();
+    assert!(
+        matches!(
+            names[..],
+            [GroupSecretName::Member(_), GroupSecretName::Ticket(_)]
+        ),
+        "{names:?}"
+    );
 }
 
 /// An admin removes somebody, begins an epoch and tells nobody its secret.

@@ -1,6 +1,6 @@
 //! New epochs that nobody asked for: the secret is old, or a stranger has it.
 
-use kukuri_application::membership::{Input, News};
+use kukuri_application::membership::{Command, Input, News};
 
 use crate::world::{World, endpoint};
 
@@ -116,4 +116,19 @@ fn a_member_who_can_ask_nobody_calls_nobody_a_stranger() {
     assert_eq!(alarms(&world, 0), 0);
     world.start(1);
     world.run_until("it knows", MINUTE_MS, |world| alarms(world, 0) == 1);
+}
+
+#[test]
+fn a_plain_member_saves_half_of_its_epochs() {
+    let mut world = World::with_members(1, 2);
+    world.crash(0);
+    let device = world.nodes[1].me.device;
+    let left = |world: &World| world.machine(1).log().expect("a log").epochs_left(device);
+    for _ in 0..40 {
+        world.slept_ms += 8 * DAY_MS;
+        world.run_for(5 * MINUTE_MS);
+    }
+    assert_eq!(left(&world), 32);
+    assert!(world.command(1, Command::Rotate).is_ok());
+    assert_eq!(left(&world), 31);
 }

@@ -12,7 +12,7 @@ use kukuri_application::{
         Answer, AskToken, Command, Done, Effect, Followed, Input, Me, Membership, News, Question,
         ROTATE_DAYS, Refused, Way,
     },
-    ports::{GroupChange, GroupSecret, GroupSecretName, SecretBytes, StoredGroup},
+    ports::{GroupChange, GroupSecret, GroupSecretName, SecretBytes, StoredGroup, apply_records},
 };
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, Now, PeerId, UnixMs, VerifiedEvent,
@@ -139,10 +139,6 @@ pub fn join(n: usize, ticket: &Ticket) -> VerifiedEvent {
     });
     let draft = Statement::draft(ticket.group, &[], &join, START).expect("the right form");
     member.sign(draft).expect("a short event")
-}
-
-fn is_of_founder(secret: &GroupSecret) -> bool {
-    secret.name == GroupSecretName::Owner
 }
 
 fn index(peer: PeerId) -> usize {
@@ -417,6 +413,7 @@ impl World {
         }
         let is_kept = |secret: &GroupSecret| !change.forgotten.contains(&secret.name);
         disk.secrets.retain(is_kept);
+        apply_records(&mut disk.records, &change.records);
     }
 
     fn flood(&mut self, node: usize, number: u64, epoch: EventId, events: &[VerifiedEvent]) {
@@ -605,11 +602,60 @@ impl World {
         self.tell(node, Input::Start);
     }
 
-    /// Restores a backup of one device on another one, and starts that.
+    /// Ends a device and starts it again.
+    pub fn restart(&mut self, node: usize) {
+        self.crash(node);
+        self.start(node);
+    }
+
+    /// Adds a device that belongs to the same person as `of`, and has nothing yet.
+    pub fn device_of(&mut self, of: usize) -> usize {
+        let new = self.nodes.len();
+        self.nodes.push(node(new));
+        self.become_person(new, of);
+        new
+    }
+
+    fn become_person(&mut self, node: usize, of: usize) {
+        self.nodes[node].me.person = self.nodes[of].me.person;
+        self.nodes[node].person = self.nodes[of].person.clone();
+    }
+
+    /// Lets `host` give another device a place and the log.
+    pub fn bring(&mut self, host: usize, guest: usize) {
+        let Me {
+            device, endpoint, ..
+        } = self.nodes[guest].me;
+        let added = self.command(host, Command::AddDevice { device, endpoint });
+        assert_eq!(added, Ok(Done::Stored));
+        if self.nodes[guest].machine.is_none() {
+            self.start(guest);
+        }
+        let log = Command::TakeLog(self.log(host));
+        assert_eq!(self.command(guest, log), Ok(Done::Stored));
+    }
+
+    /// What a device has on its disk.
+    pub fn backup(&self, node: usize) -> StoredGroup {
+        self.nodes[node].disk.clone().expect("it is stored")
+    }
+
+    /// The statements on the disk of a device.
+    pub fn log(&self, node: usize) -> Vec<VerifiedEvent> {
+        let events = self.backup(node).statements.into_iter();
+        events
+            .map(|event| event.verify().expect("genuine"))
+            .collect()
+    }
+
+    /// Restores a backup of the founder on another device, and starts that.
     pub fn restore(&mut self, backup: StoredGroup, to: usize, lost: &BTreeSet<DeviceId>) {
-        let owner = backup.secrets.iter().any(is_of_founder);
-        assert!(owner, "only the founder's backup is restored here");
-        self.nodes[to].me.person = self.nodes[0].me.person;
+        self.become_person(to, 0);
+        self.restore_own(backup, to, lost);
+    }
+
+    /// The same for a backup of the person whose device `to` is.
+    pub fn restore_own(&mut self, backup: StoredGroup, to: usize, lost: &BTreeSet<DeviceId>) {
         self.nodes[to].stored = backup.statements.iter().map(|event| event.id()).collect();
         self.nodes[to].disk = Some(backup.clone());
         let (random, now) = (self.random(), self.now());

@@ -1,0 +1,99 @@
+//! An owner's return with a new member key, after a loss or a leave.
+//!
+//! The new key is in at once. The old ones are removed only after a comparison of logs with another
+//! person, because the owner key's `Remove` voids every invite of theirs that it does not know.
+
+use kukuri_domain::{
+    EventId, Now,
+    roster::{Act, MemberKey},
+};
+use serde::{Deserialize, Serialize};
+
+use super::{CommandToken, Done, Membership, Refused, founding::Claimant, records};
+
+/// A return whose old member keys are still in.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub(super) struct Comeback {
+    /// The new key.
+    member: MemberKey,
+    /// The `Admin` that names it.
+    naming: EventId,
+}
+
+impl Membership {
+    /// Whether the owner has returned and waits for another person's log to remove the old member keys.
+    pub fn is_returning(&self) -> bool {
+        self.comeback.is_some()
+    }
+
+    pub(super) fn is_comeback_key(&self, key: MemberKey) -> bool {
+        self.comeback.is_some_and(|comeback| comeback.member == key)
+    }
+
+    /// Begins the return. The command is done when the person has signed the claim.
+    pub(super) fn begin_comeback(&mut self, token: CommandToken) -> Result<(), Refused> {
+        if self.owner.is_none() {
+            return Err(Refused::NotTheOwner);
+        }
+        if self.claiming.is_some() {
+            return Err(Refused::AlreadyIn);
+        }
+        if self.is_returning() {
+            self.done(Some(token), Ok(Done::Stored));
+            return Ok(());
+        }
+        let invite = self.entropy.invite();
+        self.claim(invite, Claimant::ReturningOwner(token));
+        self.start_claiming();
+        Ok(())
+    }
+
+    pub(super) fn record_comeback(&mut self, member: MemberKey, naming: EventId) {
+        let comeback = Comeback { member, naming };
+        self.ledger.set_record(records::COMEBACK, &comeback);
+        self.comeback = Some(comeback);
+    }
+
+    pub(super) fn cancel_comeback(&mut self) {
+        if self.comeback.take().is_some() {
+            self.ledger.delete_record(records::COMEBACK);
+        }
+    }
+
+    /// Removes the old keys, if the time has come. Without the owner key it waits until that is back.
+    pub(super) fn finish_comeback(&mut self, now: Now) {
+        let Some(Comeback { member, naming }) = self.comeback else {
+            return;
+        };
+        if self.member_key() != Some(member) {
+            return self.cancel_comeback();
+        }
+        let must_wait = self.telling.is_unheard(naming) && self.others_places().next().is_some();
+        if must_wait || self.owner.is_none() {
+            return;
+        }
+        if let Err(refused) = self.remove_old_keys(member, now) {
+            tracing::warn!(%refused, "the old member keys of the owner were not removed");
+        }
+        self.cancel_comeback();
+        self.look_anew();
+        self.returning.record_removal(now);
+        self.begin_epoch(None, now);
+    }
+
+    fn remove_old_keys(&mut self, new: MemberKey, now: Now) -> Result<(), Refused> {
+        if !self.state.open_invites.is_empty() {
+            let id = self.write_as(new, &Act::Withdraw(None), None, now)?;
+            self.await_hearing(id);
+        }
+        let keys = self.state.members.keys().copied();
+        let old: Vec<MemberKey> = keys
+            .filter(|key| *key != new && self.is_own(*key))
+            .collect();
+        for key in old {
+            let id = self.write_as_owner(&Act::Remove(key), None, now)?;
+            self.await_hearing(id);
+        }
+        Ok(())
+    }
+}

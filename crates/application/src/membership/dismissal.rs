@@ -1,0 +1,113 @@
+//! Telling a device that it is out.
+//!
+//! A device that was offline when it lost its place shows its log. It gets the statement that ended
+//! the place, and what that knows. Must never give a later statement, and never take one in return.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use kukuri_domain::{
+    DeviceId, EventId, PeerId, VerifiedEvent,
+    roster::{Act, Log, MemberKey, Statement},
+};
+
+use super::{Answer, Membership};
+use crate::safeguard::Safeguard;
+
+/// Peers that are remembered. Fewer can show a log while one exchange lasts.
+const DISMISSED_MAX: usize = 32;
+
+/// The peers that were told last that they are out.
+#[derive(Debug, Default)]
+pub(super) struct Dismissed(VecDeque<PeerId>);
+
+impl Dismissed {
+    pub(super) fn contains(&self, peer: PeerId) -> bool {
+        self.0.contains(&peer)
+    }
+
+    fn add(&mut self, peer: PeerId) {
+        self.0.push_front(peer);
+        self.0.truncate(DISMISSED_MAX);
+    }
+}
+
+impl Membership {
+    /// The answer to a `Show` that gives `peer` no place; `None` if there is nothing to tell it.
+    /// `joined` is the union of both logs.
+    pub(super) fn dismiss(
+        &mut self,
+        peer: PeerId,
+        joined: &Log,
+        shown: &[VerifiedEvent],
+    ) -> Option<Answer> {
+        let log = self.log.as_ref();
+        let log = log.filter(|_| Safeguard::TellWhoIsOut.is_on())?;
+        let mut held: BTreeSet<EventId> = shown.iter().map(VerifiedEvent::id).collect();
+        let departures = log.departures();
+        let places = joined.statements().filter_map(|one| {
+            let (device, endpoint) = match one.act() {
+                Act::Join(join) => (join.claim.device, join.claim.endpoint),
+                Act::Device { device, endpoint } => (*device, *endpoint),
+                _ => return None,
+            };
+            (endpoint == peer).then_some((MemberKey(one.by().0), device))
+        });
+        let endings = places
+            .filter_map(|(member, device)| self.ending(log, &departures, member, device))
+            .filter(|ending| !held.contains(ending));
+        let endings: BTreeSet<EventId> = endings.collect();
+        if endings.is_empty() {
+            return None;
+        }
+        let history: BTreeSet<EventId> = endings.iter().flat_map(|id| log.history(*id)).collect();
+        let ids = log.statements().map(Statement::id);
+        let lacked = ids.filter(|id| history.contains(id) && !held.contains(id));
+        let give = lacked
+            .filter_map(|id| self.events.get(&id).cloned())
+            .collect();
+        // What the peer showed counts as held, so that it gives nothing.
+        held.extend(history);
+        self.dismissed.add(peer);
+        let held = held.into_iter().collect();
+        Some(Answer::Log { give, held })
+    }
+
+    /// The first statement that ended the place that `member` gave `device`. `None` if `log` has no
+    /// `Join` of that key: otherwise any withdrawn ticket would fetch the log.
+    fn ending(
+        &self,
+        log: &Log,
+        departures: &BTreeMap<MemberKey, EventId>,
+        member: MemberKey,
+        device: DeviceId,
+    ) -> Option<EventId> {
+        let (join, key) = log.statements().find_map(|one| match one.act() {
+            Act::Join(join) if one.by().0 == member.0 => Some((one.id(), join.claim.invite)),
+            _ => None,
+        })?;
+        // The invite matters only if the `Join` does not count.
+        let invite = log
+            .statements()
+            .find(|one| matches!(one.act(), Act::Invite { key: of, .. } if *of == key))
+            .filter(|_| !self.state.members.contains_key(&member));
+        let endings = log.statements().filter(|one| match (one.act(), invite) {
+            (Act::PutOut(out), _) if one.by().0 == member.0 => {
+                *out == device || departures.get(&member) == Some(&one.id())
+            }
+            _ if !self.state.takings.contains(&one.id()) => false,
+            (Act::Remove(removed), _) if *removed == member => true,
+            // The removal of an admin voids the invites that it does not know.
+            (Act::Remove(removed), Some(invite)) if removed.0 == invite.by().0 => {
+                !log.history(one.id()).contains(&invite.id())
+            }
+            (Act::Withdraw(which), Some(invite)) if which.is_none_or(|id| id == invite.id()) => {
+                let history = log.history(one.id());
+                history.contains(&invite.id()) && !history.contains(&join)
+            }
+            _ => false,
+        });
+        endings
+            .map(Statement::id)
+            .min_by_key(|id| (log.depth(*id), *id))
+    }
+}
