@@ -3,6 +3,7 @@ import { useEffect } from "react";
 import { watchHands } from "./components/focus";
 import { Mark } from "./components/signs/Mark";
 import { Toasts } from "./components/Toasts";
+import { isolated } from "./domain/names";
 import { useText } from "./i18n";
 import { Blocked, FirstStart } from "./screens/deferred";
 import { Shell } from "./screens/shell/Shell";
@@ -24,6 +25,17 @@ export function App() {
         <main className="starting">
           <Mark size={32} />
           <p role="status">{t.starting}</p>
+        </main>
+      );
+    case "erased":
+      return (
+        <main className="empty erased">
+          <Mark size={32} />
+          <h1 className="heading">{t.devices.erase.done}</h1>
+          <p role="status">{t.devices.erase.next}</p>
+          {state.kept.length === 0 ? null : (
+            <p className="help">{t.devices.erase.kept(state.kept.map(isolated))}</p>
+          )}
         </main>
       );
     case "blocked":

@@ -1,10 +1,12 @@
 // The entry of the page with invented people. The address says which scene is played.
 import { connect } from "./ipc";
 import { newMock, SCENE, topicId } from "./ipc/mock";
-import { REQUESTS } from "./ipc/mock/talks";
+import { losePhone } from "./ipc/mock/devices";
+import { addLeft } from "./ipc/mock/leaving";
+import { ANEW, REQUESTS } from "./ipc/mock/talks";
 import { arriveWrite, written } from "./ipc/mock/entries";
 import { arrive } from "./ipc/mock/world";
-import { MINATO } from "./ipc/mock/people";
+import { MINATO, PRIYA } from "./ipc/mock/people";
 import { enterFirst } from "./ipc/mock/private";
 import { mount } from "./mount";
 import { loadScreens } from "./screens/deferred";
@@ -34,6 +36,11 @@ const mock = newMock({
 
 if (wanted.has("first-member")) enterFirst(mock.world);
 if (wanted.has("requests")) mock.world.requests = [...REQUESTS];
+if (wanted.has("anew")) mock.world.requests = [ANEW];
+if (wanted.has("lost")) losePhone(mock.world);
+if (wanted.has("left")) addLeft(mock.world);
+const homelab = mock.world.rosters.get("kobo homelab");
+if (wanted.has("departed") && homelab !== undefined) homelab.left = [PRIYA];
 
 if (wanted.has("hostile")) {
   for (const content of HOSTILE) arrive(mock.world, "announcements", MINATO, content);

@@ -263,6 +263,37 @@ const firstMember = inOrder(chooseTopic("北村家"), inbox, async (page) => {
   await page.locator(".inbox-item", { hasText: "北村家" }).focus();
 });
 
+const checklist = inOrder(devices, async (page) => {
+  await page.locator(".checklist").waitFor();
+});
+const removeDevice = inOrder(devices, async (page) => {
+  await page.locator("li.device .button").last().click();
+  await page.locator(".question").last().waitFor();
+});
+const thisDevice = (button: number, shown: string) =>
+  inOrder(devices, async (page) => {
+    await page.locator("[aria-labelledby=this-device-title] .button").nth(button).click();
+    await page.locator(shown).waitFor();
+  });
+const eraseProfile = thisDevice(1, ".dialog .lucide-key-round");
+const erased = inOrder(eraseProfile, async (page) => {
+  await page.locator(".dialog .checkbox").check();
+  await page.locator(".dialog-foot .button-danger").click();
+  await page.locator(".erased").waitFor();
+});
+const left = inOrder(feed, async (page) => {
+  await page.locator(".row-fold").click();
+  await page.locator(".row-fold + ul .row").click();
+  await page.locator(".timeline-over .button").nth(1).waitFor();
+  await page.locator(".timeline .notice-warn").waitFor();
+  await page.mouse.move(640, 10);
+});
+const ofLeft = (button: number) =>
+  inOrder(left, async (page) => {
+    await page.locator(".timeline-over .button").nth(button).click();
+    await page.getByRole("dialog").waitFor();
+  });
+
 const PICTURES: readonly Picture[] = [
   {
     name: "main-light",
@@ -524,6 +555,35 @@ const PICTURES: readonly Picture[] = [
     name: "first-member-dark-ja",
     query: "private&first-member&copied&lang=ja&theme=dark",
     steps: firstMember,
+  },
+  { name: "checklist-light", query: "private&lost", steps: checklist },
+  { name: "checklist-dark-ja", query: "private&lost&lang=ja&theme=dark", steps: checklist },
+  { name: "remove-device-light", query: "private", steps: removeDevice },
+  {
+    name: "remove-device-dark-ja",
+    query: "private&lang=ja&theme=dark",
+    size: NARROW,
+    steps: removeDevice,
+  },
+  {
+    name: "pair-again-light-ja",
+    query: "private&lang=ja",
+    size: NARROW,
+    steps: thisDevice(0, ".dialog"),
+  },
+  { name: "erase-profile-dark", query: "private&theme=dark", size: NARROW, steps: eraseProfile },
+  { name: "erased-light-ja", query: "private&lang=ja", size: SMALL, steps: erased },
+  { name: "left-light", query: "private&left", steps: left },
+  { name: "return-light", query: "private&left", size: NARROW, steps: ofLeft(0) },
+  { name: "erase-topic-dark-ja", query: "private&left&lang=ja&theme=dark", steps: ofLeft(1) },
+  { name: "departed-dark", query: "private&departed&theme=dark", steps: homelab },
+  {
+    name: "anew-light",
+    query: "anew",
+    size: NARROW,
+    steps: inOrder(feed, inbox, async (page) => {
+      await page.locator(".safety-words").waitFor();
+    }),
   },
   { name: "join-light-ja", query: "lang=ja", size: NARROW, steps: press("Control+N") },
   { name: "shortcuts-light", query: "", steps: press("F1") },

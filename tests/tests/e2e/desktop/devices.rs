@@ -148,6 +148,18 @@ async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
     open_topic(&at_phone, "lobby").await?;
     at_phone.wait_for(HAS_DRAFT).await?;
 
+    // She removes the phone, and gets the checklist.
+    at_laptop.click("Settings").await?;
+    at_laptop.click("Devices and backup").await?;
+    let remove = at_laptop.find("li.device .button + .button").await?;
+    remove.click().await?;
+    let agree = at_laptop.find(".dialog-foot .button-danger").await?;
+    agree.click().await?;
+    at_laptop
+        .wait_for_text("The removed device had the owner key")
+        .await?;
+    keep(&at_laptop, "checklist-en.png").await?;
+
     got_none(&at_laptop, "request", &marks).await?;
     got_none(&at_phone, "accept_pairing", &marks).await?;
     at_phone.quit().await?;

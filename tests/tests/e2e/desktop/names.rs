@@ -104,7 +104,7 @@ async fn desktop_topics_of_one_name_stay_apart() -> anyhow::Result<()> {
     shows_only(&window, "ours").await?;
     keep(&window, "names-twins.png").await?;
 
-    // The owner is warned, leaves, and keeps the key.
+    // The owner is warned, leaves, and keeps the posts and the key.
     choose(&at_ken, "Leave").await?;
     at_ken.wait_for_text("You are the last admin").await?;
     keep(&at_ken, "names-leave.png").await?;
@@ -112,6 +112,13 @@ async fn desktop_topics_of_one_name_stay_apart() -> anyhow::Result<()> {
     at_ken
         .wait_for("return !document.querySelector('.dialog')")
         .await?;
+    at_ken.find(".row-fold").await?.click().await?;
+    at_ken.find(".row-fold + ul .row").await?.click().await?;
+    at_ken
+        .find_by_path("//article[contains(., 'still here')]")
+        .await?;
+    at_ken.named("Return as the owner").await?;
+    keep(&at_ken, "names-left.png").await?;
     at_ken.click("Settings").await?;
     at_ken.click("Devices and backup").await?;
     at_ken.wait_for_text("You have left the topic.").await?;

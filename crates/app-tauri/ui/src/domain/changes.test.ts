@@ -19,10 +19,10 @@ const log = (...entries: [AuthorView, What, number?][]): LogEntryView[] =>
     return { id: String(index), at, by, device: by.pubkey, ...what } as LogEntryView;
   });
 
-const joined: What = { what: "joined", invite: "i" };
+const joined: What = { what: "joined", invite: "i", is_refused: false };
 const founding: [AuthorView, What][] = [
   [MIKA, { what: "founded" }],
-  [MIKA, { what: "joined", invite: null }],
+  [MIKA, { what: "joined", invite: null, is_refused: false }],
   [MIKA, { what: "named_admin", member: MIKA }],
 ];
 const later = START + 86_400_000;
@@ -31,7 +31,7 @@ describe("the quiet lines", () => {
   it("show who entered by the owner key, and credit its removals to no person", () => {
     const entries = log(
       ...founding,
-      [KEN, { what: "joined", invite: null, by_owner_key: true }],
+      [KEN, { what: "joined", invite: null, is_refused: false, by_owner_key: true }],
       [MIKA, { what: "removed", member: MIKA, by_owner_key: true }],
     );
     expect(changesOf(entries, later)).toMatchObject([

@@ -17,6 +17,10 @@ export const isFounding = (entry: LogEntryView): boolean =>
   ((entry.what === "joined" && entry.invite === null) ||
     (entry.what === "named_admin" && entry.member?.pubkey === entry.by?.pubkey));
 
+/** Whether somebody came in by this entry, and did not only try. */
+export const isArrival = (entry: LogEntryView): entry is LogEntryView & { what: "joined" } =>
+  entry.what === "joined" && !entry.is_refused;
+
 /** The entries by which somebody put out the last of their own devices. */
 export function departures(log: readonly LogEntryView[]): ReadonlySet<string> {
   const devices = new Map<string, Set<string>>();
@@ -26,7 +30,7 @@ export function departures(log: readonly LogEntryView[]): ReadonlySet<string> {
     if (who === undefined || entry.is_void === true) continue;
     const own = devices.get(who) ?? new Set<string>();
     devices.set(who, own);
-    if (entry.what === "joined" && entry.device !== null) own.add(entry.device);
+    if (isArrival(entry) && entry.device !== null) own.add(entry.device);
     else if (entry.what === "added_device") own.add(entry.peer_id);
     else if (entry.what === "removed") own.clear();
     else if (entry.what === "put_out_device" && entry.peer_id !== null) {
@@ -46,7 +50,7 @@ export function changesOf(log: readonly LogEntryView[], now: number): Change[] {
     const at = Math.max(latest, Math.min(Date.parse(entry.at), now));
     const { id, by } = entry;
     const last = changes.at(-1);
-    if (entry.what === "joined" && by !== null) {
+    if (isArrival(entry) && by !== null) {
       if (last?.kind === "came" && at - last.at < TOGETHER_MS) {
         changes[changes.length - 1] = { ...last, who: [...last.who, by] };
         continue;
@@ -80,8 +84,8 @@ export function keysAfter(
 
 /** By whose invite somebody came last. */
 export function invitedBy(pubkey: string, log: readonly LogEntryView[]): AuthorView | null {
-  const joined = log.findLast((entry) => entry.what === "joined" && entry.by?.pubkey === pubkey);
-  if (joined?.what !== "joined" || joined.invite === null) return null;
+  const joined = log.filter(isArrival).findLast((entry) => entry.by?.pubkey === pubkey);
+  if (joined === undefined || joined.invite === null) return null;
   return log.find((entry) => entry.id === joined.invite)?.by ?? null;
 }
 

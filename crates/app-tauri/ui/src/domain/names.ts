@@ -32,6 +32,12 @@ export function nameOf(author: AuthorView): string {
   return name === "" ? shortNpub(author.npub) : name;
 }
 
+/** The name that somebody gave a device or an invite; null if nothing of it can be shown. */
+export function givenName(name: string | null | undefined): string | null {
+  const clean = cleanName(name ?? "");
+  return clean === "" ? null : isolated(clean);
+}
+
 /** A name inside a sentence, so that its direction does not spill over. */
 export function isolated(name: string): string {
   return `\u2068${name}\u2069`;

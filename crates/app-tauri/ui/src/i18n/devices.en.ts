@@ -4,6 +4,9 @@ import type { OpenedBackupView } from "../ipc/bindings";
 
 const days = (n: number) => (n === 1 ? "1 day" : `${grouped(n)} days`);
 
+const steps = (n: number) => (n === 1 ? "1 step" : `${grouped(n)} steps`);
+const all = (names: readonly string[]) => new Intl.ListFormat("en-GB").format(names);
+
 export const devicesEn = {
   title: "Your devices",
   help: "Each of them is you.",
@@ -17,8 +20,33 @@ export const devicesEn = {
   only: "kukuri knows no other device of yours.",
   arrive: (here: number, all: number) => `Its topics arrive: ${grouped(here)} of ${grouped(all)}.`,
   add: "Add a device",
-  addElsewhere: "Add and remove devices on your first device.",
-  chooseThere: "On the other device, choose “I already use kukuri on another device”.",
+  whichKind: "The next device that you add",
+  kinds: {
+    full: {
+      name: "full",
+      title: "Full",
+      means: "For your own computer or phone. It can invite, remove, add devices and back up.",
+      add: "Add a full device",
+    },
+    limited: {
+      name: "limited",
+      title: "Limited",
+      means: "For a server. It reads everything, writes, and lets invited people in.",
+      add: "Add a limited device",
+    },
+  },
+  unpaired: "not paired",
+  notListed: "Your devices could not be listed",
+  addElsewhere: "This device cannot add others. Use a full device, or pair this one again as full.",
+  isLimited:
+    "This device is limited: it cannot invite, remove people or add devices. To change that, pair it again as full.",
+  isClosed:
+    "Your devices no longer share topics and settings, because one with your keys was removed. If you have others, pair each of them again.",
+  isRemoved:
+    "This device was removed. New posts of private topics no longer reach it. To use it again, erase its profile and add it as a new device.",
+  removedSign: "This device was removed",
+  chooseThere:
+    "On a new device, choose “I already use kukuri on another device”. On one that is you already, choose “Pair this device again” on this page.",
   scanThere: "Scan this code there, or paste the text.",
   ticket: "Text for your other device",
   becomesYou: "The first device that uses it becomes you. Show it to nobody.",
@@ -31,16 +59,90 @@ export const devicesEn = {
   added: "Your other device is you now, too.",
   remove: "Remove",
   removeOf: (name: string) => `Remove ${name}`,
-  removes: "New posts in private topics no longer reach it. That is for ever.",
+  removeTitle: (name: string) => `Remove ${name}?`,
+  removes:
+    "It is removed from your private topics, for ever. That counts in each topic once another member has heard of it.",
   keeps:
-    "It keeps what it has read, and your key. If it was stolen, ask an admin to remove you and invite you again.",
+    "It keeps what it has read, and its keys. A checklist then says what else each topic needs.",
+  closes: "Your remaining devices stop sharing topics and settings until you pair them again.",
   keep: "Keep it",
-  removed: (n: number) =>
-    n === 1 ? "It is out of 1 private topic." : `It is out of ${grouped(n)} private topics.`,
-  kept: (names: readonly string[]) =>
-    `Still in ${names.join(", ")}: only the device that brought it there can remove it.`,
-  hasKeyOf: (names: readonly string[]) =>
-    `It has your key for ${names.join(", ")}. If it was stolen, ask an admin there to remove you and invite you again.`,
+  removed: (name: string) => `You removed ${name}.`,
+  loss: {
+    isOpen: "Could somebody get into the device?",
+    perhaps: "Yes, or I do not know",
+    wiped: "No, it was erased or destroyed",
+    hadOwnerKeys: "Were owner keys of your topics on it?",
+    noOwnerKeys: "No",
+  },
+  rename: {
+    do: "Rename",
+    title: (name: string) => `Rename ${name}`,
+    label: "New name",
+    help: "Only your own devices see this name.",
+    failed: "The device was not renamed",
+  },
+  checklist: {
+    title: "Checklist",
+    steps: (n: number) => (n === 0 ? "done" : `${steps(n)} left`),
+    sign: (n: number) => `Your devices: ${steps(n)} left on the checklist`,
+    removed: (names: readonly string[]) => `After the removal of ${all(names)}.`,
+    unpaired:
+      "A device that acts as you and is not paired. Pair it again or remove it, before you use any invite.",
+    pairIt: "Pair it again",
+    cures: {
+      talk_anew:
+        "The removed device had a key of this talk. When the other lines are done, leave the talk and begin a new one.",
+      found_anew:
+        "The removed device had the owner key, and nothing takes that back. Make a new topic, send its invites outside kukuri, and leave this one.",
+      return_as_owner:
+        "The removed device can come back with your member key. Return with the owner key, which replaces that key.",
+      ask_owner:
+        "The removed device can come back with your admin key. Ask the owner to remove you, and then to send you an invite outside kukuri.",
+      ask_admin:
+        "The removed device can come back with your member key. Ask an admin to remove you, and then to send you an invite outside kukuri.",
+      use_full_device:
+        "No key on this device can end its access. Remove it on a full device, or ask an admin to remove you.",
+      keep_running: "No member has heard of the removal yet. Keep kukuri running.",
+      shut_out: "The removed device is shut out.",
+    },
+    talkAnew: "Leave and begin anew",
+    found: "Make a new topic",
+    showMembers: "Show the members",
+    requests: (names: readonly string[]) =>
+      `The removed device could still accept the open requests${names.length === 0 ? "" : ` of ${all(names)}`} in your name. Warn their senders.`,
+    unseen: "Topics that only the removed device knew are not on this list.",
+    identity:
+      "Anybody who gets into it can still write as you in public topics. Only a new identity ends that.",
+  },
+  here: "This device",
+  pairAgain: {
+    title: "Pair this device again",
+    help: "After the loss of a device, or to make this one full. It keeps all its data.",
+    keeps:
+      "The other device must be you already. This one keeps its posts and keys, and is offline until the two have met.",
+    done: "This device is paired again.",
+    failed: "This device was not paired",
+  },
+  erase: {
+    open: "Erase this profile",
+    help: "Before you sell this device or give it away. Make a backup first.",
+    title: "Erase this profile from this device?",
+    deletes: "Your keys, your posts and your topics are deleted on this device.",
+    tellsNobody: "Nobody is told. You stay in your topics, and your other devices keep everything.",
+    noBackup: "This device knows of no backup. Without one or another device, you lose this name.",
+    backup: (age: number) =>
+      `Your last backup was made ${age === 0 ? "today" : `${days(age)} ago`}.`,
+    ownerKeys: (topics: readonly string[]) =>
+      `The owner ${topics.length === 1 ? "key" : "keys"} of ${all(topics)} will be deleted. An owner key that is in no backup or file is lost for ever.`,
+    unheard: (topics: readonly string[]) =>
+      `No member of ${all(topics)} has heard of your latest change yet. It may be lost.`,
+    sure: "I know that this cannot be undone.",
+    do: "Erase the profile",
+    failed: "The profile was not erased",
+    done: "The profile is erased",
+    kept: (paths: readonly string[]) => `Still on this device: ${paths.join(", ")}`,
+    next: "Close this window. Then remove this device on another one of yours, and answer that it was erased.",
+  },
   notRemoved: "The device was not removed",
   backup: "Backup",
   noBackup: "There is no backup. Without your devices, nobody can give you back this name.",
@@ -65,8 +167,20 @@ export const devicesEn = {
   notMade: "No backup was made",
   lacks: (topics: readonly string[], posts: number) => {
     const count = `at least ${posts === 1 ? "1 post" : `${grouped(posts)} posts`}`;
-    return `It lacks ${new Intl.ListFormat("en-GB").format(posts === 0 ? topics : [...topics, count])}.`;
+    return `It lacks ${all(posts === 0 ? topics : [...topics, count])}.`;
   },
+  lacksKey: {
+    member: (topics: readonly string[]) =>
+      `It has no member key of ${all(topics)}. After a restore you need a new invite there.`,
+    owner: (topics: readonly string[]) =>
+      `It has no owner key of ${all(topics)}. Keep the file or the device that has it.`,
+  },
+  outdated: (hasNewDevice: boolean, topics: readonly string[]) =>
+    [
+      "Make a new backup.",
+      ...(hasNewDevice ? ["The last one is older than your newest device."] : []),
+      ...(topics.length === 0 ? [] : [`The last one knows no other member of ${all(topics)}.`]),
+    ].join(" "),
   copied: ({ date, clock, isToday }: Moment) =>
     `This profile also runs on another machine, seen ${isToday ? "today" : `on ${date}`}, ${clock}. Pair devices, do not copy the folder.`,
   firstMember: (name: string) =>
@@ -130,10 +244,9 @@ export const devicesEn = {
       posts === 1 ? "1 post" : `${grouped(posts)} posts`,
     ].join(", ") + `. Made ${age === 0 ? "today" : `${days(age)} ago`}.`,
   whichGone: "Which of your devices are gone?",
-  lockedOut: "A device that you tick is shut out of your private topics, for ever.",
+  lockedOut:
+    "A device that you tick is removed, for ever. A checklist then says what else each private topic needs.",
   madeIt: "made this backup",
-  stolen:
-    "Stolen, not lost? Then also ask an admin of each private topic to remove you and invite you again: the thief has your key.",
   chooseAnother: "Choose another",
   bringBack: (name: string) => `Restore ${name}`,
 };

@@ -32,6 +32,15 @@ export const inboxEn = {
   /** Both follow a name. */
   asksToTalk: "asks to talk",
   invitesYou: "invites you",
+  /** Follows a name. */
+  asksAnew: "wants to begin anew",
+  anewMeans: (name: string) =>
+    `A thief with a device of ${name} could ask this, too. Compare these words by voice first. You then leave the old talk, which stays readable.`,
+  beginAnew: "Same words: begin anew",
+  answerFirst: (name: string) => `${name} wants to begin anew. Answer that in the inbox first.`,
+  talkIsOver: "This talk is over: one of you has left it, or somebody else has used its invite.",
+  newTalk: "Begin a new talk",
+  readWords: (name: string) => `If ${name} asks for the safety words, read these by voice:`,
   bothIn: (topic: string) => `You are both in ${topic}. Only the two of you could read it.`,
   toTopic: (name: string, topic: string) =>
     `To the private topic ${name}. You are both in ${topic}.`,

@@ -28,6 +28,15 @@ export const inboxJa: typeof inboxEn = {
   empty: "まだ何もありません。メンション、返信、引用、申し込みがここに届きます。",
   asksToTalk: "さんから会話の申し込み",
   invitesYou: "さんからの招待",
+  asksAnew: "さんから会話を新しく始める申し込み",
+  anewMeans: (name) =>
+    `${name} さんの端末を盗んだ人も、同じ申し込みができます。先にこの照合ワードを声で確かめてください。受けると以前の会話から退出します（読むことはできます）。`,
+  beginAnew: "一致したので始める",
+  answerFirst: (name) =>
+    `${name} さんから会話を新しく始める申し込みがあります。先に受信箱で答えてください。`,
+  talkIsOver: "この会話は終わりました。どちらかが退出したか、別の人が招待を使いました。",
+  newTalk: "新しい会話を始める",
+  readWords: (name) => `${name} さんに照合ワードを聞かれたら、これを声で伝えてください：`,
   bothIn: (topic) => `${topic} で一緒です。読めるのは二人だけです。`,
   toTopic: (name, topic) => `非公開トピック ${name} への招待です。${topic} で一緒です。`,
   talk: "話す",

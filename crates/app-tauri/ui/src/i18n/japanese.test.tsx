@@ -1,8 +1,13 @@
 // The Japanese window, screen by screen: nothing that the window says itself is English.
 import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
-import type { Scene } from "../ipc/mock";
+import { topicId, type Scene } from "../ipc/mock";
+import { losePhone } from "../ipc/mock/devices";
+import { addLeft } from "../ipc/mock/leaving";
+import { useDevices } from "../stores/devices";
+import { useLeft } from "../stores/left";
 import { useToasts } from "../stores/toasts";
+import { useView, type Overlay } from "../stores/view";
 import { openApp } from "../testing/app";
 import { wordsOf } from "./errors";
 import { mockError } from "../ipc/mock/errors";
@@ -32,8 +37,9 @@ const texts = (element: Element): string[] => {
   return all;
 };
 
-/** The invented topics, beginnings of keys, and the digits by which a device is called. */
-const INVENTED = /^(mesh-lab|global|announcements|rust-jp|\w+\/)$|\b[0-9a-f]{8}\b/gu;
+/** A command, the invented topics, beginnings of keys, and the digits by which a device is called. */
+const INVENTED =
+  /kukuri device add|^(mesh-lab|global|announcements|rust-jp|\w+\/)$|\b[0-9a-f]{8}\b/gu;
 
 /** Isolated parts are names; what begins with `~` is a path. */
 const isEnglish = (text: string) => {
@@ -161,6 +167,37 @@ it.each(SCREENS)("%s: all Japanese", async (_name, scene, steps) => {
   await waitFor(() => {
     expect(texts(document.body).join("")).toMatch(/\p{Script=Hiragana}/u);
   });
+  expect(english()).toEqual([]);
+});
+
+it("the checklist, a left topic and their dialogs: all Japanese", async () => {
+  const { user, mock } = await openApp({ ...PRIVATE, language: "ja" });
+  losePhone(mock.world);
+  addLeft(mock.world);
+  await act(useDevices.getState().load);
+  await act(useLeft.getState().load);
+  await settings(1)(user);
+  await screen.findByText("チェックリスト");
+  const [topic, peer] = [topicId("book club"), "5".repeat(64)];
+  const overlays: Overlay[] = [
+    { kind: "remove-device", peer },
+    { kind: "rename-device", peer },
+    { kind: "pair-again" },
+    { kind: "erase-profile" },
+    { kind: "return", topic },
+    { kind: "erase", topic },
+  ];
+  for (const overlay of overlays) {
+    act(() => {
+      useView.getState().setOverlay(overlay);
+    });
+    await screen.findByRole("dialog");
+    expect(english()).toEqual([]);
+  }
+  act(() => {
+    useView.getState().openTopic(topic);
+  });
+  await screen.findByRole("button", { name: "所有者として戻る" });
   expect(english()).toEqual([]);
 });
 

@@ -30,6 +30,7 @@ export const privateEn = {
   invites: "Invites",
   waitsFor: (name: string | null) => (name === null ? "waits" : `waits for ${name}`),
   ended: "ended",
+  leftTopics: "Topics you left",
 
   // Adding a topic.
   add: {
@@ -75,6 +76,8 @@ export const privateEn = {
   count: (persons: number, all: number) => `${people(persons)}, ${devices(all)}`,
   roles: { owner: "owner", admin: "admin", member: "member" },
   away: "Away",
+  departed: "Left",
+  departedMeans: "Until an admin removes them, they could come back with their key.",
   lastHere: (device: string, at: Moment | null) =>
     at === null ? device : `${device}, last here ${at.isToday ? `at ${at.clock}` : `on ${at.day}`}`,
   getsKey: "Gets the new key when it is back.",
@@ -120,7 +123,7 @@ export const privateEn = {
     is: {
       ticket: "This is an invite. Anyone who reads it could use it.",
       pairing:
-        "This text adds a device, and makes its reader you. Enter it at the first start of the new device, under “I already use kukuri on another device”.",
+        "This text adds a device, and makes its reader you. Enter it at the first start of the new device, under “I already use kukuri on another device”, or in Settings under “Pair this device again”.",
       owner_key:
         "This is an owner key, and makes its reader the owner of a topic. Its file belongs in Settings, “Devices and backup”, “Use the file”.",
     },
@@ -152,6 +155,9 @@ export const privateEn = {
     lasts: "How long it can be used",
     spans: { hour: "1 hour", day: "1 day", week: "7 days" },
     until: (at: Moment) => `Until ${at.full}`,
+    label: "Label",
+    labelExample: "for Oma",
+    labelHelp: "Optional. Only you see it.",
     make: "Make the invite",
     makeNew: "Make a new one",
     makeNewMore: "The one above is taken back then.",
@@ -174,17 +180,40 @@ export const privateEn = {
     takeBack: "Take back",
     takenBack: "Taken back",
     done: "Done",
-    mustBeHere: "One of the members must be connected when it is used. It need not be you.",
+    mustBeHere: "One of the members must be connected when it is used.",
+    anyMember:
+      "Any member who is online and has heard of this invite can let the person in. It need not be you.",
+    onlyNamed:
+      "Only the few devices that this invite names can let the person in. Keep kukuri running until it is used.",
     notMade: (why: string) => `No invite was made: ${why}`,
     notTakenBack: "It was not taken back",
-    noAdmin: (names: readonly string[]) =>
-      `Only admins can invite.${names.length === 0 ? "" : ` Ask ${anyOf(names)}.`}`,
-    otherDevice: "Invite from your first device. This one has no key for it.",
+  },
+
+  // Why this device cannot invite or remove.
+  access: {
+    member: (admins: readonly string[]) =>
+      `Only admins can invite and remove people.${admins.length === 0 ? "" : ` Ask ${anyOf(admins)}.`}`,
+    limited:
+      "This device is limited, so it cannot invite or remove people. Use a full device, or pair this one again as full.",
+    keyElsewhere:
+      "You are an admin, but your key for this topic is not on this device. Use a device that has it.",
+  },
+
+  // Whether a removal, an invite or a leave has reached anybody.
+  heard: {
+    done: "A member has heard of it.",
+    doneIn: (topic: string) => `A member of ${topic} has heard of your change.`,
+    notYet: "No member has heard of your latest change yet. Keep kukuri running.",
+    byOwnDevice: (device: string) =>
+      `No member has heard of your latest change yet. Your device ${device} has it and passes it on: keep one of the two running.`,
+    sign: (topic: string, more: number) =>
+      `Not heard yet in ${topic}${more === 0 ? "" : ` and ${s(more, "more topic", "more topics")}`}. Keep kukuri running.`,
   },
 
   // Open invites.
   open: {
-    title: "Open invites",
+    closed: "Earlier invites",
+    neverUsed: "Nobody used it",
     none: "No invite is open.",
     by: (name: string) => `by ${name}`,
     whom: (isOnce: boolean, until: Moment | null) =>
@@ -229,6 +258,9 @@ export const privateEn = {
     waitsOffline: "No network. The invite is kept, and used when there is one.",
     out: "You are no longer a member. What you have read stays here.",
     left: "You have left this topic. What you have read stays here.",
+    deviceRemoved:
+      "This device was removed from the topic. You are still a member on another device. What you have read stays here.",
+    notIn: "This device is not in the topic. What you have read stays here.",
     invite_ended: "This invite has expired. Ask for another.",
     invite_withdrawn: "This invite was taken back or used.",
     invite_used: "This invite was taken back or used.",
@@ -269,6 +301,10 @@ export const privateEn = {
       `${name} is an admin. That takes the owner key${owner === null ? "." : `: ask ${owner}.`}`,
     failed: (why: string) => `Not removed: ${why}`,
     unchanged: "Nothing was changed.",
+    endsKey: (name: string) =>
+      `${name} has left, and can then no longer come back with the old key.`,
+    endsInvites: "All open invites end.",
+    doneHere: (name: string) => `You removed ${name}`,
     done: (name: string) => `${name} is no longer a member`,
     haveKey: (have: number, all: number) =>
       have === all ? allHaveKey(all) : `${grouped(have)} of ${devices(all)} have the new key`,
@@ -314,7 +350,10 @@ export const privateEn = {
 
   // Leaving.
   leave: {
-    text: "You can no longer read new posts or write here. The posts that you have stay on this device.",
+    text: "You leave on all your devices, and can no longer read new posts or write here. Nothing is deleted: you find the posts under “Topics you left”.",
+    onlyHere: "The topic stops on this device only. Nothing is deleted.",
+    heard: (name: string) => `You left ${name}. A member has heard of it.`,
+    unheard: (name: string) => `You left ${name}. No member has heard of it yet.`,
     cannot: "You can come back only with a new invite.",
     owner: (others: number) =>
       others === 0
@@ -322,7 +361,30 @@ export const privateEn = {
         : `You own this topic. ${others === 1 ? "The other member" : `The other ${grouped(others)} members`} cannot name or remove an admin without the owner key.`,
     lastAdmin: "You are the last admin. Nobody who stays can invite or remove people.",
     keyStays:
-      "The owner key stays on this device. Settings, “Devices and backup” moves it to a file.",
+      "The owner key stays on this device, and you can return with it. Settings, “Devices and backup” moves it to a file.",
+  },
+
+  erase: {
+    open: "Erase from this device",
+    title: (name: string) => `Erase ${name}?`,
+    text: "Its posts, its record of members and its keys are deleted on this device, for ever. Nobody is told. Your other devices and your backups keep theirs.",
+    ownerKey: (name: string) =>
+      `The owner key of ${name} is deleted, too. Unless a file or a backup has it, nobody can ever name or remove an admin there again.`,
+    unheard: "No member has heard of your latest change yet. This device would stop telling them.",
+    do: "Erase the topic",
+    done: (name: string) => `${name} is erased from this device.`,
+    failed: "The topic was not erased",
+  },
+
+  return: {
+    do: "Return as the owner",
+    title: (name: string) => `Return to ${name} as the owner?`,
+    joins: "You join with the owner key on this device, and get a new member key.",
+    removes:
+      "Your earlier member keys are then removed, with any lost device that has one. All open invites end.",
+    waits: "If the topic has other members, that waits until this device has met one of them.",
+    begun: "You are returning. Keep kukuri running until a member has heard of it.",
+    failed: (why: string) => `You have not returned: ${why}`,
   },
 
   // What changed: the log.
@@ -349,6 +411,8 @@ export const privateEn = {
       isOnce ? `${who} made an invite for one person.` : `${who} made an invite for anyone.`,
     tookBack: (who: string, whose: string | null) =>
       whose === null ? `${who} took an invite back.` : `${who} took back an invite by ${whose}.`,
+    inviteUsed: (whose: string) => `An invite by ${whose} was used, and has ended.`,
+    refused: (who: string) => `${who} tried to join, and was not let in.`,
     tookBackAll: (who: string) => `${who} took all invites back.`,
     joined: (who: string, by: string | null) =>
       by === null ? `${who} joined.` : `${who} joined with an invite by ${by}.`,

@@ -24,6 +24,7 @@ export const privateJa: PrivateText = {
   invites: "招待",
   waitsFor: (name) => (name === null ? "メンバー待ち" : `${san(name)}待ち`),
   ended: "終了",
+  leftTopics: "退出したトピック",
 
   add: {
     kind: "トピックの種類",
@@ -61,6 +62,8 @@ export const privateJa: PrivateText = {
   count: (persons, all) => `${g(persons)} 人・端末 ${g(all)} 台`,
   roles: { owner: "所有者", admin: "管理者", member: "メンバー" },
   away: "不在",
+  departed: "退出済み",
+  departedMeans: "管理者が外すまでは、手元の鍵で戻れる可能性があります。",
   lastHere: (device, at) => (at === null ? device : `${device}・最終接続 ${since(at)}`),
   getsKey: "戻ったときに新しい鍵を受け取ります。",
   openInvites: (n, until) =>
@@ -104,7 +107,7 @@ export const privateJa: PrivateText = {
     is: {
       ticket: "これは招待です。読んだ人は誰でも使えます。",
       pairing:
-        "これは端末を追加するための文字列で、読んだ人はあなたになれます。新しい端末の初回起動時に「別の端末で kukuri を使っている」で入力してください。",
+        "これは端末を追加するための文字列で、読んだ人はあなたになれます。新しい端末の初回起動時に「別の端末で kukuri を使っている」で、または設定の「この端末を追加し直す」で入力してください。",
       owner_key:
         "これは所有者の鍵で、読んだ人はトピックの所有者になれます。鍵のファイルは、設定の「端末とバックアップ」にある「ファイルを使う」で指定してください。",
     },
@@ -135,6 +138,9 @@ export const privateJa: PrivateText = {
     lasts: "使える期間",
     spans: { hour: "1 時間", day: "1 日", week: "7 日間" },
     until: (at) => `${at.full} まで`,
+    label: "ラベル",
+    labelExample: "おばあちゃん用",
+    labelHelp: "省略できます。あなたにだけ表示されます。",
     make: "招待を作る",
     makeNew: "作り直す",
     makeNewMore: "上の招待は取り消されます。",
@@ -157,17 +163,38 @@ export const privateJa: PrivateText = {
     takeBack: "取り消す",
     takenBack: "取り消しました",
     done: "完了",
-    mustBeHere:
-      "使うときに、メンバーの誰か一人がつながっている必要があります。あなたでなくてもかまいません。",
+    mustBeHere: "使うときに、メンバーの誰か一人がつながっている必要があります。",
+    anyMember:
+      "この招待を知っているメンバーが誰かオンラインなら、参加できます。あなたでなくてもかまいません。",
+    onlyNamed:
+      "参加を受け付けられるのは、この招待に書かれた端末だけです。使われるまで kukuri を起動したままにしてください。",
     notMade: (why) => `招待を作れませんでした：${why}`,
     notTakenBack: "取り消せませんでした",
-    noAdmin: (names) =>
-      `招待できるのは管理者だけです。${names.length === 0 ? "" : `${anyOf(names)}に頼んでください。`}`,
-    otherDevice: "招待は 1 台目の端末から行ってください。この端末にはそのための鍵がありません。",
+  },
+
+  access: {
+    member: (admins) =>
+      `招待したり外したりできるのは管理者だけです。${admins.length === 0 ? "" : `${anyOf(admins)}に頼んでください。`}`,
+    limited:
+      "この端末は制限付きのため、招待したり外したりできません。全機能の端末を使うか、この端末を全機能として追加し直してください。",
+    keyElsewhere:
+      "あなたは管理者ですが、このトピックの鍵がこの端末にありません。鍵のある端末を使ってください。",
+  },
+
+  heard: {
+    done: "メンバーに伝わりました。",
+    doneIn: (topic) => `${topic} のメンバーに変更が伝わりました。`,
+    notYet:
+      "直近の変更は、まだどのメンバーにも伝わっていません。kukuri を起動したままにしてください。",
+    byOwnDevice: (device) =>
+      `直近の変更は、まだどのメンバーにも伝わっていません。あなたの ${device} も受け取って伝えようとしています。どちらかを起動したままにしてください。`,
+    sign: (topic, more) =>
+      `${topic} ${more === 0 ? "" : `ほか ${g(more)} 件`}の変更がまだ伝わっていません。起動したままにしてください。`,
   },
 
   open: {
-    title: "有効な招待",
+    closed: "以前の招待",
+    neverUsed: "誰も使いませんでした",
     none: "有効な招待はありません。",
     by: (name) => `${san(name)}が作成`,
     whom: (isOnce, until) =>
@@ -209,6 +236,9 @@ export const privateJa: PrivateText = {
     waitsOffline: "ネットワークがありません。招待は保存し、つながったときに使います。",
     out: "あなたはメンバーから外れました。読んだ内容はこの端末に残ります。",
     left: "このトピックから退出しました。読んだ内容はこの端末に残ります。",
+    deviceRemoved:
+      "この端末はトピックから外されました。あなたは別の端末で引き続きメンバーです。読んだ内容はこの端末に残ります。",
+    notIn: "この端末はトピックに参加していません。読んだ内容はこの端末に残ります。",
     invite_ended: "この招待は期限が切れました。再発行を頼んでください。",
     invite_withdrawn: "この招待は取り消されたか、すでに使われています。",
     invite_used: "この招待は取り消されたか、すでに使われています。",
@@ -245,6 +275,9 @@ export const privateJa: PrivateText = {
       `${san(name)}は管理者です。外すには所有者の鍵が必要です。${owner === null ? "" : `${san(owner)}に頼んでください。`}`,
     failed: (why) => `外せませんでした：${why}`,
     unchanged: "何も変更していません。",
+    endsKey: (name) => `${san(name)}は退出済みです。外すと、以前の鍵では戻れなくなります。`,
+    endsInvites: "有効な招待はすべて終わります。",
+    doneHere: (name) => `${san(name)}を外しました`,
     done: (name) => `${san(name)}はメンバーから外れました`,
     haveKey: (have, all) =>
       have === all ? allHaveKey(all) : `${g(all)} 台中 ${g(have)} 台に新しい鍵が渡りました`,
@@ -287,7 +320,10 @@ export const privateJa: PrivateText = {
   },
 
   leave: {
-    text: "新しい投稿を読むことも、書くこともできなくなります。保存済みの投稿はこの端末に残ります。",
+    text: "あなたのすべての端末で退出し、新しい投稿を読むことも、書くこともできなくなります。何も削除しません。投稿は「退出したトピック」で読めます。",
+    onlyHere: "この端末でだけトピックを止めます。何も削除しません。",
+    heard: (name) => `${name} から退出しました。メンバーに伝わりました。`,
+    unheard: (name) => `${name} から退出しました。まだどのメンバーにも伝わっていません。`,
     cannot: "戻るには新しい招待が必要です。",
     owner: (others) =>
       others === 0
@@ -295,7 +331,32 @@ export const privateJa: PrivateText = {
         : `あなたはこのトピックの所有者です。残る ${g(others)} 人は、所有者の鍵がないと管理者を決めたり外したりできません。`,
     lastAdmin:
       "あなたは最後の管理者です。残るメンバーは、招待することも誰かを外すこともできなくなります。",
-    keyStays: "所有者の鍵はこの端末に残ります。設定の「端末とバックアップ」でファイルに移せます。",
+    keyStays:
+      "所有者の鍵はこの端末に残り、その鍵で戻れます。設定の「端末とバックアップ」でファイルに移せます。",
+  },
+
+  erase: {
+    open: "この端末から消去",
+    title: (name) => `${name} を消去しますか？`,
+    text: "この端末にある投稿、メンバーの記録、鍵を削除します。元には戻せません。誰にも通知せず、ほかの端末とバックアップには残ります。",
+    ownerKey: (name) =>
+      `${name} の所有者の鍵も削除します。ファイルにもバックアップにもなければ、今後は誰も管理者を決めたり外したりできません。`,
+    unheard:
+      "直近の変更は、まだどのメンバーにも伝わっていません。消去すると、この端末からは伝えられなくなります。",
+    do: "トピックを消去",
+    done: (name) => `${name} をこの端末から消去しました。`,
+    failed: "トピックを消去できませんでした",
+  },
+
+  return: {
+    do: "所有者として戻る",
+    title: (name) => `${name} に所有者として戻りますか？`,
+    joins: "この端末にある所有者の鍵で参加し、新しいメンバーの鍵を作ります。",
+    removes:
+      "そのあと、あなたの以前のメンバーの鍵を外します。その鍵を持つなくした端末も外れ、有効な招待はすべて終わります。",
+    waits: "ほかにメンバーがいる場合は、その誰かとつながってから外します。",
+    begun: "戻る手続きを始めました。メンバーに伝わるまで kukuri を起動したままにしてください。",
+    failed: (why) => `戻れませんでした：${why}`,
   },
 
   warnings: {
@@ -323,6 +384,8 @@ export const privateJa: PrivateText = {
       whose === null
         ? `${san(who)}が招待を取り消しました。`
         : `${san(who)}が ${san(whose)}の招待を取り消しました。`,
+    inviteUsed: (whose) => `${san(whose)}の招待は、使われて終わりました。`,
+    refused: (who) => `${san(who)}が参加しようとしましたが、認められませんでした。`,
     tookBackAll: (who) => `${san(who)}がすべての招待を取り消しました。`,
     joined: (who, by) =>
       by === null

@@ -502,7 +502,8 @@ export const backupsView: BackupsView[] = [
     "last": {
       "file": "/media/usb/kukuri.backup",
       "file_bytes": 7,
-      "made_at": "2026-11-21T09:26:41.114Z"
+      "made_at": "2026-11-21T09:26:41.114Z",
+      "missing_keys": []
     },
     "suggested": "kukuri.backup"
   }
@@ -628,7 +629,8 @@ export const deviceRemovedView: DeviceRemovedView = {
     "lobby"
   ],
   "kept": [],
-  "has_key_of": []
+  "has_key_of": [],
+  "is_closed": true
 };
 
 export const openedBackupView: OpenedBackupView = {
@@ -2218,7 +2220,9 @@ export const inviteView: InviteView[] = [
         "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
         "name": null
       }
-    ]
+    ],
+    "label": "for Oma",
+    "is_closed": true
   },
   {
     "id": "0404040404040404040404040404040404040404040404040404040404040404",
@@ -2236,7 +2240,9 @@ export const inviteView: InviteView[] = [
         "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
         "name": null
       }
-    ]
+    ],
+    "label": null,
+    "is_closed": false
   }
 ];
 
@@ -2310,7 +2316,8 @@ export const logView: LogView = {
       },
       "device": "0202020202020202020202020202020202020202020202020202020202020202",
       "what": "withdrew",
-      "invite": "0404040404040404040404040404040404040404040404040404040404040404"
+      "invite": "0404040404040404040404040404040404040404040404040404040404040404",
+      "is_used": true
     },
     {
       "id": "0505050505050505050505050505050505050505050505050505050505050505",
@@ -2322,7 +2329,8 @@ export const logView: LogView = {
       },
       "device": "0202020202020202020202020202020202020202020202020202020202020202",
       "what": "joined",
-      "invite": "0404040404040404040404040404040404040404040404040404040404040404"
+      "invite": "0404040404040404040404040404040404040404040404040404040404040404",
+      "is_refused": false
     },
     {
       "id": "0505050505050505050505050505050505050505050505050505050505050505",
@@ -2457,7 +2465,9 @@ export const membersView: MembersView = {
       "what": "stranger",
       "peer_id": "0202020202020202020202020202020202020202020202020202020202020202"
     }
-  ]
+  ],
+  "left": [],
+  "access": "key_elsewhere"
 };
 
 export const newsBatch: NewsBatch = {
@@ -3093,7 +3103,9 @@ export const ownDevicesView: OwnDevicesView = {
       "since": null,
       "last_seen": null,
       "topics": [],
-      "lacks": null
+      "lacks": null,
+      "name": null,
+      "kind": null
     },
     {
       "peer_id": "0202020202020202020202020202020202020202020202020202020202020202",
@@ -3102,11 +3114,17 @@ export const ownDevicesView: OwnDevicesView = {
       "since": "2026-11-21T09:26:41.114Z",
       "last_seen": "2026-11-21T09:26:41.114Z",
       "topics": [],
-      "lacks": 1
+      "lacks": 1,
+      "name": "laptop",
+      "kind": "full"
     }
   ],
   "topics": 1,
-  "can_add": true
+  "can_add": true,
+  "is_closed": false,
+  "is_removed": false,
+  "checklist": { "removed": [], "unpaired": [], "lines": [], "open_requests": [] },
+  "paired_at": null
 };
 
 export const operationView: OperationView = {
@@ -3566,7 +3584,8 @@ export const requestView: RequestView[] = [
     "invited_to": null,
     "at": "2026-11-21T09:26:41.114Z",
     "expires_at": "2026-11-21T09:26:41.114Z",
-    "is_known": true
+    "is_known": true,
+    "anew_words": "one two"
   },
   {
     "id": "0505050505050505050505050505050505050505050505050505050505050505",
@@ -3580,7 +3599,8 @@ export const requestView: RequestView[] = [
     "invited_to": "den",
     "at": "2026-11-21T09:26:41.114Z",
     "expires_at": "2026-11-21T09:26:41.114Z",
-    "is_known": false
+    "is_known": false,
+    "anew_words": null
   }
 ];
 
@@ -3676,5 +3696,6 @@ export const ticketView: TicketView = {
   "id": "0404040404040404040404040404040404040404040404040404040404040404",
   "once": true,
   "expires_at": "2026-11-21T09:26:41.114Z",
-  "words": "one two"
+  "words": "one two",
+  "has_meeting_place": true
 };

@@ -1,6 +1,9 @@
 // Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:
 // KUKURI_TEST_WRITE=1 cargo test -p kukuri-desktop bindings
 
+/** What this device may do in a private topic. */
+export type Access = "admin" | "key_elsewhere" | "member" | "device_removed" | "out";
+
 /** Why something was not done. */
 export type AppError = {
   /** The public code, see docs/reference/errors.md. */
@@ -92,6 +95,10 @@ export type BackupLacks = {
   topics: Array<TopicName>;
   /** At least so many posts have come since. */
   posts: number;
+  /** The private topics that have had their first newcomer since. The backup knows nobody to ask there. */
+  first_newcomers: Array<TopicName>;
+  /** Whether a device was added since. */
+  has_new_device: boolean;
 };
 
 /** A backup that was made and read back. */
@@ -102,6 +109,8 @@ export type BackupView = {
   file_bytes: number;
   /** When it was made: it has everything up to this time. */
   made_at: string;
+  /** The keys of this person that the file lacks. */
+  missing_keys: Array<MissingKeyView>;
 };
 
 /** What is known about backups of this profile. */
@@ -172,6 +181,28 @@ export type CheckView = {
   finding?: Finding;
   /** What was found, briefly and in every language. */
   words?: Words;
+};
+
+/** What one private topic needs. */
+export type ChecklistLine = {
+  /** The topic. */
+  topic: TopicName;
+  /** Its id. */
+  topic_id: TopicId;
+  /** The most urgent step for any removed device. */
+  cure: Cure;
+};
+
+/** The steps until no removed device can read or return. It knows only the topics of this device. */
+export type ChecklistView = {
+  /** The removed devices. Without any, the list is empty. */
+  removed: Array<RemovedDeviceView>;
+  /** Devices that act as this person and are not paired. Pair each again or remove it. */
+  unpaired: Array<PeerId>;
+  /** One line for each private topic. */
+  lines: Array<ChecklistLine>;
+  /** The senders of open requests that a removed device could still accept. */
+  open_requests: Array<AuthorId>;
 };
 
 /** What a node needs, looked at. */
@@ -274,6 +305,38 @@ export type Counters = {
   not_stored: number;
 };
 
+/** The next step in one topic, most urgent first. */
+export type Cure =
+  | {
+    "what": "talk_anew";
+    /** The other person. */
+    with: AuthorId;
+  }
+  | {
+    "what": "found_anew"
+  }
+  | {
+    "what": "return_as_owner"
+  }
+  | {
+    "what": "ask_owner"
+  }
+  | {
+    "what": "ask_admin"
+  }
+  | {
+    "what": "use_full_device"
+  }
+  | {
+    "what": "keep_running"
+  }
+  | {
+    "what": "shut_out"
+  };
+
+/** What a device may do for its person. */
+export type DeviceKind = "full" | "limited";
+
 /** What came of shutting out a device. */
 export type DeviceRemovedView = {
   /** Which. */
@@ -284,6 +347,8 @@ export type DeviceRemovedView = {
   kept: Array<TopicName>;
   /** Those of `topics` that it joined or founded itself. It has their member key, with which a thief can return. */
   has_key_of: Array<TopicName>;
+  /** Whether the removal has ended the sync. The other devices must be paired again. */
+  is_closed: boolean;
 };
 
 /** A device of a member. */
@@ -775,6 +840,20 @@ export type FoundView = {
   quote: QuoteView | null;
 };
 
+/** Whether the latest removal, invite or leave of this device has reached anybody. */
+export type HeardView = {
+  /** The topic, which may have been left. */
+  topic: TopicName;
+  /** Its id. */
+  topic_id: TopicId;
+  /** Whether a device of another person has it. */
+  heard: boolean;
+  /** Whether there is another person who could hear it. */
+  has_others: boolean;
+  /** Another device of this person that has it, and passes it on. */
+  own_device: PeerId | null;
+};
+
 /**
  * A time that orders writes by cause: an author who has seen a write writes with a later clock, even if
  * their own clock is behind.
@@ -843,7 +922,14 @@ export type InviteView = {
   expires_at: string | null;
   /** Who has come by it. */
   used_by: Array<AuthorView>;
+  /** What the inviter noted, such as "for Oma". Only their own devices know it. */
+  label: string | null;
+  /** Whether it is used up, has ended or was revoked. */
+  is_closed: boolean;
 };
+
+/** A key of a private topic. */
+export type KeyKind = "member" | "owner";
 
 /** What somebody at the window can do about keys that cannot be had. */
 export type KeyStep =
@@ -876,6 +962,18 @@ export type LeavePreview = {
   is_last_admin: boolean;
   /** How many other people are members. */
   others: number;
+};
+
+/** A private topic that the profile has left. */
+export type LeftTopicView = {
+  /** Id. */
+  id: TopicId;
+  /** Its latest name on this profile. */
+  name: TopicName;
+  /** Whether this device has its owner key. */
+  has_owner_key: boolean;
+  /** Whether it was a talk. */
+  is_talk: boolean;
 };
 
 /** A statement. */
@@ -920,11 +1018,15 @@ export type LogEntryView = {
     "what": "withdrew";
     /** Which; `None` for all that there were. */
     invite: EventId | null;
+    /** Whether it was for one person, who had come. */
+    is_used: boolean;
   }
   | {
     "what": "joined";
     /** By which; `None` for the founder. */
     invite: EventId | null;
+    /** Whether it was only a try, which did not let them in. */
+    is_refused: boolean;
   }
   | {
     "what": "added_device";
@@ -945,6 +1047,14 @@ export type LogEntryView = {
 export type LogView = {
   /** The statements, oldest first. */
   log: Array<LogEntryView>;
+};
+
+/** What the user knows about a device that they remove. The default assumes the worst. */
+export type Loss = {
+  /** Nobody can get into it: it was erased or destroyed. */
+  is_wiped: boolean;
+  /** The person's owner keys were on it. */
+  had_owner_keys: boolean;
 };
 
 /** Where discovery on the local network stands. */
@@ -992,6 +1102,18 @@ export type MembersView = {
   members: Array<MemberView>;
   /** What the members should look into. */
   warnings?: Array<MemberWarning>;
+  /** Those who left and were not removed. Their member key is still in, so an admin can remove them. */
+  left: Array<AuthorView>;
+  /** What this device may do; `None` from a node of an earlier release. */
+  access: Access | null;
+};
+
+/** A key that is not on the device that made a backup. */
+export type MissingKeyView = {
+  /** Of which topic. */
+  topic: TopicName;
+  /** Which. */
+  key: KeyKind;
 };
 
 /** Which help from strangers a node uses. */
@@ -1252,6 +1374,10 @@ export type OwnDeviceView = {
    * added by `kukuri device add`.
    */
   lacks: number | null;
+  /** Its name; `None` if it has not told one. */
+  name: string | null;
+  /** What it may do; `None` if it has not told. */
+  kind: DeviceKind | null;
 };
 
 /** The devices of this person, this one first. */
@@ -1262,6 +1388,14 @@ export type OwnDevicesView = {
   topics: number;
   /** Whether this device can add others. A device that was added itself cannot. */
   can_add: boolean;
+  /** Whether the loss of a full device has ended the sync. The devices must be paired again. */
+  is_closed: boolean;
+  /** Whether another device of the person has removed this one. */
+  is_removed: boolean;
+  /** What is left to do after devices were removed. */
+  checklist: ChecklistView;
+  /** When this device last paired another one, or was paired. */
+  paired_at: string | null;
 };
 
 /** What only the owner key can do. */
@@ -1637,6 +1771,16 @@ export type RelayView = {
   connected: boolean;
 };
 
+/** A device that was removed. */
+export type RemovedDeviceView = {
+  /** Its endpoint. */
+  peer_id: PeerId;
+  /** Its last name. */
+  name: string | null;
+  /** Whether the user said that nobody can get into it. */
+  is_wiped: boolean;
+};
+
 /** The answers in a thread, without deleted ones and those of muted authors. */
 export type RepliesView = {
   /** How many, up to `REPLIES_COUNTED_MAX`. */
@@ -1673,6 +1817,8 @@ export type RequestView = {
   expires_at: string;
   /** Whether this person ever wrote with them. */
   is_known: boolean;
+  /** The safety words, if the two have a talk already. A thief could ask too, so only `talk` accepts. */
+  anew_words: string | null;
 };
 
 /** What somebody may do in a private topic. */
@@ -1908,6 +2054,10 @@ export type TalkView = {
   with: AuthorView;
   /** Whether they are in; `None` while no node is running. */
   has_come: boolean | null;
+  /** Whether either has left it, or somebody else has used its ticket. `talk` then founds a new one. */
+  is_over: boolean;
+  /** The safety words of the request, until the other has come. They see them if the two had a talk. */
+  words: string | null;
 };
 
 /** Light or dark. */
@@ -1939,6 +2089,8 @@ export type TicketView = {
   expires_at: string | null;
   /** The words that both sides see. */
   words: string;
+  /** Whether any member who is online can answer it. If not, only the devices that it names can. */
+  has_meeting_place: boolean;
 };
 
 /**
@@ -2085,6 +2237,8 @@ export type Commands = {
   count_inbox: { args: { count: number }; result: null };
   /** Has Rust delete an own post if the program ends before the page does that, or cancels this. */
   delete_at_close: { args: { topic: TopicRef; id: EventId; is_pending: boolean }; result: null };
+  /** Deletes the profile and its secrets from this device. Returns the paths that stay. */
+  erase_profile: { args: Record<string, never>; result: Array<string> };
   /** The author's key, sealed with this passphrase (ncryptsec). */
   export_key: { args: { passphrase: string }; result: string };
   /** The kind of the first secret in a text, even if it is damaged. It needs no open profile. */
@@ -2124,10 +2278,12 @@ export type Commands = {
   open_log_folder: { args: Record<string, never>; result: null };
   /** Where the owner keys of this person's topics are. */
   owner_keys: { args: Record<string, never>; result: Array<OwnerKeyView> };
+  /** Pairs this used profile again, by the ticket of another device of the same person. */
+  pair_again: { args: { ticket: string }; result: null };
   /** Makes a request with the method and parameters of the control socket. */
   request: { args: { method: string; params: unknown }; result: unknown };
-  /** Brings back the profile of the opened backup. The lost devices are shut out. */
-  restore_backup: { args: { lost: Array<PeerId> }; result: AppState };
+  /** Brings back the profile of the opened backup. The lost devices are removed. */
+  restore_backup: { args: { lost: Array<PeerId>; loss: Loss }; result: AppState };
   /** Gives a private topic a new secret, which all members get. */
   rotate_topic_secret: { args: { topic: TopicRef }; result: null };
   /**
@@ -2172,7 +2328,9 @@ export type Requests = {
   /** The devices of this person, as the private topics know them. */
   "device.list": { args: Record<string, never>; result: OwnDevicesView };
   /** Shuts a device of this person out of every private topic, for ever. */
-  "device.remove": { args: { peer_id: PeerId }; result: DeviceRemovedView };
+  "device.remove": { args: { peer_id: PeerId; loss: Loss }; result: DeviceRemovedView };
+  /** Names this device, or another one of this person. */
+  "device.rename": { args: { peer_id: PeerId | null; name: string }; result: null };
   /** The draft of a topic or of one of its threads: empty if it was cleared, `None` if there never was one. */
   "draft.get": { args: { topic: TopicRef; thread: EventId | null }; result: string | null };
   /** Saves a draft for all devices of this person. An empty text clears it. */
@@ -2221,7 +2379,7 @@ export type Requests = {
    * Makes a ticket with which another device becomes this person, and waits for that device for ten
    * minutes. It ends the ticket before.
    */
-  "pairing.start": { args: Record<string, never>; result: PairingOffer };
+  "pairing.start": { args: { kind: DeviceKind | null }; result: PairingOffer };
   /** Who is connected in this topic, or in any. */
   "peers": { args: { topic: TopicRef | null }; result: Array<PeerView> };
   /** What a person says about themselves, and which topics the reader shares with them. */
@@ -2283,10 +2441,14 @@ export type Requests = {
    * profile calls it `local_name`; by default `name`, with a number if another private topic has that.
    */
   "topic.create": { args: { name: TopicName; local_name: TopicName | null }; result: TopicView };
+  /** Deletes the posts, the log and the keys of a topic that this device is not in. Nobody is told. */
+  "topic.erase": { args: { topic: TopicRef }; result: null };
+  /** Whether another member has heard of this device's latest removal, invite or leave. */
+  "topic.heard": { args: { topic: TopicRef }; result: HeardView };
   /** Makes a ticket for a private topic. */
-  "topic.invite": { args: { topic: TopicRef; once: boolean; expires_at: UnixMs | null }; result: TicketView };
+  "topic.invite": { args: { topic: TopicRef; once: boolean; expires_at: UnixMs | null; label: string | null }; result: TicketView };
   /** The open invites of a private topic. */
-  "topic.invites": { args: { topic: TopicRef }; result: Array<InviteView> };
+  "topic.invites": { args: { topic: TopicRef; all: boolean }; result: Array<InviteView> };
   /**
    * Joins a public topic and begins to look for its members. Joining again changes nothing.
    * Without a node it is noted, and the next node joins. Without `public`, the name of a joined
@@ -2297,6 +2459,8 @@ export type Requests = {
   "topic.leave": { args: { topic: TopicRef }; result: boolean };
   /** What the others lose if this person leaves a topic. */
   "topic.leave_preview": { args: { topic: TopicRef }; result: LeavePreview };
+  /** The private topics that were left, by name. */
+  "topic.left": { args: Record<string, never>; result: Array<LeftTopicView> };
   /** The joined topics, by name. */
   "topic.list": { args: Record<string, never>; result: Array<TopicView> };
   /** What was written about who belongs to a private topic. */
@@ -2312,10 +2476,14 @@ export type Requests = {
   "topic.remove": { args: { topic: TopicRef; person: AuthorId; since: EventId | null }; result: null };
   /** Gives a private topic another name, for this person alone. */
   "topic.rename": { args: { topic: TopicRef; name: TopicName }; result: TopicView };
+  /** Joins again with the owner key on this device and a new member key. */
+  "topic.return": { args: { topic: TopicRef }; result: TopicView };
   /** Closes one invite, or all. With `since`, who came by it after that statement is out, too. */
   "topic.revoke": { args: { topic: TopicRef; invite: EventId | null; since: EventId | null }; result: null };
   /** Mutes or unmutes a topic on all devices, and sets which posts notify on this one. `None` changes nothing. */
   "topic.set_preferences": { args: { topic: TopicRef; is_muted: boolean | null; notify: NotifyLevel | null }; result: null };
+  /** The private topics, joined or left, in which other members have yet to hear of such a change. */
+  "topic.unheard": { args: Record<string, never>; result: Array<HeardView> };
   /** Shows this author again. Returns whether they were muted. */
   "unmute": { args: { author: AuthorId }; result: boolean };
 };
@@ -2329,6 +2497,7 @@ export const METHODS: readonly string[] = [
   "delete",
   "device.list",
   "device.remove",
+  "device.rename",
   "draft.get",
   "draft.set",
   "edit",
@@ -2366,18 +2535,23 @@ export const METHODS: readonly string[] = [
   "topic.accept",
   "topic.admin",
   "topic.create",
+  "topic.erase",
+  "topic.heard",
   "topic.invite",
   "topic.invites",
   "topic.join",
   "topic.leave",
   "topic.leave_preview",
+  "topic.left",
   "topic.list",
   "topic.log",
   "topic.members",
   "topic.preferences",
   "topic.remove",
   "topic.rename",
+  "topic.return",
   "topic.revoke",
   "topic.set_preferences",
+  "topic.unheard",
   "unmute",
 ];

@@ -4,10 +4,12 @@ import type {
   AppError,
   BookmarkQuery,
   Cause,
+  DeviceKind,
   EntryForm,
   EntryQuery,
   FindQuery,
   InboxQuery,
+  Loss,
   NewsBatch,
   FilePurpose,
   NotifyLevel,
@@ -72,17 +74,22 @@ export const renameTopic = (topic: TopicId, name: string) =>
   call("topic.rename", { topic: ref(topic), name });
 export const leavePreview = (topic: TopicId) => call("topic.leave_preview", { topic: ref(topic) });
 export const leaveTopic = (topic: TopicId) => call("topic.leave", { topic: ref(topic) });
+export const leftTopics = () => call("topic.left", {});
+export const eraseTopic = (topic: TopicId) => call("topic.erase", { topic: ref(topic) });
+export const returnAsOwner = (topic: TopicId) => call("topic.return", { topic: ref(topic) });
+export const heard = (topic: TopicId) => call("topic.heard", { topic: ref(topic) });
+export const unheard = () => call("topic.unheard", {});
 export const createPrivateTopic = (name: string) =>
   call("topic.create", { name, local_name: null });
-export const makeInvite = (topic: TopicId, once: boolean, lasts_ms: number) =>
-  call("topic.invite", { topic: ref(topic), once, expires_at: Date.now() + lasts_ms });
+export const makeInvite = (topic: TopicId, once: boolean, lasts_ms: number, label: string | null) =>
+  call("topic.invite", { topic: ref(topic), once, expires_at: Date.now() + lasts_ms, label });
 export const saveInvite = (ticket: string) => call("save_invite", { ticket });
 export const readInvite = (ticket: string) => call("ticket.preview", { ticket });
 export const findSecret = (text: string) => call("find_secret", { text });
 export const takeDropped = () => call("take_dropped", {});
 export const takeLink = () => call("take_link", {});
 export const acceptInvite = (ticket: string) => call("topic.accept", { ticket, local_name: null });
-export const invites = (topic: TopicId) => call("topic.invites", { topic: ref(topic) });
+export const invites = (topic: TopicId) => call("topic.invites", { topic: ref(topic), all: true });
 export const takeBackInvite = (topic: TopicId, invite: string) =>
   call("topic.revoke", { topic: ref(topic), invite, since: null });
 export const members = (topic: TopicId) => call("topic.members", { topic: ref(topic) });
@@ -158,11 +165,16 @@ export const setTopicPreferences = (
 export const markInboxRead = (ids: string[], until: number | null) =>
   call("inbox.mark_read", { ids, until });
 export const ownDevices = () => call("device.list", {});
-export const removeDevice = (device: string) => call("device.remove", { peer_id: device });
-export const startPairing = () => call("pairing.start", {});
+export const renameDevice = (peer_id: string, name: string) =>
+  call("device.rename", { peer_id, name });
+export const removeDevice = (peer_id: string, loss: Loss) =>
+  call("device.remove", { peer_id, loss });
+export const startPairing = (kind: DeviceKind) => call("pairing.start", { kind });
 export const operationResult = (id: number) => call("operation.result", { id });
 export const cancelOperation = (id: number) => call("operation.cancel", { id });
 export const acceptPairing = (ticket: string) => call("accept_pairing", { ticket });
+export const pairAgain = (ticket: string) => call("pair_again", { ticket });
+export const eraseProfile = () => call("erase_profile", {});
 export const setupProgress = () => call("setup_progress", {});
 export const cancelSetup = () => call("cancel_setup", {});
 export const backups = () => call("backups", {});
@@ -178,7 +190,7 @@ export const startBackup = (file: string, passphrase: string) =>
   call("backup.start", { file, passphrase });
 export const openBackup = (file: string, passphrase: string) =>
   call("open_backup", { file, passphrase });
-export const restoreBackup = (lost: string[]) => call("restore_backup", { lost });
+export const restoreBackup = (lost: string[], loss: Loss) => call("restore_backup", { lost, loss });
 export const settings = () => call("settings", {});
 export const changeSettings = (change: SettingsChange) => call("change_settings", { change });
 export const openLink = (address: string) => call("open_link", { address });

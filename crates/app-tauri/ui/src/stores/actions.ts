@@ -1,4 +1,4 @@
-// What a reader does with the posts of others: react, mute. Owns nothing.
+// What a reader does that concerns several stores: react, mute, close a topic. Owns nothing.
 import { isolated, nameOf } from "../domain/names";
 import * as ipc from "../ipc";
 import type { AuthorView } from "../ipc/bindings";
@@ -8,9 +8,11 @@ import { useBookmarks } from "./bookmarks";
 import { showCopies } from "./copies";
 import { useHome } from "./home";
 import { useInbox } from "./inbox";
+import { useRoster } from "./roster";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 import { useToasts } from "./toasts";
+import { useTopics } from "./topics";
 import { useView } from "./view";
 
 function failed(text: (t: Text) => string, thrown: unknown): void {
@@ -56,6 +58,17 @@ export function showPerson(author: AuthorView): void {
   const { openSettings, setOverlay } = useView.getState();
   if (ownAuthor(useApp.getState().state)?.pubkey === author.pubkey) openSettings("you");
   else setOverlay({ kind: "person", author });
+}
+
+/** Drops what the window holds of a topic that was left or erased. The first topic replaces it. */
+export function closeTopic(id: string): void {
+  useTimeline.getState().forget(id);
+  useRoster.getState().forget(id);
+  const { topic, screen, openTopic } = useView.getState();
+  if (topic !== id) return;
+  const first = useTopics.getState().topics[0]?.id ?? null;
+  if (screen === "topic") openTopic(first);
+  else useView.setState({ topic: first });
 }
 
 /** Whom the reader no longer wants to see is gone from what is held, too. */

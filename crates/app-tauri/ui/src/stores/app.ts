@@ -1,16 +1,17 @@
-// Where the app stands: starting, blocked, first start or ready. Opens the profile and begins to
+// Where the app stands: starting, blocked, first start, ready or erased. Opens the profile and begins to
 // listen for news; owns nothing of what is shown afterwards.
 import { create } from "zustand";
 import { isMeantFor } from "../domain/post";
 import * as ipc from "../ipc";
-import type { AppError, AppState, AuthorView, TopicView } from "../ipc/bindings";
+import type { AppError, AppState, AuthorView, Loss, TopicView } from "../ipc/bindings";
 import { resumeDeletions } from "./deletions";
 import { normalized, openByName } from "./joining";
 import { begin, listenAnew, onEnd, readAllAgain } from "./news";
 import { showWaitingInvite } from "./secrets";
+import { forgetAll } from "./storage";
 import { useView } from "./view";
 
-type Stage = { stage: "starting" } | AppState;
+type Stage = { stage: "starting" } | { stage: "erased"; kept: readonly string[] } | AppState;
 
 type AppStore = {
   state: Stage;
@@ -25,16 +26,20 @@ type AppStore = {
   /** Makes a key that somebody has already the own one. Tells whether it is. */
   importKey: (key: string, passphrase: string | null) => Promise<boolean>;
   /** Brings back the profile of the opened backup, without these devices. */
-  restore: (lost: string[]) => Promise<boolean>;
+  restore: (lost: string[], loss: Loss) => Promise<boolean>;
   /** Makes this device the person who made the ticket. */
   pair: (ticket: string) => Promise<boolean>;
+  /** Pairs this used profile with the device that made the ticket. Throws why it failed. */
+  pairAgain: (ticket: string) => Promise<void>;
+  /** Deletes the profile from this device. Throws why it failed. */
+  erase: () => Promise<void>;
   /** Begins in the topic `named`, if it is one of them. */
   finish: (name: string, topics: string[], named: string | null) => Promise<void>;
   setOwnName: (author: AuthorView) => void;
 };
 
 export const useApp = create<AppStore>((set, get) => {
-  /** The node was another process's and has ended: attaches to the next one, or starts one. */
+  /** The node has ended: attaches to the next one, or starts one. */
   const openAgain = async () => {
     if (get().state.stage !== "ready") return;
     listenAnew();
@@ -98,8 +103,32 @@ export const useApp = create<AppStore>((set, get) => {
       await step(() => ipc.unlock(passphrase));
     },
     importKey: (key, passphrase) => step(() => ipc.importKey(key, passphrase)),
-    restore: (lost) => step(() => ipc.restoreBackup(lost)),
+    restore: async (lost, loss) => {
+      const isRestored = await step(() => ipc.restoreBackup(lost, loss));
+      // The checklist is there.
+      if (isRestored && lost.length > 0) useView.getState().openSettings("devices");
+      return isRestored;
+    },
     pair: (ticket) => step(() => ipc.acceptPairing(ticket)),
+    pairAgain: async (ticket) => {
+      // The node ends meanwhile, which is no reason to start another one.
+      listenAnew();
+      try {
+        await ipc.pairAgain(ticket);
+      } finally {
+        await openAgain();
+      }
+    },
+    erase: async () => {
+      listenAnew();
+      try {
+        set({ state: { stage: "erased", kept: await ipc.eraseProfile() } });
+      } catch (thrown) {
+        await openAgain();
+        throw thrown;
+      }
+      forgetAll();
+    },
     finish: async (name, topics, named) => {
       await step(async () => {
         const state = await ipc.finishFirstStart(name, topics);

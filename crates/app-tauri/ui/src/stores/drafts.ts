@@ -43,6 +43,8 @@ type DraftStore = {
   answer: (place: Place, allowed: string | null) => void;
   /** Empties the draft at once and posts it. Returns null if the text is a draft again. */
   post: (place: Place, replyTo: string | null) => Promise<PostView | null>;
+  /** Drops the drafts of a topic that was erased. */
+  forget: (topic: TopicId) => void;
 };
 
 export const draftKey = ({ topic, root }: Place) => (root === null ? topic : `${topic}\n${root}`);
@@ -159,6 +161,11 @@ export const useDrafts = create<DraftStore>((set, get) => {
         restore(place);
         return null;
       });
+    },
+    forget: (topic) => {
+      const isOther = (key: string) => placeOf(key).topic !== topic;
+      const texts = Object.fromEntries(Object.entries(get().texts).filter(([key]) => isOther(key)));
+      set({ texts, unsaved: get().unsaved.filter(isOther) });
     },
   };
 });

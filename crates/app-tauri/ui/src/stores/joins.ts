@@ -1,6 +1,7 @@
 // Who joined a private topic with whose invite, by the logs of the topics. They are read only
 // while the inbox is open: a join is not counted as new.
 import { create } from "zustand";
+import { isArrival } from "../domain/changes";
 import { isMember } from "../domain/groups";
 import { paced, type Paced } from "../domain/pace";
 import * as ipc from "../ipc";
@@ -21,7 +22,7 @@ export type Join = {
 function joinsIn(topic: string, log: readonly LogEntryView[]): Join[] {
   const byId = new Map(log.map((entry) => [entry.id, entry]));
   return log.flatMap((entry) => {
-    const invite = entry.what === "joined" ? byId.get(entry.invite ?? "") : undefined;
+    const invite = isArrival(entry) ? byId.get(entry.invite ?? "") : undefined;
     if (invite?.what !== "invited" || invite.by === null || entry.by === null) return [];
     const { id, at, by } = entry;
     return [{ id, topic, at, by, inviter: invite.by.pubkey, once: invite.once }];

@@ -9,6 +9,7 @@ import { keptIfSame } from "../domain/same";
 import { duration } from "../domain/time";
 import * as ipc from "../ipc";
 import type { PeerView } from "../ipc/bindings";
+import { leftTopic } from "./left";
 import { useToasts } from "./toasts";
 import { useView } from "./view";
 
@@ -39,7 +40,7 @@ export const useMembers = create<MembersStore>((set, get) => {
     try {
       const [everywhere, here] = await Promise.all([
         ipc.peers(null),
-        topic === null ? Promise.resolve([]) : ipc.peers(topic),
+        topic === null || leftTopic(topic) !== undefined ? Promise.resolve([]) : ipc.peers(topic),
       ]);
       take(everywhere, topic === useView.getState().topic ? { here, topic } : null);
       await judge(everywhere.length);

@@ -34,6 +34,8 @@ export type NewsParts = {
   touchesPreferences: boolean;
   /** Whether somebody came to a private topic, went, or may do more. */
   touchesRosters: boolean;
+  /** Whether a topic was joined or left. */
+  touchesLeft: boolean;
 };
 
 export const noNews = (): TopicNews => ({
@@ -55,6 +57,7 @@ export function partsOf(batch: NewsBatch): NewsParts {
     touchesInbox: false,
     touchesPreferences: false,
     touchesRosters: false,
+    touchesLeft: false,
     touchesRequests: false,
   };
   const of = (topic: string): TopicNews => {
@@ -123,6 +126,11 @@ export function partsOf(batch: NewsBatch): NewsParts {
         parts.touchesRequests = true;
         parts.touchesTopics = true;
         parts.touchesRosters = true;
+        break;
+      case "topic_joined":
+      case "topic_left":
+        parts.touchesTopics = true;
+        parts.touchesLeft = true;
         break;
       default:
         parts.touchesTopics = true;

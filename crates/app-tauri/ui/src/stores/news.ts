@@ -6,6 +6,7 @@ import * as ipc from "../ipc";
 import type { AuthorView, NewsBatch, NodeEvent, PostView, TopicView } from "../ipc/bindings";
 import { useBookmarks } from "./bookmarks";
 import { showCopies } from "./copies";
+import { useDevices } from "./devices";
 import { saveDrafts } from "./drafts";
 import { useEntries } from "./entries";
 import { useEntry } from "./entry";
@@ -13,6 +14,7 @@ import { useHome } from "./home";
 import { useInbox } from "./inbox";
 import { openByName } from "./joining";
 import { useJoins } from "./joins";
+import { useLeft } from "./left";
 import { useMembers } from "./members";
 import { lookForMentions, useMentions } from "./mentions";
 import { migrateNamesToIds } from "./migration";
@@ -26,6 +28,7 @@ import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 import { useToasts } from "./toasts";
 import { useTopics } from "./topics";
+import { useUnheard } from "./unheard";
 import { lastTopic, useView } from "./view";
 
 /** After the start, before unread posts are looked through. */
@@ -83,6 +86,9 @@ export async function begin(
       return saveDrafts();
     });
     useRequests.getState().refresh();
+    useLeft.getState().refresh();
+    useUnheard.getState().refresh();
+    useDevices.getState().refresh();
   }, LOOK_AFTER_MS);
 }
 
@@ -136,6 +142,11 @@ export function applyBatch(batch: NewsBatch): void {
   if (parts.touchesTopics || parts.resync.size > 0) useTopics.getState().refresh();
   if (parts.touchesPeers) useMembers.getState().refresh();
   if (parts.touchesRosters) useRoster.getState().refresh();
+  if (parts.touchesLeft || parts.resync.has(null)) useLeft.getState().refresh();
+  if (parts.touchesRosters || parts.touchesLeft) {
+    useUnheard.getState().refresh();
+    useDevices.getState().refresh();
+  }
   if (parts.touchesRequests && useView.getState().isInboxOpen) useJoins.getState().refresh();
   if (parts.touchesPreferences || parts.resync.has(null)) void loadPreferences();
   greet(parts);

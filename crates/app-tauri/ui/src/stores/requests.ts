@@ -8,6 +8,7 @@ import type { AuthorView, RequestView, TopicView } from "../ipc/bindings";
 import { openAdded } from "./joining";
 import { useToasts } from "./toasts";
 import { useTopics } from "./topics";
+import { useView } from "./view";
 
 const REFRESH_MS = 1000;
 
@@ -64,8 +65,37 @@ export async function declineRequest({ id }: RequestView): Promise<void> {
   }
 }
 
-/** Opens the talk with a person. If there is none yet, they are asked. */
+/** Leaves the talk with the sender for the new one that they ask for. */
+export async function acceptAnew({ id, by }: RequestView): Promise<void> {
+  if (await openTalk(by)) forget(id);
+}
+
+/**
+ * Opens the talk with a person. If there is none yet, they are asked. If they want to begin anew, the
+ * inbox opens instead: the node would accept that, and the user must compare the words first.
+ */
 export async function talkTo(person: AuthorView): Promise<void> {
+  const name = isolated(nameOf(person));
+  const { show } = useToasts.getState();
+  let requests: readonly RequestView[];
+  try {
+    requests = await ipc.requests();
+  } catch (thrown) {
+    show({ kind: "error", text: (t) => t.inbox.notAsked(name), error: ipc.errorOf(thrown) });
+    return;
+  }
+  if (!requests.some((one) => one.by.pubkey === person.pubkey && one.anew_words !== null)) {
+    await openTalk(person);
+    return;
+  }
+  useRequests.setState({ requests });
+  useView.getState().setOverlay(null);
+  useView.getState().setInbox(true);
+  show({ kind: "trying", text: (t) => t.inbox.answerFirst(name), key: "talk" });
+}
+
+/** Returns whether the talk is open. */
+async function openTalk(person: AuthorView): Promise<boolean> {
   const name = isolated(nameOf(person));
   try {
     const topic = await ipc.talk(person.pubkey);
@@ -73,11 +103,13 @@ export async function talkTo(person: AuthorView): Promise<void> {
     if (topic.talk?.has_come === false && topic.standing === "in") {
       useToasts.getState().show({ kind: "done", text: (t) => t.inbox.askedIn(name), key: "talk" });
     }
+    return true;
   } catch (thrown) {
     useToasts.getState().show({
       kind: "error",
       text: (t) => t.inbox.notAsked(name),
       error: ipc.errorOf(thrown),
     });
+    return false;
   }
 }

@@ -1,17 +1,20 @@
-// Who belongs to the private topics that were on screen: members, open invites, the log. Asked
+// Who belongs to the private topics that were on screen: members, invites, the log. Asked
 // again at most once a second, and only about the topic on screen.
 import { create } from "zustand";
 import { paced, type Paced } from "../domain/pace";
 import { keptIfSame } from "../domain/same";
 import * as ipc from "../ipc";
 import type {
+  Access,
   AppError,
+  AuthorView,
   InviteView,
   LogEntryView,
   MemberView,
   MemberWarning,
 } from "../ipc/bindings";
 import { useTopics } from "./topics";
+import { useUnheard } from "./unheard";
 import { useView } from "./view";
 
 const REFRESH_MS = 1000;
@@ -19,7 +22,13 @@ const REFRESH_MS = 1000;
 export type Roster = {
   members: readonly MemberView[];
   warnings: readonly MemberWarning[];
+  /** Those who left, and whose member key an admin can still remove. */
+  left: readonly AuthorView[];
+  /** What this device may do; null if the node does not say. */
+  access: Access | null;
+  /** The open invites. */
   invites: readonly InviteView[];
+  closedInvites: readonly InviteView[];
   log: readonly LogEntryView[];
 };
 
@@ -32,31 +41,45 @@ type RosterStore = {
   load: (topic: string) => Promise<void>;
   /** Changes who belongs to the topic, and asks anew. Returns why it did not work. */
   change: (topic: string, act: () => Promise<unknown>) => Promise<AppError | null>;
+  forget: (topic: string) => void;
 };
 
-const NOBODY: Roster = { members: [], warnings: [], invites: [], log: [] };
+const NOBODY: Roster = {
+  members: [],
+  warnings: [],
+  left: [],
+  access: null,
+  invites: [],
+  closedInvites: [],
+  log: [],
+};
 
 export const useRoster = create<RosterStore>((set, get) => {
   const load = async (topic: string) => {
     try {
-      const [{ members, warnings = [] }, invites, { log }] = await Promise.all([
+      const [{ members, warnings = [], left, access }, invites, { log }] = await Promise.all([
         ipc.members(topic),
         ipc.invites(topic),
         ipc.topicLog(topic),
       ]);
       const before = get().rosters[topic] ?? NOBODY;
-      const now = {
+      const now: Roster = {
         members: keptIfSame(before.members, members),
         warnings: keptIfSame(before.warnings, warnings),
-        invites: keptIfSame(before.invites, invites),
+        left: keptIfSame(before.left, left),
+        access,
+        invites: keptIfSame(
+          before.invites,
+          invites.filter((one) => !one.is_closed),
+        ),
+        closedInvites: keptIfSame(
+          before.closedInvites,
+          invites.filter((one) => one.is_closed),
+        ),
         log: keptIfSame(before.log, log),
       };
-      const isNew =
-        get().rosters[topic] === undefined ||
-        now.members !== before.members ||
-        now.warnings !== before.warnings ||
-        now.invites !== before.invites ||
-        now.log !== before.log;
+      const parts = Object.keys(now) as (keyof Roster)[];
+      const isNew = before === NOBODY || parts.some((part) => now[part] !== before[part]);
       if (isNew) set({ rosters: { ...get().rosters, [topic]: now } });
     } catch {
       // What was known last stays on screen; the next event asks again.
@@ -76,8 +99,13 @@ export const useRoster = create<RosterStore>((set, get) => {
       } catch (thrown) {
         return ipc.errorOf(thrown);
       }
+      useUnheard.getState().refresh();
       await load(topic);
       return null;
+    },
+    forget: (topic) => {
+      const { [topic]: _gone, ...rosters } = get().rosters;
+      set({ rosters });
     },
   };
 });

@@ -20,6 +20,15 @@ export function keep(key: string, value: unknown): void {
   }
 }
 
+/** Deletes all of it. */
+export function forgetAll(): void {
+  try {
+    localStorage.clear();
+  } catch {
+    // Without a storage nothing was kept.
+  }
+}
+
 /** Keeps a bare word, which `theme.js` reads before anything else runs. */
 export function keepWord(key: string, word: string): void {
   try {

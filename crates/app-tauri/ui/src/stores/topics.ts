@@ -6,8 +6,10 @@ import * as ipc from "../ipc";
 import type { AppError, AuthorView, TopicId, TopicView } from "../ipc/bindings";
 import { rememberInviter } from "./inviters";
 import { readInTopic } from "./inbox";
+import { useLeft, useLeftTopic } from "./left";
 import { forgetReadMentions, useMentions } from "./mentions";
 import { arranged, useShelf } from "./shelf";
+import { useUnheard } from "./unheard";
 
 const REFRESH_MS = 1000;
 
@@ -24,7 +26,11 @@ type TopicsStore = {
   accept: (ticket: string, inviter: AuthorView) => Promise<TopicView | AppError>;
   /** Renames a private topic for this person alone. */
   rename: (id: TopicId, name: string) => Promise<TopicView | AppError>;
+  /** Joins a private topic again with its owner key. */
+  returnAsOwner: (id: TopicId) => Promise<TopicView | AppError>;
   leave: (id: TopicId) => Promise<AppError | null>;
+  /** Deletes all that this device holds of a private topic that it is not in. */
+  erase: (id: TopicId) => Promise<AppError | null>;
   read: (id: TopicId) => void;
 };
 
@@ -48,6 +54,17 @@ export const useTopics = create<TopicsStore>((set, get) => {
     } catch (thrown) {
       return ipc.errorOf(thrown);
     }
+  };
+  const dropped = async (id: TopicId, drop: () => Promise<unknown>): Promise<AppError | null> => {
+    try {
+      await drop();
+    } catch (thrown) {
+      return ipc.errorOf(thrown);
+    }
+    set({ topics: get().topics.filter((topic) => topic.id !== id) });
+    void useLeft.getState().load();
+    useUnheard.getState().refresh();
+    return null;
   };
   return {
     topics: [],
@@ -74,15 +91,14 @@ export const useTopics = create<TopicsStore>((set, get) => {
         return topic;
       }),
     rename: (id, name) => added(() => ipc.renameTopic(id, name)),
-    leave: async (id) => {
-      try {
-        await ipc.leaveTopic(id);
-        set({ topics: get().topics.filter((topic) => topic.id !== id) });
-        return null;
-      } catch (thrown) {
-        return ipc.errorOf(thrown);
-      }
-    },
+    returnAsOwner: (id) =>
+      added(async () => {
+        const topic = await ipc.returnAsOwner(id);
+        await useLeft.getState().load();
+        return topic;
+      }),
+    leave: (id) => dropped(id, () => ipc.leaveTopic(id)),
+    erase: (id) => dropped(id, () => ipc.eraseTopic(id)),
     read: (id) => {
       useMentions.getState().read(id);
       readInTopic(id);
@@ -98,11 +114,16 @@ useShelf.subscribe(() => {
   useTopics.setState(({ topics }) => ({ topics: sorted(topics) }));
 });
 
+/** A topic that is joined, or was left. */
 export function useTopic(id: TopicId | null): TopicView | undefined {
-  return useTopics((store) => store.topics.find((topic) => topic.id === id));
+  const joined = useTopics((store) => store.topics.find((topic) => topic.id === id));
+  const left = useLeftTopic(id);
+  return joined ?? left;
 }
 
-/** The name of a joined topic, for display. Empty for any other id. */
+/** The name of such a topic, for display. Empty for any other id. */
 export function useTopicName(id: TopicId | null): string {
-  return useTopics((store) => store.topics.find((topic) => topic.id === id)?.name ?? "");
+  const joined = useTopics((store) => store.topics.find((topic) => topic.id === id)?.name);
+  const left = useLeftTopic(id);
+  return joined ?? left?.name ?? "";
 }

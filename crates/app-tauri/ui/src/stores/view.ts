@@ -38,6 +38,13 @@ export type Overlay =
   | { kind: "palette" }
   | { kind: "shortcuts" }
   | { kind: "leave" | "rename"; topic: TopicId }
+  /** Deletes a private topic that this device is not in. */
+  | { kind: "erase"; topic: TopicId }
+  /** Joins a private topic again with its owner key. */
+  | { kind: "return"; topic: TopicId }
+  /** One of this person's devices, by its endpoint. */
+  | { kind: "rename-device" | "remove-device"; peer: string }
+  | { kind: "pair-again" | "erase-profile" }
   /** An invite before it is used. Its text is a secret. */
   | { kind: "check-invite"; ticket: string; claims: TicketPreview }
   /** In a private topic: makes an invite, shows the open ones, and what was changed. */
@@ -45,6 +52,8 @@ export type Overlay =
   | { kind: "invites" | "changes" | "new-key"; topic: TopicId }
   /** A member of a private topic, who is removed or made an admin. */
   | { kind: "remove" | "admin"; topic: TopicId; pubkey: string }
+  /** Somebody who left a private topic, and whose member key is removed. */
+  | { kind: "remove-left"; topic: TopicId; author: AuthorView }
   /** What became of a removal, by its entry in the log, with the invites that it ended. */
   | { kind: "removed"; topic: TopicId; id: string; invites: readonly InviteView[] }
   /** A post that is to be shown again. */

@@ -14,6 +14,7 @@ import type { Calls } from "../transport";
 import { deviceAnswers } from "./devices";
 import { page as pageOfEntries, write, writesTo } from "./entries";
 import { aloneAttempts, CHECKS, connectedAttempts, SOURCES } from "./explain";
+import { leavingAnswers } from "./leaving";
 import { LEA, MINATO, OTHERS, PEERS } from "./people";
 import { generated, generatedIndex, HUGE, made, nextId } from "./posts";
 import { peersIn, privateAnswers } from "./private";
@@ -116,6 +117,7 @@ export function answersOf(world: World): Answers {
 
   return {
     ...privateAnswers(world),
+    ...leavingAnswers(world),
     ...talkAnswers(world),
     ...deviceAnswers(world),
     init_p2p: () => state(),
@@ -156,7 +158,10 @@ export function answersOf(world: World): Answers {
       const named = [...world.topics.values()].filter((one) => one.name === name);
       const known = named.find((one) => !isPublic || one.visibility === "public");
       if (known !== undefined) return known;
-      if (!isPublic && (name.includes("@") || [...world.left.values()].includes(name))) {
+      if (
+        !isPublic &&
+        (name.includes("@") || [...world.left.values()].some((one) => one.name === name))
+      ) {
         fail("refused", `#${name} may be meant to be private`);
       }
       const free = world.topics.has(name) || world.left.has(name) ? `public ${name}` : name;
@@ -166,14 +171,8 @@ export function answersOf(world: World): Answers {
       world.emit({ topic: free, type: "topic_joined" });
       return added;
     },
-    "topic.leave": ({ topic: name }) => {
-      if (topic(name).visibility === "private") world.left.set(name, topic(name).name);
-      world.topics.delete(name);
-      world.emit({ topic: name, type: "topic_left" });
-      return true;
-    },
     read: ({ topic: name, before, limit }) => ({
-      topic: topic(name),
+      topic: world.left.get(name) ?? topic(name),
       posts: page(name, before !== null && "event" in before ? before.event : null, limit).map(
         (post) => shown(name, post),
       ),
@@ -285,7 +284,7 @@ export function answersOf(world: World): Answers {
     "kv.write": ({ topic: name, writes }) => writes.map((one) => write(world, joined(name), one)),
     notify: () => null,
     mark_read: ({ topic: name }) => {
-      world.topics.set(name, { ...topic(name), unread: 0 });
+      if (!world.left.has(name)) world.topics.set(name, { ...topic(name), unread: 0 });
       return null;
     },
     "bookmark.add": ({ topic: name, id }) => {

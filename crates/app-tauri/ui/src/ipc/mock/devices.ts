@@ -1,7 +1,9 @@
 // The devices of the invented person, and backups: files that are remembered by their names.
 import type {
   AppError,
+  Cure,
   EarlierDeviceView,
+  Loss,
   OperationKind,
   OperationResult,
   OwnDeviceView,
@@ -24,6 +26,8 @@ export const OTHER_DEVICE: OwnDeviceView = {
   last_seen: "2026-05-14T00:31:00.000Z",
   topics: ["kobo homelab", "編集部"],
   lacks: 0,
+  name: "phone",
+  kind: "full",
 };
 
 export const DEVICES: readonly OwnDeviceView[] = [
@@ -35,6 +39,8 @@ export const DEVICES: readonly OwnDeviceView[] = [
     last_seen: null,
     topics: ["kobo homelab", "編集部", "北村家"],
     lacks: null,
+    name: "laptop",
+    kind: "full",
   },
   OTHER_DEVICE,
 ];
@@ -57,7 +63,10 @@ type DeviceCommands =
   | "accept_pairing"
   | "setup_progress"
   | "cancel_setup"
+  | "device.rename"
   | "device.remove"
+  | "pair_again"
+  | "erase_profile"
   | "backups"
   | "backup.lacks"
   | "owner_keys"
@@ -78,10 +87,48 @@ type Answers = {
   ) => Calls[K]["result"] | Promise<Calls[K]["result"]>;
 };
 
+/** Removes a device, and fills the checklist as the answers about it demand. */
+function remove(world: World, peer_id: string, loss: Loss): OwnDeviceView {
+  const gone = world.devices.find((one) => one.peer_id === peer_id);
+  if (gone === undefined) fail("not_found", "you have no such device");
+  world.devices = world.devices.filter((one) => one !== gone);
+  world.isClosed ||= gone.kind !== "limited";
+  const cureIn = (topic: string): Cure => {
+    if (loss.is_wiped) return { what: "shut_out" };
+    const isOwner = world.rosters.get(topic)?.members[0]?.author.pubkey === world.own.pubkey;
+    if (!isOwner) return { what: "ask_owner" };
+    return { what: loss.had_owner_keys ? "found_anew" : "return_as_owner" };
+  };
+  const { removed, open_requests } = world.checklist;
+  world.checklist = {
+    removed: [...removed, { peer_id, name: gone.name, is_wiped: loss.is_wiped }],
+    unpaired: world.devices
+      .filter((one) => world.isClosed && !one.is_this)
+      .map((one) => one.peer_id),
+    lines: [...world.rosters.keys()].map((topic) => ({
+      topic,
+      topic_id: topicId(topic),
+      cure: cureIn(topic),
+    })),
+    open_requests,
+  };
+  return gone;
+}
+
+/** The phone was stolen, and the server is still to be paired again. */
+export function losePhone(world: World): void {
+  const peer_id = "5".repeat(64);
+  world.devices.push({ ...OTHER_DEVICE, peer_id, name: "shelf", kind: "limited" });
+  remove(world, PHONE, { is_wiped: false, had_owner_keys: false });
+  const [, second] = world.checklist.lines;
+  if (second !== undefined) second.cure = { what: "shut_out" };
+}
+
 export function deviceAnswers(world: World): Answers {
   /** The files of owner keys, by their topics. */
   const moved = new Map<string, { file: string; at: number }>();
   const first = world.backup;
+  let pairedAt: string | null = null;
   /** How each operation ended, by its id; null while it runs. */
   const outcomes: (Outcome | null)[] = [];
   const start = (kind: OperationKind) => {
@@ -97,14 +144,31 @@ export function deviceAnswers(world: World): Answers {
     "device.list": () => ({
       devices: [...world.devices],
       topics: world.topics.size,
-      can_add: true,
+      can_add: world.devices.find((one) => one.is_this)?.kind !== "limited",
+      is_closed: world.isClosed,
+      is_removed: world.isRemoved,
+      paired_at: pairedAt,
+      checklist: structuredClone(world.checklist),
     }),
-    "device.remove": ({ peer_id: device }) => {
-      const gone = world.devices.find((one) => one.peer_id === device);
-      if (gone === undefined || gone.is_this) fail("refused", "this device cannot be removed");
-      world.devices = world.devices.filter((one) => one !== gone);
-      return { peer_id: device, topics: [...gone.topics], kept: [], has_key_of: [] };
+    "device.rename": ({ peer_id, name }) => {
+      if (name === "") fail("empty", "the name is empty");
+      world.devices = world.devices.map((one) =>
+        one.peer_id === peer_id ? { ...one, name } : one,
+      );
+      return null;
     },
+    "device.remove": ({ peer_id, loss }) => {
+      if (peer_id === OWN_DEVICE) fail("refused", "this device cannot be removed");
+      const topics = [...remove(world, peer_id, loss).topics];
+      return { peer_id, topics, kept: [], has_key_of: [], is_closed: world.isClosed };
+    },
+    pair_again: ({ ticket }) => {
+      if (ticket !== PAIRING_TEXT) fail("network", "your other device does not answer");
+      world.devices = world.devices.map((one) => (one.is_this ? { ...one, kind: "full" } : one));
+      world.isClosed = false;
+      return null;
+    },
+    erase_profile: () => ["~/.config/kukuri/default/config.toml"],
     "pairing.start": () => {
       const { id } = start("pairing");
       const end = (outcome: Outcome) => {
@@ -113,6 +177,7 @@ export function deviceAnswers(world: World): Answers {
       };
       world.pairing = {
         comes: (peer_id) => {
+          pairedAt = new Date().toISOString();
           end({ kind: "pairing", peer_id });
         },
         fails: end,
@@ -138,10 +203,16 @@ export function deviceAnswers(world: World): Answers {
     setup_progress: () => WAITING,
     cancel_setup: () => null,
     backups: () => ({ last: world.backup, suggested: "~/Documents/kukuri.backup" }),
-    "backup.lacks": () =>
-      world.backup === first
-        ? { topics: world.scene.hasPrivate ? ["北村家"] : [], posts: 2310 }
-        : { topics: [], posts: 0 },
+    "backup.lacks": () => {
+      const isOld = world.backup === first;
+      const hasGuest = (world.rosters.get("北村家")?.members.length ?? 0) > 1;
+      return {
+        topics: isOld && world.scene.hasPrivate && !hasGuest ? ["北村家"] : [],
+        posts: isOld ? 2310 : 0,
+        first_newcomers: isOld && hasGuest ? ["北村家"] : [],
+        has_new_device: isOld && pairedAt !== null,
+      };
+    },
     owner_keys: () =>
       [...world.rosters]
         .filter(([, { members }]) => members[0]?.author.pubkey === world.own.pubkey)
@@ -167,7 +238,13 @@ export function deviceAnswers(world: World): Answers {
     choose_file: () => world.chosenFile,
     "backup.start": ({ file, passphrase }) => {
       if ([...passphrase].length < 12) fail("weak_passphrase", "the passphrase is too short");
-      world.backup = { file, file_bytes: 8_400_000, made_at: new Date().toISOString() };
+      const missing_keys = [...moved.keys()].map((topic) => ({ topic, key: "owner" as const }));
+      world.backup = {
+        file,
+        file_bytes: 8_400_000,
+        made_at: new Date().toISOString(),
+        missing_keys,
+      };
       const started = start("backup");
       finish(started.id, "backup", { kind: "backup", backup: world.backup });
       return started;
@@ -179,7 +256,8 @@ export function deviceAnswers(world: World): Answers {
       const devices = [...EARLIER];
       return { author: AYA, made_at, topics: 7, private_topics: 2, posts: 18_204, devices };
     },
-    restore_backup: () => {
+    restore_backup: ({ lost, loss }) => {
+      for (const peer of lost) remove(world, peer, loss);
       world.stage = "ready";
       return { stage: "ready", status: statusOf(world), attached_to: null, topic: null };
     },

@@ -1,5 +1,6 @@
 // The private topics of the invented world: members, invites, logs, and what commands do to them.
 import type {
+  Access,
   AuthorView,
   DeviceView,
   TicketPreview,
@@ -13,6 +14,7 @@ import type {
   TopicView,
 } from "../bindings";
 import type { Calls } from "../transport";
+import { noteChange } from "./leaving";
 import { AYA, KEN, MIKA, MINATO, OWN_DEVICE, PEERS, TOMO } from "./people";
 import { made, nextId } from "./posts";
 import { fail, topicOf, type World } from "./world";
@@ -20,6 +22,9 @@ import { fail, topicOf, type World } from "./world";
 export type Roster = {
   members: MemberView[];
   warnings?: MemberWarning[];
+  left?: AuthorView[];
+  /** In place of what follows from the role. */
+  access?: Access;
   invites: InviteView[];
   log: LogEntryView[];
 };
@@ -88,17 +93,29 @@ function homelab(): Roster {
         once: true,
         expires_at: ends,
         used_by: [],
+        label: "for Oma",
+        is_closed: false,
+      },
+      {
+        id: invite,
+        by: MIKA,
+        at: "2026-03-04T00:50:00.000Z",
+        once: true,
+        expires_at: ends,
+        used_by: [AYA],
+        label: null,
+        is_closed: true,
       },
     ],
     log: [
       entry(MIKA, "2026-03-03T01:00:00.000Z", { what: "founded" }),
-      entry(MIKA, "2026-03-03T01:00:00.000Z", { what: "joined", invite: null }),
+      entry(MIKA, "2026-03-03T01:00:00.000Z", { what: "joined", invite: null, is_refused: false }),
       entry(MIKA, "2026-03-04T00:50:00.000Z", once, invite),
-      entry(AYA, "2026-03-04T01:00:00.000Z", { what: "joined", invite }),
+      entry(AYA, "2026-03-04T01:00:00.000Z", { what: "joined", invite, is_refused: false }),
       entry(MIKA, "2026-03-04T01:10:00.000Z", { what: "named_admin", member: AYA }),
-      entry(MINATO, "2026-03-09T01:00:00.000Z", { what: "joined", invite }),
-      entry(KEN, "2026-04-01T01:00:00.000Z", { what: "joined", invite }),
-      entry(TOMO, "2026-05-02T01:00:00.000Z", { what: "joined", invite }),
+      entry(MINATO, "2026-03-09T01:00:00.000Z", { what: "joined", invite, is_refused: false }),
+      entry(KEN, "2026-04-01T01:00:00.000Z", { what: "joined", invite, is_refused: false }),
+      entry(TOMO, "2026-05-02T01:00:00.000Z", { what: "joined", invite, is_refused: false }),
       entry(MIKA, REMOVED_AT, { what: "removed", member: TOMO }),
       entry(MIKA, CHANGED_AT, { what: "new_secret" }),
       entry(AYA, "2026-05-14T00:00:00.000Z", once, open),
@@ -111,7 +128,10 @@ const founded = (by: AuthorView): Roster => {
   return {
     members: [member(by, "owner", at, device(OWN_DEVICE, null, at))],
     invites: [],
-    log: [entry(by, at, { what: "founded" }), entry(by, at, { what: "joined", invite: null })],
+    log: [
+      entry(by, at, { what: "founded" }),
+      entry(by, at, { what: "joined", invite: null, is_refused: false }),
+    ],
   };
 };
 
@@ -176,10 +196,12 @@ export function enter(world: World, topic: string, author: AuthorView, invite: s
   const roster = rosterOf(world, topic);
   const at = new Date().toISOString();
   roster.members.push(member(author, "member", at, device(author.pubkey, at, at)));
-  roster.log.push(entry(author, at, { what: "joined", invite }));
+  roster.log.push(entry(author, at, { what: "joined", invite, is_refused: false }));
   const used = roster.invites.find((one) => one.id === invite);
-  if (used?.once === true) roster.invites = roster.invites.filter((one) => one !== used);
-  else used?.used_by.push(author);
+  if (used !== undefined) {
+    used.used_by.push(author);
+    used.is_closed = used.once;
+  }
   world.emit({ topic, type: "member", author, change: "came" });
 }
 
@@ -243,6 +265,13 @@ export function privateAnswers(world: World): Answers {
   };
   const freeName = (name: string): string =>
     [...world.topics.values()].some((one) => one.name === name) ? freeName(`${name}-2`) : name;
+  const accessTo = (topic: string): Access => {
+    const roster = world.rosters.get(topic);
+    if (roster?.access !== undefined) return roster.access;
+    const role = roster?.members.find(({ author }) => author.pubkey === world.own.pubkey)?.role;
+    if (role === undefined || world.topics.get(topic)?.standing !== "in") return "out";
+    return role === "member" ? "member" : "admin";
+  };
   const claimsOf = (ticket: string): TicketPreview => {
     if (!ticket.toLowerCase().includes(TICKET))
       fail("ticket", "the ticket is damaged or incomplete");
@@ -255,11 +284,22 @@ export function privateAnswers(world: World): Answers {
       world.rosters.set(free, founded(world.own));
       return added(topicOf(free, { visibility: "private", standing: "in", state: "alone" }));
     },
-    "topic.invite": ({ topic, once, expires_at: end }) => {
+    "topic.invite": ({ topic, once, expires_at: end, label }) => {
       const expires_at = end === null ? null : new Date(end).toISOString();
       const { id, at } = write(topic, { what: "invited", once, expires_at });
-      of(topic).invites.push({ id, by: world.own, at, once, expires_at, used_by: [] });
-      return { ticket: ticketFor(id), id, once, expires_at, words: WORDS };
+      of(topic).invites.push({
+        id,
+        by: world.own,
+        at,
+        once,
+        expires_at,
+        used_by: [],
+        label,
+        is_closed: false,
+      });
+      noteChange(world, topic);
+      const has_meeting_place = !world.isOffline;
+      return { ticket: ticketFor(id), id, once, expires_at, words: WORDS, has_meeting_place };
     },
     save_invite: () => "~/Downloads/kukuri-kobo-homelab.invite",
     "ticket.preview": ({ ticket }) => claimsOf(ticket),
@@ -304,32 +344,39 @@ export function privateAnswers(world: World): Answers {
         }),
       ),
     // Each answer is a copy, as it comes over the bridge.
-    "topic.invites": ({ topic }) => structuredClone(of(topic).invites),
+    "topic.invites": ({ topic, all }) =>
+      structuredClone(of(topic).invites.filter((one) => all || !one.is_closed)),
     "topic.revoke": ({ topic, invite }) => {
-      const roster = of(topic);
-      roster.invites = roster.invites.filter((one) => one.id !== invite);
-      write(topic, { what: "withdrew", invite });
+      for (const one of of(topic).invites) one.is_closed ||= one.id === invite;
+      write(topic, { what: "withdrew", invite, is_used: false });
       return null;
     },
     "topic.members": ({ topic }) => ({
       members: structuredClone(world.rosters.get(topic)?.members ?? []),
       warnings: world.rosters.get(topic)?.warnings ?? [],
+      left: [...(world.rosters.get(topic)?.left ?? [])],
+      access: accessTo(topic),
     }),
     "topic.log": ({ topic }) => ({ log: structuredClone(of(topic).log) }),
     "topic.remove": ({ topic, person }) => {
       const roster = of(topic);
-      const gone = roster.members.find((one) => one.author.pubkey === person);
+      const left = roster.left ?? [];
+      const gone = [...roster.members.map(({ author }) => author), ...left].find(
+        (one) => one.pubkey === person,
+      );
       if (gone === undefined) fail("not_found", "this person is not in the topic");
-      roster.members = roster.members.filter((one) => one !== gone);
-      roster.invites = [];
-      write(topic, { what: "removed", member: gone.author });
+      roster.members = roster.members.filter((one) => one.author !== gone);
+      roster.left = left.filter((one) => one !== gone);
+      for (const one of roster.invites) one.is_closed = true;
+      write(topic, { what: "removed", member: gone });
+      noteChange(world, topic);
       const { at } = write(topic, { what: "new_secret" });
       const connected = peersIn(roster).map((peer) => peer.id);
       for (const one of roster.members.flatMap((other) => other.devices)) {
         const has = one.peer_id === OWN_DEVICE || connected.includes(one.peer_id);
         one.secret_since = has ? at : null;
       }
-      world.emit({ topic, type: "member", author: gone.author, change: "went" });
+      world.emit({ topic, type: "member", author: gone, change: "went" });
       return null;
     },
     "topic.admin": ({ topic, person }) => {

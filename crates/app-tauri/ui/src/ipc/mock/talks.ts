@@ -1,7 +1,7 @@
 // Talks and requests of the invented world.
 import type { RequestView, TopicView } from "../bindings";
 import type { Calls } from "../transport";
-import { HENRIK, OTHERS, REN } from "./people";
+import { HENRIK, LEA, OTHERS, REN } from "./people";
 import { fail, topicOf, type World } from "./world";
 import { topicId } from "./ids";
 
@@ -25,6 +25,7 @@ export const REQUESTS: readonly RequestView[] = [
     at: AT,
     expires_at: ENDS,
     is_known: true,
+    anew_words: null,
   },
   {
     id: idOf("2"),
@@ -35,8 +36,22 @@ export const REQUESTS: readonly RequestView[] = [
     at: AT,
     expires_at: ENDS,
     is_known: false,
+    anew_words: null,
   },
 ];
+
+/** Somebody with whom one has a talk already asks for another. */
+export const ANEW: RequestView = {
+  id: idOf("3"),
+  by: LEA,
+  topic: "mesh-lab",
+  topic_id: topicId("mesh-lab"),
+  invited_to: null,
+  at: AT,
+  expires_at: ENDS,
+  is_known: true,
+  anew_words: "orchard velvet canyon ladder mint",
+};
 
 export function talkAnswers(world: World): Answers {
   const added = (topic: TopicView): TopicView => {
@@ -55,7 +70,7 @@ export function talkAnswers(world: World): Answers {
         standing: "in",
         state: has_come ? "joined" : "alone",
         neighbours: has_come ? 1 : 0,
-        talk: { with: person, has_come },
+        talk: { with: person, has_come, is_over: false, words: null },
       }),
     );
   };
@@ -65,7 +80,13 @@ export function talkAnswers(world: World): Answers {
     return request ?? fail("not_found", "there is no such request, or it has ended");
   };
   return {
-    talk: ({ person }) => talk(person, false),
+    talk: ({ person }) => {
+      const request = world.requests.find(
+        (one) => one.by.pubkey === person && one.invited_to === null,
+      );
+      if (request !== undefined) answered(request.id);
+      return talk(person, request !== undefined);
+    },
     "request.list": () => world.requests.filter((one) => !world.muted.has(one.by.pubkey)),
     "request.accept": ({ id }) => {
       const { by, invited_to } = answered(id);

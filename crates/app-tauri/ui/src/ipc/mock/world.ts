@@ -6,6 +6,7 @@ import type {
   AuthorView,
   BackupView,
   BookmarkView,
+  ChecklistView,
   EntryView,
   Language,
   NodeEvent,
@@ -122,8 +123,10 @@ export type World = {
   own: AuthorView;
   /** By key: the name that a topic had first, unless that was taken. */
   topics: Map<string, TopicView>;
-  /** The keys of the private topics that were left, with their names. */
-  left: Map<string, string>;
+  /** The keys of the private topics that were left, with how they were. */
+  left: Map<string, TopicView>;
+  /** The keys of the topics in which no member has heard of the latest change, with an own device that has. */
+  unheard: Map<string, string | null>;
   /** The text of the file that was dropped on the window, until the page has it. */
   dropped: string | null;
   /** Posts by topic, oldest first; the generated ones of `global` are not among them. */
@@ -142,6 +145,10 @@ export type World = {
   rosters: Map<string, Roster>;
   /** One's own devices. */
   devices: OwnDeviceView[];
+  checklist: ChecklistView;
+  /** Whether the devices no longer sync, and whether this one was removed. */
+  isClosed: boolean;
+  isRemoved: boolean;
   /** The page waits for another device, which may come. */
   pairing: { comes: (peer: string) => void; fails: (error: AppError) => void } | null;
   /** Those of others that wait for an answer. */
@@ -210,6 +217,7 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
     own: scene.stage === "first_start" ? { ...AYA, name: null } : AYA,
     topics: new Map(topics.map((topic) => [topic.name, topic])),
     left: new Map(),
+    unheard: new Map(),
     dropped: null,
     posts,
     writes: new Map(scene.isEmpty ? [] : [["mesh-lab", meshLabWrites()]]),
@@ -220,6 +228,9 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
     inboxMarks: { until: 0, ids: [] },
     rosters: new Map(),
     devices: scene.hasPrivate ? [...DEVICES] : [],
+    checklist: { removed: [], unpaired: [], lines: [], open_requests: [] },
+    isClosed: false,
+    isRemoved: false,
     pairing: null,
     requests: [],
     chosenFile: null,
@@ -227,6 +238,7 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
       file: "/media/usb/kukuri.backup",
       file_bytes: 8_400_000,
       made_at: "2026-04-04T03:20:00.000Z",
+      missing_keys: [],
     },
     about: null,
     stage: scene.stage,

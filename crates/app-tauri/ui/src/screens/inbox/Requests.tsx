@@ -8,13 +8,16 @@ import { isolated, nameOf } from "../../domain/names";
 import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { RequestView } from "../../ipc/bindings";
-import { acceptRequest, declineRequest, useRequests } from "../../stores/requests";
+import { acceptAnew, acceptRequest, declineRequest, useRequests } from "../../stores/requests";
+import { SafetyWords } from "../private/SafetyWords";
 
 export function Requests() {
   const t = useText();
   const requests = useRequests((store) => store.requests);
   const [isUnfolded, setUnfolded] = useState(false);
-  const shown = requests.filter((request) => request.is_known || isUnfolded);
+  const shown = requests.filter(
+    (request) => request.is_known || request.anew_words !== null || isUnfolded,
+  );
   const folded = requests.length - shown.length;
   if (requests.length === 0) return null;
   return (
@@ -42,30 +45,39 @@ export function Requests() {
 function Request({ request }: { request: RequestView }) {
   const t = useText();
   const language = useLanguage();
-  const { by, at, topic, invited_to } = request;
+  const { by, at, topic, invited_to, anew_words } = request;
+  const name = isolated(nameOf(by));
+  const [asks, means, verb] =
+    anew_words !== null
+      ? [t.inbox.asksAnew, t.inbox.anewMeans(name), t.inbox.beginAnew]
+      : invited_to === null
+        ? [t.inbox.asksToTalk, t.inbox.bothIn(isolated(topic)), t.inbox.talk]
+        : [
+            t.inbox.invitesYou,
+            t.inbox.toTopic(isolated(invited_to), isolated(topic)),
+            t.inbox.join,
+          ];
+  const accept = anew_words === null ? acceptRequest : acceptAnew;
   return (
     <li className="inbox-item inbox-request">
       <Avatar pubkey={by.pubkey} size={28} />
       <div className="inbox-body">
         <p className="inbox-head">
           <span className="grow">
-            <Name author={by} /> {invited_to === null ? t.inbox.asksToTalk : t.inbox.invitesYou}
+            <Name author={by} /> {asks}
           </span>
           <time dateTime={at}>{clock(Date.parse(at), language)}</time>
         </p>
-        <p>
-          {invited_to === null
-            ? t.inbox.bothIn(isolated(topic))
-            : t.inbox.toTopic(isolated(invited_to), isolated(topic))}
-        </p>
+        <p>{means}</p>
+        {anew_words === null ? null : <SafetyWords words={anew_words} />}
         <p className="inbox-answers">
-          <Button size="small" onClick={() => void acceptRequest(request)}>
-            {invited_to === null ? t.inbox.talk : t.inbox.join}
+          <Button size="small" onClick={() => void accept(request)}>
+            {verb}
           </Button>
           <Button size="small" look="quiet" onClick={() => void declineRequest(request)}>
             {t.inbox.notNow}
           </Button>
-          <span className="inbox-quiet">{t.inbox.notTold(isolated(nameOf(by)))}</span>
+          <span className="inbox-quiet">{t.inbox.notTold(name)}</span>
         </p>
       </div>
       <span className="inbox-new" role="img" aria-label={t.inbox.isNew} />

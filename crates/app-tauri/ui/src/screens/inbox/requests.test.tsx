@@ -1,10 +1,12 @@
 // Requests of others in the inbox, and talks that begin at a person.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { REQUESTS } from "../../ipc/mock/talks";
+import { LEA } from "../../ipc/mock/people";
+import { ANEW, REQUESTS } from "../../ipc/mock/talks";
 import type { Mock } from "../../ipc/mock";
+import { talkTo } from "../../stores/requests";
 import { useView } from "../../stores/view";
-import { openMeshLab, postWith, topics } from "../../testing/app";
+import { argsOf, openMeshLab, postWith, topics } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 
 const inbox = () => within(screen.getByRole("complementary"));
@@ -66,5 +68,43 @@ describe("a person", () => {
     await screen.findByText(/Léa Fournier.* is asked in. You can write already./);
     await screen.findByRole("heading", { name: /Léa Fournier.* has not answered yet/ });
     screen.getByText(/^Private: for you and .*Léa Fournier/);
+  });
+});
+
+describe("a talk that begins anew", () => {
+  it("is accepted only beside its safety words", async () => {
+    const { user, mock } = await openMeshLab();
+    mock.world.requests = [ANEW];
+    const post = within(postWith(/13:00 works/));
+    await user.click(post.getByRole("button", { name: /About.*Léa Fournier/ }));
+    await user.click(await screen.findByRole("button", { name: /^Talk to .*Léa Fournier/ }));
+    await screen.findByText(/Answer that in the inbox first/);
+    expect(argsOf(mock, "talk")).toEqual([]);
+    expect(inbox().getByText(/orchard/).parentElement).toHaveTextContent(ANEW.anew_words ?? "-");
+    await user.click(inbox().getByRole("button", { name: "Same words: begin anew" }));
+    await waitFor(() => {
+      expect(useView.getState().topic).toBe(topicId("@léa fournier"));
+    });
+    expect(argsOf(mock, "request.accept")).toEqual([]);
+    expect(screen.queryByText(/orchard/)).toBeNull();
+  });
+
+  it("shows its words to who asks, and is offered when the old talk is over", async () => {
+    const { user, mock } = await openMeshLab();
+    await act(() => talkTo(LEA));
+    const key = "@léa fournier";
+    const change = (talk: { is_over: boolean; words: string | null }) => {
+      const topic = mock.world.topics.get(key);
+      if (topic?.talk === undefined) throw new Error("there is no talk");
+      mock.world.topics.set(key, { ...topic, talk: { ...topic.talk, ...talk } });
+      mock.tell({ topic: key, type: "standing", standing: "in" });
+    };
+    change({ is_over: false, words: ANEW.anew_words });
+    await screen.findByText(ANEW.anew_words ?? "-");
+    change({ is_over: true, words: null });
+    await user.click(await screen.findByRole("button", { name: "Begin a new talk" }));
+    await waitFor(() => {
+      expect(argsOf(mock, "talk")).toHaveLength(2);
+    });
   });
 });

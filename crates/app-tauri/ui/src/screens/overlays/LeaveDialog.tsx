@@ -3,13 +3,15 @@ import { useEffect, useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
+import { isMember } from "../../domain/groups";
 import { isolated } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, LeavePreview, TopicView } from "../../ipc/bindings";
-import { useTimeline } from "../../stores/timeline";
+import { closeTopic } from "../../stores/actions";
+import { useToasts } from "../../stores/toasts";
 import { useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useUnheard } from "../../stores/unheard";
 
 export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const t = useText();
@@ -31,9 +33,9 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       setError(failed);
       return;
     }
-    useTimeline.getState().forget(id);
-    useView.getState().openTopic(useTopics.getState().topics[0]?.id ?? null);
+    closeTopic(id);
     onClose();
+    if (isMember(topic)) await sayWhetherHeard(topic);
   };
   const others = preview?.others ?? 0;
   return (
@@ -52,9 +54,13 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
         </>
       }
     >
-      <p className="dialog-text">{isPrivate ? p.text : t.leaveText}</p>
-      {isPrivate ? <Notice kind="info">{p.cannot}</Notice> : null}
-      {preview?.is_owner === true ? <Notice kind="warn">{p.owner(others)}</Notice> : null}
+      <p className="dialog-text">
+        {!isPrivate ? t.leaveText : isMember(topic) ? p.text : p.onlyHere}
+      </p>
+      {preview?.has_owner_key === false ? <Notice kind="info">{p.cannot}</Notice> : null}
+      {preview?.is_owner === true && (others > 0 || !preview.has_owner_key) ? (
+        <Notice kind="warn">{p.owner(others)}</Notice>
+      ) : null}
       {preview?.is_last_admin === true && others > 0 ? (
         <Notice kind="warn">{p.lastAdmin}</Notice>
       ) : null}
@@ -62,4 +68,16 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       {error === null ? null : <ErrorNotice error={error} title={t.notLeft} />}
     </Dialog>
   );
+}
+
+async function sayWhetherHeard({ id, name }: TopicView): Promise<void> {
+  // A node of an earlier release cannot tell.
+  const view = await ipc.heard(id).catch(() => null);
+  if (view === null || (!view.heard && !view.has_others)) return;
+  if (!view.heard) useUnheard.getState().watch(view);
+  useToasts.getState().show({
+    kind: view.heard ? "done" : "trying",
+    text: ({ private: p }) => p.leave[view.heard ? "heard" : "unheard"](isolated(name)),
+    key: `heard ${id}`,
+  });
 }

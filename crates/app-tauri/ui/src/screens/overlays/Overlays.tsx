@@ -5,12 +5,15 @@ import { DeleteEntryDialog, EntryDialog } from "../entries/EntryDialog";
 import { PersonCard } from "../person/PersonCard";
 import { ChangesDialog } from "../private/ChangesDialog";
 import { CheckInvite } from "../private/CheckInvite";
+import { EraseDialog } from "../private/EraseDialog";
 import { InviteDialog } from "../private/InviteDialog";
 import { InvitesDialog } from "../private/InvitesDialog";
 import { RemovedDialog } from "../private/RemovedDialog";
 import { RemoveDialog } from "../private/RemoveDialog";
 import { RenameDialog } from "../private/RenameDialog";
-import { AdminDialog, NewKeyDialog } from "../private/StepDialog";
+import { AdminDialog, NewKeyDialog, RemoveLeftDialog, ReturnDialog } from "../private/StepDialog";
+import { RemoveDeviceDialog, RenameDeviceDialog } from "../settings/DeviceDialogs";
+import { EraseProfileDialog, PairAgainDialog } from "../settings/ThisDevice";
 import { JoinDialog } from "./JoinDialog";
 import { LeaveDialog } from "./LeaveDialog";
 import { LinkDialog } from "./LinkDialog";
@@ -36,7 +39,20 @@ export function Overlays() {
       return <ChangesDialog topic={overlay.topic} onClose={close} />;
     case "new-key":
       return <NewKeyDialog topic={overlay.topic} onClose={close} />;
+    case "return":
+      return <ReturnDialog topic={overlay.topic} onClose={close} />;
+    case "remove-left":
+      return <RemoveLeftDialog topic={overlay.topic} author={overlay.author} onClose={close} />;
+    case "rename-device":
+      return <RenameDeviceDialog peer={overlay.peer} onClose={close} />;
+    case "remove-device":
+      return <RemoveDeviceDialog peer={overlay.peer} onClose={close} />;
+    case "pair-again":
+      return <PairAgainDialog onClose={close} />;
+    case "erase-profile":
+      return <EraseProfileDialog onClose={close} />;
     case "leave":
+    case "erase":
     case "rename":
     case "invite":
     case "remove":
@@ -77,7 +93,7 @@ export function Overlays() {
 type TopicOverlayProps = {
   overlay: Extract<
     Overlay,
-    { kind: "leave" | "rename" | "invite" | "remove" | "removed" | "admin" }
+    { kind: "leave" | "erase" | "rename" | "invite" | "remove" | "removed" | "admin" }
   >;
   onClose: () => void;
 };
@@ -89,6 +105,8 @@ function TopicOverlay({ overlay, onClose }: TopicOverlayProps) {
   switch (overlay.kind) {
     case "leave":
       return <LeaveDialog topic={topic} onClose={onClose} />;
+    case "erase":
+      return <EraseDialog topic={topic} onClose={onClose} />;
     case "rename":
       return <RenameDialog topic={topic} onClose={onClose} />;
     case "invite":

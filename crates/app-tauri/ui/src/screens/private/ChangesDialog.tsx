@@ -86,10 +86,12 @@ function toldOf(
     case "withdrew": {
       if (entry.invite === null) return p.tookBackAll(who);
       const maker = makerOf(entry.invite);
+      if (entry.is_used) return p.inviteUsed(called(maker, t));
       const isOther = maker !== null && maker.pubkey !== entry.by?.pubkey;
       return p.tookBack(who, isOther ? called(maker, t) : null);
     }
     case "joined": {
+      if (entry.is_refused) return p.refused(who);
       if (entry.by_owner_key === true) return p.joinedByOwnerKey(who);
       const maker = makerOf(entry.invite);
       return p.joined(who, maker === null ? null : called(maker, t));

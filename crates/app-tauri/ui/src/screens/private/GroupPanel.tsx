@@ -78,29 +78,68 @@ export function GroupPanel({ topic, own, onClose }: GroupPanelProps) {
             </ul>
           </section>
         ))}
+        <Departed topic={topic.id} />
       </div>
       <PanelFoot topic={topic.id} mayInvite={isMember(topic)} />
     </>
   );
 }
 
+/** Those who left, and whose member key is still in. */
+function Departed({ topic }: { topic: string }) {
+  const t = useText();
+  const roster = useRosterOf(topic);
+  if (roster === undefined || roster.left.length === 0) return null;
+  return (
+    <section className="members-group">
+      <h3 className="section-title">{t.private.departed}</h3>
+      <ul className="people">
+        {roster.left.map((author) => (
+          <li key={author.pubkey} className="departed member-away">
+            <Avatar pubkey={author.pubkey} size={32} />
+            <span className="member-head grow">
+              <Name author={author} />
+            </span>
+            {roster.access === "admin" ? (
+              <Button
+                size="small"
+                aria-label={t.private.remove(isolated(nameOf(author)))}
+                onClick={() => {
+                  useView.getState().setOverlay({ kind: "remove-left", topic, author });
+                }}
+              >
+                {t.devices.remove}
+              </Button>
+            ) : null}
+          </li>
+        ))}
+      </ul>
+      <p className="member-note">{t.private.departedMeans}</p>
+    </section>
+  );
+}
+
 function PanelFoot({ topic, mayInvite }: { topic: string; mayInvite: boolean }) {
   const t = useText();
   const language = useLanguage();
-  const invites = useRosterOf(topic)?.invites ?? [];
+  const { invites = [], closedInvites = [] } = useRosterOf(topic) ?? {};
   const { setOverlay } = useView.getState();
   const ends = invites.flatMap((invite) => invite.expires_at ?? []).map((end) => Date.parse(end));
   const until = ends.length === 0 ? null : moment(Math.max(...ends), Date.now(), language);
   return (
     <footer className="panel-foot group-foot">
-      {invites.length === 0 ? null : (
+      {invites.length + closedInvites.length === 0 ? null : (
         <p className="group-line">
           <KeyRound {...ICON} />
-          <span className="grow">{t.private.openInvites(invites.length, until)}</span>
+          <span className="grow">
+            {invites.length === 0
+              ? t.private.open.closed
+              : t.private.openInvites(invites.length, until)}
+          </span>
           <button
             type="button"
             className="link"
-            aria-label={`${t.private.open.title}: ${t.private.show}`}
+            aria-label={`${t.private.invites}: ${t.private.show}`}
             onClick={() => {
               setOverlay({ kind: "invites", topic });
             }}

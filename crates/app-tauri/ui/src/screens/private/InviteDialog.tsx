@@ -5,46 +5,41 @@ import { Copy, Download } from "lucide-react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { Dialog } from "../../components/Dialog";
-import { moveFocus } from "../../components/focus";
+import { Field } from "../../components/Field";
+import { isComposing, moveFocus } from "../../components/focus";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { KnotSign } from "../../components/signs/KnotSign";
 import { QrCode } from "../../components/signs/QrCode";
+import { isArrival } from "../../domain/changes";
 import { isolated } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { AppError, TicketView, TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
 import { useRoster, useRosterOf } from "../../stores/roster";
 import { useToasts } from "../../stores/toasts";
+import { HeardLine, useHeard } from "./Heard";
 import { LockedTitle } from "./LockedTitle";
 import { SafetyWords } from "./SafetyWords";
-import { adminsOf, called, usePersons } from "./usePersons";
+import { useHindrance } from "./useHindrance";
+import { called } from "./usePersons";
 
 const HOUR_MS = 3_600_000;
 const SPANS = { hour: HOUR_MS, day: 24 * HOUR_MS, week: 7 * 24 * HOUR_MS } as const;
 type Span = keyof typeof SPANS;
 
-type Choice = { isOnce: boolean; span: Span };
+type Choice = { isOnce: boolean; span: Span; label: string };
 type Made = TicketView & { choice: Choice };
 
 type InviteProps = { topic: TopicView; onClose: () => void };
 
 export function InviteDialog({ topic, onClose }: InviteProps) {
   const t = useText();
-  const own = useOwn();
-  const persons = usePersons(topic);
-  const me = persons.find((person) => person.author.pubkey === own?.pubkey);
+  const why = useHindrance(topic);
   const title = (
     <LockedTitle text={t.private.invite.title(isolated(topic.name))} name={topic.name} />
   );
-  const why =
-    me?.role === "member"
-      ? t.private.invite.noAdmin(adminsOf(persons, me.author.pubkey))
-      : me?.devices[0]?.isOwn === false
-        ? t.private.invite.otherDevice
-        : null;
   if (why === null) return <Making topic={topic.id} title={title} onClose={onClose} />;
   return (
     <Dialog
@@ -68,15 +63,18 @@ function Making({ topic, title, onClose }: MakingProps) {
   const t = useText();
   const p = t.private.invite;
   const language = useLanguage();
-  const [choice, setChoice] = useState<Choice>({ isOnce: true, span: "day" });
+  const [choice, setChoice] = useState<Choice>({ isOnce: true, span: "day", label: "" });
   const [made, setMade] = useState<Made | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<{ title: string; error: AppError } | null>(null);
   const copy = useRef<HTMLButtonElement>(null);
   const { isOver, sentence } = useStanding(topic, made);
+  const heard = useHeard(topic, made === null || isOver ? null : made.id);
   const isOther =
     made !== null &&
-    (made.choice.isOnce !== choice.isOnce || made.choice.span !== choice.span) &&
+    (made.choice.isOnce !== choice.isOnce ||
+      made.choice.span !== choice.span ||
+      made.choice.label !== choice.label) &&
     !isOver;
   const until = made !== null && !isOther ? Date.parse(made.expires_at ?? "") : null;
   const end = moment(until ?? Date.now() + SPANS[choice.span], Date.now(), language);
@@ -97,7 +95,8 @@ function Making({ topic, title, onClose }: MakingProps) {
     setError(null);
     if (made === null || isOver || (await takeBack(made.id))) {
       const failed = await change(topic, async () => {
-        const ticket = await ipc.makeInvite(topic, choice.isOnce, SPANS[choice.span]);
+        const label = choice.label.trim() === "" ? null : choice.label.trim();
+        const ticket = await ipc.makeInvite(topic, choice.isOnce, SPANS[choice.span], label);
         setMade({ ...ticket, choice });
       });
       if (failed !== null) {
@@ -197,6 +196,20 @@ function Making({ topic, title, onClose }: MakingProps) {
             </div>
           </fieldset>
           <p className="help">{p.until(end)}</p>
+          <Field
+            label={p.label}
+            placeholder={p.labelExample}
+            help={p.labelHelp}
+            value={choice.label}
+            onText={(label) => {
+              setChoice({ ...choice, label });
+            }}
+            onKeyDown={(event) => {
+              if (event.key !== "Enter" || isComposing(event.nativeEvent)) return;
+              event.preventDefault();
+              if (made === null || isOther || isOver) void make();
+            }}
+          />
           {isOther || isOver ? (
             <div className="invite-again">
               {makeButton}
@@ -246,7 +259,10 @@ function Making({ topic, title, onClose }: MakingProps) {
           <Notice kind="warn">{made.once ? p.warning : p.warningMany}</Notice>
         </div>
       )}
-      <p className="help dialog-note">{p.mustBeHere}</p>
+      {heard === null ? null : <HeardLine view={heard} />}
+      <p className="help dialog-note">
+        {made === null ? p.mustBeHere : made.has_meeting_place ? p.anyMember : p.onlyNamed}
+      </p>
     </Dialog>
   );
 }
@@ -259,7 +275,7 @@ function useStanding(topic: string, made: Made | null): { isOver: boolean; sente
   if (made === null || roster === undefined) return { isOver: false, sentence: p.unused };
   const isOpen = roster.invites.some((invite) => invite.id === made.id);
   const guests = roster.log.flatMap((entry) =>
-    entry.what === "joined" && entry.invite === made.id ? [called(entry.by, t)] : [],
+    isArrival(entry) && entry.invite === made.id ? [called(entry.by, t)] : [],
   );
   if (guests.length > 0) return { isOver: !isOpen, sentence: p.usedBy(guests) };
   // The log that says of it may not be here yet.

@@ -1,4 +1,4 @@
-// The open invites of a private topic. Each can be taken back.
+// The invites of a private topic, and who used them. An open one can be taken back.
 import { useState } from "react";
 import { UserPlus } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
@@ -6,6 +6,7 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
 import { Told } from "../../components/Told";
+import { givenName } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -14,17 +15,23 @@ import { useRoster, useRosterOf } from "../../stores/roster";
 import { useView } from "../../stores/view";
 import { called } from "./usePersons";
 
+/** Closed invites at first, and added by each press. */
+const CLOSED_SHOWN = 20;
+
 export function InvitesDialog({ topic, onClose }: { topic: string; onClose: () => void }) {
   const t = useText();
   const p = t.private;
-  const invites = useRosterOf(topic)?.invites ?? [];
+  const roster = useRosterOf(topic);
+  const invites = roster?.invites ?? [];
+  const closed = [...(roster?.closedInvites ?? [])].sort((a, b) => b.at.localeCompare(a.at));
+  const [limit, setLimit] = useState(CLOSED_SHOWN);
   const [error, setError] = useState<AppError | null>(null);
   const takeBack = async (id: string) => {
     setError(await useRoster.getState().change(topic, () => ipc.takeBackInvite(topic, id)));
   };
   return (
     <Dialog
-      title={p.open.title}
+      title={p.invites}
       onClose={onClose}
       footer={
         <>
@@ -49,39 +56,72 @@ export function InvitesDialog({ topic, onClose }: { topic: string; onClose: () =
         ))}
       </ul>
       {error === null ? null : <ErrorNotice error={error} title={p.invite.notTakenBack} />}
+      {closed.length === 0 ? null : (
+        <>
+          <h3 className="setting-label dialog-note">{p.open.closed}</h3>
+          <ul className="invites">
+            {closed.slice(0, limit).map((invite) => (
+              <OneInvite key={invite.id} invite={invite} onTakeBack={null} />
+            ))}
+          </ul>
+        </>
+      )}
+      {closed.length > limit ? (
+        <button
+          type="button"
+          className="link"
+          onClick={() => {
+            setLimit(limit + CLOSED_SHOWN);
+          }}
+        >
+          {t.showMore}
+        </button>
+      ) : null}
     </Dialog>
   );
 }
 
-function OneInvite({ invite, onTakeBack }: { invite: InviteView; onTakeBack: () => void }) {
+type OneInviteProps = { invite: InviteView; onTakeBack: (() => void) | null };
+
+function OneInvite({ invite, onTakeBack }: OneInviteProps) {
   const t = useText();
   const language = useLanguage();
   const p = t.private;
-  const until =
-    invite.expires_at === null ? null : moment(Date.parse(invite.expires_at), Date.now(), language);
+  const at = (time: string) => moment(Date.parse(time), Date.now(), language);
+  const until = invite.expires_at === null || invite.is_closed ? null : at(invite.expires_at);
   const whom = p.open.whom(invite.once, until);
+  const label = givenName(invite.label);
+  const guests = invite.used_by.map((guest) => called(guest, t));
   return (
     <li className="invite-row">
       <Avatar pubkey={invite.by.pubkey} size={32} />
       <div className="grow">
         <p>
-          <Told text={p.open.by(called(invite.by, t))} />
+          <Told
+            text={[...(label === null ? [] : [label]), p.open.by(called(invite.by, t))].join(
+              t.between,
+            )}
+          />
         </p>
-        <p className="person-how">{whom}</p>
-        {invite.used_by.length === 0 ? null : (
+        <p className="person-how">
+          {invite.is_closed ? [at(invite.at).date, whom].join(t.between) : whom}
+        </p>
+        {guests.length === 0 && !invite.is_closed ? null : (
           <p className="person-how">
-            <Told text={p.open.usedBy(invite.used_by.map((guest) => called(guest, t)))} />
+            <Told text={guests.length === 0 ? p.open.neverUsed : p.open.usedBy(guests)} />
           </p>
         )}
       </div>
-      <Button
-        look="danger"
-        size="small"
-        aria-label={`${p.invite.takeBack}: ${whom}`}
-        onClick={onTakeBack}
-      >
-        {p.invite.takeBack}
-      </Button>
+      {onTakeBack === null ? null : (
+        <Button
+          look="danger"
+          size="small"
+          aria-label={`${p.invite.takeBack}: ${label ?? whom}`}
+          onClick={onTakeBack}
+        >
+          {p.invite.takeBack}
+        </Button>
+      )}
     </li>
   );
 }

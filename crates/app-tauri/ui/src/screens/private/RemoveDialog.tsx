@@ -19,6 +19,7 @@ import { useOwn } from "../../stores/app";
 import { useRoster, useRosterOf } from "../../stores/roster";
 import { useView } from "../../stores/view";
 import { LockedTitle } from "./LockedTitle";
+import { useHindrance } from "./useHindrance";
 import { called, deviceName, usePersons } from "./usePersons";
 import { useTopicName } from "../../stores/topics";
 
@@ -26,20 +27,31 @@ type RemoveProps = { topic: TopicView; pubkey: string; onClose: () => void };
 
 export function RemoveDialog({ topic, pubkey, onClose }: RemoveProps) {
   const persons = usePersons(topic);
+  const hindrance = useHindrance(topic);
   // Somebody else may remove them meanwhile.
   const [person] = useState(() => persons.find((one) => one.author.pubkey === pubkey));
   if (person === undefined) return null;
-  return <Removal topic={topic.id} person={person} persons={persons} onClose={onClose} />;
+  return (
+    <Removal
+      topic={topic.id}
+      person={person}
+      persons={persons}
+      hindrance={hindrance}
+      onClose={onClose}
+    />
+  );
 }
 
 type RemovalProps = {
   topic: string;
   person: Person;
   persons: readonly Person[];
+  /** Why this device can remove nobody. */
+  hindrance: string | null;
   onClose: () => void;
 };
 
-function Removal({ topic, person, persons, onClose }: RemovalProps) {
+function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
   const t = useText();
   const p = t.private.removal;
   const language = useLanguage();
@@ -56,6 +68,9 @@ function Removal({ topic, person, persons, onClose }: RemovalProps) {
   const owner = persons.find((one) => one.role === "owner");
   const isOwner = owner?.author.pubkey === own?.pubkey;
   const needsOwner = person.role !== "member" && !isOwner;
+  const whyNot = needsOwner
+    ? p.isAdmin(name, owner === undefined ? null : called(owner.author, t))
+    : hindrance;
   const away = persons
     .filter((one) => one !== person && one.author.pubkey !== author.pubkey)
     .flatMap((one) => one.devices.map((device) => ({ one, device })))
@@ -86,7 +101,7 @@ function Removal({ topic, person, persons, onClose }: RemovalProps) {
           <Button data-first-focus onClick={onClose}>
             {p.keep(name)}
           </Button>
-          {needsOwner ? null : (
+          {whyNot !== null ? null : (
             <Button look="danger" aria-busy={isBusy} onClick={() => void remove()}>
               {isBusy ? p.removing : p.remove(name)}
             </Button>
@@ -104,10 +119,8 @@ function Removal({ topic, person, persons, onClose }: RemovalProps) {
           </p>
         </div>
       </div>
-      {needsOwner ? (
-        <p className="dialog-text">
-          {p.isAdmin(name, owner === undefined ? null : called(owner.author, t))}
-        </p>
+      {whyNot !== null ? (
+        <p className="dialog-text">{whyNot}</p>
       ) : (
         <>
           <h3 className="setting-label">{p.does}</h3>

@@ -1,4 +1,5 @@
-// After a removal: which devices have the new key, tied by one thread. It can be closed at once.
+// After a removal: whether a member has heard of it, and which devices have the new key, tied by one
+// thread. It can be closed at once.
 import { useEffect, useRef, useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
@@ -12,6 +13,7 @@ import type { InviteView, TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app";
 import { useRoster, useRosterOf } from "../../stores/roster";
 import { useView } from "../../stores/view";
+import { HeardLine, isPending, useHeard } from "./Heard";
 import { called, deviceName, usePersons } from "./usePersons";
 
 /** The node tells nothing when a device takes the key, so it is asked. */
@@ -37,6 +39,9 @@ export function RemovedDialog({ topic, id, ended, onClose }: RemovedProps) {
   const persons = usePersons(topic);
   const entry = roster?.log.find((one) => one.id === id);
   const name = called(entry?.what === "removed" ? entry.member : null, t);
+  const isOwn = entry !== undefined && entry.by?.pubkey === own?.pubkey;
+  const heard = useHeard(topic.id, isOwn ? id : null);
+  const counts = !isOwn || (heard !== null && !isPending(heard));
   const { have, all } = keysAfter(id, roster?.log ?? [], roster?.members ?? []);
   useEffect(() => {
     if (have === all) return;
@@ -63,11 +68,11 @@ export function RemovedDialog({ topic, id, ended, onClose }: RemovedProps) {
   const [invite] = ended;
   return (
     <Dialog
-      title={p.done(name)}
+      title={counts ? p.done(name) : p.doneHere(name)}
       onClose={onClose}
       footer={
         <>
-          <span className="help grow">{p.nothingLeft}</span>
+          <span className="help grow">{counts ? p.nothingLeft : ""}</span>
           <Button look="main" data-first-focus onClick={onClose}>
             {p.close}
           </Button>
@@ -81,6 +86,7 @@ export function RemovedDialog({ topic, id, ended, onClose }: RemovedProps) {
           {lacking.length === 1 ? p.getsIt(first.whose) : p.manyGetIt(lacking.length)}
         </p>
       )}
+      {heard === null ? null : <HeardLine view={heard} />}
       <ul className="keyed">
         {devices.map(({ device, whose, hasKey }) => {
           const seen = device.lastSeen;

@@ -1,7 +1,7 @@
-// A step that others see and that cannot simply be undone: somebody becomes an admin, or the topic
-// gets a new key. Says so before it is done.
+// A step that others see and that cannot simply be undone: somebody becomes an admin, the topic gets
+// a new key, the owner returns, or somebody who left is removed. Says so before it is done.
 import { useState } from "react";
-import { Eye, KeyRound, Shield, UserPlus } from "lucide-react";
+import { Eye, KeyRound, Shield, UserMinus, UserPlus } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
@@ -9,14 +9,15 @@ import { isolated, nameOf } from "../../domain/names";
 import { useLanguage, useText, type Text } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
-import type { AppError, TopicView } from "../../ipc/bindings";
+import type { AppError, AuthorView, TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app";
+import { useDevices } from "../../stores/devices";
 import { useRoster } from "../../stores/roster";
 import { useToasts } from "../../stores/toasts";
 import { LockedTitle } from "./LockedTitle";
 import { Fact } from "./RemoveDialog";
 import { called, usePersons } from "./usePersons";
-import { useTopicName } from "../../stores/topics";
+import { useTopicName, useTopics } from "../../stores/topics";
 
 type StepProps = {
   topic: string;
@@ -134,6 +135,57 @@ export function NewKeyDialog({ topic, onClose }: { topic: string; onClose: () =>
       verb={p.do}
       act={() => ipc.rotateTopicSecret(topic)}
       done={(now) => now.private.key.done}
+      failed={p.failed}
+      onClose={onClose}
+    />
+  );
+}
+
+export function ReturnDialog({ topic, onClose }: { topic: string; onClose: () => void }) {
+  const topicName = useTopicName(topic);
+  const p = useText().private.return;
+  const act = async () => {
+    const joined = await useTopics.getState().returnAsOwner(topic);
+    if ("code" in joined) throw new ipc.CommandFailed(joined);
+    await useDevices.getState().load();
+  };
+  return (
+    <StepDialog
+      topic={topic}
+      title={p.title(isolated(topicName))}
+      does={[
+        { icon: KeyRound, text: p.joins },
+        { icon: UserMinus, text: p.removes },
+      ]}
+      cannot={p.waits}
+      verb={p.do}
+      act={act}
+      done={(now) => now.private.return.begun}
+      failed={p.failed}
+      onClose={onClose}
+    />
+  );
+}
+
+type RemoveLeftProps = { topic: string; author: AuthorView; onClose: () => void };
+
+export function RemoveLeftDialog({ topic, author, onClose }: RemoveLeftProps) {
+  const topicName = useTopicName(topic);
+  const p = useText().private.removal;
+  const name = isolated(nameOf(author));
+  return (
+    <StepDialog
+      topic={topic}
+      title={p.title(name, isolated(topicName))}
+      does={[
+        { icon: KeyRound, text: p.endsKey(name) },
+        { icon: UserPlus, text: p.endsInvites },
+        { icon: Eye, text: p.seen(name) },
+      ]}
+      cannot={p.again(name)}
+      verb={p.remove(name)}
+      act={() => ipc.removeMember(topic, author.pubkey)}
+      done={(now) => now.private.removal.doneHere(name)}
       failed={p.failed}
       onClose={onClose}
     />

@@ -9,7 +9,7 @@ const dialog = (name: string) => screen.findByRole("dialog", { name });
 const CHECK = "Check this invite";
 
 async function linkOf(topic: string) {
-  const { ticket } = await ipc.makeInvite(topicId(topic), true, 1000);
+  const { ticket } = await ipc.makeInvite(topicId(topic), true, 1000, null);
   return `kukuri:${ticket}`;
 }
 

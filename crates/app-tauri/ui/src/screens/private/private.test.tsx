@@ -2,11 +2,12 @@
 import { act, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { isolated } from "../../domain/names";
-import type { TopicView } from "../../ipc/bindings";
+import type { Access, TopicView } from "../../ipc/bindings";
 import { KEN, MINATO, PRIYA } from "../../ipc/mock/people";
 import { enter } from "../../ipc/mock/private";
 import { made } from "../../ipc/mock/posts";
 import type { CommandName } from "../../ipc/transport";
+import { useDevices } from "../../stores/devices";
 import { useMembers } from "../../stores/members";
 import { useRoster } from "../../stores/roster";
 import { useTopics } from "../../stores/topics";
@@ -139,7 +140,7 @@ describe("an invite", () => {
     // Within a minute.
     const inAWeek: unknown = expect.closeTo(Date.now() + 7 * 86_400_000, -5);
     expect(called(mock, "topic.invite")).toEqual([
-      { topic: NAME, once: true, expires_at: inAWeek },
+      { topic: NAME, once: true, expires_at: inAWeek, label: null },
     ]);
     expect(dialog().getByText(/harbour/).parentElement?.textContent).toBe(
       "harbour maple ticket seven lantern ",
@@ -169,6 +170,29 @@ describe("an invite", () => {
     const invite = mock.world.rosters.get(NAME)?.invites.at(-1)?.id ?? "";
     enter(mock.world, NAME, PRIYA, invite);
     await dialog().findByText(`Used by ${isolated("Priya Raman")}`);
+  });
+
+  it("has a label, by which the list says who used it", async () => {
+    const { user, mock } = await openHomelab();
+    await user.keyboard("{Control>}i{/Control}");
+    await user.type(dialog().getByRole("textbox", { name: "Label" }), " for <i>Priya</i> {Enter}");
+    await dialog().findByText(/^Any member who is online/);
+    expect(called(mock, "topic.invite")).toMatchObject([{ label: "for <i>Priya</i>" }]);
+    enter(mock.world, NAME, PRIYA, mock.world.rosters.get(NAME)?.invites.at(-1)?.id ?? "");
+    await dialog().findByText(/^Used by/);
+    await user.keyboard("{Escape}");
+    await user.click(screen.getByRole("button", { name: "Invites: Show" }));
+    const row = dialog().getByText("for <i>Priya</i>").closest("li") as HTMLElement;
+    expect(row).toHaveTextContent("Used by Priya Raman");
+    expect(within(row).queryByRole("button")).toBeNull();
+    dialog().getByRole("button", { name: `Take back: ${isolated("for Oma")}` });
+  });
+
+  it("says so if only the devices that it names can answer", async () => {
+    const { user, mock } = await openHomelab();
+    mock.world.isOffline = true;
+    await user.keyboard("{Control>}i{/Control}{Enter}");
+    await dialog().findByText(/^Only the few devices that this invite names/);
   });
 
   it("is looked at before it is used", async () => {
@@ -304,6 +328,81 @@ it("a new key is asked for by the name of its command", async () => {
   await user.click(dialog().getByRole("button", { name: "Change the key" }));
   await screen.findByText("The topic has a new key");
   expect(called(mock, "rotate_topic_secret")).toEqual([{ topic: NAME }]);
+});
+
+describe("what this device may do", () => {
+  async function withAccess(access: Access) {
+    const app = await openHomelab();
+    const roster = app.mock.world.rosters.get(NAME);
+    if (roster === undefined) throw new Error("the mock has this topic");
+    roster.access = access;
+    // This device is the person's second one, as after a restore.
+    roster.members[1]?.devices.reverse();
+    await act(() => useRoster.getState().load(topicId(NAME)));
+    return { ...app, roster };
+  }
+
+  it("is the node's answer, also on a device that came later", async () => {
+    const { user } = await withAccess("admin");
+    await user.keyboard("{Control>}i{/Control}");
+    dialog().getByRole("button", { name: "Make the invite" });
+  });
+
+  it.each([
+    ["member", "full", /^Only admins can invite and remove people\. Ask .Mika/],
+    ["key_elsewhere", "full", /^You are an admin, but your key/],
+    ["key_elsewhere", "limited", /^This device is limited/],
+  ] as const)("is told for %s on a %s device", async (access, kind, sentence) => {
+    const { user, mock } = await withAccess(access);
+    mock.world.devices = mock.world.devices.map((one) => ({ ...one, kind }));
+    await act(useDevices.getState().load);
+    await user.keyboard("{Control>}i{/Control}");
+    dialog().getByText(sentence);
+    await user.keyboard("{Escape}");
+    fireEvent.click(within(screen.getByRole("complementary")).getByText("Ken"));
+    await user.click(screen.getByRole("menuitem", { name: /Remove/ }));
+    dialog().getByText(sentence);
+    expect(dialog().queryByRole("button", { name: /^Remove/ })).toBeNull();
+  });
+
+  it("is nothing on a removed device, whose person is still a member", async () => {
+    const { mock } = await withAccess("device_removed");
+    const topic = mock.world.topics.get(NAME);
+    if (topic === undefined) throw new Error("no topic");
+    mock.world.topics.set(NAME, { ...topic, standing: "out" });
+    mock.tell({ topic: NAME, type: "standing", standing: "out" });
+    await screen.findByText(/^This device was removed from the topic\. You are still a member/);
+    expect(screen.queryByText(/You are no longer a member/)).toBeNull();
+  });
+
+  it("includes removing somebody who left", async () => {
+    const { user, mock, roster } = await withAccess("admin");
+    roster.left = [PRIYA];
+    await act(() => useRoster.getState().load(topicId(NAME)));
+    const name = `Remove ${isolated("Priya Raman")}`;
+    await user.click(screen.getByRole("button", { name }));
+    await user.click(dialog().getByRole("button", { name }));
+    await screen.findByText(`You removed ${isolated("Priya Raman")}`);
+    expect(called(mock, "topic.remove")).toMatchObject([{ person: PRIYA.pubkey }]);
+    expect(screen.queryByRole("heading", { name: "Left" })).toBeNull();
+  });
+});
+
+it("the record calls a refused try and a used invite what they are", async () => {
+  const { user, mock } = await openHomelab();
+  const log = mock.world.rosters.get(NAME)?.log ?? [];
+  const invite = log.find((entry) => entry.what === "invited")?.id ?? null;
+  const at = { at: new Date().toISOString(), device: null, invite };
+  log.push(
+    { ...at, id: "01".repeat(32), by: PRIYA, what: "joined", is_refused: true },
+    { ...at, id: "02".repeat(32), by: KEN, what: "withdrew", is_used: true },
+  );
+  await act(() => useRoster.getState().load(topicId(NAME)));
+  expect(document.body.textContent).not.toContain("Priya");
+  await user.click(screen.getByRole("button", { name: /Who came, left and changed what/ }));
+  const [used, tried] = dialog().getAllByRole("listitem");
+  expect(used).toHaveTextContent("An invite by Mika was used, and has ended.");
+  expect(tried).toHaveTextContent("Priya Raman tried to join, and was not let in.");
 });
 
 it("a removed person reads on, and writes nothing", async () => {

@@ -11,7 +11,12 @@ import { useAsking } from "../../components/useAsking";
 import { useOperation } from "../../components/useOperation";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { PairingOffer } from "../../ipc/bindings";
+import type { DeviceKind, PairingOffer } from "../../ipc/bindings";
+
+const KINDS: readonly DeviceKind[] = ["full", "limited"];
+
+/** The element with the choice of a kind, to which the checklist leads. */
+export const ADD_DEVICE_ID = "add-device";
 
 const MINUTE_MS = 60_000;
 /** How often the minutes are counted anew. */
@@ -21,12 +26,13 @@ const COUNT_MS = 5_000;
 export function AddDevice({ onAdded }: { onAdded: (peer: string) => void }) {
   const t = useText();
   const [offer, setOffer] = useState<PairingOffer | null>(null);
+  const [kind, setKind] = useState<DeviceKind>("full");
   const { isBusy, error, ask } = useAsking();
   const { run, cancel } = useOperation();
   const begin = useRef<HTMLButtonElement>(null);
   useEffect(() => cancel, [cancel]);
   const start = async () => {
-    const made = await ipc.startPairing();
+    const made = await ipc.startPairing(kind);
     setOffer(made);
     return made.operation;
   };
@@ -38,7 +44,7 @@ export function AddDevice({ onAdded }: { onAdded: (peer: string) => void }) {
     setOffer(null);
     requestAnimationFrame(() => begin.current?.focus());
   };
-  if (offer !== null) return <Offer offer={offer} onCancel={cancel} />;
+  if (offer !== null) return <Offer offer={offer} kind={kind} onCancel={cancel} />;
   return (
     <div className="pairing-begin">
       {error === null ? null : (
@@ -48,6 +54,27 @@ export function AddDevice({ onAdded }: { onAdded: (peer: string) => void }) {
           text={error.code === "network" ? t.devices.nobodyCame : undefined}
         />
       )}
+      <fieldset id={ADD_DEVICE_ID}>
+        <legend className="setting-label">{t.devices.whichKind}</legend>
+        <div className="picks picks-beside">
+          {KINDS.map((one) => (
+            <label key={one} className="pick">
+              <input
+                type="radio"
+                name="device-kind"
+                checked={kind === one}
+                onChange={() => {
+                  setKind(one);
+                }}
+              />
+              <span>
+                <strong>{t.devices.kinds[one].title}</strong>
+                <span className="pick-more">{t.devices.kinds[one].means}</span>
+              </span>
+            </label>
+          ))}
+        </div>
+      </fieldset>
       <Button
         ref={begin}
         icon={<Plus size={14} strokeWidth={2} aria-hidden="true" />}
@@ -60,16 +87,21 @@ export function AddDevice({ onAdded }: { onAdded: (peer: string) => void }) {
   );
 }
 
-function Offer({ offer, onCancel }: { offer: PairingOffer; onCancel: () => void }) {
+type OfferProps = { offer: PairingOffer; kind: DeviceKind; onCancel: () => void };
+
+function Offer({ offer, kind, onCancel }: OfferProps) {
   const t = useText();
   const p = t.devices;
   const minutes = useMinutesUntil(Date.parse(offer.expires_at));
   const copy = useRef<HTMLButtonElement>(null);
+  const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    copy.current?.focus();
+    copy.current?.focus({ preventScroll: true });
+    box.current?.scrollIntoView({ block: "nearest" });
   }, []);
   return (
     <div
+      ref={box}
       className="pairing"
       role="group"
       aria-label={p.add}
@@ -82,7 +114,7 @@ function Offer({ offer, onCancel }: { offer: PairingOffer; onCancel: () => void 
     >
       <QrCode text={offer.ticket} />
       <div className="pairing-steps">
-        <h4 className="setting-label">{p.add}</h4>
+        <h4 className="setting-label">{p.kinds[kind].add}</h4>
         <ol>
           <li>{p.chooseThere}</li>
           <li>{p.scanThere}</li>

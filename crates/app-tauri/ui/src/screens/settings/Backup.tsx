@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { Archive } from "lucide-react";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
-import { ErrorNotice } from "../../components/Notice";
+import { ErrorNotice, Notice } from "../../components/Notice";
 import { NewPassphrase, SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
 import { useOperation } from "../../components/useOperation";
@@ -12,11 +12,14 @@ import { isolated } from "../../domain/names";
 import { daysSince, moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { BackupLacks, BackupsView } from "../../ipc/bindings";
+import type { BackupLacks, BackupsView, KeyKind } from "../../ipc/bindings";
+import { useDevices } from "../../stores/devices";
 import { useToasts } from "../../stores/toasts";
 
 /** From this age on a backup is told in ochre. */
 const OLD_DAYS = 30;
+
+const KEYS: readonly KeyKind[] = ["member", "owner"];
 
 export function Backup() {
   const t = useText();
@@ -33,7 +36,9 @@ export function Backup() {
       // Then there is a backup, or not; making one tells what is wrong.
     }
   };
-  useEffect(() => void load(), []);
+  // A backup from before a pairing is outdated.
+  const pairedAt = useDevices(({ view }) => view?.paired_at);
+  useEffect(() => void load(), [pairedAt]);
   const last = backups?.last ?? null;
   const madeAt = last === null ? null : Date.parse(last.made_at);
   const age = madeAt === null ? 0 : daysSince(madeAt, Date.now());
@@ -64,6 +69,14 @@ export function Backup() {
               {t.devices.lacks(lacks.topics.map(isolated), lacks.posts)}
             </p>
           )}
+          {KEYS.map((kind) => {
+            const missing = last?.missing_keys.filter(({ key }) => key === kind) ?? [];
+            return missing.length === 0 ? null : (
+              <p key={kind} className="backup-state">
+                {t.devices.lacksKey[kind](missing.map(({ topic }) => isolated(topic)))}
+              </p>
+            );
+          })}
           <p className="help">{t.devices.means}</p>
         </div>
         {isMaking ? null : (
@@ -77,6 +90,11 @@ export function Backup() {
           </Button>
         )}
       </div>
+      {lacks === null || (!lacks.has_new_device && lacks.first_newcomers.length === 0) ? null : (
+        <Notice kind="warn">
+          {t.devices.outdated(lacks.has_new_device, lacks.first_newcomers.map(isolated))}
+        </Notice>
+      )}
       {isMaking ? (
         <MakeBackup
           suggested={backups?.suggested ?? ""}

@@ -1,118 +1,85 @@
 // One's own devices.
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useState } from "react";
 import { Laptop } from "lucide-react";
 import { Button } from "../../components/Button";
-import { ErrorNotice } from "../../components/Notice";
+import { ErrorNotice, Notice } from "../../components/Notice";
+import { usePoll } from "../../components/usePoll";
+import { openSteps } from "../../domain/checklist";
 import { isolated } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
-import * as ipc from "../../ipc";
-import type { AppError, OwnDevicesView, OwnDeviceView } from "../../ipc/bindings";
+import { ownDeviceName } from "../../i18n/device-names";
+import type { OwnDevicesView, OwnDeviceView } from "../../ipc/bindings";
+import { useDevices, useIsLimited } from "../../stores/devices";
 import { useToasts } from "../../stores/toasts";
+import { useView } from "../../stores/view";
 import { AddDevice } from "./AddDevice";
 
 const ASK_MS = 1_000;
 
-const names = (topics: readonly string[]) => topics.map(isolated);
-
 export function OwnDevices() {
   const t = useText();
-  const [view, setView] = useState<OwnDevicesView | null>(null);
-  const [error, setError] = useState<AppError | null>(null);
+  const p = t.devices;
+  const { view, error, load } = useDevices();
+  const isLimited = useIsLimited();
   /** The device that came just now. */
   const [added, setAdded] = useState<string | null>(null);
-  const devices = view?.devices ?? null;
-  const topics = view?.topics ?? null;
-  const load = async () => {
-    try {
-      setView(await ipc.ownDevices());
-    } catch (thrown) {
-      setError(ipc.errorOf(thrown));
-    }
-  };
-  useEffect(() => void load(), []);
-  const isArriving = added !== null && devices?.find(isPeer(added))?.lacks !== 0;
-  useEffect(() => {
-    if (!isArriving) return;
-    const timer = setInterval(() => void load(), ASK_MS);
-    return () => {
-      clearInterval(timer);
-    };
-  }, [isArriving]);
+  useEffect(() => void load(), [load]);
+  const isArriving =
+    added !== null && view?.devices.find(({ peer_id }) => peer_id === added)?.lacks !== 0;
+  usePoll(isArriving || (view !== null && openSteps(view.checklist) > 0), ASK_MS, load);
   return (
     <section className="setting" aria-labelledby="devices-title">
       <h3 id="devices-title" className="setting-label">
-        {t.devices.title}
+        {p.title}
       </h3>
-      <p className="help">{t.devices.help}</p>
-      {error === null ? null : <ErrorNotice error={error} title={t.devices.notRemoved} />}
-      {devices !== null && devices.length < 2 ? (
-        <p className="setting-none">{t.devices.only}</p>
-      ) : null}
-      <ul>
-        {devices?.map((device) => (
-          <Device
-            key={device.peer_id}
-            device={device}
-            topics={device.peer_id === added || device.lacks !== null ? topics : null}
-            onRemoved={() => void load()}
-            onError={setError}
-          />
-        ))}
-      </ul>
-      {view?.can_add === true ? (
-        <AddDevice
-          onAdded={(peer) => {
-            setAdded(peer);
-            void load();
-            useToasts.getState().show({ kind: "done", text: (text) => text.devices.added });
-          }}
-        />
-      ) : null}
-      {view?.can_add === false ? <p className="help">{t.devices.addElsewhere}</p> : null}
+      <p className="help">{p.help}</p>
+      {error === null ? null : <ErrorNotice error={error} title={p.notListed} />}
+      {view === null ? null : (
+        <>
+          {view.is_removed ? <Notice kind="warn">{p.isRemoved}</Notice> : null}
+          {view.is_closed && !view.is_removed ? <Notice kind="warn">{p.isClosed}</Notice> : null}
+          {view.devices.length < 2 ? <p className="setting-none">{p.only}</p> : null}
+          <ul>
+            {view.devices.map((device) => (
+              <Device
+                key={device.peer_id}
+                device={device}
+                view={view}
+                isNew={device.peer_id === added}
+              />
+            ))}
+          </ul>
+          {view.is_removed ? null : view.can_add ? (
+            <AddDevice
+              onAdded={(peer) => {
+                setAdded(peer);
+                void load();
+                useToasts.getState().show({ kind: "done", text: (text) => text.devices.added });
+              }}
+            />
+          ) : (
+            <p className="setting-none">{isLimited ? p.isLimited : p.addElsewhere}</p>
+          )}
+        </>
+      )}
     </section>
   );
 }
 
-const isPeer = (peer: string) => (device: OwnDeviceView) => device.peer_id === peer;
+type DeviceProps = { device: OwnDeviceView; view: OwnDevicesView; isNew: boolean };
 
-type DeviceProps = {
-  device: OwnDeviceView;
-  /** How many topics it is to have, where that is known. */
-  topics: number | null;
-  onRemoved: () => void;
-  onError: (error: AppError | null) => void;
-};
-
-function Device({ device, topics, onRemoved, onError }: DeviceProps) {
+function Device({ device, view, isNew }: DeviceProps) {
   const t = useText();
+  const p = t.devices;
   const language = useLanguage();
-  const [isAsked, setAsked] = useState(false);
-  const [isBusy, setBusy] = useState(false);
-  const keep = useRef<HTMLButtonElement>(null);
-  const ask = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
-    if (isAsked) keep.current?.focus();
-  }, [isAsked]);
   const at = (time: string) => moment(Date.parse(time), Date.now(), language);
-  const name = t.devices.named(device.peer_id);
-  const remove = async () => {
-    setBusy(true);
-    try {
-      const { topics, kept, has_key_of } = await ipc.removeDevice(device.peer_id);
-      const { show } = useToasts.getState();
-      show({ kind: "done", text: (text) => text.devices.removed(topics.length) });
-      if (kept.length > 0) show({ kind: "trying", text: (text) => text.devices.kept(names(kept)) });
-      if (has_key_of.length > 0) {
-        show({ kind: "trying", text: (text) => text.devices.hasKeyOf(names(has_key_of)) });
-      }
-      onError(null);
-      onRemoved();
-    } catch (thrown) {
-      onError(ipc.errorOf(thrown));
-    }
-    setBusy(false);
-    setAsked(false);
+  const { peer_id: peer, is_this, kind, lacks } = device;
+  const name = ownDeviceName(peer, view, t);
+  const isUnpaired = view.checklist.unpaired.includes(peer);
+  const isArriving = !is_this && !isUnpaired && (lacks === null ? isNew : lacks > 0);
+  const open = (dialog: "rename-device" | "remove-device") => () => {
+    useView.getState().setOverlay({ kind: dialog, peer });
   };
   return (
     <li className="device">
@@ -121,63 +88,35 @@ function Device({ device, topics, onRemoved, onError }: DeviceProps) {
       </span>
       <div className="grow">
         <p className="device-name">
-          {name}{" "}
-          {device.is_this ? <span className="chip chip-accent">{t.devices.thisDevice}</span> : null}
+          <span>{name}</span>{" "}
+          {is_this ? <span className="chip chip-accent">{p.thisDevice}</span> : null}
+          {kind === null ? null : <span className="chip chip-neutral">{p.kinds[kind].name}</span>}
+          {isUnpaired ? <span className="chip chip-warn">{p.unpaired}</span> : null}
         </p>
         <p className="help">
           {[
-            ...(device.since === null ? [] : [t.devices.since(at(device.since))]),
-            ...(device.last_seen === null || device.is_this
-              ? []
-              : [t.devices.seen(at(device.last_seen))]),
+            ...(device.since === null ? [] : [p.since(at(device.since))]),
+            ...(device.last_seen === null || is_this ? [] : [p.seen(at(device.last_seen))]),
           ].join(t.between)}
         </p>
-        <p className="help">{t.devices.topics(names(device.topics))}</p>
-        {device.is_this || topics === null || device.lacks === 0 ? null : (
+        <p className="help">{p.topics(device.topics.map(isolated))}</p>
+        {isArriving ? (
           <p className="device-arrives">
-            {t.devices.arrive(topics - (device.lacks ?? topics), topics)}
+            {p.arrive(view.topics - (lacks ?? view.topics), view.topics)}
           </p>
-        )}
-        {isAsked ? (
-          <div
-            className="device-ask"
-            onKeyDown={(event) => {
-              if (event.key !== "Escape") return;
-              event.preventDefault();
-              event.stopPropagation();
-              setAsked(false);
-              requestAnimationFrame(() => ask.current?.focus());
-            }}
-          >
-            <p>{t.devices.removes}</p>
-            <p>{t.devices.keeps}</p>
-            <p className="device-buttons">
-              <Button
-                ref={keep}
-                onClick={() => {
-                  setAsked(false);
-                }}
-              >
-                {t.devices.keep}
-              </Button>
-              <Button look="danger" aria-busy={isBusy} onClick={() => void remove()}>
-                {t.devices.removeOf(name)}
-              </Button>
-            </p>
-          </div>
         ) : null}
       </div>
-      {device.is_this || isAsked ? null : (
-        <Button
-          ref={ask}
-          size="small"
-          aria-label={t.devices.removeOf(name)}
-          onClick={() => {
-            setAsked(true);
-          }}
-        >
-          {t.devices.remove}
-        </Button>
+      {view.is_removed ? null : (
+        <div className="device-buttons">
+          <Button size="small" aria-label={p.rename.title(name)} onClick={open("rename-device")}>
+            {p.rename.do}
+          </Button>
+          {is_this ? null : (
+            <Button size="small" aria-label={p.removeOf(name)} onClick={open("remove-device")}>
+              {p.remove}
+            </Button>
+          )}
+        </div>
       )}
     </li>
   );

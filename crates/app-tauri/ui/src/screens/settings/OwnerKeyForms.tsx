@@ -11,6 +11,7 @@ import type { MemberView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app";
 import { useRoster, useRosterOf } from "../../stores/roster";
 import { useToasts } from "../../stores/toasts";
+import { useUnheard } from "../../stores/unheard";
 
 type FormProps = { topic: string; onEnd: () => void };
 
@@ -75,8 +76,9 @@ export function UseOwnerKey({ topic, onEnd }: FormProps) {
     await ipc.withOwnerKey(topic, file, removes ? "remove" : "name_admin", author.pubkey);
     useToasts.getState().show({
       kind: "done",
-      text: (text) => text.private[removes ? "removal" : "admin"].done(name),
+      text: (text) => (removes ? text.private.removal.doneHere : text.private.admin.done)(name),
     });
+    useUnheard.getState().refresh();
     await useRoster.getState().load(topic);
     onEnd();
   };

@@ -15,10 +15,12 @@ import { useTopics } from "../../stores/topics";
 import { useView, type SettingsGroup } from "../../stores/view";
 import { About } from "./About";
 import { Backup } from "./Backup";
+import { Checklist } from "./Checklist";
 import { Choice, Group, Lines, Switch } from "./fields";
 import { KeyCopy } from "./KeyCopy";
 import { OwnDevices } from "./OwnDevices";
 import { OwnerKeys } from "./OwnerKeys";
+import { ThisDevice } from "./ThisDevice";
 import { You } from "./You";
 
 const GROUPS: readonly SettingsGroup[] = [
@@ -105,9 +107,11 @@ function Chosen({
       return (
         <Group title={t.groups.devices}>
           <OtherCopy className="setting" />
+          <Checklist />
           <OwnDevices />
           <Backup />
           <OwnerKeys />
+          <ThisDevice />
         </Group>
       );
     case "keyring":

@@ -1,11 +1,15 @@
 // Devices, backups and notifications, in the settings and at the first start.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { OTHER_DEVICE, PAIRING_TEXT } from "../../ipc/mock/devices";
+import { isolated } from "../../domain/names";
+import * as ipc from "../../ipc";
+import { losePhone, OTHER_DEVICE, PAIRING_TEXT } from "../../ipc/mock/devices";
+import { HENRIK, LEA } from "../../ipc/mock/people";
 import type { CommandName } from "../../ipc/transport";
+import { useDevices } from "../../stores/devices";
 import { useSettings } from "../../stores/settings";
 import { useView, type SettingsGroup } from "../../stores/view";
-import { openApp } from "../../testing/app";
+import { holdBack, openApp, topics } from "../../testing/app";
 import { mockError } from "../../ipc/mock/errors";
 
 // 40 days after the invented backup.
@@ -27,23 +31,175 @@ type Mock = Awaited<ReturnType<typeof openApp>>["mock"];
 const called = (mock: Mock, name: CommandName) =>
   mock.calls.filter((call) => call.name === name).map((call) => call.args);
 
+const dialog = () => within(screen.getByRole("dialog"));
+const PHONE = isolated("phone");
+
 describe("one's own devices", () => {
   it("are removed only after what it does was read, with the focus on what changes nothing", async () => {
     const { user, mock, page } = await openGroup("devices");
     await page.findByText("this device");
     expect(page.getAllByRole("button", { name: /^Remove/ })).toHaveLength(1);
-    await user.click(page.getByRole("button", { name: "Remove Device bbbbbbbb" }));
-    page.getByText(/keeps what it has read/);
-    expect(page.getByRole("button", { name: "Keep it" })).toHaveFocus();
+    await user.click(page.getByRole("button", { name: `Remove ${PHONE}` }));
+    dialog().getByText(/keeps what it has read/);
+    dialog().getByText(/until you pair them again/);
+    expect(dialog().getByRole("button", { name: "Keep it" })).toHaveFocus();
     await user.keyboard("{Enter}");
     expect(called(mock, "device.remove")).toEqual([]);
-    await user.click(page.getByRole("button", { name: "Remove Device bbbbbbbb" }));
-    await user.click(page.getByRole("button", { name: "Remove Device bbbbbbbb" }));
+    await user.click(page.getByRole("button", { name: `Remove ${PHONE}` }));
+    await user.click(dialog().getByRole("button", { name: `Remove ${PHONE}` }));
     await waitFor(() => {
-      expect(page.queryByText("Device bbbbbbbb")).toBeNull();
+      expect(page.getByRole("heading", { name: /^Checklist/ })).toHaveFocus();
     });
-    expect(called(mock, "device.remove")).toEqual([{ peer_id: "b".repeat(64) }]);
-    await screen.findByText("It is out of 2 private topics.");
+    expect(page.queryByText(PHONE)).toBeNull();
+    expect(called(mock, "device.remove")).toEqual([
+      { peer_id: OTHER_DEVICE.peer_id, loss: { is_wiped: false, had_owner_keys: true } },
+    ]);
+    page.getByText(/pair each of them again/);
+    page.getByText(/had the owner key, and nothing takes that back/);
+  });
+
+  it("that were wiped leave nothing to do, and are not asked about owner keys", async () => {
+    const { user, mock, page } = await openGroup("devices");
+    await user.click(await page.findByRole("button", { name: `Remove ${PHONE}` }));
+    dialog().getByRole("group", { name: /Were owner keys/ });
+    await user.click(dialog().getByRole("radio", { name: /erased or destroyed/ }));
+    expect(dialog().queryByRole("group", { name: /Were owner keys/ })).toBeNull();
+    await user.click(dialog().getByRole("button", { name: `Remove ${PHONE}` }));
+    await page.findByRole("heading", { name: "Checklist done" });
+    expect(called(mock, "device.remove")).toMatchObject([{ loss: { is_wiped: true } }]);
+    expect(topics().queryByText(/checklist/)).toBeNull();
+    expect(page.queryByText(/write as you/)).toBeNull();
+  });
+
+  it("get another name, which stays text, or are told why not", async () => {
+    const { user, page } = await openGroup("devices");
+    await user.click(await page.findByRole("button", { name: `Rename ${PHONE}` }));
+    await user.keyboard("{Backspace}{Enter}");
+    expect(await dialog().findByRole("alert")).toHaveTextContent("The name is empty");
+    await user.paste("<b>old</b>\u202e phone");
+    await user.keyboard("{Enter}");
+    await page.findByText(isolated("<b>old</b> phone"));
+  });
+
+  it("say that this one is limited, until it is paired again as a full one", async () => {
+    const { user, mock, page } = await openGroup("devices");
+    mock.world.devices = mock.world.devices.map((one) => ({ ...one, kind: "limited" }));
+    await act(useDevices.getState().load);
+    page.getByText(/^This device is limited/);
+    expect(page.queryByRole("button", { name: "Add a device" })).toBeNull();
+    await user.click(page.getByRole("button", { name: "Pair this device again" }));
+    await user.keyboard("kukuridevice1used{Enter}");
+    expect(await dialog().findByRole("alert")).toHaveTextContent(/does not answer/);
+    await user.clear(dialog().getByLabelText("Text from your other device"));
+    await user.paste(PAIRING_TEXT);
+    await user.keyboard("{Enter}");
+    await screen.findByText("This device is paired again.");
+    page.getByRole("button", { name: "Add a device" });
+    // The window listens to the new node.
+    act(() => {
+      mock.world.topics.delete("rust-jp");
+      mock.tell({ topic: "rust-jp", type: "topic_left" });
+    });
+    await waitFor(() => {
+      expect(topics().queryByText("rust-jp")).toBeNull();
+    });
+  });
+
+  it("say that this one was removed, and offer only to erase it", async () => {
+    const { mock, page } = await openGroup("devices");
+    mock.world.isRemoved = true;
+    await act(useDevices.getState().load);
+    topics().getByRole("button", { name: "This device was removed" });
+    page.getByText(/^This device was removed\. New posts/);
+    expect(page.queryByRole("button", { name: /^(Add a device|Remove|Pair)/ })).toBeNull();
+    page.getByRole("button", { name: "Erase this profile" });
+  });
+});
+
+describe("the checklist", () => {
+  async function afterLoss() {
+    const app = await openApp({ hasPrivate: true });
+    losePhone(app.mock.world);
+    await act(useDevices.getState().load);
+    await app.user.click(topics().getByRole("button", { name: /3 steps left on the checklist/ }));
+    const list = () => within(screen.getByRole("region", { name: /^Checklist/ }));
+    const line = (name: string) =>
+      within(list().getByText(isolated(name)).closest("li") as HTMLElement);
+    return { ...app, list, line };
+  }
+
+  it("has a line for each unpaired device and each topic, and leads to each step", async () => {
+    const { user, mock, list, line } = await afterLoss();
+    expect(list().getAllByRole("listitem")[0]).toHaveTextContent(/shelf.*is not paired/);
+    line("kobo homelab").getByText(/Ask the owner to remove you/);
+    line("編集部").getByText("The removed device is shut out.");
+    list().getByText(/only the removed device knew/);
+    await user.click(line("shelf").getByRole("button", { name: "Pair it again" }));
+    expect(screen.getByRole("radio", { name: /^Full/ })).toHaveFocus();
+    await user.click(line("北村家").getByRole("button", { name: "Return as the owner" }));
+    await user.click(dialog().getByRole("button", { name: "Return as the owner" }));
+    await line("北村家").findByText(/No member has heard of the removal yet/);
+    expect(called(mock, "topic.return")).toEqual([{ topic: "北村家" }]);
+
+    mock.world.checklist.unpaired = [];
+    for (const one of mock.world.checklist.lines) one.cure = { what: "shut_out" };
+    await screen.findByRole("heading", { name: "Checklist done" });
+    expect(topics().queryByText(/checklist/)).toBeNull();
+  });
+
+  it("begins a talk anew only when the other lines are done, and names open requests", async () => {
+    const { user, mock, list, line } = await afterLoss();
+    const talk = await ipc.talk(LEA.pubkey);
+    const cure = { what: "talk_anew", with: LEA.pubkey } as const;
+    const ofTalk = { topic: talk.name, topic_id: talk.id, cure };
+    mock.world.checklist.lines.push(ofTalk);
+    mock.world.checklist.open_requests = [HENRIK.pubkey];
+    await list().findByText("Henrik Sørensen");
+    expect(line(talk.name).queryByRole("button")).toBeNull();
+    mock.world.checklist = { ...mock.world.checklist, unpaired: [], lines: [ofTalk] };
+    mock.calls.length = 0;
+    await user.click(await list().findByRole("button", { name: "Leave and begin anew" }));
+    await screen.findByText(/is asked in/);
+    expect(mock.calls.filter(({ name }) => name === "topic.leave" || name === "talk")).toEqual([
+      { name: "topic.leave", args: { topic: talk.name } },
+      { name: "talk", args: { person: LEA.pubkey } },
+    ]);
+  });
+});
+
+describe("erasing the profile", () => {
+  it("names the owner keys, needs a tick, and starts no new profile", async () => {
+    const { user, mock, page } = await openGroup("devices");
+    await user.click(page.getByRole("button", { name: "Erase this profile" }));
+    await dialog().findByText(new RegExp(`The owner key of ${isolated("北村家")} will be deleted`));
+    dialog().getByText("Your last backup was made 40 days ago.");
+    const erase = dialog().getByRole("button", { name: "Erase the profile" });
+    expect(erase).toBeDisabled();
+    await user.click(dialog().getByRole("checkbox"));
+    mock.failNext("erase_profile", "vault_locked");
+    await user.click(erase);
+    expect(await dialog().findByRole("alert")).toHaveTextContent("The profile was not erased");
+
+    localStorage.setItem("kukuri.drafts", "{}");
+    const starts = called(mock, "init_p2p").length;
+    const release = holdBack(mock, "erase_profile");
+    await user.click(erase);
+    act(mock.end);
+    release();
+    await screen.findByRole("heading", { name: "The profile is erased" });
+    screen.getByText(/Still on this device: .*config\.toml/);
+    expect(called(mock, "init_p2p")).toHaveLength(starts);
+    expect(localStorage.getItem("kukuri.drafts")).toBeNull();
+  });
+
+  it("is not possible while the owner keys are unknown", async () => {
+    const { user, mock, page } = await openGroup("devices");
+    await page.findByText("Owner keys");
+    mock.failNext("owner_keys", "busy");
+    await user.click(page.getByRole("button", { name: "Erase this profile" }));
+    await dialog().findByRole("alert");
+    await user.click(dialog().getByRole("checkbox"));
+    expect(dialog().getByRole("button", { name: "Erase the profile" })).toBeDisabled();
   });
 });
 
@@ -59,6 +215,8 @@ describe("another device", () => {
   it("is waited for with a text and a code, and then the same person", async () => {
     const { mock, page, text } = await add();
     expect(text).toHaveValue(PAIRING_TEXT);
+    expect(called(mock, "pairing.start")).toEqual([{ kind: "full" }]);
+    expect(page.queryByText(/^Make a new backup/)).toBeNull();
     page.getByRole("img", { name: "The text as a QR code" });
     page.getByText(/The first device that uses it becomes you/);
     page.getByText("Waits for the other device, 10 more minutes");
@@ -67,11 +225,20 @@ describe("another device", () => {
     act(() => mock.world.pairing?.comes(PEER));
     await screen.findByText("Your other device is you now, too.");
     await page.findByText(/Its topics arrive/);
+    await page.findByText("Make a new backup. The last one is older than your newest device.");
     expect(page.queryByDisplayValue(PAIRING_TEXT)).toBeNull();
     mock.world.devices.splice(-1, 1, { ...OTHER_DEVICE, peer_id: PEER, lacks: 0 });
     await waitFor(() => {
       expect(page.queryByText(/Its topics arrive/)).toBeNull();
     });
+  });
+
+  it("is a limited one if that was chosen", async () => {
+    const { user, mock, page } = await openGroup("devices");
+    await user.click(await page.findByRole("radio", { name: /^Limited/ }));
+    await user.keyboard("{Tab}{Enter}");
+    await page.findByRole("heading", { name: "Add a limited device" });
+    expect(called(mock, "pairing.start")).toEqual([{ kind: "limited" }]);
   });
 
   it("cannot come any more once the text was taken back or the page left", async () => {
@@ -130,6 +297,7 @@ describe("a backup", () => {
     const { user, mock, page } = await openGroup("devices");
     await page.findByText("40 days old");
     page.getByText(/Made on 4 Apr.*kukuri\.backup/);
+    await page.findByText(/It lacks .北村家. and at least 2,310.posts/);
     await user.click(page.getByRole("button", { name: "Make a backup" }));
     const file = page.getByRole("textbox", { name: "New file" });
     expect(file).toHaveValue("~/Documents/kukuri.backup");
@@ -142,6 +310,19 @@ describe("a backup", () => {
     expect(called(mock, "backup.start")).toEqual([
       { file: "~/Documents/kukuri.backup", passphrase: "correct horse battery" },
     ]);
+  });
+
+  it("names the keys that it lacks", async () => {
+    const { mock } = await openApp({ hasPrivate: true });
+    mock.world.backup?.missing_keys.push(
+      { topic: "編集部", key: "member" },
+      { topic: "北村家", key: "owner" },
+    );
+    act(() => {
+      useView.getState().openSettings("devices");
+    });
+    await screen.findByText(/^It has no member key of .編集部.\. After a restore/);
+    screen.getByText(/^It has no owner key of .北村家.\. Keep the file/);
   });
 
   it("goes into a file that was chosen in the dialog, and the passphrase is typed next", async () => {
@@ -201,12 +382,15 @@ describe("a backup", () => {
     });
     await user.type(screen.getByLabelText("Its passphrase"), "correct horse{Enter}");
     await screen.findByText(/Nothing was changed on this device yet/);
-    expect(screen.getByText(/Stolen, not lost\?/)).toBeVisible();
+    expect(screen.queryByText("Could somebody get into the device?")).toBeNull();
     expect(called(mock, "restore_backup")).toEqual([]);
     await user.click(screen.getByRole("checkbox", { name: /Device bbbbbbbb/ }));
+    await user.click(screen.getByRole("radio", { name: "No" }));
     await user.click(screen.getByRole("button", { name: /Restore .Aya Kitamura/ }));
-    await screen.findByRole("navigation", { name: "Topics" });
-    expect(called(mock, "restore_backup")).toEqual([{ lost: ["b".repeat(64)] }]);
+    await screen.findByRole("heading", { name: "Checklist 3 steps left" });
+    expect(called(mock, "restore_backup")).toEqual([
+      { lost: ["b".repeat(64)], loss: { is_wiped: false, had_owner_keys: false } },
+    ]);
   });
 });
 

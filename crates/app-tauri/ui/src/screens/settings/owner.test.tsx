@@ -17,7 +17,7 @@ it("tells of the first member in the inbox, and reminds of a backup once", async
   await user.click(item);
   await screen.findByText(/Now is the time for a backup/);
   await user.click(await button("Devices and backup"));
-  await screen.findByText(/It lacks .北村家. and at least 2,310.posts/);
+  await screen.findByText(/^Make a new backup\. The last one knows no other member of .北村家/);
   await user.click(item);
   await screen.findByRole("textbox", { name: /Write to/ });
   expect(screen.queryByText(/Now is the time/)).toBeNull();

@@ -8,7 +8,7 @@ import { useText } from "../../i18n";
 import type { StatusView, TopicView } from "../../ipc/bindings";
 import { useEntry } from "../../stores/entry";
 import { useThread } from "../../stores/thread";
-import { useTopic } from "../../stores/topics";
+import { useTopic, useTopics } from "../../stores/topics";
 import { useView, WIDE, type Tab } from "../../stores/view";
 import {
   AdvicePanel,
@@ -28,7 +28,7 @@ import {
 } from "../deferred";
 import { TimelineView } from "../timeline/TimelineView";
 import { NetworkLine } from "./NetworkLine";
-import { ListButton, TopicHeader } from "./TopicHeader";
+import { LeftHeader, ListButton, TopicHeader } from "./TopicHeader";
 import { TopicList } from "./TopicList";
 import { useTitle } from "./useTitle";
 import { useTray } from "./useTray";
@@ -92,7 +92,8 @@ export function Shell({ status, attachedTo }: { status: StatusView; attachedTo: 
   useTitle();
   useTray();
   useNetworkWatch(id);
-  const isThere = topic !== undefined && groupOf(topic) !== "invites";
+  const isJoined = useTopics((store) => store.topics.some((one) => one.id === id));
+  const isThere = topic !== undefined && isJoined && groupOf(topic) !== "invites";
   const hasPanel = isInboxOpen || (screen === "topic" && isThere && isPanelOpen && !isThreadOpen);
   const entryKey = useEntry((entry) => (entry.topic === id ? entry.key : null));
   const isEntry = hasPanel && !isInboxOpen && tab === "entries" && entryKey !== null;
@@ -129,7 +130,7 @@ export function Shell({ status, attachedTo }: { status: StatusView; attachedTo: 
         ) : topic === undefined ? (
           <NoTopic />
         ) : (
-          <TopicScreen topic={topic} tab={tab} isWide={isRoomy} own={own} />
+          <TopicScreen topic={topic} isJoined={isJoined} tab={tab} isWide={isRoomy} own={own} />
         )}
       </main>
       {hasPanel && !isWide ? <Veil onClose={onClose} /> : null}
@@ -170,12 +171,29 @@ const panelLook = (isWide: boolean, hasWidePanel: boolean) =>
 
 type TopicScreenProps = {
   topic: TopicView;
+  isJoined: boolean;
   tab: Tab;
   isWide: boolean;
   own: StatusView["author"];
 };
 
-function TopicScreen({ topic, tab, isWide, own }: TopicScreenProps) {
+function TopicScreen({ topic, isJoined, tab, isWide, own }: TopicScreenProps) {
+  const timeline = (
+    <Beside
+      isWide={isWide}
+      own={own}
+      first={<TimelineView key={topic.id} topic={topic} own={own} />}
+      kind="timeline"
+    />
+  );
+  if (!isJoined) {
+    return (
+      <div className="topic">
+        <LeftHeader topic={topic} />
+        <div className="topic-view">{timeline}</div>
+      </div>
+    );
+  }
   if (groupOf(topic) === "invites") {
     return (
       <div className="topic">
@@ -193,12 +211,7 @@ function TopicScreen({ topic, tab, isWide, own }: TopicScreenProps) {
         ) : tab === "entries" ? (
           <EntriesView key={topic.id} topic={topic} own={own} />
         ) : (
-          <Beside
-            isWide={isWide}
-            own={own}
-            first={<TimelineView key={topic.id} topic={topic} own={own} />}
-            kind="timeline"
-          />
+          timeline
         )}
       </div>
     </div>

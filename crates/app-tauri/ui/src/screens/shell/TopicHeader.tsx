@@ -28,11 +28,10 @@ import { useView, type Tab } from "../../stores/view";
 
 export function TopicHeader({ topic }: { topic: TopicView }) {
   const t = useText();
-  const { tab, isInboxOpen, openTab, setPanel, setOverlay, openSearch } = useView();
+  const { tab, isInboxOpen, openTab, setPanel, setOverlay } = useView();
   const isPanelOpen = useView((store) => store.isPanelOpen) && !isInboxOpen;
   const [isMenuOpen, setMenuOpen] = useState(false);
   const isEntry = useEntry((entry) => entry.topic === topic.id);
-  const isPrivate = topic.visibility === "private";
   // Of an invite that waits there is nothing to see yet.
   const isThere = groupOf(topic) !== "invites";
   const tabOf = (one: Tab, label: string) => (
@@ -55,12 +54,7 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
   );
   return (
     <header className="head head-topic" data-arrows="1">
-      <ListButton />
-      <TopicIcon topic={topic} size={18} />
-      <h1 className="heading ellipsis">
-        {isPrivate ? <span className="hidden-text">{t.private.title}</span> : null}
-        <bdi title={topic.name}>{topic.name}</bdi>
-      </h1>
+      <Title topic={topic} />
       {isThere ? (
         <div className="tabs" role="tablist" aria-label={t.views}>
           {tabOf("timeline", t.timeline)}
@@ -70,17 +64,7 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
       ) : null}
       <span className="grow" />
       <HereNow />
-      {isThere ? (
-        <IconButton
-          label={t.searchHere}
-          onClick={() => {
-            useSearch.getState().setTopic(topic.id);
-            openSearch();
-          }}
-        >
-          <Search size={18} strokeWidth={1.75} />
-        </IconButton>
-      ) : null}
+      {isThere ? <SearchButton topic={topic.id} /> : null}
       {isMember(topic) ? (
         <IconButton
           label={t.private.inviteSomebody}
@@ -124,6 +108,47 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
         </IconButton>
       ) : null}
     </header>
+  );
+}
+
+/** The head of a topic that was left, which has only its posts. */
+export function LeftHeader({ topic }: { topic: TopicView }) {
+  return (
+    <header className="head head-topic" data-arrows="1">
+      <Title topic={topic} />
+      <span className="grow" />
+      <SearchButton topic={topic.id} />
+    </header>
+  );
+}
+
+function Title({ topic }: { topic: TopicView }) {
+  const t = useText();
+  const isPrivate = topic.visibility === "private";
+  return (
+    <>
+      <ListButton />
+      <TopicIcon topic={topic} size={18} />
+      <h1 className="heading ellipsis">
+        {isPrivate ? <span className="hidden-text">{t.private.title}</span> : null}
+        <bdi title={topic.name}>{topic.name}</bdi>
+      </h1>
+    </>
+  );
+}
+
+function SearchButton({ topic }: { topic: string }) {
+  const t = useText();
+  return (
+    <IconButton
+      label={t.searchHere}
+      onClick={() => {
+        useSearch.getState().setTopic(topic);
+        useView.getState().openSearch();
+      }}
+    >
+      <Search size={18} strokeWidth={1.75} />
+    </IconButton>
   );
 }
 

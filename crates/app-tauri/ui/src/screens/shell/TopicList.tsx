@@ -10,6 +10,8 @@ import { useText } from "../../i18n";
 import type { AuthorView, KeyStore } from "../../ipc/bindings";
 import { useTopics } from "../../stores/topics";
 import { useView } from "../../stores/view";
+import { LeftTopics } from "./LeftTopics";
+import { Reminders } from "./Reminders";
 import { TopicRow } from "./TopicRow";
 import { useInboxCount } from "./useInboxCount";
 
@@ -22,6 +24,7 @@ export function TopicList({ own, keyStore }: { own: AuthorView; keyStore: KeySto
   const news = useInboxCount();
   const { setOverlay, setInbox, openHome, openBookmarks, openSettings } = useView.getState();
   const kept = { os: t.keyStoreOs, file: t.keyStoreFile, memory: t.keyStoreMemory }[keyStore];
+  const shown = screen === "topic" || screen === "search" ? chosen : null;
   const titles = {
     public: t.publicTopics,
     private: t.private.topics,
@@ -110,17 +113,15 @@ export function TopicList({ own, keyStore }: { own: AuthorView; keyStore: KeySto
               {isLoaded && own.length === 0 ? <p className="panel-note">{t.noTopics}</p> : null}
               <ul>
                 {own.map((topic) => (
-                  <TopicRow
-                    key={topic.id}
-                    topic={topic}
-                    isChosen={topic.id === chosen && (screen === "topic" || screen === "search")}
-                  />
+                  <TopicRow key={topic.id} topic={topic} isChosen={topic.id === shown} />
                 ))}
               </ul>
             </section>
           ) : null;
         })}
+        <LeftTopics chosen={shown} />
       </div>
+      <Reminders />
       <div className="list-own">
         <Avatar pubkey={own.pubkey} size={32} />
         <div className="grow">

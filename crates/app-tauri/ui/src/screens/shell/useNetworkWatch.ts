@@ -1,9 +1,11 @@
 // Asks the node for what changes without events.
 import { useEffect } from "react";
+import { useDevices } from "../../stores/devices";
 import { useMembers } from "../../stores/members";
 import { useOtherCopy } from "../../stores/other-copy";
 import { useRoster } from "../../stores/roster";
 import { useTopics } from "../../stores/topics";
+import { useUnheard } from "../../stores/unheard";
 
 const POLL_MS = 10000;
 /** While nobody is connected there are no distances: only each third time. */
@@ -14,10 +16,12 @@ const AWAY_POLLS = 6;
 const AWAY_AFTER_MS = 20_000;
 const SIGNS_OF_LIFE = ["keydown", "pointermove", "focus"] as const;
 
-/** Who is in step changes without events, and invites end so. */
+/** Who is in step changes without events. So do invites, the checklist, and what a terminal did. */
 function refreshTopics(): void {
   useTopics.getState().refresh();
   useRoster.getState().refresh();
+  useUnheard.getState().refresh();
+  useDevices.getState().refresh();
 }
 
 /** Distances change without events, and so do the addresses of this device. */

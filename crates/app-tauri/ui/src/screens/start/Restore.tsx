@@ -4,10 +4,12 @@ import { useState, type Ref } from "react";
 import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
+import { LossQuestions } from "../../components/LossQuestions";
 import { Name } from "../../components/Name";
 import { SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
 import { Working } from "../../components/Working";
+import { WORST_LOSS } from "../../domain/checklist";
 import { isolated, nameOf } from "../../domain/names";
 import { daysSince } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -27,6 +29,7 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
   const [passphrase, setPassphrase] = useState("");
   const [opened, setOpened] = useState<OpenedBackupView | null>(null);
   const [lost, setLost] = useState<readonly string[]>([]);
+  const [loss, setLoss] = useState(WORST_LOSS);
   const isPassphraseWrong = isAboutPassphrase(refused);
   const isFileWrong = refused !== null && !isPassphraseWrong;
   const why =
@@ -37,7 +40,7 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
   };
   const use = () => {
     if (opened === null) void ask(open);
-    else void restore([...lost]);
+    else void restore([...lost], loss);
   };
   if (opened !== null) {
     const { author, devices } = opened;
@@ -79,9 +82,9 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
                 </span>
               </label>
             ))}
-            <p className="help">{t.devices.stolen}</p>
           </fieldset>
         )}
+        {lost.length === 0 ? null : <LossQuestions loss={loss} onChange={setLoss} />}
         <div className="device-buttons">
           <Button look="main" aria-busy={isBusy} onClick={use}>
             {t.devices.bringBack(isolated(nameOf(author)))}

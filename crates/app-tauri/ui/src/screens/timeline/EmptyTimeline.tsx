@@ -19,7 +19,7 @@ export function EmptyTimeline({ topic, isAlone, onWrite }: EmptyProps) {
       </div>
     );
   }
-  if (talk?.has_come === false) {
+  if (talk?.has_come === false && !talk.is_over) {
     return (
       <div className="empty">
         <LooseThread isTied={false} />

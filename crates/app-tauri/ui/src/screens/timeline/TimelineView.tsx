@@ -23,6 +23,9 @@ import { useThread } from "../../stores/thread";
 import { useTimeline } from "../../stores/timeline";
 import { hasOpen, useView } from "../../stores/view";
 import { FirstMember } from "../private/FirstMember";
+import { Unheard } from "../private/Heard";
+import { NotIn } from "../private/NotIn";
+import { TalkNotice } from "../private/TalkNotice";
 import { useAway, useReaders } from "../private/useReaders";
 import { Warnings } from "../private/Warnings";
 import { Announcer } from "./Announcer";
@@ -136,6 +139,8 @@ export function TimelineView({ topic, own }: TimelineProps) {
         </div>
       )}
       <OtherCopy className="timeline-notice" />
+      <Unheard topic={id} />
+      {topic.talk === undefined ? null : <TalkNotice talk={topic.talk} />}
       {isPrivate && isIn ? <FirstMember topic={topic} own={own.pubkey} /> : null}
       {timeline?.error ? (
         <ReadFailed
@@ -200,9 +205,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
           onScroll={(key) => feed.current?.scroll(key)}
         />
       ) : (
-        <p className="timeline-over">
-          {topic.standing === "left" ? t.private.standing.left : t.private.standing.out}
-        </p>
+        <NotIn topic={topic} />
       )}
     </section>
   );

@@ -1,0 +1,71 @@
+// Whether another member has heard of this device's latest removal, invite or leave.
+import { useCallback, useEffect, useState } from "react";
+import { Notice } from "../../components/Notice";
+import { KnotSign } from "../../components/signs/KnotSign";
+import { usePoll } from "../../components/usePoll";
+import { useText } from "../../i18n";
+import { ownDeviceName } from "../../i18n/device-names";
+import * as ipc from "../../ipc";
+import type { HeardView } from "../../ipc/bindings";
+import { useDevices } from "../../stores/devices";
+import { useUnheard } from "../../stores/unheard";
+
+const ASK_MS = 1000;
+
+export const isPending = ({ heard, has_others }: HeardView): boolean => has_others && !heard;
+
+/**
+ * Asks until a member has heard of the statement `change`. Null without one, before the first answer,
+ * and if the node cannot tell.
+ */
+export function useHeard(topic: string, change: string | null): HeardView | null {
+  const [answer, setAnswer] = useState<{ change: string; view: HeardView } | null>(null);
+  const ask = useCallback(() => {
+    if (change === null) return;
+    ipc.heard(topic).then(
+      (view) => {
+        setAnswer({ change, view });
+      },
+      // A node of an earlier release cannot tell.
+      () => undefined,
+    );
+  }, [topic, change]);
+  useEffect(ask, [ask]);
+  const view = answer?.change === change ? answer.view : null;
+  usePoll(view !== null && isPending(view), ASK_MS, ask);
+  return view;
+}
+
+function useSentence({ heard, own_device }: HeardView): string {
+  const t = useText();
+  const devices = useDevices((store) => store.view);
+  if (heard) return t.private.heard.done;
+  if (own_device === null) return t.private.heard.notYet;
+  return t.private.heard.byOwnDevice(ownDeviceName(own_device, devices, t));
+}
+
+/** For a dialog. Says nothing where nobody else is in the topic. */
+export function HeardLine({ view }: { view: HeardView }) {
+  const sentence = useSentence(view);
+  if (!view.heard && !view.has_others) return null;
+  return (
+    <p className="heard" role="status">
+      <KnotSign kind={view.heard ? "done" : "trying"} />
+      {sentence}
+    </p>
+  );
+}
+
+/** Above the posts of a topic, until a member has heard. */
+export function Unheard({ topic }: { topic: string }) {
+  const view = useUnheard((store) => store.topics.find((one) => one.topic_id === topic));
+  return view === undefined ? null : <UnheardNotice view={view} />;
+}
+
+function UnheardNotice({ view }: { view: HeardView }) {
+  return (
+    <div className="timeline-notice">
+      <Notice kind="warn">{useSentence(view)}</Notice>
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+// In place of the composer, in a private topic that this device is not in: why, and what can be done.
+import { useEffect, useState } from "react";
+import { Button } from "../../components/Button";
+import { useText } from "../../i18n";
+import type { TopicView } from "../../ipc/bindings";
+import { hasOwnerKey, useLeftTopic } from "../../stores/left";
+import { useRosterOf } from "../../stores/roster";
+import { useView } from "../../stores/view";
+
+export function NotIn({ topic }: { topic: TopicView }) {
+  const p = useText().private;
+  const { id, standing } = topic;
+  const isLeft = useLeftTopic(id) !== undefined;
+  const access = useRosterOf(id)?.access;
+  const [isOwner, setOwner] = useState(false);
+  useEffect(() => {
+    // After a failure there is only no button to return.
+    hasOwnerKey(id).then(setOwner, () => undefined);
+  }, [id, isLeft]);
+  // Only the roster tells a removed device from a removed person.
+  const isKnown = access === null || access === "out";
+  const sentence = isLeft
+    ? p.standing.left
+    : access === "device_removed"
+      ? p.standing.deviceRemoved
+      : isKnown
+        ? p.standing[standing === "left" ? "left" : "out"]
+        : p.standing.notIn;
+  const open = (kind: "erase" | "return") => () => {
+    useView.getState().setOverlay({ kind, topic: id });
+  };
+  return (
+    <div className="timeline-over" data-arrows="4">
+      <p>{sentence}</p>
+      <div className="device-buttons">
+        {isOwner ? (
+          <Button size="small" onClick={open("return")}>
+            {p.return.do}
+          </Button>
+        ) : null}
+        <Button size="small" onClick={open("erase")}>
+          {p.erase.open}
+        </Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+// Above the posts of a talk: that it is over, or its safety words while the other has not come.
+import { Button } from "../../components/Button";
+import { Notice } from "../../components/Notice";
+import { isolated, nameOf } from "../../domain/names";
+import { useText } from "../../i18n";
+import type { TalkView } from "../../ipc/bindings";
+import { talkTo } from "../../stores/requests";
+
+export function TalkNotice({ talk }: { talk: TalkView }) {
+  const p = useText().inbox;
+  const again = (
+    <Button size="small" onClick={() => void talkTo(talk.with)}>
+      {p.newTalk}
+    </Button>
+  );
+  if (!talk.is_over && talk.words === null) return null;
+  return (
+    <div className="timeline-notice">
+      {talk.is_over ? (
+        <Notice kind="warn" actions={again}>
+          {p.talkIsOver}
+        </Notice>
+      ) : (
+        <Notice kind="info">
+          {p.readWords(isolated(nameOf(talk.with)))}{" "}
+          <strong className="selectable" lang="en" translate="no">
+            {talk.words}
+          </strong>
+        </Notice>
+      )}
+    </div>
+  );
+}

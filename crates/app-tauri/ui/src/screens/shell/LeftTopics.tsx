@@ -1,0 +1,56 @@
+// The private topics that were left, folded at the end of the topic list.
+import { useState } from "react";
+import { ChevronDown, ChevronRight } from "lucide-react";
+import { TopicIcon } from "../../components/signs/TopicIcon";
+import { grouped } from "../../domain/time";
+import { useText } from "../../i18n";
+import { useLeft } from "../../stores/left";
+import { useView } from "../../stores/view";
+
+/** `chosen` is the topic on screen. */
+export function LeftTopics({ chosen }: { chosen: string | null }) {
+  const t = useText();
+  const { topics, refresh } = useLeft();
+  const [isOpen, setOpen] = useState(false);
+  if (topics.length === 0) return null;
+  const Chevron = isOpen ? ChevronDown : ChevronRight;
+  return (
+    <section aria-label={t.private.leftTopics}>
+      <button
+        type="button"
+        className="row row-fold"
+        aria-expanded={isOpen}
+        onClick={() => {
+          setOpen(!isOpen);
+          // No event tells that a terminal has erased one.
+          refresh();
+        }}
+      >
+        <Chevron size={16} strokeWidth={1.75} aria-hidden="true" />
+        <span className="grow">{t.private.leftTopics}</span>
+        <span>{grouped(topics.length)}</span>
+      </button>
+      <ul>
+        {topics
+          .filter(({ id }) => isOpen || id === chosen)
+          .map((topic) => (
+            <li key={topic.id}>
+              <button
+                type="button"
+                className="row row-muted"
+                aria-current={topic.id === chosen ? "page" : undefined}
+                onClick={() => {
+                  useView.getState().openTopic(topic.id);
+                }}
+              >
+                <TopicIcon topic={topic} size={16} />
+                <bdi className="ellipsis grow" title={topic.name}>
+                  {topic.name}
+                </bdi>
+              </button>
+            </li>
+          ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,57 @@
+// Below the topic list: what the user must not forget before they close the lid.
+import { Hourglass, TriangleAlert } from "lucide-react";
+import { usePoll } from "../../components/usePoll";
+import { openSteps } from "../../domain/checklist";
+import { isolated } from "../../domain/names";
+import { useText } from "../../i18n";
+import { useDevices } from "../../stores/devices";
+import { useUnheard } from "../../stores/unheard";
+import { useView } from "../../stores/view";
+
+/** No event tells that a member has heard. */
+const ASK_MS = 5000;
+
+const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
+
+export function Reminders() {
+  const t = useText();
+  const view = useDevices((store) => store.view);
+  const { topics, refresh } = useUnheard();
+  usePoll(topics.length > 0, ASK_MS, refresh);
+  const steps = view === null ? 0 : openSteps(view.checklist);
+  const aboutDevices =
+    view?.is_removed === true
+      ? t.devices.removedSign
+      : steps > 0
+        ? t.devices.checklist.sign(steps)
+        : null;
+  const [first] = topics;
+  return (
+    <div className="reminders" aria-live="polite">
+      {aboutDevices === null ? null : (
+        <button
+          type="button"
+          className="reminder"
+          onClick={() => {
+            useView.getState().openSettings("devices");
+          }}
+        >
+          <TriangleAlert {...ICON} />
+          {aboutDevices}
+        </button>
+      )}
+      {first === undefined ? null : (
+        <button
+          type="button"
+          className="reminder"
+          onClick={() => {
+            useView.getState().openTopic(first.topic_id);
+          }}
+        >
+          <Hourglass {...ICON} />
+          {t.private.heard.sign(isolated(first.topic), topics.length - 1)}
+        </button>
+      )}
+    </div>
+  );
+}

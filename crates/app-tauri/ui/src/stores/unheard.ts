@@ -1,0 +1,54 @@
+// The private topics in which no other member has heard of this device's latest removal, invite or
+// leave. Tells the user when one has.
+import { create } from "zustand";
+import { isolated } from "../domain/names";
+import { paced, type Paced } from "../domain/pace";
+import { keptIfSame } from "../domain/same";
+import * as ipc from "../ipc";
+import type { HeardView } from "../ipc/bindings";
+import { useToasts } from "./toasts";
+import { useView } from "./view";
+
+const REFRESH_MS = 1000;
+
+type UnheardStore = {
+  topics: readonly HeardView[];
+  refresh: Paced;
+  /** Adds a topic at once, so that the user is told even if a member hears before the next refresh. */
+  watch: (view: HeardView) => void;
+};
+
+export const useUnheard = create<UnheardStore>((set, get) => {
+  const load = async () => {
+    try {
+      const now = await ipc.unheard();
+      const before = get().topics;
+      const topics = keptIfSame(before, now);
+      if (topics !== before) set({ topics });
+      const gone = before.filter((old) => !now.some((one) => one.topic_id === old.topic_id));
+      await Promise.all(gone.map(announce));
+    } catch {
+      // A node of an earlier release cannot tell, and nobody can about an erased topic.
+    }
+  };
+  return {
+    topics: [],
+    refresh: paced(REFRESH_MS, () => void load()),
+    watch: (view) => {
+      set({ topics: [...get().topics.filter((one) => one.topic_id !== view.topic_id), view] });
+    },
+  };
+});
+
+/** A topic also drops off the list when nobody is left who could hear, so this asks again. */
+async function announce({ topic, topic_id }: HeardView): Promise<void> {
+  if (!(await ipc.heard(topic_id)).heard) return;
+  const { overlay } = useView.getState();
+  const isShown = overlay?.kind === "invite" || overlay?.kind === "removed";
+  if (isShown && overlay.topic === topic_id) return;
+  useToasts.getState().show({
+    kind: "done",
+    text: (t) => t.private.heard.doneIn(isolated(topic)),
+    key: `heard ${topic_id}`,
+  });
+}
