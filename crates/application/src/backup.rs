@@ -15,7 +15,7 @@ use kukuri_domain::{DeviceId, UnixMs};
 use crate::{
     catalogue::problems::BackupProblem,
     failure::Failure,
-    keys::{ProfileKeys, of_setup, open_or_create_keys},
+    keys::{ProfileKeys, load_keys},
     operations::Progress,
     ports::{ArchiveWriter, BackupContents, Clock, GroupSecretName, ProfileFiles},
     views::BackupView,
@@ -41,8 +41,7 @@ pub async fn make(
     }
     // Fail before anybody types a passphrase.
     archive.check()?;
-    let keys = open_or_create_keys(vault.as_ref(), false).await;
-    let keys = keys.map_err(|error| of_setup(vault.kind(), &error))?;
+    let keys = load_keys(vault.as_ref()).await?;
     let steps = move |progress: &Progress| {
         archive.begin()?;
         let made = write(profile.as_ref(), &keys, archive, clock.now().unix, progress)?;

@@ -4,8 +4,8 @@
 //! no such entry and the profile was never used. A vault that is merely locked or unreachable
 //! looks like an empty one to a careless caller, and a secret made then would cut the profile
 //! off from everything it has ever signed and sealed. Must never write anything before every
-//! entry was asked for. An entry is overwritten by [`import_identity`] only, and removed by
-//! [`move_keys`] only, after the same secrets were read back from another store.
+//! entry was asked for. Only [`import_identity`] and a failed pairing of an unused profile overwrite
+//! an entry. [`move_keys`] removes one only after it has read the same secrets back from another store.
 
 mod failures;
 mod moving;
@@ -111,6 +111,15 @@ pub async fn open_or_create_keys(
     let root = existing_or_new(vault, SecretName::Root, root).await?;
     let identity = existing_or_new(vault, SecretName::Identity, identity).await?;
     Ok(ProfileKeys::new(&root, identity, created))
+}
+
+/// The keys of a profile that has some.
+///
+/// # Errors
+/// If the vault lacks a secret, or does not give it.
+pub(crate) async fn load_keys(vault: &dyn SecretVault) -> Result<ProfileKeys, Failure> {
+    let keys = open_or_create_keys(vault, false).await;
+    keys.map_err(|error| of_setup(vault.kind(), &error))
 }
 
 /// The secret key of the profile's author.

@@ -1,5 +1,6 @@
 //! The port [`ProfileFiles`] over a profile's folder, its vault and SQLite.
 
+mod files;
 mod staged;
 #[cfg(test)]
 mod tests;
@@ -17,15 +18,16 @@ use kukuri_application::{
     membership::Me,
     operations::Progress,
     ports::{
-        BackupGroup, EventStore as _, ProfileFiles, ProfileState, SecretBytes, SecretVault,
-        Snapshot, StagedDatabase, StoreError,
+        BackupGroup, EventStore, ProfileFiles, ProfileState, SecretBytes, SecretName, SecretVault,
+        Snapshot, StagedDatabase, StoreError, TopicBook, VaultError,
     },
     views::{BackupView, Step},
 };
 use kukuri_infra_db::DatabaseCopy;
-use kukuri_node::{Failure, home, platform::SystemClock};
+use kukuri_infra_keyring::{FileVault, PassphraseSource};
+use kukuri_node::{Failure, IdentityFile, config::KeyringStore, home, platform::SystemClock};
 
-use crate::{Place, author_key::author_of, keys, start};
+use crate::{Place, Reason, author_key::author_of, keys, start};
 
 pub(crate) use staged::not_restored;
 
@@ -114,6 +116,58 @@ impl ProfileFiles for Place {
     fn stage_database(&self) -> Box<dyn StagedDatabase> {
         Box::new(staged::Staged::beside(self.home.database()))
     }
+
+    async fn open_database(
+        &self,
+        key: &SecretBytes,
+    ) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure> {
+        let database = start::open_database(self, false, Arc::new(SystemClock::start())).await?;
+        database.unlock(key);
+        Ok((database.clone(), database))
+    }
+
+    async fn read_book(&self, key: Option<&SecretBytes>) -> Result<Arc<dyn TopicBook>, Failure> {
+        let database = start::open_database(self, true, Arc::new(SystemClock::start())).await?;
+        if let Some(key) = key {
+            database.unlock(key);
+        }
+        Ok(database)
+    }
+
+    fn keyring(&self) -> Result<Option<Arc<dyn SecretVault>>, Failure> {
+        keyring_if(self, KeyringStore::Os)
+    }
+
+    fn former_keyring(&self) -> Option<Arc<dyn SecretVault>> {
+        // `keyring` reports a record that cannot be read.
+        keyring_if(self, KeyringStore::File).ok()?
+    }
+
+    async fn exists(&self) -> Result<bool, Failure> {
+        let is_recorded = keys::recorded(self)?.is_some();
+        Ok(is_recorded || self.home.database().is_file() || has_vault_file(self).await)
+    }
+
+    async fn delete(&self) -> Result<Vec<String>, Failure> {
+        let is_in_file = |file: IdentityFile| file.key_store == KeyringStore::File;
+        let has_vault = keys::recorded(self)?.is_some_and(is_in_file) || has_vault_file(self).await;
+        let home = self.home.clone();
+        let deleted = tokio::task::spawn_blocking(move || files::delete(&home, has_vault));
+        deleted.await.map_err(Failure::unexpected)?
+    }
+}
+
+/// The profile's entries in the system's keyring, if its record names this store.
+fn keyring_if(place: &Place, store: KeyringStore) -> Result<Option<Arc<dyn SecretVault>>, Failure> {
+    let file = keys::recorded(place)?.filter(|file| file.key_store == store);
+    Ok(file.map(|file| keys::vault(place, &file, KeyringStore::Os, Reason::Move)))
+}
+
+/// Whether the file with the name of the vault has the form of one. Asks for no passphrase.
+async fn has_vault_file(place: &Place) -> bool {
+    let vault = FileVault::new(place.home.vault(), PassphraseSource::Nobody);
+    let loaded = vault.load(SecretName::Root).await;
+    matches!(loaded, Err(VaultError::PassphraseNeeded))
 }
 
 /// Reads a copy of the database, which is deleted with this.

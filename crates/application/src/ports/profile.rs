@@ -1,4 +1,4 @@
-//! A profile as a whole, as a backup, a restore or a pairing needs it.
+//! A profile as a whole, as a backup, a restore, a pairing or an erasure needs it.
 
 use std::{
     io::{Read, Write},
@@ -72,6 +72,45 @@ pub trait ProfileFiles: Send + Sync {
 
     /// Begins a database that will replace the profile's.
     fn stage_database(&self) -> Box<dyn StagedDatabase>;
+
+    /// Opens the database for writing, and creates it if it is absent. No node runs. The caller closes
+    /// the store.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    async fn open_database(
+        &self,
+        key: &SecretBytes,
+    ) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure>;
+
+    /// Opens the topic book for reading, also while a node writes to it. Only `key` opens its secrets.
+    ///
+    /// # Errors
+    /// If there is no database, or no node of this version has migrated it yet.
+    async fn read_book(&self, key: Option<&SecretBytes>) -> Result<Arc<dyn TopicBook>, Failure>;
+
+    /// The vault outside the folder that holds the profile's secrets, if there is one.
+    ///
+    /// # Errors
+    /// If the record of the keys cannot be read.
+    fn keyring(&self) -> Result<Option<Arc<dyn SecretVault>>, Failure>;
+
+    /// A vault outside the folder in which an interrupted move may have left a copy of the secrets.
+    fn former_keyring(&self) -> Option<Arc<dyn SecretVault>>;
+
+    /// Whether kukuri has made a profile here, or has begun to. A file that merely has the name of a
+    /// vault makes none.
+    ///
+    /// # Errors
+    /// If the record of the keys cannot be read.
+    async fn exists(&self) -> Result<bool, Failure>;
+
+    /// Deletes the files that kukuri made, the record of the keys last. Returns the paths of the other
+    /// files in the profile's folders.
+    ///
+    /// # Errors
+    /// If a file cannot be deleted; then the profile still [`exists`](Self::exists).
+    async fn delete(&self) -> Result<Vec<String>, Failure>;
 }
 
 /// What the folder of a profile holds.

@@ -9,12 +9,12 @@ use kukuri_domain::{
 
 use super::within;
 use crate::{
-    Code,
+    Code, erase,
     keys::{import_identity, load_identity},
     operations::Progress,
     ports::{
         Archives, BackupContents, BackupGroup, GroupSecret, GroupSecretName, JoinedTopic,
-        NetworkError, PairingLink, ProfileFiles, ProfileState, SecretBytes,
+        NetworkError, PairingLink, ProfileFiles, ProfileState, SecretBytes, SecretName,
     },
     views::Step,
 };
@@ -26,6 +26,7 @@ use crate::{
 pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn ProfileFiles>) {
     assert_eq!(first.state(), Ok(ProfileState::default()));
     assert_eq!(first.is_unused().await, Ok(true));
+    assert_eq!(first.exists().await, Ok(false));
     let refused = first.vault().err().map(|failure| failure.code);
     assert_eq!(refused, Some(Code::NoIdentity));
 
@@ -54,9 +55,21 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
     }
     assert_eq!(first.state().expect("read").author, Some(me.person));
 
-    let mut staged = second.stage_database();
+    let garden = TopicKeys::public("garden".parse().expect("a name"));
+    let opened = first.open_database(&keys.database_key).await;
+    let (store, book) = opened.expect("it opens");
+    let joined = JoinedTopic::of(&garden, UnixMs(2));
+    book.join(joined).await.expect("written");
+    let reader = first.read_book(None).await.expect("it opens");
+    assert_eq!(reader.joined().await.expect("read").len(), 2);
+    drop(reader);
+    assert!(book.leave(garden.id).await.expect("written"));
+    store.close().await.expect("closed");
+
+    let (mut staged, source) = (second.stage_database(), first.clone());
+    let key = keys.database_key.clone();
     let copying = tokio::task::spawn_blocking(move || {
-        let snapshot = first.snapshot(&keys.database_key, &Progress::default());
+        let snapshot = source.snapshot(&key, &Progress::default());
         let mut snapshot = snapshot.expect("copied");
         let copied = std::io::copy(&mut snapshot.database, &mut staged);
         assert_eq!(copied.expect("written"), snapshot.bytes);
@@ -68,6 +81,14 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
     let joined = book.joined().await.expect("read");
     assert_eq!(Vec::from_iter(joined.iter().map(|one| one.id)), [lobby.id]);
     store.close().await.expect("closed");
+
+    assert_eq!(first.exists().await, Ok(true));
+    let erased = erase::erase(first.as_ref()).await.expect("erased");
+    assert!(erased.kept.is_empty(), "{erased:?}");
+    assert_eq!(first.exists().await, Ok(false));
+    assert_eq!(first.state(), Ok(ProfileState::default()));
+    assert!(first.read_book(None).await.is_err());
+    assert!(matches!(vault.load(SecretName::Root).await, Ok(None)));
 }
 
 /// Checks the promises of [`Archives`] with a file that does not exist yet. Blocks.

@@ -1,16 +1,16 @@
 //! A profile in memory, archives in memory, and a node over them.
 
 use std::{
-    collections::HashMap,
+    collections::{BTreeMap, HashMap},
     io::{self, Cursor, Read, Write},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{
+        Arc, Mutex, MutexGuard, PoisonError, Weak,
+        atomic::{AtomicU64, Ordering},
+    },
 };
 
 use async_trait::async_trait;
-use kukuri_domain::{
-    AuthorId, DeviceId, PeerId, SignedEvent, TopicId, TopicName, UnixMs,
-    topic::{GroupId, Visibility},
-};
+use kukuri_domain::{AuthorId, DeviceId, PeerId, UnixMs};
 use tokio::{runtime::Handle, task::JoinSet};
 
 use super::{
@@ -22,7 +22,7 @@ use super::{
     vault::{FakeIdentity, FakeVault},
 };
 use crate::{
-    catalogue::problems::{BackupProblem, KeyProblem},
+    catalogue::problems::{BackupProblem, FileProblem, KeyProblem},
     client::{Client, Profile, Services},
     discovery::KnownPeersSource,
     engine::{Engine, Ports, Settings},
@@ -32,11 +32,16 @@ use crate::{
     operations::Progress,
     ports::{
         ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup, Clock, EventStore,
-        GroupChange, Identity as _, JoinedTopic, KeyStore, Origin, ProfileFiles, ProfileState,
-        SecretBytes, SecretVault, Snapshot, StagedDatabase, StoreError, TopicBook,
+        GroupChange, Identity as _, KeyStore, PeerSource, ProfileFiles, ProfileState, SecretBytes,
+        SecretVault, Snapshot, StagedDatabase, StoreError, TopicBook,
     },
     views::{BackupView, Step},
 };
+
+/// The copied databases by number. The bytes of a snapshot are only that number, so a copy loses nothing.
+/// A copy lives as long as its snapshot, or an archive with it.
+static COPIES: Mutex<BTreeMap<u64, Weak<Database>>> = Mutex::new(BTreeMap::new());
+static NEXT_COPY: AtomicU64 = AtomicU64::new(0);
 
 /// A step of a profile or an archive that can be made to fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -55,6 +60,9 @@ pub enum Fault {
     Garble,
     PublishArchive,
     Extract,
+    ReadBook,
+    /// The database is deleted, and the record of the keys is not.
+    Delete,
 }
 
 /// A profile whose folder is in memory. Clones share it.
@@ -70,7 +78,7 @@ pub struct FakeProfile {
 #[derive(Default)]
 struct Folder {
     database: Option<Database>,
-    author: Option<AuthorId>,
+    me: Option<Me>,
     last_backup: Option<BackupView>,
     fault: Option<Fault>,
 }
@@ -81,11 +89,45 @@ struct Database {
     book: Arc<MemoryBook>,
 }
 
-/// The content of a snapshot: topics with their events, and the membership logs.
-type Dump = (
-    Vec<(TopicId, TopicName, Visibility, Vec<SignedEvent>)>,
-    Vec<Vec<SignedEvent>>,
-);
+impl Database {
+    fn fork(&self, clock: &Arc<dyn Clock>) -> Self {
+        let store = Arc::new(self.store.fork(clock.clone()));
+        store.reopen();
+        let book = Arc::new(self.book.fork(store.clone()));
+        Self { store, book }
+    }
+
+    /// The copy that the bytes of a snapshot name.
+    fn copy_named(bytes: &[u8]) -> Option<Arc<Self>> {
+        let number = u64::from_be_bytes(bytes.try_into().ok()?);
+        lock(&COPIES).get(&number)?.upgrade()
+    }
+}
+
+/// Reads the number of a copy, and keeps the copy alive.
+struct OpenCopy {
+    number: Cursor<[u8; 8]>,
+    _copy: Arc<Database>,
+}
+
+impl OpenCopy {
+    fn new(copy: Database) -> Self {
+        let (copy, number) = (Arc::new(copy), NEXT_COPY.fetch_add(1, Ordering::Relaxed));
+        let mut copies = lock(&COPIES);
+        copies.retain(|_, copy| copy.strong_count() > 0);
+        copies.insert(number, Arc::downgrade(&copy));
+        Self {
+            number: Cursor::new(number.to_be_bytes()),
+            _copy: copy,
+        }
+    }
+}
+
+impl Read for OpenCopy {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.number.read(buffer)
+    }
+}
 
 /// A node over fakes. Dropping it ends its tasks.
 pub struct FakeNode {
@@ -93,7 +135,17 @@ pub struct FakeNode {
     pub client: Client,
     /// Its archives.
     pub archives: FakeArchives,
-    _tasks: JoinSet<()>,
+    engine: Engine,
+    tasks: JoinSet<()>,
+}
+
+impl FakeNode {
+    /// Stops the node in order. Its store stays open.
+    pub async fn stop(mut self) {
+        self.client.stop_operations().await;
+        self.tasks.shutdown().await;
+        self.engine.shutdown().await;
+    }
 }
 
 impl Default for FakeProfile {
@@ -107,6 +159,41 @@ impl Default for FakeProfile {
 }
 
 impl FakeProfile {
+    /// A new profile on a machine with this clock.
+    pub fn with_clock(clock: Arc<dyn Clock>) -> Self {
+        Self {
+            clock,
+            ..Self::default()
+        }
+    }
+
+    /// A copy of the whole device that shares only the clock with it, and has no fault.
+    pub fn fork(&self) -> Self {
+        let folder = lock(&self.folder);
+        let folder = Folder {
+            database: folder.database.as_ref().map(|one| one.fork(&self.clock)),
+            me: folder.me,
+            last_backup: folder.last_backup.clone(),
+            fault: None,
+        };
+        Self {
+            vault: Arc::new(self.vault.fork()),
+            clock: self.clock.clone(),
+            folder: Arc::new(Mutex::new(folder)),
+        }
+    }
+
+    /// A client of the profile without a node.
+    ///
+    /// # Panics
+    /// If the profile has no keys or no database yet.
+    pub fn offline(&self) -> Client {
+        let me = lock(&self.folder).me.expect("the profile has keys");
+        let store = self.store();
+        store.reopen();
+        Client::offline(store, self.book(), self.clock.clone(), self.profile(me))
+    }
+
     /// Makes one step fail as on a full disk, or none.
     pub fn set_fault(&self, fault: Option<Fault>) {
         lock(&self.folder).fault = fault;
@@ -141,31 +228,34 @@ impl FakeProfile {
     /// # Panics
     /// If the vault or a fault refuses.
     pub async fn start(&self, hub: &Hub, link: &FakeLink) -> FakeNode {
+        self.start_with(hub, link, Vec::new()).await
+    }
+
+    /// The same, with more sources of peers than the known ones.
+    ///
+    /// # Panics
+    /// If the vault or a fault refuses.
+    pub async fn start_with(
+        &self,
+        hub: &Hub,
+        link: &FakeLink,
+        mut sources: Vec<Arc<dyn PeerSource>>,
+    ) -> FakeNode {
         let keys = open_or_create_keys(self.vault.as_ref(), true).await;
         let keys = keys.expect("the vault works");
         let me = self.record_keys(&keys).expect("no fault is set");
-        let empty = || self.new_database();
-        let database = lock(&self.folder)
-            .database
-            .get_or_insert_with(empty)
-            .clone();
+        let database = self.open_or_create_database();
+        sources.insert(0, Arc::new(KnownPeersSource::new(database.book.clone())));
         let ports = Ports {
             store: database.store,
-            book: database.book.clone(),
+            book: database.book,
             network: hub.network(me.endpoint),
-            sources: vec![Arc::new(KnownPeersSource::new(database.book))],
+            sources,
             identity: Arc::new(FakeIdentity::from_secret(&keys.identity_secret)),
             device: Arc::new(FakeIdentity::from_secret(&keys.device_key)),
             clock: self.clock.clone(),
         };
-        let profile = Profile {
-            name: self.name(),
-            home: self.folder(),
-            version: "1.2.3".to_owned(),
-            author: me.person,
-            peer_id: me.endpoint,
-            key_store: KeyStore::Memory,
-        };
+        let profile = self.profile(me);
         let archives = self.archives();
         let services = Services {
             profile: Some(Arc::new(self.clone())),
@@ -180,8 +270,27 @@ impl FakeProfile {
         FakeNode {
             client,
             archives,
-            _tasks: tasks,
+            engine,
+            tasks,
         }
+    }
+
+    fn profile(&self, me: Me) -> Profile {
+        Profile {
+            name: self.name(),
+            home: self.folder(),
+            version: "1.2.3".to_owned(),
+            author: me.person,
+            peer_id: me.endpoint,
+            key_store: KeyStore::Memory,
+        }
+    }
+
+    fn open_or_create_database(&self) -> Database {
+        let mut folder = lock(&self.folder);
+        let database = folder.database.get_or_insert_with(|| self.new_database());
+        database.store.reopen();
+        database.clone()
     }
 
     fn new_database(&self) -> Database {
@@ -216,7 +325,7 @@ impl ProfileFiles for FakeProfile {
         let folder = lock(&self.folder);
         Ok(ProfileState {
             has_database: folder.database.is_some(),
-            author: folder.author,
+            author: folder.me.map(|me| me.person),
             has_old_vault: false,
         })
     }
@@ -246,13 +355,13 @@ impl ProfileFiles for FakeProfile {
 
     fn record_keys(&self, keys: &ProfileKeys) -> Result<Me, Failure> {
         self.pass(Fault::RecordKeys)?;
-        let person = AuthorId(self.public_key(&keys.identity_secret)?);
-        lock(&self.folder).author = Some(person);
-        Ok(Me {
-            person,
+        let me = Me {
+            person: AuthorId(self.public_key(&keys.identity_secret)?),
             device: DeviceId(self.public_key(&keys.device_key)?),
             endpoint: PeerId(*keys.endpoint_key.expose()),
-        })
+        };
+        lock(&self.folder).me = Some(me);
+        Ok(me)
     }
 
     fn record_backup(&self, backup: &BackupView) {
@@ -266,27 +375,23 @@ impl ProfileFiles for FakeProfile {
     fn snapshot(&self, _: &SecretBytes, progress: &Progress) -> Result<Snapshot, Failure> {
         self.pass(Fault::Snapshot)?;
         report(progress, Step::Copying)?;
-        let Database { store, book } = self.database().expect("the profile has a database");
-        let store: Arc<dyn EventStore> = store;
-        let (mut dump, mut groups) = (Dump::default(), Vec::new());
+        let database = self.database().expect("the profile has a database");
+        let (copy, mut groups) = (database.fork(&self.clock), Vec::new());
         Handle::current().block_on(async {
-            for topic in book.joined().await? {
-                let events = store.newest(topic.id, u32::MAX, None).await?.into_iter();
-                let events = events.map(|stored| stored.event).collect();
-                dump.0
-                    .push((topic.id, topic.name, topic.visibility, events));
-            }
-            for stored in book.groups().await? {
+            for stored in copy.book.groups().await? {
                 let (group, secrets) = (stored.group, stored.secrets);
+                let change = GroupChange {
+                    forgotten: secrets.iter().map(|secret| secret.name).collect(),
+                    ..GroupChange::new(group)
+                };
+                copy.book.change_group(change).await?;
                 groups.push(BackupGroup { group, secrets });
-                dump.1.push(stored.statements);
             }
             Ok::<_, Failure>(())
         })?;
-        let json = serde_json::to_vec(&dump).map_err(Failure::unexpected)?;
         Ok(Snapshot {
-            bytes: json.len() as u64,
-            database: Box::new(Cursor::new(json)),
+            bytes: size_of::<u64>() as u64,
+            database: Box::new(OpenCopy::new(copy)),
             groups,
         })
     }
@@ -296,15 +401,50 @@ impl ProfileFiles for FakeProfile {
             database: self.new_database(),
             profile: self.clone(),
             written: Vec::new(),
-            dump: Dump::default(),
         })
+    }
+
+    async fn open_database(
+        &self,
+        _: &SecretBytes,
+    ) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure> {
+        self.pass(Fault::OpenDatabase)?;
+        let Database { store, book } = self.open_or_create_database();
+        Ok((store, book))
+    }
+
+    async fn read_book(&self, _: Option<&SecretBytes>) -> Result<Arc<dyn TopicBook>, Failure> {
+        self.pass(Fault::ReadBook)?;
+        let (profile, folder) = (self.name(), self.folder());
+        let database = self.database();
+        let database = database.ok_or(FileProblem::EmptyProfile { profile, folder })?;
+        Ok(database.book)
+    }
+
+    fn keyring(&self) -> Result<Option<Arc<dyn SecretVault>>, Failure> {
+        Ok(Some(self.vault.clone()))
+    }
+
+    fn former_keyring(&self) -> Option<Arc<dyn SecretVault>> {
+        None
+    }
+
+    async fn exists(&self) -> Result<bool, Failure> {
+        let folder = lock(&self.folder);
+        Ok(folder.me.is_some() || folder.database.is_some() || !self.vault.is_empty())
+    }
+
+    async fn delete(&self) -> Result<Vec<String>, Failure> {
+        lock(&self.folder).database = None;
+        self.pass(Fault::Delete)?;
+        *lock(&self.folder) = Folder::default();
+        Ok(Vec::new())
     }
 }
 
 struct Staged {
     profile: FakeProfile,
     written: Vec<u8>,
-    dump: Dump,
     database: Database,
 }
 
@@ -322,36 +462,15 @@ impl Write for Staged {
 impl StagedDatabase for Staged {
     fn finish_snapshot(&mut self) -> Result<(), Failure> {
         self.profile.pass(Fault::FinishSnapshot)?;
-        let dump = serde_json::from_slice(&self.written);
-        self.dump = dump.map_err(|error| StoreError::Corrupt(error.into()))?;
+        let copy = Database::copy_named(&self.written);
+        let copy = copy.ok_or_else(|| StoreError::Corrupt("it is no snapshot".into()))?;
+        self.database = copy.fork(&self.profile.clock);
         Ok(())
     }
 
     async fn open(&mut self) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure> {
         self.profile.pass(Fault::OpenDatabase)?;
         let Database { store, book } = self.database.clone();
-        let store: Arc<dyn EventStore> = store;
-        let (topics, logs) = std::mem::take(&mut self.dump);
-        for statements in logs {
-            let change = GroupChange::new(GroupId(statements[0].id().0));
-            let change = GroupChange {
-                statements,
-                ..change
-            };
-            book.change_group(change).await?;
-        }
-        for (id, name, visibility, events) in topics {
-            let joined = JoinedTopic {
-                id,
-                name,
-                visibility,
-                epoch: kukuri_domain::Epoch(0),
-                joined_at: self.profile.clock.now().unix,
-            };
-            book.join(joined).await?;
-            let events = events.into_iter().filter_map(|event| event.verify().ok());
-            store.commit(id, events.collect(), Origin::Local).await?;
-        }
         Ok((store, book))
     }
 
@@ -377,6 +496,7 @@ struct Sealed {
     passphrase: String,
     contents: BackupContents,
     database: Vec<u8>,
+    _copy: Option<Arc<Database>>,
 }
 
 struct Archive {
@@ -454,6 +574,7 @@ impl ArchiveWriter for Archive {
         self.sealed = Some(Sealed {
             passphrase: self.passphrase.clone(),
             contents: contents.clone(),
+            _copy: Database::copy_named(&database),
             database,
         });
         Ok(bytes)

@@ -103,6 +103,18 @@ impl FakeVault {
         vault
     }
 
+    /// A vault of its own with the same entries, and without faults.
+    pub fn fork(&self) -> Self {
+        let vault = Self::default();
+        vault.state().entries = self.state().entries.clone();
+        vault
+    }
+
+    /// Whether it has no entry.
+    pub fn is_empty(&self) -> bool {
+        self.state().entries.is_empty()
+    }
+
     /// From now on every `load` fails.
     pub fn fail_loads(&self, fault: VaultFault) {
         self.state().load_fault = Some(fault);

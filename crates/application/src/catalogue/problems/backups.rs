@@ -1,9 +1,9 @@
-//! Backups and restores.
+//! Backups, restores, and erasing a profile.
 
 use super::{FileRemedy, NodeRemedy, UserFileRemedy};
 
 problems! {
-    /// A problem with a backup or a restore.
+    /// A problem with a backup, a restore or an erasure.
     BackupProblem {
         NothingToBackUp { profile: String } => NotFound,
             "profile \"{profile}\" is empty",
@@ -81,6 +81,19 @@ problems! {
             "プロファイルのデータベースを書き込めません: {cause}",
             remedy = FileRemedy::MakeProfileWritable;
         NoOpenBackup => Usage, "no backup is open", "開いているバックアップがありません";
+
+        NothingToErase { profile: String, folder: String } => NotFound,
+            "there is no profile \"{profile}\" in {folder}",
+            "{folder} にプロファイル「{profile}」はありません",
+            note = ("kukuri has deleted nothing", "何も消していません");
+        NotErased { file: String, cause: String } => ReadOnly,
+            "failed to delete {file}: {cause}",
+            "{file} を消せません: {cause}",
+            remedy = FileRemedy::MakeProfileWritable,
+            note = (
+                "a part of the profile is still there; erase it again",
+                "プロファイルの一部が残っています。もう一度消去してください"
+            );
     }
 }
 

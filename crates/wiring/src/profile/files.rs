@@ -1,0 +1,186 @@
+//! Deletes the files of a profile.
+//!
+//! Owns the list of what kukuri writes into a profile's folders. The user may have named a folder with
+//! other files in it, so this must never delete by a wildcard, and never follow a link.
+
+use std::{
+    collections::BTreeSet,
+    fs, io,
+    path::{Path, PathBuf},
+};
+
+use kukuri_application::catalogue::problems::BackupProblem;
+use kukuri_node::{Failure, Home, IdentityFile};
+
+/// What SQLite and the check for room put beside a database.
+const DATABASE_ENDINGS: [&str; 4] = ["-wal", "-shm", "-journal", "-room"];
+
+/// The settings and the size of the desktop app's window.
+const WINDOW_FILES: [&str; 3] = ["desktop.json", "size.json", "window.json"];
+
+/// Deletes the files that kukuri made, and returns the paths that stay. The files by which a profile is
+/// recognised go last, so that a second call finishes an interrupted one.
+pub(super) fn delete(home: &Home, has_vault: bool) -> Result<Vec<String>, Failure> {
+    let (data, logs) = (home.folder(), home.logs());
+    let state = logs.parent().unwrap_or(data);
+    if has_vault {
+        remove_file(&data.join("vault.new"))?;
+        remove_file(&home.vault())?;
+    }
+    delete_window_data(data)?;
+    delete_notes(home, state)?;
+    // Earlier versions kept these beside the database.
+    for folder in [state, data] {
+        remove_file(&folder.join("shell_history"))?;
+        remove_file(&folder.join("logs/kukuri.log"))?;
+        remove_file(&folder.join("logs/kukuri.log.1"))?;
+        remove_if_empty(&folder.join("logs"));
+    }
+    for path in entries(data) {
+        let name = path.file_name().and_then(|name| name.to_str());
+        if name.is_some_and(is_beside_database) {
+            remove_file(&path)?;
+        }
+    }
+    remove_file(&home.control_socket())?;
+    remove_file(&home.database())?;
+    remove_file(&data.join("identity.new"))?;
+    // Without a record, a file of this name is not ours.
+    if IdentityFile::read(home)?.is_some() {
+        remove_file(&home.identity_file())?;
+    }
+    remove_file(&home.lock_file())?;
+
+    let settings = home.config_file();
+    let mut kept: BTreeSet<PathBuf> = [data, state].into_iter().flat_map(entries).collect();
+    // A folder that the user named has the settings too, and stays.
+    if settings.parent() != Some(data) {
+        remove_if_empty(data);
+        remove_if_empty(state);
+        kept.extend(settings.exists().then_some(settings));
+    }
+    Ok(kept.iter().map(|path| path.display().to_string()).collect())
+}
+
+/// Deletes what the desktop app keeps. Each of these names alone is too common to trust.
+fn delete_window_data(data: &Path) -> Result<(), Failure> {
+    let (webview, files) = (
+        data.join("webview"),
+        WINDOW_FILES.map(|name| data.join(name)),
+    );
+    let has_webview = webview.symlink_metadata().is_ok_and(|found| found.is_dir());
+    if !has_webview || !files.iter().any(|file| file.is_file()) {
+        return Ok(());
+    }
+    fs::remove_dir_all(&webview).map_err(|error| not_erased(&webview, &error))?;
+    files.iter().try_for_each(|file| remove_file(file))
+}
+
+/// Deletes the small files with common names, if they hold what kukuri writes there.
+fn delete_notes(home: &Home, state: &Path) -> Result<(), Failure> {
+    let port = home.folder().join("port");
+    let is_small = port
+        .metadata()
+        .is_ok_and(|found| found.is_file() && found.len() < 8);
+    if is_small && fs::read_to_string(&port).is_ok_and(|text| text.trim().parse::<u16>().is_ok()) {
+        remove_file(&port)?;
+    }
+    if home.last_backup().is_some() {
+        remove_file(&state.join("backup.json"))?;
+    }
+    if !home.moved_owner_keys().is_empty() {
+        remove_file(&state.join("owner_keys.json"))?;
+    }
+    Ok(())
+}
+
+/// Whether kukuri or SQLite gives this name to a log or a copy of the database.
+fn is_beside_database(name: &str) -> bool {
+    let Some(ending) = name
+        .strip_prefix("kukuri.db")
+        .filter(|rest| !rest.is_empty())
+    else {
+        return false;
+    };
+    let without = |suffix: &&str| ending.strip_suffix(*suffix);
+    let rest = DATABASE_ENDINGS.iter().find_map(without).unwrap_or(ending);
+    let rest = rest.strip_suffix(".part").unwrap_or(rest);
+    let rest = rest.strip_prefix(".part").unwrap_or(rest);
+    let schema = rest.strip_prefix(".schema-");
+    let schema = schema.and_then(|rest| rest.strip_suffix(".bak"));
+    matches!(rest, "" | ".copy") || schema.is_some_and(|number| number.parse::<u32>().is_ok())
+}
+
+/// The paths in a folder. A folder that is absent or cannot be listed has none.
+fn entries(folder: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    entries.map(|entry| entry.path()).collect()
+}
+
+/// Removes a file or a socket. kukuri makes no link, and no folder by the name of a file.
+fn remove_file(path: &Path) -> Result<(), Failure> {
+    let removed =
+        path.symlink_metadata()
+            .and_then(|found| match found.is_symlink() || found.is_dir() {
+                true => Ok(()),
+                false => fs::remove_file(path),
+            });
+    let absent = [io::ErrorKind::NotFound, io::ErrorKind::NotADirectory];
+    match removed {
+        Err(error) if !absent.contains(&error.kind()) => Err(not_erased(path, &error)),
+        _ => Ok(()),
+    }
+}
+
+fn remove_if_empty(folder: &Path) {
+    // This fails for a folder with files, which the caller names.
+    let _ = fs::remove_dir(folder);
+}
+
+fn not_erased(path: &Path, error: &io::Error) -> Failure {
+    let (file, cause) = (path.display().to_string(), error.to_string());
+    BackupProblem::NotErased { file, cause }.into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_our_own_copies_of_the_database_count() {
+        for ending in [
+            "-wal",
+            "-shm",
+            ".copy",
+            ".copy-journal",
+            ".part",
+            ".part-wal",
+            ".schema-12.bak",
+            ".schema-12.bak.part",
+            ".part.schema-3.bak",
+        ] {
+            assert!(
+                is_beside_database(&format!("kukuri.db{ending}")),
+                "{ending}"
+            );
+        }
+        for ending in ["", ".bak", ".old", "2", ".schema-x.bak", ".copy.zip"] {
+            assert!(
+                !is_beside_database(&format!("kukuri.db{ending}")),
+                "{ending}"
+            );
+        }
+    }
+
+    #[test]
+    fn files_of_the_user_stay_even_under_our_names() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let home = Home::locate(Some(folder.path()), "default").expect("a home");
+        let theirs = ["backup.json", "config.toml", "port", "size.json", "vault"];
+        for name in theirs.iter().chain(&["kukuri.db", "kukuri.db-wal"]) {
+            fs::write(folder.path().join(name), "text").expect("written");
+        }
+        let expected = theirs.map(|name| folder.path().join(name).display().to_string());
+        assert_eq!(delete(&home, false), Ok(expected.to_vec()));
+    }
+}
