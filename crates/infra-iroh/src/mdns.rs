@@ -1,12 +1,13 @@
 //! Members on the local network, by multicast DNS.
 //!
 //! Owns the mDNS service `kukuri`: on every interface it shows this endpoint's addresses with the
-//! presence tags of the joined topics, and keeps a table of the other endpoints. Must never give a
+//! presence tags of the joined topics and of open invites, and keeps a table of the other endpoints. Must never give a
 //! tag to another address lookup (the DHT and relays would publish it).
 //!
 //! A node that joins is found within a tenth of a second, because it shows itself at once and not
 //! because others ask often (ADR 0033).
 
+mod adverts;
 mod interfaces;
 mod message;
 mod pace;
@@ -22,13 +23,14 @@ use iroh::{
     address_lookup::{AddressLookup, EndpointData, Error as AddressLookupError, Item},
 };
 use kukuri_application::ports::Clock;
-use kukuri_domain::{peer::PathKind, presence::mdns_tag, wire::encode_mdns_tags};
+use kukuri_domain::{TopicKeys, peer::PathKind, presence::mdns_tag, wire::encode_mdns_tags};
 use tokio::sync::watch;
 
 use crate::{
     address::peer_id, copies::Copies, known::KnownAddresses, tasks::Tasks, topics::Topics,
 };
 
+use adverts::Adverts;
 pub(crate) use interfaces::{Lane, MDNS_PORT, Way, interfaces};
 pub use source::MdnsSource;
 use table::LanTable;
@@ -40,6 +42,7 @@ pub(crate) struct Mdns(Arc<Inner>);
 struct Inner {
     local: EndpointId,
     topics: Topics,
+    adverts: Adverts,
     clock: Arc<dyn Clock>,
     table: watch::Sender<LanTable>,
     /// What iroh last told about our addresses.
@@ -75,6 +78,7 @@ impl Mdns {
         let mdns = Self(Arc::new(Inner {
             local,
             topics,
+            adverts: Adverts::default(),
             clock,
             table: watch::Sender::new(LanTable::default()),
             addresses: watch::Sender::default(),
@@ -101,10 +105,16 @@ impl Mdns {
 }
 
 impl Inner {
+    /// The keys whose tags this node shows. Adverts come first: a peer asks by meeting for a joined topic
+    /// that a full record leaves out, but cannot ask for an advert.
+    fn shown_keys(&self) -> Vec<Arc<TopicKeys>> {
+        [self.adverts.shown(), self.topics.keys()].concat()
+    }
+
     /// This hour's tags, as the text record carries them.
     fn tags(&self) -> String {
         let (hour, local) = (self.clock.now().unix.hour(), peer_id(self.local));
-        let keys = self.topics.keys();
+        let keys = self.shown_keys();
         let tags: Vec<_> = keys
             .iter()
             .map(|keys| mdns_tag(&keys.presence_key, &local, hour))

@@ -170,4 +170,8 @@ pub trait PeerSource: Send + Sync {
     /// # Errors
     /// [`SourceError`].
     async fn announce(&self, announcement: Announcement) -> Result<Announced, SourceError>;
+
+    /// Shows this node under keys that belong to no joined topic, until the future is dropped. Only a
+    /// source that watches does so; the others need [`PeerSource::announce`], and return at once.
+    async fn advertise(&self, _keys: Arc<TopicKeys>) {}
 }

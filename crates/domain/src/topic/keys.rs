@@ -37,6 +37,8 @@ pub mod label {
     pub const PRIVATE_TOPIC: &str = "kukuri v1 private topic";
     /// Key by which members of a private topic recognise each other without a common epoch.
     pub const RECOGNITION_KEY: &str = "kukuri v1 recognition key";
+    /// Seed of an invite's meeting place, from the invite's public key.
+    pub const INVITE_SEED: &str = "kukuri v1 invite seed";
 }
 
 macro_rules! secret_bytes {
@@ -159,6 +161,14 @@ impl TopicKeys {
         Self::derive(name, Visibility::Private, &nobody, group, Epoch(0))
     }
 
+    /// The keys of an invite's meeting place, from the invite's public key. They serve only to list and
+    /// find members: no gossip topic has them, and the name is a placeholder.
+    pub fn of_invite(group: GroupId, invite: &[u8; 32]) -> Self {
+        let seed = Seed(blake3::derive_key(label::INVITE_SEED, invite));
+        let name = "invite".parse().expect("the placeholder is a valid name");
+        Self::derive(name, Visibility::Private, &seed, group, Epoch(0))
+    }
+
     pub(crate) fn derive(
         name: TopicName,
         visibility: Visibility,
@@ -226,6 +236,17 @@ mod tests {
             for b in &all[i + 1..] {
                 assert_ne!(a, b);
             }
+        }
+    }
+
+    #[test]
+    fn a_meeting_place_needs_both_the_invite_and_the_group() {
+        let place = |group, invite| TopicKeys::of_invite(GroupId([group; 32]), &[invite; 32]);
+        let unknown = TopicKeys::without_epoch(keys("invite").name, GroupId([1; 32]));
+        assert_eq!(place(1, 0), place(1, 0));
+        for other in [place(1, 2), place(2, 0), unknown] {
+            assert_ne!(place(1, 0).directory_key, other.directory_key);
+            assert_ne!(place(1, 0).presence_key, other.presence_key);
         }
     }
 

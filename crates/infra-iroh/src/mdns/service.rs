@@ -111,6 +111,7 @@ impl Service {
 
     pub(super) async fn run(mut self) {
         let mut topics = self.mdns.0.topics.changes();
+        let mut adverts = self.mdns.0.adverts.changes();
         let mut addresses = self.mdns.0.addresses.subscribe();
         let mut wakes = self.mdns.0.wakes.subscribe();
         let mut woke = 0;
@@ -133,6 +134,10 @@ impl Service {
                 },
                 () = sleep_until_some(due) => self.speak().await,
                 changed = topics.changed() => match changed {
+                    Ok(()) => self.is_news = true,
+                    Err(_closed) => return,
+                },
+                changed = adverts.changed() => match changed {
                     Ok(()) => self.is_news = true,
                     Err(_closed) => return,
                 },
@@ -271,7 +276,7 @@ impl Service {
     /// reason: they change every hour at all nodes at once, the old ones stay valid for another
     /// hour, and the next answer shows the new ones.
     fn tell_news(&mut self) {
-        let keys = self.mdns.0.topics.keys();
+        let keys = self.mdns.0.shown_keys();
         let topics: Vec<SwarmId> = keys.iter().map(|keys| keys.swarm).collect();
         if self.told.is_none() && topics.is_empty() {
             // Nobody looks for this node yet. It still answers questions.

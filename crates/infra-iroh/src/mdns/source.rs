@@ -3,7 +3,7 @@
 //! Owns the match between a topic and the tags that endpoints on the LAN show. Must never claim
 //! that somebody is a member whose tag does not match.
 
-use std::{collections::VecDeque, sync::Arc};
+use std::{collections::VecDeque, future::pending, sync::Arc};
 
 use async_trait::async_trait;
 use futures_util::{StreamExt as _, stream};
@@ -72,6 +72,13 @@ impl PeerSource for MdnsSource {
 
     async fn announce(&self, _announcement: Announcement) -> Result<Announced, SourceError> {
         Ok(Announced::NotNeeded)
+    }
+
+    async fn advertise(&self, keys: Arc<TopicKeys>) {
+        if let Ok(mdns) = &self.0 {
+            let _shown = mdns.0.adverts.add(keys);
+            pending::<()>().await;
+        }
     }
 }
 

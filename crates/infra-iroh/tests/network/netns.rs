@@ -26,6 +26,7 @@ use kukuri_application::{
 use kukuri_domain::{
     Now, PeerId, TopicKeys,
     presence::mdns_tag,
+    topic::GroupId,
     wire::{decode_mdns_tags, encode_mdns_tags},
 };
 use kukuri_infra_iroh::{Network, NetworkConfig, NetworkMode, probe};
@@ -287,6 +288,24 @@ fn netns_a_topic_that_is_joined_later_is_found_and_another_is_not() {
         }
     }
     report("LAN, topic joined later: join to first neighbour", later);
+}
+
+/// Neither has joined a topic with the keys of the meeting place, and the newcomer shows no tag of it.
+#[test]
+#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+fn netns_a_newcomer_finds_the_member_who_advertises_an_invite() {
+    let lan = Lan::new();
+    let (mut member, mut newcomer) = (lan.node(0), lan.node(1));
+    for (node, topic) in [(&mut member, "lobby"), (&mut newcomer, "elsewhere")] {
+        node.tell(&format!("start {topic}"));
+        node.hear("started");
+    }
+    newcomer.tell("stranger elsewhere");
+    newcomer.hear("stranger");
+    member.tell("advertise");
+    member.tell("name");
+    newcomer.tell("seek");
+    assert_eq!(newcomer.hear("listed"), member.hear("name"));
 }
 
 /// The folder of a profile was copied: both have one key, and each learns of the other one.
@@ -585,6 +604,12 @@ fn node_child() {
             ("listen", _) => listen(Duration::from_millis(argument.parse().expect("a time"))),
             ("earlier", _) => earlier = Some(runtime.block_on(Earlier::start(argument))),
             ("join", Some(node)) => runtime.block_on(node.join(argument)),
+            ("advertise", Some(node)) => {
+                let source = node.network.mdns_source();
+                let advert = async move { source.advertise(meeting_place()).await };
+                node.tasks.spawn_on(advert, runtime.handle());
+            }
+            ("seek", Some(node)) => runtime.block_on(node.seek()),
             ("candidates", Some(node)) => println!("candidates {}", node.candidates()),
             ("stop", _) => {
                 if let Some(node) = running.take() {
@@ -725,6 +750,22 @@ impl Running {
         self.watch(name).await;
     }
 
+    /// Waits until somebody is listed at the meeting place, with an address.
+    async fn seek(&self) {
+        let mut found = self.network.mdns_source().find(Query {
+            topic: meeting_place(),
+            now: now(),
+            timeout_ms: 1_000,
+            priority: Priority::foreground(),
+        });
+        match timeout(deadline(), found.next()).await {
+            Ok(Some(Ok(one))) if one.is_member && !one.addresses.is_empty() => {
+                println!("listed {}", one.peer);
+            }
+            other => println!("failed to find a member: {other:?}"),
+        }
+    }
+
     fn candidates(&self) -> usize {
         self.seen.lock().expect("nobody panicked").len()
     }
@@ -799,6 +840,10 @@ impl Running {
         });
         self.tasks.spawn(first_neighbour(link, self.started));
     }
+}
+
+fn meeting_place() -> Arc<TopicKeys> {
+    Arc::new(TopicKeys::of_invite(GroupId([1; 32]), &[2; 32]))
 }
 
 async fn dial(
