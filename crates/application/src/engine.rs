@@ -6,6 +6,7 @@
 
 mod actor;
 mod audience;
+mod comparison;
 mod entries;
 mod group;
 mod leaving;
@@ -58,6 +59,7 @@ use audience::{Audience, NAMES_MAX};
 use group::Group;
 
 pub use audience::EventFilter;
+pub(crate) use comparison::Comparison;
 pub use entries::{Condition, EntryWrite};
 pub use group::{GroupError, GroupHandle, Roster};
 pub use private::PrivateError;

@@ -1,16 +1,118 @@
 //! One exchange with the members of a topic, for scripts that keep no node running.
+//!
+//! Must never call a topic complete unless a member has just shown the same set of events.
 
-use kukuri_domain::TopicRef;
+#[cfg(test)]
+mod tests;
+
+use std::time::Duration;
+
+use futures_util::{StreamExt as _, future::try_join_all, stream::FuturesUnordered};
+use kukuri_domain::{PeerId, TopicRef};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use super::Running;
-use crate::{Failure, views::SyncView};
+use crate::{
+    Failure,
+    engine::{Comparison, TopicHandle},
+    members,
+    ports::StoreError,
+    views::{Standing, SyncView},
+};
+
+/// Pause between two comparisons. It doubles up to the maximum, because a history takes time to fetch.
+const PAUSE: Duration = Duration::from_millis(50);
+const PAUSE_MAX: Duration = Duration::from_secs(1);
 
 impl Running {
     pub(super) async fn sync(
         &self,
-        _topic: Option<&TopicRef>,
-        _timeout_ms: u64,
+        topic: Option<&TopicRef>,
+        timeout_ms: u64,
     ) -> Result<Vec<SyncView>, Failure> {
-        Err(Failure::unexpected("UNFINISHED"))
+        // Unlike an addition, this cannot overflow.
+        let end = sleep(Duration::from_millis(timeout_ms)).deadline();
+        if let Some(topic) = topic {
+            return Ok(vec![sync_until(&self.handle(topic).await?, end).await?]);
+        }
+        for joined in self.stored.book.joined().await? {
+            self.engine.resume(joined.id).await?;
+        }
+        let topics = self.engine.all_topics().await.into_iter();
+        let (hidden, shown): (Vec<_>, Vec<_>) =
+            topics.partition(|topic| topic.keys().is_of_devices());
+        hidden.iter().for_each(TopicHandle::look_at);
+        let views = try_join_all(shown.iter().map(|topic| sync_until(topic, end))).await?;
+        // The other devices are often off, so only those that are connected by now are waited for.
+        for topic in &hidden {
+            let members = connected_members(topic).await;
+            if members.is_some_and(|members| !members.is_empty()) {
+                sync_until(topic, end).await?;
+            }
+        }
+        Ok(views)
     }
+}
+
+async fn sync_until(topic: &TopicHandle, end: Instant) -> Result<SyncView, StoreError> {
+    let mut best = Comparison::Unanswered;
+    // At the timeout, `best` says how far it came.
+    let exchanged = timeout_at(end, exchange(topic, &mut best)).await;
+    exchanged.unwrap_or(Ok(()))?;
+    Ok(SyncView {
+        topic: topic.name(),
+        topic_id: topic.keys().id,
+        met: best != Comparison::Unanswered,
+        complete: best == Comparison::Equal,
+    })
+}
+
+/// Exchanges events with the connected members until one holds the same, or none can come.
+async fn exchange(topic: &TopicHandle, best: &mut Comparison) -> Result<(), StoreError> {
+    // While somebody listens, the topic looks for members in the foreground.
+    let mut events = topic.subscribe();
+    let mut pause = PAUSE;
+    while let Some(members) = connected_members(topic).await {
+        if members.is_empty() {
+            // Any outcome is a reason to look again.
+            let _ = timeout(PAUSE_MAX, events.recv()).await;
+            continue;
+        }
+        let compare = |peer| async move { (peer, topic.compare_with(peer).await) };
+        let mut comparisons: FuturesUnordered<_> = members.into_iter().map(compare).collect();
+        while let Some((peer, comparison)) = comparisons.next().await {
+            let comparison = comparison?;
+            *best = comparison.max(*best);
+            let is_over = match comparison {
+                Comparison::Equal => true,
+                Comparison::Different => topic.sync_with(peer).await.is_err(),
+                Comparison::Unanswered => false,
+            };
+            if is_over {
+                return Ok(());
+            }
+        }
+        sleep(pause).await;
+        pause = PAUSE_MAX.min(pause * 2);
+    }
+    Ok(())
+}
+
+/// The neighbours that are members. `None` if none can come: the topic has stopped, this device is out, or
+/// it is the only one and nobody is invited.
+async fn connected_members(topic: &TopicHandle) -> Option<Vec<PeerId>> {
+    let peers = topic.peers().await.ok()?.into_iter().map(|peer| peer.id);
+    let Some(group) = topic.group() else {
+        return Some(peers.collect());
+    };
+    let roster = group.roster().await.ok()?;
+    let can_meet = match group.standing() {
+        Standing::Waiting => true,
+        Standing::In => {
+            let mut invites = members::invites(&roster).into_iter();
+            roster.state.places.len() > 1 || invites.any(|invite| !invite.is_closed)
+        }
+        _ => false,
+    };
+    can_meet.then(|| peers.filter(|peer| roster.state.has_place(*peer)).collect())
 }

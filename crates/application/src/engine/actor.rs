@@ -334,6 +334,7 @@ impl Actor {
                 let _ = reply.send(snapshot);
             }
             Command::Withdrawn(ids) => self.tell_session(session::Input::Withdrawn(ids)),
+            Command::SyncWith(peer) => self.tell_session(session::Input::Partner(peer)),
             Command::NetworkChanged => {
                 self.tell_discovery(discovery::Input::NetworkChanged);
                 if let Some(group) = &self.group

@@ -48,6 +48,8 @@ pub(super) enum Command {
     },
     /// These events were taken out of the store.
     Withdrawn(Vec<EventId>),
+    /// Compare sets with this member now.
+    SyncWith(PeerId),
     NetworkChanged,
 }
 

@@ -1,0 +1,56 @@
+//! A comparison of sets that a user asks for.
+//!
+//! The session mends what differs; this only asks whether anything still does. A private topic's set
+//! includes its log. Must never report equal sets from an earlier comparison.
+
+use std::time::Duration;
+
+use kukuri_domain::{PeerId, UnixMs, limits::EVENT_FUTURE_MS_MAX};
+use tokio::time::timeout;
+
+use super::{TopicClosed, TopicHandle, topic::Command};
+use crate::ports::{StoreError, SyncAnswer, SyncRequest};
+
+/// How long a member may take to send its summary.
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The outcome of one comparison with a member, from the worst to the best.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Comparison {
+    /// The member did not answer, or refused.
+    Unanswered,
+    /// One of the two lacks an event.
+    Different,
+    /// Both have stored the same events, from the later of their horizons on.
+    Equal,
+}
+
+impl TopicHandle {
+    /// Compares this device's set with a member's.
+    pub(crate) async fn compare_with(&self, peer: PeerId) -> Result<Comparison, StoreError> {
+        let (ports, id) = (&self.ports, self.keys.id);
+        let now = ports.clock.now().unix;
+        // Later than any event that either side takes now.
+        let cut = UnixMs(now.0.saturating_add(2 * EVENT_FUTURE_MS_MAX));
+        let horizon = *ports.store.horizon(id).await?.borrow();
+        let mut ours = ports.store.sync_summary(id, cut, horizon).await?;
+        let request = SyncRequest::Summary(ours);
+        let call = ports.network.call(self.keys.swarm, peer, request, now);
+        let Ok(Ok(SyncAnswer::Summary(theirs))) = timeout(ANSWER_TIMEOUT, call).await else {
+            return Ok(Comparison::Unanswered);
+        };
+        if theirs.since > ours.since {
+            ours = ports.store.sync_summary(id, cut, theirs.since).await?;
+        }
+        Ok(match ours == theirs {
+            true => Comparison::Equal,
+            false => Comparison::Different,
+        })
+    }
+
+    /// Makes the session exchange with a member whatever one of them lacks.
+    pub(crate) async fn sync_with(&self, peer: PeerId) -> Result<(), TopicClosed> {
+        let sent = self.commands.send(Command::SyncWith(peer)).await;
+        sent.map_err(|_| TopicClosed)
+    }
+}
