@@ -7,7 +7,8 @@ mod notes;
 
 use kukuri_domain::{
     AuthorId, EventId, TopicId, TopicName, UnixMs,
-    limits::{INVITATIONS_MAX, INVITATIONS_OF_ONE_MAX, STRANGERS_PER_DAY_MAX},
+    limits::{INVITATION_MS, INVITATIONS_MAX, INVITATIONS_OF_ONE_MAX, STRANGERS_PER_DAY_MAX},
+    topic::GroupId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -41,6 +42,9 @@ pub struct Received {
     /// What this person said to it.
     #[serde(default)]
     pub answer: Option<Answer>,
+    /// The safety words of its ticket. Empty in the notes of earlier releases.
+    #[serde(default)]
+    pub words: String,
 }
 
 /// What somebody said to an invite.
@@ -63,6 +67,42 @@ impl Received {
     pub fn is_open(&self, now: UnixMs) -> bool {
         self.answer.is_none() && self.until > now
     }
+
+    /// The private topic to which it invites.
+    pub fn topic(&self) -> TopicId {
+        GroupId(self.group.0).local_id()
+    }
+
+    /// When it was sent, by the sender's clock, in whole seconds.
+    pub fn sent_at(&self) -> UnixMs {
+        UnixMs(self.until.0.saturating_sub(INVITATION_MS))
+    }
+
+    /// Whether it asks for a second talk: `talks` has another one with its sender, and not this one.
+    pub fn begins_anew(&self, talks: &[Talk]) -> bool {
+        let theirs = || talks.iter().filter(|talk| talk.person == self.by);
+        let topic = self.topic();
+        self.is_talk() && theirs().next().is_some() && theirs().all(|talk| talk.topic != topic)
+    }
+
+    /// Whether it asked for a second talk and was declined. A thief may have sent it, so it neither can be
+    /// accepted later nor stands in the way of the person's other requests.
+    fn is_disowned(&self, talks: &[Talk]) -> bool {
+        matches!(self.answer, Some(Answer::Declined(_))) && self.begins_anew(talks)
+    }
+}
+
+/// The newest request of a person to talk, answered or not. It replaces their earlier ones.
+pub fn newest_request<'a>(
+    received: &'a [Received],
+    talks: &[Talk],
+    person: AuthorId,
+    now: UnixMs,
+) -> Option<&'a Received> {
+    let theirs = received.iter();
+    let theirs = theirs.filter(|one| one.by == person && one.is_talk() && one.until > now);
+    let theirs = theirs.filter(|one| !one.is_disowned(talks));
+    theirs.max_by_key(|one| (one.until, one.at, one.id))
 }
 
 /// A private topic of two.
@@ -144,6 +184,7 @@ mod tests {
             until: UnixMs(NOW.0 + DAY_MS),
             is_known: true,
             answer: None,
+            words: String::new(),
         }
     }
 
@@ -200,6 +241,27 @@ mod tests {
         assert_eq!(judge(&kept, &invite(14, 9), NOW), Verdict::Ignore);
         kept.extend((20..=255).map(|n| invite(n, n)));
         assert_eq!(judge(&kept, &invite(15, 15), NOW), Verdict::Ignore);
+    }
+
+    #[test]
+    fn the_newest_request_counts_unless_it_began_anew_and_was_declined() {
+        let by = AuthorId([1; 32]);
+        let newer = Received {
+            until: UnixMs(NOW.0 + 2 * DAY_MS),
+            answer: Some(Answer::Declined(NOW)),
+            ..invite(2, 1)
+        };
+        let received = [invite(1, 1), newer, invite(3, 3)];
+        let newest = |talks: &[Talk], now| newest_request(&received, talks, by, now);
+        let earlier = [Talk {
+            topic: TopicId([9; 32]),
+            person: by,
+            asked_at: None,
+            moved_from: None,
+        }];
+        assert_eq!(newest(&[], NOW), Some(&received[1]));
+        assert_eq!(newest(&earlier, NOW), Some(&received[0]));
+        assert_eq!(newest(&[], received[1].until), None);
     }
 
     #[test]

@@ -1,47 +1,37 @@
-//! Talks and other private topics that people join by a request, sent through a shared topic.
+//! Talks and other private topics that people join by a request, sent through a shared topic (ADR 0044).
 //!
 //! Ensures that two people have one talk, even if both send a request at the same time. Must never reveal
-//! that a request was declined, and never repeat a request within a day.
+//! that a request was declined, never repeat a request within a day, and never give up by itself a talk
+//! that the other person has joined.
 
+mod carriers;
+mod inviting;
+mod joined;
+mod resolving;
 #[cfg(test)]
 mod tests;
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    sync::Arc,
-};
+use std::{cmp::Reverse, sync::Arc};
 
 use kukuri_domain::{
-    AuthorId, EventId, TopicId, TopicName, UnixMs,
-    limits::{ASKED_PER_DAY_MAX, INVITATION_MS, TOPIC_PERSONS_MAX},
-    roster::Ticket,
+    AuthorId, EventId, TopicId, TopicName, UnixMs, limits::ASKED_PER_DAY_MAX, roster::Ticket,
 };
-use tokio::sync::{Mutex, Notify};
-use zeroize::Zeroizing;
+use tokio::sync::Mutex;
 
 use crate::{
     Failure,
     catalogue::problems::TalkProblem,
-    client::{add_addresses, is_on_loopback},
+    client::is_on_loopback,
+    devices::Devices,
     engine::{Engine, GroupHandle, Ports, TopicHandle},
-    invitations::{Answer, Notes, Received, Talk, all_received, all_talks, stays_mine},
-    members,
-    membership::{Command, Done},
-    ports::Page,
+    invitations::{Answer, Notes, Received, Talk, all_received, all_talks, newest_request},
     topic_names::Naming,
-    views::{Standing, TopicEvent},
+    views::Standing,
 };
+use carriers::Carriers;
+use joined::{JoinedTalk, Phase, Reaction};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
-
-/// Most topics that carry a request to a person who is not connected.
-const REQUEST_TOPICS_MAX: usize = 3;
-
-/// The authors of this many newest events count as a public topic's members.
-const RECENT_EVENTS: u32 = 2_000;
-
-/// Most own posts that are moved when two talks merge.
-const MOVED_POSTS_MAX: u32 = 1_000;
 
 /// The talks of this profile. Cheap to clone.
 #[derive(Clone)]
@@ -61,100 +51,93 @@ impl Talks {
         }
     }
 
-    fn notes(&self) -> &Notes {
-        self.engine.notes()
-    }
-
-    fn now(&self) -> UnixMs {
-        self.ports.clock.now().unix
-    }
-
-    fn me(&self) -> AuthorId {
-        self.ports.identity.author()
-    }
-
-    /// Resolves incoming requests as they arrive, until the future is dropped.
-    pub(crate) async fn run(self) {
-        let changed = Arc::new(Notify::new());
-        self.engine.notify_on(triggers_resolving, &changed);
-        loop {
-            if let Err(failure) = self.resolve_requests().await {
-                tracing::info!(why = %failure.in_one_line(), "failed to resolve the requests for talks");
-            }
-            changed.notified().await;
-        }
-    }
-
-    /// Returns the talk with a person. If there is none, accepts their request, or founds one and sends
-    /// them a request.
-    pub(crate) async fn open(&self, person: AuthorId) -> Result<TopicHandle, Failure> {
+    /// Returns the talk with a person. Accepts their request if they have none, or if they want to begin
+    /// anew. Otherwise founds a talk and sends them a request, unless there is one that is not over.
+    pub(crate) async fn open(
+        &self,
+        person: AuthorId,
+        devices: &Devices,
+    ) -> Result<TopicHandle, Failure> {
         if person == self.me() {
             return Err(TalkProblem::TalkWithSelf.into());
         }
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
         Box::pin(self.resume_talks_with(person)).await?;
-        if let Some((talk, topic, group)) = self.current(person).await? {
-            match group.standing() {
-                Standing::In => {
-                    let is_due = |at: UnixMs| at.0.saturating_add(DAY_MS) <= self.now().0;
-                    if !is_member(&group, person).await?
-                        && talk.asked_at.is_none_or(is_due)
-                        && Box::pin(self.send_request(person, &topic, &group)).await?
-                    {
-                        self.record_request(&talk).await?;
-                    }
-                    return Ok(topic);
+        let joined = self.joined_with(person).await?;
+        let store = self.ports.store.as_ref();
+        let (received, talks) = (all_received(store).await?, all_talks(store).await?);
+        // A first request is accepted even if it was declined earlier.
+        let request = newest_request(&received, &talks, person, self.now())
+            .filter(|request| request.answer != Some(Answer::Accepted));
+        if let Some(request) = request {
+            match joined::reaction(&joined, request, self.me()) {
+                Reaction::Dismiss | Reaction::Ignore => {}
+                Reaction::Rejoin | Reaction::Yield | Reaction::Offer => {
+                    return Box::pin(self.join_talk(request, None)).await;
                 }
-                Standing::Waiting => return Ok(topic),
-                // This person cannot re-enter that talk. Its posts stay in the database.
-                _ => drop(Box::pin(self.engine.leave(talk.topic)).await?),
             }
         }
-        let now = self.now();
-        let received = all_received(self.ports.store.as_ref()).await?;
-        let theirs = received
-            .iter()
-            .find(|one| one.by == person && one.is_talk() && one.until > now);
-        // Accept their request even if it was declined earlier.
-        if let Some(theirs) = theirs.filter(|one| one.answer != Some(Answer::Accepted)) {
-            return Box::pin(self.join(theirs, None)).await;
-        }
-        if self.request_topics(person).await?.is_empty() {
-            return Err(TalkProblem::NoSharedTopic.into());
-        }
-        let talks = all_talks(self.ports.store.as_ref()).await?;
-        let asked = talks.iter().filter_map(|talk| talk.asked_at);
-        let asked = asked.filter(|at| at.0.saturating_add(DAY_MS) > now.0);
-        if asked.count() >= ASKED_PER_DAY_MAX {
-            let limit = ASKED_PER_DAY_MAX;
-            return Err(TalkProblem::TooManyRequests { limit }.into());
-        }
-        let (founded, name) = (TopicName::of_talk(person), self.name_for(person).await?);
-        let topic = Box::pin(self.engine.found_as(&founded, Naming::Like(name))).await?;
-        let talk = Talk {
-            topic: topic.keys().id,
-            person,
-            asked_at: None,
-            moved_from: None,
-        };
-        let group = topic.group().cloned().ok_or_else(Failure::closed)?;
-        let sending = async {
-            self.notes().note_talk(&talk).await?;
-            self.send_request(person, &topic, &group).await
-        };
-        match Box::pin(sending).await {
-            Ok(true) => self.record_request(&talk).await?,
-            Ok(false) => {}
-            Err(failure) => {
-                // Show no talk that the other person will never hear of.
-                if let Err(error) = Box::pin(self.engine.leave(talk.topic)).await {
-                    tracing::warn!(%error, "failed to leave a talk whose request was not sent");
-                }
-                return Err(failure);
+        match joined.split_first() {
+            Some((current, others)) if current.phase != Phase::Over => {
+                Box::pin(self.go_on(current, others, devices)).await?;
+                Ok(current.topic.clone())
             }
+            _ => Box::pin(self.found_talk(person, &joined, devices)).await,
         }
+    }
+
+    /// Joins the topic to which a request invites.
+    pub(crate) async fn accept(
+        &self,
+        id: EventId,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicHandle, Failure> {
+        let _one_at_a_time = self.opening.lock().await;
+        let request = self.received(id).await?;
+        if request.begins_anew(&all_talks(self.ports.store.as_ref()).await?) {
+            return Err(TalkProblem::BeginsAnew.into());
+        }
+        if request.is_talk() {
+            return Box::pin(self.join_talk(&request, local_name)).await;
+        }
+        let ticket = self.ticket_in(&request).await?;
+        let naming = Naming::chosen_or(local_name, &ticket.name);
+        let topic = Box::pin(self.engine.accept_as(ticket, naming)).await?;
+        self.notes().answer(&request, Answer::Accepted).await?;
         Ok(topic)
+    }
+
+    /// Declines a request. The sender is not notified.
+    pub(crate) async fn decline(&self, id: EventId) -> Result<(), Failure> {
+        let _one_at_a_time = self.opening.lock().await;
+        let received = self.received(id).await?;
+        let answer = Answer::Declined(self.now());
+        Ok(self.notes().answer(&received, answer).await?)
+    }
+
+    /// The talks that run, with where each stands.
+    pub(crate) async fn joined(
+        &self,
+        is_wanted: impl Fn(&Talk) -> bool,
+    ) -> Result<Vec<JoinedTalk>, Failure> {
+        let store = self.ports.store.as_ref();
+        let (received, me) = (all_received(store).await?, self.me());
+        let mut joined = Vec::new();
+        for talk in all_talks(store).await? {
+            let topic = self.engine.topic(&talk.topic);
+            if let Some(topic) = topic.filter(|_| is_wanted(&talk)) {
+                joined.extend(JoinedTalk::read(talk, topic, &received, me).await);
+            }
+        }
+        Ok(joined)
+    }
+
+    /// The running talks with a person, the current one first. Both people choose the same one.
+    async fn joined_with(&self, person: AuthorId) -> Result<Vec<JoinedTalk>, Failure> {
+        let mut joined = self.joined(|talk| talk.person == person).await?;
+        joined.sort_by_key(|one| Reverse((one.phase, one.age_rank())));
+        Ok(joined)
     }
 
     /// Restarts the talks with a person that are still joined but do not run, because leaving them failed.
@@ -167,23 +150,128 @@ impl Talks {
         Ok(())
     }
 
-    /// Joins the topic to which a request invites.
-    pub(crate) async fn accept(
+    /// Repeats the request of a talk that the other has not joined, or else leaves the talks that it has
+    /// replaced. Two devices of one person may each have founded one.
+    async fn go_on(
         &self,
-        id: EventId,
-        local_name: Option<TopicName>,
-    ) -> Result<TopicHandle, Failure> {
-        let _one_at_a_time = self.opening.lock().await;
-        let received = self.received(id).await?;
-        Box::pin(self.join(&received, local_name)).await
+        current: &JoinedTalk,
+        others: &[JoinedTalk],
+        devices: &Devices,
+    ) -> Result<(), Failure> {
+        let me = self.ports.network.local_peer();
+        match current.phase {
+            Phase::Unanswered if current.is_request_due(me) => {
+                let person = current.talk.person;
+                let through = self.carriers().await?.for_talk(person).await?;
+                if through.is_empty() {
+                    tracing::info!(topic = %current.topic.name(), "no shared topic is left for a request");
+                    return Ok(());
+                }
+                self.send_request(person, &current.topic, &through, devices)
+                    .await?;
+                self.record_request(&current.talk).await
+            }
+            Phase::Live => {
+                let is_replaced = |other: &&JoinedTalk| {
+                    other.phase == Phase::Over || other.age_rank() < current.age_rank()
+                };
+                let replaced: Vec<TopicId> = others
+                    .iter()
+                    .filter(is_replaced)
+                    .map(|other| other.talk.topic)
+                    .collect();
+                self.leave_all(replaced).await
+            }
+            Phase::Unanswered | Phase::Waiting | Phase::Over => Ok(()),
+        }
     }
 
-    /// Declines a request. The sender is not notified.
-    pub(crate) async fn decline(&self, id: EventId) -> Result<(), Failure> {
-        let _one_at_a_time = self.opening.lock().await;
-        let received = self.received(id).await?;
-        let answer = Answer::Declined(self.now());
-        Ok(self.notes().answer(&received, answer).await?)
+    /// Leaves the talks that are `over`, founds a new one and sends the request.
+    async fn found_talk(
+        &self,
+        person: AuthorId,
+        over: &[JoinedTalk],
+        devices: &Devices,
+    ) -> Result<TopicHandle, Failure> {
+        let through = self.carriers().await?.for_talk(person).await?;
+        if through.is_empty() {
+            return Err(TalkProblem::NoSharedTopic.into());
+        }
+        let (talks, now) = (all_talks(self.ports.store.as_ref()).await?, self.now());
+        let asked = talks.iter().filter_map(|talk| talk.asked_at);
+        let asked = asked.filter(|at| at.0.saturating_add(DAY_MS) > now.0);
+        if asked.count() >= ASKED_PER_DAY_MAX {
+            let limit = ASKED_PER_DAY_MAX;
+            return Err(TalkProblem::TooManyRequests { limit }.into());
+        }
+        let over = over.iter().map(|old| old.talk.topic).collect();
+        self.leave_all(over).await?;
+        let (founded, name) = (TopicName::of_talk(person), self.name_for(person).await?);
+        let topic = Box::pin(self.engine.found_as(&founded, Naming::Like(name))).await?;
+        let talk = Talk {
+            topic: topic.keys().id,
+            person,
+            asked_at: None,
+            moved_from: None,
+        };
+        let sending = async {
+            self.notes().note_talk(&talk).await?;
+            self.send_request(person, &topic, &through, devices).await
+        };
+        if let Err(failure) = Box::pin(sending).await {
+            // Show no talk that the other person will never hear of.
+            if let Err(error) = self.leave_all(vec![talk.topic]).await {
+                tracing::warn!(why = %error.in_one_line(), "failed to leave a talk whose request was not sent");
+            }
+            return Err(failure);
+        }
+        self.record_request(&talk).await?;
+        Ok(topic)
+    }
+
+    /// Accepts a request to talk, and leaves the other talks with its sender. They stay readable.
+    async fn join_talk(
+        &self,
+        request: &Received,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicHandle, Failure> {
+        let ticket = self.ticket_in(request).await?;
+        let (id, person) = (request.topic(), request.by);
+        let mut others = self.joined_with(person).await?;
+        others.retain(|other| other.talk.topic != id);
+        // Record the talk first, so that a failure leaves no topic that is not known as a talk.
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        if talks.iter().all(|talk| talk.topic != id) {
+            let unread = others.iter().find(|other| other.phase == Phase::Unanswered);
+            let talk = Talk {
+                topic: id,
+                person,
+                asked_at: None,
+                moved_from: unread.map(|other| other.talk.topic),
+            };
+            self.notes().note_talk(&talk).await?;
+        }
+        let others = others.into_iter().map(|other| other.talk.topic).collect();
+        self.leave_all(others).await?;
+        // An earlier try may have joined it and then failed to record the answer.
+        let is_in =
+            |topic: &TopicHandle| topic.group().map(GroupHandle::standing) == Some(Standing::In);
+        let topic = match self.engine.topic(&id).filter(is_in) {
+            Some(topic) => topic,
+            None => {
+                let naming = Naming::chosen_or(local_name, &self.name_for(person).await?);
+                Box::pin(self.engine.accept_as(ticket, naming)).await?
+            }
+        };
+        self.notes().answer(request, Answer::Accepted).await?;
+        Ok(topic)
+    }
+
+    async fn leave_all(&self, talks: Vec<TopicId>) -> Result<(), Failure> {
+        for id in talks {
+            Box::pin(self.engine.leave(id)).await?;
+        }
+        Ok(())
     }
 
     async fn received(&self, id: EventId) -> Result<Received, Failure> {
@@ -194,127 +282,11 @@ impl Talks {
         received.ok_or_else(|| TalkProblem::NoRequest.into())
     }
 
-    /// Founds a private topic and invites the members of `from`, except those in `without`. Returns the
-    /// topic, and each invited person with whether they are connected.
-    pub(crate) async fn found_from(
-        &self,
-        name: &TopicName,
-        naming: Naming,
-        from: &TopicHandle,
-        without: &[AuthorId],
-    ) -> Result<(TopicHandle, Vec<(AuthorId, bool)>), Failure> {
-        let mut people = self.people_of(from).await?;
-        people.retain(|person| !without.contains(person));
-        people.truncate(TOPIC_PERSONS_MAX - 1);
-        if people.is_empty() {
-            return Err(TalkProblem::NobodyToInvite { topic: from.name() }.into());
-        }
-        let topic = Box::pin(self.engine.found_as(name, naming)).await?;
-        let group = topic.group().cloned().ok_or_else(Failure::closed)?;
-        let (ticket, until) = self.ticket(&group, false).await?;
-        for person in &people {
-            from.send_invite(*person, &ticket, until).await?;
-        }
-        let online = connected(from).await?;
-        let people = people.into_iter();
-        Ok((
-            topic,
-            people.map(|one| (one, online.contains(&one))).collect(),
-        ))
-    }
-
-    /// The other members of a topic. In a public topic, these are the recent or connected authors who are
-    /// not muted.
-    async fn people_of(&self, topic: &TopicHandle) -> Result<Vec<AuthorId>, Failure> {
-        let store = &self.ports.store;
-        let mut people: Vec<AuthorId> = match topic.group() {
-            Some(group) => {
-                let members = members::members(&group.roster().await?).members.into_iter();
-                members.map(|member| member.author.pubkey).collect()
-            }
-            None => {
-                let newest = store.newest(topic.keys().id, RECENT_EVENTS, None).await?;
-                let authors = newest.iter().map(|stored| stored.event.author());
-                let (online, muted) = (connected(topic).await?, store.muted().await?);
-                let all = online.into_iter().chain(authors);
-                all.filter(|person| !muted.contains(person)).collect()
-            }
-        };
-        let mut seen = BTreeSet::from([self.me()]);
-        people.retain(|person| seen.insert(*person));
-        Ok(people)
-    }
-
-    /// The joined talk with a person, if any.
-    async fn current(
-        &self,
-        person: AuthorId,
-    ) -> Result<Option<(Talk, TopicHandle, GroupHandle)>, Failure> {
-        let talks = all_talks(self.ports.store.as_ref()).await?.into_iter();
-        let joined = talks
-            .filter(|talk| talk.person == person)
-            .filter_map(|talk| {
-                let topic = self.engine.topic(&talk.topic)?;
-                let group = topic.group()?.clone();
-                Some((talk, topic, group))
-            });
-        // If there are several, prefer a usable one, then the one requested last.
-        Ok(joined.max_by_key(|(talk, _, group)| {
-            let works = matches!(group.standing(), Standing::In | Standing::Waiting);
-            (works, talk.asked_at)
-        }))
-    }
-
-    /// Chooses an unused local name for a talk with a person.
-    async fn name_for(&self, person: AuthorId) -> Result<TopicName, Failure> {
-        let stored = self.ports.store.profile(person).await?;
-        let name = stored.as_ref().and_then(|stored| stored.profile.name());
-        let joined = self.ports.book.joined().await?;
-        let is_free = |name: &TopicName| joined.iter().all(|topic| topic.name != *name);
-        Ok(TopicName::of_talk_with(person, name, is_free))
-    }
-
-    /// Creates an invite. Returns its ticket and its expiry.
-    async fn ticket(
-        &self,
-        group: &GroupHandle,
-        once: bool,
-    ) -> Result<(Zeroizing<String>, UnixMs), Failure> {
-        let until = UnixMs(self.now().0 + INVITATION_MS);
-        let invite = Command::Invite {
-            once,
-            until: until.secs(),
-        };
-        let Done::Invited(mut ticket) = group.command(invite).await? else {
-            return Err(Failure::unexpected("no ticket was made"));
-        };
-        let network = self.ports.network.as_ref();
-        let is_on_loopback = is_on_loopback(network).await;
-        add_addresses(network, &mut ticket.peers, is_on_loopback).await;
-        Ok((ticket.encode(is_on_loopback)?, until))
-    }
-
-    /// Sends `person` a request through shared topics. Returns `false` if there is no shared topic, and
-    /// fails only if it sent nothing.
-    async fn send_request(
-        &self,
-        person: AuthorId,
-        topic: &TopicHandle,
-        group: &GroupHandle,
-    ) -> Result<bool, Failure> {
-        let through = self.request_topics(person).await?;
-        let Some((first, others)) = through.split_first() else {
-            tracing::info!(topic = %topic.name(), "no shared topic is left for a request");
-            return Ok(false);
-        };
-        let (ticket, until) = self.ticket(group, true).await?;
-        first.send_invite(person, &ticket, until).await?;
-        for other in others {
-            if let Err(error) = other.send_invite(person, &ticket, until).await {
-                tracing::warn!(%error, "failed to send a request through a further topic");
-            }
-        }
-        Ok(true)
+    async fn ticket_in(&self, request: &Received) -> Result<Ticket, Failure> {
+        let ticket = self.notes().ticket(request).await?;
+        let ticket = ticket.ok_or(TalkProblem::RequestGone)?;
+        let is_on_loopback = is_on_loopback(self.ports.network.as_ref()).await;
+        Ok(Ticket::parse(&ticket, is_on_loopback)?)
     }
 
     /// Records that the request for `talk` was sent now.
@@ -326,190 +298,28 @@ impl Talks {
         Ok(self.notes().note_talk(&asked).await?)
     }
 
-    /// The topics that should carry a request to a person: one in which they are connected, or else a few
-    /// in which they were seen. Private topics come first, because fewer people see the request there.
-    async fn request_topics(&self, person: AuthorId) -> Result<Vec<TopicHandle>, Failure> {
-        let store = &self.ports.store;
-        let talks = all_talks(store.as_ref()).await?;
-        let is_talk = |id: TopicId| talks.iter().any(|talk| talk.topic == id);
-        let mut found = Vec::new();
-        for topic in self.engine.all_topics().await {
-            let (id, is_private) = (topic.keys().id, topic.group().is_some());
-            if topic.keys().is_of_devices() || is_talk(id) {
-                continue;
-            }
-            let is_connected = connected(&topic).await?.contains(&person);
-            let is_known = match topic.group() {
-                Some(group) => group.standing() == Standing::In && is_member(group, person).await?,
-                None => {
-                    is_connected
-                        || store.profile_in(id, person).await?.is_some()
-                        || !store
-                            .authors_within(id, person..=person, 1)
-                            .await?
-                            .is_empty()
-                }
-            };
-            if is_known {
-                found.push((!is_connected, !is_private, topic));
-            }
-        }
-        found.sort_by_key(|(is_away, is_public, _)| (*is_away, *is_public));
-        let limit = match found.first() {
-            Some((false, ..)) => 1,
-            _ => REQUEST_TOPICS_MAX,
-        };
-        let found = found.into_iter().take(limit);
-        Ok(found.map(|(_, _, topic)| topic).collect())
+    /// Chooses an unused local name for a talk with a person.
+    async fn name_for(&self, person: AuthorId) -> Result<TopicName, Failure> {
+        let stored = self.ports.store.profile(person).await?;
+        let name = stored.as_ref().and_then(|stored| stored.profile.name());
+        let joined = self.ports.book.joined().await?;
+        let is_free = |name: &TopicName| joined.iter().all(|topic| topic.name != *name);
+        Ok(TopicName::of_talk_with(person, name, is_free))
     }
 
-    async fn join(
-        &self,
-        received: &Received,
-        local_name: Option<TopicName>,
-    ) -> Result<TopicHandle, Failure> {
-        let ticket = self.notes().ticket(received).await?;
-        let ticket = ticket.ok_or(TalkProblem::RequestGone)?;
-        let is_on_loopback = is_on_loopback(self.ports.network.as_ref()).await;
-        let ticket = Ticket::parse(&ticket, is_on_loopback)?;
-        let name = match received.is_talk() {
-            true => self.name_for(received.by).await?,
-            false => ticket.name.clone(),
-        };
-        let naming = Naming::chosen_or(local_name, &name);
-        let mut joined = None;
-        if received.is_talk() {
-            // Record the talk first, so that a failure leaves no topic that is not known as a talk.
-            let talk = Talk {
-                topic: ticket.group.local_id(),
-                person: received.by,
-                asked_at: None,
-                moved_from: None,
-            };
-            self.notes().note_talk(&talk).await?;
-            // An earlier try may have joined it and then failed to record the answer.
-            let is_in = |topic: &TopicHandle| {
-                topic.group().map(GroupHandle::standing) == Some(Standing::In)
-            };
-            joined = self.engine.topic(&talk.topic).filter(is_in);
-        }
-        let topic = match joined {
-            Some(topic) => topic,
-            None => Box::pin(self.engine.accept_as(ticket, naming)).await?,
-        };
-        self.notes().answer(received, Answer::Accepted).await?;
-        Ok(topic)
+    async fn carriers(&self) -> Result<Carriers, Failure> {
+        Carriers::read(&self.engine, self.ports.store.clone()).await
     }
 
-    /// Resolves the requests that need no answer from the user, who has joined that talk already or has
-    /// sent the same person a request.
-    async fn resolve_requests(&self) -> Result<(), Failure> {
-        let _one_at_a_time = self.opening.lock().await;
-        self.engine.all_topics().await;
-        let now = self.now();
-        let received = all_received(self.ports.store.as_ref()).await?;
-        for theirs in received
-            .iter()
-            .filter(|one| one.is_talk() && one.is_open(now))
-        {
-            let Some((talk, topic, group)) = self.current(theirs.by).await? else {
-                continue;
-            };
-            let is_in = matches!(group.standing(), Standing::In | Standing::Waiting);
-            if group.id().0 == theirs.group.0 {
-                match is_in {
-                    true => self.notes().answer(theirs, Answer::Accepted).await?,
-                    // The earlier invite had expired.
-                    false => drop(Box::pin(self.join(theirs, None)).await?),
-                }
-                continue;
-            }
-            let Some(asked_at) = talk.asked_at else {
-                continue;
-            };
-            if is_member(&group, theirs.by).await? {
-                continue;
-            }
-            // Both have sent a request, and only one of the two talks stays.
-            let is_asked = asked_at.0.saturating_add(INVITATION_MS) > now.0;
-            if is_asked && stays_mine(self.me(), theirs.by) {
-                self.notes().answer(theirs, Answer::Accepted).await?;
-                continue;
-            }
-            let old = topic.keys().id;
-            Box::pin(self.engine.leave(old)).await?;
-            let joined = Box::pin(self.join(theirs, None)).await?;
-            let moved = Talk {
-                topic: joined.keys().id,
-                person: theirs.by,
-                asked_at: None,
-                moved_from: Some(old),
-            };
-            self.notes().note_talk(&moved).await?;
-        }
-        Box::pin(self.move_posts()).await
+    fn notes(&self) -> &Notes {
+        self.engine.notes()
     }
 
-    /// Copies this person's posts from an abandoned talk into the one that replaced it.
-    async fn move_posts(&self) -> Result<(), Failure> {
-        for talk in all_talks(self.ports.store.as_ref()).await? {
-            let Some(old) = talk.moved_from else { continue };
-            let Some(topic) = self.engine.topic(&talk.topic) else {
-                continue;
-            };
-            if topic.group().map(GroupHandle::standing) != Some(Standing::In) {
-                continue;
-            }
-            let page = Page {
-                author: Some(self.me()),
-                ..Page::newest(MOVED_POSTS_MAX)
-            };
-            let posts = self.ports.store.posts(old, page, self.me()).await?;
-            let posts = posts.iter().rev().filter(|post| post.deleted_at.is_none());
-            for post in posts {
-                topic
-                    .post_again(post.text(), post.event.order().at())
-                    .await?;
-            }
-            let done = Talk {
-                moved_from: None,
-                ..talk
-            };
-            self.notes().note_talk(&done).await?;
-        }
-        Ok(())
+    fn now(&self) -> UnixMs {
+        self.ports.clock.now().unix
     }
 
-    /// Returns for each joined talk whether the other person has joined it too.
-    pub(crate) async fn joined_by_other(&self) -> Result<BTreeMap<TopicId, bool>, Failure> {
-        let mut joined = BTreeMap::new();
-        for talk in all_talks(self.ports.store.as_ref()).await? {
-            let topic = self.engine.topic(&talk.topic);
-            if let Some(group) = topic.as_ref().and_then(TopicHandle::group) {
-                joined.insert(talk.topic, is_member(group, talk.person).await?);
-            }
-        }
-        Ok(joined)
+    fn me(&self) -> AuthorId {
+        self.ports.identity.author()
     }
-}
-
-/// Whether a person is a member of the private topic.
-async fn is_member(group: &GroupHandle, person: AuthorId) -> Result<bool, Failure> {
-    let members = members::members(&group.roster().await?).members;
-    Ok(members.iter().any(|member| member.author.pubkey == person))
-}
-
-/// The authors of a topic's connected peers.
-async fn connected(topic: &TopicHandle) -> Result<BTreeSet<AuthorId>, Failure> {
-    let peers = topic.peers().await?.into_iter();
-    let authors = peers.filter_map(|peer| peer.author);
-    Ok(authors.map(|author| author.pubkey).collect())
-}
-
-/// Whether an event may leave a request to resolve.
-fn triggers_resolving(_topic: &TopicName, event: &TopicEvent) -> bool {
-    matches!(
-        event,
-        TopicEvent::Invited { .. } | TopicEvent::Standing { .. } | TopicEvent::Resync
-    )
 }

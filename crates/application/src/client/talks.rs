@@ -2,19 +2,19 @@
 //!
 //! Owns their views. Must never show a request from a muted author.
 
-use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef};
+use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, TopicRef};
 
 use super::{Running, Stored, apart, members::naming, names::check_name};
 use crate::{
     Failure,
-    invitations::{all_received, all_talks},
+    invitations::{all_received, all_talks, newest_request},
     views::{FoundedView, InvitedView, RequestView, TalkView, TopicView},
 };
 
 impl Running {
     pub(super) async fn talk(&self, person: AuthorId) -> Result<TopicView, Failure> {
-        let talks = self.talks.clone();
-        let topic = apart(async move { talks.open(person).await }).await?;
+        let (talks, devices) = (self.talks.clone(), self.devices.clone());
+        let topic = apart(async move { talks.open(person, &devices).await }).await?;
         self.view(&topic).await
     }
 
@@ -45,7 +45,11 @@ impl Running {
         let naming = naming(&name, local_name)?;
         let from = self.handle(from).await?;
         let (talks, without) = (self.talks.clone(), without.to_vec());
-        let founded = apart(async move { talks.found_from(&name, naming, &from, &without).await });
+        let devices = self.devices.clone();
+        let founded = apart(async move {
+            let founded = talks.found_from(&name, naming, from, &without, &devices);
+            founded.await
+        });
         let (topic, people) = founded.await?;
         let mut invited = Vec::new();
         for (person, is_here) in people {
@@ -60,16 +64,20 @@ impl Running {
         })
     }
 
-    /// Adds to the view of each talk the other person, and whether they have joined.
+    /// Adds to the view of each talk the other person, and where the talk stands.
     pub(super) async fn name_talks(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
         self.stored.name_talks(topics).await?;
         if topics.iter().all(|topic| topic.talk.is_none()) {
             return Ok(());
         }
-        let joined = self.talks.joined_by_other().await?;
+        let ids: Vec<TopicId> = topics.iter().map(|topic| topic.id).collect();
+        let joined = self.talks.joined(|talk| ids.contains(&talk.topic)).await?;
         for topic in topics {
-            if let Some(talk) = &mut topic.talk {
-                talk.has_come = joined.get(&topic.id).copied();
+            let joined = joined.iter().find(|joined| joined.talk.topic == topic.id);
+            if let Some((talk, joined)) = topic.talk.as_mut().zip(joined) {
+                talk.has_come = Some(joined.has_other());
+                talk.is_over = joined.is_over();
+                talk.words = joined.words().map(|words| words.to_string());
             }
         }
         Ok(())
@@ -85,7 +93,7 @@ impl Stored {
                 topic.talk = Some(TalkView {
                     with: self.profile_of(talk.person).await?.author,
                     has_come: None,
-                    is_over: false, // UNFINISHED
+                    is_over: false,
                     words: None,
                 });
             }
@@ -97,13 +105,17 @@ impl Stored {
         let (now, muted) = (self.now(), self.store.muted().await?);
         let joined = self.joined().await?;
         let mut requests = Vec::new();
-        for received in all_received(self.store.as_ref()).await? {
+        let store = self.store.as_ref();
+        let (all, talks) = (all_received(store).await?, all_talks(store).await?);
+        for received in &all {
             let through = joined.iter().find(|topic| topic.id == received.through);
             // Hide a request that came through a topic that was left since.
             let Some(through) = through.filter(|_| received.is_open(now)) else {
                 continue;
             };
-            if muted.contains(&received.by) {
+            let newest = newest_request(&all, &talks, received.by, now);
+            let is_replaced = received.is_talk() && newest != Some(received);
+            if is_replaced || muted.contains(&received.by) {
                 continue;
             }
             requests.push(RequestView {
@@ -115,7 +127,7 @@ impl Stored {
                 at: received.at,
                 expires_at: received.until,
                 is_known: received.is_known,
-                anew_words: None, // UNFINISHED
+                anew_words: received.begins_anew(&talks).then(|| received.words.clone()),
             });
         }
         requests.sort_by_key(|request| !request.is_known);

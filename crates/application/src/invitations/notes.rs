@@ -12,7 +12,7 @@ use kukuri_domain::{
     AuthorId, EntryKey, EntryValue, EventId, Hlc, SignedEvent, TopicId, TopicKeys, UnixMs,
     event::{Draft, Meaning, TopicTag},
     limits::{EVENT_FUTURE_MS_MAX, INVITATION_MS},
-    roster::Ticket,
+    roster::{SafetyWords, Ticket},
     topic::{GroupId, Visibility},
 };
 use serde::{Serialize, de::DeserializeOwned};
@@ -118,7 +118,7 @@ impl Notes {
             return Ok(None);
         };
         let by = received.by;
-        let kept = all_received(self.store.as_ref()).await?;
+        let mut kept = all_received(self.store.as_ref()).await?;
         if kept.iter().any(|one| one.id == received.id) || self.store.muted().await?.contains(&by) {
             return Ok(None);
         }
@@ -126,6 +126,8 @@ impl Notes {
             || self
                 .has_written_with(&mut friends, topic.id, by, now)
                 .await?;
+        let talks = all_talks(self.store.as_ref()).await?;
+        kept.retain(|one| one.group == received.group || !one.is_disowned(&talks));
         let verdict = judge(&kept, &received, now);
         if verdict != Verdict::Ignore {
             self.note_received(&received).await?;
@@ -158,6 +160,7 @@ impl Notes {
             through,
             by,
             group: EventId(ticket.group.0),
+            words: SafetyWords::of(ticket.group, ticket.secret.key()).to_string(),
             name: ticket.name,
             at: now,
             until: invitation.until,

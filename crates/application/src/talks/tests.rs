@@ -2,27 +2,40 @@
 
 use std::time::Duration;
 
-use kukuri_domain::{TopicKeys, TopicName, event::INVITATION_KIND};
+use kukuri_domain::{
+    SignedEvent, TopicId, TopicKeys, TopicName, TopicRef,
+    event::{INVITATION_KIND, Meaning},
+};
 use rstest::rstest;
 use tokio::time::sleep;
 
 use crate::{
     Client, Code,
+    backup::Replace,
     client::ReadQuery,
     invitations::stays_mine,
-    ports::{EventLog as _, PeerContact, TopicBook as _},
+    keys::open_or_create_keys,
+    operations::Progress,
+    pairing::{accept, parse_ticket},
+    ports::{EventLog as _, Identity as _, PeerContact, TopicBook as _},
+    safeguard::Safeguard,
     testing::{
         eventually,
         network::{Hub, address_of},
         pairing::FakeLink,
         profile::{FakeNode, FakeProfile},
         store::StoreFault,
+        vault::FakeIdentity,
     },
-    views::{RequestView, TopicView},
+    views::{Loss, RequestView, Standing, TalkView, TopicView},
 };
+
+/// Long enough for all that nodes do by themselves. The clock is paused.
+const SETTLE: Duration = Duration::from_secs(3 * 60);
 
 struct Person {
     profile: FakeProfile,
+    link: FakeLink,
     client: Client,
     _node: FakeNode,
 }
@@ -39,8 +52,15 @@ enum Fault {
 impl Person {
     /// Starts a node in the lobby, which knows the address of `known`.
     async fn new(hub: &Hub, name: &str, known: Option<&Person>) -> Self {
-        let profile = FakeProfile::default();
-        let node = profile.start(hub, &FakeLink::default()).await;
+        let person = Self::start(FakeProfile::default(), hub, known).await;
+        person.client.set_profile(name, None).await.expect("named");
+        person.client.join(lobby()).await.expect("joined");
+        person
+    }
+
+    async fn start(profile: FakeProfile, hub: &Hub, known: Option<&Person>) -> Self {
+        let link = FakeLink::default();
+        let node = profile.start(hub, &link).await;
         let client = node.client.clone();
         if let Some(peer) = known.map(|other| other.client.peer_id()) {
             let (book, id) = (profile.book(), TopicKeys::public(lobby()).id);
@@ -48,12 +68,62 @@ impl Person {
             let stored = book.note_contact(id, peer, contact, client.now()).await;
             stored.expect("stored");
         }
-        client.set_profile(name, None).await.expect("named");
-        client.join(lobby()).await.expect("joined");
         Self {
             profile,
+            link,
             client,
             _node: node,
+        }
+    }
+
+    /// Pairs a limited device, which meets `known` in the lobby.
+    async fn pair(&self, hub: &Hub, known: &Person) -> Self {
+        let (client, link, mut profile) = (&self.client, &self.link, FakeProfile::default());
+        profile.clock = self.profile.clock.clone();
+        let offer = client.start_pairing(None).await.expect("a ticket");
+        let ticket = parse_ticket(&offer.ticket, link, client.now()).expect("a ticket");
+        let (clock, progress) = (profile.clock.as_ref(), Progress::default());
+        let accepted = accept(&profile, Replace::Never, link, &ticket, clock, &progress).await;
+        accepted.expect("paired");
+        let device = Self::start(profile, hub, Some(known)).await;
+        sleep(SETTLE).await;
+        device
+    }
+
+    /// A device of this person that was stolen and removed. It still reads the lobby.
+    async fn lose_device(&self, hub: &Hub, known: &Person) -> Self {
+        let stolen = self.pair(hub, known).await;
+        let peer = stolen.client.peer_id();
+        let removed = self.client.remove_device(peer, Loss::default()).await;
+        removed.expect("removed");
+        sleep(SETTLE).await;
+        stolen
+    }
+
+    async fn talk(&self, other: &Person) -> TopicView {
+        let talk = self.client.talk(other.client.author()).await;
+        talk.expect("a talk")
+    }
+
+    /// The only talk: its id, and how it stands.
+    async fn only_talk(&self) -> (TopicId, TalkView) {
+        let mut talks = self.talks().await;
+        assert_eq!(talks.len(), 1, "{talks:?}");
+        let topic = talks.remove(0);
+        (topic.id, topic.talk.expect("a talk"))
+    }
+
+    async fn until_in(&self, topic: &str) {
+        eventually("the device is in", async || {
+            let view = self.client.topic(name(topic)).await.ok()?;
+            (view.standing == Some(Standing::In)).then_some(())
+        })
+        .await;
+    }
+
+    fn connect(&self, hub: &Hub, others: &[&Person], is_connected: bool) {
+        for other in others {
+            hub.set_connected(self.client.peer_id(), other.client.peer_id(), is_connected);
         }
     }
 
@@ -81,34 +151,56 @@ impl Person {
         request
     }
 
-    /// The joined topics except the lobby. Each must be a talk.
+    /// The joined topics except the lobby and the family. Each must be a talk.
     async fn talks(&self) -> Vec<TopicView> {
         let mut topics = self.client.topics().await.expect("read");
-        topics.retain(|topic| topic.name != lobby());
+        topics.retain(|topic| ![lobby(), name("family")].contains(&topic.name));
         let is_talk = |topic: &TopicView| topic.talk.is_some();
         assert!(topics.iter().all(is_talk), "{topics:?}");
         topics
     }
 
-    /// The requests that the lobby holds, as JSON.
-    async fn requests_in_lobby(&self) -> Vec<String> {
+    /// The requests that the lobby holds.
+    async fn requests_in_lobby(&self) -> Vec<SignedEvent> {
         let (store, id) = (self.profile.store(), TopicKeys::public(lobby()).id);
         let stored = store.newest(id, 100, None).await.expect("read");
         let sent = stored.iter().map(|stored| &stored.event);
         let sent = sent.filter(|event| event.kind() == INVITATION_KIND);
-        sent.map(|event| event.to_json()).collect()
+        sent.cloned().collect()
     }
 
     async fn texts(&self, topic: &str) -> Vec<String> {
-        let topic: TopicName = topic.parse().expect("a name");
-        let page = self.client.read(ReadQuery::newest(topic, 9)).await;
+        let page = self.client.read(ReadQuery::newest(name(topic), 9)).await;
         let posts = page.map_or_else(|_| Vec::new(), |page| page.posts);
         posts.iter().map(|post| post.text().to_owned()).collect()
     }
 }
 
+fn name(text: &str) -> TopicName {
+    text.parse().expect("a name")
+}
+
 fn lobby() -> TopicName {
-    "lobby".parse().expect("a name")
+    name("lobby")
+}
+
+/// Founds the private topic `family` for two.
+async fn share_family(founder: &Person, other: &Person) {
+    let founded = founder.client.create_private(name("family")).await;
+    founded.expect("founded");
+    let invite = founder.client.invite(name("family"), true, None).await;
+    let invite = invite.expect("invited");
+    other.client.accept(&invite.ticket).await.expect("accepted");
+    other.until_in("family").await;
+}
+
+/// Ann asks and Bob accepts. Returns the id of the talk.
+async fn begin_talk(ann: &Person, bob: &Person) -> TopicId {
+    let id = ann.talk(bob).await.id;
+    assert_eq!(bob.request().await.anew_words, None);
+    assert_eq!(bob.talk(ann).await.id, id);
+    sleep(SETTLE).await;
+    id
 }
 
 /// Ann and Bob, who see each other in the lobby.
@@ -150,7 +242,8 @@ async fn a_request_names_nobody_and_leads_to_one_talk() {
     assert_eq!((request.by.pubkey, &request.topic), (ann_id, &lobby()));
     let sent = ann.requests_in_lobby().await;
     assert_eq!(sent.len(), 1, "it is sent once");
-    let names_bob = sent[0].contains(&bob_id.to_string()) || sent[0].contains("npub1");
+    let sent = sent[0].to_json();
+    let names_bob = sent.contains(&bob_id.to_string()) || sent.contains("npub1");
     assert!(!names_bob, "{sent:?}");
 
     // Declining hides the request from Bob and changes nothing for Ann.
@@ -276,4 +369,173 @@ async fn a_request_stays_open_if_declining_fails() {
     declined.expect("declines");
     assert_eq!(bob.requests().await, []);
     assert!(bob.talks().await.is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_talk_that_one_has_left_is_over_and_either_can_begin_anew() {
+    for leaver_asks in [true, false] {
+        let (ann, bob) = two(&Hub::new()).await;
+        let old = begin_talk(&ann, &bob).await;
+        assert!(!ann.only_talk().await.1.is_over);
+        ann.client.post(name("@bob"), "old").await.expect("posted");
+        bob.client.leave(name("@ann")).await.expect("left");
+        let is_over = async || ann.only_talk().await.1.is_over.then_some(());
+        eventually("ann sees that it is over", is_over).await;
+
+        let (asker, asked) = if leaver_asks {
+            (&bob, &ann)
+        } else {
+            (&ann, &bob)
+        };
+        let new = asker.talk(asked).await;
+        assert_ne!(new.id, old);
+        let words = new.talk.expect("a talk").words;
+        let request = asked.request().await;
+        assert!(
+            words.is_some() && request.anew_words == words,
+            "{request:?}"
+        );
+        let refused = asked.client.accept_request(request.id, None).await.err();
+        assert_eq!(refused.map(|failure| failure.code), Some(Code::Refused));
+        sleep(SETTLE).await;
+        assert_eq!(asked.request().await, request, "nothing accepts it unasked");
+
+        for _twice in 0..2 {
+            assert_eq!(asked.talk(asker).await.id, new.id);
+        }
+        check_one_talk(&ann, &bob).await;
+        let old = TopicRef::IdPrefix(old.to_string());
+        let page = ann.client.read(ReadQuery::newest(old, 9)).await;
+        assert_eq!(page.expect("still readable").posts[0].text(), "old");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_talk_that_is_over_stays_joined_if_no_request_can_be_sent() {
+    let (ann, bob) = two(&Hub::new()).await;
+    let old = begin_talk(&ann, &bob).await;
+    bob.client.leave(name("@ann")).await.expect("left");
+    sleep(SETTLE).await;
+    ann.client.leave(lobby()).await.expect("left");
+    let refused = ann.client.talk(bob.client.author()).await.err();
+    assert_eq!(refused.map(|failure| failure.code), Some(Code::NotFound));
+    assert_eq!(ann.only_talk().await.0, old);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_thiefs_request_replaces_no_talk_and_blocks_no_later_one() {
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    let thief = bob.lose_device(&hub, &ann).await;
+    let first = begin_talk(&ann, &bob).await;
+    // The thief first tries Ann's request, whose ticket Bob has used.
+    thief.talk(&ann).await;
+    sleep(SETTLE).await;
+    let stolen = thief.talk(&ann).await;
+    sleep(SETTLE).await;
+    let request = ann.request().await;
+    assert_eq!(request.anew_words, stolen.talk.expect("a talk").words);
+    assert_eq!(ann.only_talk().await.0, first);
+
+    let declined = ann.client.decline_request(request.id).await;
+    declined.expect("declined");
+    assert_eq!(ann.talk(&bob).await.id, first);
+    bob.client.leave(name("@ann")).await.expect("left");
+    let second = bob.talk(&ann).await.id;
+    assert!(ann.request().await.anew_words.is_some());
+    assert_eq!(ann.talk(&bob).await.id, second);
+    check_one_talk(&ann, &bob).await;
+}
+
+#[rstest]
+#[case::with_the_safeguard(None, 0)]
+#[case::without_it(Some(Safeguard::PrivateRequests), 1)]
+#[tokio::test(start_paused = true)]
+async fn a_removed_device_gets_no_request_if_the_two_share_a_private_topic(
+    #[case] off: Option<Safeguard>,
+    #[case] leaked: usize,
+) {
+    Safeguard::turn_off(off);
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    share_family(&ann, &bob).await;
+    let thief = bob.lose_device(&hub, &ann).await;
+    // Only the thief is connected under Bob's name.
+    bob.connect(&hub, &[&ann, &thief], false);
+    sleep(SETTLE).await;
+    ann.talk(&bob).await;
+    sleep(SETTLE).await;
+    assert_eq!(thief.requests().await.len(), leaked);
+    if off.is_none() {
+        bob.connect(&hub, &[&ann], true);
+        sleep(SETTLE).await;
+        assert_eq!(bob.request().await.topic, name("family"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn ones_own_server_lets_the_other_in_and_holds_the_talk() {
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    let server = ann.pair(&hub, &bob).await;
+    let talk = ann.talk(&bob).await;
+    ann.client.post(&talk.name, "hi").await.expect("posted");
+    let synced = ann.client.sync(Some((&talk.name).into()), 60_000).await;
+    assert!(synced.expect("synced")[0].complete);
+    assert_eq!(server.talk(&bob).await.id, talk.id, "it need not invite");
+    ann.connect(&hub, &[&bob, &server], false);
+
+    bob.request().await;
+    bob.talk(&ann).await;
+    let has_post = async || (bob.texts("@ann").await == ["hi"]).then_some(());
+    eventually("bob reads it", has_post).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_device_that_was_off_while_both_asked_keeps_the_talk_that_stayed() {
+    let hub = Hub::new();
+    let (mut ann, mut bob) = two(&hub).await;
+    if !stays_mine(ann.client.author(), bob.client.author()) {
+        (ann, bob) = (bob, ann);
+    }
+    let phone = ann.pair(&hub, &bob).await;
+    phone.connect(&hub, &[&ann, &bob], false);
+    ann.connect(&hub, &[&bob], false);
+    let stays = ann.talk(&bob).await.id;
+    assert_ne!(bob.talk(&ann).await.id, stays);
+    sleep(SETTLE).await;
+    ann.connect(&hub, &[&bob], true);
+    sleep(SETTLE).await;
+    phone.connect(&hub, &[&ann, &bob], true);
+    sleep(2 * SETTLE).await;
+
+    assert_eq!(phone.requests_in_lobby().await.len(), 2);
+    assert_eq!(phone.requests().await, []);
+    assert_eq!(phone.talk(&bob).await.id, stays);
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_person_of_another_topic_gets_a_ticket_of_their_own() {
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    let cleo = Person::new(&hub, "Cleo", Some(&ann)).await;
+    share_family(&ann, &bob).await;
+    sleep(SETTLE).await;
+    let founded = ann
+        .client
+        .create_from(name("club"), lobby(), Vec::new(), None);
+    assert_eq!(founded.await.expect("founded").invited.len(), 2);
+    let invites = ann.client.invites(name("club")).await.expect("listed");
+    assert_eq!(
+        Vec::from_iter(invites.iter().map(|one| one.once)),
+        [true; 2]
+    );
+
+    for (person, through) in [(&bob, "family"), (&cleo, "lobby")] {
+        let request = person.request().await;
+        assert_eq!(request.topic, name(through));
+        let accepted = person.client.accept_request(request.id, None).await;
+        accepted.expect("accepted");
+        person.until_in("club").await;
+    }
 }

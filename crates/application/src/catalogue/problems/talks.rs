@@ -23,6 +23,10 @@ problems! {
             "there is no such request, or it has ended",
             "その申し込みはないか、期限が切れています",
             remedy = TalkRemedy::OpenInbox;
+        BeginsAnew => Refused,
+            "this request would replace your talk with this person; compare its safety words with them by another way first",
+            "この申し込みを受けると、この人との今の会話は新しい会話に替わります。先に別の方法で照合ワードを確かめてください",
+            remedy = TalkRemedy::BeginTalk;
         RequestGone => NotFound,
             "the request is not in the database any more",
             "その申し込みはもうデータベースにありません",
