@@ -10,6 +10,7 @@ mod handle;
 mod members;
 mod network;
 mod questions;
+mod rendezvous;
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap, HashSet},

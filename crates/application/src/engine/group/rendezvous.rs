@@ -1,0 +1,312 @@
+//! The meeting places of a private topic's invites (ADR 0061).
+//!
+//! A member lists itself under keys derived from each open invite, and a newcomer looks there for
+//! members that its ticket does not name. Must never use an invite after its end, or one without an end:
+//! everybody who has seen the invite can watch its meeting place.
+
+#[cfg(test)]
+mod tests;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+    time::Duration,
+};
+
+use futures_util::{StreamExt as _, future::join_all};
+use kukuri_domain::{
+    PeerId, TopicKeys, UnixMs, peer::SourceKind, roster::InviteKey, topic::GroupId,
+};
+use tokio::{
+    sync::{Semaphore, mpsc},
+    task::{AbortHandle, JoinSet},
+    time::{sleep, timeout},
+};
+
+use crate::{
+    engine::Ports,
+    membership::{EndingInvite, Membership},
+    ports::{
+        Announced, Announcement, Clock, PeerSource, Priority, Query, SourceError, TopicNetwork,
+    },
+    safeguard::Safeguard,
+};
+
+/// Time between two listings in the DHT. Readers also ask the previous half hour's slot in the first
+/// 15 minutes of a new one, so a shorter period is enough.
+const RELIST_PERIOD: Duration = Duration::from_secs(10 * 60);
+
+/// Pause after a listing that failed. It doubles up to the period.
+const RELIST_RETRY: Duration = Duration::from_secs(30);
+
+/// Pauses between a newcomer's searches, in seconds. The last one repeats.
+const SEARCH_PAUSES_SECS: [u64; 5] = [3, 10, 30, 60, 90];
+
+/// Searches that run in the foreground, because the user is likely to wait for them.
+const FOREGROUND_SEARCHES: usize = 2;
+
+/// Limit of one step of a source, in milliseconds.
+const STEP_TIMEOUT_MS: u64 = 5_000;
+
+/// Different peers that one source may name for one invite. Any holder of the ticket can list any peer.
+const FOUND_PEERS_MAX: usize = 128;
+
+/// Peers that may wait for the membership. A search waits for room.
+const FOUND_CAPACITY: usize = 16;
+
+/// The public key of an invite, and its end.
+type Invite = (InviteKey, UnixMs);
+
+/// What this device does at a meeting place.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Role {
+    Member,
+    Newcomer,
+}
+
+/// Runs one task for each meeting place of a topic. Dropping it ends them.
+pub(super) struct Rendezvous {
+    group: GroupId,
+    sources: Vec<Arc<dyn PeerSource>>,
+    network: Arc<dyn TopicNetwork>,
+    clock: Arc<dyn Clock>,
+    /// One permit, so that a topic has one listing in the DHT's queue at a time.
+    turn: Arc<Semaphore>,
+    tasks: JoinSet<()>,
+    running: BTreeMap<(Invite, Role), AbortHandle>,
+    finder: mpsc::Sender<PeerId>,
+    found: mpsc::Receiver<PeerId>,
+}
+
+impl Rendezvous {
+    pub(super) fn new(group: GroupId, ports: &Ports) -> Self {
+        // The other sources name the same peers for any keys.
+        let sources = ports.sources.iter().cloned();
+        let sources =
+            sources.filter(|source| matches!(source.kind(), SourceKind::Dht | SourceKind::Mdns));
+        let (finder, found) = mpsc::channel(FOUND_CAPACITY);
+        Self {
+            group,
+            sources: sources.collect(),
+            network: ports.network.clone(),
+            clock: ports.clock.clone(),
+            turn: Arc::new(Semaphore::new(1)),
+            tasks: JoinSet::new(),
+            running: BTreeMap::new(),
+            finder,
+            found,
+        }
+    }
+
+    /// Attends the meeting places of the membership's open invites and of its waiting join, and no others.
+    pub(super) fn follow(&mut self, membership: &Membership) {
+        if self.sources.is_empty() {
+            return;
+        }
+        let invite = |one: EndingInvite| (one.key, UnixMs(one.until.saturating_mul(1_000)));
+        let open = membership.meeting_invites(self.clock.now().unix);
+        let waiting = membership.awaited_invite();
+        self.attend(open.into_iter().map(invite), waiting.map(invite));
+    }
+
+    fn attend(&mut self, open: impl IntoIterator<Item = Invite>, waiting: Option<Invite>) {
+        let now = self.clock.now().unix;
+        let is_usable = |(_, end): &Invite| now < *end && Safeguard::MeetingPlaces.is_on();
+        let listed = open.into_iter().filter(is_usable);
+        let sought = waiting.filter(is_usable);
+        let wanted: BTreeSet<(Invite, Role)> = listed
+            .map(|invite| (invite, Role::Member))
+            .chain(sought.map(|invite| (invite, Role::Newcomer)))
+            .collect();
+        self.running.retain(|place, task| {
+            let is_wanted = wanted.contains(place);
+            if !is_wanted {
+                task.abort();
+            }
+            is_wanted
+        });
+        for (invite, role) in wanted {
+            if !self.running.contains_key(&(invite, role)) {
+                self.start(invite, role);
+            }
+        }
+    }
+
+    /// Lists and searches again at once.
+    pub(super) fn network_changed(&mut self) {
+        for ((invite, role), task) in std::mem::take(&mut self.running) {
+            task.abort();
+            self.start(invite, role);
+        }
+    }
+
+    /// The next peer that is listed for the waiting join. A peer may come again. Cancel-safe.
+    pub(super) async fn found(&mut self) -> PeerId {
+        loop {
+            tokio::select! {
+                biased;
+                Some(peer) = self.found.recv() => return peer,
+                Some(ended) = self.tasks.join_next() => match ended {
+                    Err(error) if error.is_panic() => {
+                        tracing::error!(%error, "the task of a meeting place failed");
+                    }
+                    _ => {}
+                },
+            }
+        }
+    }
+
+    fn start(&mut self, (key, end): Invite, role: Role) {
+        let place = MeetingPlace {
+            keys: Arc::new(TopicKeys::of_invite(self.group, &key.0)),
+            end,
+            network: self.network.clone(),
+            clock: self.clock.clone(),
+            turn: self.turn.clone(),
+            finder: self.finder.clone(),
+        };
+        let task = self.tasks.spawn(place.run(role, self.sources.clone()));
+        self.running.insert(((key, end), role), task);
+    }
+}
+
+/// The meeting place of one invite.
+struct MeetingPlace {
+    keys: Arc<TopicKeys>,
+    end: UnixMs,
+    network: Arc<dyn TopicNetwork>,
+    clock: Arc<dyn Clock>,
+    turn: Arc<Semaphore>,
+    finder: mpsc::Sender<PeerId>,
+}
+
+impl MeetingPlace {
+    /// Uses all sources side by side until the invite ends.
+    async fn run(self, role: Role, sources: Vec<Arc<dyn PeerSource>>) {
+        let place = &self;
+        let all = join_all(sources.iter().map(|source| async move {
+            match role {
+                // A source that watches also keeps showing this device by itself.
+                Role::Member if source.watches() => source.advertise(place.keys.clone()).await,
+                Role::Member => place.keep_listed(source.as_ref()).await,
+                Role::Newcomer => place.keep_searching(source.as_ref()).await,
+            }
+        }));
+        tokio::select! {
+            biased;
+            () = self.ended() => {}
+            _ = all => {}
+        }
+    }
+
+    /// Waits for the invite's end. Reads the clock again now and then, because timers stand still while
+    /// the machine sleeps.
+    async fn ended(&self) {
+        loop {
+            let left_ms = self.end.0.saturating_sub(self.clock.now().unix.0);
+            if left_ms == 0 {
+                return;
+            }
+            sleep(Duration::from_millis(left_ms).min(RELIST_PERIOD)).await;
+        }
+    }
+
+    async fn keep_listed(&self, source: &dyn PeerSource) {
+        let mut retry = RELIST_RETRY;
+        loop {
+            let pause = match self.list(source).await {
+                Ok(Announced::RateLimited { retry_after_ms }) => {
+                    Duration::from_millis(retry_after_ms).max(RELIST_RETRY)
+                }
+                Ok(_) => {
+                    retry = RELIST_RETRY;
+                    RELIST_PERIOD
+                }
+                Err(error) => {
+                    tracing::debug!(%error, "failed to list this device for an invite");
+                    let next = RELIST_PERIOD.min(retry * 2);
+                    std::mem::replace(&mut retry, next)
+                }
+            };
+            sleep(pause).await;
+        }
+    }
+
+    async fn list(&self, source: &dyn PeerSource) -> Result<Announced, SourceError> {
+        // Nobody closes the semaphore.
+        let _turn = self.turn.acquire().await;
+        let now = self.clock.now().unix;
+        // The log names the other members already, so nobody reads what the source finds.
+        let (finder, _) = mpsc::channel(1);
+        let announcement = Announcement {
+            topic: self.keys.clone(),
+            neighbours: Vec::new(),
+            minute: now.minute(),
+            now,
+            timeout_ms: STEP_TIMEOUT_MS,
+            priority: Priority::background(),
+            finder,
+        };
+        within_limit(source, source.announce(announcement)).await
+    }
+
+    async fn keep_searching(&self, source: &dyn PeerSource) {
+        let mut seen = BTreeSet::new();
+        for count in 0.. {
+            let priority = match count < FOREGROUND_SEARCHES {
+                true => Priority::foreground(),
+                false => Priority::background(),
+            };
+            let search = self.search(source, priority, &mut seen);
+            if let Err(error) = within_limit(source, search).await {
+                tracing::debug!(%error, "failed to look for the members of an invite");
+            }
+            let secs = SEARCH_PAUSES_SECS[count.min(SEARCH_PAUSES_SECS.len() - 1)];
+            sleep(Duration::from_secs(secs)).await;
+        }
+    }
+
+    async fn search(
+        &self,
+        source: &dyn PeerSource,
+        priority: Priority,
+        seen: &mut BTreeSet<PeerId>,
+    ) -> Result<(), SourceError> {
+        let mut candidates = source.find(Query {
+            topic: self.keys.clone(),
+            now: self.clock.now().unix,
+            timeout_ms: STEP_TIMEOUT_MS,
+            priority,
+        });
+        while let Some(candidate) = candidates.next().await {
+            let candidate = candidate?;
+            let peer = candidate.peer;
+            let has_room = seen.len() < FOUND_PEERS_MAX || seen.contains(&peer);
+            // A `Join` names the newcomer, so it goes only to a peer that a record or a tag lists.
+            if !candidate.is_member || peer == self.network.local_peer() || !has_room {
+                continue;
+            }
+            seen.insert(peer);
+            // The directory has no addresses. The network then looks the peer up when it dials.
+            if !candidate.addresses.is_empty() {
+                self.network.remember(peer, candidate.addresses);
+            }
+            if self.finder.send(peer).await.is_err() {
+                break;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Limits a request to a source that neither limits it itself nor watches for ever.
+async fn within_limit<T>(
+    source: &dyn PeerSource,
+    request: impl Future<Output = Result<T, SourceError>>,
+) -> Result<T, SourceError> {
+    if source.queues() || source.watches() {
+        return request.await;
+    }
+    let limited = timeout(Duration::from_millis(STEP_TIMEOUT_MS), request).await;
+    limited.unwrap_or(Err(SourceError::Timeout(STEP_TIMEOUT_MS)))
+}
