@@ -8,10 +8,12 @@ mod actor;
 mod audience;
 mod comparison;
 mod entries;
+mod farewell;
 mod group;
 mod leaving;
 mod listeners;
 mod private;
+mod stopped;
 mod tasks;
 #[cfg(test)]
 mod tests;
@@ -56,6 +58,7 @@ use crate::{
 };
 use actor::{Actor, GroupLink, Setup};
 use audience::{Audience, NAMES_MAX};
+use farewell::Hidden;
 use group::Group;
 
 pub use audience::EventFilter;
@@ -63,6 +66,8 @@ pub(crate) use comparison::Comparison;
 pub use entries::{Condition, EntryWrite};
 pub use group::{GroupError, GroupHandle, Roster};
 pub use private::PrivateError;
+pub use stopped::Stopped;
+pub(crate) use stopped::record_leave;
 pub use topic::{PostError, Posted, TopicClosed, TopicHandle};
 
 /// How long one topic may take to finish its acknowledgements when the node stops.
@@ -139,6 +144,8 @@ struct Inner {
     ports: Ports,
     settings: Settings,
     topics: Mutex<HashMap<TopicId, Joined>>,
+    /// Topics that were left, until a member has heard of it.
+    farewells: Mutex<HashMap<TopicId, Hidden>>,
     audience: Arc<Audience>,
     /// Set when the audience knows what the store knows.
     has_audience: OnceCell<()>,
@@ -187,6 +194,7 @@ impl Engine {
                 ports,
                 settings,
                 topics: Mutex::default(),
+                farewells: Mutex::default(),
                 audience: Arc::new(Audience::new(own)),
                 has_audience: OnceCell::new(),
                 has_distinct_names: AtomicBool::new(false),
@@ -234,6 +242,13 @@ impl Engine {
                     tracing::warn!(topic = %topic.name, %error, "a topic was not joined");
                     first_error.get_or_insert(error);
                 }
+            }
+        }
+        // The joined topics were taken out of `groups`.
+        for id in groups.into_keys() {
+            let _one_at_a_time = self.inner.changing.lock().await;
+            if let Err(error) = self.resume_farewell(id).await {
+                tracing::warn!(%error, "the members of a topic are not told that it was left");
             }
         }
         first_error.map_or(Ok(()), Err)
@@ -469,10 +484,19 @@ impl Engine {
         self.inner.audience.notify_on(filter, wake);
     }
 
+    /// Notifies `wake` whenever a joined private topic has stored statements or keys, until `wake` is
+    /// dropped.
+    pub fn notify_on_log_change(&self, wake: &Arc<Notify>) {
+        self.inner.audience.notify_on_log_change(wake);
+    }
+
     /// Tells every topic that the machine's network, or the reach of a source, has changed.
     pub async fn network_changed(&self) {
         for topic in self.topics() {
             topic.network_changed().await;
+        }
+        for farewell in self.lock_farewells().values() {
+            farewell.network_changed();
         }
     }
 
@@ -486,7 +510,10 @@ impl Engine {
             .drain()
             .map(|(_, joined)| joined)
             .collect();
-        futures_util::future::join_all(all.into_iter().map(finish)).await;
+        let farewells = std::mem::take(&mut *self.lock_farewells());
+        let topics = futures_util::future::join_all(all.into_iter().map(finish));
+        let farewells = futures_util::future::join_all(farewells.into_values().map(Hidden::end));
+        futures_util::future::join(topics, farewells).await;
     }
 
     fn lock_topics(&self) -> std::sync::MutexGuard<'_, HashMap<TopicId, Joined>> {
@@ -550,8 +577,11 @@ pub(crate) async fn record_own_profile(
 }
 
 async fn finish(joined: Joined) {
-    joined.cancel.cancel();
-    let mut task = joined.task;
+    end_task(joined.cancel, joined.task).await;
+}
+
+async fn end_task(cancel: CancellationToken, mut task: JoinHandle<()>) {
+    cancel.cancel();
     match timeout(SHUTDOWN_PATIENCE, &mut task).await {
         Ok(Ok(())) => {}
         Ok(Err(error)) => tracing::error!(%error, "a topic's task failed"),

@@ -127,27 +127,34 @@ pub async fn reserved(
     Ok((!meant.is_empty()).then_some(Reserved::Private))
 }
 
-/// The private topics that this profile has left, by their latest names; without talks.
+/// The private topics that this profile has left, by their latest names. Needs no database key.
 ///
 /// # Errors
 /// [`StoreError`].
 pub async fn left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, StoreError> {
     let joined: HashSet<TopicId> = book.joined().await?.iter().map(|it| it.id).collect();
     let names = book.private_names().await?;
-    let view = |group: &StoredGroup| {
-        let (id, founded) = (group.group.local_id(), founded_name(group)?);
-        if joined.contains(&id) || founded.is_of_devices() || founded.invited_to_talk().is_some() {
-            return None;
-        }
+    let mut left = Vec::new();
+    for group in book.groups().await? {
+        let id = group.group.local_id();
+        let Some(founded) = founded_name(&group).filter(|_| !joined.contains(&id)) else {
+            continue;
+        };
         let latest = names.iter().rfind(|(named, _)| *named == id);
-        let mut secrets = group.secrets.iter();
-        Some(LeftTopicView {
-            id,
-            name: latest.map_or(founded, |(_, name)| name.clone()),
-            has_owner_key: secrets.any(|secret| secret.name == GroupSecretName::Owner),
-        })
-    };
-    let mut left: Vec<LeftTopicView> = book.groups().await?.iter().filter_map(view).collect();
+        let is_talk = founded.invited_to_talk().is_some();
+        let name = latest.map_or(founded, |(_, name)| name.clone());
+        // Users never see kukuri's own names.
+        if !name.is_of_devices() && name.invited_to_talk().is_none() {
+            let secrets = book.secret_names(id).await?;
+            let has_owner_key = secrets.contains(&GroupSecretName::Owner);
+            left.push(LeftTopicView {
+                id,
+                name,
+                has_owner_key,
+                is_talk,
+            });
+        }
+    }
     left.sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
     Ok(left)
 }

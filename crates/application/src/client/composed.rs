@@ -64,7 +64,10 @@ pub(super) async fn owned_topics(client: &Client) -> Result<Vec<OwnedTopicView>,
         }
     }
     for left in client.left_topics().await? {
-        if left.has_owner_key && owned.iter().all(|known| known.topic_id != left.id) {
+        if left.has_owner_key
+            && !left.is_talk
+            && owned.iter().all(|known| known.topic_id != left.id)
+        {
             owned.push(OwnedTopicView {
                 topic: left.name,
                 topic_id: left.id,

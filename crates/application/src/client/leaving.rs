@@ -1,29 +1,207 @@
-//! The requests for topics that were left, and whether the others have heard of a change.
+//! Leaving and erasing topics, returning as the owner, and whether the others have heard of a change.
 
-use kukuri_domain::TopicRef;
+#[cfg(test)]
+mod tests;
 
-use super::{Local, Running};
+use kukuri_domain::{TopicId, TopicName, TopicRef, topic::Visibility};
+
+use super::{Local, Running, Stored, apart, names::check_name};
 use crate::{
-    Failure,
+    Code, Failure,
+    catalogue::problems::{MemberProblem, TopicProblem},
+    engine::{GroupError, PrivateError, Roster, record_leave},
+    membership::Refused,
+    ports::StoredGroup,
     views::{HeardView, TopicView},
 };
 
+/// A topic of which the profile has something, whether it is joined or not.
+struct Kept {
+    id: TopicId,
+    name: TopicName,
+    visibility: Visibility,
+    is_joined: bool,
+}
+
+impl Kept {
+    /// The refusal to erase it.
+    fn not_left(self) -> Failure {
+        let topic = self.name;
+        match self.visibility {
+            Visibility::Private => MemberProblem::StillAMember { topic }.into(),
+            Visibility::Public => TopicProblem::StillJoined { topic }.into(),
+        }
+    }
+}
+
 impl Local {
-    pub(super) async fn erase_topic(&self, _topic: &TopicRef) -> Result<(), Failure> {
-        Err(Failure::unexpected("UNFINISHED"))
+    /// Without a node, the next one writes the leave to the log and tells the members.
+    pub(super) async fn leave(&self, topic: &TopicRef) -> Result<bool, Failure> {
+        let stored = self.stored();
+        let id = stored.find(topic).await?.id;
+        if let Some(node) = self.running() {
+            let engine = node.engine.clone();
+            return apart(async move { Ok(engine.leave(id).await?) }).await;
+        }
+        let Some(group) = stored.book.group(id).await? else {
+            return Ok(stored.book.leave(id).await?);
+        };
+        let id = group.group;
+        let is_in = stored.roster_of(group).is_some_and(|roster| roster.is_in);
+        record_leave(stored.book.as_ref(), id, is_in).await?;
+        Ok(true)
     }
 
-    pub(super) async fn heard(&self, _topic: &TopicRef) -> Result<HeardView, Failure> {
-        Err(Failure::unexpected("UNFINISHED"))
+    pub(super) async fn erase_topic(&self, topic: &TopicRef) -> Result<(), Failure> {
+        let kept = self.stored().find_erasable(topic).await?;
+        let Some(node) = self.running() else {
+            let roster = self.roster(kept.id).await?;
+            if kept.is_joined && !roster.is_some_and(|roster| roster.is_out()) {
+                return Err(kept.not_left());
+            }
+            return Ok(self.stored().book.erase(kept.id).await?);
+        };
+        let engine = node.engine.clone();
+        apart(async move {
+            match engine.erase(kept.id).await {
+                Err(PrivateError::Group(GroupError::Refused(Refused::AlreadyIn))) => {
+                    Err(kept.not_left())
+                }
+                erased => Ok(erased?),
+            }
+        })
+        .await
+    }
+
+    pub(super) async fn heard(&self, topic: &TopicRef) -> Result<HeardView, Failure> {
+        let kept = self.stored().find_kept(topic).await?;
+        let roster = self.roster(kept.id).await?;
+        let roster = roster.ok_or_else(|| Failure::not_private(&kept.name))?;
+        Ok(self.stored().heard_view(kept.id, kept.name, &roster))
     }
 
     pub(super) async fn unheard(&self) -> Result<Vec<HeardView>, Failure> {
-        Err(Failure::unexpected("UNFINISHED"))
+        let stored = self.stored();
+        let joined = stored.joined().await?.into_iter();
+        let joined = joined.filter(|it| it.visibility == Visibility::Private);
+        let joined = joined.map(|it| (it.id, it.name));
+        let left = stored.left_topics().await?.into_iter();
+        let topics: Vec<_> = joined.chain(left.map(|it| (it.id, it.name))).collect();
+        let mut views = Vec::new();
+        for (id, name) in topics {
+            // All that is not heard has a record, and reading a log is slow.
+            if name.is_of_devices() || stored.book.group_records(id).await?.is_empty() {
+                continue;
+            }
+            if let Some(roster) = self.roster(id).await?.filter(|roster| roster.is_pending) {
+                let view = stored.heard_view(id, name, &roster);
+                views.extend(view.has_others.then_some(view));
+            }
+        }
+        Ok(views)
+    }
+
+    /// The roster of a private topic, joined or left. `None` for a public one, and for a damaged log.
+    async fn roster(&self, id: TopicId) -> Result<Option<Roster>, Failure> {
+        if let Some(node) = self.running()
+            && let Some(roster) = node.engine.running_roster(id).await
+        {
+            return Ok(Some(roster));
+        }
+        let group = self.stored().book.group(id).await?;
+        Ok(group.and_then(|group| self.stored().roster_of(group)))
     }
 }
 
 impl Running {
-    pub(super) async fn return_as_owner(&self, _topic: &TopicRef) -> Result<TopicView, Failure> {
-        Err(Failure::unexpected("UNFINISHED"))
+    pub(super) async fn return_as_owner(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
+        let kept = self.stored.find_kept(topic).await?;
+        let (id, name) = match self.stored.find_left(topic).await? {
+            Some(left) if !kept.is_joined || kept.visibility == Visibility::Public => {
+                (left.id, left.name)
+            }
+            _ if kept.visibility == Visibility::Public => {
+                return Err(Failure::not_private(&kept.name));
+            }
+            _ => (kept.id, kept.name),
+        };
+        check_name(&name)?;
+        let (engine, topic) = (self.engine.clone(), topic.clone());
+        let returned = apart(async move {
+            match engine.return_as_owner(id, name).await {
+                Err(PrivateError::Group(GroupError::Refused(Refused::NotTheOwner))) => {
+                    Err(MemberProblem::OwnerKeyElsewhere { topic }.into())
+                }
+                returned => Ok(returned?),
+            }
+        });
+        self.view(&returned.await?).await
+    }
+}
+
+impl Stored {
+    /// Resolves a joined topic, or else the one that had the name last.
+    async fn find_kept(&self, topic: &TopicRef) -> Result<Kept, Failure> {
+        let (id, name, visibility) = match self.find_readable(topic).await {
+            Ok(found) => (found.id, found.name, found.visibility),
+            Err(failure) if failure.code == Code::NotJoined => {
+                // Nobody ever let this device in, so the topic has keys and no events.
+                let (id, name) = self.stopped_private(topic).await?.pop().ok_or(failure)?;
+                (id, name, Visibility::Private)
+            }
+            Err(failure) => return Err(failure),
+        };
+        Ok(Kept {
+            id,
+            name,
+            visibility,
+            is_joined: self.book.joined_topic(id).await?.is_some(),
+        })
+    }
+
+    /// Like [`find_kept`](Self::find_kept), but never guesses among several topics that were left.
+    async fn find_erasable(&self, topic: &TopicRef) -> Result<Kept, Failure> {
+        let kept = self.find_kept(topic).await?;
+        let left = self.stopped_private(topic).await?;
+        if kept.is_joined || left.len() <= 1 {
+            return Ok(kept);
+        }
+        let details = left.iter().map(|(id, name)| format!("#{name} id:{id}"));
+        let topic = topic.clone();
+        Err(Failure {
+            details: details.collect(),
+            ..TopicProblem::AmbiguousTopic { topic }.into()
+        })
+    }
+
+    /// The private topics that `topic` means and that are stored but not joined, the latest last.
+    async fn stopped_private(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<Vec<(TopicId, TopicName)>, Failure> {
+        let names = self.book.private_names().await?.into_iter();
+        let names = names.filter(|(_, name)| !name.is_of_devices());
+        let mut stopped: Vec<(TopicId, TopicName)> = Vec::new();
+        for (id, name) in topic.meant(names, |(id, name)| (name, id)) {
+            if self.book.joined_topic(id).await?.is_none() && self.book.group(id).await?.is_some() {
+                stopped.retain(|(known, _)| *known != id);
+                stopped.push((id, name));
+            }
+        }
+        Ok(stopped)
+    }
+
+    fn roster_of(&self, group: StoredGroup) -> Option<Roster> {
+        Roster::of_locked(self.profile.author, self.profile.peer_id, group, self.now())
+    }
+
+    fn heard_view(&self, topic_id: TopicId, topic: TopicName, roster: &Roster) -> HeardView {
+        HeardView {
+            topic,
+            topic_id,
+            heard: roster.is_heard,
+            has_others: roster.has_others(self.profile.author),
+            own_device: roster.heard_by_own_device,
+        }
     }
 }

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use kukuri_domain::{AuthorId, EventId, TopicKeys, TopicRef, event, topic::Visibility};
+use kukuri_domain::{AuthorId, EventId, TopicKeys, TopicRef, event};
 
 use super::{Posts, ReadQuery, Running, Stored, names::JoinTarget};
 use crate::{
@@ -29,7 +29,7 @@ impl Local {
         self.running().ok_or_else(Failure::no_node)
     }
 
-    fn running(&self) -> Option<&Running> {
+    pub(super) fn running(&self) -> Option<&Running> {
         match self {
             Self::Running(node) => Some(node),
             Self::Stored(_) => None,
@@ -63,17 +63,6 @@ impl Local {
             }
         };
         self.topic(&TopicRef::IdPrefix(id.to_string())).await
-    }
-
-    pub(super) async fn leave(&self, topic: &TopicRef) -> Result<bool, Failure> {
-        let joined = self.stored().find(topic).await?;
-        if self.running().is_none() && joined.visibility == Visibility::Public {
-            return Ok(self.stored().book.leave(joined.id).await?);
-        }
-        // Leaving a private topic needs a node, which tells the members.
-        let node = self.node()?;
-        let id = node.handle(topic).await?.keys().id;
-        Ok(node.engine.leave(id).await?)
     }
 
     pub(super) async fn topics(&self) -> Result<Vec<TopicView>, Failure> {

@@ -49,7 +49,7 @@ use crate::{
     },
     schedule::Schedule,
     session::{self, PostRefused, PostToken, Session, Writers},
-    views::{Arrival, TopicEvent},
+    views::{Arrival, Standing, TopicEvent},
 };
 
 /// Commands that may wait: posts of many clients at once; further ones wait in their callers.
@@ -740,8 +740,10 @@ impl Actor {
         let Some(reply) = self.posts.remove(&token) else {
             return;
         };
+        let standing = self.group.as_ref().map(|group| group.handle.standing());
         let result = result.map_err(|refused| match refused {
             PostRefused::NotAdmitted(error) => PostError::Refused(error),
+            PostRefused::NotAMember if standing == Some(Standing::Waiting) => PostError::Waiting,
             PostRefused::NotAMember => PostError::NotAMember,
             PostRefused::NotStored => {
                 PostError::Store(self.store_error.take().unwrap_or(StoreError::Closed))

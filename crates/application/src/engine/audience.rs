@@ -33,6 +33,8 @@ pub(super) struct Audience {
     news: broadcast::Sender<NodeEvent>,
     /// Tasks that sleep until an event passes their filter.
     sleepers: RwLock<Vec<(EventFilter, Weak<Notify>)>>,
+    /// Tasks that sleep until the log of a private topic changes.
+    log_sleepers: RwLock<Vec<Weak<Notify>>>,
     muted: RwLock<HashSet<AuthorId>>,
     names: RwLock<HashMap<AuthorId, String>>,
     /// Private topics that were renamed after they started.
@@ -48,6 +50,7 @@ impl Audience {
             own,
             news: broadcast::channel(NEWS_CAPACITY).0,
             sleepers: RwLock::default(),
+            log_sleepers: RwLock::default(),
             muted: RwLock::default(),
             names: RwLock::default(),
             renamed: RwLock::default(),
@@ -67,6 +70,23 @@ impl Audience {
         let mut sleepers = sleepers.unwrap_or_else(PoisonError::into_inner);
         sleepers.retain(|(_, wake)| wake.strong_count() > 0);
         sleepers.push((filter, Arc::downgrade(wake)));
+    }
+
+    /// Notifies `wake` of each [`log_changed`](Self::log_changed), until `wake` is dropped.
+    pub(super) fn notify_on_log_change(&self, wake: &Arc<Notify>) {
+        let sleepers = self.log_sleepers.write();
+        let mut sleepers = sleepers.unwrap_or_else(PoisonError::into_inner);
+        sleepers.retain(|wake| wake.strong_count() > 0);
+        sleepers.push(Arc::downgrade(wake));
+    }
+
+    /// A private topic has stored statements or keys.
+    pub(super) fn log_changed(&self) {
+        let sleepers = self.log_sleepers.read();
+        let sleepers = sleepers.unwrap_or_else(PoisonError::into_inner);
+        for wake in sleepers.iter().filter_map(Weak::upgrade) {
+            wake.notify_one();
+        }
     }
 
     /// Takes over what the store knows.

@@ -11,6 +11,7 @@ mod members;
 mod network;
 mod questions;
 mod rendezvous;
+mod roster;
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap, HashSet},
@@ -18,9 +19,12 @@ use std::{
     time::Duration,
 };
 
+use futures_util::StreamExt as _;
 use kukuri_domain::{
-    AuthorId, EventId, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent, peer::PeerSpec,
-    roster::State, topic::GroupId, wire::GossipFrame,
+    AuthorId, EventId, PeerId, SignedEvent, TopicId, TopicKeys, UnixMs, VerifiedEvent,
+    peer::{PeerSpec, SourceKind},
+    topic::GroupId,
+    wire::GossipFrame,
 };
 use rand::{TryRngCore as _, rngs::OsRng};
 use tokio::{
@@ -30,7 +34,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use super::{Ports, TopicHandle, actor::GroupLink};
+use super::{Ports, TopicHandle, actor::GroupLink, stopped};
 use crate::{
     membership::{
         Answer, AskToken, Command, CommandToken, Done, Effect, Input, Membership, News, Question,
@@ -38,7 +42,7 @@ use crate::{
     },
     ports::{
         GroupCall, GroupChange, GroupReply, JoinedTopic, KnownPeer, PeerContact, PeerSource,
-        SecretBytes, StoreError, StoreTrouble, TopicLink, TopicNetwork,
+        Priority, Query, SecretBytes, StoreTrouble, TopicLink, TopicNetwork,
     },
     session::Writers,
     views::{Arrival, MemberChange, Standing, TopicEvent},
@@ -49,7 +53,10 @@ use members::MembersSource;
 use network::{Current, EpochNetwork};
 use questions::Asked;
 
-pub use handle::{GroupError, GroupHandle, Roster};
+pub(super) use questions::genuine;
+
+pub use handle::{GroupError, GroupHandle};
+pub use roster::Roster;
 
 /// Requests of users that may wait.
 const REQUESTS_CAPACITY: usize = 16;
@@ -116,11 +123,11 @@ impl Group {
         let (topic, events) = mpsc::channel(EVENTS_CAPACITY);
         let (following, followed) = watch::channel(Following::default());
         let me = ports.network.local_peer();
-        let (writers, endpoints_in) = shown(membership.state(), me);
+        let (writers, endpoints_in) = shown(&membership);
         let (places, endpoints) = watch::channel(Arc::new(endpoints_in));
         let (writers, written_by) = watch::channel(Arc::new(writers));
         let (standing, stands) = watch::channel(Stands {
-            standing: standing_of(&membership, &ports),
+            standing: membership.standing(),
             trouble: None,
             is_put_off: false,
         });
@@ -157,9 +164,9 @@ impl Group {
             next_ask: 0,
             waiting: HashMap::new(),
             next_command: 0,
-            telling: 0,
-            asking: 0,
-            awaiting_told: Vec::new(),
+            stores: JoinSet::new(),
+            is_storing: false,
+            ends_when_told: false,
             seen_at: BTreeMap::new(),
             met_at: BTreeMap::new(),
             stranger: None,
@@ -194,7 +201,7 @@ impl Group {
         let mut following = JoinSet::new();
         let followed = CancellationToken::new();
         following.spawn(epochs.run(followed.clone()));
-        actor.run(topic, over).await;
+        actor.run(Some(topic), over).await;
         followed.cancel();
         while let Some(ended) = following.join_next().await {
             if let Err(error) = ended {
@@ -202,15 +209,17 @@ impl Group {
             }
         }
     }
+
+    /// Drives only the membership, of a topic that is not joined. It starts with the first request, speaks
+    /// with single devices and joins no gossip topic.
+    pub(super) async fn run_hidden(self, over: CancellationToken) {
+        self.actor.run(None, over).await;
+    }
 }
 
 /// What a task of the membership ends with.
 enum Ended {
     Input(Input),
-    /// A change is on the disk, or is not.
-    Stored(Result<Changed, StoreTrouble>),
-    /// Statements were handed to gossip.
-    Told,
     /// Peers who may know the topic.
     Known(Vec<PeerId>),
     /// What a peer asks.
@@ -223,11 +232,13 @@ struct Changed {
     statements: Vec<SignedEvent>,
     /// Whether events left the topic or came back with their authors.
     has_moved: bool,
+    /// Whether statements or keys came.
+    has_changed_roster: bool,
 }
 
 struct GroupActor {
     ports: Ports,
-    /// Through which people are told.
+    /// Through which people are told; `None` while the topic is not joined.
     topic: Option<TopicHandle>,
     id: GroupId,
     membership: Membership,
@@ -250,10 +261,12 @@ struct GroupActor {
     /// Users that wait for an outcome.
     waiting: HashMap<CommandToken, oneshot::Sender<Result<Done, GroupError>>>,
     next_command: CommandToken,
-    /// Statements on their way to gossip, questions on their way to others, and who waits for both.
-    telling: usize,
-    asking: usize,
-    awaiting_told: Vec<oneshot::Sender<()>>,
+    /// At most one task, which is never aborted: whoever reads the store next must find its change.
+    stores: JoinSet<Result<Changed, StoreTrouble>>,
+    /// Whether a change is being stored, or waits for another try.
+    is_storing: bool,
+    /// See [`GroupHandle::end_when_told`].
+    ends_when_told: bool,
     seen_at: BTreeMap<PeerId, UnixMs>,
     /// When a device first took part in an epoch, since the start.
     met_at: BTreeMap<(EventId, PeerId), UnixMs>,
@@ -262,16 +275,38 @@ struct GroupActor {
 }
 
 impl GroupActor {
-    async fn run(mut self, handle: TopicHandle, over: CancellationToken) {
-        self.topic = Some(handle);
-        let (ports, topic) = (self.ports.clone(), self.id.local_id());
-        self.tasks.spawn(known_peers(ports, topic));
+    async fn run(mut self, handle: Option<TopicHandle>, over: CancellationToken) {
+        let known = known_peers(self.ports.clone(), self.id.local_id());
+        match &handle {
+            Some(topic) => {
+                self.tasks.spawn(known);
+                let keys = topic.keys.clone();
+                self.tasks.spawn(configured_peers(self.ports.clone(), keys));
+            }
+            None => {
+                // Its first questions need the addresses, and it finds nobody in any other way.
+                let known = known.await;
+                self.tasks.spawn(async { known });
+                // The first command comes before any question, so that a device that leaves asks
+                // once, and the answer proves that the member has the news.
+                let first = over.run_until_cancelled(self.requests.recv()).await;
+                let Some(request) = first.flatten() else {
+                    return;
+                };
+                self.on_request(request);
+            }
+        }
+        self.topic = handle;
         self.tell(Input::Start);
-        loop {
+        while !self.ends_when_told || self.is_storing || self.membership.is_telling() {
             let wakes_at = self.wakes_at;
             tokio::select! {
                 biased;
                 () = over.cancelled() => break,
+                Some(stored) = self.stores.join_next() => match stored {
+                    Ok(outcome) => self.on_stored(outcome),
+                    Err(error) => tracing::error!(%error, "storing a private topic failed"),
+                },
                 Some(ended) = self.tasks.join_next() => match ended {
                     Ok(ended) => self.on_ended(ended),
                     Err(error) => tracing::error!(%error, "a task of a private topic failed"),
@@ -287,43 +322,40 @@ impl GroupActor {
             }
         }
         // What a user was told is stored already; the rest is made anew.
+        while self.stores.join_next().await.is_some() {}
+    }
+
+    fn on_stored(&mut self, outcome: Result<Changed, StoreTrouble>) {
+        let is_done = outcome.is_ok();
+        self.is_storing = !is_done;
+        match outcome {
+            Ok(Changed {
+                statements,
+                has_moved,
+                has_changed_roster,
+            }) => {
+                self.joined = None;
+                let known: HashSet<EventId> = self.stored.iter().map(SignedEvent::id).collect();
+                let new = statements.into_iter();
+                self.stored
+                    .extend(new.filter(|event| !known.contains(&event.id())));
+                if let Some(topic) = &self.topic {
+                    if has_moved {
+                        topic.announce(TopicEvent::Resync);
+                    }
+                    if has_changed_roster {
+                        topic.audience.log_changed();
+                    }
+                }
+            }
+            Err(trouble) => self.not_stored(trouble),
+        }
+        self.tell(Input::Stored(is_done));
     }
 
     fn on_ended(&mut self, ended: Ended) {
         match ended {
-            Ended::Input(input) => {
-                let was_asked = matches!(input, Input::Answered { .. });
-                self.tell(input);
-                if was_asked {
-                    self.asking -= 1;
-                    self.answer_told();
-                }
-            }
-            Ended::Stored(outcome) => {
-                let is_done = outcome.is_ok();
-                match outcome {
-                    Ok(Changed {
-                        statements,
-                        has_moved,
-                    }) => {
-                        if let Some(topic) = self.topic.as_ref().filter(|_| has_moved) {
-                            topic.announce(TopicEvent::Resync);
-                        }
-                        self.joined = None;
-                        let known: HashSet<EventId> =
-                            self.stored.iter().map(SignedEvent::id).collect();
-                        let new = statements.into_iter();
-                        self.stored
-                            .extend(new.filter(|event| !known.contains(&event.id())));
-                    }
-                    Err(trouble) => self.not_stored(trouble),
-                }
-                self.tell(Input::Stored(is_done));
-            }
-            Ended::Told => {
-                self.telling -= 1;
-                self.answer_told();
-            }
+            Ended::Input(input) => self.tell(input),
             Ended::Known(peers) => {
                 for peer in peers {
                     self.tell(Input::Candidate(peer));
@@ -357,39 +389,22 @@ impl GroupActor {
                 let token = self.next_command;
                 self.waiting.insert(token, reply);
                 self.tell(Input::Command { token, command });
-                if self.membership.is_entering() {
+                if self.membership.standing() == Standing::Waiting {
                     self.stand(Standing::Waiting);
                 }
             }
             Request::Roster(reply) => {
-                let statements = self.stored.iter();
-                let written = statements.map(|event| (event.id(), event.order().at()));
+                let (person, at) = (self.ports.identity.author(), self.ports.clock.now().unix);
                 let roster = Roster {
-                    log: self.membership.log().cloned(),
-                    state: self.membership.state().clone(),
-                    has_member_key: self.membership.has_member_key(),
-                    written_at: written.collect(),
                     seen_at: self.seen_at.clone(),
                     secret_since: self.secret_since(),
                     stranger: self.stranger,
-                    at: self.ports.clock.now().unix,
+                    ..Roster::of(&self.membership, person, &self.stored, at)
                 };
                 // The asker may have gone; then nobody misses the answer.
                 let _ = reply.send(roster);
             }
-            Request::Told(reply) => {
-                self.awaiting_told.push(reply);
-                self.answer_told();
-            }
-        }
-    }
-
-    fn answer_told(&mut self) {
-        if self.telling == 0 && self.asking == 0 {
-            for reply in self.awaiting_told.drain(..) {
-                // The caller may have gone.
-                let _ = reply.send(());
-            }
+            Request::EndWhenTold => self.ends_when_told = true,
         }
     }
 
@@ -496,8 +511,7 @@ impl GroupActor {
 
     /// Lets those know who take events and requests.
     fn show_state(&mut self) {
-        let me = self.ports.network.local_peer();
-        let (writers, places) = shown(self.membership.state(), me);
+        let (writers, places) = shown(&self.membership);
         self.seen_at.retain(|peer, _| places.contains(peer));
         self.writers.send_if_modified(|shown| {
             let has_changed = **shown != writers;
@@ -517,9 +531,12 @@ impl GroupActor {
 
     fn carry_out(&mut self, effect: Effect) {
         match effect {
-            Effect::Store(change) => {
-                let (ports, joined) = (self.ports.clone(), self.joined.clone());
-                self.tasks.spawn(store(ports, change, joined));
+            Effect::Store(mut change) => {
+                if let Some(joined) = self.joined.clone() {
+                    stopped::join_with(&mut change, joined);
+                }
+                self.is_storing = true;
+                self.stores.spawn(store(self.ports.clone(), change));
             }
             Effect::Broadcast(events) => self.broadcast(events),
             Effect::Ask {
@@ -528,7 +545,6 @@ impl GroupActor {
                 question,
             } => {
                 let asking = self.ask(peer, question);
-                self.asking += 1;
                 self.tasks.spawn(async move {
                     let answer = asking.await;
                     Ended::Input(Input::Answered { ask, answer })
@@ -578,6 +594,10 @@ impl GroupActor {
                 });
             }
             Effect::Done { token, outcome } => {
+                // A command may change the standing without news, such as a ticket for a device that is in.
+                if outcome.is_ok() && !self.is_storing {
+                    self.stand(self.membership.standing());
+                }
                 if let Some(reply) = self.waiting.remove(&token) {
                     // Who wanted it may have gone; it is done all the same.
                     let _ = reply.send(outcome.map_err(GroupError::from));
@@ -595,6 +615,8 @@ impl GroupActor {
         tracing::info!(topic = %self.id.local_id().short(), ?news, "the members of a topic");
         match news {
             News::In => self.stand(Standing::In),
+            // A person who left is told so, and not that somebody put them out.
+            News::Out if self.membership.has_left() => self.stand(Standing::Left),
             News::Out => self.stand(Standing::Out),
             News::Left => self.stand(Standing::Left),
             News::NotLetIn(reason) => self.stand(Standing::refused(reason)),
@@ -617,13 +639,8 @@ impl GroupActor {
     }
 
     fn stand(&mut self, standing: Standing) {
-        // A person who left is told so, and not that somebody put them out.
         let has_changed = self.standing.send_if_modified(|stands| {
-            let changes = stands.standing != Standing::Left && stands.standing != standing;
-            if changes {
-                stands.standing = standing;
-            }
-            changes
+            std::mem::replace(&mut stands.standing, standing) != standing
         });
         if let Some(topic) = self.topic.as_ref().filter(|_| has_changed) {
             topic.announce(TopicEvent::Standing { standing });
@@ -636,7 +653,6 @@ impl GroupActor {
             self.ports.network.clone(),
             self.following.borrow().epochs.clone(),
         );
-        self.telling += 1;
         self.tasks.spawn(async move {
             for event in events {
                 let whole = GossipFrame::Event(event.to_wire());
@@ -654,7 +670,7 @@ impl GroupActor {
                     }
                 }
             }
-            Ended::Told
+            Ended::Nothing
         });
     }
 
@@ -698,10 +714,11 @@ impl GroupActor {
 }
 
 /// Who may write, and whose requests are answered.
-fn shown(state: &State, me: PeerId) -> (Writers, BTreeSet<PeerId>) {
+fn shown(membership: &Membership) -> (Writers, BTreeSet<PeerId>) {
+    let state = membership.state();
     let writers = Writers {
         authors: state.authors.clone(),
-        are_we_in: state.has_place(me),
+        are_we_in: membership.is_in(),
     };
     let places = state.places.iter().map(|place| place.endpoint);
     (writers, places.collect())
@@ -718,36 +735,43 @@ fn heard(from: PeerId, events: Vec<VerifiedEvent>) -> Ended {
     }
 }
 
-fn standing_of(membership: &Membership, ports: &Ports) -> Standing {
-    let is_in = membership.state().has_place(ports.network.local_peer());
-    match membership.is_entering() {
-        _ if is_in => Standing::In,
-        true => Standing::Waiting,
-        false => Standing::Out,
-    }
-}
-
-/// The first change comes with the note that the topic is joined. If the process ends between the two,
-/// the next start finds the keys without the note.
-async fn store(ports: Ports, change: GroupChange, joined: Option<JoinedTopic>) -> Ended {
+async fn store(ports: Ports, change: GroupChange) -> Result<Changed, StoreTrouble> {
     let statements = change.statements.clone();
-    let stored = async {
-        let has_moved = ports.book.change_group(change).await?;
-        if let Some(joined) = joined {
-            ports.book.join(joined).await?;
-        }
-        Ok::<_, StoreError>(has_moved)
-    };
-    Ended::Stored(match stored.await {
+    let has_changed_roster = !statements.is_empty() || !change.learned.is_empty();
+    match ports.book.change_group(change).await {
         Ok(has_moved) => Ok(Changed {
             statements,
             has_moved,
+            has_changed_roster,
         }),
         Err(error) => {
             tracing::warn!(%error, "a change of a private topic was not stored yet");
             Err(StoreTrouble::from(&error))
         }
-    })
+    }
+}
+
+/// The peers of `network.peers`. They may be members whom the log does not name yet.
+async fn configured_peers(ports: Ports, topic: Arc<TopicKeys>) -> Ended {
+    let query = Query {
+        topic,
+        now: ports.clock.now().unix,
+        // The source has its peers at hand.
+        timeout_ms: 0,
+        priority: Priority::background(),
+    };
+    let mut peers = Vec::new();
+    for source in &ports.sources {
+        if source.kind() != SourceKind::Manual {
+            continue;
+        }
+        let mut found = source.find(query.clone());
+        while let Some(Ok(candidate)) = found.next().await {
+            ports.network.remember(candidate.peer, candidate.addresses);
+            peers.push(candidate.peer);
+        }
+    }
+    Ended::Known(peers)
 }
 
 /// Whom this device knows from before.

@@ -1,23 +1,21 @@
-//! Leaving a topic, and what remains of a private one.
+//! Leaving and erasing a topic, and what remains of a private one.
 //!
-//! Must never delete an owner key, unless the user has moved it to a file.
-
-use std::time::Duration;
+//! Leaving must never delete a key. Only erasing does, and moving the owner key to a file.
 
 use kukuri_domain::{TopicId, roster::OwnerKey};
-use tokio::time::timeout;
 
-use super::{Engine, GroupError, PrivateError, TopicHandle, finish};
+use super::{
+    Engine, GroupError, PrivateError, Roster, Stopped, TopicHandle, finish,
+    private::{damaged, me},
+    stopped::{self, record_leave},
+};
 use crate::{
     invitations::all_talks,
     members,
-    membership::{Command, Refused},
+    membership::Refused,
     ports::{GroupChange, GroupSecretName, StoreError},
     views::{LeavePreview, MemberView, Role, Standing, TopicEvent},
 };
-
-/// How long the others may take to hear that somebody leaves.
-const GOODBYE_PATIENCE: Duration = Duration::from_secs(5);
 
 impl Engine {
     /// What the others lose if this person leaves the topic.
@@ -39,7 +37,7 @@ impl Engine {
         let (own, others): (Vec<MemberView>, Vec<MemberView>) =
             members.partition(|member| member.author.pubkey == ports.identity.author());
         let is_admin = |member: &MemberView| member.role != Role::Member;
-        let has_owner_key = self.stored_owner_key(id).await?.is_some();
+        let has_owner_key = roster.has_owner_key;
         Ok(LeavePreview {
             is_owner: has_owner_key || own.iter().any(|member| member.role == Role::Owner),
             has_owner_key,
@@ -48,26 +46,142 @@ impl Engine {
         })
     }
 
-    /// Leaves a topic; its events and its owner key stay in the store. Returns whether it had been joined.
+    /// Leaves a topic; its events and keys stay in the store. The node tells the members of a private one
+    /// in the background, also after a restart. A device that is not in writes no statement. Returns
+    /// whether the topic had been joined.
     ///
     /// # Errors
-    /// [`StoreError`] when the topic book cannot be written; the topic is left all the same.
+    /// [`StoreError`]; then it is still joined.
     pub async fn leave(&self, id: TopicId) -> Result<bool, StoreError> {
         let _one_at_a_time = self.inner.changing.lock().await;
-        let topic = self.topic(&id);
-        let is_public = topic.as_ref().is_some_and(|topic| topic.group().is_none());
-        if let Some(topic) = topic {
-            topic.say_goodbye().await;
+        let book = self.inner.ports.book.as_ref();
+        if book.joined_topic(id).await?.is_none() {
+            return Ok(false);
         }
+        let Some(stored) = book.group(id).await? else {
+            book.leave(id).await?;
+            self.end_topic(id).await;
+            return Ok(true);
+        };
+        let is_in = match self.running_roster(id).await {
+            Some(roster) => roster.is_in,
+            // The user can also leave a topic whose log is damaged.
+            None => self
+                .membership_of(stored.clone())
+                .is_ok_and(|(it, _)| it.is_in()),
+        };
+        record_leave(book, stored.group, is_in).await?;
+        self.end_topic(id).await;
+        if let Err(error) = self.resume_farewell(id).await {
+            tracing::warn!(%error, "the members are told of a leave after the next start");
+        }
+        Ok(true)
+    }
+
+    /// Stops a private topic on this device only. It writes no statement, so the device keeps its place.
+    ///
+    /// # Errors
+    /// [`StoreError`]; then it is still joined.
+    pub async fn stop(&self, id: TopicId) -> Result<(), StoreError> {
+        let _one_at_a_time = self.inner.changing.lock().await;
+        let book = &self.inner.ports.book;
+        if book.joined_topic(id).await?.is_some()
+            && let Some(stored) = book.group(id).await?
+        {
+            let change = stopped::stop(stored.group, Some(Stopped::Out));
+            book.change_group(change).await?;
+            self.end_topic(id).await;
+        }
+        Ok(())
+    }
+
+    /// Why a private topic is not joined. `None` if it is joined, erased or unknown, or if an earlier
+    /// release left it.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    pub async fn stopped(&self, id: TopicId) -> Result<Option<Stopped>, StoreError> {
+        let book = &self.inner.ports.book;
+        if book.joined_topic(id).await?.is_some() {
+            return Ok(None);
+        }
+        Ok(Stopped::of(&book.group_records(id).await?))
+    }
+
+    /// Deletes all that is stored of a topic that is not joined, or that this device is out of. Tells
+    /// nobody.
+    ///
+    /// # Errors
+    /// [`Refused::AlreadyIn`] if it is joined and this device is not out; [`StoreError`].
+    pub async fn erase(&self, id: TopicId) -> Result<(), PrivateError> {
+        let _one_at_a_time = self.inner.changing.lock().await;
+        let book = &self.inner.ports.book;
+        if book.joined_topic(id).await?.is_some()
+            && !self.roster(id).await?.is_some_and(|roster| roster.is_out())
+        {
+            return Err(GroupError::from(Refused::AlreadyIn).into());
+        }
+        self.end_farewell(id).await;
+        let joined = self.lock_topics().remove(&id);
+        let handle = joined.as_ref().map(|joined| joined.handle.clone());
+        if let Some(joined) = joined {
+            finish(joined).await;
+        }
+        book.erase(id).await?;
+        if let Some(handle) = handle {
+            handle.announce(TopicEvent::TopicLeft);
+        }
+        Ok(())
+    }
+
+    /// The roster of a private topic, whether it runs, is only stored or was left.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    pub async fn roster(&self, id: TopicId) -> Result<Option<Roster>, StoreError> {
+        if let Some(roster) = self.running_roster(id).await {
+            return Ok(Some(roster));
+        }
+        let ports = &self.inner.ports;
+        let Some(stored) = ports.book.group(id).await? else {
+            return Ok(None);
+        };
+        let roster = Roster::of_stored(me(ports), stored, ports.clock.now().unix);
+        roster.map(Some).ok_or_else(damaged)
+    }
+
+    /// The [`roster`](Self::roster) of each stored private topic, by id. Omits a damaged one.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    pub async fn rosters(&self) -> Result<Vec<(TopicId, Roster)>, StoreError> {
+        let (ports, mut rosters) = (&self.inner.ports, Vec::new());
+        for stored in ports.book.groups().await? {
+            let id = stored.group.local_id();
+            let running = self.running_roster(id).await;
+            let at = ports.clock.now().unix;
+            let roster = running.or_else(|| Roster::of_stored(me(ports), stored, at));
+            rosters.extend(roster.map(|roster| (id, roster)));
+        }
+        rosters.sort_by_key(|(id, _)| *id);
+        Ok(rosters)
+    }
+
+    /// The roster of a topic whose membership runs, also if it only tells of a leave.
+    pub(crate) async fn running_roster(&self, id: TopicId) -> Option<Roster> {
+        let joined = self.topic(&id).and_then(|topic| topic.group);
+        let group = joined.or_else(|| Some(self.lock_farewells().get(&id)?.group.clone()))?;
+        // It may end at any moment.
+        group.roster().await.ok()
+    }
+
+    /// Ends the tasks of a topic, if it runs.
+    pub(super) async fn end_topic(&self, id: TopicId) {
         let joined = self.lock_topics().remove(&id);
         if let Some(joined) = joined {
             joined.handle.announce(TopicEvent::TopicLeft);
             finish(joined).await;
         }
-        if !is_public {
-            self.forget_membership(id).await?;
-        }
-        self.inner.ports.book.leave(id).await
     }
 
     /// The owner key of a private topic as the store has it, also after leaving.
@@ -75,7 +189,7 @@ impl Engine {
     /// # Errors
     /// [`StoreError`].
     pub async fn stored_owner_key(&self, id: TopicId) -> Result<Option<OwnerKey>, StoreError> {
-        let Some(stored) = self.stored_group(id).await? else {
+        let Some(stored) = self.inner.ports.book.group(id).await? else {
             return Ok(None);
         };
         let (membership, _) = self.membership_of(stored)?;
@@ -92,21 +206,17 @@ impl Engine {
             return Err(GroupError::from(Refused::AlreadyIn).into());
         }
         let is_owner_key = |name: &GroupSecretName| *name == GroupSecretName::Owner;
-        Ok(self.forget_secrets(id, is_owner_key).await?)
+        self.forget_secrets(id, is_owner_key).await?;
+        // A membership that still tells of the leave has the key in memory.
+        Ok(self.resume_farewell(id).await?)
     }
 
-    /// Deletes the secrets by which this device took part in a private topic. The owner key stays.
-    pub(super) async fn forget_membership(&self, id: TopicId) -> Result<(), StoreError> {
-        self.forget_secrets(id, |name| *name != GroupSecretName::Owner)
-            .await
-    }
-
-    async fn forget_secrets(
+    pub(super) async fn forget_secrets(
         &self,
         id: TopicId,
         is_meant: fn(&GroupSecretName) -> bool,
     ) -> Result<(), StoreError> {
-        let Some(stored) = self.stored_group(id).await? else {
+        let Some(stored) = self.inner.ports.book.group(id).await? else {
             return Ok(());
         };
         let names = stored.secrets.iter().map(|secret| secret.name);
@@ -115,22 +225,5 @@ impl Engine {
             ..GroupChange::new(stored.group)
         };
         self.inner.ports.book.change_group(change).await.map(drop)
-    }
-}
-
-impl TopicHandle {
-    /// Tells the others that this person leaves, if it is a private topic.
-    async fn say_goodbye(&self) {
-        let Some(group) = self.group() else { return };
-        match group.command(Command::Leave).await {
-            Ok(_) => {
-                if timeout(GOODBYE_PATIENCE, group.told()).await.is_err() {
-                    tracing::info!("a member did not answer in time to who leaves");
-                }
-            }
-            // A device that is not in leaves without a word.
-            Err(GroupError::Refused(Refused::NotAMember) | GroupError::Closed(_)) => {}
-            Err(error) => tracing::warn!(%error, "the others were not told"),
-        }
     }
 }

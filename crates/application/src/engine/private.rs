@@ -4,25 +4,27 @@
 //! delete a key that the profile had before a command that fails.
 
 use std::{
-    collections::{HashMap, HashSet},
+    collections::{BTreeMap, HashSet},
     sync::Arc,
 };
 
 use kukuri_domain::{
-    DeviceId, Epoch, SignedEvent, TopicId, TopicKeys, TopicName,
+    DeviceId, Epoch, SignedEvent, TopicId, TopicKeys, TopicName, VerifiedEvent,
     peer::SourceKind,
-    roster::{OwnerKey, Ticket},
+    roster::{MemberSecret, OwnerKey, Ticket},
     topic::{GroupId, Visibility},
 };
 use thiserror::Error;
 
 use super::{
-    Engine, JoinError, Ports, TopicHandle,
-    group::{Group, GroupError, drawn},
+    Engine, GroupHandle, JoinError, Ports, Stopped, TopicHandle,
+    group::{Group, GroupError, drawn, genuine},
+    stopped,
 };
 use crate::{
-    membership::{Command, Me, Membership, Refused},
+    membership::{Command, Me, Membership, Refused, is_left},
     ports::{GroupChange, GroupSecretName, JoinedTopic, StoreError, StoredGroup},
+    safeguard::Safeguard,
     topic_names::{self, NameTaken, Naming, founded_name},
     views::{Standing, TopicEvent},
 };
@@ -78,7 +80,7 @@ impl Engine {
         match settled(&handle).await {
             Ok(Standing::In) => Ok(handle),
             outcome => {
-                self.take_back(&handle).await;
+                self.take_back_founding(id).await;
                 let unsigned = GroupError::from(Refused::Unsigned);
                 Err(outcome.err().unwrap_or(unsigned).into())
             }
@@ -86,7 +88,7 @@ impl Engine {
     }
 
     /// Asks the members of a private topic to let this device in. When it returns `Ok`, that is noted,
-    /// and the node asks until somebody answers ([`GroupHandle::settled`](super::GroupHandle::settled)).
+    /// and the node asks until somebody answers ([`GroupHandle::settled`]). A device that is in stays in.
     ///
     /// # Errors
     /// [`PrivateError`]; then nothing has changed.
@@ -122,6 +124,26 @@ impl Engine {
             .await
     }
 
+    /// Enters a private topic again with the owner key on this device and a new member key. A topic that
+    /// is not joined gets `name`.
+    ///
+    /// # Errors
+    /// [`Refused::NotTheOwner`] without the owner key, and other [`PrivateError`]s; then nothing has changed.
+    pub async fn return_as_owner(
+        &self,
+        id: TopicId,
+        name: TopicName,
+    ) -> Result<TopicHandle, PrivateError> {
+        let stored = self.inner.ports.book.group(id).await?;
+        let has_owner_key = |stored: &StoredGroup| {
+            let mut secrets = stored.secrets.iter();
+            secrets.any(|secret| secret.name == GroupSecretName::Owner)
+        };
+        let stored = stored.filter(has_owner_key);
+        let group = stored.ok_or(GroupError::from(Refused::NotTheOwner))?.group;
+        self.enter(group, Naming::Like(name), Command::Return).await
+    }
+
     /// Gives a joined private topic another name on this profile.
     ///
     /// # Errors
@@ -154,65 +176,99 @@ impl Engine {
         let _one_at_a_time = self.inner.changing.lock().await;
         let id = group.local_id();
         let name = self.choose_name(id, naming).await?;
-        let stored = self.stored_group(id).await?;
-        // A node that has just started does not run all the topics that the profile is in.
-        let is_new = !stored.as_ref().is_some_and(is_member)
-            && self.inner.ports.book.joined_topic(id).await?.is_none();
-        let handle = match self.resume_now(id, stored.clone()).await? {
-            Some(handle) => handle,
-            None if let Some(handle) = self.topic(&id) => handle,
-            None => {
-                let (membership, statements) = match stored {
-                    // It was here before.
-                    Some(stored) => self.membership_of(stored)?,
-                    None => {
-                        let new = Membership::new(me(&self.inner.ports), group, &drawn());
-                        (new, Vec::new())
-                    }
-                };
-                let joined = self.noted(id, name.clone());
-                let begun = self.begin_private(membership, statements, name, Some(joined), true);
-                begun.await?
-            }
-        };
-        handle.look_at();
-        let accepted = match handle.group() {
-            Some(group) => group.command(by).await,
-            None => Err(Refused::OtherTopic.into()),
-        };
-        match accepted {
-            Ok(_) => Ok(handle),
-            Err(error) => {
-                if is_new {
-                    self.take_back(&handle).await;
-                }
-                Err(error.into())
-            }
+        if !Safeguard::KeepKeysOnAccept.is_on() && matches!(by, Command::Accept(_)) {
+            self.forget_secrets(id, |name| *name != GroupSecretName::Owner)
+                .await?;
         }
+        if let Some(handle) = self.resume_now(id, None).await? {
+            command(&handle, by).await?;
+            return Ok(handle);
+        }
+        let stopped = self.close_farewell(id).await?;
+        let stored = self.inner.ports.book.group(id).await?;
+        let stopped = stopped.or(stored.is_none().then_some(Stopped::Out));
+        let entered = async {
+            let stored = stored.unwrap_or_else(|| StoredGroup::new(group));
+            let (membership, statements) = self.membership_of(stored)?;
+            let mut joined = Some(self.noted(id, name.clone()));
+            // The command may have nothing to store then.
+            let has_entered = matches!(membership.standing(), Standing::In | Standing::Waiting);
+            if let Some(joined) = joined.take_if(|_| has_entered) {
+                self.note_joined(group, joined).await?;
+            }
+            let begun = self.begin_private(membership, statements, name, joined, true);
+            let handle = begun.await?;
+            command(&handle, by).await?;
+            Ok::<_, PrivateError>(handle)
+        };
+        // On the heap, since the caller's stack may be small.
+        let entered = Box::pin(entered).await;
+        if entered.is_err()
+            && let Err(error) = self.take_back_entering(group, stopped).await
+        {
+            tracing::warn!(%error, "a topic that was not entered may be listed as joined");
+        }
+        entered
     }
 
     /// Enters a private topic to which another device of this person has added this one, with the log
     /// that it has given.
     ///
     /// # Errors
-    /// [`PrivateError`].
+    /// Those of [`enter_with_keys`](Self::enter_with_keys).
     pub async fn enter_as_device(
         &self,
         group: GroupId,
         name: TopicName,
         log: Vec<SignedEvent>,
     ) -> Result<(), PrivateError> {
+        self.enter_with_keys(group, name, log, Vec::new()).await
+    }
+
+    /// Takes statements and member keys from another device of this person, whether the topic runs, was
+    /// left or is new here. Skips a key that the log does not know as this person's. A topic that is not
+    /// joined is joined as `name` if this device is in afterwards.
+    ///
+    /// # Errors
+    /// [`Refused::NotAMember`] if the statements make no log; other [`PrivateError`]s.
+    pub async fn enter_with_keys(
+        &self,
+        group: GroupId,
+        name: TopicName,
+        log: Vec<SignedEvent>,
+        keys: Vec<MemberSecret>,
+    ) -> Result<(), PrivateError> {
+        let log = genuine(log).await;
         let _one_at_a_time = self.inner.changing.lock().await;
-        let (id, book) = (group.local_id(), &self.inner.ports.book);
-        let name = self.choose_name(id, Naming::Like(name)).await?;
-        let change = GroupChange {
-            statements: log,
-            ..GroupChange::new(group)
-        };
-        book.change_group(change).await?;
-        book.join(self.noted(id, name)).await?;
-        self.resume_now(id, None).await?;
-        Ok(())
+        let id = group.local_id();
+        if let Some(handle) = self.resume_now(id, None).await? {
+            take_from_device(group_of(&handle)?, log, keys).await?;
+            return Ok(());
+        }
+        if self.inner.cancel.is_cancelled() {
+            return Err(JoinError::Stopping.into());
+        }
+        self.close_farewell(id).await?;
+        let stored = self.inner.ports.book.group(id).await?;
+        let stored = stored.unwrap_or_else(|| StoredGroup::new(group));
+        let (membership, statements) = self.membership_of(stored)?;
+        let hidden = self.run_hidden(membership, statements);
+        let taken = take_from_device(&hidden.group, log, keys).await;
+        hidden.end().await;
+        if taken.is_ok() && self.roster(id).await?.is_some_and(|roster| roster.is_in) {
+            let name = self.choose_name(id, Naming::Like(name)).await?;
+            self.note_joined(group, self.noted(id, name)).await?;
+            self.resume_now(id, None).await?;
+        } else {
+            self.resume_farewell(id).await?;
+        }
+        Ok(taken?)
+    }
+
+    async fn note_joined(&self, group: GroupId, topic: JoinedTopic) -> Result<(), StoreError> {
+        let mut change = GroupChange::new(group);
+        stopped::join_with(&mut change, topic);
+        self.inner.ports.book.change_group(change).await.map(drop)
     }
 
     /// Comes back to a private topic after a start; `group` is what is stored of it, if that was read.
@@ -226,7 +282,7 @@ impl Engine {
         }
         let stored = match group {
             Some(group) => Some(group),
-            None => self.stored_group(topic.id).await?,
+            None => self.inner.ports.book.group(topic.id).await?,
         };
         let Some(stored) = stored else {
             tracing::warn!(topic = %topic.name, "nothing is stored of who belongs to a private topic");
@@ -237,14 +293,15 @@ impl Engine {
         begun.await.map(Some)
     }
 
-    /// A process that ended while it founded or entered a topic may have stored the keys alone.
-    /// Returns what is stored of each private topic.
+    /// Joins the topics that this device is in and that nobody has left or stopped: a process may have
+    /// ended between storing their keys and joining them. Returns what is stored of each private topic.
     pub(super) async fn note_found_topics(
         &self,
-    ) -> Result<HashMap<TopicId, StoredGroup>, StoreError> {
+    ) -> Result<BTreeMap<TopicId, StoredGroup>, StoreError> {
+        let _one_at_a_time = self.inner.changing.lock().await;
         let book = &self.inner.ports.book;
         let groups = book.groups().await?.into_iter();
-        let groups: HashMap<_, _> = groups
+        let groups: BTreeMap<_, _> = groups
             .map(|group| (group.group.local_id(), group))
             .collect();
         if groups.is_empty() {
@@ -255,7 +312,12 @@ impl Engine {
         for (id, group) in &groups {
             if !joined.contains(id)
                 && is_member(group)
+                && Stopped::of(&group.records).is_none()
+                && !is_left(group)
                 && let Some(name) = founded_name(group)
+                && self
+                    .membership_of(group.clone())
+                    .is_ok_and(|(it, _)| it.is_in())
             {
                 tracing::info!(topic = %name, "a private topic was founded or entered, and is noted now");
                 book.join(self.noted(*id, name)).await?;
@@ -295,30 +357,33 @@ impl Engine {
         Box::pin(begun).await
     }
 
-    /// Ends what was begun and did not come about.
-    async fn take_back(&self, handle: &TopicHandle) {
-        let id = handle.keys().id;
-        let joined = self.lock_topics().remove(&id);
-        if let Some(joined) = joined {
-            super::finish(joined).await;
-        }
-        let forgotten = async {
-            self.forget_membership(id).await?;
-            self.inner.ports.book.leave(id).await
+    /// Ends a topic whose founding failed. A later try of its membership may have stored it after all.
+    async fn take_back_founding(&self, id: TopicId) {
+        self.end_topic(id).await;
+        let book = &self.inner.ports.book;
+        let erased = async {
+            match book.group(id).await? {
+                Some(_) => book.erase(id).await,
+                None => Ok(()),
+            }
         };
-        if let Err(error) = forgotten.await {
-            // Often it was not stored for the same reason.
-            tracing::debug!(%error, "what is left of a topic was not deleted");
+        if let Err(error) = erased.await {
+            tracing::warn!(%error, "a topic that was not founded may be stored");
         }
     }
 
-    pub(super) async fn stored_group(
+    /// Ends a topic that was started for a command that failed. Deletes nothing.
+    async fn take_back_entering(
         &self,
-        id: TopicId,
-    ) -> Result<Option<StoredGroup>, StoreError> {
-        let groups = self.inner.ports.book.groups().await?;
-        let mut groups = groups.into_iter();
-        Ok(groups.find(|group| group.group.local_id() == id))
+        group: GroupId,
+        stopped: Option<Stopped>,
+    ) -> Result<(), StoreError> {
+        let (id, book) = (group.local_id(), &self.inner.ports.book);
+        self.end_topic(id).await;
+        if book.joined_topic(id).await?.is_some() {
+            book.change_group(stopped::stop(group, stopped)).await?;
+        }
+        self.resume_farewell(id).await
     }
 
     pub(super) fn membership_of(
@@ -327,8 +392,6 @@ impl Engine {
     ) -> Result<(Membership, Vec<SignedEvent>), StoreError> {
         let statements = stored.statements.clone();
         let membership = Membership::stored(me(&self.inner.ports), stored, &drawn());
-        let damaged =
-            || StoreError::Other("the log of a private topic does not fit together".into());
         Ok((membership.ok_or_else(damaged)?, statements))
     }
 
@@ -354,14 +417,41 @@ pub(super) async fn introduce_when_in(topic: TopicHandle) {
     }
 }
 
-async fn settled(handle: &TopicHandle) -> Result<Standing, GroupError> {
-    match handle.group() {
-        Some(group) => group.settled().await,
-        None => Err(Refused::OtherTopic.into()),
-    }
+fn group_of(handle: &TopicHandle) -> Result<&GroupHandle, GroupError> {
+    Ok(handle.group().ok_or(Refused::OtherTopic)?)
 }
 
-fn me(ports: &Ports) -> Me {
+async fn settled(handle: &TopicHandle) -> Result<Standing, GroupError> {
+    group_of(handle)?.settled().await
+}
+
+async fn command(handle: &TopicHandle, command: Command) -> Result<(), GroupError> {
+    handle.look_at();
+    group_of(handle)?.command(command).await.map(drop)
+}
+
+async fn take_from_device(
+    group: &GroupHandle,
+    log: Vec<VerifiedEvent>,
+    keys: Vec<MemberSecret>,
+) -> Result<(), GroupError> {
+    if !log.is_empty() {
+        group.command(Command::TakeLog(log)).await?;
+    }
+    for key in keys {
+        match group.command(Command::TakeMemberKey(key)).await {
+            Ok(_) | Err(GroupError::Refused(Refused::OtherTopic)) => {}
+            Err(error) => return Err(error),
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn damaged() -> StoreError {
+    StoreError::Other("the log of a private topic does not fit together".into())
+}
+
+pub(super) fn me(ports: &Ports) -> Me {
     Me {
         person: ports.identity.author(),
         device: DeviceId(ports.device.author().0),

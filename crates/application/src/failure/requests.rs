@@ -268,6 +268,7 @@ impl From<PostError> for Failure {
             PostError::NoReaction => PostProblem::InvalidReaction.into(),
             PostError::Shape(error) => error.into(),
             PostError::Refused(error) => error.into(),
+            PostError::Waiting => MemberProblem::NotLetInYet.into(),
             PostError::NotAMember => MemberProblem::NotAMember.into(),
             PostError::Identity(IdentityError::Draft(error)) => error.into(),
             PostError::Identity(error) => Self::caused(PostProblem::PostNotSigned, &error),

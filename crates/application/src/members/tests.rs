@@ -35,13 +35,9 @@ impl Topic {
         let group = GroupId(found.id().0);
         let roster = Roster {
             log: Log::new(Statement::read(&found, group).expect("a statement")),
-            state: Default::default(),
             has_member_key: true,
-            written_at: HashMap::new(),
-            seen_at: BTreeMap::new(),
-            secret_since: BTreeMap::new(),
-            stranger: None,
             at,
+            ..Roster::default()
         };
         let invite = InviteSecret::new([20; 32]).expect("a key");
         let mut topic = Self {

@@ -49,6 +49,9 @@ pub struct LeftTopicView {
     pub name: TopicName,
     /// Whether this device has its owner key.
     pub has_owner_key: bool,
+    /// Whether it was a talk.
+    #[serde(default)]
+    pub is_talk: bool,
 }
 
 /// What the others lose if this person leaves a topic. All false in a public topic and in a talk.

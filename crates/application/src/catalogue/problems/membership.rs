@@ -1,7 +1,7 @@
 //! Membership of private topics: roles, invites, tickets and owner keys.
 
 use kukuri_domain::{
-    TopicRef,
+    TopicName, TopicRef,
     roster::{OWNER_KEY_PREFIX, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX, TICKET_PREFIX},
 };
 
@@ -18,6 +18,12 @@ problems! {
             "you are not a member of this topic any more",
             "あなたはもうこのトピックのメンバーではありません",
             remedy = MemberRemedy::AskAdminForTicket;
+        NotLetInYet => Refused,
+            "no member has let you in yet; keep your node running until one does",
+            "まだどのメンバーからも参加を認められていません。認められるまでノードを動かしておいてください";
+        StillAMember { topic: TopicName } => Refused,
+            "you have not left #{topic}, so nothing was erased",
+            "#{topic} から退出していないため、何も消去しませんでした";
         NotAnAdmin => Refused,
             "only an admin can do this",
             "これができるのは管理者だけです",
@@ -27,8 +33,8 @@ problems! {
             "これには所有者の鍵が必要です",
             remedy = MemberRemedy::ListRoles;
         NotTheFirstDevice => Refused,
-            "only the first device of a member can do this",
-            "これができるのはメンバーの最初の端末だけです";
+            "this device is limited: only a full device can do this",
+            "この端末は制限付きです。これができるのはフル権限の端末だけです";
         NoSuchMember => NotFound,
             "this person is not in the topic",
             "この人はトピックに参加していません",

@@ -38,6 +38,9 @@ problems! {
             "{topic} fits more than one topic",
             "{topic} は複数のトピックに当てはまります",
             remedy = TopicRemedy::NameTopicById;
+        StillJoined { topic: TopicName } => Refused,
+            "#{topic} is still joined, so nothing was erased",
+            "#{topic} にはまだ参加しているため、何も消去しませんでした";
         WasPrivate { topic: TopicRef } => Refused,
             "{topic} was a private topic here; nothing was joined",
             "{topic} はここでは非公開のトピックだったため、参加しませんでした",

@@ -2,7 +2,7 @@
 //!
 //! Owns which of them are joined, and who the neighbours are in each. The session hears the messages
 //! of all, and has the neighbours of the present one. Must never let a request through of somebody
-//! who has no place in the topic.
+//! who has no place in the topic, nor anything but statements from an epoch that is over.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -12,7 +12,11 @@ use std::{
 };
 
 use bytes::Bytes;
-use kukuri_domain::{EventId, PeerId, roster::EpochKeys, wire};
+use kukuri_domain::{
+    EventId, PeerId,
+    roster::EpochKeys,
+    wire::{self, GossipFrame},
+};
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
@@ -57,6 +61,8 @@ struct Joined {
     id: EventId,
     keys: Arc<EpochKeys>,
     link: TopicLink,
+    /// See [`Followed::is_over`].
+    is_over: bool,
     /// Each with whether it opened the connection.
     neighbours: BTreeMap<PeerId, bool>,
 }
@@ -132,7 +138,8 @@ impl Epochs {
             }
         }
         for epoch in &wanted.epochs {
-            if followed.joined.iter().any(|joined| joined.id == epoch.id) {
+            if let Some(joined) = followed.joined.iter_mut().find(|it| it.id == epoch.id) {
+                joined.is_over = epoch.is_over;
                 continue;
             }
             match self.network.join(Arc::new(epoch.keys.topic.clone())).await {
@@ -140,6 +147,7 @@ impl Epochs {
                     id: epoch.id,
                     keys: epoch.keys.clone(),
                     link,
+                    is_over: epoch.is_over,
                     neighbours: BTreeMap::new(),
                 }),
                 Err(error) => {
@@ -203,6 +211,10 @@ impl Epochs {
                 // What does not open is counted as the message of another program.
                 let opened = wire::open(&joined.keys, &payload);
                 let payload = opened.map_or_else(|_| Bytes::new(), Bytes::from);
+                // A removed device can still write here. The sync brings the posts of the others.
+                if joined.is_over && !is_statement(&payload) {
+                    return Ok(());
+                }
                 self.tell(NetworkEvent::Message {
                     from,
                     is_direct,
@@ -254,6 +266,15 @@ impl Joint {
     fn present_neighbours(&self) -> BTreeMap<PeerId, bool> {
         let present = self.present();
         present.map_or_else(BTreeMap::new, |joined| joined.neighbours.clone())
+    }
+}
+
+fn is_statement(payload: &[u8]) -> bool {
+    match GossipFrame::decode(payload) {
+        Ok(GossipFrame::Event(event)) => {
+            event.into_signed().is_ok_and(|event| event.is_statement())
+        }
+        _ => false,
     }
 }
 

@@ -2,20 +2,15 @@
 //!
 //! Owns the requests and the errors. Must never say that something is done before it is on the disk.
 
-use std::collections::{BTreeMap, HashMap};
-
-use kukuri_domain::{
-    EventId, PeerId, UnixMs,
-    roster::{Log, State, Statement},
-    topic::GroupId,
-};
+use kukuri_domain::topic::GroupId;
 use thiserror::Error;
 use tokio::sync::{mpsc, oneshot, watch};
 
+use super::Roster;
 use crate::{
     engine::topic::TopicClosed,
     membership::{Command, Done, Refused},
-    ports::{StoreTrouble, StoredGroup},
+    ports::StoreTrouble,
     views::Standing,
 };
 
@@ -24,8 +19,8 @@ use crate::{
 pub(super) enum Request {
     Do(Command, oneshot::Sender<Result<Done, GroupError>>),
     Roster(oneshot::Sender<Roster>),
-    /// To know when everything was handed to gossip that was said so far.
-    Told(oneshot::Sender<()>),
+    /// End the group when it has nothing left to tell.
+    EndWhenTold,
 }
 
 /// Why a member's command was not done.
@@ -40,52 +35,6 @@ pub enum GroupError {
     /// The topic was left.
     #[error(transparent)]
     Closed(#[from] TopicClosed),
-}
-
-/// Who belongs to a private topic, as this device knows it.
-#[derive(Debug, Clone)]
-pub struct Roster {
-    /// The log; `None` while nobody has let this device in.
-    pub log: Option<Log>,
-    /// What it says.
-    pub state: State,
-    /// Whether this device has the key of its member, and so can bring devices and put them out.
-    pub has_member_key: bool,
-    /// When each statement was written, by the clock of its author.
-    pub written_at: HashMap<EventId, UnixMs>,
-    /// When a device was last heard of since the start.
-    pub seen_at: BTreeMap<PeerId, UnixMs>,
-    /// When a device was first met under the present secret, since the start.
-    pub secret_since: BTreeMap<PeerId, UnixMs>,
-    /// The last neighbour that was no member, and when this device noticed it.
-    pub stranger: Option<(PeerId, UnixMs)>,
-    /// The present.
-    pub at: UnixMs,
-}
-
-impl Roster {
-    /// What the stored statements say, without a node. `None` if they make no log.
-    pub fn stored(stored: StoredGroup, at: UnixMs) -> Option<Self> {
-        let mut events = stored.statements;
-        // A newcomer stores its `Join` before it has the `Found`.
-        events.sort_by_key(|event| event.id().0 != stored.group.0);
-        let written = events.iter().map(|event| (event.id(), event.order().at()));
-        let written_at = written.collect();
-        let statements = events
-            .into_iter()
-            .map(|event| Statement::read(&event.verify().ok()?, stored.group).ok());
-        let log = Log::stored(statements.collect::<Option<Vec<_>>>()?)?;
-        Some(Self {
-            state: log.state(),
-            log: Some(log),
-            has_member_key: false,
-            written_at,
-            seen_at: BTreeMap::new(),
-            secret_since: BTreeMap::new(),
-            stranger: None,
-            at,
-        })
-    }
 }
 
 /// What a node can ask about who belongs to a private topic. Cheap to clone.
@@ -171,13 +120,9 @@ impl GroupHandle {
         entered.map(drop).map_err(|_| TopicClosed)
     }
 
-    /// Waits until gossip has everything that was said so far, and nobody owes an answer.
-    pub(in crate::engine) async fn told(&self) {
-        let (reply, told) = oneshot::channel();
-        // A topic that has ended says nothing more.
-        if self.requests.send(Request::Told(reply)).await.is_ok() {
-            // An error means that the group has ended: nothing is left to wait for.
-            let _ = told.await;
-        }
+    /// Lets the group end by itself as soon as a member has taken or refused its news.
+    pub(in crate::engine) async fn end_when_told(&self) {
+        // An error means that it has ended already.
+        let _ = self.requests.send(Request::EndWhenTold).await;
     }
 }

@@ -22,7 +22,7 @@ const CHECKED_HERE_MAX: usize = 16;
 const EXCHANGES_MAX: usize = 8;
 
 /// The genuine ones of these statements.
-pub(super) async fn genuine(events: Vec<SignedEvent>) -> Vec<VerifiedEvent> {
+pub(in crate::engine) async fn genuine(events: Vec<SignedEvent>) -> Vec<VerifiedEvent> {
     let check = |events: Vec<SignedEvent>| -> Vec<VerifiedEvent> {
         let checked = events.into_iter().map(SignedEvent::verify);
         checked.filter_map(Result::ok).collect()

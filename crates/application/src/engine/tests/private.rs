@@ -1,5 +1,7 @@
 //! Private topics between engines: who is let in, who is locked out, and what a restart finds.
 
+mod life_cycle;
+
 use kukuri_domain::{AuthorId, roster::Ticket};
 
 use super::*;
@@ -55,6 +57,26 @@ async fn stands(topic: &TopicHandle, standing: Standing) {
         };
         wait_for(&mut events, is_so).await;
     }
+}
+
+async fn roster(engine: &Engine, id: TopicId) -> Roster {
+    let roster = engine.roster(id).await.expect("readable");
+    roster.expect("the topic is stored")
+}
+
+/// Waits until the roster of a topic passes `is_so`.
+async fn until(engine: &Engine, id: TopicId, is_so: impl Fn(&Roster) -> bool) {
+    let polling = async {
+        while !is_so(&roster(engine, id).await) {
+            sleep(Duration::from_secs(1)).await;
+        }
+    };
+    let waited = timeout(Duration::from_secs(600), polling).await;
+    waited.expect("the roster changes");
+}
+
+async fn until_heard(engine: &Engine, id: TopicId) {
+    until(engine, id, |roster| roster.is_heard).await;
 }
 
 /// Two members who are connected.
@@ -204,9 +226,11 @@ async fn a_ticket_for_one_person_lets_one_in() {
     assert_eq!(stands, Standing::InviteUsed);
     assert!(c.engine.leave(at_c.keys().id).await.expect("leaves"));
     assert_eq!(c.book.joined().await.expect("readable"), []);
-    // Nothing of a topic that was not entered is left that could be used.
-    let kept = c.book.groups().await.expect("readable");
-    assert!(kept.iter().all(|group| group.secrets.is_empty()));
+    // Another member may have taken the `Join`.
+    let id = at_c.keys().id;
+    assert_eq!(roster(&c.engine, id).await.member_keys.len(), 1);
+    let stopped = c.engine.stopped(id).await.expect("readable");
+    assert_eq!(stopped, Some(Stopped::Out));
 }
 
 #[tokio::test(start_paused = true)]
@@ -220,7 +244,7 @@ async fn a_newcomer_waits_for_somebody_who_is_away() {
     let waiting = timeout(Duration::from_secs(120), group(&at_b).settled()).await;
     assert!(waiting.is_err(), "nobody can have let it in");
     let refused = at_b.post("is anybody there?").await;
-    assert!(matches!(refused, Err(PostError::NotAMember)), "{refused:?}");
+    assert!(matches!(refused, Err(PostError::Waiting)), "{refused:?}");
     hub.set_reach(a.id, Reach::Open);
     stands(&at_b, Standing::In).await;
 }
@@ -294,8 +318,7 @@ async fn a_member_who_leaves_is_gone_for_the_others() {
     });
     assert_eq!(went.await, (person(2), MemberChange::Went));
     assert_eq!(b.book.joined().await.expect("readable"), []);
-    let kept = b.book.groups().await.expect("readable");
-    assert!(kept.iter().all(|group| group.secrets.is_empty()));
+    until_heard(&b.engine, id).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -330,14 +353,11 @@ async fn what_cannot_be_done_says_why_and_changes_nothing() {
     assert_eq!(refused(nobody), Refused::NoSuchPerson);
     let ticket = invite(&at_a, false).await;
     let again = b.engine.accept(ticket).await;
-    assert!(
-        matches!(
-            again,
-            Err(PrivateError::Group(crate::engine::GroupError::Refused(
-                Refused::AlreadyIn
-            )))
-        ),
-        "who is in stays in"
+    again.expect("who is in stays in");
+    stands(&at_b, Standing::In).await;
+    assert_eq!(
+        roster(&b.engine, at_b.keys().id).await.state.members.len(),
+        2
     );
     assert_eq!(group(&at_b).standing(), Standing::In);
 }
@@ -376,8 +396,8 @@ async fn a_ticket_changes_nothing_in_a_topic_that_is_stored_but_not_running() {
         let before = a.book.groups().await.expect("readable");
 
         let again = Engine::start(ports, Settings::default());
-        let refused = again.accept(ticket).await.map(drop);
-        assert!(refused.is_err());
+        let at_a = again.accept(ticket).await.expect("it is in");
+        assert_eq!(group(&at_a).standing(), Standing::In);
         assert_eq!(a.book.groups().await.expect("readable"), before);
         again.join_noted().await.expect("comes back");
         assert_eq!(a.book.joined().await.expect("readable").len(), 1);
@@ -385,7 +405,7 @@ async fn a_ticket_changes_nothing_in_a_topic_that_is_stored_but_not_running() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn leaving_keeps_the_owner_key_and_no_other_secret() {
+async fn leaving_keeps_the_keys_and_the_owner_key_can_still_be_moved() {
     let hub = Hub::new();
     let ((a, at_a), _b) = two(&hub).await;
     let id = at_a.keys().id;
@@ -399,9 +419,9 @@ async fn leaving_keeps_the_owner_key_and_no_other_secret() {
     assert_eq!(preview, expected);
 
     assert!(a.engine.leave(id).await.expect("leaves"));
-    let kept = a.book.groups().await.expect("readable");
-    let names: Vec<_> = kept[0].secrets.iter().map(|secret| secret.name).collect();
-    assert_eq!(names, [crate::ports::GroupSecretName::Owner]);
+    let kept = roster(&a.engine, id).await;
+    assert_eq!((kept.has_owner_key, kept.member_keys.len()), (true, 1));
+    assert_eq!(kept.standing, Standing::Left);
 
     let forgotten = a.engine.forget_left_owner_key(id).await;
     forgotten.expect("forgets");

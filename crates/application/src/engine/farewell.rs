@@ -1,0 +1,119 @@
+//! Runs the membership of a private topic that is not joined, to tell the members of a leave.
+//!
+//! Such a topic has no session and no gossip, and no front end sees it. The callers hold the lock
+//! `changing`, so that a topic never has two memberships.
+
+use std::{
+    collections::HashMap,
+    sync::{MutexGuard, PoisonError},
+};
+
+use kukuri_domain::{SignedEvent, TopicId};
+use tokio::{sync::mpsc, task::JoinHandle};
+use tokio_util::sync::CancellationToken;
+
+use super::{
+    Engine, GroupHandle, Stopped, end_task,
+    group::{FromTopic, Group},
+    stopped::{self, is_leave_due},
+};
+use crate::{
+    membership::{Command, Membership},
+    ports::StoreError,
+};
+
+/// A membership that runs without its topic.
+pub(super) struct Hidden {
+    pub(super) group: GroupHandle,
+    told: mpsc::Sender<FromTopic>,
+    cancel: CancellationToken,
+    task: JoinHandle<()>,
+}
+
+impl Hidden {
+    pub(super) fn network_changed(&self) {
+        // It has ended, or has not yet read many such notices.
+        let _ = self.told.try_send(FromTopic::NetworkChanged);
+    }
+
+    pub(super) async fn end(self) {
+        end_task(self.cancel, self.task).await;
+    }
+}
+
+impl Engine {
+    /// Writes a leave that is due to the log, and tells the members in the background until one has
+    /// taken or refused the news. Does nothing for a topic that is joined or has nothing to tell.
+    pub(super) async fn resume_farewell(&self, id: TopicId) -> Result<(), StoreError> {
+        self.end_farewell(id).await;
+        if self.inner.cancel.is_cancelled() || self.stopped(id).await?.is_none() {
+            return Ok(());
+        }
+        let book = &self.inner.ports.book;
+        let Some(stored) = book.group(id).await? else {
+            return Ok(());
+        };
+        let (group, is_due) = (stored.group, is_leave_due(&stored.records));
+        let (membership, statements) = self.membership_of(stored)?;
+        if !is_due && !membership.is_telling() {
+            return Ok(());
+        }
+        let hidden = self.run_hidden(membership, statements);
+        let mut is_written = false;
+        if is_due {
+            let left = hidden.group.command(Command::Leave).await;
+            // The membership tries again, and so does the next start.
+            let left =
+                left.inspect_err(|error| tracing::warn!(%error, "a leave is not written yet"));
+            is_written = left.is_ok();
+        }
+        hidden.group.end_when_told().await;
+        {
+            let mut farewells = self.lock_farewells();
+            farewells.retain(|_, farewell| !farewell.task.is_finished());
+            farewells.insert(id, hidden);
+        }
+        if is_written {
+            book.change_group(stopped::leave_done(group)).await?;
+        }
+        Ok(())
+    }
+
+    /// Makes way for another membership of the topic. A leave that is due is written first, because
+    /// the person's other devices may have followed it. Returns why the topic was stopped.
+    pub(super) async fn close_farewell(&self, id: TopicId) -> Result<Option<Stopped>, StoreError> {
+        let records = self.inner.ports.book.group_records(id).await?;
+        if is_leave_due(&records) {
+            self.resume_farewell(id).await?;
+        }
+        self.end_farewell(id).await;
+        Ok(Stopped::of(&records))
+    }
+
+    pub(super) async fn end_farewell(&self, id: TopicId) {
+        let farewell = self.lock_farewells().remove(&id);
+        if let Some(farewell) = farewell {
+            farewell.end().await;
+        }
+    }
+
+    pub(super) fn run_hidden(
+        &self,
+        membership: Membership,
+        statements: Vec<SignedEvent>,
+    ) -> Hidden {
+        let (group, ends) = Group::new(membership, self.inner.ports.clone(), statements, None);
+        let cancel = self.inner.cancel.child_token();
+        Hidden {
+            group: ends.link.handle,
+            told: ends.link.told,
+            task: tokio::spawn(group.run_hidden(cancel.clone())),
+            cancel,
+        }
+    }
+
+    pub(super) fn lock_farewells(&self) -> MutexGuard<'_, HashMap<TopicId, Hidden>> {
+        let farewells = self.inner.farewells.lock();
+        farewells.unwrap_or_else(PoisonError::into_inner)
+    }
+}

@@ -1,0 +1,206 @@
+//! A snapshot of who belongs to a private topic, whether or not the topic runs.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use kukuri_domain::{
+    AuthorId, DeviceId, EventId, PeerId, SignedEvent, UnixMs,
+    roster::{Act, Log, MemberKey, State, Statement},
+};
+
+use crate::{
+    engine::stopped::is_leave_due,
+    membership::{Me, Membership},
+    ports::{GroupSecretName, SecretBytes, StoredGroup},
+    views::Standing,
+};
+
+/// Who belongs to a private topic, as this device knows it.
+#[derive(Debug, Clone)]
+pub struct Roster {
+    /// The log; `None` while nobody has let this device in.
+    pub log: Option<Log>,
+    /// What it says.
+    pub state: State,
+    /// The standing of this device.
+    pub standing: Standing,
+    /// Whether this device is in. It may check another ticket meanwhile, and then stands as waiting.
+    pub is_in: bool,
+    /// Whether this device has the key of its member, and so can bring devices and put them out.
+    pub has_member_key: bool,
+    /// All member keys on this device, also those that are out or have left.
+    pub member_keys: Vec<MemberKey>,
+    /// Whether the owner key is on this device.
+    pub has_owner_key: bool,
+    /// Whether another person has heard of all removals, invites and leaves of this device.
+    pub is_heard: bool,
+    /// The statements of which no other person has heard.
+    pub unheard: BTreeSet<EventId>,
+    /// Whether something is not heard, and somebody is left who could hear it.
+    pub is_pending: bool,
+    /// Another device of this person that has all unheard statements.
+    pub heard_by_own_device: Option<PeerId>,
+    /// Whether this device has compared logs with a member since the start.
+    pub has_compared: bool,
+    /// When each statement was written, by the clock of its author.
+    pub written_at: HashMap<EventId, UnixMs>,
+    /// When a device was last heard of since the start.
+    pub seen_at: BTreeMap<PeerId, UnixMs>,
+    /// When a device was first met under the present secret, since the start.
+    pub secret_since: BTreeMap<PeerId, UnixMs>,
+    /// The last neighbour that was no member, and when this device noticed it.
+    pub stranger: Option<(PeerId, UnixMs)>,
+    /// The present.
+    pub at: UnixMs,
+}
+
+impl Default for Roster {
+    /// The roster of a device that has no log and no key.
+    fn default() -> Self {
+        Self {
+            log: None,
+            state: State::default(),
+            standing: Standing::Out,
+            is_in: false,
+            has_member_key: false,
+            member_keys: Vec::new(),
+            has_owner_key: false,
+            is_heard: true,
+            unheard: BTreeSet::new(),
+            is_pending: false,
+            heard_by_own_device: None,
+            has_compared: false,
+            written_at: HashMap::new(),
+            seen_at: BTreeMap::new(),
+            secret_since: BTreeMap::new(),
+            stranger: None,
+            at: UnixMs(0),
+        }
+    }
+}
+
+impl Roster {
+    /// What the stored statements and keys say, without regard to any device. `None` if they make no log.
+    pub fn stored(stored: StoredGroup, at: UnixMs) -> Option<Self> {
+        let mut events = stored.statements;
+        // A newcomer of an earlier release stored its `Join` before it had the `Found`.
+        events.sort_by_key(|event| event.id().0 != stored.group.0);
+        let written_at = written_at(&events);
+        let statements = events
+            .into_iter()
+            .map(|event| Statement::read(&event.verify().ok()?, stored.group).ok());
+        let log = Log::stored(statements.collect::<Option<Vec<_>>>()?)?;
+        let roster = Self {
+            state: log.state(),
+            log: Some(log),
+            written_at,
+            at,
+            ..Self::default()
+        };
+        Some(roster.with_keys(stored.secrets.iter().map(|secret| secret.name)))
+    }
+
+    /// The roster of a topic that does not run. `None` if its log is damaged.
+    pub(crate) fn of_stored(me: Me, stored: StoredGroup, at: UnixMs) -> Option<Self> {
+        let (statements, is_due) = (stored.statements.clone(), is_leave_due(&stored.records));
+        // It writes nothing, so it needs no randomness.
+        let membership = Membership::stored(me, stored, &SecretBytes::new([0; 32]))?;
+        let mut roster = Self::of(&membership, me.person, &statements, at);
+        if is_due {
+            if roster.is_in {
+                (roster.is_heard, roster.heard_by_own_device) = (false, None);
+                roster.is_pending = roster.has_others(me.person);
+            }
+            (roster.standing, roster.is_in) = (Standing::Left, false);
+        }
+        Some(roster)
+    }
+
+    /// Like [`of_stored`](Self::of_stored), for a caller without the profile's keys. The log tells which
+    /// device has the `endpoint`.
+    pub(crate) fn of_locked(
+        person: AuthorId,
+        endpoint: PeerId,
+        stored: StoredGroup,
+        at: UnixMs,
+    ) -> Option<Self> {
+        let statements = stored.statements.iter().rev().cloned();
+        let mut statements = statements
+            .filter_map(|event| Statement::read(&event.verify().ok()?, stored.group).ok());
+        let device = statements.find_map(|statement| match statement.act() {
+            Act::Join(join) if join.claim.endpoint == endpoint => Some(join.claim.device),
+            Act::Device {
+                device,
+                endpoint: its,
+            } if *its == endpoint => Some(*device),
+            _ => None,
+        });
+        let me = Me {
+            person,
+            device: device.unwrap_or(DeviceId([0; 32])),
+            endpoint,
+        };
+        Self::of_stored(me, stored, at)
+    }
+
+    /// What a membership knows. `statements` are those on the disk.
+    pub(super) fn of(
+        membership: &Membership,
+        person: AuthorId,
+        statements: &[SignedEvent],
+        at: UnixMs,
+    ) -> Self {
+        let mut roster = Self {
+            log: membership.log().cloned(),
+            state: membership.state().clone(),
+            standing: membership.standing(),
+            is_in: membership.is_in(),
+            has_member_key: membership.has_member_key(),
+            member_keys: membership.member_keys().into_iter().collect(),
+            has_owner_key: membership.has_owner_key(),
+            has_compared: membership.has_compared(),
+            written_at: written_at(statements),
+            at,
+            ..Self::default()
+        };
+        if let Some(unheard) = membership.unheard() {
+            (roster.is_heard, roster.is_pending) = (false, unheard.is_pending);
+            roster.heard_by_own_device = unheard.own_devices.first().copied();
+            roster.unheard = unheard.statements;
+        }
+        // An owner who returns has yet to write the removals.
+        if membership.is_returning() {
+            (roster.is_heard, roster.heard_by_own_device) = (false, None);
+            roster.is_pending = roster.has_others(person);
+        }
+        roster
+    }
+
+    /// Whether this device is neither in nor waits to be let in.
+    pub fn is_out(&self) -> bool {
+        !self.is_in && self.standing != Standing::Waiting
+    }
+
+    /// Whether a device of another person has a place.
+    pub fn has_others(&self, person: AuthorId) -> bool {
+        self.state.places_of(person).count() < self.state.places.len()
+    }
+
+    fn with_keys(mut self, names: impl Iterator<Item = GroupSecretName>) -> Self {
+        for name in names {
+            match name {
+                GroupSecretName::Owner => self.has_owner_key = true,
+                GroupSecretName::Member(key) => self.member_keys.push(key),
+                GroupSecretName::Epoch(_) | GroupSecretName::Ticket(_) => {}
+            }
+        }
+        self.member_keys.sort();
+        self
+    }
+}
+
+fn written_at(statements: &[SignedEvent]) -> HashMap<EventId, UnixMs> {
+    let statements = statements.iter();
+    statements
+        .map(|event| (event.id(), event.order().at()))
+        .collect()
+}

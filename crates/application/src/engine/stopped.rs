@@ -1,0 +1,87 @@
+//! The record that a private topic is not joined here although its keys are.
+//!
+//! A leave is recorded first and written to the log afterwards. So it needs no node, and a crash between
+//! the two steps loses nothing.
+
+use kukuri_domain::topic::GroupId;
+
+use crate::ports::{
+    BookChange, GroupChange, JoinedTopic, RecordChanges, Records, StoreError, TopicBook,
+};
+
+/// The record that says why the topic is stopped.
+const STOPPED: &str = "engine/stopped";
+
+/// The record that the membership has yet to carry out a leave.
+const LEAVE_DUE: &str = "engine/leave-due";
+
+/// Why a private topic that is stored is not joined.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Stopped {
+    /// The user left it while this device was in. That holds for all their devices.
+    Left,
+    /// It stopped on this device only.
+    Out,
+}
+
+impl Stopped {
+    /// What the records of a topic that is not joined say. `None` if an earlier release left it.
+    pub fn of(records: &Records) -> Option<Self> {
+        let value = records.get(STOPPED)?;
+        Some(match value.as_slice() == Self::Left.value() {
+            true => Self::Left,
+            false => Self::Out,
+        })
+    }
+
+    fn value(self) -> &'static [u8] {
+        match self {
+            Self::Left => b"left",
+            Self::Out => b"out",
+        }
+    }
+}
+
+/// Takes a private topic out of the joined ones. A node then writes the leave to the log.
+pub(crate) async fn record_leave(
+    book: &dyn TopicBook,
+    group: GroupId,
+    is_in: bool,
+) -> Result<(), StoreError> {
+    let why = if is_in { Stopped::Left } else { Stopped::Out };
+    let mut change = stop(group, Some(why));
+    change.records.insert(LEAVE_DUE.into(), Some(Vec::new()));
+    book.change_group(change).await.map(drop)
+}
+
+/// The change that takes a topic out of the joined ones, and writes nothing to its log.
+pub(super) fn stop(group: GroupId, why: Option<Stopped>) -> GroupChange {
+    GroupChange {
+        records: records(why),
+        book: Some(BookChange::Leave),
+        ..GroupChange::new(group)
+    }
+}
+
+/// Makes `change` join its topic as well.
+pub(super) fn join_with(change: &mut GroupChange, topic: JoinedTopic) {
+    change.records.extend(records(None));
+    change.book = Some(BookChange::Join(topic));
+}
+
+pub(super) fn is_leave_due(records: &Records) -> bool {
+    records.contains_key(LEAVE_DUE)
+}
+
+/// The change that notes that the membership has carried out the leave.
+pub(super) fn leave_done(group: GroupId) -> GroupChange {
+    GroupChange {
+        records: [(LEAVE_DUE.into(), None)].into(),
+        ..GroupChange::new(group)
+    }
+}
+
+fn records(why: Option<Stopped>) -> RecordChanges {
+    let why = why.map(|why| why.value().to_vec());
+    [(STOPPED.into(), why), (LEAVE_DUE.into(), None)].into()
+}
