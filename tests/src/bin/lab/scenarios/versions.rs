@@ -1,5 +1,7 @@
 //! An older program shares a topic with this one.
 
+mod private;
+
 use std::{
     collections::BTreeSet,
     path::{Path, PathBuf},
@@ -47,6 +49,7 @@ pub(super) async fn versions(older: Option<PathBuf>) -> anyhow::Result<Report> {
         &mut report,
     )
     .await?;
+    private::share(&older, &mut report).await?;
     Ok(report)
 }
 
