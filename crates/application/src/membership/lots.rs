@@ -157,7 +157,11 @@ impl Membership {
             .at()
             .0
             .saturating_add(old_ms + spread_ms as u64);
-        let after_ms = due.saturating_sub(now.unix.0);
+        let mut after_ms = due.saturating_sub(now.unix.0);
+        if self.state.epochs[0].id != current {
+            // Another member has replaced it, and the new secret may be on its way.
+            after_ms = after_ms.max(IN_VAIN_MS);
+        }
         Some((current, now.mono_ms.saturating_add(after_ms)))
     }
 

@@ -44,11 +44,14 @@ fn one_member_replaces_an_old_secret_within_an_hour() {
 
 #[test]
 fn a_secret_ages_while_the_devices_sleep() {
-    let mut world = World::with_members(1, SIZE);
-    for (days, begun) in [(6, 1), (2, 2), (6, 2), (2, 3)] {
-        world.slept_ms += days * DAY_MS;
-        world.run_for(5 * MINUTE_MS);
-        assert_eq!(epochs(&world), begun);
+    for seed in 0..4 {
+        let mut world = World::with_members(seed, SIZE);
+        world.full_disk = 0.0;
+        for (days, begun) in [(6, 1), (2, 2), (6, 2), (2, 3)] {
+            world.slept_ms += days * DAY_MS;
+            world.run_for(5 * MINUTE_MS);
+            assert_eq!(epochs(&world), begun, "seed {seed}");
+        }
     }
 }
 
