@@ -10,7 +10,7 @@ use kukuri_domain::{
     EventId, EventOrder, PeerId, SignedEvent, TopicKeys, TopicName, UnixMs,
     directory::{Directory, Seen, Slot, SlotKeys},
     presence::{Side, hello_proof, mdns_tag, meet_tag},
-    topic::label,
+    topic::{GroupId, label},
     wire::{
         GossipFrame, Hello, MeetFrame, RefuseReason, SetSummary, SyncFrame, Welcome, WireEvent,
         encode_mdns_tags,
@@ -64,6 +64,10 @@ fn topic_vectors(vectors: &mut Vectors) {
         put("presence_key", keys.presence_key.expose());
         put("handshake_key", keys.handshake_key.expose());
     }
+    let meeting_place = TopicKeys::of_invite(GroupId([0x11; 32]), &[0x22; 32]);
+    let mut put = |what: &str, bytes: &[u8]| put(vectors, format!("invite/{what}"), bytes);
+    put("directory_key", meeting_place.directory_key.expose());
+    put("presence_key", meeting_place.presence_key.expose());
 }
 
 fn presence_vectors(vectors: &mut Vectors) {
