@@ -11,12 +11,13 @@ mod topics;
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use kukuri_domain::{AuthorId, EntryKey, SignedEvent, TopicId, entry::Entry, topic::Visibility};
+use kukuri_domain::{AuthorId, EntryKey, SignedEvent, TopicId, entry::Entry};
+use serde::de::IgnoredAny;
 use tokio::sync::Mutex;
 
 use crate::{
     Failure,
-    devices::write,
+    devices::{preferences_topic, write},
     engine::{Engine, Ports, TopicHandle},
     invitations::NOTES,
     ports::{EntryPage, EventStore, TopicBook},
@@ -29,6 +30,9 @@ pub(crate) use labels::InviteLabel;
 /// The prefix of a note that waits to become the shared entry with the rest of its key.
 const PENDING: &str = "pending/";
 
+/// The prefixes of the shared entries that outlast their devices' topic.
+const COPIED: [&str; 3] = ["topic-draft/", topics::MUTED, "invite-label/"];
+
 /// Entries that are read at once.
 const PAGE: u32 = 500;
 
@@ -37,7 +41,7 @@ pub(crate) struct Reader<'a> {
     store: &'a dyn EventStore,
     book: &'a dyn TopicBook,
     author: AuthorId,
-    /// The devices' topic, also if this device was removed from it.
+    /// The devices' topic, also if this device was removed from it; not a closed one.
     shared: Option<TopicId>,
 }
 
@@ -69,14 +73,11 @@ impl<'a> Reader<'a> {
         book: &'a dyn TopicBook,
         author: AuthorId,
     ) -> Result<Self, Failure> {
-        let mut joined = book.joined().await?.into_iter();
-        let shared = joined
-            .find(|topic| topic.visibility == Visibility::Private && topic.name.is_of_devices());
         Ok(Self {
             store,
             book,
             author,
-            shared: shared.map(|topic| topic.id),
+            shared: preferences_topic(book).await?,
         })
     }
 
@@ -154,6 +155,35 @@ impl Writer {
             self.share(&reader, shared, &key, &text).await?;
         }
         self.share_inbox(&reader, shared).await
+    }
+
+    /// Copies the preferences of a closed devices' topic into the notes, where they wait for the next one.
+    pub(crate) async fn keep_locally(&self, closed: TopicId) -> Result<(), Failure> {
+        let writing = self.writing.lock().await;
+        let (reader, closed) = (self.reader().await?, Some(closed));
+        for prefix in COPIED {
+            for (rest, text) in reader.texts(closed, prefix).await? {
+                let key = format!("{prefix}{rest}");
+                // No release writes a longer key.
+                let fits = EntryKey::new(format!("{PENDING}{key}")).is_ok();
+                if fits && reader.pending(&key).await?.is_none() {
+                    self.keep(&format!("{PENDING}{key}"), Some(&text)).await?;
+                }
+            }
+        }
+        let list = reader.text(closed, inbox::SHARED).await?;
+        drop(writing);
+        let read =
+            list.and_then(|list| serde_json::from_str::<BTreeMap<String, IgnoredAny>>(&list).ok());
+        if let Some(read) = read
+            && let Err(failure) = self
+                .mark_inbox_read(None, read.into_keys().collect(), None, &[])
+                .await
+        {
+            // The thief may have written an invalid list, which must not block the sync.
+            tracing::info!(why = %failure.in_one_line(), "failed to keep the inbox's read marks");
+        }
+        Ok(())
     }
 
     async fn reader(&self) -> Result<Reader<'_>, Failure> {

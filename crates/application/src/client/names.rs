@@ -15,6 +15,7 @@ use crate::{
         Remedy,
         problems::{TalkRemedy, TopicProblem, TopicRemedy},
     },
+    devices,
     ports::JoinedTopic,
     topic_names::{self, NameTaken, Reserved},
     views::{LeftTopicView, TopicView},
@@ -36,7 +37,15 @@ impl Stored {
 
     /// Resolves `topic` among the joined topics.
     pub(super) async fn find(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
-        if let Some(joined) = unique_match(topic, self.joined().await?)? {
+        let mut joined = self.joined().await?;
+        if matches!(topic, TopicRef::Name(name) if name.is_of_devices()) {
+            // Closed devices' topics have that name too.
+            let current = devices::current_topic(self.book.as_ref()).await?;
+            joined.retain(|topic| {
+                topic.visibility == Visibility::Public || Some(topic.id) == current
+            });
+        }
+        if let Some(joined) = unique_match(topic, joined)? {
             return Ok(joined);
         }
         let failure = Failure::not_joined(topic);

@@ -38,6 +38,8 @@ pub struct Services {
     pub archives: Option<Arc<dyn Archives>>,
     /// How a new device reaches this one.
     pub pairing: Option<Arc<dyn PairingLink>>,
+    /// The machine's name, which is the device's name until the user chooses one.
+    pub host_name: Option<String>,
 }
 
 /// A node in this process, as its client sees it.
@@ -61,7 +63,7 @@ impl Running {
         services: Services,
         tasks: &mut JoinSet<()>,
     ) -> Self {
-        let devices = Devices::new(engine.clone(), ports.clone());
+        let devices = Devices::new(engine.clone(), ports.clone(), services.host_name.as_deref());
         let talks = Talks::new(engine.clone(), ports.clone());
         tasks.spawn(devices.clone().run());
         tasks.spawn(talks.clone().run());

@@ -8,13 +8,15 @@ use std::{
 };
 
 use kukuri_domain::{
-    AuthorId, DeviceId, EntryKey, EntryValue, EventId, EventOrder, TopicId, TopicName, UnixMs,
+    DeviceId, EntryKey, EntryValue, EventId, EventOrder, TopicId, TopicName, UnixMs,
+    roster::MemberKey,
 };
 use serde::{Serialize, de::DeserializeOwned};
 
 use super::{
-    Devices, DevicesTopic, bookmarks,
-    keys::{MEMBER, SealedKey},
+    Devices, PrivateTopic, bookmarks,
+    descriptions::{DEVICE, Description, checked_name},
+    keys::{KEY, MEMBER, SealedKey},
     merge::{Item, Items},
     names::NAME,
 };
@@ -22,6 +24,7 @@ use crate::{
     Failure,
     engine::EntryWrite,
     ports::{BookmarkRecord, EntryPage, StoredEntry},
+    views::DeviceKind,
 };
 
 /// Key prefix of the items that a device had at its last sync. The device's id follows.
@@ -52,12 +55,43 @@ pub(super) struct Entries {
     pub(super) last: BTreeMap<DeviceId, BTreeSet<String>>,
     /// Requests that were declined, and when.
     pub(super) declined: BTreeMap<EventId, UnixMs>,
-    /// The member keys of later devices, by public key.
-    pub(super) member_keys: BTreeMap<AuthorId, SealedKey>,
+    /// The member keys of other topics, sealed for the full devices.
+    pub(super) member_keys: BTreeMap<MemberKey, SealedKey>,
+    /// This topic's member key, sealed for each device that was paired as full.
+    pub(super) common_keys: BTreeMap<DeviceId, SealedKey>,
+    descriptions: BTreeMap<DeviceId, Description>,
+}
+
+impl Entries {
+    pub(super) fn description(&self, device: DeviceId) -> Description {
+        self.descriptions.get(&device).cloned().unwrap_or_default()
+    }
+
+    /// The kind of each device. One that was sent the key is full, whatever its description says.
+    pub(super) fn kinds(&self) -> BTreeMap<DeviceId, DeviceKind> {
+        let stated = self.descriptions.iter();
+        let stated = stated.filter_map(|(device, description)| Some((*device, description.kind?)));
+        let full = self
+            .common_keys
+            .keys()
+            .map(|device| (*device, DeviceKind::Full));
+        let mut kinds: BTreeMap<DeviceId, DeviceKind> = stated.collect();
+        kinds.extend(full);
+        kinds
+    }
+
+    /// The names of devices, without invalid ones.
+    pub(super) fn names_of_devices(&self) -> impl Iterator<Item = (DeviceId, String)> {
+        self.descriptions
+            .iter()
+            .filter_map(|(device, description)| {
+                Some((*device, checked_name(description.name.as_ref()?).ok()?))
+            })
+    }
 }
 
 impl Devices {
-    pub(super) async fn entries(&self, shared: &DevicesTopic) -> Result<Entries, Failure> {
+    pub(super) async fn entries(&self, shared: &PrivateTopic) -> Result<Entries, Failure> {
         let (mut all, mut after) = (Entries::default(), None);
         loop {
             let page = EntryPage {
@@ -85,6 +119,10 @@ impl Devices {
                     all.declined.insert(request, at);
                 } else if let Some((member, key)) = parse_entry(MEMBER, &entry.key, value) {
                     all.member_keys.insert(member, key);
+                } else if let Some((device, key)) = parse_entry(KEY, &entry.key, value) {
+                    all.common_keys.insert(device, key);
+                } else if let Some((device, description)) = parse_entry(DEVICE, &entry.key, value) {
+                    all.descriptions.insert(device, description);
                 }
                 // Skip other entries: they are preferences, or come from a later version.
             }

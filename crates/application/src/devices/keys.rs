@@ -1,90 +1,161 @@
-//! Sends the member keys of later devices to the first device.
+//! Sends the member keys of a person to their full devices.
 //!
-//! Removing a device takes a member key. So the first device needs the key of each private topic that a later
-//! device joined or founded. The later device seals it for the member key of the devices' own topic, which only
-//! the first device and its backup have. Must never let another later device read a key.
+//! A device is full if it has the member key of the devices' topic. Every device seals its other member keys
+//! for that key. Must never let a limited device read a key, and never send an owner key.
 
-use std::collections::BTreeMap;
-
-use kukuri_domain::{AuthorId, roster::MemberSecret};
+use kukuri_domain::{
+    AuthorId, DeviceId, TopicId,
+    roster::{MemberKey, MemberSecret},
+};
 use serde::{Deserialize, Serialize};
 
-use super::{Devices, DevicesTopic, json, write};
+use super::{Devices, PrivateTopic, entries::Entries, json, places::try_command, write};
 use crate::{
     Failure,
-    engine::{EntryWrite, GroupHandle, Roster},
-    membership::{Command, Done},
+    engine::EntryWrite,
+    membership::{Command, Done, Refused},
 };
 
 /// Key prefix of a sealed member key. Its public key follows.
 pub(super) const MEMBER: &str = "member/";
 
-/// A member key that only the first device can open.
+/// Key prefix of the devices' topic's own member key, sealed for one device. That device's key follows.
+pub(super) const KEY: &str = "key/";
+
+/// A sealed member key.
 #[derive(Serialize, Deserialize)]
 pub(super) struct SealedKey {
     /// The key of the device that sealed it.
     by: AuthorId,
     sealed: String,
+    /// The topic of the key. Earlier releases omit it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) topic: Option<TopicId>,
 }
 
 impl Devices {
-    /// On the first device, imports the keys that it lacks. On a later one, returns the writes for the keys
-    /// that it has not sent.
-    pub(super) async fn exchange_member_keys(
+    /// Sends the keys that this device holds in `topics`, and takes those that are meant for it.
+    pub(super) async fn exchange_keys(
         &self,
-        sent: &BTreeMap<AuthorId, SealedKey>,
-        shared: &DevicesTopic,
-    ) -> Result<Vec<EntryWrite>, Failure> {
-        let first = self
-            .own_member_key(&shared.roster)
-            .ok_or_else(Failure::closed)?;
-        let is_first = shared.roster.has_member_key;
+        shared: &PrivateTopic,
+        entries: &Entries,
+        topics: &[&PrivateTopic],
+    ) -> Result<(), Failure> {
+        let me = self.me();
+        let mut keys = shared.own.keys.iter();
+        let Some((&common, _)) = keys.find(|(_, key)| key.places.contains(&me)) else {
+            return Ok(());
+        };
         let mut writes = Vec::new();
-        for topic in self.engine.all_topics().await {
-            let Some(group) = topic.group() else { continue };
-            let roster = group.roster().await?;
-            let Some(member) = self.own_member_key(&roster) else {
-                continue;
-            };
-            match (is_first, roster.has_member_key, sent.get(&member)) {
-                (true, false, Some(key)) => {
-                    let opened = member_key(&shared.group).await?.open(&key.sealed, key.by);
-                    match opened.filter(|opened| opened.key().0 == member.0) {
-                        Some(key) => {
-                            group.command(Command::TakeMemberKey(key)).await?;
-                            // A removed device may still be in this topic.
-                            self.changed();
-                        }
-                        None => tracing::warn!("another device sent a wrong member key"),
-                    }
-                }
-                (false, true, None) => {
-                    let (device, text) = (&self.ports.device, member_key(group).await?.to_text());
-                    let sealed = device.seal(&text, first).await;
-                    let key = SealedKey {
-                        by: device.author(),
-                        sealed: sealed.map_err(Failure::unexpected)?,
-                    };
-                    writes.push(write(&format!("{MEMBER}{member}"), Some(json(&key)?))?);
-                }
-                _ => {}
-            }
+        for topic in topics {
+            writes.extend(self.seal_new_keys(topic, entries, common).await?);
+        }
+        shared.write_entries(writes).await?;
+        if shared.roster.has_member_key {
+            self.take_member_keys(shared, entries, topics).await
+        } else if let Some(key) = entries.common_keys.get(&me) {
+            let text = self.ports.device.open(&key.sealed, key.by).await;
+            let opened = text.and_then(|text| MemberSecret::from_text(&text));
+            self.take(shared, opened, common).await
+        } else {
+            Ok(())
+        }
+    }
+
+    /// The write that makes a device full.
+    pub(super) async fn seal_common_key(
+        &self,
+        shared: &PrivateTopic,
+        device: DeviceId,
+    ) -> Result<EntryWrite, Failure> {
+        let key = common_key(shared).await?;
+        let sealed = self.seal(shared, &key, AuthorId(device.0));
+        write(&format!("{KEY}{device}"), Some(sealed.await?))
+    }
+
+    async fn seal_new_keys(
+        &self,
+        topic: &PrivateTopic,
+        entries: &Entries,
+        common: MemberKey,
+    ) -> Result<Vec<EntryWrite>, Failure> {
+        let is_new = |id: &MemberKey| {
+            !entries.member_keys.contains_key(id)
+                && topic.own.keys.get(id).is_some_and(|key| key.is_in)
+        };
+        let mut writes = Vec::new();
+        if !topic.roster.member_keys.iter().any(is_new) {
+            return Ok(writes);
+        }
+        let Done::MemberKeys(held) = topic.group.command(Command::CopyMemberKeys).await? else {
+            return Err(Failure::unexpected(
+                "a topic did not return its member keys",
+            ));
+        };
+        for key in held.iter().filter(|key| is_new(&key.key())) {
+            let sealed = self.seal(topic, key, AuthorId(common.0)).await?;
+            writes.push(write(&format!("{MEMBER}{}", key.key()), Some(sealed))?);
         }
         Ok(writes)
     }
 
-    /// The public member key that admitted this device to a topic.
-    fn own_member_key(&self, roster: &Roster) -> Option<AuthorId> {
-        let (person, device) = (self.ports.identity.author(), self.ports.device.author());
-        let mut own = roster.state.places_of(person);
-        let this = own.find(|one| one.device.0 == device.0)?;
-        Some(AuthorId(this.member.0))
+    async fn seal(
+        &self,
+        topic: &PrivateTopic,
+        key: &MemberSecret,
+        reader: AuthorId,
+    ) -> Result<String, Failure> {
+        let sealed = self.ports.device.seal(&key.to_text(), reader).await;
+        json(&SealedKey {
+            by: self.ports.device.author(),
+            sealed: sealed.map_err(Failure::unexpected)?,
+            topic: Some(topic.id()),
+        })
+    }
+
+    async fn take_member_keys(
+        &self,
+        shared: &PrivateTopic,
+        entries: &Entries,
+        topics: &[&PrivateTopic],
+    ) -> Result<(), Failure> {
+        for topic in topics {
+            for (id, key) in &topic.own.keys {
+                if key.is_in
+                    && !topic.roster.member_keys.contains(id)
+                    && let Some(sent) = entries.member_keys.get(id)
+                {
+                    let opened = common_key(shared).await?.open(&sent.sealed, sent.by);
+                    self.take(topic, opened, *id).await?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn take(
+        &self,
+        topic: &PrivateTopic,
+        opened: Option<MemberSecret>,
+        expected: MemberKey,
+    ) -> Result<(), Failure> {
+        let Some(key) = opened.filter(|key| key.key() == expected) else {
+            tracing::warn!("another device sent a wrong member key");
+            return Ok(());
+        };
+        try_command(topic, Command::TakeMemberKey(key)).await?;
+        // The key may open further keys, or put out a removed device.
+        if topic.group.roster().await?.member_keys.contains(&expected) {
+            self.changed();
+        }
+        Ok(())
     }
 }
 
-async fn member_key(group: &GroupHandle) -> Result<MemberSecret, Failure> {
-    match group.command(Command::CopyMemberKey).await? {
+/// The member key of the devices' topic.
+async fn common_key(shared: &PrivateTopic) -> Result<MemberSecret, Failure> {
+    match shared.group.command(Command::CopyMemberKey).await? {
         Done::MemberKey(key) => Ok(key),
-        _ => Err(Failure::unexpected("there is no member key")),
+        _ => Err(Refused::NotTheFirstDevice.into()),
     }
 }

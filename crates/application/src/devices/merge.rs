@@ -73,6 +73,13 @@ pub(super) struct TopicEntry {
     pub(super) with: Option<AuthorId>,
 }
 
+impl TopicEntry {
+    /// Whether `value` is the entry of a private topic.
+    pub(super) fn is_private(value: &str) -> bool {
+        serde_json::from_str::<Self>(value).is_ok_and(|entry| entry.found.is_some())
+    }
+}
+
 /// Items with the values of their entries.
 pub(super) type Items = BTreeMap<Item, String>;
 
@@ -96,6 +103,23 @@ pub(super) fn steps(local: &Items, shared: &Items, last: &BTreeSet<String>) -> V
         false => Step::Publish,
     };
     differ.map(|item| (*item, step(item))).collect()
+}
+
+/// Repairs `last` after a sync that applied changes and then failed to write it. Without this, a change
+/// that came from another device would look like one that was made here.
+pub(super) fn with_applied(
+    mut last: BTreeSet<String>,
+    applying: &BTreeSet<String>,
+    local: &Items,
+) -> BTreeSet<String> {
+    last.retain(|item| !applying.contains(item));
+    last.extend(
+        local
+            .keys()
+            .map(Item::short)
+            .filter(|item| applying.contains(item)),
+    );
+    last
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use kukuri_domain::{EventId, EventOrder, TopicId, UnixMs};
 
 use super::{
-    Devices, DevicesTopic, bookmarks,
+    Devices, PrivateTopic, bookmarks,
     entries::{DECLINED, READ},
     json, write,
 };
@@ -23,7 +23,7 @@ impl Devices {
     pub(super) async fn merge_read_marks(
         &self,
         theirs: &BTreeMap<TopicId, EventOrder>,
-        shared: &DevicesTopic,
+        shared: &PrivateTopic,
     ) -> Result<Vec<EntryWrite>, Failure> {
         let ours: BTreeMap<TopicId, EventOrder> =
             self.ports.store.read_marks().await?.into_iter().collect();
@@ -50,7 +50,7 @@ impl Devices {
     pub(super) async fn merge_bookmarks(
         &self,
         theirs: &BTreeMap<(TopicId, EventId), BookmarkRecord>,
-        shared: &DevicesTopic,
+        shared: &PrivateTopic,
     ) -> Result<Vec<EntryWrite>, Failure> {
         let ours = self.ports.store.bookmark_records().await?;
         let by_post = ours

@@ -1,8 +1,12 @@
 //! Device sync on fake ports: changes reach the other device, also after an outage.
 
+mod kinds;
+mod losses;
+mod returning;
+
 use std::{collections::BTreeSet, time::Duration};
 
-use kukuri_domain::{AuthorId, EventId, PeerId, TopicName};
+use kukuri_domain::{AuthorId, EventId, PeerId, TopicKeys, TopicName};
 use rstest::rstest;
 use tokio::time::{Instant, sleep};
 
@@ -11,7 +15,7 @@ use crate::{
     backup::Replace,
     operations::Progress,
     pairing::{accept, parse_ticket},
-    ports::{PreferenceStore as _, TopicBook as _},
+    ports::{EntryStore as _, EventLog as _, Origin, PreferenceStore as _, TopicBook as _},
     testing::{
         eventually,
         network::Hub,
@@ -19,6 +23,7 @@ use crate::{
         profile::{FakeNode, FakeProfile},
         store::StoreFault,
     },
+    views::{DeviceKind, Loss, OwnDeviceView, OwnDevicesView, Standing},
 };
 
 /// Covers the longest backoff of the node. The clock is paused.
@@ -68,10 +73,27 @@ impl Device {
         device
     }
 
-    /// Pairs a new device and starts it. An error is the one that this device reports.
+    /// An empty profile on this device's clock.
+    fn new_profile(&self) -> FakeProfile {
+        let mut profile = FakeProfile::default();
+        profile.clock = self.profile.clock.clone();
+        profile
+    }
+
+    /// A device of another person on the same network.
+    async fn neighbour(&self) -> Self {
+        Self::start(self.new_profile(), &self.hub, &self.link).await
+    }
+
+    /// Pairs a new limited device and starts it. An error is the one that this device reports.
     async fn pair(&self) -> Result<Self, Code> {
-        let (client, link, profile) = (&self.client, &self.link, FakeProfile::default());
-        let offer = client.start_pairing(None).await.expect("a ticket");
+        self.pair_profile(FakeProfile::default(), DeviceKind::Limited)
+            .await
+    }
+
+    async fn pair_profile(&self, profile: FakeProfile, kind: DeviceKind) -> Result<Self, Code> {
+        let (client, link) = (&self.client, &self.link);
+        let offer = client.start_pairing(Some(kind)).await.expect("a ticket");
         let ticket = parse_ticket(&offer.ticket, link, client.now()).expect("a ticket");
         let (clock, progress) = (profile.clock.as_ref(), Progress::default());
         let accepted = accept(&profile, Replace::Never, link, &ticket, clock, &progress).await;
@@ -80,6 +102,75 @@ impl Device {
         assert_eq!(accepted.is_ok(), result.is_ok(), "{accepted:?} {result:?}");
         result.map_err(|failure| failure.code)?;
         Ok(Self::start(profile, &self.hub, link).await)
+    }
+
+    /// Pairs a new device, and waits until it has the topics and has stated its kind.
+    async fn paired(&self, kind: DeviceKind) -> Self {
+        let profile = self.new_profile();
+        let guest = self.pair_profile(profile, kind).await.expect("paired");
+        guest.wait_for(&self.state().await).await;
+        let knows_all = |own: &OwnDevicesView| {
+            own.devices[0].kind == Some(kind)
+                && own.devices.iter().all(|device| device.kind.is_some())
+        };
+        guest
+            .wait_for_list("the guest knows the kinds", knows_all)
+            .await;
+        guest
+    }
+
+    fn peer(&self) -> PeerId {
+        self.client.peer_id()
+    }
+
+    async fn list(&self) -> OwnDevicesView {
+        self.client.own_devices().await.expect("listed")
+    }
+
+    async fn wait_for_list(
+        &self,
+        what: &str,
+        holds: impl Fn(&OwnDevicesView) -> bool,
+    ) -> OwnDevicesView {
+        eventually(what, async || Some(self.list().await).filter(&holds)).await
+    }
+
+    /// How this device lists another one.
+    async fn view_of(&self, other: &Self) -> Option<OwnDeviceView> {
+        let mut devices = self.list().await.devices.into_iter();
+        devices.find(|device| device.peer_id == other.peer())
+    }
+
+    async fn standing(&self, topic: &str) -> Option<Standing> {
+        self.client.topic(name(topic)).await.ok()?.standing
+    }
+
+    async fn wait_for_standing(&self, topic: &str, standing: Standing) {
+        let what = format!("the standing in {topic} is {standing:?}");
+        eventually(&what, async || {
+            (self.standing(topic).await == Some(standing)).then_some(())
+        })
+        .await;
+    }
+
+    /// Lets the person of `guest` into a topic by a ticket.
+    async fn invite(&self, guest: &Self, topic: &str) {
+        let invited = self.client.invite(name(topic), true, None).await;
+        let accepted = guest.client.accept(&invited.expect("invited").ticket).await;
+        accepted.expect("accepted");
+        guest.wait_for_standing(topic, Standing::In).await;
+    }
+
+    async fn remove(&self, other: &Self, loss: Loss) {
+        self.client
+            .remove_device(other.peer(), loss)
+            .await
+            .expect("removed");
+    }
+
+    fn set_connected(&self, other: &Self, is_connected: bool) {
+        self.hub
+            .set_connected(self.peer(), other.peer(), is_connected);
     }
 
     async fn state(&self) -> State {
@@ -215,4 +306,57 @@ async fn a_device_whose_admission_fails_at_any_write_can_be_removed() {
         assert_eq!(laptop.others().await, [(peer, topics.into())]);
     }
     panic!("no pairing succeeded");
+}
+
+#[rstest]
+#[case::a_join("rust", false)]
+#[case::a_leave("news", true)]
+#[tokio::test(start_paused = true)]
+async fn a_failed_write_after_following_a_change_does_not_undo_the_next_one(
+    #[case] topic: &str,
+    #[case] is_joined_at_first: bool,
+) {
+    let laptop = Device::first().await;
+    let phone = laptop.paired(DeviceKind::Limited).await;
+    sleep(OUTAGE).await;
+    let at_first = laptop.state().await;
+    let set_joined = async |is_joined: bool| match is_joined {
+        true => drop(laptop.client.join(name(topic)).await.expect("joined")),
+        false => drop(laptop.client.leave(name(topic)).await.expect("left")),
+    };
+
+    // The phone stores the laptop's entry, and follows it when it can no longer write its own.
+    phone.profile.book().set_fault(FULL);
+    set_joined(!is_joined_at_first).await;
+    sleep(OUTAGE).await;
+    phone.profile.store().set_fault(FULL);
+    phone.profile.book().set_fault(None);
+    phone.wait_for(&laptop.state().await).await;
+
+    // The laptop's next entry reaches the phone before its retry.
+    set_joined(is_joined_at_first).await;
+    sleep(OUTAGE).await;
+    let shared = laptop.client.topic(TopicName::of_devices()).await;
+    let (shared, id) = (
+        shared.expect("paired").id,
+        TopicKeys::public(name(topic)).id,
+    );
+    let key = format!("topic/{id}").parse().expect("a key");
+    let entry = laptop.profile.store().entries_of(shared, vec![key]).await;
+    let entry = entry
+        .expect("read")
+        .remove(0)
+        .event
+        .verify()
+        .expect("genuine");
+    let store = phone.profile.store();
+    store.set_fault(None);
+    store
+        .commit(shared, vec![entry], Origin::Peer)
+        .await
+        .expect("stored");
+    sleep(CATCH_UP_WITHIN).await;
+    for device in [&phone, &laptop] {
+        assert_eq!(device.state().await, at_first);
+    }
 }

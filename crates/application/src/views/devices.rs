@@ -83,6 +83,10 @@ pub struct OwnDevicesView {
     /// Whether another device of the person has removed this one.
     #[serde(default)]
     pub is_removed: bool,
+    /// When this device last paired another one, or was paired.
+    #[serde(default, with = "json::time_option")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
+    pub paired_at: Option<UnixMs>,
     /// What is left to do after devices were removed.
     #[serde(default)]
     pub checklist: ChecklistView,
@@ -96,9 +100,9 @@ pub struct DeviceRemovedView {
     pub peer_id: PeerId,
     /// The private topics that it can read no more.
     pub topics: Vec<TopicName>,
-    /// Those in which only the device can put it out that brought it there.
+    /// Those in which no key on this device can put it out.
     pub kept: Vec<TopicName>,
-    /// Those of `topics` that it joined or founded itself. It has their member key, with which a thief can return.
+    /// Those of `topics` whose member key it had. With that key a thief can return.
     pub has_key_of: Vec<TopicName>,
     /// Whether the removal has ended the sync. The other devices must be paired again.
     #[serde(default)]
