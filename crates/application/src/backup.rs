@@ -10,15 +10,16 @@ mod tests;
 
 use std::sync::Arc;
 
-use kukuri_domain::{DeviceId, UnixMs};
+use kukuri_domain::{AuthorId, DeviceId, UnixMs};
 
 use crate::{
     catalogue::problems::BackupProblem,
+    devices,
     failure::Failure,
     keys::{ProfileKeys, load_keys},
     operations::Progress,
     ports::{ArchiveWriter, BackupContents, Clock, GroupSecretName, ProfileFiles},
-    views::BackupView,
+    views::{BackupView, MissingKeyView},
 };
 
 pub(crate) use lacks::lacks;
@@ -42,14 +43,33 @@ pub async fn make(
     // Fail before anybody types a passphrase.
     archive.check()?;
     let keys = load_keys(vault.as_ref()).await?;
+    let missing_keys = missing_keys(profile.as_ref(), &keys).await;
+    // A database of an earlier release cannot be read before its migration, and still deserves a backup.
+    let missing_keys = missing_keys.unwrap_or_else(|failure| {
+        tracing::warn!(why = %failure.in_one_line(), "failed to list the keys that a backup lacks");
+        Vec::new()
+    });
     let steps = move |progress: &Progress| {
         archive.begin()?;
-        let made = write(profile.as_ref(), &keys, archive, clock.now().unix, progress)?;
+        let made = BackupView {
+            missing_keys,
+            ..write(profile.as_ref(), &keys, archive, clock.now().unix, progress)?
+        };
         tracing::info!(made.file_bytes, "a backup was made");
         profile.record_backup(&made);
         Ok(made)
     };
     progress.blocking(steps).await
+}
+
+/// The keys of the person that are not on this device.
+async fn missing_keys(
+    profile: &dyn ProfileFiles,
+    keys: &ProfileKeys,
+) -> Result<Vec<MissingKeyView>, Failure> {
+    let person = AuthorId(profile.public_key(&keys.identity_secret)?);
+    let book = profile.read_book(Some(&keys.database_key)).await?;
+    devices::missing_keys(book.as_ref(), person).await
 }
 
 fn write(
@@ -88,6 +108,6 @@ fn write(
         file,
         file_bytes,
         made_at,
-        missing_keys: Vec::new(), // UNFINISHED
+        missing_keys: Vec::new(),
     })
 }

@@ -33,6 +33,8 @@ pub mod label {
     pub const DEVICE_KEY: &str = "kukuri v1 device key";
     /// Key that seals the secrets of private topics in the database.
     pub const DATABASE_KEY: &str = "kukuri v1 database key";
+    /// The root secret that follows this one after a failed pairing.
+    pub const NEXT_ROOT: &str = "kukuri v1 next root";
 }
 
 /// The secret keys of a profile. They are different keys, so that nothing that one of them made can
@@ -225,6 +227,18 @@ pub async fn open_or_create_device_keys(
         endpoint_key: derived(label::ENDPOINT_KEY, &root),
         device_key: derived(label::DEVICE_KEY, &root),
     })
+}
+
+/// Gives a profile that was never used other device and endpoint keys.
+///
+/// # Errors
+/// [`VaultError`]; then it keeps its keys.
+pub(crate) async fn renew_device_keys(vault: &dyn SecretVault) -> Result<(), VaultError> {
+    let Some(root) = vault.load(SecretName::Root).await? else {
+        return Ok(());
+    };
+    let next = derived(label::NEXT_ROOT, &root);
+    vault.replace(SecretName::Root, root, next).await
 }
 
 impl ProfileKeys {

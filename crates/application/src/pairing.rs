@@ -1,7 +1,8 @@
 //! Pairing: another device becomes the same person.
 //!
 //! Owns the steps on both sides. The identity travels over the pairing link and no other way. Must never
-//! send it before the guest is in the private topics, and never replace a profile that was used.
+//! send it before the guest is in the private topics, never give it a member key before it has
+//! confirmed, and never replace a profile that was used.
 
 mod guest;
 mod host;
@@ -20,7 +21,7 @@ use crate::{
     views::Step,
 };
 
-pub use guest::{accept, check_pairable, parse_ticket};
+pub use guest::{accept, check_pairable, check_ticket, parse_ticket};
 pub use host::Host;
 
 /// How long a new device is given to get its topics. The rest follows whenever both nodes run.

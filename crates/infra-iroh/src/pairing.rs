@@ -141,13 +141,16 @@ async fn greeted(connection: Connection, ticket: &PairingTicket) -> Option<Guest
             recv,
         });
     }
-    write_frame(&mut send, &PairFrame::Refuse.encode())
-        .await
-        .ok()?;
-    send.finish().ok()?;
-    // What is on its way would be lost with the connection.
-    connection.closed().await;
+    send_refusal(&connection, &mut send).await;
     None
+}
+
+async fn send_refusal(connection: &Connection, send: &mut SendStream) {
+    let sent = write_frame(send, &PairFrame::Refuse.encode()).await;
+    if sent.is_ok() && send.finish().is_ok() {
+        // The frame would be lost with the connection.
+        connection.closed().await;
+    }
 }
 
 struct Guest {
@@ -178,6 +181,13 @@ impl PairingGuest for Guest {
         let confirmed = confirmed.await.unwrap_or(Err(StreamError::Ended));
         self.connection.close(0_u32.into(), b"done");
         confirmed.map_err(|error| broken(self.peer, &error))
+    }
+
+    async fn refuse(mut self: Box<Self>) {
+        let guest = &mut *self;
+        let refusing = send_refusal(&guest.connection, &mut guest.send);
+        // A guest that does not hang up sees the connection close.
+        let _ = timeout(GOODBYE_TIMEOUT, refusing).await;
     }
 }
 

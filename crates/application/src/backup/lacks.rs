@@ -27,13 +27,24 @@ pub(crate) async fn lacks(client: &Client, since: UnixMs) -> Result<BackupLacks,
         }
         if view.standing == Some(Standing::In) {
             let members = client.members(&topic).await?.members;
-            let own = members
-                .iter()
-                .find(|one| one.author.pubkey == client.author());
-            if own.is_some_and(|own| own.since > since) {
+            let came_at = |is_own: bool| {
+                let people = members.iter();
+                let people = people.filter(|one| (one.author.pubkey == client.author()) == is_own);
+                people.map(|one| one.since).min()
+            };
+            if came_at(true) > Some(since) {
                 lacks.topics.push(view.name);
+            } else if came_at(false) > Some(since) {
+                lacks.first_newcomers.push(view.name);
             }
         }
+    }
+    if client.has_node() {
+        let own = client.own_devices().await?;
+        // A restored device is always newer than its backup.
+        let mut others = own.devices.iter().filter(|device| !device.is_this);
+        let is_added = others.any(|device| device.since > Some(since));
+        lacks.has_new_device = is_added || own.paired_at > Some(since);
     }
     Ok(lacks)
 }
@@ -67,15 +78,21 @@ async fn posts_since(
 
 #[cfg(test)]
 mod tests {
-    use kukuri_domain::TopicName;
+    use kukuri_domain::{DeviceId, PeerId, TopicName};
 
     use super::*;
-    use crate::testing::{eventually, network::Hub, pairing::FakeLink, profile::FakeProfile};
+    use crate::{
+        ports::Identity as _,
+        testing::{
+            eventually, network::Hub, pairing::FakeLink, profile::FakeProfile, vault::FakeIdentity,
+        },
+    };
 
     #[tokio::test(start_paused = true)]
     async fn a_backup_lacks_what_came_after_it() {
         let profile = FakeProfile::default();
-        let node = profile.start(&Hub::new(), &FakeLink::default()).await;
+        let (hub, link) = (Hub::new(), FakeLink::default());
+        let node = profile.start(&hub, &link).await;
         let client = &node.client;
         let found = async |name: &str, posts: u32| {
             let name: TopicName = name.parse().expect("a name");
@@ -88,7 +105,7 @@ mod tests {
             }
             name
         };
-        found("before", 2).await;
+        let before = found("before", 2).await;
         let made_at = client.now();
         // The log of a topic counts in seconds.
         let is_later = async || (client.now().0 / 1_000 > made_at.0 / 1_000).then_some(());
@@ -99,5 +116,22 @@ mod tests {
             (lacks.topics, lacks.posts),
             (vec![after], PAGE as usize + 1)
         );
+        assert!(lacks.first_newcomers.is_empty() && !lacks.has_new_device);
+
+        let ticket = client.invite(&before, true, None).await.expect("invited");
+        let ken = FakeProfile::with_clock(profile.clock.clone());
+        let ken = ken.start(&hub, &link).await;
+        ken.client.accept(&ticket.ticket).await.expect("accepted");
+        let has_newcomer = async || {
+            let lacks = client.backup_lacks(made_at).await.ok()?;
+            (lacks.first_newcomers == [before.clone()]).then_some(())
+        };
+        eventually("the backup lacks Ken", has_newcomer).await;
+
+        let phone = DeviceId(FakeIdentity::from_seed(7).author().0);
+        let added = client.add_device(phone, PeerId([8; 32])).await;
+        added.expect("added");
+        let lacks = client.backup_lacks(made_at).await.expect("it is counted");
+        assert!(lacks.has_new_device);
     }
 }

@@ -16,15 +16,17 @@ use kukuri_domain::{
 
 use crate::{
     catalogue::problems::BackupProblem,
+    devices::record_lost,
+    engine::Roster,
     failure::Failure,
     keys::{import_identity, of_setup, random_secret},
-    membership::{Me, Membership, Refused},
+    membership::{Me, Membership},
     operations::Progress,
     ports::{
-        ArchiveReader, BackupContents, Clock, EventStore, GroupChange, GroupSecret, ProfileFiles,
+        ArchiveReader, BackupContents, Clock, EventStore, GroupChange, ProfileFiles,
         StagedDatabase, StoreError, StoredGroup, TopicBook,
     },
-    views::{AuthorView, BackupView, EarlierDeviceView, OpenedBackupView, RestoredView},
+    views::{AuthorView, BackupView, EarlierDeviceView, Loss, OpenedBackupView, RestoredView},
 };
 
 /// Which existing profile a restore or a pairing may replace.
@@ -164,20 +166,19 @@ impl Restore {
     /// # Errors
     /// [`Failure`] when the database cannot be read.
     pub async fn devices(&self) -> Result<Vec<EarlierDeviceView>, Failure> {
-        // A device that is in no topic: this one has no keys yet.
-        let nobody = Me {
-            person: self.author,
-            device: DeviceId([0; 32]),
-            endpoint: PeerId([0; 32]),
-        };
         let mut devices: BTreeMap<(DeviceId, PeerId), Vec<TopicName>> = BTreeMap::new();
-        for group in self.groups().await? {
+        for group in self.book.groups().await? {
             let Some(name) = self.names.get(&group.group) else {
                 continue;
             };
-            for device in self.membership(nobody, group)?.other_devices() {
-                let topics = devices.entry(device).or_default();
-                topics.extend(shown(name));
+            // A join that still waits has no log.
+            let Some(roster) = Roster::stored(group, self.contents.made_at) else {
+                continue;
+            };
+            for own in roster.state.places_of(self.author) {
+                let topics = devices.entry((own.device, own.endpoint)).or_default();
+                let name = shown(name).filter(|name| !topics.contains(name));
+                topics.extend(name);
             }
         }
         let devices = devices
@@ -192,11 +193,16 @@ impl Restore {
     }
 
     /// Makes the keys of this device, adds it to the private topics, removes the lost devices, and
-    /// publishes the database. `lost` are some of [`devices`](Self::devices).
+    /// publishes the database. `lost` are some of [`devices`](Self::devices). The profile remembers them,
+    /// and its node removes them wherever it gets a key later.
     ///
     /// # Errors
     /// [`Failure`]; then the same backup can be restored again.
-    pub async fn finish(self, lost: &[EarlierDeviceView]) -> Result<RestoredView, Failure> {
+    pub async fn finish(
+        self,
+        lost: &[EarlierDeviceView],
+        loss: Loss,
+    ) -> Result<RestoredView, Failure> {
         check_restorable(self.profile.as_ref(), Replace::Unused).await?;
         let vault = self.profile.choose_vault().await?;
         let is_new = self.profile.state()?.author.is_none();
@@ -212,58 +218,52 @@ impl Restore {
             closed: Vec::new(),
             lost: lost.iter().map(|device| device.peer_id).collect(),
         };
-        let lost: BTreeSet<DeviceId> = lost.iter().map(|device| device.device).collect();
-        for group in self.groups().await? {
-            let (id, secrets) = (group.group, group.secrets.clone());
+        for group in &self.contents.groups {
             let learned = GroupChange {
-                learned: secrets,
-                ..GroupChange::new(id)
+                learned: group.secrets.clone(),
+                ..GroupChange::new(group.group)
             };
             self.book.change_group(learned).await?;
-            // One that was left has no secrets, and needs no device.
-            let Some(name) = self.names.get(&id).cloned() else {
+        }
+        let now = self.clock.now();
+        let lost = Vec::from_iter(lost.iter().map(|one| (one.device, one.peer_id)));
+        if !lost.is_empty() {
+            record_lost(self.book.as_ref(), &lost, loss, now.unix).await?;
+        }
+        let lost: BTreeSet<DeviceId> = lost.into_iter().map(|(device, _)| device).collect();
+        for group in self.book.groups().await? {
+            // A topic that was left needs no device.
+            let Some(name) = self.names.get(&group.group) else {
                 continue;
             };
-            let mut membership = self.membership(me, group)?;
-            match membership.restore(&lost, self.clock.now()) {
+            let mut membership = membership(me, group)?;
+            match membership.restore(&lost, now) {
                 Ok(change) => {
                     self.book.change_group(change).await?;
-                    restored.topics.extend(shown(&name));
                 }
-                Err(Refused::NotTheFirstDevice) => restored.closed.extend(shown(&name)),
-                Err(refused) => return Err(refused.into()),
+                Err(refused) => {
+                    tracing::info!(%refused, "the backup does not open a private topic")
+                }
+            }
+            match membership.is_in() {
+                true => restored.topics.extend(shown(name)),
+                false => restored.closed.extend(shown(name)),
             }
         }
+        restored.topics.sort();
+        restored.closed.sort();
         self.store.close().await?;
         self.database.publish()?;
         self.profile.record_backup(&self.backup);
         Ok(restored)
     }
+}
 
-    /// The private topics with their secrets, which are not in the database yet.
-    async fn groups(&self) -> Result<Vec<StoredGroup>, Failure> {
-        let secrets: HashMap<GroupId, &Vec<GroupSecret>> = self
-            .contents
-            .groups
-            .iter()
-            .map(|group| (group.group, &group.secrets))
-            .collect();
-        let groups = self.book.groups().await?.into_iter();
-        let with_secrets = groups.map(|group| StoredGroup {
-            secrets: secrets
-                .get(&group.group)
-                .map_or_else(Vec::new, |secrets| (*secrets).clone()),
-            ..group
-        });
-        Ok(with_secrets.collect())
-    }
-
-    fn membership(&self, me: Me, group: StoredGroup) -> Result<Membership, Failure> {
-        let cause = "the log of a private topic does not fit together";
-        let seed = random_secret().map_err(|error| Failure::from(&error))?;
-        let membership = Membership::stored(me, group, &seed);
-        Ok(membership.ok_or_else(|| StoreError::Corrupt(cause.into()))?)
-    }
+fn membership(me: Me, group: StoredGroup) -> Result<Membership, Failure> {
+    let cause = "the log of a private topic does not fit together";
+    let seed = random_secret().map_err(|error| Failure::from(&error))?;
+    let membership = Membership::stored(me, group, &seed);
+    Ok(membership.ok_or_else(|| StoreError::Corrupt(cause.into()))?)
 }
 
 /// The name for users, who never see the devices' topic.

@@ -16,7 +16,7 @@ use crate::{
         vault::VaultFault,
         within,
     },
-    views::{OperationResult, RestoredView, Standing, Step, TopicEvent},
+    views::{Cure, KeyKind, Loss, OperationResult, RestoredView, Standing, Step, TopicEvent},
 };
 
 const FILE: &str = "kukuri.backup";
@@ -57,7 +57,7 @@ async fn restore(
     let profile = Arc::new(profile.clone());
     let restore = Restore::open(profile, replace, archive, clock, &progress).await?;
     let lost = restore.view().await?.devices;
-    restore.finish(&lost).await
+    restore.finish(&lost, Loss::default()).await
 }
 
 /// The archives with a backup of a laptop.
@@ -134,8 +134,39 @@ async fn a_request_makes_a_backup_from_which_a_new_device_replaces_the_lost_one(
     let read = read.expect("read");
     assert_eq!(read.topic.standing, Some(Standing::In));
     assert_eq!(read.posts[0].text(), "hello");
-    let devices = new.client.own_devices().await.expect("listed").devices;
-    assert!(devices.iter().all(|device| device.is_this), "{devices:?}");
+    let own = new.client.own_devices().await.expect("listed");
+    assert!(own.devices.iter().all(|device| device.is_this), "{own:?}");
+    // The lost laptop had the owner key.
+    assert_eq!(own.checklist.removed[0].peer_id, client.peer_id());
+    assert_eq!(own.checklist.lines[0].cure, Cure::FoundAnew);
+}
+
+#[tokio::test]
+async fn a_backup_names_an_owner_key_that_is_elsewhere() {
+    let (profile, node) = laptop().await;
+    let missing = async || {
+        let made = back_up(&profile, &profile.archives(), &Progress::default()).await;
+        made.expect("made").missing_keys
+    };
+    assert_eq!(missing().await, []);
+    let forgotten = node.client.forget_owner_key(family()).await;
+    forgotten.expect("it is here");
+    let (topic, key) = (family(), KeyKind::Owner);
+    assert_eq!(missing().await, [MissingKeyView { topic, key }]);
+}
+
+#[tokio::test]
+async fn a_restore_does_not_return_to_a_topic_that_was_left() {
+    let (profile, node) = laptop().await;
+    node.client.leave(family()).await.expect("left");
+    let made = back_up(&profile, &node.archives, &Progress::default()).await;
+    made.expect("made");
+    let new = FakeProfile::default();
+    let restored = restore(&new, &node.archives, Replace::Never).await;
+    assert!(restored.expect("restored").topics.is_empty());
+    let new = new.start(&Hub::new(), &FakeLink::default()).await;
+    let left = new.client.left_topics().await.expect("listed");
+    assert!(left[0].has_owner_key, "{left:?}");
 }
 
 #[rstest]

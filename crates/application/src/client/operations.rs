@@ -47,13 +47,13 @@ impl Local {
         Ok(profile.and_then(|profile| profile.last_backup()))
     }
 
-    pub(super) async fn start_pairing(&self, _kind: DeviceKind) -> Result<PairingOffer, Failure> {
+    pub(super) async fn start_pairing(&self, kind: DeviceKind) -> Result<PairingOffer, Failure> {
         let node = self.node()?;
         let services = &node.services;
         let ports = services.profile.as_deref().zip(services.pairing.as_deref());
         let (profile, link) = ports.ok_or(OperationProblem::ThrowAwayProfile)?;
         let way = Way::Local(self.clone());
-        let host = pairing::Host::start(Client { way }, profile, link).await?;
+        let host = pairing::Host::start(Client { way }, profile, link, kind).await?;
         let (ticket, expires_at) = (host.ticket().to_owned(), host.expires_at());
         let work = |progress| async move {
             let peer_id = host.run(&progress).await?;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use kukuri_domain::{
-    PeerId, SignedEvent, UnixMs, limits::PAIRING_ADDRESSES_MAX, roster::PairingTicket,
+    DeviceId, PeerId, SignedEvent, UnixMs, limits::PAIRING_ADDRESSES_MAX, roster::PairingTicket,
     wire::PairingReply,
 };
 use tokio::time::timeout;
@@ -12,19 +12,26 @@ use zeroize::Zeroizing;
 use crate::{
     catalogue::problems::PairingProblem,
     client::{Client, best_addresses},
-    failure::{Code, Failure},
+    failure::Failure,
     keys::{load_identity, random_secret},
     operations::Progress,
     ports::{PairingGuest, PairingLink, PairingListener, ProfileFiles, SecretBytes},
-    views::{Loss, Step},
+    views::{DeviceKind, Loss, Step},
 };
 
 /// How long a ticket is valid.
 const VALID_FOR: Duration = Duration::from_secs(10 * 60);
 
+/// A guest that never confirmed was given no member key and no owner key.
+const FAILED_GUEST: Loss = Loss {
+    is_wiped: true,
+    had_owner_keys: false,
+};
+
 /// A device that waits for another one of its person.
 pub struct Host {
     client: Client,
+    kind: DeviceKind,
     identity: SecretBytes,
     listener: Box<dyn PairingListener>,
     ticket: PairingTicket,
@@ -32,14 +39,16 @@ pub struct Host {
 }
 
 impl Host {
-    /// Opens the vault and an endpoint, and makes a ticket. `client` belongs to the profile's node.
+    /// Opens the vault and an endpoint, and makes a ticket for a device of this kind. `client` belongs to
+    /// the profile's node.
     ///
     /// # Errors
-    /// [`Failure`]; [`Code::Refused`] if only another device can add one.
+    /// [`Failure`]; [`Code::Refused`](crate::Code::Refused) on a limited device.
     pub async fn start(
         client: Client,
         profile: &dyn ProfileFiles,
         link: &dyn PairingLink,
+        kind: DeviceKind,
     ) -> Result<Self, Failure> {
         if !client.own_devices().await?.can_add {
             return Err(PairingProblem::OnlyFirstDeviceAdds.into());
@@ -50,11 +59,8 @@ impl Host {
         let mut host = listener.address().await;
         let is_on_loopback = link.is_on_loopback();
         host.addresses = best_addresses(host.addresses, is_on_loopback, PAIRING_ADDRESSES_MAX);
-        let ticket = PairingTicket {
-            secret: Zeroizing::new(*secret.expose()),
-            host,
-            until: client.now().secs() + VALID_FOR.as_secs(),
-        };
+        let until = client.now().secs() + VALID_FOR.as_secs();
+        let ticket = PairingTicket::new(client.author(), secret.expose(), host, until);
         let text = match ticket.host.addresses.is_empty() {
             true => Err(PairingProblem::NoAddress.into()),
             false => ticket.encode(is_on_loopback).map_err(Failure::from),
@@ -65,6 +71,7 @@ impl Host {
         Ok(Self {
             text: text?,
             client,
+            kind,
             identity,
             listener,
             ticket,
@@ -84,7 +91,8 @@ impl Host {
     /// Waits for a device with the ticket, and adds it. Cancelling `progress` ends only the wait.
     ///
     /// # Errors
-    /// [`Failure`]; then the device is in no private topic. [`Code::Network`] when the ticket expires.
+    /// [`Failure`]; a device that was new is then in no private topic, unless it only failed to become
+    /// a full one. [`Code::Network`](crate::Code::Network) when the ticket expires.
     pub async fn run(self, progress: &Progress) -> Result<PeerId, Failure> {
         let accepting = async {
             let accepted = timeout(VALID_FOR, self.listener.accept(&self.ticket)).await;
@@ -102,20 +110,45 @@ impl Host {
     }
 
     async fn add(&self, guest: Box<dyn PairingGuest>) -> Result<PeerId, Failure> {
-        let peer = guest.peer();
-        let Err(failure) = self.admit(guest).await else {
-            tracing::info!(peer = %peer.short(), "a device was added");
-            return Ok(peer);
-        };
-        // The guest may be in some topics by now, and may have the identity. It must read nothing.
-        match self.client.remove_device(peer, Loss::default()).await {
-            Err(error) if error.code != Code::NotFound => Err(error),
-            _ => Err(failure),
+        let (peer, device) = (guest.peer(), guest.device());
+        let was_known = self.has_device(peer, device).await?;
+        if let Err(failure) = self.admit(guest).await {
+            // A new guest may be in some topics by now, and must read nothing. A known one keeps what it
+            // had, and for a removed one the user's answers about its loss stay.
+            if !was_known && self.has_device(peer, device).await? {
+                self.client.remove_device(peer, FAILED_GUEST).await?;
+            }
+            return Err(failure);
         }
+        tracing::info!(peer = %peer.short(), "a device was added");
+        if let Err(failure) = self.client.confirm_device(peer, self.kind).await {
+            let cause = failure.in_one_line();
+            match self.kind {
+                DeviceKind::Full => return Err(PairingProblem::NotMadeFull { cause }.into()),
+                // A node of an earlier release lacks the request, and its guests are limited anyway.
+                DeviceKind::Limited => tracing::warn!(%cause, "failed to record the pairing"),
+            }
+        }
+        Ok(peer)
+    }
+
+    /// Whether a private topic admits this endpoint or this device key as the person's.
+    async fn has_device(&self, peer: PeerId, device: DeviceId) -> Result<bool, Failure> {
+        let own = self.client.own_devices().await?.devices;
+        Ok(own
+            .iter()
+            .any(|one| one.peer_id == peer || one.device == device))
     }
 
     async fn admit(&self, guest: Box<dyn PairingGuest>) -> Result<(), Failure> {
-        let admission = self.client.add_device(guest.device(), guest.peer()).await?;
+        let (peer, device) = (guest.peer(), guest.device());
+        let admission = match self.client.add_device(device, peer).await {
+            Ok(admission) => admission,
+            Err(failure) => {
+                guest.refuse().await;
+                return Err(failure);
+            }
+        };
         let statements = admission.statements.iter().map(SignedEvent::to_wire);
         let reply = PairingReply {
             identity: *self.identity.expose(),

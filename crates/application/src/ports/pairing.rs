@@ -1,4 +1,4 @@
-//! The connection over which a person's first device (the host) adds another one (the guest).
+//! The connection over which a person's full device (the host) adds another one (the guest).
 
 use async_trait::async_trait;
 use kukuri_domain::{DeviceId, PeerId, peer::PeerSpec, roster::PairingTicket, wire::PairingReply};
@@ -20,7 +20,8 @@ pub trait PairingLink: Send + Sync {
     /// Proves the ticket to its host as `device`, and waits for the reply.
     ///
     /// # Errors
-    /// [`NetworkError::Unreachable`]; [`NetworkError::Refused`] if the host rejects the ticket.
+    /// [`NetworkError::Unreachable`]; [`NetworkError::Refused`] if the host rejects the ticket or the
+    /// device.
     async fn connect(
         &self,
         endpoint_key: &SecretBytes,
@@ -59,6 +60,9 @@ pub trait PairingGuest: Send {
     /// # Errors
     /// [`NetworkError::Unreachable`] if the guest aborts or vanishes.
     async fn reply(self: Box<Self>, reply: PairingReply) -> Result<(), NetworkError>;
+
+    /// Tells the guest that it is not added, and hangs up.
+    async fn refuse(self: Box<Self>);
 }
 
 /// The guest's connection to a host that has replied.
@@ -67,7 +71,7 @@ pub trait PairingHost: Send {
     /// Confirms that the reply is stored, and hangs up.
     ///
     /// # Errors
-    /// [`NetworkError::Unreachable`] if the host is gone. It has then removed this device again.
+    /// [`NetworkError::Unreachable`] if the host is gone. It then removes a device that was new to it.
     async fn confirm(self: Box<Self>) -> Result<(), NetworkError>;
 
     /// Hangs up without confirming.

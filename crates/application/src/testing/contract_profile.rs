@@ -189,6 +189,13 @@ pub async fn check_pairing_link(link: &dyn PairingLink) {
         let (replied, ()) = within(futures_util::future::join(host, guests)).await;
         assert_eq!(replied.is_ok(), confirms, "{replied:?}");
     }
+    let host = async {
+        let guest = listener.accept(&ticket).await.expect("a guest");
+        guest.refuse().await;
+    };
+    let guest = link.connect(&key, &ticket, device);
+    let ((), refused) = within(futures_util::future::join(host, guest)).await;
+    assert!(matches!(refused, Err(NetworkError::Refused { .. })));
     listener.close().await;
     let closed = within(listener.accept(&ticket)).await;
     assert!(matches!(closed, Err(NetworkError::Closed)));

@@ -76,6 +76,7 @@ impl PairingLink for FakeLink {
         let listener = lock(&self.listeners).get(&host).cloned();
         let ((reply, replied), (confirm, confirmed)) = (oneshot::channel(), oneshot::channel());
         let guest = Guest {
+            host,
             peer,
             device,
             proof: ticket.proof(peer),
@@ -117,11 +118,7 @@ impl PairingListener for Listener {
             if ticket.is_proved(guest.peer, guest.proof) {
                 return Ok(Box::new(guest));
             }
-            let (peer, reason) = (self.peer, "it does not take the ticket".to_owned());
-            // The stranger may have left.
-            let _ = guest
-                .reply
-                .send(Err(NetworkError::Refused { peer, reason }));
+            Box::new(guest).refuse().await;
         }
         Err(NetworkError::Closed)
     }
@@ -132,6 +129,7 @@ impl PairingListener for Listener {
 }
 
 struct Guest {
+    host: PeerId,
     peer: PeerId,
     device: DeviceId,
     proof: [u8; 32],
@@ -153,6 +151,12 @@ impl PairingGuest for Guest {
         let peer = self.peer;
         self.reply.send(Ok(reply)).map_err(|_unsent| gone(peer))?;
         self.confirmed.await.map_err(|_dropped| gone(peer))
+    }
+
+    async fn refuse(self: Box<Self>) {
+        let (peer, reason) = (self.host, "it does not take the ticket".to_owned());
+        // The guest may have left.
+        let _ = self.reply.send(Err(NetworkError::Refused { peer, reason }));
     }
 }
 

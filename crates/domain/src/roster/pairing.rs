@@ -8,10 +8,17 @@ use zeroize::{Zeroize, Zeroizing};
 
 use super::ticket::{self, TicketError, check_address};
 use crate::{
+    event::AuthorId,
     limits::PAIRING_ADDRESSES_MAX,
     peer::{PeerAddress, PeerId, PeerSpec},
     secret_text::{PAIRING_PREFIX, SecretKind},
 };
+
+/// The random bytes of a ticket's secret. The other bytes are a tag of the host's identity.
+const RANDOM_BYTES: usize = 24;
+
+/// Context of that tag for BLAKE3 `derive_key`.
+const PERSON_TAG: &str = "kukuri v1 pairing ticket person";
 
 /// An invitation to a device of the same person.
 #[derive(Clone, PartialEq, Eq)]
@@ -49,6 +56,25 @@ impl std::fmt::Debug for PairingTicket {
 }
 
 impl PairingTicket {
+    /// A ticket of `person`. Its secret is the first 24 bytes of `random`, and a tag for
+    /// [`is_from`](Self::is_from).
+    pub fn new(person: AuthorId, random: &[u8; 32], host: PeerSpec, until: u64) -> Self {
+        let mut secret = Zeroizing::new(*random);
+        let tag = person_tag(person, random);
+        secret[RANDOM_BYTES..].copy_from_slice(&tag[RANDOM_BYTES..]);
+        Self {
+            secret,
+            host,
+            until,
+        }
+    }
+
+    /// Whether the host says that it is this person. So a used profile refuses a stranger's ticket before
+    /// the host adds it. The tickets of earlier versions are from nobody.
+    pub fn is_from(&self, person: AuthorId) -> bool {
+        self.secret[RANDOM_BYTES..] == person_tag(person, &self.secret)[RANDOM_BYTES..]
+    }
+
     /// The text to hand over. It is a secret.
     ///
     /// # Errors
@@ -102,6 +128,11 @@ impl PairingTicket {
     pub fn is_proved(&self, guest: PeerId, proof: [u8; 32]) -> bool {
         blake3::Hash::from(proof) == blake3::Hash::from(self.proof(guest))
     }
+}
+
+fn person_tag(person: AuthorId, secret: &[u8; 32]) -> [u8; 32] {
+    let material = Zeroizing::new([&secret[..RANDOM_BYTES], &person.0[..]].concat());
+    blake3::derive_key(PERSON_TAG, &material)
 }
 
 #[cfg(test)]
@@ -158,6 +189,16 @@ mod tests {
         assert!(ticket.is_proved(a, ticket.proof(a)));
         assert!(!ticket.is_proved(b, ticket.proof(a)));
         assert_ne!(ticket.proof(a), other.proof(a));
+    }
+
+    #[test]
+    fn a_ticket_tells_whether_it_is_from_a_person() {
+        let [mika, ken] = [1, 2].map(|n| AuthorId([n; 32]));
+        let made = PairingTicket::new(mika, &[7; 32], ticket().host, 1);
+        let text = made.encode(false).expect("it fits");
+        let read = PairingTicket::parse(&text, false).expect("a ticket");
+        assert!(read.is_from(mika) && !read.is_from(ken));
+        assert!(!ticket().is_from(mika));
     }
 
     proptest! {

@@ -4,8 +4,8 @@ problems! {
     /// A problem on either side of a pairing.
     PairingProblem {
         OnlyFirstDeviceAdds => Refused,
-            "only your first device can add others",
-            "端末を追加できるのは最初の端末だけです",
+            "this device is a limited one, and only a full one can add others",
+            "この端末は制限付きです。端末を追加できるのはフル権限の端末だけです",
             remedy = PairingRemedy::UseFirstDevice;
         NoAddress => Network,
             "this device has no address at which another one could reach it",
@@ -19,12 +19,20 @@ problems! {
             "{cause}",
             "もう一方の端末との接続が切れました: {cause}",
             note = ("the device was not added", "端末は追加されていません");
+        NotMadeFull { cause: String } => Refused,
+            "the device was added, but not as a full one: {cause}",
+            "端末は追加されましたが、フル権限にはなっていません: {cause}",
+            remedy = PairingRemedy::MakeAnotherTicket,
+            note = ("pair it again to make it full", "もう一度追加すると、フル権限にできます");
 
         HasIdentity { profile: String, folder: String } => ProfileExists,
             "profile \"{profile}\" has an identity already, in {folder}",
             "{folder} のプロファイル「{profile}」にはすでに身元があります",
             remedy = PairingRemedy::PairNewProfile,
-            note = ("it is not replaced", "上書きはしません");
+            note = (
+                "it is not replaced; only an up-to-date device with the same identity can pair it again",
+                "上書きはしません。追加し直せるのは、同じ身元を持つ最新版の端末だけです"
+            );
         DeviceTicketExpired => Ticket,
             "the ticket has ended",
             "招待券の期限が切れています",
@@ -33,6 +41,14 @@ problems! {
             "your other device does not answer: the ticket may be used or ended",
             "もう一方の端末が応答しません。招待券は使用済みか期限切れかもしれません",
             remedy = PairingRemedy::MakeTicketOnHost;
+        HostRefused => Refused,
+            "your other device refuses this one, and says why",
+            "もう一方の端末に断られました。理由はそちらに表示されています",
+            remedy = PairingRemedy::MakeTicketOnHost,
+            note = (
+                "a device that was removed can come back only with a new profile",
+                "一度外した端末は、新しいプロファイルでなければ追加できません"
+            );
         InvalidReply => Network,
             "your other device sent something else",
             "もう一方の端末から届いた内容を読めません";
@@ -43,8 +59,8 @@ remedies! {
     /// A remedy that concerns pairing.
     PairingRemedy {
         UseFirstDevice =>
-            "do this on the device that added this one",
-            "この端末を追加した端末で行ってください";
+            "do this on a full device",
+            "フル権限の端末で行ってください";
         Connect => "connect it to a network", "ネットワークにつないでください";
         MakeAnotherTicket => "make another one", "新しい招待券を作ってください";
         PairNewProfile => "use a new profile", "新しいプロファイルを使ってください";

@@ -47,7 +47,7 @@ impl Device {
         let restore = restore.expect("staged");
         let mut lost = restore.devices().await.expect("read");
         lost.retain(|device| device.peer_id == self.peer());
-        restore.finish(&lost).await.expect("restored");
+        restore.finish(&lost, STOLEN).await.expect("restored");
         Self::start(profile, &self.hub, &self.link).await
     }
 
