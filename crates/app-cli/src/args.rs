@@ -299,7 +299,10 @@ pub enum Command {
     /// Restore a profile from a backup, on this or another machine
     #[command(after_help = backup::RESTORE_EXAMPLES)]
     Restore(RestoreArgs),
-    /// Your devices: add one, list them, shut out a lost one
+    /// Delete this profile and its keys from this device
+    #[command(after_help = erase::ERASE_EXAMPLES)]
+    Erase(EraseArgs),
+    /// Your devices: add one, list them, remove a lost one
     #[command(subcommand, after_help = devices::DEVICE_EXAMPLES)]
     Device(DeviceCommand),
     /// Check what a node needs, and say what is wrong and what to do
@@ -554,6 +557,7 @@ mod backup;
 mod bookmarks;
 mod devices;
 mod entries;
+mod erase;
 mod help;
 mod identity;
 mod quotes;
@@ -564,6 +568,7 @@ pub use backup::{BackupArgs, RestoreArgs};
 pub use bookmarks::BookmarkCommand;
 pub use devices::DeviceCommand;
 pub use entries::{DeletionArgs, GetArgs, HistoryArgs, KvCommand, PageArgs, PutArgs, WatchArgs};
+pub use erase::EraseArgs;
 pub use help::{help_text, in_users_language, wrong_usage_text};
 pub use identity::{ExportArgs, IdentityArgs, IdentityCommand, ImportArgs, NameArgs};
 pub use quotes::QuoteArgs;

@@ -11,6 +11,7 @@ pub mod conversation;
 pub mod devices;
 pub mod doctor;
 pub mod entries;
+pub mod erase;
 pub mod inbox;
 pub mod man;
 pub mod members;

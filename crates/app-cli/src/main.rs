@@ -29,7 +29,7 @@ use commands::{
     conversation::{self, AboutPost},
     devices,
     doctor::{self, Bundle},
-    inbox, people,
+    erase, inbox, people,
     posts::{self, PostOptions, ReadOptions},
     quotes, state, top, topics, up,
 };
@@ -180,6 +180,7 @@ async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Device(command) => devices::run(args, &command).await,
         Command::Backup(options) => backup::backup(args, &options).await,
         Command::Restore(options) => backup::restore(args, &options).await,
+        Command::Erase(options) => erase::run(args, &options).await,
         Command::Doctor { bundle, overwrite } => {
             let bundle = bundle.map(|path| Bundle { path, overwrite });
             doctor::run(args, bundle).await

@@ -47,7 +47,7 @@ fn run(arguments: &str) -> Spelling {
 }
 
 /// A topic's name as one argument that a POSIX shell does not expand.
-fn argument(topic: &TopicName) -> String {
+pub(crate) fn argument(topic: &TopicName) -> String {
     let name = topic.as_str();
     let is_plain = |c: char| c.is_alphanumeric() || "-_.@".contains(c);
     // With its '#', a name is not taken for a flag.

@@ -38,11 +38,16 @@ use kukuri_node::config::KeyView;
 use crate::{language::say, screen, text};
 use figures::table;
 
-pub use backups::{backup, backup_progress, earlier_devices, still_reading};
+pub use backups::{
+    backup, backup_after_pairing, backup_progress, earlier_devices, erase_warning, erased,
+    missing_keys, still_reading,
+};
 pub use checks::{check, conclusion};
 pub use clock::clock;
 pub use conversation::{deleted, edited, reacted, reaction_undone, sent};
-pub use devices::{device_removed, own_devices, paired};
+pub use devices::{
+    checklist_warning, device_added, device_name, device_removed, own_devices, paired,
+};
 pub use entries::{bytes_of, entries_counted, entry_written, imported};
 pub use figures::{counted, grouped, seconds};
 pub(crate) use figures::{duration, milliseconds};

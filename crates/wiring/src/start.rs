@@ -118,6 +118,13 @@ pub async fn open_database(
     Ok(Arc::new(Database::open(&path, options, clock).await?))
 }
 
+/// The machine's name. Where the system keeps it elsewhere, the user names the device.
+fn host_name() -> Option<String> {
+    let name = std::fs::read_to_string("/proc/sys/kernel/hostname").ok();
+    let name = name.or_else(|| std::env::var("COMPUTERNAME").ok())?;
+    Some(name.trim().to_owned())
+}
+
 fn options(settings: &Settings) -> OpenOptions {
     OpenOptions {
         read_only: false,
@@ -157,6 +164,7 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     let mut services = Services::default();
     if let KeySource::Profile(place) = &keys {
         services.doctor = Some(checks::doctor(place));
+        services.host_name = host_name();
         services.profile = Some(Arc::new(place.unattended()));
         services.archives = Some(Arc::new(BackupFiles(place.home.clone())));
         services.pairing = Some(Arc::new(QuicPairing(NetworkConfig {

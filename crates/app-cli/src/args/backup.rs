@@ -9,7 +9,7 @@ use clap::Args;
 pub(super) const BACKUP_EXAMPLES: &str = "\
 The file holds your identity, the keys of your private topics and the whole database. A passphrase
 seals it. You can make a backup while your node runs. kukuri reads the file back before it says that
-it is done. It does not hold config.toml, nor an owner key that you have moved to a file.
+it is done, and names each key that the file lacks. The file does not hold config.toml.
 
 Examples:
   kukuri backup /media/usb/kukuri.backup
@@ -19,8 +19,8 @@ Examples:
 pub(super) const RESTORE_EXAMPLES: &str = "\
 kukuri never replaces a profile: the profile that you name must be a new one. It gets the identity, the
 topics and the posts of the backup, and device keys of its own. A lost device can still read your
-private topics until you shut it out with --lost; on a terminal, kukuri asks. If a thief has your first
-device, also ask an admin to remove you and invite you again.
+private topics until you remove it with --lost; on a terminal, kukuri asks. Then follow the checklist
+of 'kukuri device list'.
 
 Examples:
   kukuri restore /media/usb/kukuri.backup
@@ -46,9 +46,12 @@ pub struct BackupArgs {
 pub struct RestoreArgs {
     /// The backup; - is standard input
     pub file: PathBuf,
-    /// Shut this lost device out of your private topics for ever: at least 8 digits of its key, 'all' or 'none'
+    /// Remove this lost device from your private topics for ever: at least 8 digits of its key, 'all' or 'none'
     #[arg(long, value_name = "DEVICE")]
     pub lost: Vec<String>,
+    /// Nobody can get into the lost devices: they were erased or destroyed
+    #[arg(long, requires = "lost")]
+    pub wiped: bool,
     /// File whose first line is the passphrase of the backup; without it, kukuri asks on the terminal
     #[arg(long, value_name = "FILE")]
     pub passphrase_file: Option<PathBuf>,

@@ -1,6 +1,6 @@
 //! `kukuri backup` and `kukuri restore`.
 //!
-//! Owns the questions: whether a file may be replaced, and which devices are lost. Must never shut out a
+//! Owns the questions: whether a file may be replaced, and which devices are lost. Must never remove a
 //! device that nobody has named.
 
 use std::{collections::BTreeSet, path::Path, sync::Arc};
@@ -8,7 +8,7 @@ use std::{collections::BTreeSet, path::Path, sync::Arc};
 use kukuri_application::{
     backup::{self, Replace, Restore},
     catalogue::problems::BackupProblem,
-    views::{BackupView, EarlierDeviceView},
+    views::{BackupView, EarlierDeviceView, Loss},
 };
 use kukuri_node::{Code, Failure, home::in_home_folder, platform::SystemClock};
 use kukuri_terminal::{
@@ -27,7 +27,7 @@ use kukuri_wiring::{
 };
 use serde_json::json;
 
-use super::progress::watched;
+use super::{devices::ask_loss, progress::watched};
 use crate::{
     access::{hold, log_beside, place_of},
     args::{BackupArgs, ProfileArgs, RestoreArgs},
@@ -64,6 +64,9 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
         (true, true) => aside(&json!(made).to_string()),
         (true, false) => aside(&words(&made)),
         (false, _) => console.answer(&made, words)?,
+    }
+    if let Some(warning) = render::missing_keys(&made.missing_keys) {
+        console.remark(&warning);
     }
     console.remark(&say!(
         "Keep it on another disk, and keep its passphrase: without it nobody can open the file."
@@ -122,7 +125,11 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     .await?;
     let devices = restore.devices().await?;
     let lost = lost(&options.lost, &devices, console).await?;
-    let restored = restore.finish(&lost).await?;
+    let loss = match lost.is_empty() {
+        true => Loss::default(),
+        false => ask_loss(options.wiped, has_terminal()).await?,
+    };
+    let restored = restore.finish(&lost, loss).await?;
     console.answer(&restored, |restored| {
         console.render(restored.author.pubkey).restored(restored)
     })?;
@@ -132,7 +139,7 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     Ok(())
 }
 
-/// The devices that are to be shut out: those that the command names, or those that somebody names who is
+/// The devices that are to be removed: those that the command names, or those that somebody names who is
 /// asked.
 async fn lost(
     named: &[String],
@@ -148,7 +155,7 @@ async fn lost(
     console.remark(&render::earlier_devices(devices));
     loop {
         let question = say!(
-            "Which of them are lost? They are shut out for ever. Type their digits, 'all', or nothing for none: "
+            "Which of them are lost? They are removed for ever. Type their digits, 'all', or nothing for none: "
         );
         let answer = ask(question).await?;
         let words: Vec<String> = answer

@@ -4,93 +4,266 @@
 
 mod pairing;
 
-use kukuri_application::{catalogue::problems::TalkRemedy, views::OwnDeviceView};
+use std::time::Duration;
+
+use kukuri_application::{
+    catalogue::problems::{DeviceProblem, TalkRemedy},
+    views::{DeviceKind, Loss, OwnDeviceView, OwnDevicesView},
+};
+use kukuri_domain::{PeerId, TopicRef};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
+    heard::Heard,
     language::say,
     render, text,
 };
-use kukuri_wiring::{Access, Need};
+use serde_json::json;
 
-use super::{waiting, with_client};
+use super::{waiting, with_node};
 use crate::args::{DeviceCommand, ProfileArgs};
 
 /// Runs the command.
 pub async fn run(args: &ProfileArgs, command: &DeviceCommand) -> Result<(), Failure> {
     match command {
-        DeviceCommand::Add { qr, out } => pairing::add(args, *qr, out.as_deref()).await,
+        DeviceCommand::Add {
+            full,
+            limited,
+            qr,
+            out,
+        } => {
+            let kind = ask_kind(*full, *limited).await?;
+            pairing::add(args, kind, *qr, out.as_deref()).await
+        }
         DeviceCommand::Accept { from } => pairing::accept(args, from.as_deref()).await,
         DeviceCommand::List => list(args).await,
-        DeviceCommand::Remove { device, yes } => remove(args, device, *yes).await,
+        DeviceCommand::Rename { name, device } => rename(args, device.as_deref(), name).await,
+        DeviceCommand::Remove { device, wiped, yes } => remove(args, device, *wiped, *yes).await,
     }
 }
 
-async fn joined(access: &Access) -> Result<&Client, Failure> {
-    if let Some(node) = access.own_node() {
-        node.join_noted_topics().await?;
+/// What the user knows about a lost device. Without a clear no, kukuri assumes the worst.
+pub(super) async fn ask_loss(is_wiped: bool, may_ask: bool) -> Result<Loss, Failure> {
+    let denies = async |question: String| {
+        if !may_ask {
+            return Ok::<_, Failure>(false);
+        }
+        let answer = ask(question).await?.to_lowercase();
+        Ok(matches!(answer.as_str(), "n" | "no"))
+    };
+    let is_wiped = is_wiped
+        || denies(say!(
+            "Could somebody get into the device? Say no only if it was erased or destroyed. [Y/n] "
+        ))
+        .await?;
+    let had_owner_keys = !is_wiped
+        && !denies(say!(
+            "Were owner keys on it? They are on the device on which you made a private topic, unless you moved them. [Y/n] "
+        ))
+        .await?;
+    Ok(Loss {
+        is_wiped,
+        had_owner_keys,
+    })
+}
+
+async fn ask_kind(is_full: bool, is_limited: bool) -> Result<DeviceKind, Failure> {
+    if is_full {
+        return Ok(DeviceKind::Full);
     }
-    Ok(access.client())
+    if is_limited || !has_terminal() {
+        return Ok(DeviceKind::Limited);
+    }
+    let answer = ask(say!(
+        "A full device can invite, remove, add devices and make a complete backup. A limited one only reads,\n\
+         writes and lets invited people in, which suits a server. Add a full device? [Y/n] "
+    ))
+    .await?;
+    Ok(match answer.is_empty() || is_yes(&answer) {
+        true => DeviceKind::Full,
+        false => DeviceKind::Limited,
+    })
 }
 
 async fn list(args: &ProfileArgs) -> Result<(), Failure> {
-    with_client(args, Need::Node, async |access, console| {
-        let client = joined(access).await?;
-        let devices = client.own_devices().await?;
-        console.answer(&devices, |view| {
-            render::own_devices(&view.devices, client.now())
+    with_node(args, async |access, console| {
+        let client = access.client();
+        let own = client.own_devices().await?;
+        console.answer(&own, |own| render::own_devices(own, client.now()))
+    })
+    .await
+}
+
+async fn rename(args: &ProfileArgs, device: Option<&str>, name: &str) -> Result<(), Failure> {
+    with_node(args, async |access, console| {
+        let client = access.client();
+        let peer_id = match device {
+            Some(device) => meant(device, &client.own_devices().await?.devices)?.peer_id,
+            None => client.peer_id(),
+        };
+        let other = (peer_id != client.peer_id()).then_some(peer_id);
+        client.rename_device(other, name).await?;
+        let name = name.trim();
+        console.answer(&json!({ "peer_id": peer_id, "name": name }), |_| {
+            say!(
+                "the device {device} is called {name} now",
+                device = peer_id.short(),
+                name = text::one_line(name)
+            )
         })
     })
     .await
 }
 
-async fn remove(args: &ProfileArgs, device: &str, is_agreed: bool) -> Result<(), Failure> {
-    with_client(args, Need::Node, async |access, console| {
-        let client = joined(access).await?;
-        let devices = client.own_devices().await?.devices;
-        let meant = meant(device, &devices)?;
-        let id = meant.peer_id.short();
+async fn remove(
+    args: &ProfileArgs,
+    device: &str,
+    is_wiped: bool,
+    is_agreed: bool,
+) -> Result<(), Failure> {
+    with_node(args, async |access, console| {
+        let client = access.client();
+        let (peer_id, shown) = to_remove(device, &client.own_devices().await?)?;
         if !is_agreed {
-            if !has_terminal() {
-                let message = format!("kukuri cannot ask here whether to shut out {id}");
-                return Err(Failure::new(Code::Usage, message).hint("add --yes to shut it out"));
-            }
-            let question = say!(
-                "Shut out {device} for ever? It keeps what it has read. [y/N] ",
-                device = id
-            );
-            if !is_yes(&ask(question).await?) {
-                let failure = Failure::new(Code::NotConfirmed, "no device was shut out");
-                return Err(failure.detail("nothing was changed"));
-            }
+            confirm_removal(&shown).await?;
         }
-        let removed = client
-            .remove_device(meant.peer_id, Default::default())
-            .await?;
-        let topics = Vec::from_iter(removed.topics.iter().cloned().map(Into::into));
+        let loss = ask_loss(is_wiped, !is_agreed).await?;
+        let removed = client.remove_device(peer_id, loss).await?;
+        let topics = Vec::from_iter(removed.topics.iter().map(TopicRef::from));
         waiting::until_heard(access, console, &topics).await;
-        console.answer(&removed, render::device_removed)
+        let heard = least_heard(client, &topics).await;
+        let own = client.own_devices().await?;
+        let mut answer = json!(removed);
+        answer["heard"] = json!(heard.json());
+        answer["checklist"] = json!(own.checklist);
+        console.answer(&answer, |_| {
+            render::device_removed(&shown, &removed, &heard, &own)
+        })
     })
     .await
 }
 
-/// The device that somebody names by digits of either key.
-fn meant<'a>(digits: &str, devices: &'a [OwnDeviceView]) -> Result<&'a OwnDeviceView, Failure> {
-    let wanted = digits.trim().to_lowercase();
-    let is_meant = |device: &&OwnDeviceView| {
-        let keys = [device.peer_id.to_string(), device.device.to_string()];
+/// The device to remove, and how it is shown. Removing one again corrects the answers about its loss.
+fn to_remove(text: &str, own: &OwnDevicesView) -> Result<(PeerId, String), Failure> {
+    let (peer_id, name) = match meant(text, &own.devices) {
+        Ok(device) if device.is_this => return Err(DeviceProblem::OwnDevice.into()),
+        Ok(device) => (device.peer_id, &device.name),
+        Err(failure) if failure.code == Code::NotFound => {
+            let removed = &own.checklist.removed;
+            let device = find(text, removed, |one| {
+                (vec![one.peer_id.to_string()], one.name.clone())
+            })?;
+            (device.peer_id, &device.name)
+        }
+        Err(failure) => return Err(failure),
+    };
+    Ok((peer_id, render::device_name(peer_id, name.as_deref())))
+}
+
+async fn confirm_removal(device: &str) -> Result<(), Failure> {
+    if !has_terminal() {
+        let message = format!("kukuri cannot ask here whether to remove {device}");
+        return Err(Failure::new(Code::Usage, message).hint("add --yes to remove the device"));
+    }
+    let question = say!(
+        "Remove the device {device} for ever? It keeps what it has read. [y/N] ",
+        device = device
+    );
+    if !is_yes(&ask(question).await?) {
+        let failure = Failure::new(Code::NotConfirmed, "no device was removed");
+        return Err(failure.detail("nothing was changed"));
+    }
+    Ok(())
+}
+
+/// How far a removal has come in the topic where it has come least far.
+async fn least_heard(client: &Client, topics: &[TopicRef]) -> Heard {
+    let mut all = Vec::new();
+    for topic in topics {
+        all.push(Heard::wait(client, topic, Duration::ZERO).await);
+    }
+    let reach = |heard: &Heard| match heard {
+        Heard::NotYet => 0,
+        Heard::ByOwnDevice(_) => 1,
+        Heard::Unknown => 2,
+        Heard::ByMember => 3,
+        Heard::NobodyToTell => 4,
+    };
+    let least = all.into_iter().min_by_key(reach);
+    least.unwrap_or(Heard::NobodyToTell)
+}
+
+fn meant<'a>(text: &str, devices: &'a [OwnDeviceView]) -> Result<&'a OwnDeviceView, Failure> {
+    find(text, devices, |one| {
+        let keys = vec![one.peer_id.to_string(), one.device.to_string()];
+        (keys, one.name.clone())
+    })
+}
+
+/// The device that somebody names by digits of a key, or else by its name. A thief can choose a name, so
+/// no name hides the digits of another device.
+fn find<'a, T>(
+    text: &str,
+    devices: &'a [T],
+    keys_and_name: impl Fn(&T) -> (Vec<String>, Option<String>),
+) -> Result<&'a T, Failure> {
+    let wanted = text.trim().to_lowercase();
+    let has_digits = |device: &&T| {
+        let (keys, _) = keys_and_name(device);
         wanted.len() >= 8 && keys.iter().any(|key| key.starts_with(&wanted))
     };
-    let mut meant = devices.iter().filter(is_meant);
-    match (meant.next(), meant.next()) {
-        (Some(device), None) => Ok(device),
-        (Some(_), Some(_)) => {
-            let message = format!("'{wanted}' fits more than one device");
-            Err(Failure::new(Code::Ambiguous, message).hint("give more digits"))
+    let has_name = |device: &&T| {
+        let (_, name) = keys_and_name(device);
+        name.is_some_and(|name| name.to_lowercase() == wanted)
+    };
+    let mut meant: Vec<&T> = devices.iter().filter(has_digits).collect();
+    if meant.is_empty() {
+        meant.extend(devices.iter().filter(has_name));
+    }
+    let text = text::one_line(text);
+    match meant[..] {
+        [device] => Ok(device),
+        [] => {
+            let message = format!("'{text}' is none of your devices");
+            Err(Failure::new(Code::NotFound, message).remedy(TalkRemedy::ListDevices))
         }
         _ => {
-            let message = format!("'{}' is none of your devices", text::one_line(digits));
-            Err(Failure::new(Code::NotFound, message).remedy(TalkRemedy::ListDevices))
+            let message = format!("'{text}' fits more than one device");
+            Err(Failure::new(Code::Ambiguous, message)
+                .hint("give the digits that `kukuri device list` shows"))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn digits_come_before_names_and_a_shared_name_means_no_device() {
+        let device = |byte: u8, name: &str| {
+            let key = format!("{byte:02x}").repeat(32);
+            let device = json!({
+                "peer_id": key, "device": key, "is_this": false, "since": null, "last_seen": null,
+                "topics": [], "lacks": null, "name": name,
+            });
+            serde_json::from_value::<OwnDeviceView>(device).expect("a device")
+        };
+        let devices = [
+            device(0x3f, "Phone"),
+            device(0x4a, "3f3f3f3f"),
+            device(0x5b, "nas"),
+            device(0x6c, "nas"),
+        ];
+        for (text, expected) in [
+            ("phone", Ok(0x3f)),
+            ("3F3F3F3F", Ok(0x3f)),
+            ("5b5b5b5b", Ok(0x5b)),
+            ("nas", Err(Code::Ambiguous)),
+            ("3f", Err(Code::NotFound)),
+        ] {
+            let found = meant(text, &devices).map(|device| device.peer_id.0[0]);
+            assert_eq!(found.map_err(|failure| failure.code), expected, "{text}");
         }
     }
 }

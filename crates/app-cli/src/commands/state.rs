@@ -50,6 +50,13 @@ pub async fn show_status(client: &Client, console: Console) -> Result<(), Failur
     for topic in &status.topics {
         lines.extend(backup_advice(client, topic).await);
     }
+    // Only a running node knows the devices.
+    if let Ok(own) = client.own_devices().await {
+        lines.extend(render::checklist_warning(&own));
+        if let Ok(last) = client.last_backup().await {
+            lines.extend(render::backup_after_pairing(&own, last.as_ref()));
+        }
+    }
     console.text(&lines.join("\n"))
 }
 

@@ -203,10 +203,31 @@ fn a_device_can_be_shut_out_later() {
     says(&new, &["device", "remove", "00000000", "--yes"]).check(8, &["device list"]);
     let own = both[0]["peer_id"].as_str().expect("a text");
     says(&new, &["device", "remove", own, "--yes"]).check(9, &["the device that you are using"]);
-    let removed = says(&new, &["device", "remove", &lost[..8], "--yes"]);
+    let removed = says(&new, &["device", "remove", &lost[..8], "--wiped", "--yes"]);
     removed.check(0, &[]);
-    assert!(removed.out.contains("shut out of #family"), "{removed:?}");
+    assert!(removed.out.contains("#family: shut out"), "{removed:?}");
     assert_eq!(devices().as_array().map(Vec::len), Some(1));
+}
+
+#[test]
+fn a_restore_assumes_a_thief_unless_the_lost_device_was_wiped() {
+    let old = Home::new();
+    says(&old, &["topic", "create", "family", "--private"]).check(0, &[]);
+    let file = back_up(&old, &[]);
+    restore(&Home::new(), &file, &["--wiped"]).check(2, &["--lost"]);
+    for (args, cure) in [
+        (&["--lost", "all"][..], "found_anew"),
+        (&["--lost", "all", "--wiped"][..], "shut_out"),
+    ] {
+        let new = Home::new();
+        let restored = restore(&new, &file, args);
+        assert!(restored.out.contains("kukuri device list"), "{restored:?}");
+        let list = json_of(&new, &["device", "list"]);
+        assert_eq!(
+            list["checklist"]["lines"][0]["cure"]["what"], cure,
+            "{list}"
+        );
+    }
 }
 
 /// Never make this file again: it stands for the backups that people have.

@@ -22,6 +22,13 @@ fn accept(home: &Home, ticket: &str) -> Said {
     run(&mut home.kukuri(&["device", "accept", "-"]), ticket)
 }
 
+/// Pairs `guest`, whose node does not run, with `--full` or `--limited`.
+fn pair(host: &Home, guest: &Home, kind: &str) {
+    let mut adding = Running::start(&mut host.kukuri(&["device", "add", kind]));
+    accept(guest, &adding.wait_for("kukuridevice1")).check(0, &[]);
+    adding.end().check(0, &["make a new backup"]);
+}
+
 /// What one reads on a device counts as read on the other.
 fn check_read_marks(laptop: &Home, phone: &Home) {
     let ticket = says(laptop, &["topic", "invite", "family"]).out;
@@ -71,7 +78,7 @@ fn a_second_device_is_the_same_person_from_then_on() {
     assert!(accepted.out.contains("you are mika"), "{accepted:?}");
     let added = adding.end();
     added.check(0, &["show it to nobody"]);
-    assert!(added.out.contains("is you now"), "{added:?}");
+    assert!(added.out.contains("as a limited device"), "{added:?}");
 
     let pubkey = |home: &Home| json_of(home, &["identity", "show"])["pubkey"].clone();
     assert_eq!(pubkey(&phone), pubkey(&laptop));
@@ -109,8 +116,8 @@ fn a_second_device_is_the_same_person_from_then_on() {
     assert_eq!(devices(&phone).as_array().map(Vec::len), Some(2));
     let lost = devices(&laptop)[1].clone();
     assert_eq!(lost["lacks"], 0, "{lost}");
-    // Only the first device adds others.
-    says(&phone, &["device", "add"]).check(9, &["only your first device"]);
+    assert_eq!(lost["kind"], "limited", "{lost}");
+    says(&phone, &["device", "add"]).check(9, &["only a full one"]);
 
     until(
         "the laptop has the key of the topic that the phone founded",
@@ -127,6 +134,10 @@ fn a_second_device_is_the_same_person_from_then_on() {
     assert_eq!(removed["topics"], json!(["club", "family", "team"]));
     assert_eq!(removed["has_key_of"], json!(["club"]));
     assert_eq!(removed["kept"], json!([]));
+    // The phone founded #club, so a thief has its owner key.
+    let line = &removed["checklist"]["lines"][0];
+    assert_eq!(line["topic"], "club", "{removed}");
+    assert_eq!(line["cure"]["what"], "found_anew", "{removed}");
     assert_eq!(devices(&laptop).as_array().map(Vec::len), Some(1));
     for topic in ["club", "family", "team"] {
         until("the phone is out", || {
@@ -158,10 +169,91 @@ fn a_device_is_not_added_by_wrong_input() {
     let (adding, text) = ticket(&laptop);
     let cut = &text[..text.len() - 3];
     accept(&phone, cut).check(9, &["damaged or incomplete"]);
-    // It has an identity, which stays.
-    accept(&laptop, &text).check(9, &["has an identity already", "--profile NAME"]);
+    // It has another identity, which stays.
+    let stranger = Home::new();
+    says(&stranger, &["topic", "join", "lobby"]).check(0, &[]);
+    accept(&stranger, &text).check(9, &["has an identity already", "--profile NAME"]);
+    // Its node runs.
+    accept(&laptop, &text).check(4, &["in use"]);
+    says(&laptop, &["device", "add", "--full", "--limited"]).check(2, &["--limited"]);
     // After all this the phone is still new.
     accept(&phone, &text).check(0, &[]);
     adding.end().check(0, &[]);
     accept(&Home::new(), &text).check(5, &["used or ended"]);
+}
+
+#[test]
+fn a_limited_device_becomes_full_and_its_loss_needs_the_checklist() {
+    let (laptop, phone) = (Home::new(), Home::new());
+    says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
+    let _laptop = up(&laptop);
+    pair(&laptop, &phone, "--limited");
+    let passphrase = phone.passphrase();
+    let mut backup = phone.kukuri(&["backup", "--passphrase-file"]);
+    let made = run(backup.arg(passphrase).arg(phone.beside("backup")), "");
+    made.check(0, &["member key of #family", "owner key of #family"]);
+    says(&phone, &["topic", "join", "cats"]).check(0, &[]);
+
+    pair(&laptop, &phone, "--full");
+    assert_eq!(topics(&phone), ["cats", "family"]);
+    let node = up(&phone);
+    until("the phone can invite", || {
+        says(&phone, &["topic", "invite", "family"]).code == Some(0)
+    });
+    says(&phone, &["device", "rename", "my phone"]).check(0, &[]);
+    let list = || says(&laptop, &["device", "list"]).out;
+    until("the laptop knows its name", || list().contains("my phone"));
+    assert!(!list().contains("limited"), "{}", list());
+    drop(node);
+
+    let removed = says(&laptop, &["device", "remove", "My Phone", "--yes"]);
+    removed.check(0, &[]);
+    for part in ["removed from #family", "stopped syncing", "[ ] #family"] {
+        assert!(removed.out.contains(part), "{removed:?}");
+    }
+    assert!(!removed.out.contains("shut out"), "{removed:?}");
+    assert!(list().contains("[ ] #family"), "{}", list());
+
+    let (adding, text) = ticket(&laptop);
+    accept(&phone, &text).check(9, &["refuses this one"]);
+    adding.end().check(9, &["cannot be paired again"]);
+
+    // It turns up, and its user erases it.
+    says(&phone, &["erase", "--yes"]).check(0, &[]);
+    let wiped = ["device", "remove", "my phone", "--wiped", "--yes"];
+    says(&laptop, &wiped).check(0, &[]);
+    assert!(list().contains("[x] #family: shut out"), "{}", list());
+    pair(&laptop, &phone, "--limited");
+}
+
+#[cfg(unix)]
+#[test]
+fn a_terminal_proposes_a_full_device_and_asks_about_its_loss() {
+    use crate::terminal::Terminal;
+
+    let (laptop, phone) = (Home::new(), Home::new());
+    says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
+    let _laptop = up(&laptop);
+    let file = laptop.beside("ticket");
+    let mut terminal = Terminal::start(laptop.kukuri(&["device", "add", "--out"]).arg(&file));
+    terminal.wait_for("Add a full device? [Y/n] ");
+    terminal.press("\r");
+    terminal.wait_for("waiting for the other device");
+    run(phone.kukuri(&["device", "accept"]).arg(&file), "").check(0, &[]);
+    terminal.wait_for("as a full device");
+    assert_eq!(terminal.end(), Some(0));
+
+    let lost = json_of(&phone, &["identity", "show"]);
+    let lost = lost["peer_id"].as_str().expect("a text");
+    let mut terminal = Terminal::start(&mut laptop.kukuri(&["device", "remove", lost]));
+    for (question, answer) in [
+        ("It keeps what it has read. [y/N] ", "y\r"),
+        ("erased or destroyed. [Y/n] ", "\r"),
+        ("unless you moved them. [Y/n] ", "n\r"),
+    ] {
+        terminal.wait_for(question);
+        terminal.press(answer);
+    }
+    terminal.wait_for("kukuri topic owner family --return");
+    assert_eq!(terminal.end(), Some(0));
 }

@@ -23,7 +23,7 @@ use rustix::process::{Pid, Signal, kill_process_group};
 use crate::program::{Home, write_private};
 
 /// Commands that are not run here, by a part of them, and why.
-const NOT_HERE: [(&str, &str); 24] = [
+const NOT_HERE: [(&str, &str); 25] = [
     ("cargo ", "it builds the program"),
     ("kukuri demo", "it has a test of its own"),
     ("docker compose", "`cargo xtask compose` has the containers"),
@@ -49,7 +49,8 @@ const NOT_HERE: [(&str, &str); 24] = [
     ("topic remove team", "it needs another member"),
     ("device add", "it waits for another device"),
     ("device accept", "it needs another device"),
-    ("device remove 3f3f3f3f", "it needs another device"),
+    ("device remove", "it needs another device"),
+    ("--device 3f3f3f3f", "it needs another device"),
     ("admin add team", "it needs another member"),
     ("kukuri talk", "it needs another person"),
     ("kukuri sync", "it needs another member"),

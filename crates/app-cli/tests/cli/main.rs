@@ -11,6 +11,7 @@ mod conversation;
 mod demo;
 mod devices;
 mod entries;
+mod erase;
 mod errors;
 #[cfg(unix)]
 mod examples;

@@ -108,6 +108,8 @@ const COMMANDS: &[(First, &str)] = &[
     (Fails, "restore backup --passphrase-file passphrase"),
     (Fails, "device accept device.ticket"),
     (Keeps, "device list"),
+    (Keeps, "device rename laptop"),
+    (Fails, "erase"),
     (Keeps, "device remove DEVICE --yes"),
     (Keeps, "topic remove family ken --yes"),
     (Removes, "topic leave family"),

@@ -1,8 +1,11 @@
-//! Backups, and what came out of one.
+//! Backups, what came out of one, and erasing a profile.
 
 use chrono::TimeZone;
-use kukuri_application::views::{BackupView, EarlierDeviceView, RestoredView};
-use kukuri_domain::TopicName;
+use kukuri_application::{
+    erase::{ErasePreview, ErasedView},
+    views::{BackupView, EarlierDeviceView, KeyKind, MissingKeyView, OwnDevicesView, RestoredView},
+};
+use kukuri_domain::{PeerId, TopicName};
 use kukuri_node::size::size_text;
 
 use super::{Render, figures::table};
@@ -18,6 +21,76 @@ pub fn backup(made: &BackupView) -> String {
         file = text::one_line(&made.file),
         size = size_text(made.file_bytes)
     )
+}
+
+/// The warning about keys that a backup lacks, if it lacks any.
+pub fn missing_keys(missing: &[MissingKeyView]) -> Option<String> {
+    let topics = |kind: KeyKind| {
+        let keys = missing.iter().filter(|one| one.key == kind);
+        let topics = Vec::from_iter(keys.map(|one| one.topic.clone()));
+        (!topics.is_empty()).then(|| named(&topics))
+    };
+    let member = topics(KeyKind::Member).map(|topics| {
+        say!(
+            "The backup lacks your member key of {topics}, so a restored device needs a new ticket there. A full device makes a complete backup.",
+            topics = topics
+        )
+    });
+    let owner = topics(KeyKind::Owner).map(|topics| {
+        say!(
+            "The backup lacks the owner key of {topics}. Keep the file or a backup of the device that has it.",
+            topics = topics
+        )
+    });
+    let lines = Vec::from_iter(member.into_iter().chain(owner));
+    (!lines.is_empty()).then(|| lines.join("\n"))
+}
+
+/// The advice of `kukuri status` on a full device whose last backup is older than its last pairing.
+pub fn backup_after_pairing(own: &OwnDevicesView, last: Option<&BackupView>) -> Option<String> {
+    let is_stale = own.can_add && last.map(|last| last.made_at) < own.paired_at;
+    is_stale.then(|| {
+        say!("no backup knows the device that you paired last; make one: kukuri backup FILE")
+    })
+}
+
+/// What `kukuri erase` is about to delete.
+pub fn erase_warning(profile: &str, folder: &str, preview: &ErasePreview) -> String {
+    let mut lines = vec![say!(
+        "This deletes the profile \"{profile}\" in {folder}: its identity key, the keys of its private topics and all posts. Only a backup brings them back.",
+        profile = profile,
+        folder = text::one_line(folder)
+    )];
+    match &preview.owner_keys {
+        Some(topics) if topics.is_empty() => {}
+        Some(topics) => lines.push(say!(
+            "The owner keys of {topics} go with it. Your other devices do not have them, unless you copied them.",
+            topics = named(topics)
+        )),
+        None => lines.push(say!(
+            "kukuri cannot open the profile to see which owner keys go with it."
+        )),
+    }
+    lines.join("\n")
+}
+
+/// `kukuri erase`
+pub fn erased(erased: &ErasedView, device: Option<PeerId>) -> String {
+    let mut lines = vec![say!("the profile is erased")];
+    if !erased.kept.is_empty() {
+        lines.push(say!(
+            "kukuri left these, which are settings or not its own:"
+        ));
+        let kept = erased.kept.iter();
+        lines.extend(kept.map(|path| format!("  {}", text::one_line(path))));
+    }
+    lines.extend(device.map(|device| {
+        say!(
+            "if you have other devices, remove this one there: kukuri device remove {device} --wiped",
+            device = device.short()
+        )
+    }));
+    lines.join("\n")
 }
 
 /// How far a backup is: a hundred parts are all.
@@ -49,7 +122,7 @@ pub fn still_reading(devices: &[EarlierDeviceView]) -> String {
         .collect();
     say!(
         "earlier devices can still read your private topics: {devices}\n\
-         shut a lost one out: kukuri device remove DEVICE",
+         remove a lost one: kukuri device remove DEVICE",
         devices = devices.join(", ")
     )
 }
@@ -88,7 +161,7 @@ impl<Tz: TimeZone> Render<Tz> {
         if !restored.lost.is_empty() {
             let lost: Vec<String> = restored.lost.iter().map(|peer| peer.short()).collect();
             lines.push(say!(
-                "shut out: {devices}; this counts as soon as your node reaches a member",
+                "lost: {devices}; no member has heard of that yet. See what is left to do: kukuri device list",
                 devices = lost.join(", ")
             ));
         }

@@ -1,39 +1,64 @@
 //! The devices of the person whose profile this is.
 
-use kukuri_application::views::{AuthorView, DeviceRemovedView, OwnDeviceView};
-use kukuri_domain::UnixMs;
+use kukuri_application::views::{
+    AuthorView, ChecklistLine, Cure, DeviceKind, DeviceRemovedView, OwnDeviceView, OwnDevicesView,
+};
+use kukuri_domain::{PeerId, UnixMs};
 
 use super::{
     backups::named,
     figures::{duration, table},
 };
-use crate::{language::say, text};
+use crate::{heard::Heard, language::say, remedies::argument, text};
+
+/// A device by its name and digits. The name alone proves nothing, since the device chooses it.
+pub fn device_name(peer: PeerId, name: Option<&str>) -> String {
+    match name {
+        Some(name) => format!("{} ({})", text::one_line(name), peer.short()),
+        None => peer.short(),
+    }
+}
 
 /// `kukuri device list`
-pub fn own_devices(devices: &[OwnDeviceView], now: UnixMs) -> String {
-    if devices.is_empty() {
-        return say!("you are in no private topic, so no device of yours is known to others");
+pub fn own_devices(own: &OwnDevicesView, now: UnixMs) -> String {
+    let mut parts = Vec::new();
+    if own.is_removed {
+        parts.push(this_is_removed());
+    } else if own.devices.is_empty() {
+        parts.push(say!(
+            "you are in no private topic, so no device of yours is known to others"
+        ));
     }
-    let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
-    let mut rows = vec![[
-        say!("device"),
-        say!("last seen"),
-        say!("private topics"),
-        String::new(),
-    ]];
-    rows.extend(devices.iter().map(|device| {
-        let seen = match (device.is_this, device.last_seen) {
-            (true, _) => say!("now"),
-            (false, Some(at)) => ago(at),
-            (false, None) => "-".to_owned(),
-        };
-        let note = match device.is_this {
-            true => say!("this device"),
-            false => String::new(),
-        };
-        [device.peer_id.short(), seen, named(&device.topics), note]
-    }));
-    table(&rows)
+    if !own.devices.is_empty() {
+        parts.push(device_table(&own.devices, now));
+    }
+    parts.extend(closed_sync(own));
+    parts.extend(checklist(own));
+    parts.join("\n\n")
+}
+
+/// The warning of `kukuri status`, while a removal leaves something to do.
+pub fn checklist_warning(own: &OwnDevicesView) -> Option<String> {
+    if own.is_removed {
+        return Some(this_is_removed());
+    }
+    let is_open = own.checklist.is_open();
+    is_open.then(|| say!("the checklist for a removed device is not done: kukuri device list"))
+}
+
+/// `kukuri device add`
+pub fn device_added(peer: PeerId, name: Option<&str>, kind: DeviceKind) -> String {
+    let device = device_name(peer, name);
+    match kind {
+        DeviceKind::Full => say!(
+            "{device} is you now, too, as a full device",
+            device = device
+        ),
+        DeviceKind::Limited => say!(
+            "{device} is you now, too, as a limited device",
+            device = device
+        ),
+    }
 }
 
 /// `kukuri device accept`
@@ -50,36 +75,196 @@ pub fn paired(author: &AuthorView, topics: usize) -> String {
     lines.join("\n")
 }
 
-/// `kukuri device remove`
-pub fn device_removed(removed: &DeviceRemovedView) -> String {
-    let device = removed.peer_id.short();
-    let mut lines = Vec::new();
-    if !removed.topics.is_empty() {
-        lines.push(say!(
-            "{device} is shut out of {topics}, and the others get a new secret",
+/// `kukuri device remove`. Only the checklist says "shut out".
+pub fn device_removed(
+    device: &str,
+    removed: &DeviceRemovedView,
+    heard: &Heard,
+    own: &OwnDevicesView,
+) -> String {
+    let done = match (removed.topics.is_empty(), removed.kept.is_empty()) {
+        (false, _) => say!(
+            "{device} is removed from {topics}",
             device = device,
             topics = named(&removed.topics)
-        ));
-    }
-    if !removed.has_key_of.is_empty() {
-        lines.push(say!(
-            "{device} has your key for {topics}. If it was stolen, ask an admin there to remove you and invite you again",
-            device = device,
-            topics = named(&removed.has_key_of)
-        ));
-    }
-    if !removed.kept.is_empty() {
-        lines.push(say!(
-            "{device} is still in {topics}: the device that joined there first shuts it out when it is online. If that was {device} and somebody else has it now, ask an admin there to remove you and invite you again",
-            device = device,
-            topics = named(&removed.kept)
-        ));
-    }
-    if lines.is_empty() {
-        lines.push(say!(
-            "{device} is none of your devices any more",
+        ),
+        (true, true) => say!("{device} is none of your devices any more", device = device),
+        (true, false) => say!(
+            "{device} is noted as lost, but no key here can remove it",
             device = device
+        ),
+    };
+    let mut parts = vec![heard.below(done)];
+    parts.extend(closed_sync(own));
+    // A node of an earlier release has no checklist.
+    let at_risk = [&removed.has_key_of[..], &removed.kept[..]].concat();
+    parts.extend(checklist(own).or_else(|| {
+        (!at_risk.is_empty()).then(|| {
+            say!(
+                "A thief could still read {topics}: ask an admin there to remove you and invite you again",
+                topics = named(&at_risk)
+            )
+        })
+    }));
+    parts.join("\n\n")
+}
+
+fn device_table(devices: &[OwnDeviceView], now: UnixMs) -> String {
+    let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
+    let unknown = || "-".to_owned();
+    let mut rows = vec![[
+        say!("device"),
+        say!("name"),
+        say!("kind"),
+        say!("last seen"),
+        say!("private topics"),
+        String::new(),
+    ]];
+    rows.extend(devices.iter().map(|device| {
+        let name = device.name.as_deref().map_or_else(unknown, text::one_line);
+        let kind = device.kind.map_or_else(unknown, |kind| match kind {
+            DeviceKind::Full => say!("full"),
+            DeviceKind::Limited => say!("limited"),
+        });
+        let (seen, note) = match device.is_this {
+            true => (say!("now"), say!("this device")),
+            false => (device.last_seen.map_or_else(unknown, ago), String::new()),
+        };
+        let topics = named(&device.topics);
+        [device.peer_id.short(), name, kind, seen, topics, note]
+    }));
+    table(&rows)
+}
+
+fn this_is_removed() -> String {
+    say!(
+        "another device of yours has removed this one; to use it again, run 'kukuri erase' here and add it anew"
+    )
+}
+
+fn closed_sync(own: &OwnDevicesView) -> Option<String> {
+    (own.is_closed && !own.is_removed).then(|| {
+        say!(
+            "Your devices have stopped syncing, because a full one was removed. Pair each of the others again: kukuri device add"
+        )
+    })
+}
+
+/// The steps after a removal; `None` if no device was removed.
+fn checklist(own: &OwnDevicesView) -> Option<String> {
+    let list = &own.checklist;
+    if list.removed.is_empty() && !list.is_open() {
+        return None;
+    }
+    let removed = list.removed.iter();
+    let removed = Vec::from_iter(removed.map(|one| device_name(one.peer_id, one.name.as_deref())));
+    let mut lines = vec![say!(
+        "Checklist after the removal of {devices}:",
+        devices = removed.join(", ")
+    )];
+    let item =
+        |is_done: bool, text: String| format!("[{}] {text}", if is_done { 'x' } else { ' ' });
+    for peer in &list.unpaired {
+        let known = own.devices.iter().find(|device| device.peer_id == *peer);
+        let step = say!(
+            "{device} acts as you and is not paired: pair it again or remove it, before you accept a ticket",
+            device = device_name(*peer, known.and_then(|device| device.name.as_deref()))
+        );
+        lines.push(item(false, step));
+    }
+    for line in &list.lines {
+        let step = format!("#{}: {}", line.topic, cure(line));
+        lines.push(item(line.cure == Cure::ShutOut, step));
+    }
+    if !list.open_requests.is_empty() {
+        let senders = Vec::from_iter(list.open_requests.iter().map(|sender| sender.short()));
+        lines.push(say!(
+            "A removed device could still accept the open requests of {people}: ask them to revoke these.",
+            people = senders.join(", ")
         ));
     }
-    lines.join("\n")
+    if list.removed.iter().any(|device| !device.is_wiped) {
+        lines.push(say!(
+            "This list lacks topics that only a removed device knew. A thief can still post as you in public topics; only a new identity ends that."
+        ));
+    }
+    Some(lines.join("\n"))
+}
+
+fn cure(line: &ChecklistLine) -> String {
+    let topic = argument(&line.topic);
+    match line.cure {
+        Cure::TalkAnew { with } => say!(
+            "the device had a key of this talk. When all else is done, leave it and begin anew: kukuri topic leave {topic}, then kukuri talk {person}",
+            topic = topic,
+            person = with.npub()
+        ),
+        Cure::FoundAnew => say!(
+            "the device had the owner key. Make a new topic, send its tickets by another way, and leave this one"
+        ),
+        Cure::ReturnAsOwner => say!(
+            "the device had your member key. Replace that key: kukuri topic owner {topic} --return",
+            topic = topic
+        ),
+        Cure::AskOwner => say!(
+            "the device had your member key. Ask the owner to remove you, then for a ticket by another way"
+        ),
+        Cure::AskAdmin => say!(
+            "the device had your member key. Ask an admin to remove you, then for a ticket by another way"
+        ),
+        Cure::UseFullDevice => say!(
+            "the device is still in. Remove it on a full device, or ask an admin to remove you"
+        ),
+        Cure::KeepRunning => {
+            say!("removed, but no member has heard of it yet. Keep your node running: kukuri up")
+        }
+        Cure::ShutOut => say!("shut out"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_application::views::{ChecklistView, RemovedDeviceView};
+    use kukuri_domain::TopicId;
+
+    use super::*;
+
+    fn after_removal(cure: Cure) -> OwnDevicesView {
+        let own = serde_json::json!({ "devices": [], "topics": 1, "can_add": true });
+        let checklist = ChecklistView {
+            removed: vec![RemovedDeviceView {
+                peer_id: PeerId([0x3f; 32]),
+                name: Some("phone\u{1b}[2J".to_owned()),
+                is_wiped: false,
+            }],
+            lines: vec![ChecklistLine {
+                topic: "family".parse().expect("a name"),
+                topic_id: TopicId([1; 32]),
+                cure,
+            }],
+            ..ChecklistView::default()
+        };
+        OwnDevicesView {
+            checklist,
+            ..serde_json::from_value(own).expect("a view")
+        }
+    }
+
+    #[test]
+    fn only_a_finished_line_says_shut_out_and_ends_the_warning() {
+        for (cure, part) in [
+            (Cure::FoundAnew, "[ ] #family: the device had the owner key"),
+            (Cure::ReturnAsOwner, "kukuri topic owner family --return"),
+            (Cure::AskAdmin, "Ask an admin"),
+            (Cure::UseFullDevice, "still in"),
+            (Cure::KeepRunning, "no member has heard"),
+            (Cure::ShutOut, "[x] #family: shut out"),
+        ] {
+            let own = after_removal(cure);
+            let shown = checklist(&own).expect("a device was removed");
+            assert!(shown.contains(part) && !shown.contains('\u{1b}'), "{shown}");
+            assert_eq!(shown.contains("shut out"), cure == Cure::ShutOut);
+            assert_eq!(checklist_warning(&own).is_none(), cure == Cure::ShutOut);
+        }
+    }
 }

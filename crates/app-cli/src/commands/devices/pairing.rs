@@ -9,6 +9,7 @@ use kukuri_application::{
     backup::Replace,
     pairing::{self, Host},
     ports::Clock as _,
+    views::DeviceKind,
 };
 use kukuri_domain::{PeerId, TopicName, topic::Visibility};
 use kukuri_node::{Client, Failure, platform::SystemClock};
@@ -18,11 +19,10 @@ use kukuri_terminal::{
     qr, render,
     stopping::StopGuard,
 };
-use kukuri_wiring::{Need, start::pairing_link};
+use kukuri_wiring::{Access, Need, start::pairing_link};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
-use super::joined;
 use crate::{
     access::{hold, place_of},
     args::ProfileArgs,
@@ -43,6 +43,7 @@ const LOOK_EVERY: Duration = Duration::from_millis(200);
 /// `kukuri device add`
 pub(super) async fn add(
     args: &ProfileArgs,
+    kind: DeviceKind,
     has_qr: bool,
     out: Option<&Path>,
 ) -> Result<(), Failure> {
@@ -50,7 +51,7 @@ pub(super) async fn add(
     with_guard(args, Need::Node, async |access, console, guard| {
         let client = joined(access).await?;
         let link = pairing_link(&place.settings).await?;
-        let host = Host::start(client.clone(), &place, &link).await?;
+        let host = Host::start(client.clone(), &place, &link, kind).await?;
         let (ticket, expires_at) = (host.ticket(), host.expires_at());
         console.remark(&say!(
             "On your other device, run 'kukuri device accept' and paste this ticket. The first device that uses it becomes you: show it to nobody."
@@ -79,10 +80,17 @@ pub(super) async fn add(
             let line = say!("waiting until the other device has your topics");
             announced(console, line, wait_until_gone(client, guard)).await;
         }
-        console.answer(&json!({ "added": peer, "is_complete": is_complete }), |_| {
-            say!("{device} is you now, too", device = peer.short())
-        })?;
+        let own = client.own_devices().await?.devices;
+        let added = own.into_iter().find(|device| device.peer_id == peer);
+        let (name, known_kind) = added.map_or((None, None), |device| (device.name, device.kind));
+        // Pairing again takes no key away from a full device.
+        let kind = known_kind.unwrap_or(kind);
+        let told = json!({ "added": peer, "is_complete": is_complete, "name": name, "kind": kind });
+        console.answer(&told, |_| render::device_added(peer, name.as_deref(), kind))?;
         say_if_incomplete(is_complete, console);
+        console.remark(&say!(
+            "make a new backup, which knows both devices: kukuri backup FILE"
+        ));
         Ok(())
     })
     .await
@@ -96,6 +104,7 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
     let text = read_ticket(from)?;
     let (link, clock) = (pairing_link(&place.settings).await?, SystemClock::start());
     let ticket = pairing::parse_ticket(&text, &link, clock.now().unix)?;
+    pairing::check_ticket(&place, Replace::Never, &ticket).await?;
     let lock = hold(args, &place).await?;
     let console = Console::of_process(args.json);
     console.remark(&say!("looking for your other device"));
@@ -120,6 +129,13 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
         Ok(())
     })
     .await
+}
+
+async fn joined(access: &Access) -> Result<&Client, Failure> {
+    if let Some(node) = access.own_node() {
+        node.join_noted_topics().await?;
+    }
+    Ok(access.client())
 }
 
 fn say_if_incomplete(is_complete: bool, console: Console) {

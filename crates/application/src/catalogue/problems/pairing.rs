@@ -5,7 +5,7 @@ problems! {
     PairingProblem {
         OnlyFirstDeviceAdds => Refused,
             "this device is a limited one, and only a full one can add others",
-            "この端末は制限付きです。端末を追加できるのはフル権限の端末だけです",
+            "この端末は制限付きです。端末を追加できるのは全機能の端末だけです",
             remedy = PairingRemedy::UseFirstDevice;
         NoAddress => Network,
             "this device has no address at which another one could reach it",
@@ -21,9 +21,9 @@ problems! {
             note = ("the device was not added", "端末は追加されていません");
         NotMadeFull { cause: String } => Refused,
             "the device was added, but not as a full one: {cause}",
-            "端末は追加されましたが、フル権限にはなっていません: {cause}",
+            "端末は追加されましたが、全機能にはなっていません: {cause}",
             remedy = PairingRemedy::MakeAnotherTicket,
-            note = ("pair it again to make it full", "もう一度追加すると、フル権限にできます");
+            note = ("pair it again to make it full", "もう一度追加すると、全機能にできます");
 
         HasIdentity { profile: String, folder: String } => ProfileExists,
             "profile \"{profile}\" has an identity already, in {folder}",
@@ -60,7 +60,7 @@ remedies! {
     PairingRemedy {
         UseFirstDevice =>
             "do this on a full device",
-            "フル権限の端末で行ってください";
+            "全機能の端末で行ってください";
         Connect => "connect it to a network", "ネットワークにつないでください";
         MakeAnotherTicket => "make another one", "新しい招待券を作ってください";
         PairNewProfile => "use a new profile", "新しいプロファイルを使ってください";

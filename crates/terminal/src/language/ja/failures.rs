@@ -5,8 +5,16 @@
 pub const FAILURES: &[(&str, &str)] = &[
     ("see kukuri --help", "kukuri --help をご覧ください"),
     (
-        "add --yes to shut it out",
-        "締め出すには --yes を付けてください",
+        "add --yes to remove the device",
+        "端末を外すには --yes を付けてください",
+    ),
+    (
+        "add --yes to erase the profile",
+        "プロファイルを消去するには --yes を付けてください",
+    ),
+    (
+        "give the digits that `kukuri device list` shows",
+        "`kukuri device list` に出る桁を指定してください",
     ),
     (
         "add --yes if you trust the ticket",
