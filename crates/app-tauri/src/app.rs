@@ -3,6 +3,7 @@
 //! Owns where the app stands. Must never start two nodes of a profile: opening waits its turn.
 
 mod deletions;
+mod erasure;
 mod keys;
 mod owner_keys;
 mod setup;
@@ -30,7 +31,7 @@ use kukuri_node::{
 };
 use kukuri_wiring::{Access, Need, Place, Role, access, checks};
 use serde::Serialize;
-use tokio::sync::{Mutex, broadcast};
+use tokio::sync::{Mutex, MutexGuard, broadcast};
 
 use crate::{
     error::AppError,
@@ -122,6 +123,7 @@ pub struct App {
     /// What later starts name.
     named_later: broadcast::Sender<NamedLater>,
     is_closing: AtomicBool,
+    is_erased: AtomicBool,
     /// The progress of a restore or a pairing at the first start.
     setup: std::sync::Mutex<Progress>,
     /// The backup from which the profile is to come.
@@ -168,6 +170,7 @@ impl App {
             link: Mutex::new(link),
             named_later: broadcast::channel(NAMED_CAPACITY).0,
             is_closing: AtomicBool::new(false),
+            is_erased: AtomicBool::new(false),
             setup: std::sync::Mutex::default(),
             restore: Mutex::default(),
         }
@@ -337,24 +340,27 @@ impl App {
         }
     }
 
-    /// Ends the node of a profile that nobody has begun to use, and has the profile changed. It opens
-    /// again in any case, with what it has then.
+    /// As [`change_stopped`](Self::change_stopped), for a profile that nobody has begun to use.
     async fn change_unused(
         &self,
         change: impl AsyncFnOnce(Place) -> Result<(), Failure>,
     ) -> Result<AppState, AppError> {
-        let mut opened = self.opened.lock().await;
+        let opened = self.opened.lock().await;
         let client = opened.as_ref().ok_or_else(closed)?.access.client().clone();
         self.refuse_begun(&client).await?;
+        self.change_stopped(opened, change).await
+    }
+
+    /// Ends the node, and changes the profile under its lock. It opens again in any case, with what it
+    /// has then.
+    async fn change_stopped(
+        &self,
+        mut opened: MutexGuard<'_, Option<Opened>>,
+        change: impl AsyncFnOnce(Place) -> Result<(), Failure>,
+    ) -> Result<AppState, AppError> {
         // A wrong configuration must show before the node ends.
         let place = self.place()?;
-        let access = match opened.take() {
-            Some(Opened { access, .. }) if access.own_node().is_some() => access,
-            other => {
-                *opened = other;
-                return Err(AppError::of(FrontEndProblem::NodeOfOtherProgram));
-            }
-        };
+        let access = take_own_node(&mut opened)?;
         let changed = async {
             access.close().await?;
             let _lock = access::hold(&place).await?;
@@ -541,13 +547,22 @@ impl App {
     }
 }
 
+/// Takes the open profile in order to end its node. The node of another process is refused.
+fn take_own_node(opened: &mut Option<Opened>) -> Result<Access, AppError> {
+    match opened.take_if(|open| open.access.own_node().is_some()) {
+        Some(open) => Ok(open.access),
+        None if opened.is_some() => Err(AppError::of(FrontEndProblem::NodeOfOtherProgram)),
+        None => Err(closed()),
+    }
+}
+
 fn closed() -> AppError {
     AppError::of(FrontEndProblem::ProfileNotOpen)
 }
 
 #[cfg(test)]
 mod tests {
-    use kukuri_application::views::{CheckName, CheckResult};
+    use kukuri_application::views::{CheckName, CheckResult, Loss};
 
     use super::*;
 
@@ -692,7 +707,8 @@ mod tests {
         assert_eq!(opened.author.name.as_deref(), Some("Mika"));
         assert_eq!((opened.topics, opened.private_topics), (1, 0));
         assert_eq!(opened.devices, []);
-        let state = second.restore_backup(&[]).await.expect("it comes back");
+        let state = second.restore_backup(&[], Loss::default()).await;
+        let state = state.expect("it comes back");
         let AppState::Ready { status, .. } = state else {
             panic!("expected the profile: {state:?}");
         };

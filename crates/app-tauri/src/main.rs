@@ -183,6 +183,7 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             commands::devices::choose_file,
             commands::count_inbox,
             commands::delete_at_close,
+            commands::devices::erase_profile,
             commands::export_key,
             commands::members::find_secret,
             commands::finish_first_start,
@@ -198,6 +199,7 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             commands::open_link,
             commands::open_log_folder,
             commands::devices::owner_keys,
+            commands::devices::pair_again,
             commands::requests::request,
             commands::devices::restore_backup,
             commands::members::rotate_topic_secret,
@@ -244,7 +246,12 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
         eprintln!("warn: other users of this machine can see the link: {error}");
     }
     match built {
-        Ok(app) => ExitCode::from(u8::try_from(app.run_return(on_event)).unwrap_or(1)),
+        Ok(app) => {
+            let handle = app.handle().clone();
+            let code = app.run_return(on_event);
+            handle.state::<App>().finish_erasure();
+            ExitCode::from(u8::try_from(code).unwrap_or(1))
+        }
         Err(error) => {
             eprintln!("error: the window could not be opened: {error}");
             ExitCode::FAILURE

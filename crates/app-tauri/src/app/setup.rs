@@ -1,6 +1,6 @@
-//! The two ways to an existing person at the first start: a backup, or another device.
+//! The two ways to an existing person at the first start, a backup or another device, and pairing again.
 //!
-//! Both run before the profile has its node, so they are no requests. Must never replace a profile that
+//! They run while the profile has no node, so they are no requests. Must never replace a profile that
 //! was used.
 
 use std::sync::{Arc, MutexGuard, PoisonError};
@@ -11,7 +11,7 @@ use kukuri_application::{
     operations::Progress,
     pairing,
     ports::{Archives as _, Clock as _},
-    views::{OpenedBackupView, OperationKind},
+    views::{Loss, OpenedBackupView, OperationKind},
 };
 use kukuri_domain::PeerId;
 use kukuri_node::{Client, Failure, platform::SystemClock};
@@ -49,12 +49,12 @@ impl App {
     ///
     /// # Errors
     /// When none was opened, or a file cannot be written. The profile opens again in any case.
-    pub async fn restore_backup(&self, lost: &[PeerId]) -> Result<AppState, AppError> {
+    pub async fn restore_backup(&self, lost: &[PeerId], loss: Loss) -> Result<AppState, AppError> {
         let restore = self.restore.lock().await.take();
         let restore = restore.ok_or_else(|| AppError::of(BackupProblem::NoOpenBackup))?;
         let devices = restore.devices().await?.into_iter();
         let lost: Vec<_> = devices.filter(|one| lost.contains(&one.peer_id)).collect();
-        self.change_unused(async |_| restore.finish(&lost).await.map(drop))
+        self.change_unused(async |_| restore.finish(&lost, loss).await.map(drop))
             .await
     }
 
@@ -86,6 +86,23 @@ impl App {
         self.state(&client).await
     }
 
+    /// Moves this used profile to the devices' topic of the device that made the ticket.
+    ///
+    /// # Errors
+    /// When the text is no ticket of this person, nobody waits with it any more, or another process runs
+    /// the node. The profile is open afterwards in any case.
+    pub async fn pair_again(&self, text: String) -> Result<(), AppError> {
+        let (text, clock, place) = (Zeroizing::new(text), SystemClock::start(), self.place()?);
+        let progress = self.begin_setup();
+        let link = pairing_link(&place.settings).await?;
+        let ticket = pairing::parse_ticket(&text, &link, clock.now().unix)?;
+        pairing::check_ticket(&place, Replace::Never, &ticket).await?;
+        let paired = self.change_stopped(self.opened.lock().await, async |place| {
+            pairing::accept(&place, Replace::Never, &link, &ticket, &clock, &progress).await
+        });
+        paired.await.map(drop)
+    }
+
     /// The progress of the last backup that was opened, or of the last pairing.
     pub fn setup(&self) -> MutexGuard<'_, Progress> {
         self.setup.lock().unwrap_or_else(PoisonError::into_inner)
@@ -113,7 +130,7 @@ pub(super) async fn cancel_pairing(client: &Client) -> Result<(), Failure> {
 pub(super) mod tests {
     use kukuri_application::{
         testing::eventually,
-        views::{BackupView, OperationResult},
+        views::{BackupView, DeviceKind, OperationResult},
     };
 
     use super::*;
@@ -160,6 +177,21 @@ pub(super) mod tests {
         let peer_id = status.peer_id;
         let added = result(&client, offer.operation).await;
         assert_eq!(added, OperationResult::Pairing { peer_id });
+
+        let offer = client.start_pairing(Some(DeviceKind::Full)).await;
+        let ticket = offer.expect("a ticket").ticket;
+        phone.pair_again(ticket).await.expect("it is paired again");
+        let again = phone.client().await.expect("it is open");
+        assert_eq!(again.peer_id(), peer_id);
+        let is_full = async || {
+            again
+                .own_devices()
+                .await
+                .expect("a list")
+                .can_add
+                .then_some(())
+        };
+        eventually("the phone is a full device", is_full).await;
         phone.close().await;
         laptop.close().await;
     }

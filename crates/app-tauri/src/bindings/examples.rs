@@ -203,6 +203,7 @@ fn devices() -> OwnDevicesView {
         can_add: true,
         is_closed: false,
         is_removed: false,
+        paired_at: Some(AT),
         checklist: ChecklistView {
             removed: vec![RemovedDeviceView {
                 peer_id: PeerId([4; 32]),

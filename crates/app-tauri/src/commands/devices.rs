@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use kukuri_application::{
     catalogue::problems::UserFileProblem,
-    views::{BackupView, OpenedBackupView, ProgressView},
+    views::{BackupView, Loss, OpenedBackupView, ProgressView},
 };
 use kukuri_domain::{AuthorId, PeerId, TopicRef};
 use kukuri_node::home::in_home_folder;
@@ -34,6 +34,18 @@ pub struct BackupsView {
 #[tauri::command]
 pub async fn accept_pairing(app: State<'_, App>, ticket: String) -> Answer<AppState> {
     app.accept_pairing(ticket).await
+}
+
+/// Pairs this used profile again, by the ticket of another device of the same person.
+#[tauri::command]
+pub async fn pair_again(app: State<'_, App>, ticket: String) -> Answer<()> {
+    app.pair_again(ticket).await
+}
+
+/// Deletes the profile and its secrets from this device. Returns the paths that stay.
+#[tauri::command]
+pub async fn erase_profile(app: State<'_, App>) -> Answer<Vec<String>> {
+    app.erase().await
 }
 
 /// How far the backup is that is being opened, or the pairing, at the first start.
@@ -104,10 +116,14 @@ pub async fn open_backup(
     app.open_backup(&file, passphrase).await
 }
 
-/// Brings back the profile of the opened backup. The lost devices are shut out.
+/// Brings back the profile of the opened backup. The lost devices are removed.
 #[tauri::command]
-pub async fn restore_backup(app: State<'_, App>, lost: Vec<PeerId>) -> Answer<AppState> {
-    app.restore_backup(&lost).await
+pub async fn restore_backup(
+    app: State<'_, App>,
+    lost: Vec<PeerId>,
+    loss: Loss,
+) -> Answer<AppState> {
+    app.restore_backup(&lost, loss).await
 }
 
 /// Where the owner keys of this person's topics are.
