@@ -8,6 +8,7 @@
 //! member that is connected through others, never the sender; a full channel loses messages and
 //! says so once, but never loses a neighbour notice; dropping a [`TopicLink`] leaves.
 
+mod directory;
 mod groups;
 #[cfg(test)]
 mod tests;
@@ -39,6 +40,8 @@ use crate::{
     },
     reasons::Reason,
 };
+
+pub use directory::FakeDirectory;
 
 /// Capacity of a joined topic's channel unless [`Hub::set_channel_capacity`] says otherwise: the
 /// real adapter's.
@@ -126,6 +129,7 @@ struct State {
     message_delay: Duration,
     unreachable_after: Duration,
     loses_messages: bool,
+    records_requests: bool,
     channel_capacity: usize,
     next_membership: u64,
     tasks: JoinSet<()>,
@@ -143,6 +147,7 @@ impl Default for State {
             message_delay: Duration::ZERO,
             unreachable_after: Duration::ZERO,
             loses_messages: false,
+            records_requests: true,
             channel_capacity: CHANNEL_CAPACITY,
             next_membership: 0,
             tasks: JoinSet::new(),
@@ -216,6 +221,16 @@ impl Hub {
             peer,
             hub: self.clone(),
         })
+    }
+
+    /// Lets a node that was shut down start again.
+    pub fn reopen(&self, peer: PeerId) {
+        self.lock().nodes.entry(peer).or_default().is_closed = false;
+    }
+
+    /// Records no further [`requests`](Self::requests). A long simulation would keep every message.
+    pub fn stop_recording(&self) {
+        self.lock().records_requests = false;
     }
 
     /// How `peer` treats those who try to reach it from now on. Neighbours it has stay.
@@ -363,7 +378,9 @@ async fn forward_call(
 
 impl State {
     fn note(&mut self, peer: PeerId, request: Request) {
-        self.nodes.entry(peer).or_default().requests.push(request);
+        if self.records_requests {
+            self.nodes.entry(peer).or_default().requests.push(request);
+        }
     }
 
     fn is_closed(&self, peer: PeerId) -> bool {
