@@ -1,0 +1,299 @@
+//! What people, thieves and the world can do, and its text form.
+//!
+//! A run is a script with one act on each line. Tickets and backups have numbers, so a script stays valid
+//! when the shrinker deletes lines. An act whose device, ticket or backup does not exist is skipped.
+
+use std::{fmt, str::SplitWhitespace};
+
+use kukuri_application::views::DeviceKind;
+
+pub type Person = &'static str;
+pub type Topic = &'static str;
+
+pub const PEOPLE: [Person; 4] = ["mika", "ken", "oma", "bob"];
+
+/// The last two replace the first two if their owner key is stolen.
+pub const TOPICS: [Topic; 4] = ["family", "club", "new-family", "new-club"];
+
+/// The names of a person's devices. Everybody begins with a laptop.
+pub const NAMES: [&str; 6] = ["laptop", "phone", "server", "spare", "new", COPY];
+
+/// The device that a thief makes from a stolen one, by a backup or a pairing.
+pub const COPY: &str = "copy";
+
+/// A device, written `mika.laptop`.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Device {
+    pub person: Person,
+    pub name: &'static str,
+}
+
+impl Device {
+    /// Another device of the same person.
+    pub fn sibling(self, name: &'static str) -> Self {
+        Self { name, ..self }
+    }
+}
+
+impl fmt::Display for Device {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}", self.person, self.name)
+    }
+}
+
+impl fmt::Debug for Device {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
+    }
+}
+
+/// One line of a script.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Act {
+    /// `DEVICE [twice | crash WRITES] COMMAND`. A stopped device runs a node only for the command.
+    Run(Device, Mode, Command),
+    /// `DEVICE restore BACKUP [lost NAME]`
+    Restore(Device, u32, Option<Device>),
+    /// `DEVICE start`
+    Start(Device),
+    /// `DEVICE stop`
+    Stop(Device),
+    /// `DEVICE wipe`: `kukuri erase`.
+    Wipe(Device),
+    /// `DEVICE breaks`: it never runs again.
+    Break(Device),
+    /// `DEVICE stolen`: from now on a thief gives its commands.
+    Steal(Device),
+    /// `cut DEVICE DEVICE`
+    Cut(Device, Device),
+    /// `heal`: ends all cuts.
+    Heal,
+    /// `wait MINUTES`: all timers run.
+    Wait(u64),
+    /// `sleep HOURS`: only the wall clock moves, as when all machines sleep.
+    Sleep(u64),
+    /// `settle`: starts and connects all devices for ten minutes, and checks who reads what.
+    Settle,
+    /// `recover`: people remove their stolen devices and follow their checklists.
+    Recover,
+    /// `DEVICE show`: adds its logs and its list of devices to the report.
+    Show(Device),
+    /// `expect ...`
+    Expect(Expectation),
+}
+
+/// How a command is run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mode {
+    Once,
+    Twice,
+    /// The process dies after so many writes.
+    Crash(usize),
+}
+
+/// What a user asks of a device.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Command {
+    /// `create TOPIC`
+    Create(Topic),
+    /// `invite TOPIC TICKET once|many DAYS`; 0 days for no end.
+    Invite {
+        topic: Topic,
+        ticket: u32,
+        once: bool,
+        days: u64,
+    },
+    /// `accept TICKET`
+    Accept(u32),
+    /// `post TOPIC`
+    Post(Topic),
+    /// `talk PERSON`
+    Talk(Person),
+    /// `leave-talk PERSON`
+    LeaveTalk(Person),
+    /// `admin TOPIC PERSON`
+    Admin(Topic, Person),
+    /// `remove TOPIC PERSON`
+    Remove(Topic, Person),
+    /// `leave TOPIC`
+    Leave(Topic),
+    /// `erase TOPIC`
+    Erase(Topic),
+    /// `export-owner TOPIC`: moves the owner key into a file.
+    ExportOwner(Topic),
+    /// `import-owner TOPIC`
+    ImportOwner(Topic),
+    /// `return TOPIC`
+    Return(Topic),
+    /// `pair NAME full|limited|broken`; a broken pairing has no kind.
+    Pair(Device, Option<DeviceKind>),
+    /// `backup BACKUP`
+    Backup(u32),
+    /// `remove-device NAME`. The user tells the truth about the loss.
+    RemoveDevice(Device),
+}
+
+/// What a story asserts beyond the invariants.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Expectation {
+    /// `expect ok`: the last command succeeded.
+    Ok,
+    /// `expect DEVICE reads TOPIC`, or `misses`: it has the latest post of the topic, or lacks it.
+    Reads(Device, Topic, bool),
+    /// `expect DEVICE in TOPIC`, or `out`: what it says of itself.
+    IsIn(Device, Topic, bool),
+    /// `expect DEVICE lists PERSON TOPIC`, or `omits`: whether that person has a device in its list.
+    Lists(Device, Person, Topic, bool),
+    /// `expect DEVICE talks PERSON`, or `no-talk`: whether it is in a talk with that person.
+    Talks(Device, Person, bool),
+}
+
+/// The lines of a script, without comments. `repeat N: A; B` stands for N times these acts.
+pub fn lines(script: &str) -> Vec<String> {
+    let lines = script.lines().filter_map(|line| line.split('#').next());
+    let lines = lines.map(str::trim).filter(|line| !line.is_empty());
+    let expand = |line: &str| {
+        let repeated = line.strip_prefix("repeat ");
+        let (times, acts) = repeated
+            .and_then(|rest| rest.split_once(':'))
+            .unwrap_or(("1", line));
+        let acts: Vec<&str> = acts.split(';').map(str::trim).collect();
+        let acts = acts.repeat(times.parse().expect("a number after `repeat`"));
+        acts.into_iter().map(str::to_owned).collect::<Vec<_>>()
+    };
+    lines.flat_map(expand).collect()
+}
+
+impl Act {
+    /// Returns `None` if the line is no act.
+    pub fn parse(line: &str) -> Option<Self> {
+        let mut words = Words(line.split_whitespace());
+        let act = match words.next()? {
+            "cut" => Self::Cut(words.device()?, words.device()?),
+            "heal" => Self::Heal,
+            "wait" => Self::Wait(words.number()?),
+            "sleep" => Self::Sleep(words.number()?),
+            "settle" => Self::Settle,
+            "recover" => Self::Recover,
+            "expect" => Self::Expect(words.expectation()?),
+            first => words.act_of(device(first)?)?,
+        };
+        words.next().is_none().then_some(act)
+    }
+}
+
+struct Words<'a>(SplitWhitespace<'a>);
+
+impl<'a> Words<'a> {
+    fn next(&mut self) -> Option<&'a str> {
+        self.0.next()
+    }
+
+    fn number<T: std::str::FromStr>(&mut self) -> Option<T> {
+        self.next()?.parse().ok()
+    }
+
+    fn device(&mut self) -> Option<Device> {
+        device(self.next()?)
+    }
+
+    fn sibling(&mut self, of: Device) -> Option<Device> {
+        Some(of.sibling(known(&NAMES, self.next()?)?))
+    }
+
+    fn person(&mut self) -> Option<Person> {
+        known(&PEOPLE, self.next()?)
+    }
+
+    fn topic(&mut self) -> Option<Topic> {
+        known(&TOPICS, self.next()?)
+    }
+
+    fn act_of(&mut self, device: Device) -> Option<Act> {
+        let (mode, verb) = match self.next()? {
+            "start" => return Some(Act::Start(device)),
+            "show" => return Some(Act::Show(device)),
+            "stop" => return Some(Act::Stop(device)),
+            "wipe" => return Some(Act::Wipe(device)),
+            "breaks" => return Some(Act::Break(device)),
+            "stolen" => return Some(Act::Steal(device)),
+            "restore" => {
+                let backup = self.number()?;
+                let lost = match self.next() {
+                    Some("lost") => Some(self.sibling(device)?),
+                    Some(_) => return None,
+                    None => None,
+                };
+                return Some(Act::Restore(device, backup, lost));
+            }
+            "twice" => (Mode::Twice, self.next()?),
+            "crash" => (Mode::Crash(self.number()?), self.next()?),
+            verb => (Mode::Once, verb),
+        };
+        Some(Act::Run(device, mode, self.command(device, verb)?))
+    }
+
+    fn command(&mut self, device: Device, verb: &str) -> Option<Command> {
+        Some(match verb {
+            "create" => Command::Create(self.topic()?),
+            "invite" => Command::Invite {
+                topic: self.topic()?,
+                ticket: self.number()?,
+                once: known(&["once", "many"], self.next()?)? == "once",
+                days: self.number()?,
+            },
+            "accept" => Command::Accept(self.number()?),
+            "post" => Command::Post(self.topic()?),
+            "talk" => Command::Talk(self.person()?),
+            "leave-talk" => Command::LeaveTalk(self.person()?),
+            "admin" => Command::Admin(self.topic()?, self.person()?),
+            "remove" => Command::Remove(self.topic()?, self.person()?),
+            "leave" => Command::Leave(self.topic()?),
+            "erase" => Command::Erase(self.topic()?),
+            "export-owner" => Command::ExportOwner(self.topic()?),
+            "import-owner" => Command::ImportOwner(self.topic()?),
+            "return" => Command::Return(self.topic()?),
+            "pair" => {
+                let guest = self.sibling(device)?;
+                match self.next()? {
+                    "full" => Command::Pair(guest, Some(DeviceKind::Full)),
+                    "limited" => Command::Pair(guest, Some(DeviceKind::Limited)),
+                    "broken" => Command::Pair(guest, None),
+                    _ => return None,
+                }
+            }
+            "backup" => Command::Backup(self.number()?),
+            "remove-device" => Command::RemoveDevice(self.sibling(device)?),
+            _ => return None,
+        })
+    }
+
+    fn expectation(&mut self) -> Option<Expectation> {
+        let device = match self.next()? {
+            "ok" => return Some(Expectation::Ok),
+            first => device(first)?,
+        };
+        let verb = self.next()?;
+        Some(match verb {
+            "reads" | "misses" => Expectation::Reads(device, self.topic()?, verb == "reads"),
+            "in" | "out" => Expectation::IsIn(device, self.topic()?, verb == "in"),
+            "lists" | "omits" => {
+                Expectation::Lists(device, self.person()?, self.topic()?, verb == "lists")
+            }
+            "talks" | "no-talk" => Expectation::Talks(device, self.person()?, verb == "talks"),
+            _ => return None,
+        })
+    }
+}
+
+fn device(word: &str) -> Option<Device> {
+    let (person, name) = word.split_once('.')?;
+    Some(Device {
+        person: known(&PEOPLE, person)?,
+        name: known(&NAMES, name)?,
+    })
+}
+
+fn known(names: &[&'static str], word: &str) -> Option<&'static str> {
+    names.iter().copied().find(|name| *name == word)
+}

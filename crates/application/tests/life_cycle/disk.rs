@@ -1,0 +1,137 @@
+//! What a device has stored, read past its node. The invariants compare words with this.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_application::{
+    ports::{EventLog as _, GroupSecretName, TopicBook as _},
+    testing::profile::FakeProfile,
+};
+use kukuri_domain::{
+    AuthorId, EventId, TopicId,
+    event::is_post,
+    roster::{Act, Log, MemberKey, State, Statement},
+    topic::Visibility,
+};
+
+/// The statements that were verified, so that each is verified once.
+#[derive(Default)]
+pub struct Statements(BTreeMap<EventId, Statement>);
+
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Disk {
+    /// The owner keys and member keys.
+    pub keys: BTreeSet<(TopicId, GroupSecretName)>,
+    /// The statements of each private topic, parents first.
+    pub logs: BTreeMap<TopicId, Vec<EventId>>,
+    /// The posts of each private topic.
+    pub posts: BTreeMap<TopicId, BTreeMap<EventId, AuthorId>>,
+    /// Nobody in a run writes a post to a public topic on purpose.
+    pub public_posts: usize,
+    pub joined: BTreeSet<TopicId>,
+}
+
+impl Disk {
+    pub async fn read(profile: &FakeProfile, statements: &mut Statements) -> Self {
+        let (book, store) = (profile.book(), profile.store());
+        let posts_of = async |topic| {
+            let events = store.newest(topic, u32::MAX, None).await.expect("read");
+            let events = events.into_iter().map(|stored| stored.event);
+            let posts = events.filter(|event| is_post(event.kind()));
+            let posts = posts.map(|event| (event.id(), event.author()));
+            posts.collect::<BTreeMap<_, _>>()
+        };
+        let mut disk = Self::default();
+        for stored in book.groups().await.expect("read") {
+            let topic = stored.group.local_id();
+            for secret in stored.secrets {
+                if matches!(
+                    secret.name,
+                    GroupSecretName::Owner | GroupSecretName::Member(_)
+                ) {
+                    disk.keys.insert((topic, secret.name));
+                }
+            }
+            for event in stored.statements {
+                disk.logs.entry(topic).or_default().push(event.id());
+                statements.0.entry(event.id()).or_insert_with(|| {
+                    let event = event.verify().expect("a stored event is genuine");
+                    Statement::read(&event, stored.group).expect("a statement")
+                });
+            }
+            disk.posts.insert(topic, posts_of(topic).await);
+        }
+        for topic in book.joined().await.expect("read") {
+            disk.joined.insert(topic.id);
+            if topic.visibility == Visibility::Public {
+                disk.public_posts += posts_of(topic.id).await.len();
+            }
+        }
+        disk
+    }
+
+    pub fn log(&self, topic: TopicId) -> BTreeSet<EventId> {
+        self.logs
+            .get(&topic)
+            .into_iter()
+            .flatten()
+            .copied()
+            .collect()
+    }
+
+    pub fn post_ids(&self, topic: TopicId) -> BTreeSet<EventId> {
+        let posts = self.posts.get(&topic).into_iter().flatten();
+        posts.map(|(id, _)| *id).collect()
+    }
+
+    pub fn has_post(&self, topic: TopicId, id: EventId) -> bool {
+        self.posts
+            .get(&topic)
+            .is_some_and(|posts| posts.contains_key(&id))
+    }
+
+    pub fn member_keys(&self, topic: TopicId) -> impl Iterator<Item = MemberKey> {
+        self.keys.iter().filter_map(move |key| match key {
+            (of, GroupSecretName::Member(key)) if *of == topic => Some(*key),
+            _ => None,
+        })
+    }
+
+    pub fn has_owner_key(&self, topic: TopicId) -> bool {
+        self.keys.contains(&(topic, GroupSecretName::Owner))
+    }
+
+    /// Who is in, by this device's log. `None` without a log.
+    pub fn roster(&self, topic: TopicId, statements: &Statements) -> Option<State> {
+        let ids = self.logs.get(&topic)?.iter();
+        Some(Log::stored(ids.map(|id| statements.0[id].clone()))?.state())
+    }
+
+    /// A line for each topic and each statement.
+    pub fn describe(&self, statements: &Statements) -> Vec<String> {
+        let mut lines = Vec::new();
+        for (topic, ids) in &self.logs {
+            let keys: Vec<MemberKey> = self.member_keys(*topic).collect();
+            lines.push(format!("{} with {keys:?}", topic.short()));
+            for statement in ids.iter().map(|id| &statements.0[id]) {
+                let act = match statement.act() {
+                    Act::Join(join) => format!("{:?}", join.claim),
+                    Act::Epoch { .. } => "Epoch".to_owned(),
+                    act => format!("{act:?}"),
+                };
+                let (id, by) = (statement.id().short(), statement.by().short());
+                lines.push(format!("  {id} by {by}: {act}"));
+            }
+        }
+        lines
+    }
+
+    /// The invites, removals and leaves that this disk has and `before` lacks.
+    pub fn news(&self, before: &Self, topic: TopicId, statements: &Statements) -> Vec<EventId> {
+        let is_news = |id: &EventId| {
+            let act = statements.0[id].act();
+            matches!(act, Act::Invite { .. } | Act::Remove(_) | Act::PutOut(_))
+        };
+        let (now, before) = (self.log(topic), before.log(topic));
+        now.difference(&before).copied().filter(is_news).collect()
+    }
+}

@@ -1,0 +1,335 @@
+//! Chooses the acts of a run. Most make sense after those before; some are arbitrary.
+
+use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IteratorRandom as _};
+
+use crate::{
+    acts::{COPY, Device, NAMES, PEOPLE, Person, TOPICS, Topic},
+    model::{DeviceState, Model, Verdict},
+};
+
+/// Devices that a person uses at the same time.
+const DEVICES_MAX: usize = 3;
+
+type Choice = fn(&mut Generator, &Model) -> Option<String>;
+
+/// Each kind of act with its weight.
+const CHOICES: [(u32, Choice); 14] = [
+    (4, Generator::create),
+    (14, Generator::invite),
+    (5, Generator::accept),
+    (3, Generator::post),
+    (4, Generator::talk),
+    (9, Generator::administer),
+    (5, Generator::leave),
+    (2, Generator::use_owner_key),
+    (9, Generator::pair),
+    (9, Generator::back_up_or_restore),
+    (8, Generator::lose_device),
+    (8, Generator::disconnect),
+    (4, Generator::wait),
+    (6, Generator::settle),
+];
+
+pub struct Generator {
+    rng: StdRng,
+    /// The last number of a ticket or a backup.
+    number: u32,
+    /// A ticket that somebody is likely to accept next.
+    fresh_ticket: Option<u32>,
+    since_settle: usize,
+    /// The acts that follow, last first.
+    planned: Vec<String>,
+}
+
+impl Generator {
+    pub fn new(seed: u64) -> Self {
+        Self {
+            rng: StdRng::seed_from_u64(seed),
+            number: 0,
+            fresh_ticket: None,
+            since_settle: 0,
+            planned: Vec::new(),
+        }
+    }
+
+    /// The next line of the script.
+    pub fn next(&mut self, model: &Model) -> String {
+        self.since_settle += 1;
+        if let Some(line) = self.planned.pop() {
+            return line;
+        }
+        loop {
+            let choice: Choice = if model.topics.is_empty() && self.chance(70) {
+                Self::create
+            } else if self.fresh_ticket.is_some() && self.chance(60) {
+                Self::accept
+            } else if model.has_changes() && self.chance(30) {
+                // Without settles most acts would race each other, and the model could decide little.
+                Self::settle
+            } else {
+                let weighted = CHOICES
+                    .iter()
+                    .flat_map(|(weight, one)| (0..*weight).map(|_| *one));
+                self.pick(weighted).expect("there are choices")
+            };
+            if let Some(line) = choice(self, model) {
+                return line;
+            }
+        }
+    }
+
+    fn create(&mut self, model: &Model) -> Option<String> {
+        let topic = TOPICS[..2]
+            .iter()
+            .find(|one| !model.topics.contains_key(*one))?;
+        let device = self.device(model, |_, state| state.is_honest())?;
+        // Most topics begin with some members.
+        if self.chance(85) {
+            self.number += 1;
+            let (ticket, days) = (self.number, self.pick([0, 7])?);
+            self.planned.push("settle".to_owned());
+            for person in PEOPLE.into_iter().filter(|one| *one != device.person) {
+                let guest = self.device(model, |one, state| {
+                    one.person == person && state.is_honest()
+                });
+                if let Some(guest) = guest.filter(|_| self.chance(65)) {
+                    self.planned.push(format!("{guest} accept {ticket}"));
+                }
+            }
+            self.planned
+                .push(format!("{device} invite {topic} {ticket} many {days}"));
+        }
+        Some(format!("{device} create {topic}"))
+    }
+
+    fn invite(&mut self, model: &Model) -> Option<String> {
+        let topic = self.topic(model)?;
+        let device = self.admin(model, topic)?;
+        let mut honest = model.devices.iter().filter(|(_, state)| state.is_honest());
+        if !honest.any(|(one, _)| model.verdict(*one, topic) == Verdict::MustNot) && self.chance(80)
+        {
+            return None;
+        }
+        let (uses, days) = (self.pick(["once", "many"])?, self.pick([0, 1, 7, 7])?);
+        self.number += 1;
+        self.fresh_ticket = Some(self.number);
+        Some(format!(
+            "{device} invite {topic} {} {uses} {days}",
+            self.number
+        ))
+    }
+
+    fn accept(&mut self, model: &Model) -> Option<String> {
+        let fresh = self.fresh_ticket.take();
+        let ticket = fresh.or_else(|| self.pick(model.tickets.keys().copied()))?;
+        let topic = model.tickets.get(&ticket)?.topic;
+        let is_out = |device, _: &DeviceState| model.verdict(device, topic) == Verdict::MustNot;
+        let device = self
+            .device(model, is_out)
+            .or_else(|| self.device(model, |_, _| true))?;
+        Some(format!("{device} {}accept {ticket}", self.mode()))
+    }
+
+    fn post(&mut self, model: &Model) -> Option<String> {
+        let topic = self.topic(model)?;
+        let device = self.device(model, |one, _| model.has_come(one.person, topic))?;
+        Some(format!("{device} post {topic}"))
+    }
+
+    fn talk(&mut self, model: &Model) -> Option<String> {
+        // Two of the people talk most, so that requests get answers.
+        let device = self.device(model, |one, _| PEOPLE[..2].contains(&one.person))?;
+        let person = PEOPLE.into_iter().find(|one| *one != device.person)?;
+        Some(match self.chance(85) {
+            true => format!("{device} {}talk {person}", self.mode()),
+            false => format!("{device} leave-talk {person}"),
+        })
+    }
+
+    fn administer(&mut self, model: &Model) -> Option<String> {
+        let topic = self.topic(model)?;
+        let device = self.admin(model, topic)?;
+        let is_other = |one: &Person| *one != device.person && model.has_come(one, topic);
+        let person = self.pick(PEOPLE.into_iter().filter(is_other))?;
+        Some(match self.chance(65) {
+            true => format!("{device} {}remove {topic} {person}", self.mode()),
+            false => format!("{device} admin {topic} {person}"),
+        })
+    }
+
+    fn leave(&mut self, model: &Model) -> Option<String> {
+        let topic = self.topic(model)?;
+        let device = self.device(model, |one, _| model.has_come(one.person, topic))?;
+        let is_out = model.verdict(device, topic) == Verdict::MustNot;
+        // A topic whose only admin leaves has few acts left.
+        if device.person == model.topics[topic].founder && self.chance(70) {
+            return None;
+        }
+        Some(match self.chance(if is_out { 50 } else { 10 }) {
+            true => format!("{device} erase {topic}"),
+            false => format!("{device} {}leave {topic}", self.mode()),
+        })
+    }
+
+    fn use_owner_key(&mut self, model: &Model) -> Option<String> {
+        let topic = self.topic(model)?;
+        let device = self.device(model, |one, _| one.person == model.topics[topic].founder)?;
+        let verb = match model.devices[&device].owner_keys.contains(topic) {
+            true => self.pick(["export-owner", "return"])?,
+            false => "import-owner",
+        };
+        Some(format!("{device} {verb} {topic}"))
+    }
+
+    fn pair(&mut self, model: &Model) -> Option<String> {
+        let host = self.device(model, |one, state| {
+            state.may_pair() && is_member(model, one)
+        })?;
+        let used = model.devices_of(host.person).map(|(one, _)| one);
+        let used = self
+            .pick(used.filter(|one| *one != host))
+            .filter(|_| self.chance(35));
+        let guest = used.or_else(|| unused(model, host.person, model.devices[&host].is_stolen))?;
+        let kind = self.pick(["full", "full", "full", "limited", "limited", "broken"])?;
+        Some(format!("{host} pair {} {kind}", guest.name))
+    }
+
+    fn back_up_or_restore(&mut self, model: &Model) -> Option<String> {
+        let backup = self.pick(&model.backups).filter(|_| self.chance(55));
+        let Some((id, (maker, state))) = backup else {
+            let device = self.device(model, |one, _| is_member(model, one))?;
+            self.number += 1;
+            return Some(format!("{device} backup {}", self.number));
+        };
+        let device = unused(model, maker.person, state.is_stolen)?;
+        let is_lost = !model.devices[maker].is_honest() || self.chance(30);
+        Some(match is_lost && !state.is_stolen {
+            true => format!("{device} restore {id} lost {}", maker.name),
+            false => format!("{device} restore {id}"),
+        })
+    }
+
+    fn lose_device(&mut self, model: &Model) -> Option<String> {
+        let device = self.device(model, |one, _| {
+            let has_backup = model
+                .backups
+                .values()
+                .any(|(by, _)| by.person == one.person);
+            has_backup || model.devices_of(one.person).count() > 1
+        })?;
+        let others = model.devices_of(device.person);
+        let others = others.filter(|(one, state)| *one != device && !state.is_removed);
+        Some(match self.pick(others) {
+            Some((other, state)) if !state.is_honest() || self.chance(35) => {
+                let mode = if self.chance(10) { "crash 2 " } else { "" };
+                format!("{device} {mode}remove-device {}", other.name)
+            }
+            other => {
+                // People mostly notice a loss soon.
+                if let Some((other, _)) = other.filter(|_| self.chance(60)) {
+                    self.planned
+                        .push(format!("{other} remove-device {}", device.name));
+                }
+                format!(
+                    "{device} {}",
+                    self.pick(["stolen", "stolen", "breaks", "wipe"])?
+                )
+            }
+        })
+    }
+
+    fn disconnect(&mut self, model: &Model) -> Option<String> {
+        let device = self.device(model, |one, _| is_member(model, one))?;
+        Some(match self.rng.random_range(0..8) {
+            0..4 => format!("{device} stop"),
+            4 => format!("{device} start"),
+            5 => "heal".to_owned(),
+            _ => format!(
+                "cut {device} {}",
+                self.device(model, |one, _| one != device)?
+            ),
+        })
+    }
+
+    fn wait(&mut self, _: &Model) -> Option<String> {
+        let waits = [
+            "wait 1",
+            "wait 3",
+            "sleep 1",
+            "sleep 30",
+            "sleep 216",
+            "sleep 960",
+        ];
+        self.pick(waits).map(str::to_owned)
+    }
+
+    fn settle(&mut self, _: &Model) -> Option<String> {
+        (self.since_settle > 1).then(|| {
+            self.since_settle = 0;
+            "settle".to_owned()
+        })
+    }
+
+    fn mode(&mut self) -> String {
+        match self.rng.random_range(0..20) {
+            0..3 => "twice ".to_owned(),
+            3 => format!("crash {} ", self.rng.random_range(0..4)),
+            _ => String::new(),
+        }
+    }
+
+    fn topic(&mut self, model: &Model) -> Option<Topic> {
+        self.pick(model.topics.keys().copied())
+    }
+
+    fn admin(&mut self, model: &Model, topic: Topic) -> Option<Device> {
+        let is_admin = |one: Device| model.topics[topic].admins.contains(one.person);
+        let is_careful = self.chance(70);
+        self.device(model, |one, state| {
+            is_admin(one) && state.may_pair() && (!is_careful || model.is_current(one, topic))
+        })
+    }
+
+    /// A device that its person or a thief uses. Now and then it need not fit.
+    fn device(
+        &mut self,
+        model: &Model,
+        fits: impl Fn(Device, &DeviceState) -> bool,
+    ) -> Option<Device> {
+        let (is_any, is_thief) = (self.chance(5), self.chance(40));
+        let used = model
+            .devices
+            .iter()
+            .filter(|(_, state)| state.is_honest() || (state.is_stolen && is_thief));
+        let fitting = used.filter(|(device, state)| is_any || fits(**device, state));
+        self.pick(fitting).map(|(device, _)| *device)
+    }
+
+    fn pick<T>(&mut self, among: impl IntoIterator<Item = T>) -> Option<T> {
+        among.into_iter().choose(&mut self.rng)
+    }
+
+    fn chance(&mut self, percent: u32) -> bool {
+        self.rng.random_ratio(percent, 100)
+    }
+}
+
+fn is_member(model: &Model, device: Device) -> bool {
+    model
+        .topics
+        .keys()
+        .any(|topic| model.has_come(device.person, topic))
+}
+
+/// A device that the person, or their thief, can still add.
+fn unused(model: &Model, person: Person, is_for_thief: bool) -> Option<Device> {
+    let used = model
+        .devices_of(person)
+        .filter(|(_, state)| state.is_honest());
+    let has_room = is_for_thief || used.count() < DEVICES_MAX;
+    let names = NAMES
+        .into_iter()
+        .filter(|name| (*name == COPY) == is_for_thief);
+    let mut devices = names.map(|name| Device { person, name });
+    devices.find(|device| has_room && !model.devices.contains_key(device))
+}

@@ -1,0 +1,114 @@
+//! The life cycle of private topics, simulated with whole nodes (ADR 0062).
+//!
+//! CONTRIBUTING.md describes the environment variables that choose what runs.
+
+// The seeds rely on how Linux programs get their entropy.
+#![cfg(target_os = "linux")]
+
+mod acts;
+mod determinism;
+mod disk;
+mod generate;
+mod model;
+mod runs;
+mod simulation;
+mod stories;
+mod world;
+
+use std::{env, fs, ops::Range};
+
+use kukuri_application::safeguard::Safeguard;
+
+use runs::Run;
+use simulation::Verdicts;
+
+/// The seeds of an ordinary test run.
+const SEEDS: Range<u64> = 0..10;
+
+#[test]
+fn generated_runs_keep_the_invariants() {
+    let script =
+        variable("SCRIPT").map(|path| acts::lines(&fs::read_to_string(path).expect("a script")));
+    let default = if script.is_some() { 0..1 } else { SEEDS };
+    let (seeds, off) = (
+        variable("SEEDS").map_or(default, |text| seeds(&text)),
+        switched_off(),
+    );
+    let (mut total, mut failed) = (Verdicts::default(), Vec::new());
+    for seed in seeds.clone() {
+        let mut run = match &script {
+            Some(script) => Run::play(seed, off, script),
+            None => Run::generate(seed, off),
+        };
+        total.must += run.verdicts.must;
+        total.may += run.verdicts.may;
+        total.must_not += run.verdicts.must_not;
+        if run.violation.is_some() {
+            // Shrinking takes about a hundred runs.
+            if failed.is_empty() && variable("SHRINK").is_none_or(|value| value != "0") {
+                run = run.shrink();
+            }
+            failed.push(seed);
+        }
+        if run.violation.is_some() || seeds.end - seeds.start == 1 {
+            println!("{run}");
+        }
+    }
+    println!("{total:?}");
+    assert!(failed.is_empty(), "these seeds fail: {failed:?}");
+    if seeds.end - seeds.start >= SEEDS.end {
+        assert!(
+            total.may < total.must + total.must_not,
+            "the model decides too little"
+        );
+    }
+}
+
+#[test]
+fn equal_seeds_give_equal_runs() {
+    let first = Run::generate(1, None);
+    assert_eq!(first, Run::generate(1, None));
+    let keys = |seed| Run::play(seed, None, &acts::lines("mika.laptop create family")).fingerprint;
+    assert_ne!(keys(1), keys(2));
+}
+
+#[test]
+fn a_failing_run_shrinks_to_the_acts_that_matter() {
+    let needed = ["ken.laptop create club", "ken.laptop leave club"];
+    let noise = "mika.laptop create family; oma.laptop stop";
+    let script = acts::lines(&format!(
+        "{noise}; {}; bob.laptop talk ken; {}",
+        needed[0], needed[1]
+    ));
+    let run = Run::play(0, Some(Safeguard::KeepKeysOnLeave), &script).shrink();
+    assert_eq!(run.script, needed);
+    assert_eq!(
+        acts::lines(&run.to_string()),
+        needed,
+        "the report is a script"
+    );
+}
+
+fn variable(name: &str) -> Option<String> {
+    env::var(format!("KUKURI_SIM_{name}")).ok()
+}
+
+/// Parses `7` or `0..1000`.
+fn seeds(text: &str) -> Range<u64> {
+    let number = |text: &str| {
+        text.parse::<u64>()
+            .expect("a seed such as 7, or a range such as 0..100")
+    };
+    match text.split_once("..") {
+        Some((start, end)) => number(start)..number(end),
+        None => number(text)..number(text) + 1,
+    }
+}
+
+fn switched_off() -> Option<Safeguard> {
+    let name = variable("WITHOUT")?;
+    let known = Safeguard::ALL
+        .into_iter()
+        .find(|one| format!("{one:?}") == name);
+    Some(known.unwrap_or_else(|| panic!("{name} is none of {:?}", Safeguard::ALL)))
+}

@@ -1,0 +1,428 @@
+//! What each act makes possible. A command gets here only if it succeeded, or crashed and may have.
+
+use kukuri_application::views::{DeviceKind, Standing};
+
+use super::*;
+
+/// Members accept a ticket for so many minutes after its end, and one more for rounding.
+const GRACE_MINUTES: u64 = 11;
+
+impl Model {
+    pub fn create(&mut self, by: Device, topic: Topic) {
+        let state = TopicState {
+            founder: by.person,
+            admins: [by.person].into(),
+            late_leavers: BTreeSet::new(),
+            is_taken: false,
+        };
+        self.topics.insert(topic, state);
+        let key = self.add_key(by, topic, None);
+        (self.keys[key].validity, self.keys[key].is_known) = (Valid, true);
+        let state = self.state(by);
+        state.owner_keys.insert(topic);
+        if state.is_reliable() {
+            state.current.insert(topic);
+        }
+    }
+
+    pub fn invite(&mut self, by: Device, topic: Topic, id: u32, once: bool, ends_at: Option<u64>) {
+        let is_sound = self.record(by, topic, true, What::Invited(id));
+        let ticket = Ticket {
+            topic,
+            by,
+            once,
+            ends_at,
+            validity: if is_sound { Valid } else { Doubtful },
+            is_known: false,
+        };
+        self.tickets.insert(id, ticket);
+    }
+
+    /// `said` is the standing that the command reported; `None` after a crash.
+    pub fn accept(&mut self, by: Device, id: u32, now: u64, said: Option<Standing>) {
+        let ticket = self.tickets[&id].clone();
+        let topic = ticket.topic;
+        self.state(by).has_tried.insert(topic);
+        let is_in = self.is_current(by, topic) && ticket.is_known;
+        let is_over = ticket.ends_at.is_some_and(|end| end + GRACE_MINUTES < now);
+        let is_waiting =
+            |key: &Key| key.by == by && key.ticket == Some(id) && key.validity != Ended;
+        if is_in || is_over || ticket.validity == Ended {
+            return;
+        }
+        let earlier: Vec<KeyId> = (0..self.keys.len())
+            .filter(|key| self.keys[*key].ticket == Some(id))
+            .collect();
+        if ticket.once && !earlier.is_empty() {
+            let is_known = earlier.iter().any(|key| self.keys[*key].is_known);
+            if is_known && (said == Some(Standing::InviteUsed) || !self.has_stale_members(topic)) {
+                return;
+            }
+            // A second use may shut out the first.
+            for key in earlier {
+                if !is_waiting(&self.keys[key]) && self.keys[key].validity == Valid {
+                    self.keys[key].validity = Doubtful;
+                }
+            }
+        }
+        let state = &self.devices[&by];
+        let mut known = self.keys_of(by.person, topic);
+        let has_place =
+            known.any(|key| self.keys[key].validity != Ended && state.places.contains_key(&key));
+        drop(known);
+        let is_sound = said.is_some() && !has_place && state.sponsor.is_none();
+        let key = self.add_key(by, topic, Some(id));
+        let is_admitted = said == Some(Standing::In);
+        self.changes.push(Change {
+            by,
+            topic: Some(topic),
+            is_sound: is_sound && self.devices[&by].is_reliable(),
+            what: What::Joined { key, is_admitted },
+        });
+    }
+
+    pub fn name_admin(&mut self, by: Device, topic: Topic, person: Person) {
+        self.record(by, topic, true, What::Named);
+        self.topic(topic).admins.insert(person);
+        self.topic(topic).is_taken |= self.devices[&by].is_stolen;
+    }
+
+    pub fn remove(&mut self, by: Device, topic: Topic, person: Person, is_complete: bool) {
+        let has_owner_key = self.devices[&by].owner_keys.contains(topic);
+        let is_sound = is_complete && self.is_current(by, topic);
+        let (keys, tickets) = self.withdraw_and_remove(by, topic, person);
+        if has_owner_key {
+            // The holder of the owner key names itself to withdraw the invites.
+            self.topic(topic).admins.insert(by.person);
+        }
+        let what = What::Removed {
+            person,
+            keys,
+            tickets,
+            has_owner_key,
+        };
+        self.record(by, topic, is_sound, what);
+    }
+
+    pub fn return_as_owner(&mut self, by: Device, topic: Topic) {
+        let is_sound = self.is_current(by, topic);
+        let (keys, tickets) = self.withdraw_and_remove(by, topic, by.person);
+        let key = self.add_key(by, topic, None);
+        self.topic(topic).admins.insert(by.person);
+        self.changes.push(Change {
+            by,
+            topic: Some(topic),
+            is_sound,
+            what: What::Returned { key, keys, tickets },
+        });
+    }
+
+    pub fn import_owner_key(&mut self, by: Device, topic: Topic) {
+        self.state(by).owner_keys.insert(topic);
+        if !self.is_current(by, topic) {
+            // A device that is not in joins with the key.
+            self.add_key(by, topic, None);
+            self.name_admin(by, topic, by.person);
+        }
+    }
+
+    pub fn export_owner_key(&mut self, by: Device, topic: Topic) {
+        self.state(by).owner_keys.remove(topic);
+    }
+
+    pub fn leave(&mut self, by: Device, topic: Topic, is_complete: bool) {
+        let state = &self.devices[&by];
+        let is_known_out =
+            state.is_honest() && !self.may_read(by, topic) && state.sponsor.is_none();
+        let is_connected = state.is_syncing && state.is_reliable() && state.sponsor.is_none();
+        if !is_known_out && !is_connected && !state.sends.is_empty() {
+            self.topic(topic).late_leavers.insert(by.person);
+        }
+        let is_sound = is_complete && self.is_current(by, topic);
+        let keys = self.doubt_keys(by.person, topic);
+        self.record(by, topic, is_sound, What::Left(keys));
+        self.stop_topic(by, topic);
+    }
+
+    pub fn erase_topic(&mut self, by: Device, topic: Topic) {
+        self.record(by, topic, false, What::Left(Vec::new()));
+        self.stop_topic(by, topic);
+        let keys: Vec<KeyId> = self.keys_of(by.person, topic).collect();
+        let state = self.state(by);
+        state.owner_keys.remove(topic);
+        for key in keys {
+            state.keys.entry(key).and_modify(|held| *held = Possible);
+        }
+    }
+
+    pub fn pair(&mut self, host: Device, guest: Device, kind: DeviceKind) {
+        self.open_circle(host);
+        let hosting = self.devices[&host].clone();
+        let state = self.state(guest);
+        let was_full = state
+            .full
+            .filter(|_| !state.receives.is_disjoint(&hosting.sends));
+        state.full = was_full.or((kind == DeviceKind::Full).then_some(Possible));
+        (state.circle, state.is_syncing) = (hosting.circle, hosting.is_syncing);
+        state.receives.extend(&hosting.sends);
+        (state.sends, state.sponsor) = (hosting.sends, Some(host));
+        self.record_devices(host, What::AddedDevice);
+    }
+
+    /// The host has given the guest places, and has put it out again unless they were paired before.
+    pub fn break_off_pairing(&mut self, host: Device, guest: Device) {
+        self.open_circle(host);
+        if self.devices.contains_key(&guest) && !self.sync_together(host, guest) {
+            let sends = self.devices[&host].sends.clone();
+            self.state(guest).receives.extend(sends);
+            self.remove_device(host, guest, false);
+        }
+        self.record_devices(host, What::AddedDevice);
+    }
+
+    /// A host founds a circle unless it has an open one.
+    fn open_circle(&mut self, host: Device) {
+        let is_calm = !self.has_lost_device(host.person) && !self.has_thief(host.person);
+        let circle = self.circles.len();
+        if !self.devices[&host].is_syncing {
+            self.circles.push(BTreeSet::new());
+            let state = self.state(host);
+            // If it went on in an earlier circle instead, it may yet hear of a loss there.
+            state.is_syncing = state.sends.is_empty() || is_calm;
+            state.circle = Some(circle);
+            state.sends.insert(circle);
+            state.receives.insert(circle);
+        }
+        self.state(host).full = Some(Certain);
+    }
+
+    pub fn back_up(&mut self, by: Device, id: u32) {
+        let mut state = self.devices[&by].clone();
+        for (key, held) in &mut state.keys {
+            if !self.is_current(by, self.keys[*key].topic) {
+                *held = Possible;
+            }
+        }
+        self.backups.insert(id, (by, state));
+    }
+
+    pub fn restore(&mut self, device: Device, id: u32) {
+        let (maker, backup) = self.backups[&id].clone();
+        // Only the key of a circle brings a restored device into it.
+        let is_full = backup.full.is_some();
+        let circles = if is_full {
+            backup.sends
+        } else {
+            BTreeSet::new()
+        };
+        let has_tried = backup.places.keys().map(|key| self.keys[*key].topic);
+        let has_tried = has_tried.chain(backup.has_tried).collect();
+        *self.state(device) = DeviceState {
+            has_tried,
+            is_stolen: device.name == COPY,
+            sponsor: Some(maker),
+            owner_keys: backup.owner_keys,
+            places: backup.keys.clone(),
+            keys: backup.keys,
+            has_removed: backup.has_removed,
+            full: backup.full,
+            circle: backup.circle.filter(|_| backup.full == Some(Certain)),
+            is_syncing: backup.is_syncing && backup.full == Some(Certain),
+            receives: if is_full {
+                backup.receives
+            } else {
+                BTreeSet::new()
+            },
+            sends: circles,
+            ..DeviceState::default()
+        };
+        self.record_devices(device, What::Restored);
+    }
+
+    pub fn remove_device(&mut self, by: Device, device: Device, is_complete: bool) {
+        let (remover, lost) = (self.devices[&by].clone(), self.devices[&device].clone());
+        let is_sound = is_complete && remover.is_honest();
+        let is_paired = remover.circle.is_some() && remover.circle == lost.circle;
+        let is_limited = lost.full.is_none() && lost.sponsor.is_none();
+        let is_expelled = is_paired
+            && is_limited
+            && remover.is_syncing
+            && remover.sponsor.is_none()
+            && remover.full == Some(Certain);
+        if !(is_sound && is_expelled) {
+            for (_, state) in self
+                .devices
+                .iter_mut()
+                .filter(|(one, _)| one.person == by.person)
+            {
+                state.is_syncing = false;
+            }
+        }
+        let state = self.state(device);
+        state.is_removed |= is_sound;
+        state.is_doubted = true;
+        state.doubt_places();
+        if is_sound {
+            let state = self.state(by);
+            state.has_removed.insert(device);
+            if is_paired && (lost.full.is_some() || remover.full.is_none()) {
+                state.sends.clear();
+            }
+        }
+        self.record_devices(by, What::LostDevice);
+    }
+
+    /// The device broke, was wiped, or was stolen.
+    pub fn lose(&mut self, device: Device, is_stolen: bool) {
+        let state = self.state(device);
+        state.is_stolen |= is_stolen;
+        state.is_gone |= !is_stolen;
+        state.doubt_places();
+        if !is_stolen {
+            state.sends.clear();
+        }
+        self.record_devices(device, What::LostDevice);
+    }
+
+    /// Whether the device had everybody's statements at the last settle, and nothing may have put it out since.
+    pub fn is_current(&self, device: Device, topic: Topic) -> bool {
+        self.devices[&device].current.contains(topic) && self.has_certain_place(device, topic)
+    }
+
+    pub(super) fn has_certain_place(&self, device: Device, topic: Topic) -> bool {
+        let state = &self.devices[&device];
+        let mut keys = self.keys_of(device.person, topic);
+        state.is_reliable()
+            && !self.topics[topic].is_taken
+            && keys.any(|key| {
+                self.keys[key].validity == Valid && state.places.get(&key) == Some(&Certain)
+            })
+    }
+
+    pub(super) fn has_lost_device(&self, person: Person) -> bool {
+        let mut changes = self.changes.iter();
+        changes.any(|one| one.by.person == person && matches!(one.what, What::LostDevice))
+    }
+
+    /// Whether a device may act as a member on an old log.
+    fn has_stale_members(&self, topic: Topic) -> bool {
+        self.devices.iter().any(|(device, state)| {
+            let mut keys = self.keys_of(device.person, topic);
+            let has_heard_of_end = state.is_honest() && state.sponsor.is_none();
+            let has_place = keys.any(|key| {
+                state.places.contains_key(&key)
+                    && !(has_heard_of_end && self.keys[key].validity == Ended)
+            });
+            !state.is_gone && has_place && !state.current.contains(topic)
+        })
+    }
+
+    fn add_key(&mut self, by: Device, topic: Topic, ticket: Option<u32>) -> KeyId {
+        let key = self.keys.len();
+        let state = self.state(by);
+        state.keys.insert(key, Certain);
+        state.places.insert(key, Certain);
+        let hidden_from = state.has_removed.clone();
+        self.keys.push(Key {
+            topic,
+            by,
+            ticket,
+            validity: Doubtful,
+            is_known: false,
+            hidden_from,
+        });
+        self.spread();
+        key
+    }
+
+    /// Returns the keys of `person` and the tickets that the device certainly ends.
+    fn withdraw_and_remove(
+        &mut self,
+        by: Device,
+        topic: Topic,
+        person: Person,
+    ) -> (Vec<KeyId>, Vec<u32>) {
+        let state = &self.devices[&by];
+        let is_admin = self.topics[topic].admins.contains(person);
+        if !self.is_current(by, topic) {
+            if state.owner_keys.contains(topic) && is_admin {
+                // The owner's removal of an admin voids what it does not know.
+                self.topic(topic).is_taken |= self.devices[&by].is_stolen;
+                self.doubt_topic(topic);
+            }
+            // A withdrawal shuts out the newcomers whom it does not know.
+            for key in &mut self.keys {
+                if key.topic == topic && key.ticket.is_some() && key.validity == Valid {
+                    key.validity = Doubtful;
+                }
+            }
+        }
+        let mut tickets = Vec::new();
+        for (id, ticket) in self
+            .tickets
+            .iter_mut()
+            .filter(|(_, one)| one.topic == topic)
+        {
+            if ticket.validity == Valid {
+                ticket.validity = Doubtful;
+            }
+            if ticket.is_known || ticket.by == by {
+                tickets.push(*id);
+            }
+        }
+        self.doubt_keys(person, topic);
+        let keys = self.keys_of(person, topic).filter(|key| {
+            let key = &self.keys[*key];
+            key.is_known || (!is_admin && key.ticket.is_some_and(|id| tickets.contains(&id)))
+        });
+        (keys.collect(), tickets)
+    }
+
+    /// Returns the keys that were valid.
+    fn doubt_keys(&mut self, person: Person, topic: Topic) -> Vec<KeyId> {
+        let keys = self.keys_of(person, topic);
+        let keys: Vec<KeyId> = keys
+            .filter(|key| self.keys[*key].validity == Valid)
+            .collect();
+        for key in &keys {
+            self.keys[*key].validity = Doubtful;
+        }
+        keys
+    }
+
+    fn stop_topic(&mut self, device: Device, topic: Topic) {
+        let keys: Vec<KeyId> = self.keys_of(device.person, topic).collect();
+        let state = self.state(device);
+        state.current.remove(topic);
+        for key in keys {
+            state
+                .places
+                .entry(key)
+                .and_modify(|place| *place = Possible);
+        }
+    }
+
+    /// Returns whether the change is sound. A removal or a leave says so itself, since it has just put keys
+    /// in doubt.
+    fn record(&mut self, by: Device, topic: Topic, is_sound: bool, what: What) -> bool {
+        let is_judged = matches!(what, What::Removed { .. } | What::Left(_));
+        let is_sound = is_sound && (is_judged || self.is_current(by, topic));
+        self.changes.push(Change {
+            by,
+            topic: Some(topic),
+            is_sound,
+            what,
+        });
+        is_sound
+    }
+
+    fn record_devices(&mut self, by: Device, what: What) {
+        self.changes.push(Change {
+            by,
+            topic: None,
+            is_sound: true,
+            what,
+        });
+        self.spread();
+    }
+}

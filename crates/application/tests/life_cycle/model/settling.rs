@@ -1,0 +1,336 @@
+//! What a settle makes certain.
+
+use super::*;
+
+/// For each device and topic, the devices that have a place by its log.
+pub type Names = BTreeMap<(Device, Topic), BTreeSet<Device>>;
+
+impl Model {
+    /// All devices have been connected until `now`, in minutes since the start.
+    pub fn settle(&mut self, now: u64, names: &Names) {
+        let topics: Vec<Topic> = self.topics.keys().copied().collect();
+        self.settle_circles();
+        for topic in &topics {
+            self.settle_changes(topic, now);
+        }
+        self.share_keys();
+        for topic in &topics {
+            self.find_current(topic, names);
+        }
+        self.settle_removed_devices();
+        self.changes.clear();
+        self.spread();
+    }
+
+    /// A new device is certainly in its circle if the device that brought it still is.
+    fn settle_circles(&mut self) {
+        let before = self.devices.clone();
+        for (device, state) in &mut self.devices {
+            if state.sponsor.is_some() {
+                state.is_syncing &= is_sponsored(&before, *device);
+            }
+            if state.is_syncing && state.is_reliable() && state.full.is_some() {
+                state.full = Some(Certain);
+            }
+        }
+        self.devices
+            .values_mut()
+            .for_each(|state| state.sponsor = None);
+    }
+
+    fn settle_changes(&mut self, topic: Topic, now: u64) {
+        let is_here = |change: &&Change| change.topic == Some(topic);
+        let voids_acts = self.changes.iter().filter(is_here).any(|one| {
+            let person = match one.what {
+                What::Removed { person, .. } => person,
+                What::Returned { .. } => one.by.person,
+                _ => return false,
+            };
+            let mut others = self.changes.iter().filter(is_here);
+            others.any(|other| {
+                let is_admin_act = matches!(other.what, What::Invited(_) | What::Removed { .. });
+                is_admin_act && other.by.person == person && other.by != one.by
+            })
+        });
+        if voids_acts {
+            self.doubt_topic(topic);
+        }
+        let changes: Vec<Change> = self.changes.iter().filter(is_here).cloned().collect();
+        for change in &changes {
+            if let What::Invited(id) = change.what {
+                let is_heard = change.is_sound && self.is_current(change.by, topic);
+                let ticket = self.tickets.get_mut(&id).expect("it was made");
+                ticket.is_known = is_heard;
+                if !is_heard {
+                    ticket.validity = Doubtful;
+                }
+            }
+        }
+        for change in changes.iter().filter(|change| change.is_sound) {
+            if !self.topics[topic].is_taken {
+                self.settle_change(change, &changes, topic, now);
+            }
+        }
+    }
+
+    fn settle_change(&mut self, change: &Change, all: &[Change], topic: Topic, now: u64) {
+        let by = change.by;
+        let others = || all.iter().filter(|other| !std::ptr::eq(*other, change));
+        let has_joined = others().any(|other| {
+            let is_join = matches!(other.what, What::Joined { .. } | What::Named);
+            other.by.person == by.person && is_join && other.by != by
+        });
+        match &change.what {
+            &What::Joined { key, is_admitted } => {
+                let id = self.keys[key].ticket.expect("it came by a ticket");
+                let ticket = &self.tickets[&id];
+                let uses = self
+                    .keys
+                    .iter()
+                    .filter(|key| key.ticket == Some(id))
+                    .count();
+                let is_repeated = others()
+                    .any(|other| other.by == by && matches!(other.what, What::Joined { .. }));
+                let is_open = ticket.ends_at.is_none_or(|end| now < end);
+                let has_meeting_place =
+                    ticket.ends_at.is_some() && self.has_witness(topic, by.person);
+                let is_reached = self.is_current(ticket.by, topic) || has_meeting_place;
+                let is_calm = PEOPLE.iter().all(|one| !self.is_disturbed(one, topic));
+                if ticket.validity == Valid
+                    && (uses == 1 || !ticket.once)
+                    && ((is_open && is_reached) || (is_admitted && is_calm))
+                    && !(has_joined || is_repeated)
+                    && !self.is_disturbed(by.person, topic)
+                    && !self.topics[topic].late_leavers.contains(by.person)
+                {
+                    (self.keys[key].validity, self.keys[key].is_known) = (Valid, true);
+                }
+            }
+            What::Removed {
+                person,
+                keys,
+                tickets,
+                has_owner_key,
+            } => {
+                let is_named =
+                    others().any(|other| matches!(other.what, What::Named) && other.by != by);
+                let is_admin = self.topics[topic].admins.contains(person);
+                if self.is_current(by, topic) && !is_named && (*has_owner_key || !is_admin) {
+                    self.end(keys, tickets);
+                    if self
+                        .keys_of(person, topic)
+                        .all(|key| self.keys[key].validity == Ended)
+                    {
+                        self.topic(topic).admins.remove(person);
+                    }
+                }
+            }
+            What::Returned { key, keys, tickets } => {
+                let is_alone = others().next().is_none();
+                if is_alone && self.devices[&by].is_reliable() {
+                    self.end(keys, tickets);
+                    self.keys[*key].is_known = true;
+                    if !self.topics[topic].late_leavers.contains(by.person) {
+                        self.keys[*key].validity = Valid;
+                    }
+                }
+            }
+            What::Left(keys) => {
+                let is_raced = self.has_thief(by.person)
+                    || others().any(|other| {
+                        other.by.person == by.person && !matches!(other.what, What::Left(_))
+                    })
+                    || others().any(|other| other.by == by)
+                    || self
+                        .changes
+                        .iter()
+                        .any(|one| one.topic.is_none() && one.by.person == by.person);
+                if !is_raced && self.has_witness(topic, by.person) {
+                    let keys = keys.iter().copied().filter(|key| self.can_use(by, *key));
+                    self.end(&keys.collect::<Vec<_>>(), &[]);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn end(&mut self, keys: &[KeyId], tickets: &[u32]) {
+        for key in keys {
+            self.keys[*key].validity = Ended;
+        }
+        for (_, ticket) in self
+            .tickets
+            .iter_mut()
+            .filter(|(id, _)| tickets.contains(id))
+        {
+            ticket.validity = Ended;
+        }
+    }
+
+    /// Whether the device has the key, or syncs with a current device that has it.
+    fn can_use(&self, device: Device, key: KeyId) -> bool {
+        self.devices_of(device.person).any(|(other, state)| {
+            let is_helping =
+                self.sync_together(device, other) && state.current.contains(self.keys[key].topic);
+            state.keys.get(&key) == Some(&Certain) && (other == device || is_helping)
+        })
+    }
+
+    pub(super) fn sync_together(&self, one: Device, other: Device) -> bool {
+        let (one, other) = (&self.devices[&one], &self.devices[&other]);
+        let syncs = |state: &DeviceState| state.is_syncing && state.is_reliable();
+        syncs(one) && syncs(other) && one.circle == other.circle
+    }
+
+    /// Whether something since the last settle may have cut the person off before others heard them.
+    fn is_disturbed(&self, person: Person, topic: Topic) -> bool {
+        let mut changes = self.changes.iter().filter(|one| one.topic == Some(topic));
+        self.has_lost_device(person)
+            || changes.any(|change| match change.what {
+                What::Left(_) | What::Returned { .. } => change.by.person == person,
+                What::Removed {
+                    person: removed, ..
+                } => removed == person,
+                _ => false,
+            })
+    }
+
+    /// Whether another person has a device that has been a member since the last settle.
+    fn has_witness(&self, topic: Topic, person: Person) -> bool {
+        let mut devices = self.devices.keys();
+        devices.any(|device| device.person != person && self.is_current(*device, topic))
+    }
+
+    /// Devices that sync give each other places, and the full ones get the keys.
+    fn share_keys(&mut self) {
+        let before = self.clone();
+        for (holder, held) in &before.devices {
+            let keys = held.keys.iter().filter(|(key, certainty)| {
+                let has_place = held.places.get(key) == Some(&Certain);
+                **certainty == Certain && has_place && before.keys[**key].validity == Valid
+            });
+            for (key, _) in keys {
+                for (device, _) in before.devices_of(holder.person) {
+                    if before.sync_together(*holder, device) {
+                        let state = self.state(device);
+                        state.places.insert(*key, Certain);
+                        if state.full == Some(Certain) {
+                            state.keys.insert(*key, Certain);
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    /// The devices that must read are those with a certain place whose logs lead to each other.
+    fn find_current(&mut self, topic: Topic, names: &Names) {
+        let is_continued = self
+            .devices
+            .keys()
+            .any(|device| self.is_current(*device, topic));
+        let mut was_current = self
+            .devices
+            .values()
+            .map(|state| state.current.contains(topic));
+        let has_returned = self.changes.iter().any(|change| {
+            change.topic == Some(topic)
+                && change.is_sound
+                && matches!(change.what, What::Returned { .. })
+        });
+        if !(is_continued || (has_returned && was_current.any(|was| was))) {
+            // No device certainly has all that was written.
+            self.doubt_topic(topic);
+        }
+        let placed = self.devices.keys().copied();
+        let placed: Vec<Device> = placed
+            .filter(|one| self.has_certain_place(*one, topic))
+            .collect();
+        let first = placed
+            .iter()
+            .max_by_key(|one| self.is_current(**one, topic));
+        let mut reached: BTreeSet<Device> = first.into_iter().copied().collect();
+        let knows = |one, other| {
+            names
+                .get(&(one, topic))
+                .is_some_and(|named| named.contains(&other))
+        };
+        // A device without a log got its place from the model's rules alone, so it has to have one.
+        let is_linked = |one, other| {
+            knows(one, other) || knows(other, one) || !names.contains_key(&(one, topic))
+        };
+        while let Some(next) = placed.iter().find(|one| {
+            !reached.contains(one) && reached.iter().any(|other| is_linked(**one, *other))
+        }) {
+            reached.insert(*next);
+        }
+        for (device, state) in &mut self.devices {
+            match reached.contains(device) {
+                true => state.current.insert(topic),
+                false => state.current.remove(topic),
+            };
+        }
+    }
+
+    /// Devices hear of a removal, close their circle if the device was full, and put it out.
+    fn settle_removed_devices(&mut self) {
+        let removals = self.devices.iter().filter(|(_, state)| state.is_reliable());
+        let removals =
+            removals.flat_map(|(by, state)| state.has_removed.iter().map(|lost| (*by, *lost)));
+        let removals: Vec<(Device, Device)> = removals.collect();
+        for (by, lost) in removals {
+            let told = self.devices_of(by.person).map(|(device, _)| device);
+            let told: Vec<Device> = told.filter(|one| self.hears_of(*one, by, lost)).collect();
+            let (circle, is_full) = (
+                self.devices[&lost].circle,
+                self.devices[&lost].full.is_some(),
+            );
+            for device in told {
+                if self.sync_together(by, device) && self.devices[&by].circle == circle {
+                    self.state(lost).receives.retain(|one| Some(*one) != circle);
+                } else if is_full && device != by {
+                    self.state(device).sends.retain(|one| Some(*one) != circle);
+                }
+                self.state(device).has_removed.insert(lost);
+                for key in self.usable_keys(device) {
+                    let state = self.state(lost);
+                    state.places.remove(&key);
+                    state.put_out.insert(key);
+                }
+            }
+        }
+    }
+
+    /// Whether `device` has heard that `by` removed `lost`: in their circle, or through a shared topic.
+    fn hears_of(&self, device: Device, by: Device, lost: Device) -> bool {
+        let (state, removed) = (&self.devices[&device], &self.devices[&lost]);
+        let is_paired = state.circle.is_some() && state.circle == removed.circle;
+        let shares_topic = self.usable_keys(by).into_iter().any(|key| {
+            let had_place = removed.had_places.contains(&key);
+            had_place && state.current.contains(self.keys[key].topic)
+        });
+        let is_told =
+            self.sync_together(by, device) || (removed.full == Some(Certain) && shares_topic);
+        device == by || (state.is_reliable() && is_paired && is_told)
+    }
+
+    /// The valid keys with which the device can write statements that all members get.
+    fn usable_keys(&self, device: Device) -> Vec<KeyId> {
+        let state = &self.devices[&device];
+        let keys = state.keys.iter().filter(|(key, held)| {
+            let key = &self.keys[**key];
+            **held == Certain && key.validity == Valid && state.current.contains(key.topic)
+        });
+        keys.map(|(key, _)| *key).collect()
+    }
+}
+
+fn is_sponsored(devices: &BTreeMap<Device, DeviceState>, device: Device) -> bool {
+    let circle = devices[&device].circle;
+    let mut sponsors =
+        std::iter::successors(Some(device), |one| devices[one].sponsor).take(devices.len());
+    sponsors.all(|one| {
+        let state = &devices[&one];
+        state.is_syncing && state.is_reliable() && state.circle == circle
+    })
+}

@@ -1,0 +1,325 @@
+//! One run: each act goes to the machines and to the model, and then the invariants are checked.
+
+mod commands;
+mod invariants;
+mod recovery;
+mod talks;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+    time::Duration,
+};
+
+use kukuri_application::{
+    Failure,
+    views::{Loss, Standing, TopicView},
+};
+use kukuri_domain::{EventId, TopicId, TopicRef};
+use tokio::time::sleep;
+use zeroize::Zeroizing;
+
+use crate::{
+    acts::{Act, COPY, Device, Expectation, Person, Topic},
+    disk::{Disk, Statements},
+    model::Model,
+    world::World,
+};
+
+/// The time between two acts.
+const PAUSE: Duration = Duration::from_secs(2);
+
+const SETTLE: Duration = Duration::from_secs(10 * 60);
+
+/// An invariant that does not hold. Number 0 is an expectation of a story.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Violation {
+    pub invariant: u8,
+    pub what: String,
+}
+
+impl fmt::Display for Violation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.invariant {
+            0 => write!(f, "expectation: {}", self.what),
+            number => write!(f, "invariant {number}: {}", self.what),
+        }
+    }
+}
+
+type Checked<T = ()> = Result<T, Violation>;
+
+macro_rules! ensure {
+    ($invariant:literal, $holds:expr, $($what:tt)+) => {
+        if !$holds {
+            return Err(Violation { invariant: $invariant, what: format!($($what)+) });
+        }
+    };
+}
+use ensure;
+
+/// How often the model gave each verdict at a settle. People who never tried to join do not count.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Verdicts {
+    pub must: u64,
+    pub may: u64,
+    pub must_not: u64,
+}
+
+/// How an act ended.
+enum Outcome {
+    Done,
+    Refused(Failure),
+    Crashed,
+    /// Its device, ticket or backup does not exist.
+    Skipped,
+}
+
+pub struct Simulation {
+    pub model: Model,
+    /// Each act with its outcome, in the form of a script.
+    pub trace: Vec<String>,
+    pub verdicts: Verdicts,
+    world: World,
+    ids: BTreeMap<Topic, TopicId>,
+    tickets: BTreeMap<u32, String>,
+    owner_files: BTreeMap<(Topic, bool), Zeroizing<String>>,
+    /// The disk of the device that made each backup, at that time.
+    backups: BTreeMap<u32, Disk>,
+    /// Each device's disk after the last act. That of a device that is gone stays.
+    disks: BTreeMap<Device, Disk>,
+    statements: Statements,
+    /// The statements that each person's devices have ever had.
+    received: BTreeSet<(Person, EventId)>,
+    /// What each device's latest removal, invite or leave wrote.
+    news: BTreeMap<(Device, Topic), Vec<EventId>>,
+    /// The posts that were written while the device must not read.
+    barred: BTreeMap<(Device, Topic), BTreeSet<EventId>>,
+    /// The topics that each device has been in or has waited for, so that it knows their names.
+    named: BTreeSet<(Device, TopicId)>,
+    latest_posts: BTreeMap<Topic, EventId>,
+    talks: BTreeMap<TopicId, talks::Talk>,
+    /// Whether the last act succeeded.
+    is_done: bool,
+}
+
+impl Simulation {
+    pub async fn new() -> Self {
+        Self {
+            model: Model::new(),
+            trace: Vec::new(),
+            verdicts: Verdicts::default(),
+            world: World::new().await,
+            ids: BTreeMap::new(),
+            tickets: BTreeMap::new(),
+            owner_files: BTreeMap::new(),
+            backups: BTreeMap::new(),
+            disks: BTreeMap::new(),
+            statements: Statements::default(),
+            received: BTreeSet::new(),
+            news: BTreeMap::new(),
+            barred: BTreeMap::new(),
+            named: BTreeSet::new(),
+            latest_posts: BTreeMap::new(),
+            talks: BTreeMap::new(),
+            is_done: true,
+        }
+    }
+
+    /// Performs one line of a script, and checks the invariants.
+    pub async fn perform(&mut self, line: &str) -> Checked {
+        let act = Act::parse(line).unwrap_or_else(|| panic!("not an act: {line}"));
+        let index = self.trace.len();
+        self.trace.push(line.to_owned());
+        if let Act::Expect(expectation) = act {
+            return self.expect(expectation).await;
+        }
+        let outcome = Box::pin(self.apply(act)).await?;
+        let comment = match &outcome {
+            Outcome::Done => None,
+            Outcome::Refused(failure) => Some(failure.message.as_str()),
+            Outcome::Crashed => Some("crashed"),
+            Outcome::Skipped => Some("skipped"),
+        };
+        if let Some(comment) = comment {
+            self.trace[index] = format!("{line}  # {comment}");
+        }
+        self.is_done = matches!(outcome, Outcome::Done);
+        sleep(PAUSE).await;
+        self.check_disks().await
+    }
+
+    /// A hash of all that the devices have stored.
+    pub fn fingerprint(&self) -> blake3::Hash {
+        blake3::hash(format!("{:?}", self.disks).as_bytes())
+    }
+
+    /// What each device says of its topics, for the report of a failure.
+    pub async fn describe(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        for device in self.world.devices() {
+            let mut line = format!("{device} ({})", self.world.peers[&device].short());
+            for (topic, id) in &self.ids {
+                let Some(disk) = self.disks.get(&device) else {
+                    continue;
+                };
+                let verdict = self.model.verdict(device, topic);
+                line += &format!(
+                    "; {topic}: {verdict:?}, says {:?}, {} statements, {} keys, {} posts",
+                    self.standing(device, *id).await,
+                    disk.log(*id).len(),
+                    disk.member_keys(*id).count(),
+                    disk.post_ids(*id).len(),
+                );
+            }
+            lines.push(line);
+        }
+        lines
+    }
+
+    async fn show(&mut self, device: Device) {
+        let disk = self.read_disk(device).await;
+        let mut lines = disk.describe(&self.statements);
+        for view in self.topics(device).await {
+            let (id, name) = (view.id.short(), view.name);
+            lines.push(format!(
+                "{id} is {name}: {:?}, {} neighbours",
+                view.standing, view.neighbours
+            ));
+        }
+        if let Some(client) = self.world.client(device) {
+            lines.push(format!("{:?}", client.own_devices().await));
+        }
+        self.trace
+            .extend(lines.iter().map(|line| format!("#   {line}")));
+    }
+
+    async fn apply(&mut self, act: Act) -> Checked<Outcome> {
+        let exists = |device| self.world.machines.contains_key(&device);
+        match act {
+            Act::Run(device, mode, command) if exists(device) => {
+                return self.run(device, mode, command).await;
+            }
+            Act::Restore(device, backup, lost) => return self.restore(device, backup, lost).await,
+            Act::Start(device) if exists(device) => drop(self.world.start(device).await),
+            Act::Stop(device) if exists(device) => self.world.stop(device).await,
+            Act::Wipe(device) if exists(device) && !self.model.devices[&device].is_stolen => {
+                let erased = self.world.wipe(device).await;
+                ensure!(5, erased.is_ok(), "{device} was not erased: {erased:?}");
+                self.model.lose(device, false);
+            }
+            Act::Break(device) if exists(device) && !self.model.devices[&device].is_stolen => {
+                self.world.destroy(device).await;
+                self.model.lose(device, false);
+            }
+            // The user has told the checklist what a removed device was then.
+            Act::Steal(device) if exists(device) && self.model.devices[&device].is_honest() => {
+                self.model.lose(device, true);
+            }
+            Act::Cut(one, other) if exists(one) && exists(other) => self.world.cut(one, other),
+            Act::Show(device) if exists(device) => self.show(device).await,
+            Act::Heal => self.world.heal(),
+            Act::Wait(minutes) => sleep(Duration::from_secs(minutes * 60)).await,
+            Act::Sleep(hours) => self.world.sleep(hours).await,
+            Act::Settle => self.settle().await?,
+            Act::Recover => self.recover().await?,
+            _ => return Ok(Outcome::Skipped),
+        }
+        Ok(Outcome::Done)
+    }
+
+    async fn settle(&mut self) -> Checked {
+        self.world.heal();
+        for device in self.world.devices() {
+            self.world.start(device).await;
+        }
+        sleep(SETTLE).await;
+        self.check_disks().await?;
+        self.model.settle(self.world.minutes(), &self.names());
+        self.check_settled().await
+    }
+
+    async fn restore(&mut self, device: Device, id: u32, lost: Option<Device>) -> Checked<Outcome> {
+        let backup = self.model.backups.get(&id);
+        let is_theirs = backup.is_some_and(|(maker, state)| {
+            maker.person == device.person && state.is_stolen == (device.name == COPY)
+        });
+        if !is_theirs || self.world.peers.contains_key(&device) {
+            return Ok(Outcome::Skipped);
+        }
+        let lost = lost.filter(|lost| self.world.peers.contains_key(lost));
+        let loss = lost.map(|lost| self.loss(lost)).unwrap_or_default();
+        let peer = lost.map(|lost| self.world.peers[&lost]);
+        let restored = self.world.restore(device, id, peer, loss).await;
+        ensure!(5, restored.is_ok(), "the restore failed: {restored:?}");
+        self.model.restore(device, id);
+        if let (Some(lost), Ok(true)) = (lost, restored) {
+            self.model.remove_device(device, lost, true);
+        }
+        let disk = self.read_disk(device).await;
+        let lacks: Vec<_> = self.backups[&id].keys.difference(&disk.keys).collect();
+        ensure!(5, lacks.is_empty(), "backup {id} did not restore {lacks:?}");
+        Ok(Outcome::Done)
+    }
+
+    /// What an honest user says about a device that they remove.
+    fn loss(&self, device: Device) -> Loss {
+        let state = &self.model.devices[&device];
+        Loss {
+            is_wiped: state.is_gone,
+            had_owner_keys: !state.owner_keys.is_empty(),
+        }
+    }
+
+    async fn expect(&mut self, expectation: Expectation) -> Checked {
+        let (found, expected) = match expectation {
+            Expectation::Ok => (self.is_done, true),
+            Expectation::Reads(device, topic, expected) => {
+                let post = self.latest_posts[topic];
+                (
+                    self.disks[&device].has_post(self.ids[topic], post),
+                    expected,
+                )
+            }
+            Expectation::IsIn(device, topic, expected) => {
+                let standing = self.standing(device, self.ids[topic]).await;
+                (standing == Some(Standing::In), expected)
+            }
+            Expectation::Lists(device, person, topic, expected) => {
+                let client = self.world.client(device).expect("it runs");
+                let members = client.members(by_id(self.ids[topic])).await;
+                let mut members = members.into_iter().flat_map(|view| view.members);
+                let author = self.world.authors[person];
+                let is_listed =
+                    members.any(|one| one.author.pubkey == author && !one.devices.is_empty());
+                (is_listed, expected)
+            }
+            Expectation::Talks(device, person, expected) => {
+                (!self.live_talks(device, person).await.is_empty(), expected)
+            }
+        };
+        ensure!(0, found == expected, "{expectation:?}");
+        Ok(())
+    }
+
+    async fn read_disk(&mut self, device: Device) -> Disk {
+        Disk::read(&self.world.machines[&device].profile, &mut self.statements).await
+    }
+
+    /// Empty unless its node runs.
+    async fn topics(&self, device: Device) -> Vec<TopicView> {
+        match self.world.client(device) {
+            Some(client) => client.topics().await.expect("the node answers"),
+            None => Vec::new(),
+        }
+    }
+
+    async fn standing(&self, device: Device, topic: TopicId) -> Option<Standing> {
+        let mut topics = self.topics(device).await.into_iter();
+        topics.find(|view| view.id == topic)?.standing
+    }
+}
+
+fn by_id(topic: TopicId) -> TopicRef {
+    TopicRef::IdPrefix(topic.to_string())
+}

@@ -1,0 +1,254 @@
+//! The machines and their network. Each runs the real use cases on fake ports.
+
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
+
+use kukuri_application::{
+    Client, Failure,
+    backup::{self, Replace, Restore},
+    erase,
+    operations::Progress,
+    pairing,
+    ports::{Archives as _, Clock as _, ProfileFiles as _, TopicNetwork as _},
+    testing::{
+        clock::TokioClock,
+        network::{FakeDirectory, Hub},
+        pairing::{FakeLink, LinkFault},
+        profile::{FakeArchives, FakeNode, FakeProfile},
+    },
+    views::{BackupView, DeviceKind, Loss, PairingOffer},
+};
+use kukuri_domain::{AuthorId, PeerId, TopicName, UnixMs};
+use tokio::time::sleep;
+
+use crate::acts::{Device, PEOPLE, Person};
+
+const START: UnixMs = UnixMs(1_795_252_400_000);
+const PASSPHRASE: &str = "a long passphrase";
+
+/// A dial or a question takes this long, so a command returns before anybody has heard of it.
+const DIAL_DELAY: Duration = Duration::from_millis(20);
+
+/// How long it takes to notice that nobody answers.
+const UNREACHABLE_AFTER: Duration = Duration::from_secs(5);
+
+pub struct World {
+    pub machines: BTreeMap<Device, Machine>,
+    pub authors: BTreeMap<Person, AuthorId>,
+    /// Also of the devices that are gone.
+    pub peers: BTreeMap<Device, PeerId>,
+    hub: Hub,
+    link: FakeLink,
+    directory: FakeDirectory,
+    clock: Arc<TokioClock>,
+    slept_ms: i64,
+    cuts: Vec<(PeerId, PeerId)>,
+    backups: BTreeMap<u32, FakeArchives>,
+}
+
+pub struct Machine {
+    pub profile: FakeProfile,
+    node: Option<FakeNode>,
+}
+
+impl World {
+    /// Everybody has a laptop that runs and is in the public topic.
+    pub async fn new() -> Self {
+        let mut world = Self {
+            machines: BTreeMap::new(),
+            authors: BTreeMap::new(),
+            peers: BTreeMap::new(),
+            hub: Hub::new(),
+            link: FakeLink::default(),
+            directory: FakeDirectory::default(),
+            clock: Arc::new(TokioClock::new(START)),
+            slept_ms: 0,
+            cuts: Vec::new(),
+            backups: BTreeMap::new(),
+        };
+        world.hub.stop_recording();
+        world.hub.set_dial_delay(DIAL_DELAY);
+        world.hub.set_unreachable_after(UNREACHABLE_AFTER);
+        for person in PEOPLE {
+            let name = "laptop";
+            let client = world
+                .add(Device { person, name }, world.new_profile())
+                .await;
+            world.authors.insert(person, client.author());
+            client.set_profile(person, None).await.expect("named");
+            client.join(topic_name("lobby")).await.expect("joined");
+        }
+        sleep(Duration::from_secs(10)).await;
+        world
+    }
+
+    pub fn now(&self) -> UnixMs {
+        self.clock.now().unix
+    }
+
+    /// The wall time in minutes since the start.
+    pub fn minutes(&self) -> u64 {
+        (self.now().0 - START.0) / 60_000
+    }
+
+    /// `None` unless its node runs.
+    pub fn client(&self, device: Device) -> Option<Client> {
+        let node = self.machines.get(&device)?.node.as_ref();
+        node.map(|node| node.client.clone())
+    }
+
+    pub fn devices(&self) -> Vec<Device> {
+        self.machines.keys().copied().collect()
+    }
+
+    /// Starts the node of a device, unless it runs.
+    pub async fn start(&mut self, device: Device) -> Client {
+        if let Some(client) = self.client(device) {
+            return client;
+        }
+        let peer = self.peers[&device];
+        self.hub.reopen(peer);
+        let machine = self.machines.get_mut(&device).expect("it exists");
+        let sources = vec![self.directory.source(peer)];
+        let node = machine.profile.start_with(&self.hub, &self.link, sources);
+        let node = node.await;
+        machine.node.insert(node).client.clone()
+    }
+
+    /// Ends a node. The network goes first, so the node says no last word.
+    pub async fn stop(&mut self, device: Device) {
+        let machine = self.machines.get_mut(&device).expect("it exists");
+        if let Some(node) = machine.node.take() {
+            self.hub.network(self.peers[&device]).shutdown().await;
+            node.stop().await;
+            // Nothing that is left of the process reaches the disk.
+            machine.profile = machine.profile.fork();
+        }
+    }
+
+    pub async fn destroy(&mut self, device: Device) -> FakeProfile {
+        self.stop(device).await;
+        self.machines.remove(&device).expect("it exists").profile
+    }
+
+    pub async fn wipe(&mut self, device: Device) -> Result<(), Failure> {
+        erase::erase(&self.destroy(device).await).await.map(drop)
+    }
+
+    pub fn cut(&mut self, one: Device, other: Device) {
+        let (one, other) = (self.peers[&one], self.peers[&other]);
+        self.hub.set_connected(one, other, false);
+        self.cuts.push((one, other));
+    }
+
+    pub fn heal(&mut self) {
+        for (one, other) in self.cuts.drain(..) {
+            self.hub.set_connected(one, other, true);
+        }
+    }
+
+    /// All machines sleep: the wall clock moves and no timer runs. Each node then notices it.
+    pub async fn sleep(&mut self, hours: u64) {
+        self.slept_ms += hours.cast_signed() * 60 * 60_000;
+        self.clock.set_ahead_ms(self.slept_ms);
+        for device in self.devices() {
+            if let Some(client) = self.client(device) {
+                client.look_again().await.expect("the node runs");
+            }
+        }
+    }
+
+    /// Lets a new or a used device accept the offer of `host`.
+    pub async fn pair(
+        &mut self,
+        host: &Client,
+        offer: &PairingOffer,
+        guest: Device,
+        kind: Option<DeviceKind>,
+    ) -> Result<(), Failure> {
+        let is_used = self.machines.contains_key(&guest);
+        if is_used {
+            self.stop(guest).await;
+        }
+        let used = self.machines.get(&guest).map(|used| used.profile.clone());
+        let profile = used.unwrap_or_else(|| self.new_profile());
+        let link = match kind {
+            Some(_) => self.link.clone(),
+            None => self.link.failing(LinkFault::Confirm),
+        };
+        let ticket = pairing::parse_ticket(&offer.ticket, &link, self.now())?;
+        let (clock, progress) = (self.clock.as_ref(), Progress::default());
+        let accepted = pairing::accept(&profile, Replace::Never, &link, &ticket, clock, &progress);
+        let accepted = accepted.await;
+        if accepted.is_err() {
+            host.cancel_operation(offer.operation).await?;
+        }
+        let hosted = loop {
+            match host.operation_result(offer.operation).await {
+                Ok(None) => sleep(Duration::from_millis(200)).await,
+                ended => break ended,
+            }
+        };
+        match (is_used, &accepted) {
+            (true, _) => drop(self.start(guest).await),
+            (false, Ok(())) => drop(self.add(guest, profile).await),
+            (false, Err(_)) => {}
+        }
+        accepted.inspect(|()| {
+            hosted.expect("the host agrees with a guest that succeeded");
+        })
+    }
+
+    pub async fn back_up(&mut self, device: Device, id: u32) -> Result<BackupView, Failure> {
+        let profile = self.machines[&device].profile.clone();
+        let archives = profile.archives();
+        let archive = archives.create("backup", PASSPHRASE)?;
+        let (clock, progress) = (self.clock.clone(), Progress::default());
+        let made = backup::make(Arc::new(profile), archive, clock, &progress).await?;
+        self.backups.insert(id, archives);
+        Ok(made)
+    }
+
+    /// Restores a backup on a new machine. Returns whether the backup knew the lost device.
+    pub async fn restore(
+        &mut self,
+        device: Device,
+        id: u32,
+        lost: Option<PeerId>,
+        loss: Loss,
+    ) -> Result<bool, Failure> {
+        let (profile, progress) = (self.new_profile(), Progress::default());
+        let archive = self.backups[&id].on(&profile).open("backup", PASSPHRASE)?;
+        let (files, clock) = (Arc::new(profile.clone()), self.clock.clone());
+        let restore = Restore::open(files, Replace::Never, archive, clock, &progress).await?;
+        let mut earlier = restore.devices().await?;
+        earlier.retain(|earlier| Some(earlier.peer_id) == lost);
+        restore.finish(&earlier, loss).await?;
+        self.add(device, profile).await;
+        Ok(!earlier.is_empty())
+    }
+
+    fn new_profile(&self) -> FakeProfile {
+        FakeProfile::with_clock(self.clock.clone())
+    }
+
+    async fn add(&mut self, device: Device, profile: FakeProfile) -> Client {
+        let peer = match profile.state().is_ok_and(|state| state.has_database) {
+            true => profile.offline().peer_id(),
+            // The first start makes the keys.
+            false => {
+                let node = profile.start(&Hub::new(), &self.link).await;
+                let peer = node.client.peer_id();
+                node.stop().await;
+                peer
+            }
+        };
+        self.peers.insert(device, peer);
+        let node = None;
+        self.machines.insert(device, Machine { profile, node });
+        self.start(device).await
+    }
+}
+
+pub fn topic_name(name: &str) -> TopicName {
+    name.parse().expect("a valid name")
+}
