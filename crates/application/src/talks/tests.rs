@@ -1,10 +1,11 @@
 //! Talks on fake ports: two people get one talk, whatever both do and whichever write fails.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use kukuri_domain::{
-    SignedEvent, TopicId, TopicKeys, TopicName, TopicRef,
+    PeerId, SignedEvent, TopicId, TopicKeys, TopicName, TopicRef,
     event::{INVITATION_KIND, Meaning},
+    roster::Ticket,
 };
 use rstest::rstest;
 use tokio::time::sleep;
@@ -13,6 +14,7 @@ use crate::{
     Client, Code,
     backup::Replace,
     client::ReadQuery,
+    engine::{Engine, Ports, Settings},
     invitations::stays_mine,
     keys::open_or_create_keys,
     operations::Progress,
@@ -20,11 +22,12 @@ use crate::{
     ports::{EventLog as _, Identity as _, PeerContact, TopicBook as _},
     safeguard::Safeguard,
     testing::{
+        book::MemoryBook,
         eventually,
         network::{Hub, address_of},
         pairing::FakeLink,
         profile::{FakeNode, FakeProfile},
-        store::StoreFault,
+        store::{MemoryStore, StoreFault},
         vault::FakeIdentity,
     },
     views::{Loss, RequestView, Standing, TalkView, TopicView},
@@ -420,6 +423,44 @@ async fn a_talk_that_is_over_stays_joined_if_no_request_can_be_sent() {
     let refused = ann.client.talk(bob.client.author()).await.err();
     assert_eq!(refused.map(|failure| failure.code), Some(Code::NotFound));
     assert_eq!(ann.only_talk().await.0, old);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_talk_whose_ticket_somebody_else_used_is_over() {
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    let old = ann.talk(&bob).await.id;
+    let sent = ann.requests_in_lobby().await.remove(0);
+    let Meaning::Invitation(request) = sent.meaning() else {
+        panic!("no request: {sent:?}");
+    };
+    let keys = open_or_create_keys(bob.profile.vault.as_ref(), true).await;
+    let identity = FakeIdentity::from_secret(&keys.expect("read").identity_secret);
+    let ticket = identity.open(request.sealed, ann.client.author()).await;
+    let ticket = Ticket::parse(&ticket.expect("it is for bob"), true).expect("a ticket");
+    // A client refuses the ticket of another person's talk, so Eve uses a bare engine.
+    let store = Arc::new(MemoryStore::new(bob.profile.clock.clone()));
+    let ports = Ports {
+        book: Arc::new(MemoryBook::beside(store.clone())),
+        store,
+        network: hub.network(PeerId([7; 32])),
+        sources: Vec::new(),
+        identity: Arc::new(FakeIdentity::from_seed(1)),
+        device: Arc::new(FakeIdentity::from_seed(2)),
+        clock: bob.profile.clock.clone(),
+    };
+    let eve = Engine::start(ports, Settings::default());
+    eve.accept(ticket).await.expect("accepted");
+    let is_over = async || ann.only_talk().await.1.is_over.then_some(());
+    eventually("ann sees that it is over", is_over).await;
+
+    sleep(SETTLE).await;
+    let new = ann.talk(&bob).await.id;
+    assert_ne!(new, old);
+    sleep(SETTLE).await;
+    assert_eq!(bob.request().await.anew_words, None, "he had no talk");
+    assert_eq!(bob.talk(&ann).await.id, new, "the newer request counts");
+    check_one_talk(&ann, &bob).await;
 }
 
 #[tokio::test(start_paused = true)]
