@@ -120,5 +120,9 @@ impl Talks {
 
 /// Gives the paired devices their places, so that the tickets name them and they can let others in.
 async fn share_places(devices: &Devices) {
+    // The request works without them, and the device sync tries again.
+    if let Err(failure) = Box::pin(devices.share_places()).await {
+        tracing::warn!(why = %failure.in_one_line(), "failed to add the other devices before a request");
+    }
     devices.changed();
 }
