@@ -16,6 +16,7 @@ use kukuri_node::{Client, Code, Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     console::Console,
+    heard::Heard,
     language::say,
     references::author_of,
     render, text,
@@ -370,11 +371,13 @@ pub(super) async fn return_as_owner(args: &ProfileArgs, topic: &str) -> Result<(
         let mut form = json!(view);
         form["heard"] = json!(heard.json());
         console.answer(&form, |_| {
-            heard.below(say!(
-                "you are in #{topic} with a new member key\n\
-                 Once your node has met another member, it closes all invites and removes your earlier member keys.",
-                topic = view.name
-            ))
+            let mut lines = vec![say!("you are in #{topic} with a new member key", topic = view.name)];
+            if heard == Heard::ByMember {
+                lines.push(say!("All invites are closed, and your earlier member keys are removed."));
+            } else if heard.is_pending() {
+                lines.push(say!("Once your node has met another member, it closes all invites and removes your earlier member keys."));
+            }
+            heard.below(lines.join("\n"))
         })
     })
     .await

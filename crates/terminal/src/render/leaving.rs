@@ -1,6 +1,6 @@
 //! What leaving or erasing a topic costs, and the topics that were left.
 
-use kukuri_application::views::{LeavePreview, LeftTopicView, TopicView};
+use kukuri_application::views::{LeavePreview, LeftTopicView, NamedTopic, TopicView};
 use kukuri_domain::TopicName;
 
 use super::counted;
@@ -54,11 +54,11 @@ pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
 }
 
 /// What `kukuri topic erase` is about to delete.
-pub fn erasure(topic: &TopicView, has_owner_key: bool, heard: &Heard) -> String {
+pub fn erasure(topic: &NamedTopic, posts: u64, has_owner_key: bool, heard: &Heard) -> String {
     let mut lines = vec![say!(
         "This deletes #{topic} from this device for ever, with {posts}. Your other devices and your backups keep their copies.",
         topic = topic.name,
-        posts = counted(topic.posts, "post")
+        posts = counted(posts, "post")
     )];
     if has_owner_key {
         lines.push(say!(
@@ -112,10 +112,12 @@ mod tests {
     #[test]
     fn erasing_names_the_owner_key_and_an_unheard_leave() {
         assert_eq!(
-            erasure(&topic(), false, &Heard::ByMember).lines().count(),
+            erasure(&topic().named(), 2, false, &Heard::ByMember)
+                .lines()
+                .count(),
             1
         );
-        let shown = erasure(&topic(), true, &Heard::NotYet);
+        let shown = erasure(&topic().named(), 2, true, &Heard::NotYet);
         assert!(shown.contains("The owner key of #") && shown.contains("cannot tell them"));
     }
 }

@@ -2,8 +2,13 @@
 //!
 //! Must never erase without a yes, and never another topic than the one that it named.
 
-use kukuri_application::views::{Standing, TopicView};
-use kukuri_domain::{TopicRef, topic::Visibility};
+use std::time::Duration;
+
+use kukuri_application::{
+    catalogue::problems::{MemberProblem, TopicProblem},
+    views::{HeardView, LeftTopicView, NamedTopic, Standing},
+};
+use kukuri_domain::TopicRef;
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -16,58 +21,118 @@ use serde_json::json;
 
 use crate::{args::ProfileArgs, commands::members::with_topic};
 
+/// A topic that this device is not in.
+struct Target {
+    topic: NamedTopic,
+    /// How requests name it.
+    by: TopicRef,
+    has_owner_key: bool,
+}
+
 /// Runs the command. Only a node knows whether this device is still in a topic.
 pub(super) async fn erase(args: &ProfileArgs, topic: &str, is_agreed: bool) -> Result<(), Failure> {
     with_topic(args, topic, async |access, console, topic| {
         let client = access.client();
-        // Reading also finds a topic that was left.
-        let view = client.read(&ReadQuery::newest(topic, 1)).await?.topic;
-        let id = TopicRef::from(&view.named());
-        refuse_if_in(client, &id).await?;
-        let (topic, has_owner_key, heard) = match view.visibility {
-            // A public topic that was left is known only by its name.
-            Visibility::Public => (topic, false, Heard::NobodyToTell),
-            Visibility::Private => {
-                let heard = Heard::of(client, &client.heard(&id).await?).await;
-                (&id, client.has_owner_key(&id).await?, heard)
-            }
+        let Target {
+            topic,
+            by,
+            has_owner_key,
+        } = find(client, topic).await?;
+        let posts = match client.read(&ReadQuery::newest(&by, 1)).await {
+            Err(failure) if failure.code == Code::NotJoined => 0,
+            page => page?.topic.posts,
         };
-        let warning = render::leaving::erasure(&view, has_owner_key, &heard);
-        confirm(console, &view, &warning, is_agreed).await?;
-        client.erase_topic(topic).await?;
+        let heard = Heard::wait(client, &by, Duration::ZERO).await;
+        let warning = render::leaving::erasure(&topic, posts, has_owner_key, &heard);
+        confirm(console, &topic, &warning, is_agreed).await?;
+        client.erase_topic(&by).await?;
         let erased = json!({
             "erased": true,
-            "id": view.id,
-            "name": view.name,
+            "id": topic.id,
+            "name": topic.name,
             "had_owner_key": has_owner_key,
         });
         console.answer(&erased, |_| match has_owner_key {
             true => say!(
                 "#{topic} and its owner key are erased from this device",
-                topic = view.name
+                topic = topic
             ),
-            false => say!("#{topic} is erased from this device", topic = view.name),
+            false => say!("#{topic} is erased from this device", topic = topic),
         })
     })
     .await
 }
 
-/// Refuses before the question what the node would refuse after it.
-async fn refuse_if_in(client: &Client, topic: &TopicRef) -> Result<(), Failure> {
-    match client.topic(topic).await {
-        Ok(view) if matches!(view.standing, None | Some(Standing::In | Standing::Waiting)) => {
-            let message = format!("you are still in #{}", view.name);
-            Err(Failure::new(Code::Refused, message)
-                .hint("leave it first: kukuri topic leave TOPIC"))
+/// Resolves the topic, and refuses before the question what the node would refuse after it.
+async fn find(client: &Client, meant: &TopicRef) -> Result<Target, Failure> {
+    let private = |topic: NamedTopic, has_owner_key| Target {
+        by: (&topic).into(),
+        topic,
+        has_owner_key,
+    };
+    match client.topic(meant).await {
+        Ok(view) => {
+            let topic = view.named();
+            let refusal: Failure = match view.standing {
+                None => TopicProblem::StillJoined { topic: topic.name }.into(),
+                Some(Standing::In | Standing::Waiting) => {
+                    MemberProblem::StillAMember { topic: topic.name }.into()
+                }
+                Some(_) => {
+                    let has_owner_key = client.has_owner_key(&(&topic).into()).await?;
+                    return Ok(private(topic, has_owner_key));
+                }
+            };
+            return Err(refusal.hint("leave it first: kukuri topic leave TOPIC"));
         }
-        Err(failure) if failure.code != Code::NotJoined => Err(failure),
-        _ => Ok(()),
+        Err(failure) if failure.code == Code::NotJoined => {}
+        Err(failure) => return Err(failure),
     }
+    let mut left = meant.meant(client.left_topics().await?, |left| (&left.name, &left.id));
+    if left.len() > 1 {
+        let failure = Failure::from(TopicProblem::AmbiguousTopic {
+            topic: meant.clone(),
+        });
+        let lines = left
+            .iter()
+            .map(|left| format!("#{} id:{}", left.name, left.id));
+        return Err(lines.fold(failure, Failure::detail));
+    }
+    if let Some(LeftTopicView {
+        id,
+        name,
+        has_owner_key,
+        ..
+    }) = left.pop()
+    {
+        return Ok(private(NamedTopic { id, name }, has_owner_key));
+    }
+    // What remains is a private topic by an earlier name or one that never let this device in, or a public one.
+    if let Ok(HeardView {
+        topic_id: id,
+        topic: name,
+        ..
+    }) = client.heard(meant).await
+    {
+        let mut left = client.left_topics().await?.into_iter();
+        let has_owner_key = left.any(|left| left.id == id && left.has_owner_key);
+        return Ok(private(NamedTopic { id, name }, has_owner_key));
+    }
+    Ok(Target {
+        topic: client
+            .read(&ReadQuery::newest(meant, 1))
+            .await?
+            .topic
+            .named(),
+        // A public topic that was left is known only by its name.
+        by: meant.clone(),
+        has_owner_key: false,
+    })
 }
 
 async fn confirm(
     console: Console,
-    topic: &TopicView,
+    topic: &NamedTopic,
     warning: &str,
     is_agreed: bool,
 ) -> Result<(), Failure> {

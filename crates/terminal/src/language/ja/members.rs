@@ -540,12 +540,6 @@ pub const SAID: Pairs = &[
         "この端末で取り消した招待: {n}。まだ知らないメンバーは、引き続き参加を受け付けます",
     ),
     (
-        "you are in #{topic} with a new member key\n\
-         Once your node has met another member, it closes all invites and removes your earlier member keys.",
-        "新しいメンバーの鍵で #{topic} に参加しました\n\
-         ノードがほかのメンバーに会うと、招待をすべて取り消し、以前のメンバーの鍵を外します。",
-    ),
-    (
         "{who} wants to begin your talk anew. Somebody who stole their device could ask this too.\n\
          Ask {who} for the safety words by another way: {words}\n\
          If you accept, you leave the old talk, and can still read it.",
@@ -563,4 +557,16 @@ pub const SAID: Pairs = &[
         "この会話は終わりました。新しく始める: kukuri talk {who}",
     ),
     ("talk is over", "会話は終了"),
+    (
+        "you are in #{topic} with a new member key",
+        "新しいメンバーの鍵で #{topic} に参加しました",
+    ),
+    (
+        "All invites are closed, and your earlier member keys are removed.",
+        "招待をすべて取り消し、以前のメンバーの鍵を外しました。",
+    ),
+    (
+        "Once your node has met another member, it closes all invites and removes your earlier member keys.",
+        "ノードがほかのメンバーに会うと、招待をすべて取り消し、以前のメンバーの鍵を外します。",
+    ),
 ];
