@@ -81,6 +81,10 @@ pub fn list(left: &[LeftTopicView]) -> String {
         return say!("you have left no private topic");
     }
     let line = |topic: &LeftTopicView| {
+        if topic.is_talk {
+            let name = say!("{topic} (talk)", topic = topic.name);
+            return format!("id:{}  {name}", topic.id.short());
+        }
         let named = format!("id:{}  #{}", topic.id.short(), topic.name);
         match topic.has_owner_key {
             true => say!("{topic}  (the owner key is on this device)", topic = named),
