@@ -4,6 +4,7 @@
 //! Must never decide whom to dial or what to believe: it reports, and the application decides.
 
 use std::{
+    collections::BTreeSet,
     mem::ManuallyDrop,
     sync::{
         Arc,
@@ -460,6 +461,10 @@ impl TopicNetwork for Network {
             self.0.groups.clear();
         }
         calls
+    }
+
+    fn set_group_members(&self, group: GroupId, endpoints: Arc<BTreeSet<PeerId>>) {
+        self.0.groups.set_members(group, endpoints);
     }
 
     async fn ask_group(

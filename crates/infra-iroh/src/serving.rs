@@ -34,6 +34,11 @@ pub(crate) trait Service: Send + Sync + 'static {
     /// What its peers may have.
     fn shares(&self) -> &Shares;
 
+    /// Whether `peer` may use only the strangers' half of the exchanges.
+    fn is_stranger(&self, _peer: PeerId) -> bool {
+        false
+    }
+
     /// The frame that tells a peer to come later.
     fn busy(&self) -> Vec<u8>;
 
@@ -82,7 +87,10 @@ async fn serve_stream<S: Service>(
     account: Arc<Account>,
 ) {
     let mut stream = Exchange::accepted(send, recv, account.clone());
-    let place = service.shares().place(&account).await;
+    let place = match service.is_stranger(peer) {
+        true => service.shares().place_for_stranger(&account).await,
+        false => service.shares().place(&account).await,
+    };
     let served = async {
         if place.is_none() {
             return stream.write(&service.busy()).await;

@@ -19,6 +19,9 @@ use tokio::{
 /// Exchanges that are served at once, of all peers.
 const EXCHANGES_MAX: usize = 64;
 
+/// How many of them strangers may have, so that they cannot keep members out.
+const STRANGERS_EXCHANGES_MAX: usize = EXCHANGES_MAX / 2;
+
 /// Exchanges of one peer that are served at once.
 pub(crate) const EXCHANGES_PER_PEER_MAX: usize = 4;
 
@@ -48,6 +51,7 @@ const ACCOUNTS_MAX: usize = 4_096;
 #[derive(Debug)]
 pub(crate) struct Shares {
     places: Arc<Semaphore>,
+    strangers: Arc<Semaphore>,
     accounts: Mutex<HashMap<EndpointId, Arc<Account>>>,
 }
 
@@ -81,6 +85,7 @@ impl Used {
 #[derive(Debug)]
 pub(crate) struct Place {
     _of_peer: OwnedSemaphorePermit,
+    _of_strangers: Option<OwnedSemaphorePermit>,
     _of_all: OwnedSemaphorePermit,
 }
 
@@ -88,6 +93,7 @@ impl Shares {
     pub(crate) fn new() -> Self {
         Self {
             places: Arc::new(Semaphore::new(EXCHANGES_MAX)),
+            strangers: Arc::new(Semaphore::new(STRANGERS_EXCHANGES_MAX)),
             accounts: Mutex::default(),
         }
     }
@@ -119,22 +125,37 @@ impl Shares {
     /// A place for an exchange of this peer, once it may have one; `None` when there is none for
     /// too long. A peer that waits for bytes takes no place from others meanwhile.
     pub(crate) async fn place(&self, account: &Account) -> Option<Place> {
-        let of_peer = account.places.clone().acquire_owned();
-        // Too long, or closed with the node: no place in either case.
-        let of_peer = timeout(PLACE_PATIENCE, of_peer).await.ok()?.ok()?;
+        self.acquire(account, false).await
+    }
+
+    /// Like [`place`](Self::place), within the strangers' half.
+    pub(crate) async fn place_for_stranger(&self, account: &Account) -> Option<Place> {
+        self.acquire(account, true).await
+    }
+
+    async fn acquire(&self, account: &Account, is_stranger: bool) -> Option<Place> {
+        let of_peer = permit(&account.places).await?;
         account.wait_for_credit().await;
-        let of_all = self.places.clone().acquire_owned();
-        // As above.
-        let of_all = timeout(PLACE_PATIENCE, of_all).await.ok()?.ok()?;
+        let of_strangers = match is_stranger {
+            true => Some(permit(&self.strangers).await?),
+            false => None,
+        };
         Some(Place {
             _of_peer: of_peer,
-            _of_all: of_all,
+            _of_strangers: of_strangers,
+            _of_all: permit(&self.places).await?,
         })
     }
 
     fn accounts(&self) -> MutexGuard<'_, HashMap<EndpointId, Arc<Account>>> {
         self.accounts.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+async fn permit(places: &Arc<Semaphore>) -> Option<OwnedSemaphorePermit> {
+    let acquired = timeout(PLACE_PATIENCE, places.clone().acquire_owned()).await;
+    // Too long, or closed with the node: no place in either case.
+    acquired.ok()?.ok()
 }
 
 /// Makes room: those that owe nothing go, and if that is not enough those that owe the least.
@@ -262,5 +283,21 @@ mod tests {
         let accounts = shares.accounts();
         assert!(accounts.len() <= ACCOUNTS_MAX, "{}", accounts.len());
         assert!(accounts.contains_key(&peer(1)), "who owes is remembered");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn strangers_leave_half_of_the_exchanges_to_members() {
+        let shares = Shares::new();
+        let mut held = Vec::new();
+        for n in 0..100 {
+            let (account, _) = shares.connected(peer(n)).expect("room");
+            held.extend(shares.place_for_stranger(&account).await);
+        }
+        assert_eq!(held.len(), EXCHANGES_MAX / 2);
+        for n in 100..200 {
+            let (account, _) = shares.connected(peer(n)).expect("room");
+            held.extend(shares.place(&account).await);
+        }
+        assert_eq!(held.len(), EXCHANGES_MAX);
     }
 }

@@ -144,8 +144,10 @@ impl Group {
             network: ports.network.clone(),
             current,
         });
+        let calls = ports.network.serve_group(id);
+        ports.network.set_group_members(id, places.borrow().clone());
         let actor = GroupActor {
-            calls: ports.network.serve_group(id),
+            calls,
             ports,
             topic: None,
             id,
@@ -520,13 +522,11 @@ impl GroupActor {
             }
             has_changed
         });
-        self.places.send_if_modified(|shown| {
-            let has_changed = **shown != places;
-            if has_changed {
-                *shown = Arc::new(places);
-            }
-            has_changed
-        });
+        if **self.places.borrow() != places {
+            let (network, places) = (&self.ports.network, Arc::new(places));
+            network.set_group_members(self.id, places.clone());
+            self.places.send_replace(places);
+        }
     }
 
     fn carry_out(&mut self, effect: Effect) {

@@ -1,6 +1,6 @@
 //! The network as a joined topic sees it: messages, neighbours and streams.
 
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
 
 use async_trait::async_trait;
 use bytes::Bytes;
@@ -330,6 +330,10 @@ pub trait TopicNetwork: Send + Sync {
     /// gets those of peers that know the group id. Dropping it ends that, and so does serving the
     /// topic again; on a closed network it has ended already.
     fn serve_group(&self, group: GroupId) -> mpsc::Receiver<GroupCall>;
+
+    /// Tells the network which endpoints have a place in a served topic. It keeps half of its group streams
+    /// for them. A network without such a limit does nothing.
+    fn set_group_members(&self, _group: GroupId, _endpoints: Arc<BTreeSet<PeerId>>) {}
 
     /// Asks a device of a private topic. The topic need not be joined or served here.
     ///

@@ -4,7 +4,7 @@
 //! Must never hold its lock across an await.
 
 use std::{
-    collections::{HashMap, VecDeque},
+    collections::{BTreeSet, HashMap, VecDeque},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
     time::Duration,
 };
@@ -31,6 +31,8 @@ const MINUTE: Duration = Duration::from_secs(60);
 pub(crate) struct Served {
     key: RecognitionKey,
     calls: mpsc::Sender<GroupCall>,
+    /// The endpoints that have a place.
+    members: Mutex<Arc<BTreeSet<PeerId>>>,
     showing: Arc<Semaphore>,
     /// When the logs of the last minute were shown.
     shown_at: Mutex<VecDeque<Instant>>,
@@ -41,9 +43,14 @@ impl Served {
         Self {
             key,
             calls,
+            members: Mutex::default(),
             showing: Arc::new(Semaphore::new(SHOWN_AT_ONCE_MAX)),
             shown_at: Mutex::default(),
         }
+    }
+
+    fn members(&self) -> MutexGuard<'_, Arc<BTreeSet<PeerId>>> {
+        self.members.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// By which members of the topic recognise each other.
@@ -89,6 +96,20 @@ impl ServedGroups {
         taken
     }
 
+    /// Sets the endpoints that have a place in a served topic.
+    pub(crate) fn set_members(&self, group: GroupId, endpoints: Arc<BTreeSet<PeerId>>) {
+        if let Some(served) = self.lock().get(&group) {
+            *served.members() = endpoints;
+        }
+    }
+
+    /// Whether `peer` has a place in any served topic.
+    pub(super) fn has_member(&self, peer: PeerId) -> bool {
+        let table = self.lock();
+        let mut served = table.values().filter(|served| !served.calls.is_closed());
+        served.any(|served| served.members().contains(&peer))
+    }
+
     /// The served topic whose key passes.
     pub(super) fn find(&self, passes: impl Fn(&RecognitionKey) -> bool) -> Option<Arc<Served>> {
         let table = self.lock();
@@ -123,6 +144,20 @@ mod tests {
         assert!(served.may_show().is_none());
         tokio::time::advance(MINUTE).await;
         assert!(served.may_show().is_some());
+    }
+
+    #[test]
+    fn a_peer_is_a_member_while_it_has_a_place_in_a_served_topic() {
+        let (groups, group) = (ServedGroups::default(), GroupId([1; 32]));
+        let [ken, oma] = [2, 3].map(|n| PeerId([n; 32]));
+        let members = || [ken, oma].map(|peer| groups.has_member(peer));
+        let calls = groups.serve(group);
+        groups.set_members(group, Arc::new([ken].into()));
+        assert_eq!(members(), [true, false]);
+        groups.set_members(group, Arc::new([oma].into()));
+        assert_eq!(members(), [false, true]);
+        drop(calls);
+        assert_eq!(members(), [false, false]);
     }
 
     #[tokio::test]

@@ -74,6 +74,10 @@ impl Service for Inner {
         &self.shares
     }
 
+    fn is_stranger(&self, peer: PeerId) -> bool {
+        !self.groups.has_member(peer)
+    }
+
     fn busy(&self) -> Vec<u8> {
         GroupFrame::Refuse(GroupRefusal::Busy).encode()
     }
