@@ -2,8 +2,8 @@
 //!
 //! Owns the tasks, the answers that peers wait for, and what is on the disk of the log. `epochs` joins
 //! the gossip topics, `network` gives the session one topic over them, `questions` speaks with single
-//! devices. Must never decide who belongs to the topic, and never tell a statement that is not on the
-//! disk.
+//! devices, `rendezvous` attends the meeting places of invites. Must never decide who belongs to the
+//! topic, and never tell a statement that is not on the disk.
 
 mod epochs;
 mod handle;
@@ -52,6 +52,7 @@ use handle::{Request, Stands};
 use members::MembersSource;
 use network::{Current, EpochNetwork};
 use questions::Asked;
+use rendezvous::Rendezvous;
 
 pub(super) use questions::genuine;
 
@@ -148,6 +149,7 @@ impl Group {
         ports.network.set_group_members(id, places.borrow().clone());
         let actor = GroupActor {
             calls,
+            rendezvous: Rendezvous::new(id, &ports),
             ports,
             topic: None,
             id,
@@ -252,6 +254,7 @@ struct GroupActor {
     heard: mpsc::Receiver<FromTopic>,
     neighbours: mpsc::Receiver<NeighbourNews>,
     calls: mpsc::Receiver<GroupCall>,
+    rendezvous: Rendezvous,
     following: watch::Sender<Following>,
     places: watch::Sender<Arc<BTreeSet<PeerId>>>,
     writers: watch::Sender<Arc<Writers>>,
@@ -317,6 +320,7 @@ impl GroupActor {
                 Some(news) = self.neighbours.recv() => self.on_neighbour(news),
                 Some(heard) = self.heard.recv() => self.on_heard(heard),
                 Some(call) = self.calls.recv() => self.on_call(call),
+                peer = self.rendezvous.found() => self.tell(Input::Listed(peer)),
                 () = sleep_until(wakes_at.unwrap_or_else(Instant::now)), if wakes_at.is_some() => {
                     self.wakes_at = None;
                     self.tell(Input::Tick);
@@ -462,7 +466,10 @@ impl GroupActor {
                 };
                 self.tell(Input::Heard { from, way, events });
             }
-            FromTopic::NetworkChanged => self.tell(Input::NetworkChanged),
+            FromTopic::NetworkChanged => {
+                self.rendezvous.network_changed();
+                self.tell(Input::NetworkChanged);
+            }
             FromTopic::Deaf => {
                 tracing::info!("no message comes through: joining the epochs anew");
                 self.following.send_modify(|following| following.tries += 1);
@@ -509,6 +516,9 @@ impl GroupActor {
             std::mem::replace(&mut stands.is_put_off, is_put_off) != is_put_off
         });
         self.show_state();
+        if self.topic.is_some() {
+            self.rendezvous.follow(&self.membership);
+        }
     }
 
     /// Lets those know who take events and requests.
