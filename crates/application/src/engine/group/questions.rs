@@ -95,6 +95,11 @@ pub(super) async fn ask(
         peer,
         addresses,
     } = asked;
+    // Whoever is listed at a meeting place gets the `Join`. It must not fetch a former member's log.
+    let log = match &question {
+        Question::Enter(join) => vec![join.clone().into_signed()],
+        _ => log,
+    };
     let question = match question {
         Question::Key(epoch) => GroupQuestion::Key(epoch),
         Question::Enter(join) => GroupQuestion::Enter(join.into_signed()),
@@ -139,4 +144,40 @@ pub(super) async fn ask(
     // Each side has what the other one had, so nothing is left to give.
     let held = statements.iter().map(SignedEvent::id).collect();
     Some(Answer::Log { give, held })
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_domain::UnixMs;
+
+    use super::*;
+    use crate::testing::{contract::event, network::Hub};
+
+    #[tokio::test(start_paused = true)]
+    async fn a_peer_that_is_asked_to_let_in_holds_only_the_join() {
+        let (hub, group, peer) = (Hub::new(), GroupId([1; 32]), PeerId([2; 32]));
+        let (newcomer, stranger) = (hub.network(PeerId([1; 32])), hub.network(peer));
+        let mut calls = stranger.serve_group(group);
+        let [join, old] = [1, 2].map(|n| event(1, "hi", UnixMs(n)));
+        let asked = Asked {
+            group,
+            peer,
+            addresses: Vec::new(),
+        };
+        let (question, log) = (Question::Enter(join.clone()), vec![old.into_signed()]);
+        let asking = ask(newcomer.as_ref(), asked, question, log);
+        let serving = async {
+            let (reply, _given) = reply_of(Answer::Log {
+                give: Vec::new(),
+                held: Vec::new(),
+            });
+            let call = calls.recv().await.expect("it is asked");
+            call.reply.send(reply).expect("it waits");
+        };
+        let expected = Answer::Log {
+            give: Vec::new(),
+            held: vec![join.id()],
+        };
+        assert_eq!(tokio::join!(asking, serving).0, Some(expected));
+    }
 }
