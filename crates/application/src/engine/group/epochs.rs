@@ -296,3 +296,70 @@ async fn next_event(joined: &mut [Joined]) -> (EventId, Option<NetworkEvent>) {
     })
     .await
 }
+
+#[cfg(test)]
+mod tests {
+    use kukuri_domain::{
+        Epoch, UnixMs,
+        roster::{EpochSecret, GoodEpoch},
+    };
+
+    use super::*;
+    use crate::testing::{contract, network::Hub};
+
+    #[tokio::test]
+    async fn an_epoch_that_is_over_brings_only_statements() {
+        let at = UnixMs(1_000);
+        let (group, found) = contract::founded(1, at);
+        let (statement, _) = contract::epoch(group, found.id(), [7; 32]);
+        let (id, secret) = (statement.id(), EpochSecret::from_bytes([7; 32]));
+        let epoch = GoodEpoch {
+            id,
+            epoch: Epoch(1),
+            check: secret.check(),
+        };
+        let keys = secret.keys(&epoch, group, "home".parse().expect("a name"));
+        let keys = Arc::new(keys.expect("its secret"));
+        let (topic, mut session) = mpsc::channel(8);
+        let mut epochs = Epochs {
+            network: Hub::new().network(PeerId([1; 32])),
+            wanted: watch::channel(Following::default()).1,
+            places: watch::channel(Arc::default()).1,
+            current: Current::default(),
+            topic,
+            neighbours: mpsc::channel(1).0,
+        };
+        let mut followed = Joint {
+            joined: Vec::new(),
+            present: None,
+            may_talk: false,
+            tries: 0,
+        };
+        let statement = statement.verify().expect("genuine");
+        let post = contract::event(1, "hi", at);
+        for (is_over, event, passes) in [
+            (false, &post, true),
+            (true, &post, false),
+            (true, &statement, true),
+        ] {
+            let wanted = Following {
+                epochs: vec![Followed {
+                    id,
+                    keys: keys.clone(),
+                    is_over,
+                }],
+                ..Following::default()
+            };
+            assert!(epochs.follow(&mut followed, wanted).await.is_ok());
+            while session.try_recv().is_ok() {}
+            let sealed = GossipFrame::Event(event.to_wire()).seal(&keys, rand::random());
+            let message = NetworkEvent::Message {
+                from: PeerId([2; 32]),
+                is_direct: true,
+                payload: sealed.expect("a short frame").into(),
+            };
+            assert!(epochs.take(&mut followed, id, message).await.is_ok());
+            assert_eq!(session.try_recv().is_ok(), passes, "is_over: {is_over}");
+        }
+    }
+}
