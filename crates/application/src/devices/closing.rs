@@ -264,7 +264,7 @@ mod tests {
     #[case::it_was_a_leave(
         case(Some(Full)).put_out_in_family(20).with(|case| case.family.has_left = true), Status::Open, false)]
     #[case::a_thief_has_the_key_that_put_it_out(
-        case(Some(Full)).user_removes(STRANGER).put_out_in_family(30), Status::Closed, false)]
+        case(Some(Full)).with(|case| case.family.made_by = device(STRANGER)).user_removes(STRANGER).put_out_in_family(30), Status::Closed, false)]
     fn the_rules_for_closing(
         #[case] mut case: Case,
         #[case] status: Status,

@@ -36,6 +36,11 @@ impl Device {
 
     /// Restores a backup of this device on a new one, and reports this one as lost.
     async fn replace(&self, archives: &FakeArchives) -> Self {
+        let profile = self.restore(archives, Some(self.peer())).await;
+        Self::start(profile, &self.hub, &self.link).await
+    }
+
+    async fn restore(&self, archives: &FakeArchives, lost_peer: Option<PeerId>) -> FakeProfile {
         let profile = self.new_profile();
         let archive = archives
             .on(&profile)
@@ -46,9 +51,9 @@ impl Device {
         let restore = Restore::open(files, Replace::Never, archive, clock, &progress).await;
         let restore = restore.expect("staged");
         let mut lost = restore.devices().await.expect("read");
-        lost.retain(|device| device.peer_id == self.peer());
+        lost.retain(|device| Some(device.peer_id) == lost_peer);
         restore.finish(&lost, STOLEN).await.expect("restored");
-        Self::start(profile, &self.hub, &self.link).await
+        profile
     }
 
     /// Stops the node, and returns its profile.
@@ -294,4 +299,25 @@ async fn a_leave_closes_nothing() {
         assert!(!own.is_closed && !own.is_removed && own.checklist.removed.is_empty());
         assert!(!device.state().await.topics.contains(&name("family")));
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn removing_a_restored_copy_closes_the_sync_before_the_copy_has_reached_it() {
+    let laptop = Device::first().await;
+    let bob = laptop.neighbour().await;
+    laptop.invite(&bob, "family").await;
+    let server = laptop.paired(DeviceKind::Limited).await;
+    let copy = laptop.restore(&laptop.back_up().await, None).await;
+    let copy = Device::start(copy, &laptop.hub, &laptop.link).await;
+    for own in [&laptop, &server] {
+        own.set_connected(&copy, false);
+    }
+
+    let seen = eventually("Bob passes the copy on", async || {
+        laptop.view_of(&copy).await
+    })
+    .await;
+    assert_eq!((seen.topics, seen.kind), (vec![name("family")], None));
+    let removed = laptop.client.remove_device(copy.peer(), STOLEN).await;
+    assert!(removed.expect("removed").is_closed);
 }
