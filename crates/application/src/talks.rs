@@ -219,7 +219,7 @@ impl Talks {
             self.send_request(person, &topic, &through, devices).await
         };
         if let Err(failure) = Box::pin(sending).await {
-            // Show no talk that the other person will never hear of.
+            // Show no talk that the other person will never hear of. If it stays, the next call asks.
             if let Err(error) = self.leave_all(vec![talk.topic]).await {
                 tracing::warn!(why = %error.in_one_line(), "failed to leave a talk whose request was not sent");
             }

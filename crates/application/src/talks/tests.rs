@@ -295,7 +295,7 @@ async fn requests_of_muted_people_are_not_shown() {
     assert_eq!(bob.requests().await, []);
 }
 
-/// Fails each write in turn. Founding takes two of the book; recording the talk, sending the request and
+/// Fails each write in turn. Founding and the invite take two of the book; recording the talk, sending the request and
 /// recording that take three of the store.
 #[rstest]
 #[case::book(Fault::Book, 2)]
@@ -321,7 +321,12 @@ async fn request_fails(fault: Fault) -> bool {
     };
     assert_eq!(failure.code, Code::DiskFull, "{fault:?}");
     let sent = ann.requests_in_lobby().await.len();
-    assert_eq!(ann.talks().await.len(), sent, "{fault:?}");
+    let mut talks = ann.talks().await;
+    if matches!(fault, Fault::Book(_)) {
+        // A full book cannot store a leave either. The talk then stays, without a request.
+        talks.retain(|topic| topic.talk.iter().any(|talk| talk.words.is_some()));
+    }
+    assert_eq!(talks.len(), sent, "{fault:?}");
 
     ann.heal();
     ann.client.talk(bob.client.author()).await.expect("asks");
