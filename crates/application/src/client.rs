@@ -24,6 +24,7 @@ mod quotes;
 mod remote;
 mod request;
 mod running;
+mod safety_words;
 mod stored;
 mod sync;
 mod table;
@@ -211,6 +212,7 @@ impl Client {
             book,
             clock,
             profile,
+            safety_words: Default::default(),
         };
         Self {
             way: Way::Local(Local::Stored(Arc::new(stored))),

@@ -8,6 +8,7 @@ mod notes;
 use kukuri_domain::{
     AuthorId, EventId, TopicId, TopicName, UnixMs,
     limits::{INVITATION_MS, INVITATIONS_MAX, INVITATIONS_OF_ONE_MAX, STRANGERS_PER_DAY_MAX},
+    roster::InviteKey,
     topic::GroupId,
 };
 use serde::{Deserialize, Serialize};
@@ -42,9 +43,9 @@ pub struct Received {
     /// What this person said to it.
     #[serde(default)]
     pub answer: Option<Answer>,
-    /// The safety words of its ticket. Empty in the notes of earlier releases.
+    /// The public key of its ticket. `None` in the notes of earlier releases.
     #[serde(default)]
-    pub words: String,
+    pub invite: Option<InviteKey>,
 }
 
 /// What somebody said to an invite.
@@ -184,7 +185,7 @@ mod tests {
             until: UnixMs(NOW.0 + DAY_MS),
             is_known: true,
             answer: None,
-            words: String::new(),
+            invite: None,
         }
     }
 

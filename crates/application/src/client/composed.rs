@@ -1,9 +1,6 @@
 //! Use cases that consist of other requests. They run in the caller's process.
 
-use kukuri_domain::{
-    EventId, TopicRef, UnixMs,
-    roster::{SafetyWords, Ticket},
-};
+use kukuri_domain::{EventId, TopicRef, UnixMs, roster::Ticket};
 
 use super::Client;
 use crate::{
@@ -28,15 +25,13 @@ pub(super) async fn toggle_reaction(
 pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<TicketPreview, Failure> {
     // Accepting it decides whether it may lead to this machine.
     let ticket = Ticket::parse(text, true)?;
-    let (group, invite) = (ticket.group, ticket.secret.key());
-    let words = tokio::task::spawn_blocking(move || SafetyWords::of(group, invite)).await;
-    let words = words.map_err(Failure::unexpected)?;
+    let words = super::safety_words::derive(ticket.group, ticket.secret.key()).await?;
     Ok(TicketPreview {
         inviter: client.profile_of(ticket.inviter).await?.author,
         topic: ticket.name,
         once: ticket.once,
         expires_at: (ticket.until != 0).then(|| UnixMs(ticket.until.saturating_mul(1_000))),
-        words: words.to_string(),
+        words,
     })
 }
 

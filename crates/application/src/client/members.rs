@@ -9,11 +9,11 @@ use kukuri_domain::{
     AuthorId, PeerAddress, TopicName, TopicRef, UnixMs,
     limits::TICKET_ADDRESSES_MAX,
     peer::PeerSpec,
-    roster::{Act, SafetyWords, Ticket},
+    roster::{Act, Ticket},
     topic::Visibility,
 };
 
-use super::{Local, Running, apart, names::check_name};
+use super::{Local, Running, apart, names::check_name, safety_words};
 use crate::{
     Failure,
     catalogue::problems::TalkProblem,
@@ -123,8 +123,7 @@ impl Running {
         let is_on_loopback = self.is_on_loopback().await;
         add_addresses(self.network.as_ref(), &mut ticket.peers, is_on_loopback).await;
         let (id, invite) = (ticket.group, ticket.secret.key());
-        let words = tokio::task::spawn_blocking(move || SafetyWords::of(id, invite));
-        let words = words.await.map_err(Failure::unexpected)?;
+        let words = safety_words::derive(id, invite).await?;
         let log = group.roster().await?.log;
         let statements = log.iter().flat_map(|log| log.statements());
         let mut invites = statements.filter(
@@ -140,7 +139,7 @@ impl Running {
             id,
             once,
             expires_at: (until != 0).then(|| UnixMs(until * 1_000)),
-            words: words.to_string(),
+            words,
             has_meeting_place: until != 0,
         })
     }

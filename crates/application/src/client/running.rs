@@ -73,6 +73,7 @@ impl Running {
                 book: ports.book.clone(),
                 clock: ports.clock.clone(),
                 profile,
+                safety_words: Default::default(),
             },
             operations: Operations::new(engine.clone()),
             engine,

@@ -10,7 +10,7 @@ use kukuri_domain::{
     UnixMs, event, search::SearchQuery, topic::Visibility,
 };
 
-use super::{Before, FindQuery, InboxQuery, Profile, ReadQuery};
+use super::{Before, FindQuery, InboxQuery, Profile, ReadQuery, safety_words::SafetyWordsCache};
 use crate::{
     Code, Failure,
     engine::Roster,
@@ -37,6 +37,7 @@ pub(crate) struct Stored {
     pub(crate) book: Arc<dyn TopicBook>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) profile: Profile,
+    pub(crate) safety_words: SafetyWordsCache,
 }
 
 impl Stored {

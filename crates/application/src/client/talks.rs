@@ -2,7 +2,7 @@
 //!
 //! Owns their views. Must never show a request from a muted author.
 
-use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, TopicRef};
+use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, TopicRef, topic::GroupId};
 
 use super::{Running, Stored, apart, members::naming, names::check_name};
 use crate::{
@@ -77,7 +77,9 @@ impl Running {
             if let Some((talk, joined)) = topic.talk.as_mut().zip(joined) {
                 talk.has_come = Some(joined.has_other());
                 talk.is_over = joined.is_over();
-                talk.words = joined.words().map(|words| words.to_string());
+                if let Some((group, invite)) = joined.unanswered_invite() {
+                    talk.words = Some(self.stored.safety_words.get(group, invite).await?);
+                }
             }
         }
         Ok(())
@@ -118,6 +120,15 @@ impl Stored {
             if is_replaced || muted.contains(&received.by) {
                 continue;
             }
+            let anew_words = match received.invite {
+                _ if !received.begins_anew(&talks) => None,
+                Some(invite) => Some(
+                    self.safety_words
+                        .get(GroupId(received.group.0), invite)
+                        .await?,
+                ),
+                None => Some(String::new()),
+            };
             requests.push(RequestView {
                 id: received.id,
                 by: self.profile_of(received.by).await?.author,
@@ -127,7 +138,7 @@ impl Stored {
                 at: received.at,
                 expires_at: received.until,
                 is_known: received.is_known,
-                anew_words: received.begins_anew(&talks).then(|| received.words.clone()),
+                anew_words,
             });
         }
         requests.sort_by_key(|request| !request.is_known);

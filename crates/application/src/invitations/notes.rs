@@ -12,7 +12,7 @@ use kukuri_domain::{
     AuthorId, EntryKey, EntryValue, EventId, Hlc, SignedEvent, TopicId, TopicKeys, UnixMs,
     event::{Draft, Meaning, TopicTag},
     limits::{EVENT_FUTURE_MS_MAX, INVITATION_MS},
-    roster::{SafetyWords, Ticket},
+    roster::Ticket,
     topic::{GroupId, Visibility},
 };
 use serde::{Serialize, de::DeserializeOwned};
@@ -160,7 +160,7 @@ impl Notes {
             through,
             by,
             group: EventId(ticket.group.0),
-            words: SafetyWords::of(ticket.group, ticket.secret.key()).to_string(),
+            invite: Some(ticket.secret.key()),
             name: ticket.name,
             at: now,
             until: invitation.until,

@@ -4,7 +4,7 @@
 
 use kukuri_domain::{
     AuthorId, EventId, PeerId, TopicId, UnixMs,
-    roster::{Act, InviteKey, Join, Log, SafetyWords, Statement},
+    roster::{Act, InviteKey, Join, Log, Statement},
     topic::GroupId,
 };
 
@@ -118,11 +118,11 @@ impl JoinedTalk {
         self.phase == Phase::Over
     }
 
-    /// The safety words of the request that the other person has yet to accept.
-    pub(crate) fn words(&self) -> Option<SafetyWords> {
+    /// The invite of the request that the other person has yet to accept.
+    pub(crate) fn unanswered_invite(&self) -> Option<(GroupId, InviteKey)> {
         let invite = self.open_invite();
         let (_, key) = invite.filter(|_| self.phase == Phase::Unanswered)?;
-        Some(SafetyWords::of(self.group, key))
+        Some((self.group, key))
     }
 
     /// Orders talks by their founding, alike on all devices. One without a log counts as the newest.
