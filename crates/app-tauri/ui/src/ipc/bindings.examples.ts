@@ -503,7 +503,12 @@ export const backupsView: BackupsView[] = [
       "file": "/media/usb/kukuri.backup",
       "file_bytes": 7,
       "made_at": "2026-11-21T09:26:41.114Z",
-      "missing_keys": []
+      "missing_keys": [
+        {
+          "topic": "lobby",
+          "key": "owner"
+        }
+      ]
     },
     "suggested": "kukuri.backup"
   }
@@ -2466,7 +2471,13 @@ export const membersView: MembersView = {
       "peer_id": "0202020202020202020202020202020202020202020202020202020202020202"
     }
   ],
-  "left": [],
+  "left": [
+    {
+      "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+      "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+      "name": null
+    }
+  ],
   "access": "key_elsewhere"
 };
 
@@ -3123,8 +3134,32 @@ export const ownDevicesView: OwnDevicesView = {
   "can_add": true,
   "is_closed": false,
   "is_removed": false,
-  "checklist": { "removed": [], "unpaired": [], "lines": [], "open_requests": [] },
-  "paired_at": null
+  "paired_at": "2026-11-21T09:26:41.114Z",
+  "checklist": {
+    "removed": [
+      {
+        "peer_id": "0404040404040404040404040404040404040404040404040404040404040404",
+        "name": null,
+        "is_wiped": false
+      }
+    ],
+    "unpaired": [
+      "0505050505050505050505050505050505050505050505050505050505050505"
+    ],
+    "lines": [
+      {
+        "topic": "lobby",
+        "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
+        "cure": {
+          "what": "talk_anew",
+          "with": "0101010101010101010101010101010101010101010101010101010101010101"
+        }
+      }
+    ],
+    "open_requests": [
+      "0101010101010101010101010101010101010101010101010101010101010101"
+    ]
+  }
 };
 
 export const operationView: OperationView = {

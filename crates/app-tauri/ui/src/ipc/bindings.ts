@@ -156,7 +156,7 @@ export type BookmarkView = {
  * Something that has to be mended. Of several the least is named: what is greater may follow
  * from it.
  */
-export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
+export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "knows_nobody" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
 
 /** What to read again after a change on any device of this person. */
 export type Changed = "inbox" | "preferences" | "drafts";
@@ -343,9 +343,9 @@ export type DeviceRemovedView = {
   peer_id: PeerId;
   /** The private topics that it can read no more. */
   topics: Array<TopicName>;
-  /** Those in which only the device can put it out that brought it there. */
+  /** Those in which no key on this device can put it out. */
   kept: Array<TopicName>;
-  /** Those of `topics` that it joined or founded itself. It has their member key, with which a thief can return. */
+  /** Those of `topics` whose member key it had. With that key a thief can return. */
   has_key_of: Array<TopicName>;
   /** Whether the removal has ended the sync. The other devices must be paired again. */
   is_closed: boolean;
@@ -771,6 +771,9 @@ export type Finding =
     standing: Standing;
   }
   | {
+    "kind": "checklist_open"
+  }
+  | {
     "kind": "no_topic_secret";
     /** Which. */
     topic: TopicName;
@@ -908,7 +911,7 @@ export type InboxQuery = {
 /** Why something is in a reader's inbox. */
 export type InboxReason = "mention" | "answer" | "thread" | "reaction" | "quote";
 
-/** An invite that is open. */
+/** An invite. */
 export type InviteView = {
   /** The statement that made it. */
   id: EventId;
@@ -984,7 +987,7 @@ export type LogEntryView = {
   at: string;
   /** Who wrote it; `None` where no statement says whose the key is. */
   by: AuthorView | null;
-  /** The first device of the key that wrote it. */
+  /** The device that wrote a join or a new secret. Any device with the key may have written the others. */
   device: PeerId | null;
   /**
    * Whether the owner key signed it, or let its author in, after the founding. Anybody may hold that key:
@@ -1386,16 +1389,16 @@ export type OwnDevicesView = {
   devices: Array<OwnDeviceView>;
   /** How many joined topics they share. */
   topics: number;
-  /** Whether this device can add others. A device that was added itself cannot. */
+  /** Whether this device can add others. A limited one cannot. */
   can_add: boolean;
   /** Whether the loss of a full device has ended the sync. The devices must be paired again. */
   is_closed: boolean;
   /** Whether another device of the person has removed this one. */
   is_removed: boolean;
-  /** What is left to do after devices were removed. */
-  checklist: ChecklistView;
   /** When this device last paired another one, or was paired. */
   paired_at: string | null;
+  /** What is left to do after devices were removed. */
+  checklist: ChecklistView;
 };
 
 /** What only the owner key can do. */
@@ -2327,7 +2330,10 @@ export type Requests = {
   "delete": { args: { topic: TopicRef; id: EventId }; result: SentView };
   /** The devices of this person, as the private topics know them. */
   "device.list": { args: Record<string, never>; result: OwnDevicesView };
-  /** Shuts a device of this person out of every private topic, for ever. */
+  /**
+   * Puts a device of this person out of every private topic, now and later. `device.list` then has the
+   * checklist.
+   */
   "device.remove": { args: { peer_id: PeerId; loss: Loss }; result: DeviceRemovedView };
   /** Names this device, or another one of this person. */
   "device.rename": { args: { peer_id: PeerId | null; name: string }; result: null };
@@ -2377,7 +2383,7 @@ export type Requests = {
   "operation.result": { args: { id: number }; result: OperationResult | null };
   /**
    * Makes a ticket with which another device becomes this person, and waits for that device for ten
-   * minutes. It ends the ticket before.
+   * minutes. It ends the ticket before. The device is limited unless `kind` says otherwise.
    */
   "pairing.start": { args: { kind: DeviceKind | null }; result: PairingOffer };
   /** Who is connected in this topic, or in any. */
@@ -2445,9 +2451,9 @@ export type Requests = {
   "topic.erase": { args: { topic: TopicRef }; result: null };
   /** Whether another member has heard of this device's latest removal, invite or leave. */
   "topic.heard": { args: { topic: TopicRef }; result: HeardView };
-  /** Makes a ticket for a private topic. */
+  /** Makes a ticket for a private topic. Only the devices of this person see the `label`. */
   "topic.invite": { args: { topic: TopicRef; once: boolean; expires_at: UnixMs | null; label: string | null }; result: TicketView };
-  /** The open invites of a private topic. */
+  /** The open invites of a private topic; with `all`, the closed ones too. */
   "topic.invites": { args: { topic: TopicRef; all: boolean }; result: Array<InviteView> };
   /**
    * Joins a public topic and begins to look for its members. Joining again changes nothing.
@@ -2455,11 +2461,11 @@ export type Requests = {
    * private topic means that one.
    */
   "topic.join": { args: { topic: TopicRef; public: boolean }; result: TopicView };
-  /** Leaves a topic; its posts and its owner key stay in the database. */
+  /** Leaves a topic on all devices. Its posts and its keys stay in the database. */
   "topic.leave": { args: { topic: TopicRef }; result: boolean };
   /** What the others lose if this person leaves a topic. */
   "topic.leave_preview": { args: { topic: TopicRef }; result: LeavePreview };
-  /** The private topics that were left, by name. */
+  /** The private topics and talks that were left, by name. */
   "topic.left": { args: Record<string, never>; result: Array<LeftTopicView> };
   /** The joined topics, by name. */
   "topic.list": { args: Record<string, never>; result: Array<TopicView> };
@@ -2476,7 +2482,10 @@ export type Requests = {
   "topic.remove": { args: { topic: TopicRef; person: AuthorId; since: EventId | null }; result: null };
   /** Gives a private topic another name, for this person alone. */
   "topic.rename": { args: { topic: TopicRef; name: TopicName }; result: TopicView };
-  /** Joins again with the owner key on this device and a new member key. */
+  /**
+   * Joins again with the owner key on this device and a new member key. Once it has compared logs with
+   * another person, the node revokes all invites and removes the owner's other member keys.
+   */
   "topic.return": { args: { topic: TopicRef }; result: TopicView };
   /** Closes one invite, or all. With `since`, who came by it after that statement is out, too. */
   "topic.revoke": { args: { topic: TopicRef; invite: EventId | null; since: EventId | null }; result: null };
