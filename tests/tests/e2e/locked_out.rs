@@ -10,15 +10,15 @@ use bytes::Bytes;
 use futures_util::{StreamExt as _, future::join_all};
 use kukuri_application::{
     ports::{
-        Announcement, Clock as _, DialReport, GroupError, GroupLog, GroupQuestion, GroupSecretName,
-        NetworkError, NetworkEvent, PeerSource as _, Priority, Query, StoredGroup, SyncRequest,
-        TopicBook as _, TopicNetwork as _,
+        Announcement, Clock as _, DialReport, GroupAnswer, GroupError, GroupLog, GroupQuestion,
+        GroupSecretName, NetworkError, NetworkEvent, PeerSource as _, Priority, Query, StoredGroup,
+        SyncRequest, TopicBook as _, TopicNetwork as _,
     },
     testing::deadline,
 };
 use kukuri_domain::{
     EventId, PeerId, TopicName, UnixMs,
-    roster::{EpochKeys, EpochSecret, Log, STATEMENT_KIND, Statement},
+    roster::{Act, EpochKeys, EpochSecret, Log, STATEMENT_KIND, Statement},
     wire::{self, GossipFrame, GroupRefusal},
 };
 use kukuri_infra_iroh::{
@@ -164,7 +164,8 @@ impl Changed {
         }
     }
 
-    /// Asks for the log and for the new secret, and tries each statement as its `Join`.
+    /// Asks for the log and for the new secret, and tries each statement as its `Join`. It learns of its
+    /// removal, and of nothing later.
     async fn check_door_is_closed(&self, member: &TestNode, kept: &StoredGroup, new: EventId) {
         let log = GroupLog::new(kept.statements.clone());
         let questions = [
@@ -177,6 +178,16 @@ impl Changed {
             let (network, spec) = (&self.node.network, member.spec().await);
             let asked = network.ask_group(kept.group, spec.peer, spec.addresses, question.clone());
             let answer = asked.await;
+            if let (GroupQuestion::Show(_), Ok(GroupAnswer::Log { lacked, .. })) =
+                (&question, &answer)
+            {
+                let last = lacked.last().cloned().expect("a statement").verify();
+                let last =
+                    Statement::read(&last.expect("genuine"), kept.group).expect("a statement");
+                assert!(matches!(last.act(), Act::Remove(_)), "{last:?}");
+                assert!(lacked.iter().all(|statement| statement.id() != new));
+                continue;
+            }
             let is_unknown = matches!(answer, Err(GroupError::Refused(GroupRefusal::Unknown)));
             assert!(is_unknown, "{question:?}: {answer:?}");
         }

@@ -123,10 +123,10 @@ fn a_lost_machine_comes_back_and_its_keys_are_shut_out() {
     assert_eq!(devices.len(), 1);
     assert_eq!(devices[0]["peer_id"], after["peer_id"]);
 
-    // Nobody answers the thief's machine, which has all the old keys.
+    // The thief's machine has all the old keys, and learns only that it is out.
     let _thief = up(&stolen);
-    until("the lost device has asked everybody", || {
-        json_of(&stolen, &["topic", "show", "family"])["state"] == "alone"
+    until("the lost device is told", || {
+        json_of(&stolen, &["topic", "show", "family"])["standing"] == "out"
     });
     says(ken, &["post", "family", "only for us"]).check(0, &[]);
     until("mika has it", || posts(&back) == 4);

@@ -302,13 +302,13 @@ async fn what_a_device_read_in_the_inbox_is_told_as_read_and_its_topic_is_not() 
     let fixture = fixture(&Hub::new(), 1, vec![]);
     let client = fixture.node.client();
     let devices = TopicName::of_devices();
-    let founded = fixture.node.engine.found(devices.clone()).await;
-    founded.expect("founded");
+    let founded = fixture.node.engine.found(devices).await;
+    let devices = founded.expect("founded");
     let mut events = client.subscribe_all().await.expect("running");
     for key in ["another", "inbox"] {
         let value = EntryValue::new(b"a mark".to_vec()).expect("short");
         let write = EntryWrite::new(key.parse().expect("a key"), Some(value));
-        let written = client.write_entries(devices.clone(), vec![write]).await;
+        let written = devices.write_entries(vec![write]).await;
         written.expect("written");
     }
     let told = within(events.next()).await.expect("the node runs");
