@@ -36,3 +36,13 @@ it.each(["read", "readAll"] as const)("shows %s at once, and the node keeps it",
   await vi.advanceTimersByTimeAsync(2000);
   expect(countNew(useInbox.getState())).toBe(0);
 });
+
+it("calls nothing new that is older than the first window, however early it is opened", async () => {
+  localStorage.clear();
+  freshMock();
+  await useApp.getState().start();
+  useInbox.getState().refresh();
+  await vi.advanceTimersByTimeAsync(0);
+  expect(useInbox.getState().items).not.toEqual([]);
+  expect(countNew(useInbox.getState())).toBe(0);
+});

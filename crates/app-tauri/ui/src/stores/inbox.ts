@@ -4,6 +4,7 @@ import { create } from "zustand";
 import { paced, type Paced } from "../domain/pace";
 import * as ipc from "../ipc";
 import type { AppError, InboxItemView, InboxReason } from "../ipc/bindings";
+import { handOver } from "./handover";
 import { PAGE, withOlder } from "./older";
 import { useThread } from "./thread";
 
@@ -59,6 +60,8 @@ export const useInbox = create<InboxStore>((set, get) => {
     void ipc.markInboxRead([...ids].slice(0, ITEMS_MAX), until).catch(() => null);
   };
   const load = async () => {
+    // Until the node has the read marks, it calls old items new.
+    await handOver();
     try {
       // Another device may have read older items, too.
       const lastNew = get().items.findLastIndex((item) => item.is_new);

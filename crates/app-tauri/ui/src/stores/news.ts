@@ -39,6 +39,7 @@ const LOOK_AGAIN_MS = 5_000;
 const COLLECT_MS = 100;
 
 let stop: (() => void) | null = null;
+let lookTimer: ReturnType<typeof setTimeout> | undefined;
 let onAuthor: (author: AuthorView) => void = () => undefined;
 let isForMe: (post: PostView) => boolean = () => false;
 let ownKey = "";
@@ -77,14 +78,11 @@ export async function begin(
   // The timeline comes first.
   useMembers.getState().refresh();
   const firstPosts = useTimeline.getState().readAhead();
-  setTimeout(() => {
+  lookTimer = setTimeout(() => {
     if (opens !== undefined) void firstPosts.then(() => useTimeline.getState().fill(opens.id));
     void lookForMentions(useTopics.getState().topics, isForMe);
-    // The first load hands over the read marks that the inbox needs.
-    void loadPreferences().then(() => {
-      useInbox.getState().refresh();
-      return saveDrafts();
-    });
+    void loadPreferences().then(saveDrafts);
+    useInbox.getState().refresh();
     useRequests.getState().refresh();
     useLeft.getState().refresh();
     useUnheard.getState().refresh();
@@ -96,6 +94,7 @@ export async function begin(
 export function listenAnew(): void {
   stop?.();
   stop = null;
+  clearTimeout(lookTimer);
   lookAgain.cancel();
 }
 
