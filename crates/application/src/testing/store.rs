@@ -11,13 +11,13 @@ mod timeline;
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
-    sync::{Arc, Mutex, MutexGuard},
+    sync::{Arc, Mutex, MutexGuard, OnceLock},
 };
 
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
-    event::is_post,
+    event::{is_post, membership::Member},
 };
 use tokio::sync::watch;
 
@@ -93,6 +93,8 @@ struct Topic {
     now: UnixMs,
     rows: BTreeMap<EventOrder, Row>,
     places: HashMap<EventId, EventOrder>,
+    /// The rows as the sync set sees them, until the next write.
+    members: OnceLock<Vec<Member>>,
     read_up_to: Option<EventOrder>,
     bookmarks: BTreeMap<EventId, BookmarkRecord>,
     horizon: watch::Sender<UnixMs>,
@@ -154,6 +156,7 @@ impl Topic {
             now: self.now,
             rows: self.rows.clone(),
             places: self.places.clone(),
+            members: self.members.clone(),
             read_up_to: self.read_up_to,
             bookmarks: self.bookmarks.clone(),
             horizon: watch::Sender::new(self.horizon()),
@@ -367,7 +370,11 @@ impl MemoryStore {
         topic: TopicId,
         write: impl FnOnce(&mut Topic) -> T,
     ) -> Result<T, StoreError> {
-        self.write_all(|state| write(state.topics.entry(topic).or_default()))
+        self.write_all(|state| {
+            let topic = state.topics.entry(topic).or_default();
+            topic.members.take();
+            write(topic)
+        })
     }
 
     fn write_all<T>(&self, write: impl FnOnce(&mut State) -> T) -> Result<T, StoreError> {

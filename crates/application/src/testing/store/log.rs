@@ -1,4 +1,4 @@
-//! The fake's event log. It computes the sync set from the rules on every call.
+//! The fake's event log. It computes the sync set from the rules after every write.
 
 use std::{collections::BTreeSet, ops::Range};
 
@@ -197,12 +197,13 @@ impl EventLog for MemoryStore {
 
 impl State {
     pub(super) fn sync_set(&self, topic: TopicId) -> SyncSet {
-        let rows = self.topics.get(&topic).into_iter();
-        let members = rows.flat_map(|t| t.rows.values().map(|row| t.member(row)));
+        let Some(topic) = self.topics.get(&topic) else {
+            return SyncSet::default();
+        };
+        let members = || topic.rows.values().map(|row| topic.member(row)).collect();
+        let members = topic.members.get_or_init(members).iter().copied();
         let mut set = SyncSet::new(members, self.now);
-        if let Some(topic) = self.topics.get(&topic) {
-            set.forget_before(topic.horizon());
-        }
+        set.forget_before(topic.horizon());
         set
     }
 }
