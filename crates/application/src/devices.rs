@@ -46,8 +46,8 @@ use names::NAME;
 use own_keys::{OwnKey, OwnKeys};
 use record::{Record, Status};
 pub(crate) use stored::{
-    change_devices_topic, check_devices_topic, current_topic, missing_keys, preferences_topic,
-    record_lost,
+    change_devices_topic, check_devices_topic, current_topic, device_names, missing_keys,
+    preferences_topic, record_lost,
 };
 
 const WRITES_PER_BATCH: usize = 256;

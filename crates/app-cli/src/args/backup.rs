@@ -46,7 +46,7 @@ pub struct BackupArgs {
 pub struct RestoreArgs {
     /// The backup; - is standard input
     pub file: PathBuf,
-    /// Remove this lost device from your private topics for ever: at least 8 digits of its key, 'all' or 'none'
+    /// Remove this lost device from your private topics for ever: its name, at least 8 digits of its key, 'all' or 'none'
     #[arg(long, value_name = "DEVICE")]
     pub lost: Vec<String>,
     /// Nobody can get into the lost devices: they were erased or destroyed

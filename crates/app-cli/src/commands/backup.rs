@@ -170,7 +170,7 @@ async fn lost(
     }
 }
 
-/// The devices that somebody names by digits of either key.
+/// The devices that somebody names, by name or by digits of either key.
 fn chosen(
     words: &[String],
     devices: &[EarlierDeviceView],
@@ -180,7 +180,9 @@ fn chosen(
         let digits = word.to_lowercase();
         let is_meant = |device: &EarlierDeviceView| {
             let keys = [device.peer_id.to_string(), device.device.to_string()];
+            let name = device.name.as_deref().map(str::to_lowercase);
             digits == "all"
+                || name.as_ref() == Some(&digits)
                 || (digits.len() >= 8 && keys.iter().any(|key| key.starts_with(&digits)))
         };
         let meant = (0..devices.len()).filter(|at| is_meant(&devices[*at]));
@@ -191,7 +193,7 @@ fn chosen(
             let message = format!("'{}' is none of your earlier devices", text::one_line(word));
             return Err(Failure::new(Code::NotFound, message)
                 .detail(format!("they are: {}", known.join(", ")))
-                .hint("give at least the first 8 digits that are shown"));
+                .hint("give its name, or at least the first 8 digits that are shown"));
         }
         if meant.len() > 1 && digits != "all" {
             let message = format!("'{digits}' fits more than one device");
@@ -209,10 +211,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lost_device_is_named_by_its_digits() {
+    fn a_lost_device_is_named_by_its_name_or_digits() {
         let device = |byte| EarlierDeviceView {
             peer_id: PeerId([byte; 32]),
             device: DeviceId([byte + 1; 32]),
+            name: (byte == 0x4a).then(|| "My Phone".to_owned()),
             made_backup: false,
             topics: Vec::new(),
         };
@@ -226,6 +229,7 @@ mod tests {
         check(&["none"], &[]);
         check(&["all"], &[0x3f, 0x4a]);
         check(&["3F3F3F3F"], &[0x3f]);
+        check(&["my phone"], &[0x4a]);
         check(&["4a4a4a4a", "404040404040"], &[0x3f, 0x4a]);
         for wrong in ["3f", "00000000", "x"] {
             let failure = chosen(&[wrong.to_owned()], &devices).expect_err("it names none");

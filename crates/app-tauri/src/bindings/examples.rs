@@ -172,6 +172,7 @@ fn opened_backup() -> OpenedBackupView {
     let device = EarlierDeviceView {
         peer_id: PeerId([2; 32]),
         device: DeviceId([3; 32]),
+        name: Some("laptop".to_owned()),
         made_backup: true,
         topics: vec!["lobby".parse().expect("a name")],
     };

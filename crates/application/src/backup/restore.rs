@@ -16,7 +16,7 @@ use kukuri_domain::{
 
 use crate::{
     catalogue::problems::BackupProblem,
-    devices::record_lost,
+    devices::{device_names, record_lost},
     engine::Roster,
     failure::Failure,
     keys::{import_identity, of_setup, random_secret},
@@ -181,11 +181,13 @@ impl Restore {
                 topics.extend(name);
             }
         }
+        let names = device_names(self.book.as_ref()).await?;
         let devices = devices
             .into_iter()
             .map(|((device, peer_id), topics)| EarlierDeviceView {
                 peer_id,
                 device,
+                name: names.get(&device).cloned(),
                 made_backup: device == self.contents.device,
                 topics,
             });

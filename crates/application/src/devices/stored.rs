@@ -2,7 +2,7 @@
 //!
 //! Must never change the record beside a running node, which orders its own updates.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
     AuthorId, DeviceId, PeerId, TopicId, UnixMs,
@@ -49,6 +49,13 @@ async fn devices_topics(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, Failur
     let mut joined = book.joined().await?;
     joined.retain(|topic| topic.visibility == Visibility::Private && topic.name.is_of_devices());
     Ok(joined)
+}
+
+/// The names that the profile knows for its person's devices.
+pub(crate) async fn device_names(
+    book: &dyn TopicBook,
+) -> Result<BTreeMap<DeviceId, String>, Failure> {
+    Ok(Record::load(book).await?.names)
 }
 
 /// Records the lost devices of a restored profile. Before its node gives any place or key, it closes the

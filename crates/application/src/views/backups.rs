@@ -69,6 +69,8 @@ pub struct EarlierDeviceView {
     /// Its key.
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub device: DeviceId,
+    /// Its name, if the backup knows one.
+    pub name: Option<String>,
     /// Whether it made the backup.
     pub made_backup: bool,
     /// The private topics that it can read.

@@ -102,13 +102,19 @@ pub fn backup_progress(stage: String, percent: u64) -> String {
 
 /// The devices among which the lost ones are.
 pub fn earlier_devices(devices: &[EarlierDeviceView]) -> String {
-    let mut rows = vec![[say!("device"), say!("private topics"), String::new()]];
+    let mut rows = vec![[
+        say!("device"),
+        say!("name"),
+        say!("private topics"),
+        String::new(),
+    ]];
     rows.extend(devices.iter().map(|device| {
         let note = match device.made_backup {
             true => say!("made this backup"),
             false => String::new(),
         };
-        [device.peer_id.short(), named(&device.topics), note]
+        let name = text::one_line(device.name.as_deref().unwrap_or("-"));
+        [device.peer_id.short(), name, named(&device.topics), note]
     }));
     let heading = say!("These devices of yours can read your private topics:");
     format!("{heading}\n{}", table(&rows))

@@ -652,6 +652,7 @@ export const openedBackupView: OpenedBackupView = {
     {
       "peer_id": "0202020202020202020202020202020202020202020202020202020202020202",
       "device": "0303030303030303030303030303030303030303030303030303030303030303",
+      "name": "laptop",
       "made_backup": true,
       "topics": [
         "lobby"

@@ -412,6 +412,8 @@ export type EarlierDeviceView = {
   peer_id: PeerId;
   /** Its key. */
   device: string;
+  /** Its name, if the backup knows one. */
+  name: string | null;
   /** Whether it made the backup. */
   made_backup: boolean;
   /** The private topics that it can read. */

@@ -48,6 +48,7 @@ export const DEVICES: readonly OwnDeviceView[] = [
 const EARLIER: readonly EarlierDeviceView[] = DEVICES.map((device) => ({
   peer_id: device.peer_id,
   device: device.device,
+  name: device.name,
   made_backup: device.is_this,
   topics: device.topics,
 }));

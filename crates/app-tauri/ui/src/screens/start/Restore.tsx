@@ -10,7 +10,7 @@ import { SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
 import { Working } from "../../components/Working";
 import { WORST_LOSS } from "../../domain/checklist";
-import { isolated, nameOf } from "../../domain/names";
+import { givenName, isolated, nameOf } from "../../domain/names";
 import { daysSince } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
@@ -72,7 +72,7 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
                   }}
                 />
                 <span>
-                  {t.devices.named(device.peer_id)}
+                  <bdi>{givenName(device.name) ?? t.devices.named(device.peer_id)}</bdi>
                   <span className="help">
                     {[
                       ...(device.made_backup ? [t.devices.madeIt] : []),
