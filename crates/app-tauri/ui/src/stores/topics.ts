@@ -1,5 +1,6 @@
 // The joined topics and their counts. Asked again at most once a second, however much happens.
 import { create } from "zustand";
+import { isMember } from "../domain/groups";
 import { paced, type Paced } from "../domain/pace";
 import { keptIfSame } from "../domain/same";
 import * as ipc from "../ipc";
@@ -119,6 +120,14 @@ export function useTopic(id: TopicId | null): TopicView | undefined {
   const joined = useTopics((store) => store.topics.find((topic) => topic.id === id));
   const left = useLeftTopic(id);
   return joined ?? left;
+}
+
+/** Whether it is a private topic that this device has left, or is not in. */
+export function useIsReadOnly(id: TopicId): boolean {
+  const isOut = useTopics(({ topics }) =>
+    topics.some((topic) => topic.id === id && topic.visibility === "private" && !isMember(topic)),
+  );
+  return useLeftTopic(id) !== undefined || isOut;
 }
 
 /** The name of such a topic, for display. Empty for any other id. */

@@ -9,6 +9,7 @@ import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
 import { react, showPerson } from "../../stores/actions";
 import { useEdits } from "../../stores/edits";
+import { useIsReadOnly } from "../../stores/topics";
 import { Avatar } from "../Avatar";
 import { ContextMenu, pointOf, type Point } from "../ContextMenu";
 import { isTyping } from "../focus";
@@ -70,6 +71,7 @@ export const Post = memo(function Post(props: PostProps) {
   const content = textOf(post);
   const edit = useEdits((store) => (store.edit?.id === id ? store.edit : null));
   const isOwn = pubkey === own.pubkey;
+  const isReadOnly = useIsReadOnly(topic);
   const isDeleted = post.deleted_at !== null;
   const at = writtenAt(post);
   const isMention = !isDeleted && !isOwn && isMentioned(content, own.name);
@@ -209,6 +211,7 @@ export const Post = memo(function Post(props: PostProps) {
             ) : null}
             <Reactions
               reactions={post.reactions}
+              isReadOnly={isReadOnly}
               onReact={(reaction) => void react(topic, id, reaction)}
             />
             {isOwn ? <Strand state={post.state} isOffline={props.isOffline === true} /> : null}
@@ -228,6 +231,7 @@ export const Post = memo(function Post(props: PostProps) {
           topic={topic}
           post={post}
           isOwn={isOwn}
+          isReadOnly={isReadOnly}
           isPicking={props.onPick === undefined ? isPickingHere : props.isPicking === true}
           onPick={pick}
           onReply={wishes.onReply}
@@ -238,7 +242,7 @@ export const Post = memo(function Post(props: PostProps) {
         <ContextMenu
           at={menu.at}
           label={t.moreOf}
-          items={itemsOf({ topic, post, isOwn }, wishes, menu.under, t)}
+          items={itemsOf({ topic, post, isOwn, isReadOnly }, wishes, menu.under, t)}
           onClose={() => {
             setMenu(null);
           }}

@@ -2,17 +2,13 @@
 import { useState } from "react";
 import { Ellipsis, Reply, SmilePlus } from "lucide-react";
 import { useText } from "../../i18n";
-import type { PostView } from "../../ipc/bindings";
 import { react } from "../../stores/actions";
 import { IconButton } from "../Button";
 import { Menu } from "../Menu";
-import { itemsOf, NOTHING_UNDER } from "./postMenu";
+import { itemsOf, NOTHING_UNDER, type Subject } from "./postMenu";
 import { ReactionPicker } from "./ReactionPicker";
 
-type PostToolsProps = {
-  topic: string;
-  post: PostView;
-  isOwn: boolean;
+type PostToolsProps = Subject & {
   isPicking: boolean;
   onPick: (isPicking: boolean) => void;
   onReply: () => void;
@@ -33,19 +29,23 @@ export function PostTools(props: PostToolsProps) {
   };
   return (
     <div className={isMenuOpen || isPicking ? "post-tools post-tools-open" : "post-tools"}>
-      <IconButton
-        label={t.reactTo}
-        aria-expanded={isPicking}
-        onClick={() => {
-          setMenuOpen(false);
-          onPick(!isPicking);
-        }}
-      >
-        <SmilePlus {...icon} />
-      </IconButton>
-      <IconButton label={t.replyTo} onClick={onReply}>
-        <Reply {...icon} />
-      </IconButton>
+      {props.isReadOnly ? null : (
+        <>
+          <IconButton
+            label={t.reactTo}
+            aria-expanded={isPicking}
+            onClick={() => {
+              setMenuOpen(false);
+              onPick(!isPicking);
+            }}
+          >
+            <SmilePlus {...icon} />
+          </IconButton>
+          <IconButton label={t.replyTo} onClick={onReply}>
+            <Reply {...icon} />
+          </IconButton>
+        </>
+      )}
       <IconButton
         label={t.moreOf}
         aria-haspopup="menu"

@@ -5,12 +5,16 @@ import { useText } from "../../i18n";
 import type { ReactionView } from "../../ipc/bindings";
 import { signOf } from "./reactions";
 
-type ReactionsProps = { reactions: readonly ReactionView[]; onReact: (content: string) => void };
+type ReactionsProps = {
+  reactions: readonly ReactionView[];
+  isReadOnly: boolean;
+  onReact: (content: string) => void;
+};
 
 /** Kinds of reaction shown with one post, at most. */
 const KINDS_MAX = 12;
 
-export function Reactions({ reactions, onReact }: ReactionsProps) {
+export function Reactions({ reactions, isReadOnly, onReact }: ReactionsProps) {
   const t = useText();
   const shown = reactions.filter((one) => signOf(one.content) ?? cleanName(one.content) !== "");
   if (shown.length === 0) return null;
@@ -26,6 +30,7 @@ export function Reactions({ reactions, onReact }: ReactionsProps) {
             key={reaction.content}
             type="button"
             className={isOwn ? "reaction reaction-own" : "reaction"}
+            disabled={isReadOnly}
             aria-pressed={isOwn}
             aria-label={t.reactionCount(sign?.name(t) ?? word, reaction.count)}
             title={sign?.name(t) ?? word}

@@ -34,10 +34,15 @@ export type Under = { marked: string; address: string };
 
 export const NOTHING_UNDER: Under = { marked: "", address: "" };
 
+/** The items that write to the topic. */
+const WRITING = ["reply", "edit", "react", "quote", "delete"];
+
+export type Subject = { topic: string; post: PostView; isOwn: boolean; isReadOnly: boolean };
+
 type Wishes = { onReply: () => void; onReact: () => void; onOpen: (() => void) | null };
 
 export function itemsOf(
-  { topic, post, isOwn }: { topic: string; post: PostView; isOwn: boolean },
+  { topic, post, isOwn, isReadOnly }: Subject,
   wishes: Wishes,
   { marked, address }: Under,
   t: Text,
@@ -99,5 +104,5 @@ export function itemsOf(
       : of("mute", t.muteAuthor(isolated(nameOf(post.author))), <VolumeX {...ICON} />, () => {
           void muteAuthor(post.author);
         }),
-  ];
+  ].filter(({ key }) => !(isReadOnly && WRITING.includes(key)));
 }

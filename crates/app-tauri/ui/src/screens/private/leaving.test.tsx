@@ -13,7 +13,7 @@ import { useDrafts } from "../../stores/drafts";
 import { useLeft } from "../../stores/left";
 import { useUnheard } from "../../stores/unheard";
 import { useView } from "../../stores/view";
-import { argsOf, composer, openApp, topics } from "../../testing/app";
+import { argsOf, composer, openApp, postWith, topics } from "../../testing/app";
 
 const dialog = () => within(screen.getByRole("dialog"));
 const NOT_YET = "No member has heard of your latest change yet. Keep kukuri running.";
@@ -61,6 +61,12 @@ describe("a topic that was left", () => {
     expect(screen.queryByRole("textbox", { name: /Write to/ })).toBeNull();
     expect(screen.queryByRole("tab")).toBeNull();
     expect(screen.queryByRole("button", { name: "Return as the owner" })).toBeNull();
+    const post = postWith(/spare key for the rack/);
+    await user.hover(post);
+    expect(within(post).queryByRole("button", { name: "Reply" })).toBeNull();
+    await user.pointer({ keys: "[MouseRight]", target: post });
+    screen.getByRole("menuitem", { name: "Copy text" });
+    expect(screen.queryByRole("menuitem", { name: /^(Reply|React|Edit|Delete)/ })).toBeNull();
   });
 
   it("is erased with its draft only after its owner key was named", async () => {
