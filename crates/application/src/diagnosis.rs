@@ -24,11 +24,15 @@ use crate::{
 const ASKED_MS: u64 = 10_000;
 
 /// The first thing that has to be mended; `None` while everything works, and while not everybody was
-/// asked. `is_put_off` is as in [`standing`].
-pub fn of_topic(explained: &ExplainView, relay: RelayView, is_put_off: bool) -> Option<Cause> {
+/// asked. `put_off_as` is as in [`standing`].
+pub fn of_topic(
+    explained: &ExplainView,
+    relay: RelayView,
+    put_off_as: Option<Standing>,
+) -> Option<Cause> {
     let topic = &explained.topic;
     storage(topic)
-        .or_else(|| standing(topic.standing?, topic.epoch, is_put_off))
+        .or_else(|| standing(topic.standing?, topic.epoch, put_off_as))
         .or_else(|| own_clock(&topic.clock))
         .or_else(|| match explained.peers.is_empty() {
             true => absence(explained, relay),
@@ -46,14 +50,17 @@ fn storage(topic: &TopicView) -> Option<Cause> {
     })
 }
 
-/// What keeps this device out of a private topic. `is_put_off` says that a peer answered it, and
-/// neither let it in nor refused it for good.
-pub fn standing(standing: Standing, epoch: Epoch, is_put_off: bool) -> Option<Cause> {
+/// What keeps this device out of a private topic. `put_off_as` is what a peer answered that neither
+/// let it in nor ended its wait.
+pub fn standing(standing: Standing, epoch: Epoch, put_off_as: Option<Standing>) -> Option<Cause> {
     match standing {
         Standing::In if epoch == Epoch(0) => Some(Cause::NoSecretYet),
         Standing::In => None,
-        Standing::Waiting if is_put_off => Some(Cause::NoLogYet),
-        Standing::Waiting => Some(Cause::NoMemberOnline),
+        Standing::Waiting => match put_off_as {
+            None => Some(Cause::NoMemberOnline),
+            Some(Standing::Waiting) => Some(Cause::NoLogYet),
+            Some(refusal) => self::standing(refusal, epoch, None),
+        },
         Standing::Out => Some(Cause::Removed),
         Standing::InviteEnded => Some(Cause::InviteEnded),
         Standing::InviteWithdrawn => Some(Cause::InviteWithdrawn),

@@ -318,6 +318,7 @@ impl Membership {
         let wakes = [
             self.poll_refreshes(now),
             self.keep_entering(now),
+            self.expire_refusal(now),
             self.ask_former_peers(now),
             self.keep_telling(now),
             self.return_to_others(now),

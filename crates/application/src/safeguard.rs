@@ -18,6 +18,8 @@ pub enum Safeguard {
     ShowLogToNeighbours,
     /// The loss of a full device closes the devices' topic.
     CloseDevicesTopic,
+    /// A device reports a loss in the topics that it shares with unpaired devices.
+    ReportLosses,
     /// The node remembers a removed device, and puts it out of topics that it learns of later.
     RememberRemovedDevices,
     /// A full device gets the member keys of the person.
@@ -60,13 +62,14 @@ mod switches {
 
     impl Safeguard {
         /// Every safeguard.
-        pub const ALL: [Self; 16] = [
+        pub const ALL: [Self; 17] = [
             Self::KeepKeysOnAccept,
             Self::KeepKeysOnLeave,
             Self::RefuseLeftKeys,
             Self::KeepEndedInvites,
             Self::ShowLogToNeighbours,
             Self::CloseDevicesTopic,
+            Self::ReportLosses,
             Self::RememberRemovedDevices,
             Self::ShareMemberKeys,
             Self::ReturnDevices,

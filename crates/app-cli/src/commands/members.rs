@@ -9,6 +9,7 @@ use std::{path::Path, time::Duration};
 
 use kukuri_application::{
     catalogue::problems::MemberRemedy,
+    causes::Cause,
     views::{AuthorView, Standing, TopicEvent, TopicView},
 };
 use kukuri_domain::{AuthorId, EventId, EventRef, TopicName, TopicRef, roster::Ticket};
@@ -208,14 +209,25 @@ async fn wait_to_be_let_in(
             return match standing {
                 // Its members may all be away.
                 Standing::In => Ok(view),
-                _ => Err(Failure::new(
-                    Code::Network,
-                    format!("no member of #{} has answered yet", view.name),
-                )
-                .hint("keep your node running, it goes on asking: kukuri up")),
+                _ => Err(still_waiting(client, topic, &view.name).await),
             };
         }
     }
+}
+
+/// Why the wait has not ended. A peer from the invite's meeting place may have refused the ticket.
+async fn still_waiting(client: &Client, topic: &TopicRef, name: &TopicName) -> Failure {
+    let explained = client.explain(topic).await.ok();
+    let diagnosis = explained.and_then(|explained| explained.conclusion.diagnosis);
+    let message = match diagnosis.map(|diagnosis| diagnosis.cause) {
+        Some(cause @ (Cause::InviteEnded | Cause::InviteWithdrawn | Cause::InviteUsed)) => format!(
+            "no device that the ticket for #{name} names has answered yet; another peer says: {}",
+            cause.words().en
+        ),
+        _ => format!("no member of #{name} has answered yet"),
+    };
+    Failure::new(Code::Network, message)
+        .hint("keep your node running, it goes on asking: kukuri up")
 }
 
 /// `kukuri topic members`

@@ -121,7 +121,36 @@ impl Devices {
             return Ok(());
         }
         let removed: Vec<DeviceId> = reviewed.record.removed.keys().copied().collect();
-        self.put_out(reviewed, &removed).await
+        self.put_out(reviewed, &removed).await?;
+        self.report_losses(reviewed).await
+    }
+
+    /// Tells unpaired devices of each full device that the user removed. They may still sync with it, and
+    /// can hear of that only in a topic that they share with this device.
+    async fn report_losses(&self, reviewed: &Reviewed) -> Result<(), Failure> {
+        let record = &reviewed.record;
+        let shared = reviewed.open.as_ref().map(|(shared, _)| &shared.own);
+        let is_unpaired = |device: &DeviceId| {
+            *device != self.me()
+                && !record.removed.contains_key(device)
+                && !shared.is_some_and(|shared| shared.has_place(*device))
+        };
+        for topic in &reviewed.others {
+            if topic.is_of_devices() || !topic.own.places().keys().any(is_unpaired) {
+                continue;
+            }
+            for (&device, removal) in &record.removed {
+                let mut told = topic.own.removals();
+                if Safeguard::ReportLosses.is_on()
+                    && removal.loss.is_some()
+                    && !record.is_limited(device)
+                    && !told.any(|(_, put_out)| put_out.device == device)
+                {
+                    try_command(topic, Command::ReportLoss(device)).await?;
+                }
+            }
+        }
+        Ok(())
     }
 
     pub(super) async fn put_out(

@@ -121,7 +121,7 @@ fn with(mut view: ExplainView, change: impl FnOnce(&mut TopicView)) -> ExplainVi
 
 #[track_caller]
 fn check(view: &ExplainView, expected: Option<Cause>) {
-    assert_eq!(of_topic(view, NO_RELAY, false), expected, "{view:#?}");
+    assert_eq!(of_topic(view, NO_RELAY, None), expected, "{view:#?}");
 }
 
 #[test]
@@ -214,7 +214,7 @@ fn a_silent_relay_is_named_where_one_is_used() {
         enabled: true,
         connected,
     };
-    let cause = |connected| of_topic(&silent, relay(connected), false);
+    let cause = |connected| of_topic(&silent, relay(connected), None);
     assert_eq!(cause(false), Some(Cause::RelayDown));
     assert_eq!(cause(true), Some(Cause::NoWayThrough));
 }
@@ -245,8 +245,9 @@ fn what_is_wrong_on_this_machine_comes_first() {
     );
     check(&stands(Standing::InviteUsed, 0), Some(Cause::InviteUsed));
     check(&stands(Standing::Full, 0), Some(Cause::NotInTopic));
-    let put_off = of_topic(&stands(Standing::Waiting, 0), NO_RELAY, true);
-    assert_eq!(put_off, Some(Cause::NoLogYet));
+    let put_off_as = |answer| of_topic(&stands(Standing::Waiting, 0), NO_RELAY, Some(answer));
+    assert_eq!(put_off_as(Standing::Waiting), Some(Cause::NoLogYet));
+    assert_eq!(put_off_as(Standing::InviteUsed), Some(Cause::InviteUsed));
     check(&stands(Standing::Waiting, 0), Some(Cause::NoMemberOnline));
     check(&stands(Standing::In, 0), Some(Cause::NoSecretYet));
     check(&stands(Standing::In, 2), Some(Cause::NobodyElse));

@@ -155,7 +155,7 @@ pub(super) fn private_topics<'a>(
             let topic = topic.clone();
             let outcome = Outcome::warn(Finding::NotInTopic { topic, standing });
             // Only the node knows whether somebody answers: `members::private` asks it.
-            let cause = diagnosis::standing(standing, epoch, false);
+            let cause = diagnosis::standing(standing, epoch, None);
             return Some(outcome.with_cause(cause.unwrap_or(Cause::NotInTopic)));
         }
         joined += 1;

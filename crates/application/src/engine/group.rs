@@ -130,7 +130,7 @@ impl Group {
         let (standing, stands) = watch::channel(Stands {
             standing: membership.standing(),
             trouble: None,
-            is_put_off: false,
+            put_off_as: None,
         });
         let current = Current::default();
         let epochs = Epochs {
@@ -511,9 +511,9 @@ impl GroupActor {
         for effect in self.membership.handle(input, now) {
             self.carry_out(effect);
         }
-        let is_put_off = self.membership.is_put_off();
+        let put_off_as = self.membership.put_off_as();
         self.standing.send_if_modified(|stands| {
-            std::mem::replace(&mut stands.is_put_off, is_put_off) != is_put_off
+            std::mem::replace(&mut stands.put_off_as, put_off_as) != put_off_as
         });
         self.show_state();
         if self.topic.is_some() {

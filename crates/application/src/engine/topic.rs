@@ -488,8 +488,8 @@ impl TopicHandle {
             conclusion: Conclusion::default(),
         };
         let relay = self.ports.network.status().await.relay;
-        let is_put_off = self.group.as_ref().is_some_and(GroupHandle::is_put_off);
-        let cause = diagnosis::of_topic(&explained, relay, is_put_off);
+        let put_off_as = self.group.as_ref().and_then(GroupHandle::put_off_as);
+        let cause = diagnosis::of_topic(&explained, relay, put_off_as);
         explained.conclusion = cause.map(Diagnosis::from).into();
         Ok(explained)
     }

@@ -58,6 +58,7 @@ impl Membership {
             Command::NameAdmin(person) => self.name_admin(person, now),
             Command::AddDevice { device, endpoint } => self.add_device(device, endpoint, now),
             Command::PutOut(device) => self.put_out(device, now),
+            Command::ReportLoss(device) => self.report_loss(device, now),
             Command::CopyOwnerKey | Command::ForgetOwnerKey => Err(Refused::NotTheOwner),
             Command::TakeOwnerKey(key) => self.take_owner_key(key.secret),
             Command::CopyMemberKey => self.copy_member_key(),

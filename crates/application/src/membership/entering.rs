@@ -30,6 +30,9 @@ const ATTEMPTS_MAX: usize = 8;
 /// Peers from a meeting place that one wait asks. A further one replaces the oldest.
 const LISTED_MAX: usize = 256;
 
+/// How long a device that is in shows the refusal of a ticket as its standing, in milliseconds.
+const REFUSAL_SHOWN_MS: u64 = 30_000;
+
 /// The own `Join`s that are not in the log.
 #[derive(Debug, Default)]
 pub(super) struct Entering {
@@ -37,6 +40,8 @@ pub(super) struct Entering {
     attempts: Vec<Attempt>,
     /// Present while the newest attempt has no outcome.
     wait: Option<Wait>,
+    /// A refusal that this device got while it was in, and until when it is shown. It is not stored.
+    brief_refusal: Option<(Standing, u64)>,
 }
 
 /// The use of one ticket.
@@ -71,7 +76,7 @@ struct Wait {
     peers: Tries,
     /// Those of them that only a meeting place named, the oldest first.
     listed: Vec<PeerId>,
-    listed_refusal: Option<GroupRefusal>,
+    listed_refusal: Option<Standing>,
     /// Those that answered when they were asked last, and those that did not.
     answering: BTreeSet<PeerId>,
     silent: BTreeSet<PeerId>,
@@ -145,7 +150,11 @@ impl Entering {
         let attempts: Vec<Attempt> = attempts.collect();
         let waiting = attempts.last().filter(|last| last.outcome.is_none());
         let wait = waiting.map(Wait::new);
-        Self { attempts, wait }
+        Self {
+            attempts,
+            wait,
+            brief_refusal: None,
+        }
     }
 
     pub(super) fn is_waiting(&self) -> bool {
@@ -155,7 +164,8 @@ impl Entering {
     /// Why the last ticket did not let this device in.
     pub(super) fn refusal(&self) -> Option<Standing> {
         let outcome = self.attempts.last()?.outcome;
-        outcome.filter(|outcome| *outcome != Standing::Out)
+        let brief = self.brief_refusal.map(|(refusal, _)| refusal);
+        brief.or(outcome.filter(|outcome| *outcome != Standing::Out))
     }
 
     /// Asks everybody again: the network has changed.
@@ -179,10 +189,13 @@ impl Entering {
 }
 
 impl Membership {
-    /// Whether this device still waits to be let in although a peer answers it.
-    pub fn is_put_off(&self) -> bool {
-        let wait = self.entering.wait.as_ref();
-        wait.is_some_and(|wait| !wait.answering.is_empty())
+    /// What peers answer while this device waits to be let in; `None` if none does. A refusal is that of
+    /// a peer from the meeting place. It ends no wait, because anybody may be listed.
+    pub fn put_off_as(&self) -> Option<Standing> {
+        let wait = self.entering.wait.as_ref()?;
+        let is_answered = !wait.answering.is_empty();
+        wait.listed_refusal
+            .or(is_answered.then_some(Standing::Waiting))
     }
 
     /// The invite by which this device waits to join, if it has an end and so a meeting place.
@@ -190,11 +203,6 @@ impl Membership {
         let attempt = self.entering.waiting()?;
         let (key, until) = (attempt.invite, attempt.ticket.as_ref()?.until);
         (until != 0).then_some(EndingInvite { key, until })
-    }
-
-    /// The last refusal by a peer from the meeting place. It ends no wait, because anybody may be listed.
-    pub fn listed_refusal(&self) -> Option<GroupRefusal> {
-        self.entering.wait.as_ref()?.listed_refusal
     }
 
     /// Uses a ticket. If a new `Join` is needed, the command is done when the person has signed.
@@ -254,6 +262,7 @@ impl Membership {
                 self.entering.wait = Some(Wait::new(&attempt));
             }
         }
+        self.entering.brief_refusal = None;
         let attempts = &mut self.entering.attempts;
         attempts.retain(|earlier| earlier.invite != attempt.invite);
         attempts.push(attempt);
@@ -319,6 +328,18 @@ impl Membership {
         wait.peers.add(peer, 0);
     }
 
+    pub(super) fn expire_refusal(&mut self, now: Now) -> Option<u64> {
+        let (_, until_ms) = self.entering.brief_refusal?;
+        if now.mono_ms < until_ms {
+            return Some(until_ms);
+        }
+        self.entering.brief_refusal = None;
+        if self.is_in() {
+            self.ledger.push(Effect::Tell(News::In));
+        }
+        None
+    }
+
     pub(super) fn keep_entering(&mut self, now: Now) -> Option<u64> {
         let attempt = self.entering.waiting()?;
         let is_in = self.is_in();
@@ -380,12 +401,15 @@ impl Membership {
             return;
         }
         if may_end_wait {
-            self.end_wait(outcome);
+            if self.is_in() {
+                self.cancel_wait();
+                self.entering.brief_refusal = Some((outcome, now.mono_ms + REFUSAL_SHOWN_MS));
+            } else {
+                self.end_wait(outcome);
+            }
             self.ledger.push(Effect::Tell(news));
-        } else if let (true, News::NotLetIn(reason), Some(wait)) =
-            (is_awaited, news, &mut self.entering.wait)
-        {
-            wait.listed_refusal = Some(reason);
+        } else if let Some(wait) = self.entering.wait.as_mut().filter(|_| is_awaited) {
+            wait.listed_refusal = Some(outcome);
         }
     }
 

@@ -74,6 +74,9 @@ pub enum Command {
     },
     /// To put out one of the own devices, with every member key here that gives it a place.
     PutOut(DeviceId),
+    /// To write a `PutOut` for a lost device that has no place by the signing key. It ends no place, and
+    /// only tells the person's other devices.
+    ReportLoss(DeviceId),
     /// To have the owner key, for a file. Answered by [`Done::OwnerKey`].
     CopyOwnerKey,
     /// To delete the owner key here, after it was kept elsewhere.

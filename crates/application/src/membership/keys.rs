@@ -107,6 +107,7 @@ impl Membership {
             return Err(Refused::Full);
         }
         self.write_as(member, &Act::Device { device, endpoint }, None, now)?;
+        self.returning.record_added(endpoint, now);
         self.look_anew();
         Ok(Done::Stored)
     }
@@ -131,6 +132,15 @@ impl Membership {
         if self.is_in() {
             self.returning.record_removal(now);
             self.begin_epoch(None, now);
+        }
+        Ok(Done::Stored)
+    }
+
+    pub(super) fn report_loss(&mut self, device: DeviceId, now: Now) -> Result<Done, Refused> {
+        let member = self.member_key().ok_or(Refused::NotTheFirstDevice)?;
+        if !self.has_put_out(member, device) {
+            self.write_as(member, &Act::PutOut(device), None, now)?;
+            self.look_anew();
         }
         Ok(Done::Stored)
     }

@@ -35,11 +35,6 @@ impl Membership {
         self.has_left
     }
 
-    /// The member keys that have left. They stay in the state until an admin removes them.
-    pub fn departed(&self) -> &BTreeSet<MemberKey> {
-        &self.departed
-    }
-
     /// Puts out every device that a key here has brought. The others then begin an epoch without this
     /// person. A device without a member key writes nothing: a paired device puts it out.
     pub(super) fn leave_topic(&mut self, now: Now) -> Done {

@@ -64,6 +64,8 @@ pub enum Act {
     Break(Device),
     /// `DEVICE stolen`: from now on a thief gives its commands.
     Steal(Device),
+    /// `DEVICE asks DEVICE`: restarts it with the other one in `network.peers`.
+    Ask(Device, Device),
     /// `cut DEVICE DEVICE`
     Cut(Device, Device),
     /// `heal`: ends all cuts.
@@ -217,6 +219,7 @@ impl<'a> Words<'a> {
             "wipe" => return Some(Act::Wipe(device)),
             "breaks" => return Some(Act::Break(device)),
             "stolen" => return Some(Act::Steal(device)),
+            "asks" => return Some(Act::Ask(device, self.device()?)),
             "restore" => {
                 let backup = self.number()?;
                 let lost = match self.next() {

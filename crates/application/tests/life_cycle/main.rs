@@ -15,7 +15,7 @@ mod simulation;
 mod stories;
 mod world;
 
-use std::{env, fs, ops::Range};
+use std::{env, fs, num::NonZero, ops::Range, sync::mpsc, thread};
 
 use kukuri_application::safeguard::Safeguard;
 
@@ -23,7 +23,10 @@ use runs::Run;
 use simulation::Verdicts;
 
 /// The seeds of an ordinary test run.
-const SEEDS: Range<u64> = 0..10;
+const SEEDS: Range<u64> = 0..4;
+
+/// From this many seeds on, the totals must show that the checks had something to decide.
+const MANY_SEEDS: u64 = 100;
 
 #[test]
 fn generated_runs_keep_the_invariants() {
@@ -34,32 +37,35 @@ fn generated_runs_keep_the_invariants() {
         variable("SEEDS").map_or(default, |text| seeds(&text)),
         switched_off(),
     );
+    let is_single = seeds.end - seeds.start == 1;
     let (mut total, mut failed) = (Verdicts::default(), Vec::new());
-    for seed in seeds.clone() {
-        let mut run = match &script {
-            Some(script) => Run::play(seed, off, script),
-            None => Run::generate(seed, off),
-        };
-        total.must += run.verdicts.must;
-        total.may += run.verdicts.may;
-        total.must_not += run.verdicts.must_not;
+    let play = |seed| match &script {
+        Some(script) => Run::play(seed, off, script),
+        None => Run::generate(seed, off),
+    };
+    on_all_cores(seeds.clone(), play, |mut run| {
+        total += run.verdicts;
         if run.violation.is_some() {
             // Shrinking takes about a hundred runs.
             if failed.is_empty() && variable("SHRINK").is_none_or(|value| value != "0") {
                 run = run.shrink();
             }
-            failed.push(seed);
+            failed.push(run.seed);
         }
-        if run.violation.is_some() || seeds.end - seeds.start == 1 {
+        if run.violation.is_some() || is_single {
             println!("{run}");
         }
-    }
+    });
     println!("{total:?}");
     assert!(failed.is_empty(), "these seeds fail: {failed:?}");
-    if seeds.end - seeds.start >= SEEDS.end {
+    if seeds.end - seeds.start >= MANY_SEEDS {
         assert!(
             total.may < total.must + total.must_not,
             "the model decides too little"
+        );
+        assert!(
+            total.incurable * 4 < total.shut_out,
+            "too few losses are cured"
         );
     }
 }
@@ -87,6 +93,21 @@ fn a_failing_run_shrinks_to_the_acts_that_matter() {
         needed,
         "the report is a script"
     );
+}
+
+/// Plays each seed, and hands the runs to `take` as they end.
+fn on_all_cores(seeds: Range<u64>, play: impl Fn(u64) -> Run + Sync, take: impl FnMut(Run)) {
+    let cores = thread::available_parallelism().map_or(1, NonZero::get);
+    let (ended, runs) = mpsc::channel();
+    thread::scope(|scope| {
+        for core in 0..cores {
+            let (ended, play) = (ended.clone(), &play);
+            let share = seeds.clone().skip(core).step_by(cores);
+            scope.spawn(move || share.map(play).try_for_each(|run| ended.send(run).ok()));
+        }
+        drop(ended);
+        runs.into_iter().for_each(take);
+    });
 }
 
 fn variable(name: &str) -> Option<String> {

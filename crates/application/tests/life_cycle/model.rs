@@ -65,8 +65,6 @@ pub struct DeviceState {
     keys: BTreeMap<KeyId, Certainty>,
     /// The member keys that give it a place.
     places: BTreeMap<KeyId, Certainty>,
-    /// The member keys that certainly gave it a place before it was lost.
-    had_places: BTreeSet<KeyId>,
     /// The member keys that have put it out.
     put_out: BTreeSet<KeyId>,
     /// The topics in which it had to read at the last settle, or that it has founded since.
@@ -188,11 +186,7 @@ impl DeviceState {
     }
 
     fn doubt_places(&mut self) {
-        for (key, place) in &mut self.places {
-            if std::mem::replace(place, Possible) == Certain {
-                self.had_places.insert(*key);
-            }
-        }
+        self.places.values_mut().for_each(|place| *place = Possible);
         self.current.clear();
     }
 }

@@ -8,6 +8,7 @@ mod talks;
 use std::{
     collections::{BTreeMap, BTreeSet},
     fmt,
+    ops::AddAssign,
     time::Duration,
 };
 
@@ -64,6 +65,19 @@ pub struct Verdicts {
     pub must: u64,
     pub may: u64,
     pub must_not: u64,
+    /// How the lines of the checklists ended.
+    pub shut_out: u64,
+    pub incurable: u64,
+}
+
+impl AddAssign for Verdicts {
+    fn add_assign(&mut self, other: Self) {
+        self.must += other.must;
+        self.may += other.may;
+        self.must_not += other.must_not;
+        self.shut_out += other.shut_out;
+        self.incurable += other.incurable;
+    }
 }
 
 /// How an act ended.
@@ -215,6 +229,9 @@ impl Simulation {
             // The user has told the checklist what a removed device was then.
             Act::Steal(device) if exists(device) && self.model.devices[&device].is_honest() => {
                 self.model.lose(device, true);
+            }
+            Act::Ask(one, other) if exists(one) && exists(other) => {
+                self.world.configure_peer(one, other).await;
             }
             Act::Cut(one, other) if exists(one) && exists(other) => self.world.cut(one, other),
             Act::Show(device) if exists(device) => self.show(device).await,

@@ -1,14 +1,18 @@
 //! Stories of past faults. Each must hold with its safeguard, and fail without it.
 
 use kukuri_application::safeguard::Safeguard;
+use rstest::rstest;
 
 use crate::{acts::lines, runs::Run};
 
+fn play(story: &str) {
+    let run = Run::play(0, None, &lines(story));
+    assert!(run.violation.is_none(), "\n{run}");
+}
+
 fn check(safeguard: Safeguard, story: &str) {
-    let script = lines(story);
-    let with = Run::play(0, None, &script);
-    assert!(with.violation.is_none(), "\n{with}");
-    let without = Run::play(0, Some(safeguard), &script);
+    play(story);
+    let without = Run::play(0, Some(safeguard), &lines(story));
     assert!(
         without.violation.is_some(),
         "the story does not need the safeguard:\n{without}"
@@ -24,10 +28,11 @@ macro_rules! stories {
             }
         )+
 
-        /// A device uses up its epochs only after 64 weeks, which is too long for a story.
         #[test]
-        fn every_other_safeguard_has_a_story() {
-            assert_eq!([$(Safeguard::$safeguard,)+ Safeguard::SaveEpochs], Safeguard::ALL);
+        fn every_safeguard_has_a_story() {
+            let mut told = vec![$(Safeguard::$safeguard,)+];
+            told.dedup();
+            assert_eq!(told, Safeguard::ALL);
         }
     };
 }
@@ -38,7 +43,9 @@ stories! {
     RefuseLeftKeys: a_backup_is_restored_after_leaving,
     KeepEndedInvites: the_inviter_returns_after_the_invite_ended,
     ShowLogToNeighbours: the_backup_is_older_than_every_member,
+    ShowLogToNeighbours: a_lost_device_is_replaced_from_an_old_backup,
     CloseDevicesTopic: a_robbed_member_is_invited_again,
+    ReportLosses: the_lost_device_has_its_place_by_another_key,
     RememberRemovedDevices: the_backup_is_older_than_the_pairing,
     ShareMemberKeys: a_second_device_invites_and_backs_up,
     ReturnDevices: a_member_returns_with_his_phone,
@@ -48,4 +55,15 @@ stories! {
     TellWhoIsOut: a_member_is_removed_while_offline,
     KeepTelling: a_member_leaves_while_nobody_is_online,
     MeetingPlaces: the_ticket_names_no_running_member,
+    SaveEpochs: plain_members_rotate_for_a_year,
+}
+
+/// Shrunk runs that once failed.
+#[rstest]
+fn a_finding_stays_mended(
+    #[files("tests/life_cycle/findings/*.txt")]
+    #[mode = str]
+    story: &str,
+) {
+    play(story);
 }

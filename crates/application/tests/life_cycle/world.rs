@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 use kukuri_application::{
     Client, Failure,
     backup::{self, Replace, Restore},
+    discovery::ConfiguredPeersSource,
     erase,
     operations::Progress,
     pairing,
@@ -17,7 +18,7 @@ use kukuri_application::{
     },
     views::{BackupView, DeviceKind, Loss, PairingOffer},
 };
-use kukuri_domain::{AuthorId, PeerId, TopicName, UnixMs};
+use kukuri_domain::{AuthorId, PeerId, TopicName, UnixMs, peer::PeerSpec};
 use tokio::time::sleep;
 
 use crate::acts::{Device, PEOPLE, Person};
@@ -47,6 +48,8 @@ pub struct World {
 
 pub struct Machine {
     pub profile: FakeProfile,
+    /// Its `network.peers`.
+    peers: Vec<PeerSpec>,
     node: Option<FakeNode>,
 }
 
@@ -108,7 +111,11 @@ impl World {
         let peer = self.peers[&device];
         self.hub.reopen(peer);
         let machine = self.machines.get_mut(&device).expect("it exists");
-        let sources = vec![self.directory.source(peer)];
+        let mut sources = vec![self.directory.source(peer)];
+        if !machine.peers.is_empty() {
+            let peers = machine.peers.clone();
+            sources.push(Arc::new(ConfiguredPeersSource::manual(peers)));
+        }
         let node = machine.profile.start_with(&self.hub, &self.link, sources);
         let node = node.await;
         machine.node.insert(node).client.clone()
@@ -123,6 +130,14 @@ impl World {
             // Nothing that is left of the process reaches the disk.
             machine.profile = machine.profile.fork();
         }
+    }
+
+    pub async fn configure_peer(&mut self, device: Device, other: Device) {
+        self.stop(device).await;
+        let (peer, addresses) = (self.peers[&other], Vec::new());
+        let machine = self.machines.get_mut(&device).expect("it exists");
+        machine.peers.push(PeerSpec { peer, addresses });
+        self.start(device).await;
     }
 
     pub async fn destroy(&mut self, device: Device) -> FakeProfile {
@@ -243,8 +258,15 @@ impl World {
             }
         };
         self.peers.insert(device, peer);
-        let node = None;
-        self.machines.insert(device, Machine { profile, node });
+        let (peers, node) = (Vec::new(), None);
+        self.machines.insert(
+            device,
+            Machine {
+                profile,
+                peers,
+                node,
+            },
+        );
         self.start(device).await
     }
 }

@@ -51,7 +51,7 @@ fn putting_out_a_device_uses_every_key() {
     // Neither key may lose its last device by this command.
     let itself = Command::PutOut(world.nodes[LAPTOP].me.device);
     assert_eq!(world.command(LAPTOP, itself), Err(Refused::NoSuchThing));
-    assert!(world.machine(0).departed().is_empty());
+    assert!(world.departed(0).is_empty());
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn leaving_uses_every_key_and_a_new_ticket_brings_both_devices_back() {
     let mut world = two_keys();
     assert_eq!(world.command(LAPTOP, Command::Leave), Ok(Done::Stored));
     world.run_until("both keys have left", 30_000, |world| {
-        world.machine(0).departed().len() == 2 && !world.is_in(PHONE)
+        world.departed(0).len() == 2 && !world.is_in(PHONE)
     });
     assert_eq!(world.machine(0).state().places.len(), 1);
     assert_eq!(keys(&mut world, LAPTOP).len(), 2);

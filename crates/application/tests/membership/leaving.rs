@@ -135,7 +135,7 @@ fn an_admin_removes_a_key_that_left_but_names_it_no_admin() {
     let key = world.machine(2).member_key().expect("it is in");
     assert_eq!(world.command(2, Command::Leave), Ok(Done::Stored));
     world.run_until("it is heard", 30_000, |world| !world.sees(0, 2));
-    assert_eq!(*world.machine(0).departed(), BTreeSet::from([key]));
+    assert_eq!(world.departed(0), BTreeSet::from([key]));
     let name = Command::NameAdmin(world.nodes[2].me.person);
     assert_eq!(world.command(0, name), Err(Refused::NoSuchPerson));
     world.remove(0, 2);

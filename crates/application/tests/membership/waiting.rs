@@ -4,7 +4,7 @@ use kukuri_application::{
     membership::{Command, Done, EndingInvite, Input, News},
     views::Standing,
 };
-use kukuri_domain::{roster::Ticket, wire::GroupRefusal};
+use kukuri_domain::roster::Ticket;
 
 use crate::{
     coming::founded,
@@ -163,8 +163,8 @@ fn a_peer_from_the_meeting_place_admits_but_ends_no_wait() {
     world.run_for(10_000);
     assert_eq!(standing(&world, 2), Standing::Waiting);
     assert_eq!(
-        world.machine(2).listed_refusal(),
-        Some(GroupRefusal::Withdrawn)
+        world.machine(2).put_off_as(),
+        Some(Standing::InviteWithdrawn)
     );
 
     world.accept(2, &open);

@@ -738,6 +738,12 @@ impl World {
         secrets.any(|secret| secret.name == GroupSecretName::Epoch(epoch))
     }
 
+    /// The member keys that have left, by the log of a device.
+    pub fn departed(&self, node: usize) -> BTreeSet<kukuri_domain::roster::MemberKey> {
+        let log = self.machine(node).log().expect("a log");
+        log.departures().into_keys().collect()
+    }
+
     /// Whether a device knows that it is in.
     pub fn is_in(&self, node: usize) -> bool {
         self.sees(node, node)

@@ -50,7 +50,7 @@ pub struct GroupHandle {
 pub(super) struct Stands {
     pub(super) standing: Standing,
     pub(super) trouble: Option<StoreTrouble>,
-    pub(super) is_put_off: bool,
+    pub(super) put_off_as: Option<Standing>,
 }
 
 impl GroupHandle {
@@ -86,9 +86,9 @@ impl GroupHandle {
         self.standing.borrow().standing
     }
 
-    /// Whether this device still waits to be let in although a peer answers it.
-    pub fn is_put_off(&self) -> bool {
-        self.standing.borrow().is_put_off
+    /// See [`Membership::put_off_as`](crate::membership::Membership::put_off_as).
+    pub fn put_off_as(&self) -> Option<Standing> {
+        self.standing.borrow().put_off_as
     }
 
     /// Waits until it is known whether this device is let in.

@@ -157,6 +157,10 @@ impl Model {
 
     pub fn pair(&mut self, host: Device, guest: Device, kind: DeviceKind) {
         self.open_circle(host);
+        if self.state(guest).is_doubted {
+            // A device that knows of the guest's removal closes the circle.
+            self.doubt_circles(host.person);
+        }
         let hosting = self.devices[&host].clone();
         let state = self.state(guest);
         let was_full = state
@@ -194,6 +198,12 @@ impl Model {
             state.receives.insert(circle);
         }
         self.state(host).full = Some(Certain);
+    }
+
+    fn doubt_circles(&mut self, person: Person) {
+        for (device, state) in &mut self.devices {
+            state.is_syncing &= device.person != person;
+        }
     }
 
     pub fn back_up(&mut self, by: Device, id: u32) {
@@ -250,13 +260,7 @@ impl Model {
             && remover.sponsor.is_none()
             && remover.full == Some(Certain);
         if !(is_sound && is_expelled) {
-            for (_, state) in self
-                .devices
-                .iter_mut()
-                .filter(|(one, _)| one.person == by.person)
-            {
-                state.is_syncing = false;
-            }
+            self.doubt_circles(by.person);
         }
         let state = self.state(device);
         state.is_removed |= is_sound;

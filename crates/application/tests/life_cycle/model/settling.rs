@@ -305,10 +305,8 @@ impl Model {
     fn hears_of(&self, device: Device, by: Device, lost: Device) -> bool {
         let (state, removed) = (&self.devices[&device], &self.devices[&lost]);
         let is_paired = state.circle.is_some() && state.circle == removed.circle;
-        let shares_topic = self.usable_keys(by).into_iter().any(|key| {
-            let had_place = removed.had_places.contains(&key);
-            had_place && state.current.contains(self.keys[key].topic)
-        });
+        let mut keys = self.usable_keys(by).into_iter();
+        let shares_topic = keys.any(|key| state.current.contains(self.keys[key].topic));
         let is_told =
             self.sync_together(by, device) || (removed.full == Some(Certain) && shares_topic);
         device == by || (state.is_reliable() && is_paired && is_told)

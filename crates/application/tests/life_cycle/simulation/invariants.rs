@@ -269,7 +269,7 @@ impl Simulation {
     }
 
     /// The devices that have a place by this device's log. `None` without a log.
-    fn named_by(&self, device: Device, topic: Topic) -> Option<BTreeSet<Device>> {
+    pub(super) fn named_by(&self, device: Device, topic: Topic) -> Option<BTreeSet<Device>> {
         let roster = self.disks[&device].roster(self.ids[topic], &self.statements)?;
         let mut devices = self.world.devices();
         devices.retain(|other| roster.has_place(self.world.peers[other]));

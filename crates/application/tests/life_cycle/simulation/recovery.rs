@@ -1,6 +1,9 @@
 //! The end of a run: the thieves stop, and each person does what their checklist says (invariant 7).
 
-use kukuri_application::views::{ChecklistLine, ChecklistView, Cure};
+use kukuri_application::{
+    causes::Cause,
+    views::{ChecklistLine, ChecklistView, Cure},
+};
 
 use super::*;
 use crate::acts::{NAMES, PEOPLE, TOPICS};
@@ -19,6 +22,7 @@ impl Simulation {
             for person in PEOPLE {
                 if let Some(device) = self.main_device(person) {
                     self.follow_checklist(device, &mut incurable).await?;
+                    self.ask_a_member(device).await?;
                 }
             }
             if self.trace.len() == steps {
@@ -26,18 +30,22 @@ impl Simulation {
             }
             self.step("settle".to_owned()).await?;
         }
-        for device in PEOPLE.into_iter().filter_map(|one| self.main_device(one)) {
+        for device in PEOPLE
+            .map(|one| self.main_device(one))
+            .into_iter()
+            .flatten()
+        {
             let checklist = self.checklist(device).await;
-            let mut lines = checklist
-                .lines
-                .iter()
-                .filter(|line| line.cure != Cure::ShutOut);
-            let open = lines.find(|line| !incurable.contains(&(device, line.topic_id)));
-            ensure!(
-                7,
-                open.is_none(),
-                "the checklist of {device} still has {open:?}"
-            );
+            for line in &checklist.lines {
+                let is_safe = line.cure == Cure::ShutOut;
+                ensure!(
+                    7,
+                    is_safe || incurable.contains(&(device, line.topic_id)),
+                    "the checklist of {device} still has {line:?}"
+                );
+                self.verdicts.shut_out += u64::from(is_safe);
+                self.verdicts.incurable += u64::from(!is_safe);
+            }
         }
         self.check_one_talk().await
     }
@@ -137,7 +145,7 @@ impl Simulation {
         let Some((&topic, _)) = topic else {
             return self.cure_talk(device, line).await;
         };
-        let is_current = self.model.is_current(device, topic);
+        let can_be_heard = !self.fellows(device, topic).await.is_empty();
         Ok(match line.cure {
             Cure::FoundAnew => {
                 self.found_anew(device, topic).await?;
@@ -145,11 +153,11 @@ impl Simulation {
             }
             Cure::ReturnAsOwner => {
                 self.step(format!("{device} return {topic}")).await?;
-                is_current
+                can_be_heard || !self.knows_others(device, topic)
             }
-            Cure::KeepRunning => is_current && !self.others_in(topic, device.person).is_empty(),
+            Cure::KeepRunning => can_be_heard,
             Cure::UseFullDevice | Cure::AskAdmin | Cure::AskOwner => {
-                self.ask_for_removal(device, topic).await? && is_current
+                self.ask_for_removal(device, topic).await?
             }
             Cure::TalkAnew { .. } | Cure::ShutOut => true,
         })
@@ -178,7 +186,7 @@ impl Simulation {
         if let Some(new) = new
             && self.step(format!("{device} create {new}")).await?
         {
-            for other in self.others_in(topic, device.person) {
+            for other in self.fellows(device, topic).await {
                 self.hand_ticket(device, other, new).await?;
             }
         }
@@ -194,7 +202,7 @@ impl Simulation {
                 return self.step(format!("{own} return {topic}")).await;
             }
         }
-        for admin in self.others_in(topic, person) {
+        for admin in self.fellows(device, topic).await {
             if self
                 .step(format!("{admin} remove {topic} {person}"))
                 .await?
@@ -213,11 +221,43 @@ impl Simulation {
         self.step(format!("{to} accept {ticket}")).await.map(drop)
     }
 
-    /// The devices of other people that must read the topic.
-    fn others_in(&self, topic: Topic, person: Person) -> Vec<Device> {
-        let mut devices = self.world.devices();
-        devices.retain(|one| one.person != person && self.model.is_current(*one, topic));
-        devices
+    /// The honest devices of other people that are in the topic, by their own log and by that of `device`.
+    async fn fellows(&self, device: Device, topic: Topic) -> Vec<Device> {
+        let mut fellows = Vec::new();
+        for other in self.named_by(device, topic).into_iter().flatten() {
+            if other.person != device.person
+                && self.model.devices[&other].is_honest()
+                && self.standing(other, self.ids[topic]).await == Some(Standing::In)
+            {
+                fellows.push(other);
+            }
+        }
+        fellows
+    }
+
+    /// Whether another person has a place by the log of `device`, if only for a device that is gone.
+    fn knows_others(&self, device: Device, topic: Topic) -> bool {
+        let own = self.world.authors[device.person];
+        let roster = self.disks[&device].roster(self.ids[topic], &self.statements);
+        roster.is_some_and(|roster| roster.places_of(own).count() < roster.places.len())
+    }
+
+    /// Follows the advice of `explain` for a log that names no other person.
+    async fn ask_a_member(&mut self, device: Device) -> Checked {
+        let client = self.world.start(device).await;
+        for (topic, id) in self.ids.clone() {
+            let explained = client.explain(by_id(id)).await;
+            let diagnosis = explained.ok().and_then(|view| view.conclusion.diagnosis);
+            let mut others = self.world.devices().into_iter();
+            if diagnosis == Some(Cause::KnowsNobody.into())
+                && let Some(other) = others.find(|other| {
+                    other.person != device.person && self.model.is_current(*other, topic)
+                })
+            {
+                return self.step(format!("{device} asks {other}")).await.map(drop);
+            }
+        }
+        Ok(())
     }
 
     async fn check_one_talk(&self) -> Checked {
