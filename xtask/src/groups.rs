@@ -235,6 +235,13 @@ pub const GROUPS: &[Group] = &[
         run: |run| run.with_retry(|_| front_end(run, "pictures")),
     },
     Group {
+        name: "life-cycle",
+        about: "200 simulated histories of invites, removals and losses keep every invariant",
+        needs: &[C_COMPILER],
+        stage: Stage::System,
+        run: |run| release::life_cycle(run.workspace, "0..200"),
+    },
+    Group {
         name: "sim-fidelity",
         about: "the simulator behaves like real nodes",
         needs: &[C_COMPILER],
@@ -273,6 +280,13 @@ pub const GROUPS: &[Group] = &[
         needs: &[C_COMPILER],
         stage: Stage::Release,
         run: sim,
+    },
+    Group {
+        name: "long-life-cycle",
+        about: "2,800 further histories keep them too",
+        needs: &[C_COMPILER],
+        stage: Stage::Release,
+        run: |run| release::life_cycle(run.workspace, "200..3000"),
     },
     Group {
         name: "parsers",

@@ -1,4 +1,4 @@
-//! The checks of `cargo xtask release-check` that need a build of their own.
+//! The checks that need a build of their own.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -17,12 +17,27 @@ const LAB_LENGTH: [&str; 4] = ["--seconds", "120", "--runs", "20"];
 
 /// A command of cargo for the domain and the simulator, optimised but with overflow checks.
 pub fn optimised(workspace: &Workspace, verb: &[&str]) -> Command {
+    let mut command = optimised_cargo(workspace, verb);
+    command.args(["--package=kukuri-domain", "--package=kukuri-sim"]);
+    command
+}
+
+/// Plays generated runs of the life cycle simulation, which is several times slower without optimisation.
+///
+/// # Errors
+///
+/// When the build or a run fails.
+pub fn life_cycle(workspace: &Workspace, seeds: &str) -> anyhow::Result<()> {
+    let mut command = optimised_cargo(workspace, &["test", "--package=kukuri-application"]);
+    command.args(["--features=testing", "--test=life_cycle"]);
+    command.args(["generated", "--", "--nocapture"]);
+    command.env("KUKURI_SIM_SEEDS", seeds);
+    workspace::run(command)
+}
+
+fn optimised_cargo(workspace: &Workspace, verb: &[&str]) -> Command {
     let mut command = workspace.cargo_with(verb);
-    command.args([
-        "--release",
-        "--package=kukuri-domain",
-        "--package=kukuri-sim",
-    ]);
+    command.arg("--release");
     command.envs([
         ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16"),
         ("CARGO_PROFILE_RELEASE_OVERFLOW_CHECKS", "true"),
