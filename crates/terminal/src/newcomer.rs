@@ -19,7 +19,7 @@ pub async fn backup_advice(client: &Client, topic: &TopicView) -> Option<String>
     let made_at = backup.map(|backup| backup.made_at);
     needs_backup(client.author(), &members, made_at).then(|| {
         say!(
-            "#{topic}: no backup knows its members yet; make one: kukuri backup FILE",
+            "#{topic}: no backup of this device knows its members yet; make one: kukuri backup FILE",
             topic = topic.name
         )
     })

@@ -3,55 +3,12 @@
 use serde_json::{Value, json};
 
 use crate::{
-    family::{accept, create, named, ok, pair, texts, topics},
-    program::{Home, Running, json_of, says, until, up},
+    family::{
+        accept, member, members, named, ok, owner, pair, standing, texts, ticket, topics, up_near,
+        up_with, with_backup,
+    },
+    program::{Home, json_of, says, until, up},
 };
-
-/// Mika, who owns #family and whose node runs.
-fn owner() -> (Home, Running) {
-    let mika = named("mika");
-    create(&mika, "family");
-    let node = up(&mika);
-    (mika, node)
-}
-
-fn ticket(owner: &Home, args: &[&str]) -> String {
-    ok(owner, &[&["topic", "invite", "family"], args].concat()).out
-}
-
-/// A new member of #family, whose node does not run.
-fn member(owner: &Home, name: &str) -> Home {
-    let home = named(name);
-    accept(&home, &ticket(owner, &[]), &[]).check(0, &[]);
-    until("the owner knows the name", || {
-        ok(owner, &["topic", "members", "family"])
-            .out
-            .contains(name)
-    });
-    home
-}
-
-fn members(home: &Home) -> Value {
-    json_of(home, &["topic", "members", "family"])
-}
-
-fn standing(home: &Home) -> Value {
-    json_of(home, &["topic", "show", "family"])["standing"].take()
-}
-
-/// Runs `backup` or `restore` on the backup beside `maker`.
-fn with_backup(home: &Home, command: &str, maker: &Home) {
-    let paths = [maker.beside("backup"), maker.passphrase()];
-    let [file, passphrase] = paths.map(|path| path.display().to_string());
-    ok(home, &[command, &file, "--passphrase-file", &passphrase]);
-}
-
-/// Starts a node with one setting.
-fn up_with(home: &Home, setting: &str) -> Running {
-    let mut node = Running::start(&mut home.kukuri(&["--set", setting, "up"]));
-    node.wait_for("Ctrl-C");
-    node
-}
 
 fn text(value: &Value) -> &str {
     value.as_str().expect("a text")
@@ -118,7 +75,7 @@ fn a_leave_with_nobody_online_is_told_later() {
 fn somebody_who_left_is_listed_and_a_backup_does_not_outlast_their_removal() {
     let (mika, _mika) = owner();
     let bob = member(&mika, "bob");
-    with_backup(&bob, "backup", &bob);
+    with_backup(&bob, &["backup"], &bob);
     assert_eq!(json_of(&bob, &["topic", "leave", "family"])["heard"], true);
     let listed = ok(&mika, &["topic", "members", "family"]).out;
     let is_marked = |line: &str| line.starts_with("bob") && line.contains("has left");
@@ -128,7 +85,7 @@ fn somebody_who_left_is_listed_and_a_backup_does_not_outlast_their_removal() {
     assert_eq!(members(&mika)["left"], json!([]));
     ok(&mika, &["post", "family", "about bob"]);
     let restored = Home::new();
-    with_backup(&restored, "restore", &bob);
+    with_backup(&restored, &["restore"], &bob);
     let _restored = up(&restored);
     until("he has asked everybody", || {
         let topic = json_of(&restored, &["topic", "show", "family"]);
@@ -140,8 +97,8 @@ fn somebody_who_left_is_listed_and_a_backup_does_not_outlast_their_removal() {
 #[test]
 fn a_backup_from_before_the_first_newcomer_finds_a_configured_peer() {
     let (mika, node) = owner();
-    with_backup(&mika, "backup", &mika);
-    let advice = "no backup knows its members";
+    with_backup(&mika, &["backup"], &mika);
+    let advice = "no backup of this device knows its members";
     assert!(!ok(&mika, &["status"]).out.contains(advice));
     // A statement has only whole seconds.
     let second = || {
@@ -158,11 +115,14 @@ fn a_backup_from_before_the_first_newcomer_finds_a_configured_peer() {
 
     let _ken = up(&ken);
     ok(&ken, &["post", "family", "hello"]);
-    let status = json_of(&ken, &["status"]);
-    let (id, address) = (text(&status["peer_id"]), text(&status["addresses"][0]));
     let restored = Home::new();
-    with_backup(&restored, "restore", &mika);
-    let _restored = up_with(&restored, &format!("network.peers={id}@{address}"));
+    with_backup(&restored, &["restore", "--lost", "all"], &mika);
+    let alone = up(&restored);
+    until("she is told what to do", || {
+        json_of(&restored, &["explain", "family"])["cause_code"] == "knows_nobody"
+    });
+    drop(alone);
+    let _restored = up_near(&restored, &ken);
     until("she has the post", || {
         texts(&restored, "family") == ["hello"]
     });

@@ -28,6 +28,7 @@ mod language;
 #[cfg(unix)]
 mod leaving;
 mod life_cycle;
+mod losses;
 mod metrics;
 mod monitoring;
 mod names;

@@ -1,5 +1,6 @@
 //! The table of scenarios, and what several of them need.
 
+mod away;
 mod churn;
 mod dht;
 mod homes;
@@ -113,6 +114,18 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
         about: "only TCP 443 or a proxy leads out, to a relay with a private CA",
         in_ci: true,
         run: |_| Box::pin(tickets::https_only()),
+    },
+    Scenario {
+        name: "away-dht",
+        about: "a newcomer finds a member whom the ticket does not name, in the DHT",
+        in_ci: true,
+        run: |_| Box::pin(away::in_the_dht()),
+    },
+    Scenario {
+        name: "away-lan",
+        about: "the same on a LAN, and the inviter returns after the invite has ended",
+        in_ci: true,
+        run: |_| Box::pin(away::on_a_lan()),
     },
     Scenario {
         name: "partition",

@@ -501,8 +501,8 @@ pub const SAID: Pairs = &[
         "#{topic}: 最後に行った除外・招待・退出: {heard}",
     ),
     (
-        "#{topic}: no backup knows its members yet; make one: kukuri backup FILE",
-        "#{topic}: メンバーを含むバックアップがまだありません。作成してください: kukuri backup FILE",
+        "#{topic}: no backup of this device knows its members yet; make one: kukuri backup FILE",
+        "#{topic}: メンバーを含む、この端末のバックアップがまだありません。作成してください: kukuri backup FILE",
     ),
     (
         "Only the devices that the ticket names can let them in: this one, and members who are connected now.",

@@ -37,7 +37,11 @@ fn add_bridges(machine: &Namespace) -> anyhow::Result<()> {
 }
 
 /// How long a newcomer takes from accepting a ticket to its first neighbour.
-async fn enter(node: &Kukuri, topic: &TopicName, ticket: &str) -> anyhow::Result<Duration> {
+pub(super) async fn enter(
+    node: &Kukuri,
+    topic: &TopicName,
+    ticket: &str,
+) -> anyhow::Result<Duration> {
     let began = Instant::now();
     node.client()?.accept(ticket).await?;
     node.meets(topic, 1, find_limit()).await?;

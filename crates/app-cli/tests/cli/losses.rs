@@ -1,0 +1,143 @@
+//! Lost devices of members of a private topic. The thief leaves their nodes running.
+
+use serde_json::{Value, json};
+
+use crate::{
+    family::{
+        accept, create, member, members, ok, owner, pair_with, standing, texts, ticket, topics,
+        up_near, with_backup,
+    },
+    program::{Home, Running, json_of, until, up},
+};
+
+/// Pairs a device called "phone", and waits until it is in #family and `host` knows its name.
+fn phone_of(host: &Home, kind: &str) -> (Home, Running) {
+    let phone = Home::new();
+    pair_with(host, &phone, &[kind]);
+    let node = up(&phone);
+    ok(&phone, &["device", "rename", "phone"]);
+    until("the phone is in, and known by its name", || {
+        topics(&phone).contains(&"family private".to_owned())
+            && standing(&phone) == "in"
+            && ok(host, &["device", "list"]).out.contains("phone")
+    });
+    (phone, node)
+}
+
+/// Backs `device` up as soon as it has its member key, and restores that on a new one.
+fn copy_of(device: &Home) -> (Home, Running) {
+    until("the backup has the member key", || {
+        // There is none at first.
+        let _ = std::fs::remove_file(device.beside("backup"));
+        let made = with_backup(device, &["backup"], device);
+        !made.err.contains("member key")
+    });
+    let copy = Home::new();
+    with_backup(&copy, &["restore"], device);
+    let node = up(&copy);
+    (copy, node)
+}
+
+fn devices(home: &Home) -> Value {
+    json_of(home, &["device", "list"])
+}
+
+fn count(list: &Value) -> usize {
+    list.as_array().expect("a list").len()
+}
+
+#[test]
+fn the_backup_of_a_second_device_reads_and_invites() {
+    let (mika, _mika) = owner();
+    let (phone, _phone) = phone_of(&mika, "--full");
+    let (restored, _restored) = copy_of(&phone);
+    ok(&mika, &["post", "family", "hello"]);
+    until("it reads", || texts(&restored, "family") == ["hello"]);
+    let oma = member(&restored, "oma");
+    until("its guest reads", || texts(&oma, "family") == ["hello"]);
+}
+
+#[test]
+fn a_thief_does_not_come_back_with_the_person_who_was_robbed() {
+    let (mika, _mika) = owner();
+    let ken = member(&mika, "ken");
+    let _ken = up(&ken);
+    let (phone, _phone) = phone_of(&ken, "--full");
+    let (copy, _copy) = copy_of(&phone);
+    until("the copy acts as Ken", || {
+        count(&devices(&ken)["devices"]) == 3
+    });
+
+    ok(&ken, &["device", "remove", "phone", "--yes"]);
+    let checklist = devices(&ken)["checklist"].take();
+    assert_eq!(checklist["lines"][0]["cure"]["what"], "ask_admin");
+    assert_eq!(count(&checklist["unpaired"]), 1);
+    ok(&mika, &["topic", "remove", "family", "ken", "--yes"]);
+    accept(&ken, &ticket(&mika, &["--once"]), &[]).check(0, &[]);
+    ok(&mika, &["post", "family", "safe again"]);
+    until("Ken reads", || texts(&ken, "family") == ["safe again"]);
+
+    assert_eq!(
+        devices(&ken)["checklist"]["lines"][0]["cure"]["what"],
+        "shut_out"
+    );
+    assert_eq!(count(&members(&mika)["members"][1]["devices"]), 1);
+    for stolen in [&phone, &copy] {
+        until("it is out", || standing(stolen) == "out");
+        assert_eq!(texts(stolen, "family"), [""; 0]);
+    }
+}
+
+#[test]
+fn a_phone_that_is_newer_than_the_backup_stops_serving_the_lost_laptop() {
+    let (mika, _mika) = owner();
+    let laptop = member(&mika, "ken");
+    let _laptop = up(&laptop);
+    with_backup(&laptop, &["backup"], &laptop);
+    let (phone, _phone) = phone_of(&laptop, "--full");
+
+    let restored = Home::new();
+    with_backup(&restored, &["restore", "--lost", "all"], &laptop);
+    let _restored = up(&restored);
+    until("the phone has heard", || {
+        count(&devices(&phone)["checklist"]["removed"]) == 1
+    });
+    assert_eq!(devices(&phone)["is_closed"], true);
+    create(&phone, "diary");
+    ok(&mika, &["post", "family", "after"]);
+    for home in [&phone, &restored] {
+        until("it reads", || texts(home, "family") == ["after"]);
+    }
+
+    let diary = json_of(&phone, &["topic", "members", "diary"]);
+    assert_eq!(count(&diary["members"][0]["devices"]), 1);
+    assert_eq!(topics(&laptop), ["family private"]);
+    assert_eq!(texts(&laptop, "family"), [""; 0]);
+}
+
+#[test]
+fn a_removed_device_gets_no_request_through_a_public_topic() {
+    let (mika, _mika) = owner();
+    let eri = member(&mika, "eri");
+    for home in [&mika, &eri] {
+        ok(home, &["topic", "join", "lobby"]);
+    }
+    let _eri = up_near(&eri, &mika);
+    let (phone, node) = phone_of(&eri, "--limited");
+    drop(node);
+    ok(&phone, &["topic", "join", "lobby"]);
+    let _phone = up_near(&phone, &mika);
+    ok(&eri, &["device", "remove", "phone", "--yes"]);
+    until("Mika has heard", || {
+        count(&members(&mika)["members"][1]["devices"]) == 1
+    });
+
+    ok(&mika, &["talk", "eri"]);
+    let requests = |home| json_of(home, &["inbox"])["requests"].take();
+    until("Eri is asked", || count(&requests(&eri)) == 1);
+    ok(&mika, &["post", "lobby", "later"]);
+    until("the thief reads the lobby", || {
+        texts(&phone, "lobby") == ["later"]
+    });
+    assert_eq!(requests(&phone), json!([]));
+}
