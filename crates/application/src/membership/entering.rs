@@ -82,6 +82,9 @@ struct Wait {
     silent: BTreeSet<PeerId>,
     /// A member refused the log of this device, which believes that it is in.
     is_doubted: bool,
+    /// The log gave this device a place and knew the invite before the wait, and no member has confirmed
+    /// that. A device that left without a member key has not seen the `PutOut` that followed.
+    may_be_stale: bool,
 }
 
 impl Attempt {
@@ -122,6 +125,7 @@ impl Wait {
             answering: BTreeSet::new(),
             silent: BTreeSet::new(),
             is_doubted: false,
+            may_be_stale: true,
         }
     }
 
@@ -183,6 +187,13 @@ impl Entering {
         }
     }
 
+    /// Records that the log is no older than the wait.
+    pub(super) fn trust_log(&mut self) {
+        if let Some(wait) = &mut self.wait {
+            wait.may_be_stale = false;
+        }
+    }
+
     fn waiting(&self) -> Option<&Attempt> {
         self.attempts.last().filter(|_| self.is_waiting())
     }
@@ -220,8 +231,7 @@ impl Membership {
                 && self.member_secret(attempt.member()).is_some()
         });
         let earlier = earlier.map(|attempt| attempt.join.clone());
-        if self.own_places().next().is_some() && self.knows_invite(invite) {
-            self.undo_leave();
+        if self.is_in() && self.knows_invite(invite) {
             self.end_attempts();
         } else if let Some(join) = earlier {
             self.begin_wait(&ticket, join);
@@ -341,12 +351,14 @@ impl Membership {
     }
 
     pub(super) fn keep_entering(&mut self, now: Now) -> Option<u64> {
-        let attempt = self.entering.waiting()?;
         let is_in = self.is_in();
-        if is_in && self.knows_invite(attempt.invite) {
+        if !(is_in && self.knows_invite(self.entering.waiting()?.invite)) {
+            self.entering.trust_log();
+        } else if !self.entering.wait.as_ref()?.may_be_stale {
             self.end_attempts();
             return None;
         }
+        let attempt = self.entering.waiting()?;
         let (invite, join) = (attempt.invite, attempt.join.clone());
         let known = attempt.peers().filter(|peer| self.state.has_place(*peer));
         let known: BTreeSet<PeerId> = known.collect();
