@@ -10,8 +10,9 @@
 //! time and the state ask for: `entering` (a newcomer asks to be admitted), `seeking` (secrets),
 //! `following` (epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach),
 //! `introducing` (a log that names nobody else), `telling` (changes that no member has heard),
-//! `comeback` (an owner's return), `closing` (used invites) and `refresh` (commands that wait for other
-//! members' logs). `admission` and `dismissal` answer peers, `commands` and `leaving` the user.
+//! `unmet` (members who do not know this device), `comeback` (an owner's return), `closing` (used invites)
+//! and `refresh` (commands that wait for other members' logs). `admission` and `dismissal` answer peers,
+//! `commands` and `leaving` the user.
 
 mod admission;
 mod asking;
@@ -42,6 +43,7 @@ mod returning;
 mod seeking;
 mod telling;
 mod tries;
+mod unmet;
 mod writing;
 
 use std::{
@@ -129,6 +131,8 @@ pub struct Membership {
     telling: Telling,
     /// The peers that are shown a log that names no other person.
     former_peers: Tries,
+    /// The members whose logs may not name this device.
+    unmet: Tries,
     seeking: Seeking,
     following: Following,
     lots: Lots,
@@ -176,6 +180,7 @@ impl Membership {
             comeback: None,
             telling: Telling::default(),
             former_peers: Tries::eager(),
+            unmet: Tries::patient(),
             seeking: Seeking::default(),
             following: Following::default(),
             lots: Lots::default(),
@@ -200,6 +205,7 @@ impl Membership {
         this.entering = Entering::stored(&stored.records, me, stored.group);
         this.comeback = records::read(&stored.records, records::COMEBACK);
         this.telling = Telling::stored(&stored.records);
+        this.unmet = unmet::stored(&stored.records);
         for secret in stored.secrets {
             let bytes = *secret.bytes.expose();
             match secret.name {
@@ -322,6 +328,7 @@ impl Membership {
             self.ask_former_peers(now),
             self.keep_telling(now),
             self.return_to_others(now),
+            self.dial_unmet(now),
             self.seek_secrets(now),
             self.follow_epochs(now),
             self.draw_lot(now),

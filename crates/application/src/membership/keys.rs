@@ -107,7 +107,7 @@ impl Membership {
             return Err(Refused::Full);
         }
         self.write_as(member, &Act::Device { device, endpoint }, None, now)?;
-        self.returning.record_added(endpoint, now);
+        self.seek([endpoint], now);
         self.look_anew();
         Ok(Done::Stored)
     }
@@ -131,6 +131,7 @@ impl Membership {
         self.look_anew();
         if self.is_in() {
             self.returning.record_removal(now);
+            self.seek_everybody(now);
             self.begin_epoch(None, now);
         }
         Ok(Done::Stored)

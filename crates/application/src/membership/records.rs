@@ -15,6 +15,9 @@ pub(super) const JOINS: &str = "membership/joins";
 /// The statements that no other person has heard.
 pub(super) const UNHEARD: &str = "membership/unheard";
 
+/// The endpoints that this device seeks until it has compared logs with them.
+pub(super) const UNMET: &str = "membership/unmet";
+
 /// An owner's return that is not finished.
 pub(super) const COMEBACK: &str = "membership/comeback";
 

@@ -54,6 +54,7 @@ impl Membership {
         places.retain(|place| place.device != device && lost.contains(&place.device));
         self.end_places(&places, now);
         self.look_anew();
+        self.seek_everybody(now);
         self.ledger.flush(&self.state.authors, now.mono_ms);
         let mut change = GroupChange::new(self.group);
         for effect in self.ledger.take() {

@@ -1,9 +1,9 @@
 //! Finding members whom gossip does not reach, and catching up before the first post.
 //!
 //! Owns whom this device looks for by itself: all devices of the topic while it is alone or has removed
-//! somebody within a day, and otherwise those that it has just added, or that were around within a day and
-//! are gone. So two halves of a network find each other, although they share no epoch. Must never let a
-//! post out before a few people had the chance to say who was removed meanwhile.
+//! somebody within a day, and otherwise those that were around within a day and are gone. So two halves of
+//! a network find each other, although they share no epoch. Must never let a post out before a few people had
+//! the chance to say who was removed meanwhile.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -51,8 +51,6 @@ pub(super) struct Returning {
     alone_since_ms: Option<u64>,
     /// When this device last removed a person or a device.
     removed_at_ms: Option<u64>,
-    /// The devices that this one has added, and when, until it has compared logs with them.
-    added: BTreeMap<PeerId, u64>,
     look_at_ms: u64,
     /// The log has changed.
     has_news: bool,
@@ -84,12 +82,6 @@ impl Returning {
     /// This device has removed somebody, and so leaves the epoch in which absent members would look for it.
     pub(super) fn record_removal(&mut self, now: Now) {
         self.removed_at_ms = Some(now.mono_ms);
-    }
-
-    /// This device has added another. If that came from a backup, it may be in with a log and an epoch
-    /// that nobody here knows.
-    pub(super) fn record_added(&mut self, peer: PeerId, now: Now) {
-        self.added.insert(peer, now.mono_ms);
     }
 
     /// Somebody who has just been let in was given the present log, and has no older post.
@@ -129,13 +121,14 @@ impl Membership {
     /// The logs of both are equal now, as far as one exchange can do that.
     pub(super) fn compared(&mut self, peer: PeerId, now: Now) {
         self.returning.compared_at_ms = Some(now.mono_ms);
-        self.returning.added.remove(&peer);
+        self.met(peer);
         self.refreshed_by(peer, now);
         let persons: Vec<AuthorId> = self.persons_at(peer).collect();
         if persons.is_empty() || !self.is_in() {
             return;
         }
         self.returning.has_compared = true;
+        self.entering.trust_log();
         if !self.entering.is_waiting() {
             // A member serves this device, so the refusal of a ticket no longer matters.
             self.end_attempts();
@@ -202,14 +195,7 @@ impl Membership {
                 .iter()
                 .map(|place| place.endpoint)
                 .collect(),
-            false => {
-                let added = self.returning.added.iter();
-                let added = added.filter(|(_, at_ms)| now.mono_ms - *at_ms < MISSED_MS);
-                let added = added.map(|(peer, _)| *peer);
-                added
-                    .chain(self.presence.seen_within(MISSED_MS, now))
-                    .collect()
-            }
+            false => self.presence.seen_within(MISSED_MS, now).collect(),
         };
         let is_missed = |peer: &PeerId| {
             let is_away = !neighbours.contains(peer) || looks_for_all;

@@ -13,6 +13,9 @@ const PAUSES_MS: [u64; 5] = [5_000, 10_000, 20_000, 40_000, 60_000];
 /// The same for somebody who waits to be let in, and whose peers may only have to be looked up.
 const EAGER_PAUSES_MS: [u64; 6] = [500, 1_000, 2_000, 5_000, 20_000, 60_000];
 
+/// The same for peers who may be gone for ever.
+const PATIENT_PAUSES_MS: [u64; 7] = [5_000, 10_000, 20_000, 40_000, 60_000, 120_000, 300_000];
+
 /// When the network has changed, all peers are tried within this time, in milliseconds.
 const ANEW_WITHIN_MS: u64 = 1_000;
 
@@ -43,6 +46,14 @@ impl Tries {
     pub(super) fn eager() -> Self {
         Self {
             pauses_ms: &EAGER_PAUSES_MS,
+            ..Self::default()
+        }
+    }
+
+    /// Peers who are sought for months.
+    pub(super) fn patient() -> Self {
+        Self {
+            pauses_ms: &PATIENT_PAUSES_MS,
             ..Self::default()
         }
     }

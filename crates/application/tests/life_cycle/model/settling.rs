@@ -291,6 +291,14 @@ impl Model {
                 } else if is_full && device != by {
                     self.state(device).sends.retain(|one| Some(*one) != circle);
                 }
+                // After an earlier loss a thief may have written what a shared topic says. The device
+                // then stops syncing, and leaves the rest to its user.
+                let is_first = self
+                    .devices_of(by.person)
+                    .all(|(one, state)| one == lost || !state.is_doubted);
+                if !(device == by || is_first || self.sync_together(by, device)) {
+                    continue;
+                }
                 self.state(device).has_removed.insert(lost);
                 for key in self.usable_keys(device) {
                     let state = self.state(lost);
