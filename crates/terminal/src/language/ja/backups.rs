@@ -65,8 +65,8 @@ pub const HELP: Pairs = &[
          ターミナルで実行すると kukuri が尋ねます。その後は kukuri device list のチェックリストに従ってください。",
     ),
     (
-        "Remove this lost device from your private topics for ever: at least 8 digits of its key, 'all' or 'none'",
-        "なくした端末を非公開のトピックから永久に外す。鍵の 8 桁以上、all、または none",
+        "Remove this lost device from your private topics for ever: its name, at least 8 digits of its key, 'all' or 'none'",
+        "なくした端末を非公開のトピックから永久に外す。端末の名前、鍵の 8 桁以上、all、または none",
     ),
     (
         "Nobody can get into the lost devices: they were erased or destroyed",

@@ -29,6 +29,10 @@ pub const FAILURES: &[(&str, &str)] = &[
         "表示された ID の最初の 8 桁以上を指定してください",
     ),
     (
+        "give its name, or at least the first 8 digits that are shown",
+        "名前か、表示された ID の最初の 8 桁以上を指定してください",
+    ),
+    (
         "add --yes to erase it",
         "消去するには --yes を付けてください",
     ),
