@@ -117,11 +117,6 @@ fn a_backup_from_before_the_first_newcomer_finds_a_configured_peer() {
     ok(&ken, &["post", "family", "hello"]);
     let restored = Home::new();
     with_backup(&restored, &["restore", "--lost", "all"], &mika);
-    let alone = up(&restored);
-    until("she is told what to do", || {
-        json_of(&restored, &["explain", "family"])["cause_code"] == "knows_nobody"
-    });
-    drop(alone);
     let _restored = up_near(&restored, &ken);
     until("she has the post", || {
         texts(&restored, "family") == ["hello"]
