@@ -384,7 +384,7 @@ describe("a backup", () => {
     await screen.findByText(/Nothing was changed on this device yet/);
     expect(screen.queryByText("Could somebody get into the device?")).toBeNull();
     expect(called(mock, "restore_backup")).toEqual([]);
-    await user.click(screen.getByRole("checkbox", { name: /^phone/ }));
+    await user.click(screen.getByRole("checkbox", { name: /phone/ }));
     await user.click(screen.getByRole("radio", { name: "No" }));
     await user.click(screen.getByRole("button", { name: /Restore .Aya Kitamura/ }));
     await screen.findByRole("heading", { name: "Checklist 3 steps left" });

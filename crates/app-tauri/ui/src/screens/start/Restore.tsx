@@ -72,7 +72,7 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
                   }}
                 />
                 <span>
-                  <bdi>{givenName(device.name) ?? t.devices.named(device.peer_id)}</bdi>
+                  {givenName(device.name) ?? t.devices.named(device.peer_id)}
                   <span className="help">
                     {[
                       ...(device.made_backup ? [t.devices.madeIt] : []),
