@@ -159,7 +159,7 @@ export type BookmarkView = {
 export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "knows_nobody" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
 
 /** What to read again after a change on any device of this person. */
-export type Changed = "inbox" | "preferences" | "drafts";
+export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence";
 
 /** Something that a node needs. */
 export type CheckName = "node" | "database" | "keyring" | "clock" | "DHT" | "LAN" | "UDP" | "port" | "relay" | "pkarr_relay" | "members" | "private_topics";
@@ -843,6 +843,10 @@ export type FoundView = {
   bookmarked_at: string | null;
   /** The post that it quotes. */
   quote: QuoteView | null;
+  /** The post that it replies to. Absent in a `post` event: `posts` has it. */
+  parent?: ParentView;
+  /** How many people have it. Only for a post that was written on this device. */
+  delivery?: DeliveryView;
 };
 
 /** Whether the latest removal, invite or leave of this device has reached anybody. */
@@ -900,6 +904,8 @@ export type InboxItemView = {
   id: string;
   /** Whether no device of this person has marked it as read. */
   is_new: boolean;
+  /** The latest reaction, which is that of `by`. */
+  reaction?: string;
 };
 
 /** What of the inbox is wanted. */
@@ -1513,6 +1519,10 @@ export type PostView = {
   bookmarked_at: string | null;
   /** The post that it quotes. */
   quote: QuoteView | null;
+  /** The post that it replies to. Absent in a `post` event: `posts` has it. */
+  parent?: ParentView;
+  /** How many people have it. Only for a post that was written on this device. */
+  delivery?: DeliveryView;
 };
 
 /** Posts of a topic, newest first. */
@@ -1574,6 +1584,8 @@ export type ReactionView = {
   count: number;
   /** The own one, which can be taken back. */
   own: EventId | null;
+  /** The first 20 of them. */
+  by?: Array<AuthorView>;
 };
 
 /** Which posts are wanted. */
@@ -2190,6 +2202,14 @@ export type TopicView = {
   counters: Counters;
   /** How fast posts arrive, and what waits; nothing while no node is running. */
   flow: FlowView;
+  /** What to show: the user's nickname for it, or else its name as it was spelled. */
+  title?: string;
+  /** The maker's spelling, if the title is another name. */
+  original_title?: string;
+  /** Which posts notify while it is not muted: the user's choice, or the default. */
+  notify?: NotifyLevel;
+  /** The newest post that is not deleted. Only in `topic.list`, for private topics and talks. */
+  last_post?: PostView;
 };
 
 /** What a part of the node carried since it started. */
@@ -2221,6 +2241,28 @@ export type Words = {
   /** In Japanese. */
   ja: string;
 };
+
+export type ParentState = "here" | "missing" | "deleted" | "muted";
+
+export type ParentView = { state: ParentState; author: AuthorView | null; line: string };
+
+export type Reach = "waiting" | "somebody" | "everybody";
+
+export type DeliveryView = { reach: Reach; confirmed: number | null; people: number | null };
+
+export type RecipientView = { author: AuthorView; has_it: boolean; at: string | null };
+
+export type ReceiptsView = { delivery: DeliveryView | null; recipients: Array<RecipientView> };
+
+export type ContactView = { author: AuthorView; nickname: string | null; is_known: boolean; has_namesake: boolean };
+
+export type InvitedView = { author: AuthorView; is_here: boolean };
+
+export type PresenceView = { people: Array<PersonPresence>; typing: Array<TypingView>; shares_typing: boolean };
+
+export type PersonPresence = { person: AuthorId; is_online: boolean; last_seen: string | null; online_devices: Array<PeerId> };
+
+export type TypingView = { topic_id: TopicId; author: AuthorView };
 
 /** What the window may ask; every one may fail with an `AppError`. */
 export type Commands = {
@@ -2448,7 +2490,7 @@ export type Requests = {
    * Founds a private topic. When it returns `Ok`, the topic and its keys are on the disk. This
    * profile calls it `local_name`; by default `name`, with a number if another private topic has that.
    */
-  "topic.create": { args: { name: TopicName; local_name: TopicName | null }; result: TopicView };
+  "topic.create": { args: { name: TopicName; local_name: TopicName | null; spelling: string | null }; result: TopicView };
   /** Deletes the posts, the log and the keys of a topic that this device is not in. Nobody is told. */
   "topic.erase": { args: { topic: TopicRef }; result: null };
   /** Whether another member has heard of this device's latest removal, invite or leave. */
@@ -2462,7 +2504,7 @@ export type Requests = {
    * Without a node it is noted, and the next node joins. Without `public`, the name of a joined
    * private topic means that one.
    */
-  "topic.join": { args: { topic: TopicRef; public: boolean }; result: TopicView };
+  "topic.join": { args: { topic: TopicRef; public: boolean; spelling: string | null }; result: TopicView };
   /** Leaves a topic on all devices. Its posts and its keys stay in the database. */
   "topic.leave": { args: { topic: TopicRef }; result: boolean };
   /** What the others lose if this person leaves a topic. */
@@ -2497,6 +2539,14 @@ export type Requests = {
   "topic.unheard": { args: Record<string, never>; result: Array<HeardView> };
   /** Shows this author again. Returns whether they were muted. */
   "unmute": { args: { author: AuthorId }; result: boolean };
+  "receipts": { args: { topic: TopicRef; id: EventId }; result: ReceiptsView };
+  "contact.list": { args: Record<string, never>; result: Array<ContactView> };
+  "contact.set_nickname": { args: { author: AuthorId; nickname: string | null }; result: null };
+  "topic.set_nickname": { args: { topic: TopicRef; nickname: string | null }; result: TopicView };
+  "topic.invite_person": { args: { topic: TopicRef; person: AuthorId }; result: InvitedView };
+  "presence": { args: Record<string, never>; result: PresenceView };
+  "typing": { args: { topic: TopicRef; is_typing: boolean }; result: null };
+  "typing.share": { args: { is_on: boolean }; result: null };
 };
 
 export const METHODS: readonly string[] = [
@@ -2565,4 +2615,12 @@ export const METHODS: readonly string[] = [
   "topic.set_preferences",
   "topic.unheard",
   "unmute",
+  "receipts",
+  "contact.list",
+  "contact.set_nickname",
+  "topic.set_nickname",
+  "topic.invite_person",
+  "presence",
+  "typing",
+  "typing.share",
 ];

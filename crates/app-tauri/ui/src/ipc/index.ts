@@ -69,9 +69,13 @@ export const finishFirstStart = (name: string, topics: string[]) =>
 export const status = () => call("status", {});
 export const topics = () => call("topic.list", {});
 export const joinTopic = (name: string, isPublic: boolean) =>
-  call("topic.join", { topic: name, public: isPublic });
+  call("topic.join", { topic: name, public: isPublic, spelling: name });
 export const renameTopic = (topic: TopicId, name: string) =>
   call("topic.rename", { topic: ref(topic), name });
+export const setTopicNickname = (topic: TopicId, nickname: string | null) =>
+  call("topic.set_nickname", { topic: ref(topic), nickname });
+export const invitePerson = (topic: TopicId, person: string) =>
+  call("topic.invite_person", { topic: ref(topic), person });
 export const leavePreview = (topic: TopicId) => call("topic.leave_preview", { topic: ref(topic) });
 export const leaveTopic = (topic: TopicId) => call("topic.leave", { topic: ref(topic) });
 export const leftTopics = () => call("topic.left", {});
@@ -80,7 +84,7 @@ export const returnAsOwner = (topic: TopicId) => call("topic.return", { topic: r
 export const heard = (topic: TopicId) => call("topic.heard", { topic: ref(topic) });
 export const unheard = () => call("topic.unheard", {});
 export const createPrivateTopic = (name: string) =>
-  call("topic.create", { name, local_name: null });
+  call("topic.create", { name, local_name: null, spelling: name });
 export const makeInvite = (topic: TopicId, once: boolean, lasts_ms: number, label: string | null) =>
   call("topic.invite", { topic: ref(topic), once, expires_at: Date.now() + lasts_ms, label });
 export const saveInvite = (ticket: string) => call("save_invite", { ticket });
@@ -105,6 +109,7 @@ export const readThread = (topic: TopicId, root: string) =>
   call("thread", { topic: ref(topic), id: root });
 export const readSome = (topic: TopicId, ids: string[]) =>
   call("posts", { topic: ref(topic), ids });
+export const receipts = (topic: TopicId, id: string) => call("receipts", { topic: ref(topic), id });
 export const post = (topic: TopicId, text: string, reply_to: string | null) =>
   call("post", { topic: ref(topic), text, reply_to });
 export const quote = (topic: TopicId, id: string, text: string, into: TopicId | null) =>
@@ -149,6 +154,13 @@ export const checkCause = (shown: Cause | null) => call("check_cause", { shown }
 export const checkDevice = () => call("check_device", {});
 export const profile = (author: string) => call("profile", { author });
 export const person = (author: string) => call("person", { author });
+export const contacts = () => call("contact.list", {});
+export const setNickname = (author: string, nickname: string | null) =>
+  call("contact.set_nickname", { author, nickname });
+export const presence = () => call("presence", {});
+export const typing = (topic: TopicId, is_typing: boolean) =>
+  call("typing", { topic: ref(topic), is_typing });
+export const shareTyping = (is_on: boolean) => call("typing.share", { is_on });
 export const setProfile = (name: string, about: string | null) =>
   call("set_profile", { name, about });
 export const notify = (topic: TopicId, ids: string[]) => call("notify", { topic: ref(topic), ids });

@@ -3,6 +3,7 @@ import { textOf, writtenAt } from "../../domain/post";
 import { isMentioned } from "../../domain/segments";
 import type {
   AppState,
+  AuthorView,
   FindQuery,
   FoundView,
   InboxItemView,
@@ -11,6 +12,7 @@ import type {
   ReactionView,
 } from "../bindings";
 import type { Calls } from "../transport";
+import { completed, confirm, conversationAnswers, listed, titled } from "./conversation";
 import { deviceAnswers } from "./devices";
 import { page as pageOfEntries, write, writesTo } from "./entries";
 import { aloneAttempts, CHECKS, connectedAttempts, SOURCES } from "./explain";
@@ -54,7 +56,7 @@ export function answersOf(world: World): Answers {
     return post ?? (index === null ? fail("no_event", "no such post") : generated(index));
   };
   const shown = (name: string, post: PostView): PostView => ({
-    ...post,
+    ...completed(world, name, post),
     author: post.event.pubkey === world.own.pubkey ? world.own : post.author,
     replies: repliesOf(name, post),
   });
@@ -92,9 +94,9 @@ export function answersOf(world: World): Answers {
         };
     }
   };
-  const page = (name: string, before: string | null, limit: number): PostView[] => {
+  const page = (name: string, before: string | null, limit: number, isRootsOnly: boolean) => {
     const roots = own(name)
-      .filter((post) => post.reply === null && !isMuted(post))
+      .filter((post) => (post.reply === null || !isRootsOnly) && !isMuted(post))
       .sort((a, b) => a.event.created_at - b.event.created_at);
     const index = before === null ? null : generatedIndex(before);
     const end = roots.findIndex((post) => post.event.id === before);
@@ -120,6 +122,7 @@ export function answersOf(world: World): Answers {
     ...leavingAnswers(world),
     ...talkAnswers(world),
     ...deviceAnswers(world),
+    ...conversationAnswers(world),
     init_p2p: () => state(),
     keep_keys_in_file: () => {
       world.stage = "ready";
@@ -152,7 +155,7 @@ export function answersOf(world: World): Answers {
       return state();
     },
     status: () => statusOf(world),
-    "topic.list": () => statusOf(world).topics,
+    "topic.list": () => listed(world),
     "topic.join": ({ topic: name, public: isPublic }) => {
       if ([...name].length > 64) fail("usage", "a topic name has at most 64 letters");
       const named = [...world.topics.values()].filter((one) => one.name === name);
@@ -171,11 +174,14 @@ export function answersOf(world: World): Answers {
       world.emit({ topic: free, type: "topic_joined" });
       return added;
     },
-    read: ({ topic: name, before, limit }) => ({
-      topic: world.left.get(name) ?? topic(name),
-      posts: page(name, before !== null && "event" in before ? before.event : null, limit).map(
-        (post) => shown(name, post),
-      ),
+    read: ({ topic: name, before, limit, roots }) => ({
+      topic: titled(world, name, world.left.get(name) ?? topic(name)),
+      posts: page(
+        name,
+        before !== null && "event" in before ? before.event : null,
+        limit,
+        roots,
+      ).map((post) => shown(name, post)),
     }),
     thread: ({ topic: name, id: root }) => [
       shown(name, find(name, root)),
@@ -197,13 +203,8 @@ export function answersOf(world: World): Answers {
       own(name).push(post);
       world.emit({ topic: name, type: "post", arrival: "local", ...post });
       if (post.reply !== null) changed(name, post.reply.root);
-      world.emit({
-        topic: name,
-        type: "post_state",
-        id: post.event.id,
-        state: { ...post.state, held_by: sent },
-      });
-      return post;
+      confirm(world, name, post.event.id, sent);
+      return completed(world, name, post);
     },
     quote: ({ topic: name, id, text, into }) => {
       const target = into ?? name;
@@ -235,7 +236,7 @@ export function answersOf(world: World): Answers {
     },
     "react.toggle": ({ topic: name, id, content }) => {
       const post = find(name, id);
-      const next = { ...post, reactions: toggled(post.reactions, content) };
+      const next = { ...post, reactions: toggled(post.reactions, content, world.own) };
       replace(name, next);
       changed(name, id);
       return shown(name, next);
@@ -268,7 +269,7 @@ export function answersOf(world: World): Answers {
       world.preferences.set(name, {
         topic_id: topic(name).id,
         is_muted: is_muted ?? before?.is_muted ?? false,
-        notify: notify ?? before?.notify ?? "mine",
+        notify: notify ?? titled(world, name, topic(name)).notify ?? "mine",
       });
       world.emit({ topic: null, type: "read", changed: "preferences" });
       return null;
@@ -392,11 +393,23 @@ export function answersOf(world: World): Answers {
   };
 }
 
-function toggled(reactions: readonly ReactionView[], content: string): ReactionView[] {
-  const old = reactions.find((one) => one.content === content);
-  if (old === undefined) return [...reactions, { content, count: 1, own: nextId() }];
-  const count = old.count + (old.own === null ? 1 : -1);
-  const next = { content, count, own: old.own === null ? nextId() : null };
+/** Reactions that differ only in these ways are the same. */
+const plain = (content: string) => (content === "+" ? "👍" : content.replaceAll("\uFE0F", ""));
+
+function toggled(
+  reactions: readonly ReactionView[],
+  content: string,
+  me: AuthorView,
+): ReactionView[] {
+  const old =
+    reactions.find((one) => one.own !== null && plain(one.content) === plain(content)) ??
+    reactions.find((one) => one.content === content);
+  if (old === undefined) return [...reactions, { content, count: 1, own: nextId(), by: [me] }];
+  const others = (old.by ?? []).filter((one) => one.pubkey !== me.pubkey);
+  const next =
+    old.own === null
+      ? { ...old, count: old.count + 1, own: nextId(), by: [...others, me] }
+      : { ...old, count: old.count - 1, own: null, by: others };
   return reactions.map((one) => (one === old ? next : one)).filter((one) => one.count > 0);
 }
 
@@ -423,6 +436,7 @@ function inboxOf(world: World, { before, limit }: InboxQuery): InboxItemView[] {
             at,
             by,
             others: count - 1,
+            reaction: post.reactions.at(-1)?.content ?? "+",
             post,
           });
         }

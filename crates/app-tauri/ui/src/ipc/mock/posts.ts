@@ -47,6 +47,7 @@ const reaction = (content: string, n: number, own = false): ReactionView => ({
   content,
   count: n,
   own: own ? nextId() : null,
+  by: [...(own ? [AYA] : []), ...OTHERS].slice(0, n),
 });
 
 /** 14 May 2026 in Japan. */

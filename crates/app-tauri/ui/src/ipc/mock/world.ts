@@ -140,6 +140,8 @@ export type World = {
   drafts: Map<string, string>;
   /** By the key of a topic. */
   preferences: Map<string, TopicPreferences>;
+  /** By the key of a person or the id of a topic. */
+  nicknames: Map<string, string>;
   inboxMarks: { until: number; ids: string[] };
   /** Who belongs to the private topics. */
   rosters: Map<string, Roster>;
@@ -225,6 +227,7 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
     muted: new Map(),
     drafts: new Map(),
     preferences: new Map(),
+    nicknames: new Map(),
     inboxMarks: { until: 0, ids: [] },
     rosters: new Map(),
     devices: scene.hasPrivate ? [...DEVICES] : [],

@@ -1,0 +1,157 @@
+// What the node adds to posts, topics and people: parents, delivery, titles and nicknames.
+import { textOf, writtenAt } from "../../domain/post";
+import type {
+  AuthorView,
+  ContactView,
+  ParentView,
+  PostView,
+  ReceiptsView,
+  TopicView,
+} from "../bindings";
+import type { Calls } from "../transport";
+import { OTHERS } from "./people";
+import { fail, type World } from "./world";
+
+type Commands =
+  | "receipts"
+  | "contact.list"
+  | "contact.set_nickname"
+  | "topic.set_nickname"
+  | "topic.invite_person";
+
+type Answers = { [K in Commands]: (args: Calls[K]["args"]) => Calls[K]["result"] };
+
+const postsIn = (world: World, key: string) => world.posts.get(key) ?? [];
+
+/** The other people of a private topic or talk; null for a public topic. */
+function othersIn(world: World, key: string): AuthorView[] | null {
+  const topic = world.topics.get(key) ?? world.left.get(key);
+  if (topic?.visibility !== "private") return null;
+  if (topic.talk !== undefined) return [topic.talk.with];
+  const members = world.rosters.get(key)?.members ?? [];
+  return members.map(({ author }) => author).filter((one) => one.pubkey !== world.own.pubkey);
+}
+
+/** Each invented person has one device, so the first `held_by` of the others have an own post. */
+function receiptsOf(world: World, key: string, post: PostView): ReceiptsView {
+  if (post.event.pubkey !== world.own.pubkey) return { delivery: null, recipients: [] };
+  const others = othersIn(world, key);
+  if (others === null) {
+    const reach = post.state.held_by > 0 ? "somebody" : "waiting";
+    return { delivery: { reach, confirmed: null, people: null }, recipients: [] };
+  }
+  const confirmed = Math.min(post.state.held_by, others.length);
+  const reach = confirmed === 0 ? "waiting" : confirmed < others.length ? "somebody" : "everybody";
+  return {
+    delivery: { reach, confirmed, people: others.length },
+    recipients: others.map((author, at) => ({
+      author,
+      has_it: at < confirmed,
+      at: at < confirmed ? post.received_at : null,
+    })),
+  };
+}
+
+function parentOf(world: World, key: string, id: string): ParentView {
+  const parent = postsIn(world, key).find((one) => one.event.id === id);
+  if (parent === undefined) return { state: "missing", author: null, line: "" };
+  const { author } = parent;
+  if (world.muted.has(author.pubkey)) return { state: "muted", author: null, line: "" };
+  if (parent.deleted_at !== null) return { state: "deleted", author, line: "" };
+  return { state: "here", author, line: textOf(parent).replace(/\s+/g, " ").slice(0, 200) };
+}
+
+/** A post with its parent and its delivery. */
+export function completed(world: World, key: string, post: PostView): PostView {
+  const { delivery } = receiptsOf(world, key, post);
+  return {
+    ...post,
+    ...(post.reply === null ? {} : { parent: parentOf(world, key, post.reply.parent) }),
+    ...(delivery === null ? {} : { delivery }),
+  };
+}
+
+/** Somebody more confirms an own post. */
+export function confirm(world: World, key: string, id: string, held_by: number): void {
+  const post = postsIn(world, key).find((one) => one.event.id === id);
+  if (post === undefined) return;
+  const state = { ...post.state, held_by };
+  postsIn(world, key).splice(postsIn(world, key).indexOf(post), 1, { ...post, state });
+  world.emit({ topic: key, type: "post_state", id, state });
+}
+
+/** A topic with its title and its notification level. */
+export function titled(world: World, key: string, topic: TopicView): TopicView {
+  const other = topic.talk?.with;
+  const original = other?.name ?? topic.title ?? topic.name;
+  const nickname = world.nicknames.get(other?.pubkey ?? topic.id);
+  return {
+    ...topic,
+    title: nickname ?? original,
+    ...(nickname === undefined ? {} : { original_title: original }),
+    notify: world.preferences.get(key)?.notify ?? (topic.visibility === "private" ? "all" : "mine"),
+  };
+}
+
+/** The answer to `topic.list`. */
+export function listed(world: World): TopicView[] {
+  return [...world.topics].map(([key, topic]) => {
+    const last = (topic.visibility === "private" ? postsIn(world, key) : [])
+      .filter((post) => post.deleted_at === null && !world.muted.has(post.event.pubkey))
+      .sort((a, b) => writtenAt(a) - writtenAt(b))
+      .at(-1);
+    const row = titled(world, key, topic);
+    return last === undefined ? row : { ...row, last_post: completed(world, key, last) };
+  });
+}
+
+function contactsOf(world: World): ContactView[] {
+  const known = [...world.topics.keys()].flatMap((key) => othersIn(world, key) ?? []);
+  const named = OTHERS.filter((one) => world.nicknames.has(one.pubkey));
+  const people = [...new Map([...known, ...named].map((one) => [one.pubkey, one])).values()];
+  const shownAs = (one: AuthorView) => (world.nicknames.get(one.pubkey) ?? one.name)?.toLowerCase();
+  return people.map((author) => ({
+    author,
+    nickname: world.nicknames.get(author.pubkey) ?? null,
+    is_known: known.some((one) => one.pubkey === author.pubkey),
+    has_namesake: [world.own, ...people].some(
+      (one) => one.pubkey !== author.pubkey && shownAs(one) === (shownAs(author) ?? null),
+    ),
+  }));
+}
+
+export function conversationAnswers(world: World): Answers {
+  const setNickname = (of: string, nickname: string | null) => {
+    const text = nickname?.trim() ?? "";
+    if ([...text].length > 64) fail("usage", "a nickname has at most 64 characters");
+    if (text === "") world.nicknames.delete(of);
+    else world.nicknames.set(of, text);
+    world.emit({ topic: null, type: "read", changed: "names" });
+  };
+  return {
+    receipts: ({ topic, id }) => {
+      const post = postsIn(world, topic).find((one) => one.event.id === id);
+      return receiptsOf(world, topic, post ?? fail("no_event", "no such post"));
+    },
+    "contact.list": () => contactsOf(world),
+    "contact.set_nickname": ({ author, nickname }) => {
+      setNickname(author, nickname);
+      return null;
+    },
+    "topic.set_nickname": ({ topic: key, nickname }) => {
+      const topic = world.topics.get(key) ?? fail("not_joined", `not in the topic ${key}`);
+      const isOriginal = nickname === (topic.title ?? topic.name);
+      setNickname(topic.talk?.with.pubkey ?? topic.id, isOriginal ? null : nickname);
+      return titled(world, key, topic);
+    },
+    "topic.invite_person": ({ topic, person }) => {
+      if (othersIn(world, topic)?.some((one) => one.pubkey === person) === true) {
+        fail("refused", "this person is a member already");
+      }
+      const known = contactsOf(world).find((one) => one.author.pubkey === person)?.author;
+      const author = known ?? OTHERS.find((one) => one.pubkey === person);
+      if (author === undefined) return fail("not_found", "you share no topic with this person");
+      return { author, is_here: !world.isOffline };
+    },
+  };
+}
