@@ -1,0 +1,102 @@
+// Who is online and who is typing in the private topics. The node decides and keeps the timers; this
+// store reads its answer again after each change.
+import { create } from "zustand";
+import { paced, type Paced } from "../domain/pace";
+import { keptIfSame } from "../domain/same";
+import * as ipc from "../ipc";
+import type { AuthorView, PersonPresence, PresenceView } from "../ipc/bindings";
+import { useTopics } from "./topics";
+
+const REFRESH_MS = 200;
+/** Least time between two reports of keys. Typing may end this much before its 6 s are over. */
+const REPORT_MS = 500;
+
+const NOBODY: readonly AuthorView[] = [];
+
+type PresenceStore = {
+  /** By public key. */
+  people: ReadonlyMap<string, PersonPresence>;
+  online: ReadonlySet<string>;
+  /** By topic id. */
+  typing: Readonly<Record<string, readonly AuthorView[]>>;
+  /** Null until the node has answered. A node of an earlier release never does. */
+  sharesTyping: boolean | null;
+  /** The last key that was reported to the node. */
+  reported: { topic: string; at: number } | null;
+  refresh: Paced;
+  /** Throws if the node does not store the choice. */
+  setSharesTyping: (isOn: boolean) => Promise<void>;
+};
+
+export const usePresence = create<PresenceStore>((set, get) => {
+  const take = (view: PresenceView) => {
+    const before = get();
+    const online = view.people.filter((one) => one.is_online).map((one) => one.person);
+    const isSame =
+      online.length === before.online.size && online.every((one) => before.online.has(one));
+    const typing: Record<string, readonly AuthorView[]> = {};
+    for (const topic of new Set(view.typing.map((one) => one.topic_id))) {
+      const authors = view.typing.filter((one) => one.topic_id === topic).map((one) => one.author);
+      typing[topic] = keptIfSame(before.typing[topic] ?? NOBODY, authors);
+    }
+    set({
+      people: new Map(view.people.map((one) => [one.person, one])),
+      online: isSame ? before.online : new Set(online),
+      typing,
+      sharesTyping: view.shares_typing,
+    });
+  };
+  let asked = 0;
+  const load = async () => {
+    const turn = ++asked;
+    // A node that does not answer knows of nobody.
+    const view = await ipc.presence().catch(() => null);
+    if (turn !== asked) return;
+    if (view !== null) take(view);
+    else if (get().people.size > 0) set({ people: new Map(), online: new Set(), typing: {} });
+  };
+  return {
+    people: new Map(),
+    online: new Set(),
+    typing: {},
+    sharesTyping: null,
+    reported: null,
+    refresh: paced(REFRESH_MS, () => void load()),
+    setSharesTyping: async (isOn) => {
+      await ipc.shareTyping(isOn);
+      await load();
+    },
+  };
+});
+
+/** Whether a device of this person answered within 30 s. False for oneself and for strangers. */
+export const useIsOnline = (pubkey: string): boolean =>
+  usePresence((store) => store.online.has(pubkey));
+
+/** The public keys of all who are online. */
+export const useOnline = (): ReadonlySet<string> => usePresence((store) => store.online);
+
+/** When an absent person was last online, in milliseconds; null if this device never saw them. */
+export const useLastSeen = (pubkey: string): number | null =>
+  usePresence((store) => {
+    const at = store.people.get(pubkey)?.last_seen ?? null;
+    return at === null ? null : Date.parse(at);
+  });
+
+/** The others who are typing in a topic. */
+export const useTyping = (topic: string): readonly AuthorView[] =>
+  usePresence((store) => store.typing[topic] ?? NOBODY);
+
+/** Reports that the user changed the composer's text. An empty text ends the typing at once. */
+export function noteTyping(topic: string, text: string): void {
+  const { sharesTyping, reported } = usePresence.getState();
+  const view = useTopics.getState().topics.find((one) => one.id === topic);
+  if (sharesTyping !== true || view?.visibility !== "private") return;
+  const isTyping = text.trim() !== "";
+  const now = Date.now();
+  const isReported = reported?.topic === topic;
+  if (isTyping ? isReported && Math.abs(now - reported.at) < REPORT_MS : !isReported) return;
+  usePresence.setState({ reported: isTyping ? { topic, at: now } : null });
+  // A failure loses only the hint.
+  void ipc.typing(topic, isTyping).catch(() => null);
+}
