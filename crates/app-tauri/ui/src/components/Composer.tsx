@@ -1,28 +1,37 @@
 // Where posts and replies are written. Keeps the draft, grows with it, and never posts while a
-// word is being composed. An error stands in place and the text stays.
-import { useEffect, useId, useRef, useState, type KeyboardEvent, type Ref } from "react";
-import { AtSign, Lock, Smile } from "lucide-react";
+// word is being composed. A refused post stays above it.
+import {
+  useEffect,
+  useId,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type ReactNode,
+  type Ref,
+} from "react";
+import { ArrowUp, Lock, Reply, Smile, X } from "lucide-react";
 import { meant, wantedAt } from "../domain/mention";
-import { useLanguage, useText } from "../i18n";
-import { meaningOf } from "../i18n/errors";
-import * as ipc from "../ipc";
+import { isolated, nameOf } from "../domain/names";
+import { oneLineOf } from "../domain/post";
+import { useText } from "../i18n";
 import type { PostView } from "../ipc/bindings";
 import { draftKey, useDrafts, type Place } from "../stores/drafts";
 import { useHasFocus } from "../screens/timeline/useMarkRead";
+import { noteTyping } from "../stores/presence";
 import { openInvite } from "../stores/secrets";
 import { useSettings } from "../stores/settings";
-import { useToasts } from "../stores/toasts";
 import { useView } from "../stores/view";
-import { Button, IconButton } from "./Button";
+import { IconButton } from "./Button";
 import { EmojiPicker } from "./EmojiPicker";
 import { isComposing } from "./focus";
 import { typeInto } from "./insert";
 import { MentionList } from "./MentionList";
-import { ErrorNotice } from "./Notice";
+import { RefusedPosts } from "./RefusedPosts";
 import { SecretNotice } from "./SecretNotice";
 
 type ComposerProps = {
   place: Place;
+  /** The post that it replies to, unless the user chose another one in the timeline. */
   replyTo: string | null;
   placeholder: string;
   note: string;
@@ -40,6 +49,8 @@ type ComposerProps = {
   onEscape?: () => void;
   /** A key that scrolls what stands above. */
   onScroll?: (key: string) => void;
+  /** What stands directly above the field. */
+  children?: ReactNode;
 };
 
 const SCROLLS = ["PageUp", "PageDown"];
@@ -49,16 +60,17 @@ const SCROLLS_EMPTY = ["Home", "End"];
 export function Composer(props: ComposerProps) {
   const { place, replyTo, names } = props;
   const t = useText();
-  const language = useLanguage();
   const key = draftKey(place);
   const text = useDrafts((store) => store.texts[key] ?? "");
-  const error = useDrafts((store) => store.errors[key]);
+  const refused = useDrafts((store) => store.refused[key]);
+  const target = useDrafts((store) => store.targets[key]);
   const isSending = useDrafts((store) => key in store.unsent);
   const question = useDrafts((store) => store.questions[key]);
   const enterPosts = useSettings((store) => store.settings.enter_posts);
-  const { write, post, checkPasted, answer } = useDrafts.getState();
+  const { write, post, retry, reclaim, setTarget, checkPasted, answer } = useDrafts.getState();
   const [isEmptyTold, setEmptyTold] = useState(false);
   const [isPicking, setPicking] = useState(false);
+  const frame = useRef<HTMLDivElement>(null);
   /** The clipboard's text, between a paste and the change that it causes. */
   const pasted = useRef<string | null>(null);
   const [cursor, setCursor] = useState(0);
@@ -90,6 +102,9 @@ export function Composer(props: ComposerProps) {
   const isOffering = offers.length > 0;
   const at = Math.min(chosen, offers.length - 1);
 
+  const posted = (done: PostView | null) => {
+    if (done !== null) props.onPosted?.(done);
+  };
   const submit = async () => {
     // Not after the answer: by then the user may be somewhere else.
     field.current?.focus();
@@ -97,8 +112,8 @@ export function Composer(props: ComposerProps) {
       setEmptyTold(true);
       return;
     }
-    const done = await post(place, replyTo);
-    if (done !== null) props.onPosted?.(done);
+    noteTyping(place.topic, "");
+    posted(await post(place, replyTo));
   };
   const take = (name: string) => {
     if (field.current === null || wanted === null) return;
@@ -108,13 +123,6 @@ export function Composer(props: ComposerProps) {
     setPicking(false);
     if (sign !== null && field.current !== null) typeInto(field.current, sign);
     else field.current?.focus();
-  };
-  const beginMention = () => {
-    const area = field.current;
-    if (area === null) return;
-    const before = area.value.slice(0, area.selectionStart);
-    setRefusedAt(null);
-    typeInto(area, before === "" || /\s$/u.test(before) ? "@" : " @");
   };
   /** What a key does with the offers; false if nothing. */
   const choose = ({ key: pressed, shiftKey }: KeyboardEvent): boolean => {
@@ -148,30 +156,31 @@ export function Composer(props: ComposerProps) {
     } else if (SCROLLS.includes(pressed) || (text === "" && SCROLLS_EMPTY.includes(pressed))) {
       event.preventDefault();
       props.onScroll?.(pressed);
+    } else if (pressed === "Escape" && target !== undefined) {
+      event.preventDefault();
+      setTarget(place, null);
     } else if (pressed === "Escape") {
       props.onEscape?.();
     }
   };
+  const placeholder =
+    target === undefined ? props.placeholder : t.replyToName(isolated(nameOf(target.author)));
   return (
     <div className="composer-area">
-      {error === undefined ? null : (
-        <ErrorNotice
-          error={error}
-          title={
-            error.code === "disk_full"
-              ? t.notPosted.disk_full
-              : t.notPosted.other(meaningOf(error, language))
-          }
-          text={error.code === "disk_full" ? t.notPostedMore.disk_full : t.notPostedMore.other}
-          actions={
-            error.code === "disk_full" || error.code === "read_only" ? (
-              <Button size="small" onClick={() => void openFolder()}>
-                {t.openDataFolder}
-              </Button>
-            ) : null
-          }
+      {refused === undefined ? null : (
+        <RefusedPosts
+          refused={refused}
+          onRetry={() => {
+            field.current?.focus();
+            void retry(place).then(posted);
+          }}
+          onEdit={() => {
+            reclaim(place);
+            field.current?.focus();
+          }}
         />
       )}
+      {props.children}
       {question === undefined ? null : (
         <SecretNotice
           secret={question.secret}
@@ -199,7 +208,25 @@ export function Composer(props: ComposerProps) {
           }}
         />
       )}
-      <div className={error === undefined ? "composer" : "composer composer-failed"}>
+      <div ref={frame} className="composer composer-grid">
+        {target === undefined ? null : (
+          <div className="reply-bar">
+            <Reply size={16} strokeWidth={1.75} aria-hidden="true" />
+            <p className="reply-quote grow">
+              <span className="name ellipsis">{placeholder}</span>
+              <bdi className="ellipsis">{oneLineOf(target)}</bdi>
+            </p>
+            <IconButton
+              label={t.conversation.cancelReply}
+              onClick={() => {
+                setTarget(place, null);
+                field.current?.focus();
+              }}
+            >
+              <X size={16} strokeWidth={1.75} />
+            </IconButton>
+          </div>
+        )}
         {isOffering ? (
           <MentionList
             id={listId}
@@ -222,8 +249,8 @@ export function Composer(props: ComposerProps) {
             data-arrows={place.root === null ? 4 : 7}
             rows={1}
             value={text}
-            placeholder={props.placeholder}
-            aria-label={props.placeholder}
+            placeholder={placeholder}
+            aria-label={placeholder}
             aria-autocomplete="list"
             {...(isOffering
               ? { "aria-controls": listId, "aria-activedescendant": `${listId}-${String(at)}` }
@@ -234,6 +261,7 @@ export function Composer(props: ComposerProps) {
               setChosen(0);
               setCursor(event.target.selectionStart);
               write(place, event.target.value);
+              noteTyping(place.topic, event.target.value);
               if (pasted.current !== null) void checkPasted(place, pasted.current);
               pasted.current = null;
             }}
@@ -247,51 +275,40 @@ export function Composer(props: ComposerProps) {
           />
         </div>
         <div className="composer-tools" data-arrows={place.root === null ? 5 : 8}>
-          <IconButton label={t.mention} onClick={beginMention}>
-            <AtSign size={18} strokeWidth={1.75} />
+          <IconButton
+            label={t.emoji}
+            aria-haspopup="dialog"
+            aria-expanded={isPicking}
+            onClick={() => {
+              setPicking(true);
+            }}
+          >
+            <Smile size={18} strokeWidth={1.75} />
           </IconButton>
-          <div>
-            <IconButton
-              label={t.emoji}
-              aria-haspopup="dialog"
-              aria-expanded={isPicking}
-              onClick={() => {
-                setPicking(!isPicking);
-              }}
-            >
-              <Smile size={18} strokeWidth={1.75} />
-            </IconButton>
-            {isPicking ? <EmojiPicker onEnd={endPicking} /> : null}
-          </div>
-          <span className="composer-note ellipsis grow" role="status">
-            {props.isPrivate === true ? (
-              <Lock size={12} strokeWidth={2} aria-hidden="true" />
-            ) : null}
-            {isEmptyTold
-              ? t.emptyPost
-              : wanted?.letters === "" && names.length === 0
-                ? t.nobodyToMention
-                : [props.note, ...(text === "" ? [] : [t.draftKept])].join(t.between)}
-          </span>
-          {isOffering ? null : <kbd>{enterPosts ? "Enter" : "Ctrl Enter"}</kbd>}
-          <Button
-            look={text.trim() === "" ? "quiet" : "main"}
+          <IconButton
+            label={props.verb}
+            className={text.trim() === "" ? "composer-send" : "composer-send composer-ready"}
             aria-busy={isSending}
             onClick={() => void submit()}
           >
-            {error === undefined ? props.verb : t.postAgain}
-          </Button>
+            <ArrowUp size={18} strokeWidth={2} />
+          </IconButton>
         </div>
+      </div>
+      {isPicking && frame.current !== null ? (
+        <EmojiPicker anchor={frame.current} align="end" label={t.emoji} onEnd={endPicking} />
+      ) : null}
+      <div className="composer-foot">
+        <span className="composer-note ellipsis grow" role="status">
+          {props.isPrivate === true ? <Lock size={12} strokeWidth={2} aria-hidden="true" /> : null}
+          {isEmptyTold
+            ? t.emptyPost
+            : wanted?.letters === "" && names.length === 0
+              ? t.nobodyToMention
+              : props.note}
+        </span>
+        {enterPosts ? null : <kbd>Ctrl Enter</kbd>}
       </div>
     </div>
   );
-}
-
-async function openFolder(): Promise<void> {
-  try {
-    await ipc.openDataFolder();
-  } catch (thrown) {
-    const error = ipc.errorOf(thrown);
-    useToasts.getState().show({ kind: "error", text: (t) => t.folderNotOpened, error });
-  }
 }

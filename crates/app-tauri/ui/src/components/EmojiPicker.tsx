@@ -1,81 +1,210 @@
-// Chooses an emoji for the composer: by a word, with the arrows, or with the pointer.
-import { useEffect, useId, useRef, useState, type KeyboardEvent } from "react";
-import { emojiFor, nameOfEmoji } from "../domain/emoji";
+// Chooses any emoji: by a word in English or Japanese, with the arrows, or with the pointer.
+import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from "react";
+import {
+  Clock,
+  Coffee,
+  Flag,
+  Hand,
+  Heart,
+  Lightbulb,
+  PawPrint,
+  Plane,
+  Smile,
+  Volleyball,
+  type LucideIcon,
+} from "lucide-react";
+import { GROUPS, searchEmoji, withTone, type Emoji, type Group } from "../domain/emoji";
 import { useLanguage, useText } from "../i18n";
-import { isComposing } from "./focus";
-import { useDismiss } from "./useDismiss";
+import { useEmoji } from "../stores/emoji";
+import { IconButton } from "./Button";
+import { Popover } from "./Popover";
 
-const COLUMNS = 8;
+const COLUMNS = 9;
+/** Results drawn at most. One letter matches half of the catalogue. */
+const RESULTS_MAX = 20 * COLUMNS;
 const STEPS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowRight: 1,
   ArrowUp: -COLUMNS,
   ArrowDown: COLUMNS,
 };
+const HANDS = ["✋", "✋🏻", "✋🏼", "✋🏽", "✋🏾", "✋🏿"];
 
-/** `onEnd` gives the emoji, or nothing if none was chosen. */
-export function EmojiPicker({ onEnd }: { onEnd: (sign: string | null) => void }) {
-  const t = useText();
+type Page = Group | "recent";
+const PAGES: readonly Page[] = ["recent", ...GROUPS];
+const ICONS: Record<Page, LucideIcon> = {
+  recent: Clock,
+  0: Smile,
+  1: Hand,
+  3: PawPrint,
+  4: Coffee,
+  5: Plane,
+  6: Volleyball,
+  7: Lightbulb,
+  8: Heart,
+  9: Flag,
+};
+
+type PickerProps = {
+  anchor: Element;
+  align: "start" | "end";
+  label: string;
+  /** Gets the emoji, or null if the user chose none. */
+  onEnd: (sign: string | null) => void;
+};
+
+export function EmojiPicker({ anchor, align, label, onEnd }: PickerProps) {
+  const t = useText().conversation.emoji;
   const language = useLanguage();
   const id = useId();
-  const box = useRef<HTMLDivElement>(null);
+  const { catalogue, hasFailed, recent, tone, load, remember, nextTone } = useEmoji();
   const [words, setWords] = useState("");
+  const [page, setPage] = useState<Page>("recent");
   const [chosen, setChosen] = useState(0);
-  const found = emojiFor(words);
-  const at = Math.min(chosen, found.length - 1);
-  useDismiss(box, () => {
-    onEnd(null);
-  });
+  /** Enter was pressed before the catalogue had loaded. */
+  const [isEntered, setEntered] = useState(false);
+  const list = useRef<HTMLUListElement>(null);
+  const isSearching = words.trim() !== "";
+  const found = useMemo(() => {
+    const all = catalogue ?? [];
+    if (isSearching) return searchEmoji(all, words).slice(0, RESULTS_MAX);
+    if (page !== "recent") return all.filter((emoji) => emoji.group === page);
+    return recent.flatMap((sign) => all.find((emoji) => emoji.sign === sign) ?? []);
+  }, [catalogue, isSearching, words, page, recent]);
+  const current = found[chosen];
+
+  const take = (emoji: Emoji) => {
+    remember(emoji);
+    onEnd(withTone(emoji, tone));
+  };
   useEffect(() => {
-    box.current?.querySelector("input")?.focus();
-  }, []);
+    void load();
+  }, [load]);
   useEffect(() => {
-    box.current?.querySelector("[aria-selected=true]")?.scrollIntoView({ block: "nearest" });
-  }, [at]);
+    if (!isEntered || catalogue === null) return;
+    setEntered(false);
+    if (current !== undefined) take(current);
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- once, when the catalogue arrives
+  }, [isEntered, catalogue]);
+  useEffect(() => {
+    list.current?.scrollTo({ top: 0 });
+  }, [words, page]);
+
+  const turnTo = (next: Page | undefined) => {
+    if (next === undefined) return;
+    setWords("");
+    setPage(next);
+    setChosen(0);
+  };
+  const step = (by: number) => {
+    const isInLastRow = Math.floor(chosen / COLUMNS) >= Math.ceil(found.length / COLUMNS) - 1;
+    const isPastEnd = by === 1 ? chosen >= found.length - 1 : by > 0 && isInLastRow;
+    if (isPastEnd || chosen + by < 0) {
+      if (!isSearching) turnTo(PAGES[PAGES.indexOf(page) + Math.sign(by)]);
+      return;
+    }
+    const next = Math.min(chosen + by, found.length - 1);
+    setChosen(next);
+    list.current?.children[next]?.scrollIntoView({ block: "nearest" });
+  };
   const onKeyDown = (event: KeyboardEvent) => {
-    if (isComposing(event.nativeEvent)) return;
-    event.stopPropagation();
-    const step = STEPS[event.key];
-    if (event.key === "Escape" || event.key === "Tab") onEnd(null);
-    else if (event.key === "Enter") onEnd(found[at]?.sign ?? null);
-    else if (step !== undefined) {
-      if (found[at + step] !== undefined) setChosen(at + step);
-    } else return;
+    if (!(event.target instanceof HTMLInputElement)) return;
+    const by = STEPS[event.key];
+    if (by !== undefined) step(by);
+    else if (event.key === "PageDown") turnTo(PAGES[PAGES.indexOf(page) + 1]);
+    else if (event.key === "PageUp") turnTo(PAGES[PAGES.indexOf(page) - 1]);
+    else if (event.key !== "Enter") return;
+    else if (current !== undefined) take(current);
+    else if (catalogue === null) setEntered(true);
     event.preventDefault();
   };
+
+  const status = hasFailed ? t.failed : catalogue !== null && found.length === 0 ? t.none : "";
   return (
-    <div ref={box} className="emoji" role="dialog" aria-label={t.emoji} onKeyDown={onKeyDown}>
-      <input
-        className="input input-small"
-        role="combobox"
-        aria-expanded="true"
-        aria-controls={id}
-        aria-activedescendant={found.length > 0 ? `${id}-${String(at)}` : undefined}
-        aria-label={t.emojiWord}
-        placeholder={t.emojiWord}
-        value={words}
-        onChange={(event) => {
-          setWords(event.target.value);
-          setChosen(0);
+    <Popover
+      anchor={anchor}
+      align={align}
+      label={label}
+      className="emoji"
+      onClose={() => {
+        onEnd(null);
+      }}
+      onKeyDown={onKeyDown}
+    >
+      <div className="emoji-head">
+        <input
+          className="input input-small"
+          role="combobox"
+          aria-expanded={found.length > 0}
+          aria-controls={id}
+          aria-activedescendant={current === undefined ? undefined : `${id}-${String(chosen)}`}
+          aria-label={t.search}
+          placeholder={t.search}
+          maxLength={64}
+          value={words}
+          onChange={(event) => {
+            setWords(event.target.value);
+            setChosen(0);
+          }}
+        />
+        <IconButton
+          label={t.tone(tone, HANDS.length - 1)}
+          className="emoji-sign"
+          onClick={nextTone}
+        >
+          {HANDS[tone]}
+        </IconButton>
+      </div>
+      <div className="emoji-pages">
+        {PAGES.map((one) => {
+          const Icon = ICONS[one];
+          return (
+            <IconButton
+              key={one}
+              label={t.pages[one]}
+              isOn={!isSearching && one === page}
+              tabIndex={-1}
+              onClick={() => {
+                turnTo(one);
+              }}
+            >
+              <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
+            </IconButton>
+          );
+        })}
+      </div>
+      <ul
+        ref={list}
+        id={id}
+        className="emoji-list emoji-sign"
+        role="listbox"
+        aria-label={isSearching ? t.results : t.pages[page]}
+        aria-busy={catalogue === null && !hasFailed}
+        onMouseDown={(event) => {
+          // The search field keeps the focus.
+          if (event.target !== event.currentTarget) event.preventDefault();
         }}
-      />
-      <ul id={id} className="emoji-list" role="listbox" aria-label={t.emoji}>
+      >
         {found.map((emoji, index) => (
           <li
             key={emoji.sign}
             id={`${id}-${String(index)}`}
             role="option"
-            aria-selected={index === at}
-            aria-label={nameOfEmoji(emoji, language)}
-            onMouseDown={(event) => {
-              event.preventDefault();
-              onEnd(emoji.sign);
+            aria-selected={index === chosen}
+            aria-label={emoji.names[language]}
+            title={emoji.names[language]}
+            onClick={() => {
+              take(emoji);
             }}
           >
-            {emoji.sign}
+            {withTone(emoji, tone)}
           </li>
         ))}
       </ul>
-    </div>
+      <p className="emoji-name ellipsis">
+        <span aria-hidden="true">{current?.names[language]}</span>
+        <span role="status">{status}</span>
+      </p>
+    </Popover>
   );
 }

@@ -48,7 +48,7 @@ export function isPrintable(event: {
 const MOVING = /^(?:Tab|F6|Escape|Arrow\w+|Home|End|PageUp|PageDown)$/;
 
 /** Keys that keep a selection, besides the arrows, J and K: the letters that act, and modifiers. */
-const KEEPS_SELECTION = /^(?:[retb? ]|Shift|Control|Alt|Meta|Home|End|PageUp|PageDown)$/;
+const KEEPS_SELECTION = /^(?:[retbi? ]|Shift|Control|Alt|Meta|Home|End|PageUp|PageDown)$/;
 
 let isMoving = false;
 let isSelecting = false;

@@ -9,7 +9,7 @@ import { langOf } from "./language";
 import { cleanName, cleanText, nameOf, shortNpub } from "./names";
 import { continues, isGone, isLong, isMeantFor, writtenAt } from "./post";
 import { withoutAddresses } from "./report";
-import { highlighted, isMentioned, plainPieces, segments } from "./segments";
+import { isMentioned, segments } from "./segments";
 import { clock, dayName, duration, grouped } from "./time";
 import { treeOf } from "./tree";
 
@@ -88,23 +88,6 @@ describe("segments", () => {
         .map((part) => part.text)
         .join(""),
     ).toBe(text.replace("`a`", "a"));
-  });
-
-  it("marks ranges that are counted in Unicode characters", () => {
-    expect(highlighted("🙂アンテナ🙂", [[1, 5]])).toEqual([
-      { text: "🙂", isMatch: false },
-      { text: "アンテナ", isMatch: true },
-      { text: "🙂", isMatch: false },
-    ]);
-    expect(
-      highlighted("abc", [
-        [1, 99],
-        [0, 2],
-      ]),
-    ).toEqual([
-      { text: "ab", isMatch: true },
-      { text: "c", isMatch: true },
-    ]);
   });
 });
 
@@ -260,12 +243,4 @@ describe("a report", () => {
     expect(text).not.toMatch(/192|2001|kyoto|aaaa|npub/);
     expect(text).toContain("timed out");
   });
-});
-
-it("shows an excerpt without the signs of Markdown, and keeps its match", () => {
-  expect(plainPieces(highlighted("🙂 **green tea** in `a_b`, 2 * 3", [[10, 13]]))).toEqual([
-    { text: "🙂 green ", isMatch: false },
-    { text: "tea", isMatch: true },
-    { text: " in a_b, 2 * 3", isMatch: false },
-  ]);
 });

@@ -1,56 +1,100 @@
-// The emoji that the composer offers, with the words by which each is found in both languages.
-
+// The emoji catalogue, built from Emojibase's data (Unicode and CLDR), and the search in it. Pure.
 import type { Language } from "../ipc/bindings";
 import { folded } from "./folded";
 
-export type Emoji = { sign: string; words: string };
+/** Emojibase's numbers of the groups, in the picker's order. Group 2 holds only components. */
+export const GROUPS = [0, 1, 3, 4, 5, 6, 7, 8, 9] as const;
+export type Group = (typeof GROUPS)[number];
 
-const TABLE = `
-😀 smile happy 笑顔 えがお|😂 laugh tears 大笑い わらい|😊 glad blush にこにこ うれしい|🙂 slight smile ほほえみ
-😉 wink ウインク|😍 love eyes だいすき|😘 kiss キス|😎 cool sunglasses サングラス
-🤔 think hmm 考える かんがえる|😅 sweat nervous 冷や汗 あせ|😭 cry loudly 大泣き なく|😢 sad tear 悲しい かなしい
-😡 angry 怒り おこる|😱 scream shock 悲鳴 びっくり|😴 sleep tired 眠い ねむい|🤯 mind blown 衝撃
-🥳 party celebrate お祝い|🤗 hug ハグ|🙄 roll eyes あきれる|😬 grimace 気まずい
-🤒 ill sick 病気 びょうき|🤝 handshake deal 握手 あくしゅ|👍 thumbs up yes いいね|👎 thumbs down no だめ
-👏 clap applause 拍手 はくしゅ|🙏 thanks please ありがとう おねがい|🙇 bow sorry おじぎ ごめん|👋 wave hello bye 手を振る やあ
-✌️ peace victory ピース|💪 strong muscle 力 がんばる|👀 eyes look 見る みる|🙌 hooray raise hands ばんざい
-❤️ heart love red ハート 愛|💙 blue heart 青 ハート|💔 broken heart 失恋|✨ sparkles きらきら
-🎉 tada party congratulations クラッカー おめでとう|🎂 cake birthday 誕生日 ケーキ|🎁 gift present 贈り物 プレゼント|🔥 fire hot 火 ほのお
-⭐ star 星 ほし|💡 idea light bulb ひらめき 電球|✅ check done 完了 チェック|❌ cross no wrong ばつ
-⚠️ warning caution 警告 注意|❓ question 質問 はてな|❗ exclamation 注意 びっくり|💯 hundred perfect 百点 まんてん
-☀️ sun sunny 晴れ はれ|🌧️ rain rainy 雨 あめ|❄️ snow cold 雪 ゆき|⚡ lightning power 雷 電気
-🌸 cherry blossom spring 桜 さくら|🍁 autumn leaf 紅葉 もみじ|🌙 moon night 月 つき|🌈 rainbow 虹 にじ
-🐱 cat 猫 ねこ|🐶 dog 犬 いぬ|🐦 bird 鳥 とり|🐟 fish 魚 さかな
-☕ coffee break コーヒー|🍵 tea green お茶 おちゃ|🍺 beer drink ビール|🍶 sake 日本酒
-🍙 rice ball onigiri おにぎり|🍜 noodles ramen ラーメン|🍣 sushi 寿司 すし|🍕 pizza ピザ
-🍰 sweet shortcake ケーキ|🍎 apple りんご|🚃 train 電車 でんしゃ|🚗 car 車 くるま
-🚲 bicycle bike 自転車 じてんしゃ|✈️ plane travel 飛行機 ひこうき|🏠 house home 家 いえ|🏢 office building 会社 かいしゃ
-💻 laptop computer パソコン|📱 phone mobile 電話 スマホ|🔧 tool wrench repair 工具 しゅうり|🔑 key 鍵 かぎ
-📷 camera photo カメラ 写真|📦 package box 箱 にもつ|📅 calendar date 予定 カレンダー|⏰ alarm clock time 時計 じかん
-📝 note write メモ|📖 book read 本 ほん|🎵 music note 音楽 おんがく|⚽ football soccer サッカー
-`;
+/** A Fitzpatrick skin tone from 1 to 5, or 0 for none. */
+export type Tone = number;
+export const TONES = 6;
 
-export const EMOJI: readonly Emoji[] = TABLE.trim()
-  .split(/[\n|]/)
-  .map((entry) => {
-    const [sign = "", ...words] = entry.trim().split(" ");
-    return { sign, words: words.join(" ") };
-  });
+/** The fields of Emojibase's `data.json` that the catalogue uses. */
+export type EmojiRecord = {
+  hexcode: string;
+  emoji: string;
+  label: string;
+  tags?: string[];
+  group?: number;
+  order?: number;
+  version: number;
+  skins?: { emoji: string; tone: number | number[] }[];
+};
 
-/** What it is called in the language of the window: the first of its words in that. */
-export function nameOfEmoji({ words }: Emoji, language: Language): string {
-  const all = words.split(" ");
-  const isLatin = (word: string) => /^[a-z]/.test(word);
-  return all.find((word) => isLatin(word) === (language === "en")) ?? words;
+/** The same of `compact.json`. */
+export type EmojiWords = Pick<EmojiRecord, "hexcode" | "label" | "tags">;
+
+export type Emoji = {
+  sign: string;
+  group: number;
+  /** The version of Unicode Emoji that brought it. */
+  version: number;
+  names: Record<Language, string>;
+  /** The signs for the tones 1 to 5. Empty if it has none. */
+  skins: readonly string[];
+  /** Both names, then their words and the keywords, all as search keys. */
+  keys: readonly string[];
+};
+
+/** Emojibase appends U+FE0F to some emoji that need none. Keyboards do not. */
+const qualified = (sign: string) => sign.replace(/(\p{Emoji_Presentation})\ufe0f/gu, "$1");
+
+/** Folds case and width, and katakana to hiragana: ねこ finds ネコ. */
+const keyOf = (text: string) =>
+  folded(text).replace(/[ァ-ヶ]/g, (kana) => String.fromCharCode(kana.charCodeAt(0) - 0x60));
+
+const wordsIn = (key: string) => key.split(/[\s:,]+/).filter((word) => word !== "");
+
+export function catalogueOf(en: readonly EmojiRecord[], ja: readonly EmojiWords[]): Emoji[] {
+  const japanese = new Map(ja.map((one) => [one.hexcode, one]));
+  return en
+    .filter(({ group }) => GROUPS.some((one) => one === group))
+    .sort((a, b) => (a.order ?? 0) - (b.order ?? 0))
+    .map((one) => {
+      const other = japanese.get(one.hexcode) ?? one;
+      const names = [one.label, other.label].map(keyOf);
+      const tags = [...(one.tags ?? []), ...(other.tags ?? [])].join(" ");
+      return {
+        sign: qualified(one.emoji),
+        group: one.group ?? 0,
+        version: one.version,
+        names: { en: one.label, ja: other.label },
+        // A pair of people also has mixed tones, which have an array.
+        skins: (one.skins ?? [])
+          .filter(({ tone }) => typeof tone === "number")
+          .sort((a, b) => Number(a.tone) - Number(b.tone))
+          .map((skin) => skin.emoji),
+        keys: [...names, ...wordsIn(`${names.join(" ")} ${keyOf(tags)}`)],
+      };
+    });
 }
 
-/** Those of which a word begins so; those with the whole word first. */
-export function emojiFor(text: string): readonly Emoji[] {
-  const wanted = folded(text).trim();
-  if (wanted === "") return EMOJI;
-  const wordsOf = ({ words }: Emoji): string[] => words.split(" ").map(folded);
-  const rank = (emoji: Emoji): number => (wordsOf(emoji).includes(wanted) ? 0 : 1);
-  return EMOJI.filter((emoji) => wordsOf(emoji).some((word) => word.startsWith(wanted))).sort(
-    (a, b) => rank(a) - rank(b),
-  );
+export const withTone = (emoji: Emoji, tone: Tone): string => emoji.skins[tone - 1] ?? emoji.sign;
+
+const NO_MATCH = Infinity;
+
+/** How well a word matches. Lower is better. */
+function rankOf({ keys }: Emoji, word: string): number {
+  if (keys.includes(word)) return 1;
+  if (keys.some((key) => key.startsWith(word))) return 2;
+  // Japanese has no spaces between its words.
+  return /[^ -~]/.test(word) && keys.some((key) => key.includes(word)) ? 3 : NO_MATCH;
+}
+
+/** The emoji that match every word of the text in either language, the best first. */
+export function searchEmoji(catalogue: readonly Emoji[], text: string): Emoji[] {
+  const wanted = keyOf(text).trim();
+  const pasted = qualified(text.trim());
+  const words = wordsIn(wanted);
+  const rank = (emoji: Emoji) => {
+    const isNamed = emoji.keys[0] === wanted || emoji.keys[1] === wanted;
+    if (isNamed || emoji.sign === pasted || emoji.skins.includes(pasted)) return 0;
+    return words.reduce((sum, word) => sum + rankOf(emoji, word), 0);
+  };
+  return catalogue
+    .map((emoji) => ({ emoji, rank: rank(emoji) }))
+    .filter((one) => one.rank !== NO_MATCH)
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ emoji }) => emoji);
 }

@@ -1,7 +1,7 @@
 // Facts about posts that follow from their events. Pure.
-import type { AuthorView, PostView, SignedEvent } from "../ipc/bindings";
+import type { AuthorView, ParentView, PostView, SignedEvent } from "../ipc/bindings";
 import { blocksOf } from "./blocks";
-import { isMentioned } from "./segments";
+import { isMentioned, oneLine } from "./segments";
 
 /** What was found out about an event is kept as long as the event: sorting asks for it often. */
 function remembered<T>(findOut: (event: SignedEvent) => T): (post: PostView) => T {
@@ -34,7 +34,7 @@ const GROUP_MS = 5 * 60_000;
 /** Whether a post continues the one above it: same author, within 5 minutes. */
 export function continues(post: PostView, above: PostView | undefined): boolean {
   if (above === undefined || above.event.pubkey !== post.event.pubkey) return false;
-  if (above.deleted_at !== null || above.replies.count > 0) return false;
+  if (above.deleted_at !== null) return false;
   return writtenAt(post) - writtenAt(above) < GROUP_MS;
 }
 
@@ -83,10 +83,13 @@ function cells(line: string): number {
 const linesOf = remembered(({ content }) => linesIn(content.slice(0, 2000)));
 
 /** How high the row of a post will be, before it is measured. */
-export function estimatedHeight(post: PostView, isContinued: boolean): number {
+export function estimatedHeight(post: PostView, isContinued: boolean, isBubble: boolean): number {
   const text = linesOf(post) * 24;
-  const extras = (post.reactions.length > 0 ? 32 : 0) + (post.replies.count > 0 ? 32 : 0);
-  return text + extras + (isContinued ? 6 : 33);
+  const extras =
+    (post.reactions.length > 0 ? 30 : 0) +
+    (post.replies.count > 0 ? 30 : 0) +
+    (post.reply === null ? 0 : isBubble ? 38 : 22);
+  return text + extras + (isBubble ? (isContinued ? 14 : 42) : isContinued ? 6 : 33);
 }
 
 /** What a post said at first, without what it quotes. */
@@ -100,6 +103,18 @@ export const shownTextOf = (post: PostView): string => {
   const quoted = post.quote?.post ?? null;
   return textOf(post) === "" && quoted !== null ? textOf(quoted) : textOf(post);
 };
+
+/** The start of that as one line without Markdown. Empty for a deleted post. */
+export const oneLineOf = (post: PostView): string =>
+  post.deleted_at === null ? oneLine(shownTextOf(post)) : "";
+
+/** A post as the node describes it to its replies. */
+export function parentFrom(post: PostView | undefined): ParentView | undefined {
+  if (post === undefined) return undefined;
+  const isDeleted = post.deleted_at !== null;
+  const line = isDeleted ? "" : shownTextOf(post);
+  return { state: isDeleted ? "deleted" : "here", author: post.author, line };
+}
 
 /** Whether a post of somebody else speaks to this person: by name, or as an answer to them. */
 export function isMeantFor(post: PostView, own: AuthorView): boolean {

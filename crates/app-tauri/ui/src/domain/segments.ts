@@ -1,34 +1,46 @@
 // Cuts a line of a post into plain text, emphasis, code, addresses and mentions. Pure. Everything
 // stays text: an address is shown and never loaded, and nothing is markup but these signs.
+import { blocksOf, type Block } from "./blocks";
+import { cleanText } from "./names";
 
 export type Segment =
   | { kind: "text" | "code" | "address" | "mention" | "own-mention"; text: string }
-  | { kind: "strong" | "em"; text: string; parts: Segment[] };
+  | { kind: "link"; text: string; address: string }
+  | { kind: "strong" | "em" | "strike"; text: string; parts: Segment[] };
 
 /** Letters between two signs of emphasis, at most: each sign is looked for its partner. */
 const SPAN_MAX = 500;
 
 const CODE = "`([^`\\n]+)`";
 const ADDRESS = '\\b((?:https?|ftp|wss?):\\/\\/[^\\s<>"`、。，．（）「」『』【】]+)';
+/** `[text](address)`, for web addresses only. An address may hold pairs of parentheses. */
+const LINK = `\\[([^\\[\\]\\n]{1,${String(SPAN_MAX)}})\\]\\((https?:\\/\\/(?:[^\\s()]|\\([^\\s()]*\\))+)\\)`;
+const STRIKE = `~~(?=[^\\s~])([^\\n]{0,${String(SPAN_MAX)}}?[^\\s~])~~(?!~)`;
 const STRONG = `\\*\\*(?=[^\\s*])([^\\n]{0,${String(SPAN_MAX)}}?[^\\s*])\\*\\*(?!\\*)`;
 const EM = `(?<![A-Za-z0-9*])\\*(?=[^\\s*])([^*\\n]{0,${String(SPAN_MAX)}}[^\\s*]|[^\\s*])\\*(?![A-Za-z0-9*])`;
 const UNDERLINED = `(?<![\\p{L}\\p{N}_])_(?=[^\\s_])([^_\\n]{0,${String(SPAN_MAX)}}[^\\s_]|[^\\s_])_(?![\\p{L}\\p{N}_])`;
 /** Most lines have none of these, and the pattern is slow to compile. */
-const SIGNS = /[`*_]|:\/\//;
+const SIGNS = /[`*_]|~~|:\/\//;
+const VISIBLE = /[^\s\p{Default_Ignorable_Code_Point}]/u;
 let pattern: RegExp | undefined;
 
 /** The parts of a text in order. `names` are people that may be mentioned, `own` is one of them. */
 export function segments(text: string, names: readonly string[], own: string | null): Segment[] {
   if (!SIGNS.test(text)) return mentions(text, names, own);
-  pattern ??= new RegExp([CODE, ADDRESS, STRONG, EM, UNDERLINED].join("|"), "giu");
+  pattern ??= new RegExp([CODE, LINK, ADDRESS, STRIKE, STRONG, EM, UNDERLINED].join("|"), "giu");
   const parts: Segment[] = [];
   let at = 0;
   for (const match of text.matchAll(pattern)) {
-    const [whole, code, address, strong, em, underlined] = match;
+    const [whole, code, label, target, address, strike, strong, em, underlined] = match;
     parts.push(...mentions(text.slice(at, match.index), names, own));
     at = match.index + whole.length;
     const slanted = em ?? underlined;
     if (code !== undefined) parts.push({ kind: "code", text: code });
+    else if (label !== undefined && target !== undefined) {
+      const words = unmarked(label);
+      parts.push({ kind: "link", text: VISIBLE.test(words) ? words : target, address: target });
+    } else if (strike !== undefined)
+      parts.push({ kind: "strike", text: strike, parts: segments(strike, names, own) });
     else if (strong !== undefined)
       parts.push({ kind: "strong", text: strong, parts: segments(strong, names, own) });
     else if (slanted !== undefined)
@@ -93,39 +105,31 @@ export function isMentioned(text: string, own: string | null): boolean {
   return own !== null && text.includes(`@${own}`) && segments(text, [], own).some(isOwn);
 }
 
-/** The text without its signs of emphasis and code, for an excerpt. */
-export function plainText(text: string): string {
+/** A paragraph without its inline Markdown. A link becomes its text. */
+function unmarked(text: string): string {
   const plain = (part: Segment): string =>
     "parts" in part ? part.parts.map(plain).join("") : part.text;
   return segments(text, [], null).map(plain).join("");
 }
 
-/** The same for a text that is cut into pieces. A sign and its partner may be in two of them. */
-export function plainPieces<Piece extends { text: string }>(pieces: readonly Piece[]): Piece[] {
-  const plain = plainText(pieces.map(({ text }) => text).join(""));
-  let at = 0;
-  return pieces.map((piece) => {
-    const from = at;
-    for (const char of piece.text) if (plain.startsWith(char, at)) at += char.length;
-    return { ...piece, text: plain.slice(from, at) };
-  });
+function plainBlock(block: Block): string {
+  if (block.kind !== "list") return block.kind === "code" ? block.text : unmarked(block.text);
+  const marker = (index: number) => (block.isNumbered ? `${String(block.start + index)}.` : "•");
+  return block.items.map((item, index) => `${marker(index)} ${unmarked(item)}`).join("\n");
 }
 
-/** Cuts a text at ranges that are counted in Unicode characters, not in UTF-16 units. */
-export function highlighted(
-  text: string,
-  ranges: readonly (readonly [number, number])[],
-): { text: string; isMatch: boolean }[] {
-  const chars = [...text];
-  const parts: { text: string; isMatch: boolean }[] = [];
-  let at = 0;
-  for (const [begin, end] of [...ranges].sort((a, b) => a[0] - b[0])) {
-    const from = Math.max(begin, at);
-    if (end <= from) continue;
-    if (from > at) parts.push({ text: chars.slice(at, from).join(""), isMatch: false });
-    parts.push({ text: chars.slice(from, end).join(""), isMatch: true });
-    at = end;
-  }
-  if (at < chars.length) parts.push({ text: chars.slice(at).join(""), isMatch: false });
-  return parts;
+/** The text without Markdown, for an excerpt. Its lines stay. */
+export function plainText(text: string): string {
+  return blocksOf(cleanText(text)).map(plainBlock).join("\n");
+}
+
+const LINE_CHARS_MAX = 200;
+/** How much of a text is parsed for one line. Addresses make the source longer than the line. */
+const LINE_SOURCE_MAX = 2000;
+
+/** The start of a text as one line without Markdown. */
+export function oneLine(text: string): string {
+  const line = plainText(text.slice(0, LINE_SOURCE_MAX)).replace(/\s+/gu, " ").trim();
+  const chars = [...line];
+  return chars.length <= LINE_CHARS_MAX ? line : `${chars.slice(0, LINE_CHARS_MAX - 1).join("")}…`;
 }

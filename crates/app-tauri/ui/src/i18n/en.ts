@@ -4,7 +4,11 @@ import type { Headcount } from "../domain/headcount";
 import { grouped, span } from "../domain/time";
 import type { ClockDispute } from "../ipc/bindings";
 import { bookmarksEn } from "./bookmarks.en";
+import { connectionEn } from "./connection.en";
+import { conversationEn } from "./conversation.en";
+import { desktopEn } from "./desktop.en";
 import { devicesEn } from "./devices.en";
+import { frameEn } from "./frame.en";
 import { homeEn, inboxEn } from "./inbox.en";
 import { personEn } from "./person.en";
 import { privateEn } from "./private.en";
@@ -38,7 +42,6 @@ export const en = {
   topicsArea: "Topics",
   mainArea: "Main",
   panelArea: "Panel",
-  networkArea: "Network",
   starting: "Opening your profile",
 
   // First start.
@@ -131,12 +134,7 @@ export const en = {
   muteTopic: "Mute this topic",
   unmuteTopic: "Unmute this topic",
   quiet: "muted",
-  othersHere: (n: number) => (n === 0 ? "nobody else here" : `${people(n)} here`),
-  lookingHere: "looking for people",
   noTopics: "No topics yet. Join one by its name.",
-  keyStoreOs: "Key in the keyring",
-  keyStoreFile: "Key in a passphrase file",
-  keyStoreMemory: "Key in memory only",
   settings: "Settings",
   toggleTopics: "Topic list",
 
@@ -162,11 +160,9 @@ export const en = {
   timeline: "Timeline",
   entriesTab: "Entries",
   connection: "Connection",
-  views: "Views of the topic",
   searchHere: "Search in this topic",
   members: "Members",
   more: "More",
-  here: (n: number) => `${grouped(n)} here`,
 
   // Timeline.
   timelineOf: (name: string) => `Timeline of ${name}`,
@@ -191,7 +187,6 @@ export const en = {
   editPost: "Edit",
   editNote: "Members see the new text, and can still see the first one.",
   edited: "edited",
-  hideBefore: "edited · hide the first text",
   deletePost: "Delete for everybody",
   deletingIn: "Deleting your post for everybody in 5 s",
   deleted: "Deleted by its author",
@@ -215,24 +210,16 @@ export const en = {
   manyAtOnce: "Many at once: the newest 200 are shown.",
 
   // Reactions.
-  agree: "Agree",
-  thanks: "Thanks",
-  heart: "Heart",
-  seen: "Seen",
-  reactionWord: "Or a word, up to 8 letters",
   reactionCount: (what: string, n: number) => `${what}, ${grouped(n)}`,
 
   // Composer.
   writeTo: (name: string) => `Write to ${name}`,
   post: "Post",
-  postAgain: "Post again",
   reply: "Reply",
   replyToName: (name: string) => `Reply to ${name}`,
   publicComposer: "Public: anyone who knows the name can read",
-  draftKept: "draft kept here",
   mention: "Mention somebody",
   emoji: "Emoji",
-  emojiWord: "Find by a word",
   nobodyToMention: "Nobody to mention yet",
   emptyPost: "Write something first.",
   openDataFolder: "Open data folder",
@@ -241,11 +228,6 @@ export const en = {
   notPosted: {
     disk_full: "Not posted: the disk is full",
     other: (why: string) => `Not posted: ${why}`,
-  },
-  notPostedMore: {
-    disk_full:
-      "kukuri could not store your post, so it did not send it. Your text is still below. Free some space, then post again.",
-    other: "Your text is still below.",
   },
 
   // A link in a post.
@@ -421,17 +403,12 @@ export const en = {
   searchStartText: "Your search stays on this device. Single Japanese characters work too.",
   searchNothing: (text: string) => `Nothing found for ${text}`,
   searchNothingText: "kukuri searches only the posts on this device.",
-  searchNeverLeaves: "Search never leaves this device",
   showMore: "Show more",
   clear: "Clear",
   todayAt: (time: string) => `today ${time}`,
   openToRead: "Choose a post to read its thread.",
 
   // Members.
-  membersHere: (n: number) => `${grouped(n)} here`,
-  hereNow: "Here now",
-  youThisDevice: "you, this device",
-  youOtherDevice: "you, another device",
   aDevice: "a device",
   foundBy: {
     ticket: (time: string) => `found by invite, ${time}`,
@@ -445,12 +422,8 @@ export const en = {
   },
   paths: { lan: "LAN", direct: "direct", relay: "relay", none: "not connected" },
   relayMeans: "A relay sees the sender, the receiver and the amount, but not the content.",
-  whyMissing: "Why is somebody missing?",
-  membersAlone: "Nobody else is here now.",
 
-  // Network line.
-  inStep: (who: Headcount) => `In step with ${headcount(who)}`,
-  catchingUp: "Catching up",
+  // Trouble with the network, the disk or the clock.
   stalled: {
     disk_full: "The disk is full: kukuri fetches no posts",
     read_only: "The database cannot be written: kukuri fetches no posts",
@@ -470,25 +443,11 @@ export const en = {
     return `${claim}; ${effects[effect]}`;
   },
   clockUnknown: "This device follows no time server, so its clock may be wrong.",
-  connectedTo: (who: Headcount) => `Connected to ${headcount(who)}`,
-  pathCounts: (lan: number, direct: number, relay: number) =>
-    [
-      lan > 0 ? `LAN ${String(lan)}` : "",
-      direct > 0 ? `direct ${String(direct)}` : "",
-      relay > 0 ? `relay ${String(relay)}` : "",
-    ]
-      .filter((part) => part !== "")
-      .join(" · "),
-  lookingFor: (name: string) => `Looking for people in ${name}`,
-  connectedElsewhere: (who: Headcount) => `Connected to ${headcount(who)} elsewhere`,
-  notConnected: "Not connected. It keeps looking by itself.",
   noNetworkSince: (time: string) => `No network since ${time}. You can read and write.`,
-  noNetworkLine: "Not connected. kukuri looks again when a network comes.",
   why: "Why?",
   attached: (pid: number) =>
     `kukuri up (process ${String(pid)}) runs the node of this profile. This window uses it.`,
   modes: { internet: "Internet and LAN", serverless: "Internet without relays", lan: "LAN only" },
-  shortcuts: "shortcuts",
 
   // Connection view.
   alone: "You are alone here so far",
@@ -706,7 +665,7 @@ export const en = {
     kinds: { all: "All posts", mine: "Only for me", none: "Nothing" },
   },
   closed: {
-    keepRunning: "Keep running when the window is closed",
+    keepRunning: "Keep kukuri running when the window is closed",
     keepRunningHelp:
       "Your posts and notifications go on. The icon in the tray brings the window back, and ends kukuri.",
     noTray: "This desktop has no tray, so closing the window ends kukuri.",
@@ -747,7 +706,7 @@ export const en = {
     bookmarks: "Bookmarks",
     join: "Join or make a topic",
     invite: "Invite somebody to a private topic",
-    panel: "Members",
+    panel: "The panel: members and details",
     list: "Topic list",
     settings: "Settings",
     sheet: "This sheet",
@@ -756,7 +715,7 @@ export const en = {
     newLine: "New line",
     regions: "Next, previous area; arrows within it",
     posts: "Next, previous post",
-    postActions: "Reply, react, open thread, bookmark",
+    postActions: "Reply, react, open thread, bookmark, who has it",
     openPost: "Open the thread, or the entry",
     entryActions: "Change, delete an entry",
     entryFilter: "Filter the entries",
@@ -766,12 +725,16 @@ export const en = {
   },
 
   bookmarks: bookmarksEn,
+  connectionView: connectionEn,
+  desktop: desktopEn,
   devices: devicesEn,
+  frame: frameEn,
   home: homeEn,
   inbox: inboxEn,
   person: personEn,
   private: privateEn,
   quote: quoteEn,
+  conversation: conversationEn,
 
   // Toasts.
   cameHere: (name: string, way: string, took: string | null) =>

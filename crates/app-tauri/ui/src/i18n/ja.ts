@@ -4,7 +4,11 @@ import { grouped, span } from "../domain/time";
 import type { Headcount } from "../domain/headcount";
 import type { Text } from "./en";
 import { bookmarksJa } from "./bookmarks.ja";
+import { connectionJa } from "./connection.ja";
+import { conversationJa } from "./conversation.ja";
+import { desktopJa } from "./desktop.ja";
 import { devicesJa } from "./devices.ja";
+import { frameJa } from "./frame.ja";
 import { homeJa, inboxJa } from "./inbox.ja";
 import { personJa } from "./person.ja";
 import { privateJa } from "./private.ja";
@@ -39,7 +43,6 @@ export const ja: Text = {
   topicsArea: "トピック",
   mainArea: "本文",
   panelArea: "パネル",
-  networkArea: "ネットワーク",
   starting: "プロファイルを開いています",
 
   firstTitle: "どんな名前で呼ばれたいですか？",
@@ -126,12 +129,7 @@ export const ja: Text = {
   muteTopic: "このトピックの通知を止める",
   unmuteTopic: "このトピックの通知を再開",
   quiet: "通知なし",
-  othersHere: (n) => (n === 0 ? "ほかに誰もいません" : `${g(n)} 人がいます`),
-  lookingHere: "メンバーを探しています",
   noTopics: "トピックはまだありません。名前を入力して参加してください。",
-  keyStoreOs: "鍵：キーリング",
-  keyStoreFile: "鍵：ファイル",
-  keyStoreMemory: "鍵：メモリーのみ",
   settings: "設定",
   toggleTopics: "トピック一覧",
 
@@ -154,11 +152,9 @@ export const ja: Text = {
   timeline: "タイムライン",
   entriesTab: "エントリ",
   connection: "接続",
-  views: "トピックの表示",
   searchHere: "このトピックを検索",
   members: "メンバー",
   more: "その他",
-  here: (n) => `${g(n)} 人`,
 
   timelineOf: (name) => `${name} のタイムライン`,
   newSince: (n, time) => `新着 ${g(n)} 件・${time} から`,
@@ -182,7 +178,6 @@ export const ja: Text = {
   editPost: "編集",
   editNote: "メンバーには新しい本文が表示されます。最初の本文も残ります。",
   edited: "編集済み",
-  hideBefore: "編集済み・最初の本文を隠す",
   deletePost: "全員から削除",
   deletingIn: "5 秒後にあなたの投稿を全員から削除します",
   deleted: "投稿者が削除しました",
@@ -205,36 +200,23 @@ export const ja: Text = {
   readFailed: "投稿を読み込めませんでした",
   manyAtOnce: "一度に多く届いたため、最新の 200 件を表示しています。",
 
-  agree: "賛成",
-  thanks: "感謝",
-  heart: "ハート",
-  seen: "見ました",
-  reactionWord: "または 8 文字までの言葉",
   reactionCount: (what, n) => `${what}、${g(n)} 件`,
 
   writeTo: (name) => `${name} に書く`,
   post: "投稿",
-  postAgain: "もう一度投稿",
   reply: "返信",
   replyToName: (name) => `${name} さんへの返信`,
   publicComposer: "公開：名前を知る人は誰でも読めます",
-  draftKept: "下書きはこの端末に保存",
   mention: "メンション",
   emoji: "絵文字",
-  emojiWord: "言葉で探す",
   nobodyToMention: "メンションできる人がまだいません",
   emptyPost: "先に何か書いてください。",
   openDataFolder: "データフォルダーを開く",
   folderNotOpened: "フォルダーを開けませんでした",
   notEdited: "編集を保存できませんでした。",
   notPosted: {
-    disk_full: "投稿できません。ディスクの空きがありません",
+    disk_full: "投稿できませんでした：ディスクの空きがありません",
     other: (why) => `投稿できませんでした：${why}`,
-  },
-  notPostedMore: {
-    disk_full:
-      "保存できなかったため、送信もしていません。本文は下に残っています。空きを作ってから、もう一度投稿してください。",
-    other: "本文は下に残っています。",
   },
 
   link: {
@@ -394,16 +376,11 @@ export const ja: Text = {
   searchStartText: "検索の言葉は端末の外に出ません。日本語は 1 文字でも検索できます。",
   searchNothing: (text) => `${text} は見つかりません`,
   searchNothingText: "検索するのは、この端末に保存された投稿だけです。",
-  searchNeverLeaves: "検索は端末の外に出ません",
   showMore: "さらに表示",
   clear: "消去",
   todayAt: (time) => `今日 ${time}`,
   openToRead: "投稿を選ぶとスレッドを読めます。",
 
-  membersHere: (n) => `いま ${g(n)} 人`,
-  hereNow: "ここにいる人",
-  youThisDevice: "あなた・この端末",
-  youOtherDevice: "あなた・別の端末",
   aDevice: "端末",
   foundBy: {
     ticket: (time) => `招待で発見・${time}`,
@@ -417,11 +394,7 @@ export const ja: Text = {
   },
   paths: { lan: "LAN", direct: "直接", relay: "中継", none: "未接続" },
   relayMeans: "中継には相手と量が見えますが、内容は見えません。",
-  whyMissing: "相手が見つからないときは",
-  membersAlone: "いまは、ほかに誰もいません。",
 
-  inStep: (who) => `${headcount(who)}と一致しています`,
-  catchingUp: "足りない投稿を取得しています",
   stalled: {
     disk_full: "ディスクに空きがないため、取得を止めています",
     read_only: "データベースに書き込めないため、取得を止めています",
@@ -441,20 +414,7 @@ export const ja: Text = {
     return `${claim}。${effects[effect]}`;
   },
   clockUnknown: "この端末は時刻サーバーに合わせていないため、時計がずれているかもしれません。",
-  connectedTo: (who) => `${headcount(who)}とつながっています`,
-  pathCounts: (lan, direct, relay) =>
-    [
-      lan > 0 ? `LAN ${String(lan)}` : "",
-      direct > 0 ? `直接 ${String(direct)}` : "",
-      relay > 0 ? `中継 ${String(relay)}` : "",
-    ]
-      .filter((part) => part !== "")
-      .join("・"),
-  lookingFor: (name) => `${name} のメンバーを探しています`,
-  connectedElsewhere: (who) => `ほかのトピックでは、${headcount(who)}とつながっています`,
-  notConnected: "つながっていません。自動で探し続けます。",
   noNetworkSince: (time) => `${time} からネットワークがありません。読み書きはできます。`,
-  noNetworkLine: "つながっていません。ネットワークが戻ると自動で探します。",
   why: "理由を見る",
   attached: (pid) =>
     `kukuri up（プロセス ${String(pid)}）がこのプロファイルのノードを動かしています。このウィンドウはそのノードを使います。`,
@@ -463,7 +423,6 @@ export const ja: Text = {
     serverless: "インターネット（中継なし）",
     lan: "LAN のみ",
   },
-  shortcuts: "ショートカット",
 
   alone: "ここには、まだあなた一人です",
   connectedHere: (who) => `${headcount(who)}とここでつながっています`,
@@ -672,7 +631,7 @@ export const ja: Text = {
     kinds: { all: "すべての投稿", mine: "自分宛てだけ", none: "通知しない" },
   },
   closed: {
-    keepRunning: "ウィンドウを閉じても動かし続ける",
+    keepRunning: "ウィンドウを閉じても kukuri を動かしておく",
     keepRunningHelp:
       "投稿の送受信と通知は続きます。ウィンドウを開くときと終了するときは、トレイのアイコンを使います。",
     noTray: "このデスクトップにはトレイがないため、ウィンドウを閉じると終了します。",
@@ -712,7 +671,7 @@ export const ja: Text = {
     bookmarks: "ブックマーク",
     join: "トピックに参加、または作成",
     invite: "非公開トピックに招待",
-    panel: "メンバー",
+    panel: "詳細パネル（メンバーなど）",
     list: "トピック一覧",
     settings: "設定",
     sheet: "この一覧",
@@ -721,7 +680,7 @@ export const ja: Text = {
     newLine: "改行",
     regions: "次、前の領域（中の移動は矢印）",
     posts: "次、前の投稿",
-    postActions: "返信、リアクション、スレッド、ブックマーク",
+    postActions: "返信、リアクション、スレッド、ブックマーク、届いた人",
     openPost: "スレッドまたはエントリを開く",
     entryActions: "エントリの変更、削除",
     entryFilter: "エントリの絞り込み",
@@ -731,12 +690,16 @@ export const ja: Text = {
   },
 
   bookmarks: bookmarksJa,
+  connectionView: connectionJa,
+  desktop: desktopJa,
   devices: devicesJa,
+  frame: frameJa,
   home: homeJa,
   inbox: inboxJa,
   person: personJa,
   private: privateJa,
   quote: quoteJa,
+  conversation: conversationJa,
 
   cameHere: (name, way, took) =>
     `${name} さんが来ました（${way}${took === null ? "" : `、${took}`}）`,

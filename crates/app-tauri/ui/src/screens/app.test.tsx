@@ -34,7 +34,7 @@ describe("the timeline", () => {
     expect(await screen.findByText(/This device keeps no posts from before/)).toBeVisible();
   });
 
-  it("says at the bottom why nothing is fetched", async () => {
+  it("says above the composer why nothing is fetched", async () => {
     await openMeshLab();
     const full = { reason: "disk_full", since: "2026-03-01T12:00:00.000Z" } as const;
     const set = (stalled: typeof full | null) => {
@@ -50,7 +50,7 @@ describe("the timeline", () => {
     expect(screen.queryByText(/The disk is full/)).toBeNull();
   });
 
-  it("says at the bottom that members refuse posts for their time", async () => {
+  it("says above the composer that members refuse posts for their time", async () => {
     await openMeshLab();
     const dispute = {
       members: 3,
@@ -72,7 +72,9 @@ describe("the timeline", () => {
     await openMeshLab();
     expect(screen.getByText(/^2 new since/)).toBeVisible();
     expect(screen.getByRole("button", { name: /6 replies/ })).toBeVisible();
-    expect(screen.getByText("stored here · sent to 4 · held by 3")).toBeVisible();
+    expect(within(postWith(/mounting plates/)).getByRole("img")).toHaveAccessibleName(
+      "Somebody has it",
+    );
     expect(postWith(/could you bring the spare/)).toHaveClass("post-mention");
   });
 
@@ -108,11 +110,9 @@ describe("the timeline", () => {
     await user.type(composer(), "土曜の件");
     await user.click(screen.getByRole("button", { name: "Post" }));
     expect(await screen.findByRole("alert")).toHaveTextContent("Not posted: the disk is full");
-    expect(composer()).toHaveValue("土曜の件");
-    await user.click(screen.getByRole("button", { name: "Post again" }));
-    await waitFor(() => {
-      expect(composer()).toHaveValue("");
-    });
+    expect(screen.getByText("土曜の件")).toHaveClass("refused-text");
+    await user.click(screen.getByRole("button", { name: "Try again" }));
+    await screen.findByText("土曜の件", { selector: ".post-text" });
     expect(screen.queryByRole("alert")).toBeNull();
   });
 
@@ -125,23 +125,21 @@ describe("the timeline", () => {
     expect(await screen.findByText(/The folder was not opened/)).toBeVisible();
   });
 
-  it("takes a reaction back and gives a word", async () => {
+  it("takes a reaction back, and shows a word that somebody sent", async () => {
     const { user } = await openMeshLab();
     await user.hover(postWith(/出町柳/));
     const post = within(postWith(/出町柳/));
-    await user.click(post.getByRole("button", { name: "Agree, 3" }));
-    expect(await post.findByRole("button", { name: "Agree, 4" })).toHaveAttribute(
+    await user.click(post.getByRole("button", { name: "👍, 3" }));
+    expect(await post.findByRole("button", { name: "👍, 4" })).toHaveAttribute(
       "aria-pressed",
       "true",
     );
-    await user.click(post.getByRole("button", { name: "Agree, 4" }));
-    expect(await post.findByRole("button", { name: "Agree, 3" })).toHaveAttribute(
+    await user.click(post.getByRole("button", { name: "👍, 4" }));
+    expect(await post.findByRole("button", { name: "👍, 3" })).toHaveAttribute(
       "aria-pressed",
       "false",
     );
-    await user.click(post.getByRole("button", { name: "React" }));
-    await user.type(post.getByRole("textbox"), "行きます絶対に行きます{Enter}");
-    expect(await post.findByRole("button", { name: "行きます絶対に行, 1" })).toBeVisible();
+    expect(post.getByRole("button", { name: "同感, 2" })).toBeVisible();
   });
 
   it("mutes an author and gives them back", async () => {
@@ -194,7 +192,7 @@ describe("the timeline", () => {
     const answer = (await thread.findAllByRole("article")).at(-1);
     answer?.focus();
     await user.keyboard("{ArrowDown}e");
-    expect(thread.getByRole("dialog", { name: "React" })).toBeVisible();
+    expect(screen.getByRole("dialog", { name: "React" })).toBeVisible();
     await user.keyboard("{Escape}");
     answer?.focus();
     await user.keyboard("{ArrowDown}r");
@@ -243,16 +241,15 @@ describe("two people of one name", () => {
     pubkey: digit.repeat(64),
   });
 
-  it("are told apart: who came later has a chip with the end of the key", async () => {
+  it("are told apart by the ends of their keys", async () => {
     const { mock } = await openMeshLab();
     act(() => {
       arrive(mock.world, "mesh-lab", stranger("みなと", "a"), "a copy of the name");
       arrive(mock.world, "mesh-lab", MINATO, "the one who was here before");
     });
-    const known = await screen.findByText("the one who was here before");
-    const chip = within(postWith(/a copy of the name/)).getByText(/you know/);
-    expect(chip.textContent).toBe("not the \u2068みなと\u2069 you know, …8r2c");
-    expect(known.closest("article")).not.toHaveTextContent("you know");
+    await screen.findByText("the one who was here before");
+    expect(postWith(/a copy of the name/)).toHaveTextContent("みなと…8r2c");
+    expect(postWith(/who was here before/)).toHaveTextContent("みなと…s9ln");
   });
 
   it("are told apart when the name is one's own, however it is written", async () => {
@@ -262,34 +259,9 @@ describe("two people of one name", () => {
       arrive(mock.world, "mesh-lab", stranger("ＡＹＡ kitamura", "c"), "nearly the name");
     });
     await screen.findByText("nearly the name");
-    expect(postWith(/the very name/)).toHaveTextContent("you know, …8r2c");
-    expect(postWith(/nearly the name/)).toHaveTextContent("you know, …8r2c");
-    expect(postWith(/土曜の件|stored here/)).not.toHaveTextContent("you know");
-  });
-
-  it("are told apart in a thread and among the members, too", async () => {
-    const { mock, user } = await openMeshLab();
-    const copy = stranger("Priya Raman", "d");
-    await user.click(screen.getByRole("button", { name: /6 replies/ }));
-    const root = useThread.getState().root ?? "";
-    act(() => {
-      const post = made(copy, Date.now(), "not the one with the antenna", {
-        reply: { root, parent: root },
-      });
-      mock.tell({ topic: "mesh-lab", type: "post", arrival: "live", ...post });
-    });
-    await screen.findByText("not the one with the antenna");
-    expect(postWith(/not the one with the antenna/)).toHaveTextContent("you know, …8r2c");
-    act(() => {
-      useView.getState().setThread(false);
-      const [first] = useMembers.getState().here;
-      if (first === undefined) throw new Error("somebody is here");
-      useMembers.setState({
-        here: [...useMembers.getState().here, { ...first, id: "0d".repeat(32), author: copy }],
-      });
-    });
-    const members = within(screen.getByRole("complementary"));
-    expect(members.getAllByText(/you know, …8r2c/)).toHaveLength(1);
+    expect(postWith(/the very name/)).toHaveTextContent("you know…8r2c");
+    expect(postWith(/nearly the name/)).toHaveTextContent("you know…8r2c");
+    expect(postWith(/mounting plates/)).not.toHaveTextContent("you know");
   });
 
   it("are known by what came first to this device, not by who is connected or dates back", () => {
@@ -367,7 +339,7 @@ describe("connection", () => {
   it("says in sentences what was tried, and links to the settings", async () => {
     const { user } = await openApp();
     await user.click(row(/写真フィルム/));
-    await user.click(screen.getByRole("tab", { name: /Connection/ }));
+    await user.click(screen.getByRole("button", { name: "Connection" }));
     expect(await screen.findByText("You are alone here so far")).toBeVisible();
     expect(await screen.findByText(/nobody has published a record/)).toBeVisible();
     expect(screen.getByText("1 unreachable")).toBeVisible();
@@ -409,38 +381,14 @@ describe("what a topic takes on the disk", () => {
   });
 });
 
-describe("the line at the bottom", () => {
-  it.each([
-    ["en", "In step with 3 people · kukuri up (process 4121) runs the node of this profile."],
-    [
-      "ja",
-      "3 人と一致しています・kukuri up（プロセス 4121）がこのプロファイルのノードを動かしています。",
-    ],
-  ] as const)("says both who is in step and whose node it is, %s", async (language, said) => {
-    await openApp({ language, attachedTo: 4121 });
-    act(() => {
-      useView.getState().openTopic(topicId("mesh-lab"));
-    });
-    await waitFor(() => {
-      expect(document.querySelector(".network-middle")).toHaveTextContent(said);
-    });
-  });
-
-  it("says the one where the other is not so", async () => {
-    await openApp({ attachedTo: 4121 });
-    act(() => {
-      useView.getState().openTopic(topicId("global"));
-    });
-    await waitFor(() => {
-      expect(document.querySelector(".network-middle")?.textContent).toMatch(
-        /^kukuri up \(process 4121\)/,
-      );
-    });
-  });
+it("says in Connection that another process runs the node", async () => {
+  const { user } = await openApp({ attachedTo: 4121 });
+  await user.keyboard("{Alt>}3{/Alt}");
+  expect(screen.getByText(/^kukuri up \(process 4121\) runs the node/)).toBeVisible();
 });
 
 describe("the network", () => {
-  it("is said to be gone in the line and above the timeline, and only by the node", async () => {
+  it("is said to be gone in one word and above the composer, and only by the node", async () => {
     vi.spyOn(navigator, "onLine", "get").mockReturnValue(false);
     const { mock } = await openMeshLab();
     act(() => {
@@ -455,7 +403,7 @@ describe("the network", () => {
       mock.tell({ topic: "mesh-lab", type: "peer_left", peer: "a".repeat(64) });
     });
     expect(await screen.findByText(/^No network since/)).toBeVisible();
-    expect(screen.getAllByText(/kukuri looks again when a network comes/)[0]).toBeVisible();
+    expect(row("Offline")).toBeVisible();
     vi.restoreAllMocks();
   });
 });

@@ -147,7 +147,7 @@ describe("the keyboard", () => {
     await user.keyboard("{ArrowDown}");
     expect(row(/rust-jp/)).toHaveFocus();
     await user.keyboard("{Shift>}{Tab}{/Shift}");
-    expect(screen.getByRole("tab", { name: "Timeline" })).toHaveFocus();
+    expect(screen.getByRole("button", { name: /^Topic list/ })).toHaveFocus();
     await user.keyboard("{Tab}");
     expect(row(/rust-jp/)).toHaveFocus();
     await user.keyboard("{Tab}{Tab}");
@@ -168,10 +168,11 @@ describe("the keyboard", () => {
     const { user } = await openMeshLab();
     await user.type(composer(), "ok ");
     await user.keyboard("{Control>}e{/Control}");
+    await screen.findByRole("option", { name: "thumbs up" });
     await user.keyboard("ありが{Enter}!");
     expect(composer()).toHaveValue("ok 🙏!");
-    await user.keyboard("{Control>}e{/Control}tea{Enter}");
-    expect(composer()).toHaveValue("ok 🙏!🍵");
+    await user.keyboard("{Control>}e{/Control}kite{Enter}");
+    expect(composer()).toHaveValue("ok 🙏!🪁");
   });
 
   it("goes through what was found, and to its place in the timeline", async () => {

@@ -44,14 +44,28 @@ describe.each([
     expect(field).toHaveValue("see you at six");
   });
 
-  it("brings back a failed post, those behind it and what was typed since", async () => {
+  it("keeps a refused post and those behind it, and sends them again in order", async () => {
     const { user, mock, field, release } = await open();
     mock.failNext("post", "disk_full");
     await user.keyboard("ok{Enter}yes{Enter}see you");
     release();
     await screen.findByText("Not posted: the disk is full");
-    expect(field).toHaveValue("ok\nyes\nsee you");
+    expect(field).toHaveValue("see you");
     expect(posted(mock)).toEqual(["ok"]);
+    await user.click(screen.getByRole("button", { name: "Try again" }));
+    await waitFor(() => {
+      expect(posted(mock)).toEqual(["ok", "ok", "yes"]);
+    });
+  });
+
+  it("takes refused posts back, before what was typed since", async () => {
+    const { user, mock, field, release } = await open();
+    mock.failNext("post", "disk_full");
+    await user.keyboard("ok{Enter}yes{Enter}see you");
+    release();
+    await user.click(await screen.findByRole("button", { name: "Edit" }));
+    expect(field).toHaveValue("ok\nyes\nsee you");
+    expect(screen.queryByRole("alert")).toBeNull();
   });
 });
 

@@ -58,7 +58,7 @@ describe("the composer has the focus", () => {
       await user.hover(postWith(/13:00 works/));
       const post = within(postWith(/13:00 works/));
       await user.click(post.getByRole("button", { name: "React" }));
-      await user.click(post.getByRole("button", { name: "Heart" }));
+      await user.click(await screen.findByRole("option", { name: "red heart" }));
     },
     "the menu of a post was closed": async (user) => {
       await user.hover(postWith(/13:00 works/));
@@ -86,7 +86,7 @@ describe("the composer has the focus", () => {
     expect(screen.queryByRole("dialog")).toBeNull();
   });
 
-  it("of the thread that was opened to answer", async () => {
+  it("after Reply was pressed", async () => {
     const { user } = await openMeshLab();
     await user.hover(postWith(/13:00 works/));
     await user.click(within(postWith(/13:00 works/)).getByRole("button", { name: "Reply" }));
@@ -143,7 +143,7 @@ describe("a dialog with something typed", () => {
 describe("naming somebody", () => {
   it("goes on behind the name", async () => {
     const { user } = await openMeshLab();
-    await user.click(screen.getByRole("button", { name: "Mention somebody" }));
+    await user.type(composer(), "@P");
     await user.click(await screen.findByRole("option", { name: /Priya Raman/ }));
     await user.keyboard("could you?");
     expect(composer()).toHaveValue("@Priya Raman could you?");

@@ -18,7 +18,16 @@ export type Question = { secret: Secret; text: string; heldAt: "paste" | "send" 
 
 type ByDraft<T> = Readonly<Record<string, T>>;
 /** An object, because two posts may have the same text. */
-type Unsent = { text: string };
+type Unsent = {
+  text: string;
+  replyTo: string | null;
+  /** What the composer showed as the post that this one replies to. */
+  target: PostView | undefined;
+  /** The secret that the user agreed to have in it. */
+  allowed: string;
+};
+/** Posts that the node did not take, oldest first, and the latest reason. */
+export type Refused = { posts: readonly Unsent[]; error: AppError };
 
 const DRAFTS_MAX = 100;
 /** The pause in typing after which a draft is saved: the node keeps each write for a while. */
@@ -28,7 +37,9 @@ type DraftStore = {
   texts: ByDraft<string>;
   /** The drafts that changed since the node saved them. They override the node's. */
   unsaved: readonly string[];
-  errors: ByDraft<AppError>;
+  /** The post that the next one replies to, where the user chose one. */
+  targets: ByDraft<PostView>;
+  refused: ByDraft<Refused>;
   /** Oldest first. */
   unsent: ByDraft<readonly Unsent[]>;
   questions: ByDraft<Question>;
@@ -41,8 +52,16 @@ type DraftStore = {
   checkPasted: (place: Place, text: string) => Promise<void>;
   /** Ends the question. `allowed` may be posted without another one. */
   answer: (place: Place, allowed: string | null) => void;
-  /** Empties the draft at once and posts it. Returns null if the text is a draft again. */
+  setTarget: (place: Place, post: PostView | null) => void;
+  /**
+   * Empties the draft at once and posts it, as a reply to its target or else to `replyTo`. Returns null
+   * if the node refused it, or if it holds a secret and is a draft again.
+   */
   post: (place: Place, replyTo: string | null) => Promise<PostView | null>;
+  /** Sends the refused posts again. Returns the last one if the node took it. */
+  retry: (place: Place) => Promise<PostView | null>;
+  /** Puts the refused posts back into the draft. */
+  reclaim: (place: Place) => void;
   /** Drops the drafts of a topic that was erased. */
   forget: (topic: TopicId) => void;
 };
@@ -75,20 +94,51 @@ export const useDrafts = create<DraftStore>((set, get) => {
     const others = without(get().unsent, key);
     set({ unsent: posts.length === 0 ? others : { ...others, [key]: posts } });
   };
-  /** The posts behind a failed one come back with it: they must not overtake it. */
-  const restore = (place: Place) => {
+  const takeRefused = (key: string) => {
+    const posts = get().refused[key]?.posts ?? [];
+    set({ refused: without(get().refused, key) });
+    return posts;
+  };
+  const restore = (place: Place, posts: readonly Unsent[]) => {
     const key = draftKey(place);
-    const text = rejoined(unsentOf(key), get().texts[key]);
-    setUnsent(key, []);
-    get().write(place, text);
+    get().write(place, rejoined(posts, get().texts[key]));
+    const target = posts[0]?.target;
+    if (target !== undefined) get().setTarget(place, target);
   };
   const ask = (key: string, question: Question) => {
     set({ questions: { ...get().questions, [key]: question } });
   };
+  /** The posts behind one that fails share its fate: they must not overtake it. */
+  const send = (place: Place, unsent: Unsent) => {
+    const key = draftKey(place);
+    setUnsent(key, [...unsentOf(key), unsent]);
+    return enqueue(async () => {
+      if (!unsentOf(key).includes(unsent)) return null;
+      const { text } = unsent;
+      try {
+        const secret = await ipc.findSecret(text.replace(unsent.allowed, ""));
+        if (secret === null) {
+          const post = await ipc.post(place.topic, text, unsent.replyTo);
+          setUnsent(key, unsentOf(key).slice(1));
+          markUnsaved(key);
+          show(place.topic, post);
+          return post;
+        }
+        ask(key, { secret, text, heldAt: "send" });
+        restore(place, unsentOf(key));
+      } catch (thrown) {
+        const posts = [...(get().refused[key]?.posts ?? []), ...unsentOf(key)];
+        set({ refused: { ...get().refused, [key]: { posts, error: ipc.errorOf(thrown) } } });
+      }
+      setUnsent(key, []);
+      return null;
+    });
+  };
   return {
     texts: kept("drafts", isTexts, {}),
     unsaved: kept("unsaved-drafts", isStrings, []),
-    errors: {},
+    targets: {},
+    refused: {},
     unsent: {},
     questions: {},
     allowed: {},
@@ -130,42 +180,49 @@ export const useDrafts = create<DraftStore>((set, get) => {
         allowed: text === null ? allowed : { ...allowed, [key]: text },
       });
     },
+    setTarget: (place, post) => {
+      const key = draftKey(place);
+      const others = without(get().targets, key);
+      set({ targets: post === null ? others : { ...others, [key]: post } });
+    },
     post: async (place, replyTo) => {
       const key = draftKey(place);
-      const { texts, errors, questions, allowed } = get();
+      const { texts, targets, questions, allowed } = get();
       const text = texts[key] ?? "";
       if (text.trim() === "") return null;
-      const unsent = { text };
-      setUnsent(key, [...unsentOf(key), unsent]);
+      const target = targets[key];
+      const sent = send(place, {
+        text,
+        replyTo: target?.event.id ?? replyTo,
+        target,
+        allowed: allowed[key] ?? "",
+      });
       set({
-        errors: without(errors, key),
+        targets: without(targets, key),
         questions: without(questions, key),
         allowed: without(allowed, key),
       });
       get().write(place, "");
-      return enqueue(async () => {
-        if (!unsentOf(key).includes(unsent)) return null;
-        try {
-          const secret = await ipc.findSecret(text.replace(allowed[key] ?? "", ""));
-          if (secret === null) {
-            const post = await ipc.post(place.topic, text, replyTo);
-            setUnsent(key, unsentOf(key).slice(1));
-            markUnsaved(key);
-            show(place.topic, post);
-            return post;
-          }
-          ask(key, { secret, text, heldAt: "send" });
-        } catch (thrown) {
-          set({ errors: { ...get().errors, [key]: ipc.errorOf(thrown) } });
-        }
-        restore(place);
-        return null;
-      });
+      return sent;
+    },
+    retry: async (place) => {
+      const sent = takeRefused(draftKey(place)).map((unsent) => send(place, unsent));
+      return (await Promise.all(sent)).at(-1) ?? null;
+    },
+    reclaim: (place) => {
+      restore(place, takeRefused(draftKey(place)));
     },
     forget: (topic) => {
       const isOther = (key: string) => placeOf(key).topic !== topic;
-      const texts = Object.fromEntries(Object.entries(get().texts).filter(([key]) => isOther(key)));
-      set({ texts, unsaved: get().unsaved.filter(isOther) });
+      const others = <T>(all: ByDraft<T>) =>
+        Object.fromEntries(Object.entries(all).filter(([key]) => isOther(key)));
+      const { texts, targets, refused, unsaved } = get();
+      set({
+        texts: others(texts),
+        targets: others(targets),
+        refused: others(refused),
+        unsaved: unsaved.filter(isOther),
+      });
     },
   };
 });
@@ -190,8 +247,8 @@ async function save(): Promise<void> {
     const { topic, root } = placeOf(key);
     const isJoined = useTopics.getState().topics.some(({ id }) => id === topic);
     const settled = () => {
-      const { texts, unsent } = useDrafts.getState();
-      return key in unsent ? null : (texts[key] ?? "");
+      const { texts, unsent, refused } = useDrafts.getState();
+      return key in unsent || key in refused ? null : (texts[key] ?? "");
     };
     const text = settled();
     if (!isJoined || text === null) continue;
@@ -204,10 +261,14 @@ async function save(): Promise<void> {
   }
 }
 
-useDrafts.subscribe(({ texts, unsent, unsaved }, before) => {
+// After a restart, the posts that were refused or on their way are a draft again.
+useDrafts.subscribe(({ texts, unsent, refused, unsaved }, before) => {
   if (unsaved !== before.unsaved) keep("unsaved-drafts", unsaved);
-  if (texts === before.texts && unsent === before.unsent) return;
-  const waiting = Object.entries(unsent).map(([key, posts]) => [key, rejoined(posts, texts[key])]);
+  if (texts === before.texts && unsent === before.unsent && refused === before.refused) return;
+  const waiting = Object.keys({ ...refused, ...unsent }).map((key) => [
+    key,
+    rejoined([...(refused[key]?.posts ?? []), ...(unsent[key] ?? [])], texts[key]),
+  ]);
   keep("drafts", { ...texts, ...Object.fromEntries(waiting) });
 });
 

@@ -1,5 +1,5 @@
-// The posts of all topics together, newest first: first posts of threads, read topic by topic and
-// merged. Never holds posts of topics that the reader muted, nor of those with many unread ones, which
+// The posts of all topics together, newest first, read topic by topic and merged.
+// Never holds posts of topics that the reader muted, nor of those with many unread ones, which
 // would bury the others.
 import { create } from "zustand";
 import { compared, writtenAt } from "../domain/post";
@@ -87,7 +87,7 @@ export const useHome = create<HomeStore>((set, get) => {
       limit: CHUNK,
       before: before === null ? null : { event: before },
       author: null,
-      roots: true,
+      roots: false,
     };
     const { posts } = await ipc.readPosts(query);
     return { posts: [...posts].sort(newestFirst), hasOlder: posts.length >= CHUNK };
@@ -179,7 +179,7 @@ export const useHome = create<HomeStore>((set, get) => {
 function applied(held: Read, news: TopicNews): Read {
   let next = held;
   const known = new Set(held.posts.map((post) => post.event.id));
-  const fresh = news.posts.filter((post) => post.reply === null && !known.has(post.event.id));
+  const fresh = news.posts.filter((post) => !known.has(post.event.id));
   const last = held.posts.at(-1);
   // What is older than all that is held comes with its page.
   const here = fresh.filter(

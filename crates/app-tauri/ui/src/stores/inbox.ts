@@ -106,17 +106,14 @@ export const useInbox = create<InboxStore>((set, get) => {
   };
 });
 
-/** The first posts of threads are read with their topic. */
+/** Mentions and replies are read with their topic. */
 export function readInTopic(topic: string): void {
   const { items, read } = useInbox.getState();
-  read(
-    items.filter(
-      (item) => item.topic_id === topic && item.reason === "mention" && item.post.reply === null,
-    ),
-  );
+  const inFlow = ["mention", "answer", "thread"];
+  read(items.filter((item) => item.topic_id === topic && inFlow.includes(item.reason)));
 }
 
-/** Answers are read in their threads. */
+/** Replies are also read in their threads. */
 function readInThread(): void {
   const { topic, posts } = useThread.getState();
   if (topic === null || posts.length === 0) return;

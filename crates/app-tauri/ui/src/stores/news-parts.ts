@@ -1,21 +1,14 @@
 // Sorts a batch of events by topic and kind, so that every store can apply it in one update. Pure.
-import type {
-  AuthorView,
-  EntryView,
-  NewsBatch,
-  PostState,
-  PostView,
-  SignedEvent,
-} from "../ipc/bindings";
+import type { AuthorView, EntryView, NewsBatch, PostState, PostView } from "../ipc/bindings";
 
 export type TopicNews = {
   posts: PostView[];
-  /** Those of the posts that were written just now. */
-  live: SignedEvent[];
   /** Writes that count, in the order in which they were told. */
   entries: EntryView[];
   states: Map<string, PostState>;
   changed: Set<string>;
+  /** Somebody came or went, which changes how many people should have a post. */
+  hasOtherMembers: boolean;
   authors: Map<string, AuthorView>;
 };
 
@@ -36,14 +29,23 @@ export type NewsParts = {
   touchesRosters: boolean;
   /** Whether a topic was joined or left. */
   touchesLeft: boolean;
+  /** Whether the members of a private topic changed. */
+  touchesMembers: boolean;
+  /** Whether a nickname changed, on any device. */
+  touchesNames: boolean;
+  /** Whether somebody came online, went away, or began or stopped to type. */
+  touchesPresence: boolean;
 };
+
+/** The delivery of a post that was written on this device just now. */
+const WAITING = { reach: "waiting", confirmed: null, people: null } as const;
 
 export const noNews = (): TopicNews => ({
   posts: [],
-  live: [],
   entries: [],
   states: new Map(),
   changed: new Set(),
+  hasOtherMembers: false,
   authors: new Map(),
 });
 
@@ -58,6 +60,9 @@ export function partsOf(batch: NewsBatch): NewsParts {
     touchesPreferences: false,
     touchesRosters: false,
     touchesLeft: false,
+    touchesMembers: false,
+    touchesNames: false,
+    touchesPresence: false,
     touchesRequests: false,
   };
   const of = (topic: string): TopicNews => {
@@ -73,13 +78,14 @@ export function partsOf(batch: NewsBatch): NewsParts {
       if (event.type === "resync") parts.resync.add(null);
       if (event.changed === "inbox") parts.touchesInbox = true;
       if (event.changed === "preferences") parts.touchesPreferences = true;
+      if (event.changed === "names") parts.touchesNames = true;
+      if (event.changed === "presence") parts.touchesPresence = true;
       continue;
     }
     switch (event.type) {
       case "post": {
         const { type: _type, arrival, topic: _name, topic_id: topic, ...post } = event;
-        of(topic).posts.push(post);
-        if (arrival === "live") of(topic).live.push(post.event);
+        of(topic).posts.push(arrival === "local" ? { delivery: WAITING, ...post } : post);
         parts.touchesTopics = true;
         break;
       }
@@ -123,6 +129,8 @@ export function partsOf(batch: NewsBatch): NewsParts {
         break;
       case "member":
       case "standing":
+        of(event.topic_id).hasOtherMembers = true;
+        parts.touchesMembers = true;
         parts.touchesRequests = true;
         parts.touchesTopics = true;
         parts.touchesRosters = true;

@@ -1,15 +1,16 @@
-// Hands what Rust tells to the stores: one update per store and batch. Collects posts that changed
-// and reads them together; reads again what is shown when something was left out.
-import { groupOf } from "../domain/groups";
+// Hands what Rust tells to the stores: one update per store and batch. Reads again what is shown
+// when something was left out.
+import { groupOf, isConversation } from "../domain/groups";
 import { paced } from "../domain/pace";
 import * as ipc from "../ipc";
 import type { AuthorView, NewsBatch, NodeEvent, PostView, TopicView } from "../ipc/bindings";
 import { useBookmarks } from "./bookmarks";
-import { showCopies } from "./copies";
+import { useContacts } from "./contacts";
 import { useDevices } from "./devices";
 import { saveDrafts } from "./drafts";
 import { useEntries } from "./entries";
 import { useEntry } from "./entry";
+import { useHasEntries } from "./has-entries";
 import { useHome } from "./home";
 import { useInbox } from "./inbox";
 import { openByName } from "./joining";
@@ -19,24 +20,25 @@ import { useMembers } from "./members";
 import { lookForMentions, useMentions } from "./mentions";
 import { migrateNamesToIds } from "./migration";
 import { partsOf, type NewsParts, type TopicNews } from "./news-parts";
+import { showPostById } from "./places";
 import { loadPreferences } from "./preferences";
 import { applyOperations } from "./operations";
+import { usePresence } from "./presence";
 import { useRequests } from "./requests";
 import { useRoster } from "./roster";
 import { showWaitingInvite } from "./secrets";
+import { collectStale } from "./stale";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 import { useToasts } from "./toasts";
 import { useTopics } from "./topics";
 import { useUnheard } from "./unheard";
-import { lastTopic, useView } from "./view";
+import { lastTopic, useView, whenNoDialogIsOpen } from "./view";
 
 /** After the start, before unread posts are looked through. */
 const LOOK_AFTER_MS = 500;
 /** How often unread posts are looked through while the window reads again. */
 const LOOK_AGAIN_MS = 5_000;
-/** How long changed posts are collected before they are read. */
-const COLLECT_MS = 100;
 
 let stop: (() => void) | null = null;
 let lookTimer: ReturnType<typeof setTimeout> | undefined;
@@ -77,6 +79,10 @@ export async function begin(
   }
   // The timeline comes first.
   useMembers.getState().refresh();
+  useContacts.getState().refresh();
+  usePresence.getState().refresh();
+  // The status, from which these topics come, lacks their last posts.
+  if (topics.some(isConversation)) useTopics.getState().refresh();
   const firstPosts = useTimeline.getState().readAhead();
   lookTimer = setTimeout(() => {
     if (opens !== undefined) void firstPosts.then(() => useTimeline.getState().fill(opens.id));
@@ -113,7 +119,14 @@ export function applyBatch(batch: NewsBatch): void {
   }
   if (batch.named !== undefined) void openByName(batch.named);
   if (batch.has_link === true) void showWaitingInvite();
+  if (batch.asks_before_closing === true) useView.getState().setOverlay({ kind: "closing" });
   if (batch.opens_inbox === true) useView.getState().setInbox(true);
+  if (batch.opens_post !== undefined) {
+    const { topic_id, id } = batch.opens_post;
+    whenNoDialogIsOpen(() => {
+      showPostById(topic_id, id);
+    });
+  }
   const parts = partsOf({ ...batch, events: batch.events.map(withTopicId) });
   useTimeline.getState().apply(parts.byTopic);
   useThread.getState().apply(parts.byTopic);
@@ -123,7 +136,9 @@ export function applyBatch(batch: NewsBatch): void {
   let touchesInbox = parts.touchesInbox || parts.resync.size > 0;
   let touchesPosts = parts.resync.size > 0;
   for (const [topic, news] of parts.byTopic) {
-    collect(topic, news);
+    collectStale(topic, news);
+    if (touchesLastPost(topic, news)) useTopics.getState().refresh();
+    if (news.entries.length > 0) useHasEntries.getState().note(topic);
     const meant = news.posts.filter(isForMe);
     if (meant.length > 0) useMentions.getState().note(topic, meant);
     // A post of mine may have got a reaction, or what was for me may be gone.
@@ -148,66 +163,29 @@ export function applyBatch(batch: NewsBatch): void {
   }
   if (parts.touchesRequests && useView.getState().isInboxOpen) useJoins.getState().refresh();
   if (parts.touchesPreferences || parts.resync.has(null)) void loadPreferences();
+  refreshPeople(parts);
   greet(parts);
-  for (const [topic, { live }] of parts.byTopic) {
-    const ids = live.filter(({ pubkey }) => pubkey !== ownKey).map(({ id }) => id);
-    // Rust decides whether one of them notifies. A failure loses only the notification.
-    if (ids.length > 0) void ipc.notify(topic, ids).catch(() => null);
-  }
 }
 
-const waiting = new Map<string, Set<string>>();
-
-let timer: ReturnType<typeof setTimeout> | null = null;
-
-function readCollected(): void {
-  timer = null;
-  const collected = [...waiting];
-  waiting.clear();
-  for (const [topic, ids] of collected) void readSome(topic, [...ids]);
-}
-
-function isHeld(topic: string, id: string): boolean {
-  const window = useTimeline.getState().timelines[topic]?.window;
-  const thread = useThread.getState();
-  return (
-    window?.posts.some((post) => post.event.id === id) === true ||
-    useHome.getState().byTopic[topic]?.posts.some((post) => post.event.id === id) === true ||
-    (thread.topic === topic && thread.posts.some((post) => post.event.id === id))
+/** Reads the people of private topics again, and the topics, which carry their names. */
+function refreshPeople(parts: NewsParts): void {
+  const { contacts, refresh } = useContacts.getState();
+  const isRenamed = [...parts.byTopic.values()].some(({ authors }) =>
+    [...authors.keys()].some((pubkey) => pubkey === ownKey || contacts?.has(pubkey) === true),
   );
-}
-
-/** The posts on screen that quote this one. */
-function quotesOf(topic: string, id: string): string[] {
-  const { timelines } = useTimeline.getState();
-  const thread = useThread.getState();
-  const posts = [
-    ...(timelines[topic]?.window.posts ?? []),
-    ...(useHome.getState().byTopic[topic]?.posts ?? []),
-    ...(thread.topic === topic ? thread.posts : []),
-  ];
-  return posts.filter((post) => post.quote?.id === id).map((post) => post.event.id);
-}
-
-function collect(topic: string, news: TopicNews): void {
-  if (news.changed.size === 0) return;
-  const ids = waiting.get(topic) ?? new Set<string>();
-  for (const id of news.changed) {
-    if (isHeld(topic, id)) ids.add(id);
-    // What quotes it looks otherwise, too.
-    for (const quoting of quotesOf(topic, id)) ids.add(quoting);
+  const isLost = parts.resync.size > 0;
+  if (isRenamed || isLost || parts.touchesNames || parts.touchesMembers || parts.touchesLeft) {
+    refresh();
+    useTopics.getState().refresh();
   }
-  if (ids.size === 0) return;
-  waiting.set(topic, ids);
-  timer ??= setTimeout(readCollected, COLLECT_MS);
+  if (isRenamed) useRoster.getState().refresh();
+  if (parts.touchesPresence || isLost) usePresence.getState().refresh();
 }
 
-async function readSome(topic: string, ids: string[]): Promise<void> {
-  try {
-    showCopies(topic, await ipc.readSome(topic, ids));
-  } catch {
-    // What is shown stays as it was; the next change reads it again.
-  }
+/** Whether the post in the topic's row of the list was edited, deleted or confirmed. */
+function touchesLastPost(topic: string, { changed, states }: TopicNews): boolean {
+  const id = useTopics.getState().topics.find((one) => one.id === topic)?.last_post?.event.id;
+  return id !== undefined && (changed.has(id) || states.has(id));
 }
 
 /** Reads again all that is shown: what happened was not told for a while. */
@@ -215,6 +193,8 @@ export async function readAllAgain(): Promise<void> {
   resyncs.add(null);
   useMembers.getState().refresh();
   useRoster.getState().refresh();
+  useContacts.getState().refresh();
+  usePresence.getState().refresh();
   await resync();
 }
 
@@ -239,6 +219,7 @@ async function resync(): Promise<void> {
     resyncs.clear();
     const { opened, reload } = useTimeline.getState();
     const shown = useView.getState().topic;
+    if (shown !== null) void useHasEntries.getState().load(shown);
     for (const topic of opened) {
       if (!asked.has(null) && !asked.has(topic)) continue;
       const leavesOut = await reload(topic);
@@ -257,12 +238,12 @@ async function resync(): Promise<void> {
   lookAgain();
 }
 
-/** Tells once when the first person comes to the topic on screen. */
+/** Tells once when the first person comes to the public topic on screen. Others have the dot. */
 function greet(parts: NewsParts): void {
   const shown = useView.getState().topic;
   const arrival = parts.arrivals.find((one) => one.topic === shown);
   if (arrival === undefined) return;
   const topic = useTopics.getState().topics.find((one) => one.id === shown);
-  if (topic === undefined || topic.neighbours > 0) return;
+  if (topic?.visibility !== "public" || topic.neighbours > 0) return;
   useMembers.getState().announce(arrival, ownKey);
 }

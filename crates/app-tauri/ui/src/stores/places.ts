@@ -1,22 +1,23 @@
-// Goes to the place of a post: in the timeline of its topic, and in its thread if it is an answer.
+// Goes to the place of a post: in the timeline of its topic, or in its thread.
 import type { PostView } from "../ipc/bindings";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 import { useView } from "./view";
 
 export function showInPlace(topic: string, post: PostView): void {
-  const root = post.reply?.root ?? post.event.id;
+  showPostById(topic, post.event.id);
+}
+
+export function showPostById(topic: string, id: string): void {
   const view = useView.getState();
   const isOnScreen = view.screen === "topic" && view.topic === topic && view.tab === "timeline";
-  useTimeline.getState().showPost(topic, root);
+  useTimeline.getState().showPost(topic, id);
   view.openTopic(topic);
   // Else the timeline opens there when it appears.
   if (isOnScreen) void useTimeline.getState().open(topic, 0, null);
   if (useView.getState().tab !== "timeline") useView.getState().openTab("timeline");
-  if (post.reply === null) {
-    useThread.getState().close();
-    useView.getState().setThread(false);
-  } else openThread(topic, post);
+  useThread.getState().close();
+  useView.getState().setThread(false);
 }
 
 /** Opens the thread of a post, at that post. */

@@ -318,12 +318,17 @@ describe("a draft", () => {
     expect(localStorage.getItem("kukuri.drafts")).toContain("土曜の件");
     mock.failNext("post", "disk_full");
     expect(await useDrafts.getState().post(place, null)).toBeNull();
-    expect(useDrafts.getState().texts[topicId("mesh-lab")]).toBe("土曜の件");
-    expect(useDrafts.getState().errors[topicId("mesh-lab")]?.code).toBe("disk_full");
-    const post = await useDrafts.getState().post(place, null);
+    expect(useDrafts.getState().refused[place.topic]?.error.code).toBe("disk_full");
+    // The node must not replace it by the empty composer.
+    useTopics.getState().set([...mock.world.topics.values()]);
+    await vi.advanceTimersByTimeAsync(2000);
+    expect(localStorage.getItem("kukuri.drafts")).toContain("土曜の件");
+    expect(localStorage.getItem("kukuri.unsaved-drafts")).toContain(place.topic);
+    const post = await useDrafts.getState().retry(place);
+    expect(post?.event.content).toBe("土曜の件");
     expect(posts("mesh-lab").at(-1)?.event.id).toBe(post?.event.id);
-    expect(useDrafts.getState().texts[topicId("mesh-lab")]).toBeUndefined();
-    expect(useDrafts.getState().errors[topicId("mesh-lab")]).toBeUndefined();
+    expect(useDrafts.getState().refused).toEqual({});
+    expect(localStorage.getItem("kukuri.drafts")).toBe("{}");
   });
 
   it("follows from one device to the other", async () => {
@@ -547,19 +552,6 @@ describe("the network", () => {
     expect(called("status").length).toBeGreaterThan(0);
     expect(useMembers.getState().everywhere).toEqual([]);
     expect(since()).toBeNull();
-  });
-});
-
-describe("a post that is meant for me", () => {
-  it("is told to the desktop when it was written just now", () => {
-    const own = mock.world.own;
-    const told = () => called("notify").map((call) => call.args);
-    const meant = made(MINATO, Date.now(), `@${String(own.name)} are you there?`);
-    const post = { type: "post" as const, topic: "mesh-lab", ...meant };
-    applyEvents([{ ...post, arrival: "fetched" }]);
-    expect(told()).toEqual([]);
-    applyEvents([{ ...post, arrival: "live" }]);
-    expect(told()).toEqual([{ topic: "mesh-lab", ids: [meant.event.id] }]);
   });
 });
 

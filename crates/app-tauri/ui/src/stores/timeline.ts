@@ -107,7 +107,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
   };
   const page = async (topic: string, event: string | null, limit = PAGE) => {
     const before = event === null ? null : { event };
-    const query = { topic, limit, before, author: null, roots: true };
+    const query = { topic, limit, before, author: null, roots: false };
     return (await ipc.readPosts(query)).posts;
   };
   const failed = (topic: string, thrown: unknown) => {
@@ -384,8 +384,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
 function applied(timeline: Timeline, news: TopicNews): Timeline {
   let { window, unseen } = timeline;
   if (news.posts.length > 0 && timeline.isLoaded) {
-    const roots = news.posts.filter((post) => post.reply === null);
-    const arrived = windows.withArrived(window, roots, timeline.isFollowing);
+    const arrived = windows.withArrived(window, news.posts, timeline.isFollowing);
     window = arrived.window;
     if (!timeline.isFollowing) unseen += arrived.newBelow;
   }
@@ -405,7 +404,7 @@ function dividerIn(
   const others = posts.filter((post) => post.event.pubkey !== own);
   const seen = seenOf(topic);
   const fresh = seen === null ? [] : others.filter((post) => isAfter(post, seen));
-  // After a look nothing that was read is called new: the unread ones are then answers, in threads.
+  // After a look nothing that was read is called new, whatever the node counts.
   const news = (seen === null ? others : fresh).slice(-unread);
   const first = news[0];
   if (first === undefined) return null;

@@ -19,6 +19,7 @@ const EXPECTED = new Set([
   "CODE",
   "PRE",
   "EM",
+  "S",
   "UL",
   "OL",
   "LI",

@@ -48,11 +48,12 @@ describe("what is built for the window", () => {
     expect(css.join("")).not.toMatch(/url\((?:["']?)(?:https?:|data:|\/\/)/);
   });
 
-  it("starts with a script in ASCII, without the secondary screens and the Japanese texts", () => {
+  it("starts with a script in ASCII, without the secondary screens, the emoji and the Japanese texts", () => {
     const first = files(out).filter((path) => /index-[^/]*\.js$/.test(path));
     const script = first.map((path) => readFileSync(path, "utf8")).join("");
     expect(script).toContain("feed-scroll");
     expect(script.includes("owner-keys-title")).toBe(false);
+    expect(script.includes("grinning face")).toBe(false);
     expect(Buffer.byteLength(script)).toBe(script.length);
     expect(files(out).filter((path) => /ja-[^/]*\.js$/.test(path))).toHaveLength(1);
   });

@@ -1,40 +1,59 @@
-// One post: who, when, what, and what became of it. Knows nothing of the list around it.
-import { memo, useState } from "react";
-import { Bookmark, Users } from "lucide-react";
-import { isolated, nameOf, shortNpub } from "../../domain/names";
-import { firstTextOf, textOf, writtenAt } from "../../domain/post";
+// One post, as a row or as a bubble: who, when, what, and what became of it. Knows nothing of the list
+// around it.
+import { memo, useRef, useState, type KeyboardEvent, type MouseEvent } from "react";
+import { Bookmark, MessagesSquare } from "lucide-react";
+import { isolated, nameOf } from "../../domain/names";
+import { parentFrom, textOf, writtenAt } from "../../domain/post";
+import { contentFor } from "../../domain/reactions";
 import { isMentioned } from "../../domain/segments";
-import { clock, fullTime } from "../../domain/time";
+import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
 import { react, showPerson } from "../../stores/actions";
+import { useNicknames } from "../../stores/contacts";
 import { useEdits } from "../../stores/edits";
+import { showPostById } from "../../stores/places";
+import { useSettings } from "../../stores/settings";
 import { useIsReadOnly } from "../../stores/topics";
 import { Avatar } from "../Avatar";
 import { ContextMenu, pointOf, type Point } from "../ContextMenu";
-import { isTyping } from "../focus";
+import { isSelectedByKeys, isTyping } from "../focus";
 import { Name } from "../Name";
-import { Strand } from "../signs/Strand";
-import { Edited } from "./Edited";
-import { EditField } from "./EditField";
-import { itemsOf, type Under } from "./postMenu";
-import { PostText } from "./PostText";
+import { deliveryWords } from "../signs/DeliveryMark";
 import { TopicName } from "../TopicName";
-import { QuoteBox, Reposted } from "./QuoteBox";
+import { AuthorKey } from "./AuthorKey";
+import { PostContent } from "./PostContent";
+import { itemsOf, NOTHING_UNDER, type Under } from "./postMenu";
 import { PostTools } from "./PostTools";
 import { Reactions } from "./Reactions";
+import { Receipts } from "./Receipts";
+import { ReplyQuote } from "./ReplyQuote";
+import { Stamp } from "./Stamp";
+
+/** Rows are for public topics and lists of posts, bubbles for private topics. A talk's have no names. */
+export type Look = "row" | "bubble" | "talk";
 
 export type PostProps = {
   topic: string;
   /** For a topic that may have been left. */
   topicName?: string;
   post: PostView;
+  /** The post that it replies to, if the list holds it. Stands in until the node has named it. */
+  heldParent?: PostView | undefined;
   /** Who looks: oneself. */
   own: { pubkey: string; name: string | null };
   names: readonly string[];
+  look?: Look;
+  /** The post above is of its group. */
   isContinued?: boolean;
+  /** The post below is of its group. */
+  isFollowed?: boolean;
+  /** False if another post of its group shows the same mark. */
+  hasMark?: boolean;
+  /** Words below a bubble about who has it. */
+  deliveryNote?: string | null;
   isActive?: boolean;
-  /** Another person of this name is known better. */
+  /** Another author in the list has this name. */
   isNamesake?: boolean;
   /** Who wrote it no longer belongs to the private topic. */
   isFormer?: boolean;
@@ -42,57 +61,64 @@ export type PostProps = {
   isLate?: boolean;
   /** Its topic is named: it stands among posts of others. */
   isTopicShown?: boolean;
+  /** It stands in a thread, whose tree shows what it replies to. */
+  isInThread?: boolean;
   isLeaving?: boolean;
   /** It was looked for. */
   isFound?: boolean;
-  isOffline?: boolean;
   isPicking?: boolean;
   /** Whom a deep answer answers. */
   answers?: string | null;
   position?: number;
-  avatarSize?: number;
   onPick?: (id: string | null) => void;
   onReply: (post: PostView) => void;
   onOpen?: (post: PostView) => void;
+  /** Goes to another post of its topic. By default the topic opens there. */
+  onJump?: (topic: string, id: string) => void;
   /** Goes to its place, where its topic is named. */
   onPlace?: (topic: string, post: PostView) => void;
   onActive?: (id: string) => void;
 };
 
 export const Post = memo(function Post(props: PostProps) {
-  const { post, own, topic, names, onActive } = props;
+  const { post, own, topic, look = "row", isContinued = false, hasMark = true } = props;
+  const { onOpen, onJump = showPostById } = props;
   const t = useText();
   const language = useLanguage();
-  const [isPickingHere, setPickingHere] = useState(false);
+  useNicknames();
+  const article = useRef<HTMLElement>(null);
   // Tools and tooltip of a post are made when it is first reached, by pointer, focus or key.
   const [isReached, setReached] = useState(false);
   const [menu, setMenu] = useState<{ at: Point; under: Under } | null>(null);
+  const [receiptsAt, setReceiptsAt] = useState<Element | null>(null);
+  const [isFirstTextShown, setFirstTextShown] = useState(false);
   const { id, pubkey } = post.event;
-  const content = textOf(post);
   const edit = useEdits((store) => (store.edit?.id === id ? store.edit : null));
-  const isOwn = pubkey === own.pubkey;
   const isReadOnly = useIsReadOnly(topic);
+  const isOwn = pubkey === own.pubkey;
   const isDeleted = post.deleted_at !== null;
-  const at = writtenAt(post);
-  const isMention = !isDeleted && !isOwn && isMentioned(content, own.name);
-  const isContinued = props.isContinued === true;
-  const classes = [
-    "post",
-    isContinued ? "post-continued" : "",
-    isMention ? "post-mention" : "",
-    props.isLeaving === true ? "post-leaving" : "",
-    props.isFound === true ? "post-found" : "",
-    post.replies.count > 0 && props.onOpen !== undefined ? "post-has-replies" : "",
-  ];
-  const name = nameOf(post.author);
-  const pick = (isPicking: boolean) => {
-    if (props.onPick === undefined) setPickingHere(isPicking);
-    else props.onPick(isPicking ? id : null);
+  const isBubble = look !== "row";
+  const delivery = isDeleted ? undefined : post.delivery;
+  const hasReplies = post.replies.count > 0 && look !== "talk";
+  const classes = {
+    post: true,
+    "post-bubble": isBubble,
+    "post-talk": look === "talk",
+    "post-own": isOwn,
+    "post-continued": isContinued,
+    "post-followed": props.isFollowed,
+    "post-mention": !isDeleted && !isOwn && isMentioned(textOf(post), own.name),
+    "post-leaving": props.isLeaving,
+    "post-found": props.isFound,
+    "post-editing": edit !== null,
+    "post-has-replies": hasReplies && onOpen !== undefined,
   };
-  const { onReply, onOpen, onPlace } = props;
+
+  const pick = (isPicking: boolean) => props.onPick?.(isPicking ? id : null);
+  const toggle = (emoji: string) => void react(topic, id, contentFor(emoji, post.reactions));
   const wishes = {
     onReply: () => {
-      onReply(post);
+      props.onReply(post);
     },
     onReact: () => {
       pick(true);
@@ -103,11 +129,98 @@ export const Post = memo(function Post(props: PostProps) {
         : () => {
             onOpen(post);
           },
+    onReceipts: () => {
+      setReceiptsAt(article.current?.querySelector(".bubble, .delivery") ?? article.current);
+    },
   };
+  const items = (under: Under) => itemsOf({ topic, post, isOwn, isReadOnly }, wishes, under, t);
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== "i" || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.target !== event.currentTarget || delivery === undefined) return;
+    if (!isSelectedByKeys() || !useSettings.getState().settings.single_keys) return;
+    event.preventDefault();
+    wishes.onReceipts();
+  };
+  const onContextMenu = (event: MouseEvent) => {
+    // React also tells the post of presses in its open menu, which stands elsewhere in the page.
+    const target = event.target as Element;
+    if (!event.currentTarget.contains(target)) return;
+    // In a field the menu of the system pastes.
+    if (isTyping(target)) return;
+    event.preventDefault();
+    const marked = window.getSelection()?.toString().trim() ?? "";
+    const address = target.closest("[data-address]")?.getAttribute("data-address") ?? "";
+    if (!isDeleted) setMenu({ at: pointOf(event), under: { marked, address } });
+  };
+
+  const stamp = (
+    <Stamp
+      post={post}
+      hasMark={hasMark}
+      hasTooltip={isReached}
+      isFirstTextShown={isFirstTextShown}
+      areReceiptsShown={receiptsAt !== null}
+      onFirstText={setFirstTextShown}
+      onReceipts={wishes.onReceipts}
+    />
+  );
+  // The first row of a group has the time in its head, and the last bubble behind its text.
+  const isStampBehind =
+    edit === null &&
+    (isBubble || isContinued) &&
+    ((isBubble && props.isFollowed !== true) ||
+      (hasMark && delivery !== undefined) ||
+      (post.edited !== null && !isDeleted));
+  const { reply } = post;
+  const content = (
+    <>
+      {reply === null || isDeleted || props.isInThread === true ? null : (
+        <ReplyQuote
+          parent={post.parent ?? parentFrom(props.heldParent)}
+          onJump={() => {
+            onJump(topic, reply.parent);
+          }}
+        />
+      )}
+      <PostContent
+        topic={topic}
+        post={post}
+        edit={edit}
+        names={props.names}
+        ownName={own.name}
+        isFirstTextShown={isFirstTextShown}
+      />
+      {isStampBehind ? stamp : null}
+    </>
+  );
+  const tools =
+    isDeleted || edit !== null || !(isReached || props.isPicking === true) ? null : (
+      <PostTools
+        isReadOnly={isReadOnly}
+        hasQuickReactions={isBubble}
+        isPicking={props.isPicking === true}
+        items={() => items(NOTHING_UNDER)}
+        onPick={pick}
+        onReact={toggle}
+        onReply={wishes.onReply}
+      />
+    );
+  const bookmark =
+    post.bookmarked_at === null ? null : (
+      <span className="post-kept" role="img" aria-label={t.bookmarks.isKept}>
+        <Bookmark size={14} strokeWidth={2} aria-hidden="true" />
+      </span>
+    );
+  const hasSide = look === "row" || (look === "bubble" && !isOwn);
+  const time = clock(writtenAt(post), language);
+  const label = t.postBy(isolated(nameOf(post.author)), time);
   return (
     <article
-      className={classes.filter((one) => one !== "").join(" ")}
-      aria-label={t.postBy(isolated(name), clock(at, language))}
+      ref={article}
+      className={Object.entries(classes)
+        .flatMap(([name, isOn]) => (isOn === true ? [name] : []))
+        .join(" ")}
+      aria-label={delivery === undefined ? label : t.postBy(label, deliveryWords(delivery, t))}
       {...(props.position === undefined
         ? {}
         : { "aria-posinset": props.position, "aria-setsize": -1 })}
@@ -118,133 +231,70 @@ export const Post = memo(function Post(props: PostProps) {
       }}
       onFocus={() => {
         setReached(true);
-        onActive?.(id);
+        props.onActive?.(id);
       }}
-      onContextMenu={(event) => {
-        // React also tells the post of presses in its open menu, which stands elsewhere in the page.
-        const target = event.target as Element;
-        if (!event.currentTarget.contains(target)) return;
-        // In a field the menu of the system pastes.
-        if (isTyping(target)) return;
-        event.preventDefault();
-        const marked = window.getSelection()?.toString().trim() ?? "";
-        const address = target.closest("[role=link]")?.textContent ?? "";
-        if (!isDeleted) setMenu({ at: pointOf(event), under: { marked, address } });
-      }}
+      onKeyDown={onKeyDown}
+      onContextMenu={onContextMenu}
     >
-      <div className="post-side">
-        {isContinued ? (
-          <time className="post-side-time" dateTime={new Date(at).toISOString()}>
-            {clock(at, language)}
-          </time>
-        ) : (
-          <button
-            type="button"
-            className="post-person"
-            tabIndex={-1}
-            aria-label={t.person.open(isolated(name))}
-            onClick={() => {
-              showPerson(post.author);
-            }}
-          >
-            <Avatar pubkey={pubkey} size={props.avatarSize ?? 32} />
-          </button>
-        )}
-      </div>
-      <div className="post-body">
-        {isContinued ? null : (
-          <header className="post-head">
-            <Name author={post.author} />
-            {/* Who has no name is called by this already. */}
-            {props.isTopicShown === true ? (
-              <TopicName
-                id={topic}
-                name={props.topicName}
-                {...(onPlace === undefined
-                  ? {}
-                  : {
-                      onOpen: () => {
-                        onPlace(topic, post);
-                      },
-                    })}
-              />
-            ) : name === shortNpub(post.author.npub) ? null : (
-              <span className="key">{shortNpub(post.author.npub)}</span>
-            )}
-            <time
-              className="post-time"
-              dateTime={new Date(at).toISOString()}
-              title={isReached ? fullTime(at, language) : undefined}
-            >
-              {clock(at, language)}
+      {hasSide ? (
+        <div className="post-side">
+          {!isContinued ? (
+            <Face post={post} size={props.isInThread === true ? 28 : 32} />
+          ) : isStampBehind ? null : (
+            <time className="post-side-time" dateTime={new Date(writtenAt(post)).toISOString()}>
+              {time}
             </time>
-            {props.isFormer === true ? (
-              <span className="post-answers">
-                {props.isLate === true ? t.private.late : t.private.former}
-              </span>
-            ) : null}
-            {props.answers ? (
-              <span className="post-answers ellipsis">{t.answers(isolated(props.answers))}</span>
-            ) : null}
-          </header>
-        )}
-        {isDeleted ? (
-          <p className="post-deleted">{t.deleted}</p>
+          )}
+        </div>
+      ) : null}
+      <div className="post-body">
+        {hasSide && !isContinued ? <Head {...props} stamp={isBubble ? null : stamp} /> : null}
+        {isBubble ? (
+          <div className="bubble-line">
+            <div className="bubble">{content}</div>
+            <div className="bubble-margin">
+              {bookmark}
+              {tools}
+            </div>
+          </div>
         ) : (
-          <>
-            {edit === null ? (
-              content === "" && post.quote !== null ? (
-                <Reposted />
-              ) : (
-                <PostText text={content} names={names} own={own.name} />
-              )
-            ) : (
-              <EditField edit={edit} />
-            )}
-            {post.quote === null ? null : <QuoteBox topic={topic} quote={post.quote} />}
-            {post.edited === null ? null : <Edited before={firstTextOf(post)} />}
-            {props.isNamesake === true && !isContinued ? (
-              <p className="chip chip-warn">
-                <Users size={14} strokeWidth={2} aria-hidden="true" />
-                {t.sameName(isolated(name), post.author.npub.slice(-4))}
-              </p>
-            ) : null}
-            <Reactions
-              reactions={post.reactions}
-              isReadOnly={isReadOnly}
-              onReact={(reaction) => void react(topic, id, reaction)}
-            />
-            {isOwn ? <Strand state={post.state} isOffline={props.isOffline === true} /> : null}
-          </>
+          <div className={isStampBehind ? "post-stamped" : undefined}>{content}</div>
         )}
-        {post.replies.count > 0 && props.onOpen !== undefined ? (
-          <RepliesLine post={post} onOpen={props.onOpen} />
+        {isDeleted || post.reactions.length === 0 ? null : (
+          <Reactions
+            reactions={post.reactions}
+            own={own.pubkey}
+            isReadOnly={isReadOnly}
+            isTalk={look === "talk"}
+            onReact={toggle}
+          />
+        )}
+        {hasReplies && wishes.onOpen !== null ? (
+          <RepliesLine post={post} isBrief={isBubble} onOpen={wishes.onOpen} />
         ) : null}
+        {props.deliveryNote == null ? null : <p className="delivery-note">{props.deliveryNote}</p>}
       </div>
-      {post.bookmarked_at === null ? null : (
-        <span className="post-kept" role="img" aria-label={t.bookmarks.isKept}>
-          <Bookmark size={14} strokeWidth={2} aria-hidden="true" />
-        </span>
-      )}
-      {isDeleted || !(isReached || props.isPicking === true) ? null : (
-        <PostTools
-          topic={topic}
-          post={post}
-          isOwn={isOwn}
-          isReadOnly={isReadOnly}
-          isPicking={props.onPick === undefined ? isPickingHere : props.isPicking === true}
-          onPick={pick}
-          onReply={wishes.onReply}
-          onOpen={wishes.onOpen}
-        />
-      )}
+      {isBubble ? null : bookmark}
+      {isBubble ? null : tools}
       {menu === null ? null : (
         <ContextMenu
           at={menu.at}
           label={t.moreOf}
-          items={itemsOf({ topic, post, isOwn, isReadOnly }, wishes, menu.under, t)}
+          items={items(menu.under)}
           onClose={() => {
             setMenu(null);
+          }}
+        />
+      )}
+      {receiptsAt === null || delivery === undefined ? null : (
+        <Receipts
+          topic={topic}
+          id={id}
+          delivery={delivery}
+          anchor={receiptsAt}
+          align={isBubble ? "end" : "start"}
+          onClose={() => {
+            setReceiptsAt(null);
           }}
         />
       )}
@@ -252,20 +302,70 @@ export const Post = memo(function Post(props: PostProps) {
   );
 });
 
-function RepliesLine({ post, onOpen }: { post: PostView; onOpen: (post: PostView) => void }) {
+function Face({ post, size }: { post: PostView; size: number }) {
   const t = useText();
-  const language = useLanguage();
-  const { count, last_at, last_by } = post.replies;
-  const time = last_at === null ? null : clock(Date.parse(last_at), language);
   return (
     <button
       type="button"
-      className="replies"
+      className="post-person"
+      tabIndex={-1}
+      aria-label={t.person.open(isolated(nameOf(post.author)))}
       onClick={() => {
-        onOpen(post);
+        showPerson(post.author);
       }}
     >
-      {last_by === null ? null : <Avatar pubkey={last_by.pubkey} size={20} />}
+      <Avatar pubkey={post.event.pubkey} size={size} />
+    </button>
+  );
+}
+
+function Head(props: PostProps & { stamp: React.ReactNode }) {
+  const { topic, post, onPlace } = props;
+  const t = useText();
+  return (
+    <header className="post-head">
+      <Name author={post.author} />
+      <AuthorKey author={post.author} topic={topic} isNamesake={props.isNamesake === true} />
+      {props.isTopicShown === true ? (
+        <TopicName
+          id={topic}
+          name={props.topicName}
+          {...(onPlace === undefined
+            ? {}
+            : {
+                onOpen: () => {
+                  onPlace(topic, post);
+                },
+              })}
+        />
+      ) : null}
+      {props.stamp}
+      {props.isFormer === true ? (
+        <span className="post-answers">
+          {props.isLate === true ? t.private.late : t.private.former}
+        </span>
+      ) : null}
+      {props.answers ? (
+        <span className="post-answers ellipsis">{t.answers(isolated(props.answers))}</span>
+      ) : null}
+    </header>
+  );
+}
+
+type RepliesLineProps = { post: PostView; isBrief: boolean; onOpen: () => void };
+
+function RepliesLine({ post, isBrief, onOpen }: RepliesLineProps) {
+  const t = useText();
+  const language = useLanguage();
+  const { count, last_at, last_by } = post.replies;
+  const time = last_at === null || isBrief ? null : clock(Date.parse(last_at), language);
+  return (
+    <button type="button" className="replies" onClick={onOpen}>
+      {isBrief || last_by === null ? (
+        <MessagesSquare size={14} strokeWidth={2} aria-hidden="true" />
+      ) : (
+        <Avatar pubkey={last_by.pubkey} size={20} />
+      )}
       <strong>{t.replies(count)}</strong>
       {time === null ? null : (
         <span className="ellipsis">

@@ -4,6 +4,7 @@ import { memo, useMemo, useState } from "react";
 import { blocksOf, type Block } from "../../domain/blocks";
 import { cleanText } from "../../domain/names";
 import { langOf } from "../../domain/language";
+import { webAddress } from "../../domain/link";
 import { isLong } from "../../domain/post";
 import { segments, type Segment } from "../../domain/segments";
 import { useLanguage, useText } from "../../i18n";
@@ -90,7 +91,17 @@ function Part({ segment }: { segment: Segment }) {
     case "code":
       return <code>{segment.text}</code>;
     case "address":
-      return <Address text={segment.text} />;
+      return <Address text={segment.text} address={segment.text} />;
+    case "link":
+      return <Address text={segment.text} address={segment.address} />;
+    case "strike":
+      return (
+        <s>
+          {segment.parts.map((part, index) => (
+            <Part key={index} segment={part} />
+          ))}
+        </s>
+      );
     case "mention":
       return <span className="mention">{segment.text}</span>;
     case "own-mention":
@@ -115,16 +126,18 @@ function Part({ segment }: { segment: Segment }) {
 }
 
 /** No anchor: the page has nowhere to go. A press shows the address, and only then it is opened. */
-function Address({ text }: { text: string }) {
-  if (!/^https?:\/\//i.test(text)) return <span className="address">{text}</span>;
+function Address({ text, address }: { text: string; address: string }) {
+  if (!/^https?:\/\//i.test(address)) return <span className="address">{text}</span>;
   const look = () => {
-    useView.getState().setOverlay({ kind: "link", address: text });
+    useView.getState().setOverlay({ kind: "link", address });
   };
   return (
     <span
       className="address address-link"
       role="link"
-      tabIndex={-1}
+      tabIndex={0}
+      data-address={address}
+      title={text === address ? undefined : webAddress(address)?.href}
       onClick={look}
       onKeyDown={(event) => {
         if (event.key !== "Enter") return;

@@ -1,48 +1,64 @@
 // What is done most with a post, shown on hover and focus: react, reply, more.
 import { useState } from "react";
 import { Ellipsis, Reply, SmilePlus } from "lucide-react";
+import { QUICK_REACTIONS } from "../../domain/reactions";
 import { useText } from "../../i18n";
-import { react } from "../../stores/actions";
 import { IconButton } from "../Button";
-import { Menu } from "../Menu";
-import { itemsOf, NOTHING_UNDER, type Subject } from "./postMenu";
-import { ReactionPicker } from "./ReactionPicker";
+import { EmojiPicker } from "../EmojiPicker";
+import { Menu, type MenuItem } from "../Menu";
+import { Floating } from "../Popover";
 
-type PostToolsProps = Subject & {
+type PostToolsProps = {
+  isReadOnly: boolean;
+  /** Offers the commonest reactions without the picker. Only a bubble has room for them. */
+  hasQuickReactions: boolean;
   isPicking: boolean;
+  items: () => MenuItem[];
   onPick: (isPicking: boolean) => void;
+  onReact: (emoji: string) => void;
   onReply: () => void;
-  onOpen: (() => void) | null;
 };
 
+const ICON = { size: 18, strokeWidth: 1.75, "aria-hidden": true } as const;
+
 export function PostTools(props: PostToolsProps) {
-  const { topic, post, isPicking, onPick, onReply } = props;
+  const { isReadOnly, onPick, onReact } = props;
   const t = useText();
   const [isMenuOpen, setMenuOpen] = useState(false);
-  const icon = { size: 18, strokeWidth: 1.75, "aria-hidden": true } as const;
-  const wishes = {
-    onReply,
-    onReact: () => {
-      onPick(true);
-    },
-    onOpen: props.onOpen,
-  };
+  const [bar, setBar] = useState<HTMLElement | null>(null);
+  const isPicking = props.isPicking && !isReadOnly;
   return (
-    <div className={isMenuOpen || isPicking ? "post-tools post-tools-open" : "post-tools"}>
-      {props.isReadOnly ? null : (
+    <div
+      ref={setBar}
+      className={isMenuOpen || isPicking ? "post-tools post-tools-open" : "post-tools"}
+    >
+      {isReadOnly ? null : (
         <>
+          {(props.hasQuickReactions ? QUICK_REACTIONS : []).map((emoji) => (
+            <IconButton
+              key={emoji}
+              label={t.conversation.reactWith(emoji)}
+              className="emoji-sign"
+              onClick={() => {
+                onReact(emoji);
+              }}
+            >
+              {emoji}
+            </IconButton>
+          ))}
           <IconButton
             label={t.reactTo}
+            aria-haspopup="dialog"
             aria-expanded={isPicking}
             onClick={() => {
-              setMenuOpen(false);
-              onPick(!isPicking);
+              onPick(true);
             }}
           >
-            <SmilePlus {...icon} />
+            <SmilePlus {...ICON} />
           </IconButton>
-          <IconButton label={t.replyTo} onClick={onReply}>
-            <Reply {...icon} />
+          {props.hasQuickReactions ? <span className="post-tools-line" /> : null}
+          <IconButton label={t.replyTo} onClick={props.onReply}>
+            <Reply {...ICON} />
           </IconButton>
         </>
       )}
@@ -51,26 +67,30 @@ export function PostTools(props: PostToolsProps) {
         aria-haspopup="menu"
         aria-expanded={isMenuOpen}
         onClick={() => {
-          onPick(false);
-          setMenuOpen(!isMenuOpen);
+          setMenuOpen(true);
         }}
       >
-        <Ellipsis {...icon} />
+        <Ellipsis {...ICON} />
       </IconButton>
-      {isMenuOpen ? (
-        <Menu
-          label={t.moreOf}
-          items={itemsOf(props, wishes, NOTHING_UNDER, t)}
-          onClose={() => {
-            setMenuOpen(false);
-          }}
-        />
+      {isMenuOpen && bar !== null ? (
+        <Floating anchor={bar} align="end">
+          <Menu
+            label={t.moreOf}
+            items={props.items()}
+            onClose={() => {
+              setMenuOpen(false);
+            }}
+          />
+        </Floating>
       ) : null}
-      {isPicking ? (
-        <ReactionPicker
-          onReact={(reaction) => void react(topic, post.event.id, reaction)}
-          onClose={() => {
+      {isPicking && bar !== null ? (
+        <EmojiPicker
+          anchor={bar}
+          align="end"
+          label={t.reactTo}
+          onEnd={(emoji) => {
             onPick(false);
+            if (emoji !== null) onReact(emoji);
           }}
         />
       ) : null}

@@ -1,6 +1,5 @@
 // A quoted post within the post that quotes it; or why it is not shown.
 import { Repeat2 } from "lucide-react";
-import { cleanText } from "../../domain/names";
 import { langOf } from "../../domain/language";
 import { textOf, writtenAt } from "../../domain/post";
 import { plainText } from "../../domain/segments";
@@ -12,6 +11,7 @@ import { useTopics } from "../../stores/topics";
 import { Avatar } from "../Avatar";
 import { Name } from "../Name";
 import { TopicName } from "../TopicName";
+import { AuthorKey } from "./AuthorKey";
 
 /** Letters of a quoted post that are drawn; the lines are clipped by their number. */
 const LETTERS_MAX = 600;
@@ -61,6 +61,7 @@ export function Quoted({ topic, from, post, isFixed = false }: QuotedProps) {
       <span className="quote-head">
         <Avatar pubkey={post.event.pubkey} size={16} />
         <Name author={post.author} />
+        <AuthorKey author={post.author} topic={topic} />
         {from === null ? null : <TopicName id={topic} name={from} />}
         <time dateTime={new Date(at).toISOString()}>
           {when.isToday ? when.clock : `${when.date} ${when.clock}`}
@@ -68,7 +69,7 @@ export function Quoted({ topic, from, post, isFixed = false }: QuotedProps) {
       </span>
       {post.deleted_at === null ? (
         <span className="quote-text" dir="auto" lang={langOf(text, language)}>
-          {cleanText(text)}
+          {text}
         </span>
       ) : (
         <span className="quote-text quote-gone">{t.deleted}</span>

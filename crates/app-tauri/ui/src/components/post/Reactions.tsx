@@ -1,49 +1,57 @@
 // The reactions below a post. A press gives the same one or takes the own one back.
+import { isolated, nameOf } from "../../domain/names";
+import { tallied, type Tally } from "../../domain/reactions";
 import { grouped } from "../../domain/time";
-import { cleanName } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { ReactionView } from "../../ipc/bindings";
-import { signOf } from "./reactions";
 
 type ReactionsProps = {
   reactions: readonly ReactionView[];
+  own: string;
   isReadOnly: boolean;
-  onReact: (content: string) => void;
+  /** In a talk, one reaction needs no number. */
+  isTalk: boolean;
+  onReact: (emoji: string) => void;
 };
 
-/** Kinds of reaction shown with one post, at most. */
-const KINDS_MAX = 12;
+/** Kinds of reaction shown with one post, at most. The user's own always show. */
+const KINDS_MAX = 20;
+const NAMED_MAX = 8;
 
-export function Reactions({ reactions, isReadOnly, onReact }: ReactionsProps) {
+export function Reactions({ reactions, own, isReadOnly, isTalk, onReact }: ReactionsProps) {
   const t = useText();
-  const shown = reactions.filter((one) => signOf(one.content) ?? cleanName(one.content) !== "");
+  const shown = tallied(reactions).filter((one, index) => index < KINDS_MAX || one.isOwn);
   if (shown.length === 0) return null;
+  const peopleOf = ({ by, count }: Tally) => {
+    const names = by
+      .slice(0, NAMED_MAX)
+      .map((one) => (one.pubkey === own ? t.conversation.you : isolated(nameOf(one))));
+    if (names.length === 0) return undefined;
+    return t.conversation.among(names, Math.max(0, count - names.length));
+  };
   return (
     <div className="reactions">
-      {shown.slice(0, KINDS_MAX).map((reaction) => {
-        const sign = signOf(reaction.content);
-        const word = cleanName(reaction.content);
-        const Icon = sign?.icon;
-        const isOwn = reaction.own !== null;
+      {shown.map((tally) => {
+        const people = peopleOf(tally);
+        const label = t.reactionCount(tally.shown, tally.count);
+        const isEmoji = /^[\p{Extended_Pictographic}\p{RI}]|\u20e3$/u.test(tally.shown);
         return (
           <button
-            key={reaction.content}
+            key={tally.shown}
             type="button"
-            className={isOwn ? "reaction reaction-own" : "reaction"}
+            className={tally.isOwn ? "reaction reaction-own" : "reaction"}
             disabled={isReadOnly}
-            aria-pressed={isOwn}
-            aria-label={t.reactionCount(sign?.name(t) ?? word, reaction.count)}
-            title={sign?.name(t) ?? word}
+            aria-pressed={tally.isOwn}
+            aria-label={people === undefined ? label : `${label}: ${people}`}
+            data-people={people}
             onClick={() => {
-              onReact(reaction.content);
+              onReact(tally.shown);
             }}
           >
-            {Icon === undefined ? (
-              <bdi className="reaction-word">{word}</bdi>
-            ) : (
-              <Icon size={14} strokeWidth={2} aria-hidden="true" />
-            )}
-            <span>{grouped(reaction.count)}</span>
+            <bdi className={isEmoji ? "reaction-word emoji-sign" : "reaction-word"}>
+              {tally.shown}
+            </bdi>
+            {isTalk && tally.count === 1 ? null : <span>{grouped(tally.count)}</span>}
           </button>
         );
       })}

@@ -2,6 +2,7 @@
 import {
   Bookmark,
   BookmarkX,
+  CircleCheck,
   Copy,
   Hash,
   Link,
@@ -39,7 +40,12 @@ const WRITING = ["reply", "edit", "react", "quote", "delete"];
 
 export type Subject = { topic: string; post: PostView; isOwn: boolean; isReadOnly: boolean };
 
-type Wishes = { onReply: () => void; onReact: () => void; onOpen: (() => void) | null };
+type Wishes = {
+  onReply: () => void;
+  onReact: () => void;
+  onOpen: (() => void) | null;
+  onReceipts: () => void;
+};
 
 export function itemsOf(
   { topic, post, isOwn, isReadOnly }: Subject,
@@ -74,6 +80,9 @@ export function itemsOf(
     ...(wishes.onOpen === null
       ? []
       : [of("thread", t.openThread, <MessagesSquare {...ICON} />, wishes.onOpen)]),
+    ...(post.delivery === undefined
+      ? []
+      : [of("receipts", t.conversation.whoHasIt, <CircleCheck {...ICON} />, wishes.onReceipts)]),
     of(
       "bookmark",
       post.bookmarked_at === null ? t.bookmarks.add : t.bookmarks.remove,

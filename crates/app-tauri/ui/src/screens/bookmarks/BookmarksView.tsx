@@ -15,7 +15,7 @@ import { placeOf, removeBookmark, useBookmarks } from "../../stores/bookmarks";
 import { openThread, showInPlace } from "../../stores/places";
 import { useSettings } from "../../stores/settings";
 import { useTopics } from "../../stores/topics";
-import { ListButton } from "../shell/TopicHeader";
+import { ListButton } from "../shell/ListButton";
 import { useMe, usePeople } from "../timeline/people";
 import { Placeholders } from "../timeline/Placeholders";
 

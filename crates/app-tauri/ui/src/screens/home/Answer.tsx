@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useRef } from "react";
 import { Composer } from "../../components/Composer";
 import { isComposing } from "../../components/focus";
-import { isolated, nameOf } from "../../domain/names";
+import { isolated, nameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
 import { useHome } from "../../stores/home";
@@ -41,7 +41,7 @@ export function Answer({ topic: id, post, me, onClose }: AnswerProps) {
         place={{ topic: id, root: post.reply?.root ?? post.event.id }}
         replyTo={post.event.id}
         placeholder={t.replyToName(isolated(nameOf(post.author)))}
-        note={`${isolated(topic?.name ?? "")}${t.between}${readers}`}
+        note={`${isolated(topic === undefined ? "" : titleOf(topic))}${t.between}${readers}`}
         isPrivate={topic?.visibility === "private"}
         verb={t.reply}
         names={people.names}

@@ -10,7 +10,7 @@ import { Divider } from "../../components/post/Divider";
 import { Post } from "../../components/post/Post";
 import { TopicIcon } from "../../components/signs/TopicIcon";
 import { groupOf } from "../../domain/groups";
-import { isolated } from "../../domain/names";
+import { isolated, titleOf } from "../../domain/names";
 import { isGone, writtenAt } from "../../domain/post";
 import { clock, dayName, dayOf } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -26,7 +26,7 @@ import { useTopics } from "../../stores/topics";
 import { useView } from "../../stores/view";
 import { useMe, usePeople } from "../timeline/people";
 import { Placeholders } from "../timeline/Placeholders";
-import { ListButton } from "../shell/TopicHeader";
+import { ListButton } from "../shell/ListButton";
 import { Answer } from "./Answer";
 
 const KINDS = ["all", "public", "private"] as const;
@@ -268,12 +268,12 @@ function Many({ topic }: { topic: TopicView }) {
     <p className="home-many">
       <TopicIcon topic={topic} size={16} />
       <span className="grow">
-        {t.home.newIn(topic.unread)} <bdi>{topic.name}</bdi>
+        {t.home.newIn(topic.unread)} <bdi>{titleOf(topic)}</bdi>
       </span>
       <button
         type="button"
         className="link"
-        aria-label={t.home.openTopic(isolated(topic.name))}
+        aria-label={t.home.openTopic(isolated(titleOf(topic)))}
         onClick={() => {
           useView.getState().openTopic(topic.id);
         }}

@@ -58,19 +58,18 @@ describe("the inbox", () => {
     await item(/Léa Fournier mentioned you/);
   });
 
-  it("tells the tray how much is new, and is opened there", async () => {
+  it("counts mentions and requests, and is opened from the tray", async () => {
     const { mock } = await openMeshLab();
-    const told = () => mock.calls.filter((call) => call.name === "count_inbox").at(-1)?.args;
     act(() => {
       arrive(mock.world, "announcements", LEA, "@Aya Kitamura the new version is out");
     });
     await waitFor(() => {
-      expect(told()).toEqual({ count: 1 });
+      expect(place(/^Inbox/)).toHaveTextContent("1 new");
     });
     mock.world.requests = REQUESTS.filter((one) => one.is_known).slice(0, 1);
     useRequests.getState().refresh();
     await waitFor(() => {
-      expect(told()).toEqual({ count: 2 });
+      expect(place(/^Inbox/)).toHaveTextContent("2 new");
     });
     act(() => {
       applyBatch({ events: [], opens_inbox: true });

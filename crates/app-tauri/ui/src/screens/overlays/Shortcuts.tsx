@@ -24,7 +24,7 @@ export function Shortcuts({ onClose }: { onClose: () => void }) {
     ["Ctrl \\", k.list],
     ["Tab, Shift Tab", k.regions],
     ["J K / ↓ ↑", k.posts],
-    ["R, E, T, B", k.postActions],
+    ["R, E, T, B, I", k.postActions],
     ["Enter", k.openPost],
     ["F2, Delete", k.entryActions],
     ["/", k.entryFilter],

@@ -1,16 +1,19 @@
 // The search: in the topic on screen or everywhere, with what matched marked. Nothing of it leaves
 // this device.
 import { memo, useEffect, useRef } from "react";
-import { Hash, Search, X } from "lucide-react";
+import { Search, X } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { Button, IconButton } from "../../components/Button";
 import { isComposing } from "../../components/focus";
 import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
+import { AuthorKey } from "../../components/post/AuthorKey";
+import { TopicIcon } from "../../components/signs/TopicIcon";
+import { TopicName } from "../../components/TopicName";
+import { excerptOf } from "../../domain/excerpt";
 import { langOf } from "../../domain/language";
-import { cleanText, isolated } from "../../domain/names";
+import { isolated } from "../../domain/names";
 import { textOf, writtenAt } from "../../domain/post";
-import { highlighted, plainPieces } from "../../domain/segments";
 import { clock, dayOf, duration, shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { FoundView } from "../../ipc/bindings";
@@ -29,7 +32,7 @@ function openThread(found: FoundView): void {
 
 /** Goes to its place in the timeline. */
 function showInTimeline(found: FoundView): void {
-  useTimeline.getState().showPost(found.topic_id, found.reply?.root ?? found.event.id);
+  useTimeline.getState().showPost(found.topic_id, found.event.id);
   // A thread that was read beside the results would stand before the timeline.
   useView.getState().setThread(false);
   useThread.getState().close();
@@ -42,6 +45,7 @@ export function SearchView() {
   const here = useView((store) => store.topic);
   const hereName = useTopicName(here);
   const topics = useTopics((store) => store.topics);
+  const hereTopic = topics.find((topic) => topic.id === here);
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     field.current?.focus();
@@ -115,7 +119,7 @@ export function SearchView() {
           <Scope
             name={
               <>
-                <Hash size={14} strokeWidth={2} aria-hidden="true" />
+                {hereTopic === undefined ? null : <TopicIcon topic={hereTopic} size={14} />}
                 <bdi>{hereName}</bdi>
               </>
             }
@@ -208,18 +212,16 @@ const Found = memo(function Found({ found, isChosen }: FoundProps) {
         <span className="found-body">
           <span className="found-head">
             <Name author={found.author} />
-            <span className="found-topic ellipsis">
-              <Hash size={12} strokeWidth={2} aria-hidden="true" />
-              <bdi>{found.topic}</bdi>
-            </span>
+            <AuthorKey author={found.author} topic={found.topic_id} />
+            <TopicName id={found.topic_id} name={found.topic} />
             <time dateTime={new Date(at).toISOString()}>{when}</time>
           </span>
           <span className="found-text" dir="auto" lang={langOf(textOf(found), language)}>
-            {excerpt(found).map((part, index) =>
+            {excerptOf(textOf(found), found.matches).map((part, index) =>
               part.isMatch ? (
-                <mark key={index}>{cleanText(part.text)}</mark>
+                <mark key={index}>{part.text}</mark>
               ) : (
-                <span key={index}>{cleanText(part.text)}</span>
+                <span key={index}>{part.text}</span>
               ),
             )}
           </span>
@@ -239,17 +241,3 @@ const Found = memo(function Found({ found, isChosen }: FoundProps) {
     </li>
   );
 });
-
-const BEFORE = 40;
-const LENGTH = 240;
-
-/** The text around the first match, cut at Unicode characters. */
-function excerpt(found: FoundView) {
-  const first = found.matches[0]?.[0] ?? 0;
-  const from = first > BEFORE * 2 ? first - BEFORE : 0;
-  const text = [...textOf(found)].slice(from, from + LENGTH).join("");
-  const ranges = found.matches.map(
-    ([begin, end]) => [Math.max(0, begin - from), Math.max(0, end - from)] as const,
-  );
-  return plainPieces(highlighted(text, ranges));
-}

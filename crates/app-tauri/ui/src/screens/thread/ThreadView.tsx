@@ -8,7 +8,7 @@ import { scrollBy } from "../../components/scroll";
 import { ErrorNotice } from "../../components/Notice";
 import { Post } from "../../components/post/Post";
 import { isMember } from "../../domain/groups";
-import { isolated, nameOf } from "../../domain/names";
+import { isolated, nameOf, titleOf } from "../../domain/names";
 import { treeOf, type Node } from "../../domain/tree";
 import { useText } from "../../i18n";
 import type { AuthorView, PostView } from "../../ipc/bindings";
@@ -115,7 +115,11 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
         <span className="head-note ellipsis grow">
           {tree === null
             ? null
-            : t.threadIn(isolated(known?.name ?? ""), persons, posts.length - 1)}
+            : t.threadIn(
+                isolated(known === undefined ? "" : titleOf(known)),
+                persons,
+                posts.length - 1,
+              )}
         </span>
         {isBackShown ? null : (
           <IconButton label={t.close} onClick={onClose}>
@@ -217,7 +221,7 @@ function Branch({ node, ...shared }: BranchProps) {
         isNamesake={shared.namesakes.has(post.event.pubkey)}
         isLeaving={pending.has(post.event.id)}
         answers={node.answers}
-        avatarSize={28}
+        isInThread
         isActive
         isFound={shared.soughtId === post.event.id}
         isPicking={shared.pickingId === post.event.id}

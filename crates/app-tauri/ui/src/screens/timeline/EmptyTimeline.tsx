@@ -2,7 +2,7 @@
 import { UserPlus } from "lucide-react";
 import { Button } from "../../components/Button";
 import { isMember } from "../../domain/groups";
-import { isolated, nameOf } from "../../domain/names";
+import { isolated, nameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { useView } from "../../stores/view";
@@ -11,7 +11,8 @@ type EmptyProps = { topic: TopicView; isAlone: boolean; onWrite: () => void };
 
 export function EmptyTimeline({ topic, isAlone, onWrite }: EmptyProps) {
   const t = useText();
-  const { name, talk } = topic;
+  const { talk } = topic;
+  const name = titleOf(topic);
   if (topic.visibility === "private" && !isMember(topic)) {
     return (
       <div className="empty">
@@ -33,7 +34,7 @@ export function EmptyTimeline({ topic, isAlone, onWrite }: EmptyProps) {
       </div>
     );
   }
-  if (isAlone && topic.visibility === "private") {
+  if (isAlone && topic.visibility === "private" && talk === undefined) {
     return (
       <div className="empty">
         <LooseThread isTied={false} />
@@ -52,6 +53,14 @@ export function EmptyTimeline({ topic, isAlone, onWrite }: EmptyProps) {
           <Button onClick={onWrite}>{t.writeFirst}</Button>
         </div>
         <p className="empty-note">{t.private.add.experimental}</p>
+      </div>
+    );
+  }
+  if (talk !== undefined) {
+    return (
+      <div className="empty">
+        <LooseThread isTied={!talk.is_over} />
+        <h2 className="heading">{t.conversation.emptyTalk(isolated(name))}</h2>
       </div>
     );
   }

@@ -12,16 +12,19 @@ import {
 } from "react";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { Beyond } from "../../components/Beyond";
-import { moveFocus } from "../../components/focus";
+import { isChosenByKeys, moveFocus } from "../../components/focus";
+import type { Look } from "../../components/post/Post";
 import { scrollBy } from "../../components/scroll";
-import { placed, type Change } from "../../domain/changes";
+import { placed, type Around, type Change } from "../../domain/changes";
+import { showsMark } from "../../domain/delivery";
 import { isolated } from "../../domain/names";
 import { continues, estimatedHeight, isGone, writtenAt } from "../../domain/post";
 import { clock, dayName, dayOf, shortDay } from "../../domain/time";
 import { reachesNewest } from "../../domain/window";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
-import { useTimeline, type Timeline } from "../../stores/timeline";
+import { showPostById } from "../../stores/places";
+import { useTimeline, type Divider, type Timeline } from "../../stores/timeline";
 import { Row, type RowProps } from "./Row";
 import { useTopicName } from "../../stores/topics";
 
@@ -32,7 +35,10 @@ const END_PX = 48;
 /** Rows drawn beyond each edge of what is on screen, so that a scroll finds them. */
 const OVERSCAN = 8;
 /** About how much of the window's height the header and the composer take. */
-const HEAD_PX = 190;
+const HEAD_PX = 160;
+/** How long the post to which a reply led stays marked. */
+const JUMP_MARK_MS = 2000;
+const DAY_MS = 86_400_000;
 
 export type FeedHandle = {
   /** Scrolls to a post and gives it the focus. */
@@ -44,8 +50,11 @@ export type FeedHandle = {
 
 type FeedProps = Pick<
   RowProps,
-  "own" | "names" | "namesakes" | "members" | "isOffline" | "onReply" | "onOpen"
+  "own" | "names" | "namesakes" | "members" | "onReply" | "onOpen"
 > & {
+  look: Look;
+  /** Words below some of the user's posts, by their ids. */
+  deliveryNotes: ReadonlyMap<string, string>;
   /** Changes of the members of a private topic, oldest first. */
   changes: readonly Change[];
   topic: string;
@@ -65,6 +74,7 @@ type Edge = { isNewDay: boolean; isContinued: boolean };
 function edgesOf(
   posts: readonly PostView[],
   firstUnread: string | undefined,
+  quiet: ReadonlyMap<string, Around>,
 ): (index: number) => Edge {
   const known: Edge[] = [];
   const find = (index: number): Edge => {
@@ -72,8 +82,12 @@ function edgesOf(
     const above = posts[index - 1];
     if (post === undefined || above === undefined) return { isNewDay: true, isContinued: false };
     const isNewDay = dayOf(writtenAt(post)) !== dayOf(writtenAt(above));
-    const isFirstUnread = post.event.id === firstUnread;
-    return { isNewDay, isContinued: !isNewDay && !isFirstUnread && continues(post, above) };
+    const hasLineAbove =
+      isNewDay ||
+      post.event.id === firstUnread ||
+      (quiet.get(post.event.id)?.above.length ?? 0) > 0 ||
+      (quiet.get(above.event.id)?.below.length ?? 0) > 0;
+    return { isNewDay, isContinued: !hasLineAbove && continues(post, above) };
   };
   return (index) => (known[index] ??= find(index));
 }
@@ -82,7 +96,8 @@ function edgesOf(
 const SHOWN_MARK = "kukuri:timeline";
 
 export function Feed(props: FeedProps) {
-  const { topic, timeline, pending, pickingId, changes } = props;
+  const { topic, timeline, pending, pickingId, changes, look } = props;
+  const isBubble = look !== "row";
   const topicName = useTopicName(topic);
   const t = useText();
   const language = useLanguage();
@@ -118,7 +133,10 @@ export function Feed(props: FeedProps) {
     });
 
   const wantsEnd = isFollowing && reachesNewest(held);
-  const edgeOf = useMemo(() => edgesOf(posts, divider?.before), [posts, divider?.before]);
+  const edgeOf = useMemo(
+    () => edgesOf(posts, divider?.before, quiet),
+    [posts, divider?.before, quiet],
+  );
   const getItemKey = useCallback((index: number) => posts[index]?.event.id ?? index, [posts]);
   const indexOf = (id: string | undefined) => posts.findIndex((post) => post.event.id === id);
   // The timeline opens where the reader left it, at the first unread post, or at the end. It opens at the
@@ -139,7 +157,9 @@ export function Feed(props: FeedProps) {
     getScrollElement: () => scroller.current,
     estimateSize: (index) => {
       const post = posts[index];
-      return post === undefined ? 60 : estimatedHeight(post, continues(post, posts[index - 1]));
+      return post === undefined
+        ? 60
+        : estimatedHeight(post, continues(post, posts[index - 1]), isBubble);
     },
     getItemKey,
     overscan: isDrawn ? OVERSCAN : 0,
@@ -152,7 +172,7 @@ export function Feed(props: FeedProps) {
       return Math.max(0, Math.min(virtualizer.measurementsCache[at]?.start ?? end, end));
     },
     paddingStart: 32,
-    paddingEnd: 12,
+    paddingEnd: 4,
     scrollPaddingStart: 96,
     anchorTo: "end",
     followOnAppend: wantsEnd,
@@ -320,6 +340,37 @@ export function Feed(props: FeedProps) {
     if (key === "End") void toNewest(topic);
     else if (scroller.current !== null) scrollBy(scroller.current, key);
   };
+  const [jumpedTo, setJumpedTo] = useState<{ id: string } | null>(null);
+  useEffect(() => {
+    if (jumpedTo === null) return;
+    const timer = setTimeout(() => {
+      setJumpedTo(null);
+    }, JUMP_MARK_MS);
+    return () => {
+      clearTimeout(timer);
+    };
+  }, [jumpedTo]);
+  const jump = useRef<(id: string) => void>(() => undefined);
+  jump.current = (id) => {
+    if (indexOf(id) < 0) {
+      showPostById(topic, id);
+      return;
+    }
+    setJumpedTo({ id });
+    if (isChosenByKeys()) focusPost(id);
+    else virtualizer.scrollToIndex(indexOf(id), { align: "center" });
+  };
+  const onJump = useCallback((_topic: string, id: string) => {
+    jump.current(id);
+  }, []);
+  const dayLabel = (at: number) => {
+    const today = Date.now();
+    if (isBubble && dayOf(at) === dayOf(today)) return t.conversation.today;
+    if (isBubble && dayOf(at) === dayOf(today - DAY_MS)) return t.conversation.yesterday;
+    return dayName(at, now, language);
+  };
+  const newsLabel = ({ count, since }: Divider) =>
+    isBubble ? t.conversation.unread(count) : t.newSince(count, clock(since, language));
   useImperativeHandle(props.handle, () => ({
     focusPost,
     focusActive: () => {
@@ -367,7 +418,12 @@ export function Feed(props: FeedProps) {
             const post = posts[item.index];
             if (post === undefined) return null;
             const { isNewDay, isContinued } = edgeOf(item.index);
+            const isFollowed = edgeOf(item.index + 1).isContinued;
+            // The last bubble of a group has the time and the mark, and the first row.
+            const towardsTime = isBubble ? (isFollowed ? 1 : null) : isContinued ? -1 : null;
+            const neighbour = towardsTime === null ? undefined : posts[item.index + towardsTime];
             const { id } = post.event;
+            const lacksParent = post.reply !== null && post.parent === undefined;
             const around = quiet.get(id);
             const isQuietActive =
               around !== undefined &&
@@ -393,22 +449,23 @@ export function Feed(props: FeedProps) {
                   members={props.members}
                   around={around}
                   activeChange={isQuietActive ? current : null}
-                  isOffline={props.isOffline}
-                  day={isNewDay ? dayName(writtenAt(post), now, language) : null}
-                  news={
-                    divider?.before === id
-                      ? t.newSince(divider.count, clock(divider.since, language))
-                      : null
-                  }
-                  isContinued={isContinued && (around?.above.length ?? 0) === 0}
+                  look={look}
+                  heldParent={lacksParent ? posts[indexOf(post.reply?.parent)] : undefined}
+                  hasMark={showsMark(post, neighbour)}
+                  deliveryNote={props.deliveryNotes.get(id) ?? null}
+                  day={isNewDay ? dayLabel(writtenAt(post)) : null}
+                  news={divider?.before === id ? newsLabel(divider) : null}
+                  isContinued={isContinued}
+                  isFollowed={isFollowed}
                   isActive={current === id}
                   isLeaving={pending.has(id)}
-                  isFound={timeline.found === id}
+                  isFound={timeline.found === id || jumpedTo?.id === id}
                   isPicking={pickingId === id}
                   position={item.index + 1}
                   onPick={props.onPick}
                   onReply={props.onReply}
                   onOpen={props.onOpen}
+                  onJump={onJump}
                   onActive={setActiveId}
                 />
               </div>

@@ -4,19 +4,21 @@ import { Composer } from "../../components/Composer";
 import { isChosenByKeys, isSelectedByKeys, isTyping } from "../../components/focus";
 import { Notice, ReadFailed } from "../../components/Notice";
 import { OtherCopy } from "../../components/OtherCopy";
-import { Button } from "../../components/Button";
 import { changesOf, type Change } from "../../domain/changes";
+import { unansweredIn } from "../../domain/delivery";
 import { isMember } from "../../domain/groups";
-import { isolated } from "../../domain/names";
-import { clock } from "../../domain/time";
+import { isolated, titleOf } from "../../domain/names";
 import { reachesNewest } from "../../domain/window";
-import { useLanguage, useText } from "../../i18n";
+import { useText } from "../../i18n";
 import type { AuthorView, PostView, TopicView } from "../../ipc/bindings";
 import { toggleBookmark } from "../../stores/bookmarks";
+import { useNicknames } from "../../stores/contacts";
 import { useDeletions } from "../../stores/deletions";
+import { useDrafts } from "../../stores/drafts";
 import { useEdits } from "../../stores/edits";
 import { inviterOf } from "../../stores/inviters";
 import { useMembers } from "../../stores/members";
+import { useOnline } from "../../stores/presence";
 import { useRosterOf } from "../../stores/roster";
 import { useSettings } from "../../stores/settings";
 import { useThread } from "../../stores/thread";
@@ -28,11 +30,13 @@ import { NotIn } from "../private/NotIn";
 import { TalkNotice } from "../private/TalkNotice";
 import { useAway, useReaders } from "../private/useReaders";
 import { Warnings } from "../private/Warnings";
+import { Trouble } from "../shell/Trouble";
 import { Announcer } from "./Announcer";
 import { EmptyTimeline } from "./EmptyTimeline";
 import { Feed, type FeedHandle } from "./Feed";
 import { useMe, usePeople } from "./people";
 import { Placeholders } from "./Placeholders";
+import { StatusLine } from "./StatusLine";
 import { useMarkRead } from "./useMarkRead";
 
 type TimelineProps = { topic: TopicView; own: AuthorView };
@@ -42,12 +46,12 @@ const NO_CHANGES: readonly Change[] = [];
 
 export function TimelineView({ topic, own }: TimelineProps) {
   const t = useText();
-  const language = useLanguage();
+  useNicknames();
   const { id } = topic;
   const timeline = useTimeline((store) => store.timelines[id]);
   const pending = useDeletions((store) => store.pending);
   const peers = useMembers((store) => store.here);
-  const offlineSince = useMembers((store) => store.offlineSince);
+  const online = useOnline();
   const singleKeys = useSettings((store) => store.settings.single_keys);
   const [pickingId, setPickingId] = useState<string | null>(null);
   const composer = useRef<HTMLTextAreaElement>(null);
@@ -58,7 +62,9 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const people = usePeople(posts, peers, me, roster?.members);
   const isPrivate = topic.visibility === "private";
   const isIn = !isPrivate || isMember(topic);
-  const log = roster?.log;
+  const isTalk = topic.talk !== undefined;
+  const title = titleOf(topic);
+  const log = isTalk ? undefined : roster?.log;
   const changes = useMemo(
     () => (log === undefined ? NO_CHANGES : changesOf(log, Date.now())),
     [log],
@@ -87,9 +93,34 @@ export function TimelineView({ topic, own }: TimelineProps) {
     timeline?.isLoaded === true && timeline.isFollowing && reachesNewest(timeline.window);
   useMarkRead(id, own.pubkey, posts.at(-1), isAtNewest);
 
+  const hasNewest = timeline !== undefined && reachesNewest(timeline.window);
+  const unanswered = useMemo(
+    () => unansweredIn(hasNewest ? posts : NONE, own.pubkey),
+    [hasNewest, posts, own.pubkey],
+  );
+  const deliveryNotes = new Map<string, string>();
+  if (topic.talk?.is_over === false) {
+    const { arrived, waiting } = unanswered;
+    if (arrived !== null) deliveryNotes.set(arrived, t.conversation.personHasIt(isolated(title)));
+    if (waiting !== null) deliveryNotes.set(waiting, t.conversation.waitsFor(isolated(title)));
+  }
+  // With somebody online, absence is not why a post waits. Nor is it in a topic without other members.
+  const others = [...(members ?? [])].filter((pubkey) => pubkey !== own.pubkey);
+  const areAllAway = isPrivate
+    ? others.length > 0 && !others.some((pubkey) => online.has(pubkey))
+    : peers.every((peer) => peer.author?.pubkey === own.pubkey);
+
+  const reply = useCallback(
+    (post: PostView) => {
+      if (composer.current === null || post.deleted_at !== null) return;
+      useDrafts.getState().setTarget({ topic: id, root: null }, post);
+      composer.current.focus();
+    },
+    [id],
+  );
   const openThread = useCallback(
     (post: PostView) => {
-      void useThread.getState().open(id, post.reply?.root ?? post.event.id);
+      void useThread.getState().open(id, post.reply?.root ?? post.event.id, post.event.id);
       useView.getState().setThread(true);
     },
     [id],
@@ -104,7 +135,8 @@ export function TimelineView({ topic, own }: TimelineProps) {
     else if (active === undefined || !isSelectedByKeys()) return;
     else if (event.key === "e") setPickingId(active.event.id);
     else if (event.key === "b") void toggleBookmark(id, active);
-    else if (event.key === "r" || event.key === "t") openThread(active);
+    else if (event.key === "r") reply(active);
+    else if (event.key === "t") openThread(active);
     else return;
     event.preventDefault();
   };
@@ -118,30 +150,11 @@ export function TimelineView({ topic, own }: TimelineProps) {
   };
 
   return (
-    <section className="timeline" aria-label={t.timeline}>
-      {offlineSince === null ? null : (
-        <div className="timeline-notice">
-          <Notice
-            kind="offline"
-            actions={
-              <Button
-                size="small"
-                onClick={() => {
-                  useView.getState().openTab("connection");
-                }}
-              >
-                {t.why}
-              </Button>
-            }
-          >
-            {(isPrivate ? t.private.offline : t.noNetworkSince)(clock(offlineSince, language))}
-          </Notice>
-        </div>
-      )}
+    <section className={isPrivate ? "timeline conversation" : "timeline"} aria-label={t.timeline}>
       <OtherCopy className="timeline-notice" />
       <Unheard topic={id} />
       {topic.talk === undefined ? null : <TalkNotice talk={topic.talk} />}
-      {isPrivate && isIn ? <FirstMember topic={topic} own={own.pubkey} /> : null}
+      {isPrivate && isIn && !isTalk ? <FirstMember topic={topic} own={own.pubkey} /> : null}
       {timeline?.error ? (
         <ReadFailed
           error={timeline.error}
@@ -173,23 +186,24 @@ export function TimelineView({ topic, own }: TimelineProps) {
             namesakes={people.namesakes}
             members={members}
             changes={changes}
-            isOffline={topic.neighbours === 0}
+            look={isTalk ? "talk" : isPrivate ? "bubble" : "row"}
+            deliveryNotes={deliveryNotes}
             pending={pending}
             pickingId={pickingId}
             onPick={setPickingId}
-            onReply={openThread}
+            onReply={reply}
             onOpen={openThread}
             onKey={onKey}
             handle={feed}
           />
-          <Announcer name={topic.name} posts={posts} />
+          <Announcer name={title} posts={posts} />
         </>
       )}
       {isIn ? (
         <Composer
           place={{ topic: id, root: null }}
           replyTo={null}
-          placeholder={t.writeTo(isolated(topic.name))}
+          placeholder={t.writeTo(isolated(title))}
           note={readers}
           isPrivate={isPrivate}
           verb={t.post}
@@ -203,7 +217,10 @@ export function TimelineView({ topic, own }: TimelineProps) {
             if (!hasOpen()) feed.current?.focusActive();
           }}
           onScroll={(key) => feed.current?.scroll(key)}
-        />
+        >
+          <StatusLine topic={topic} waitingSince={areAllAway ? unanswered.waitingSince : null} />
+          <Trouble topic={topic} />
+        </Composer>
       ) : (
         <NotIn topic={topic} />
       )}

@@ -1,7 +1,7 @@
 // Whom the posts on screen name: for mentions, and to tell two people of one name apart.
 import { useMemo } from "react";
 import { folded } from "../../domain/folded";
-import { cleanName, nameOf } from "../../domain/names";
+import { cleanName, profileNameOf } from "../../domain/names";
 import type { AuthorView, MemberView, PeerView, PostView } from "../../ipc/bindings";
 
 /** Who looks at the posts: oneself, by the name that others read. */
@@ -60,7 +60,7 @@ export function peopleOf(
 /** Oneself; the same object as long as one is called the same, so that no post is drawn anew. */
 export function useMe(own: AuthorView): Me {
   const { pubkey } = own;
-  const name = own.name === null ? null : nameOf(own);
+  const name = own.name === null ? null : profileNameOf(own);
   return useMemo(() => ({ pubkey, name }), [pubkey, name]);
 }
 

@@ -1,0 +1,100 @@
+// A box that floats at an element, outside of whatever scrolls or clips there, and inside the window.
+import { useEffect, useLayoutEffect, useRef, type KeyboardEvent, type ReactNode } from "react";
+import { createPortal } from "react-dom";
+import { borrowFocus, isComposing, moveFocus, trapTab } from "./focus";
+import { useDismiss } from "./useDismiss";
+
+const GAP_PX = 6;
+const EDGE_PX = 8;
+
+type FloatingProps = {
+  anchor: Element;
+  /** The edge of the anchor that the box lines up with. */
+  align: "start" | "end";
+  children: ReactNode;
+};
+
+/** Stands above the anchor, or below it if only there is room. */
+export function Floating({ anchor, align, children }: FloatingProps) {
+  const frame = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const box = frame.current;
+    if (box === null) return;
+    const place = () => {
+      const at = anchor.getBoundingClientRect();
+      const { width, height } = box.getBoundingClientRect();
+      const within = (wanted: number, room: number) =>
+        `${String(Math.max(EDGE_PX, Math.min(wanted, room - EDGE_PX)))}px`;
+      const above = at.top - GAP_PX - height;
+      const below = at.bottom + GAP_PX;
+      const isBelow = above < EDGE_PX && below + height <= window.innerHeight - EDGE_PX;
+      box.style.top = within(isBelow ? below : above, window.innerHeight - height);
+      box.style.left = within(
+        align === "end" ? at.right - width : at.left,
+        window.innerWidth - width,
+      );
+    };
+    place();
+    const observer = new ResizeObserver(place);
+    observer.observe(box);
+    window.addEventListener("resize", place);
+    return () => {
+      observer.disconnect();
+      window.removeEventListener("resize", place);
+    };
+  }, [anchor, align]);
+  return createPortal(
+    <>
+      {/* Takes the press that closes the box, so that the anchor does not open it again. */}
+      <div className="floating-backdrop" />
+      <div ref={frame} className="menu-frame">
+        {children}
+      </div>
+    </>,
+    anchor.closest("nav, main, aside") ?? document.body,
+  );
+}
+
+type PopoverProps = FloatingProps & {
+  label: string;
+  className: string;
+  onClose: () => void;
+  onKeyDown?: (event: KeyboardEvent) => void;
+};
+
+/** A small dialog. It holds the keys until Escape or a press beside it closes it. */
+export function Popover(props: PopoverProps) {
+  const { onClose } = props;
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const giveBack = borrowFocus(box.current);
+    moveFocus(box.current?.querySelector("input") ?? box.current, true);
+    return giveBack;
+  }, []);
+  useDismiss(box, onClose);
+  return (
+    <Floating anchor={props.anchor} align={props.align}>
+      <div
+        ref={box}
+        className={`popover ${props.className}`}
+        role="dialog"
+        aria-label={props.label}
+        tabIndex={-1}
+        onKeyDown={(event) => {
+          event.stopPropagation();
+          if (isComposing(event.nativeEvent)) return;
+          const hasControls = event.currentTarget.querySelector("input, button") !== null;
+          if (event.key === "Escape" || (event.key === "Tab" && !hasControls)) {
+            event.preventDefault();
+            onClose();
+            return;
+          }
+          trapTab(event, event.currentTarget);
+          props.onKeyDown?.(event);
+        }}
+      >
+        {props.children}
+      </div>
+    </Floating>
+  );
+}

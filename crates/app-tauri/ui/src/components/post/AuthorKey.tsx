@@ -1,0 +1,31 @@
+// What stands beside an author's name where the name alone could mislead.
+import { Users } from "lucide-react";
+import { isolated, nameOf } from "../../domain/names";
+import { keyShownFor } from "../../domain/strangers";
+import { useText } from "../../i18n";
+import type { AuthorView } from "../../ipc/bindings";
+import { ownAuthor, useApp } from "../../stores/app";
+import { useContacts } from "../../stores/contacts";
+import { useTopics } from "../../stores/topics";
+import { NameKey } from "../Name";
+
+type AuthorKeyProps = { author: AuthorView; topic: string; isNamesake?: boolean };
+
+export function AuthorKey({ author, topic, isNamesake = false }: AuthorKeyProps) {
+  const t = useText();
+  const contacts = useContacts((store) => store.contacts);
+  const pubkey = useApp((store) => ownAuthor(store.state)?.pubkey ?? "");
+  const name = useApp((store) => ownAuthor(store.state)?.name ?? null);
+  const isPublic = useTopics(
+    ({ topics }) => !topics.some((one) => one.id === topic && one.visibility === "private"),
+  );
+  const shown = keyShownFor(author, { own: { pubkey, name }, contacts, isPublic, isNamesake });
+  if (shown !== "lookalike") return shown === "key" ? <NameKey author={author} /> : null;
+  return (
+    <span className="chip chip-warn lookalike">
+      <Users size={12} strokeWidth={2} aria-hidden="true" />
+      <span className="ellipsis">{t.conversation.notTheOne(isolated(nameOf(author)))}</span>
+      <NameKey author={author} />
+    </span>
+  );
+}

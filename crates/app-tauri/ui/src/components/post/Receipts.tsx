@@ -1,0 +1,95 @@
+// Lists who has an own post, and since when.
+import { useEffect, useState } from "react";
+import { isolated, nameOf } from "../../domain/names";
+import { moment } from "../../domain/time";
+import { useLanguage, useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { DeliveryView, RecipientView } from "../../ipc/bindings";
+import { useHasNamesake } from "../../stores/contacts";
+import { useIsOnline } from "../../stores/presence";
+import { Avatar } from "../Avatar";
+import { Name, NameKey } from "../Name";
+import { Popover } from "../Popover";
+import { deliveryWords, ReachSign } from "../signs/DeliveryMark";
+
+/** People named in the sentence below the list. */
+const NAMED_MAX = 3;
+
+type ReceiptsProps = {
+  topic: string;
+  id: string;
+  delivery: DeliveryView;
+  anchor: Element;
+  align: "start" | "end";
+  onClose: () => void;
+};
+
+export function Receipts({ topic, id, delivery, anchor, align, onClose }: ReceiptsProps) {
+  const t = useText();
+  const c = t.conversation;
+  const { reach, confirmed, people } = delivery;
+  const [recipients, setRecipients] = useState<readonly RecipientView[] | "failed">([]);
+  useEffect(() => {
+    let isCurrent = true;
+    void ipc
+      .receipts(topic, id)
+      .then(
+        (receipts) => receipts.recipients,
+        () => "failed" as const,
+      )
+      .then((read) => {
+        if (isCurrent) setRecipients(read);
+      });
+    return () => {
+      isCurrent = false;
+    };
+  }, [topic, id, confirmed, people]);
+
+  const listed = recipients === "failed" ? [] : recipients;
+  const note = (): string | null => {
+    if (recipients === "failed") return c.holdersUnknown;
+    if (people === null) return reach === "waiting" ? c.whyWaiting.public : c.passedOn;
+    if (people === 0) return c.nobodyElse;
+    if (reach === "waiting") return c.whyWaiting[people === 1 ? "talk" : "private"];
+    const lacking = listed.filter((one) => !one.has_it);
+    const names = lacking.slice(0, NAMED_MAX).map((one) => isolated(nameOf(one.author)));
+    return names.length === 0 ? null : c.getsItFromAny(names, lacking.length - names.length);
+  };
+  return (
+    <Popover
+      anchor={anchor}
+      align={align}
+      label={c.whoHasIt}
+      className="receipts"
+      onClose={onClose}
+    >
+      <p className="receipts-title">{deliveryWords(delivery, t)}</p>
+      {listed.length === 0 ? null : (
+        <ul>
+          {listed.map((recipient) => (
+            <Recipient key={recipient.author.pubkey} recipient={recipient} />
+          ))}
+        </ul>
+      )}
+      <p className="receipts-note">{note()}</p>
+    </Popover>
+  );
+}
+
+function Recipient({ recipient: { author, has_it, at } }: { recipient: RecipientView }) {
+  const c = useText().conversation;
+  const language = useLanguage();
+  const isOnline = useIsOnline(author.pubkey);
+  const hasNamesake = useHasNamesake(author.pubkey);
+  const when = at === null ? null : moment(Date.parse(at), Date.now(), language);
+  const time = when === null ? "" : when.isToday ? when.clock : `${when.date} ${when.clock}`;
+  return (
+    <li>
+      <Avatar pubkey={author.pubkey} size={20} />
+      <Name author={author} />
+      {hasNamesake ? <NameKey author={author} /> : null}
+      <span className="receipts-when">{has_it ? time : isOnline ? c.online : c.away}</span>
+      <ReachSign reach={has_it ? "everybody" : "waiting"} label={has_it ? c.hasIt : c.waiting} />
+    </li>
+  );
+}

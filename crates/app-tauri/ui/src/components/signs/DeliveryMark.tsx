@@ -1,0 +1,32 @@
+// Who has an own post: a ring waits, a ring with a check has reached somebody, a filled knot everybody.
+import { useText, type Text } from "../../i18n";
+import type { DeliveryView, Reach } from "../../ipc/bindings";
+
+export function deliveryWords({ reach, confirmed, people }: DeliveryView, t: Text): string {
+  const c = t.conversation;
+  if (reach !== "somebody") return reach === "waiting" ? c.waiting : c.everybodyHasIt;
+  return confirmed === null || people === null ? c.somebodyHasIt : c.someHaveIt(confirmed, people);
+}
+
+/** Draws nothing without a delivery: only the device that wrote a post knows who has it. */
+export function DeliveryMark({ delivery }: { delivery: DeliveryView | undefined }) {
+  const t = useText();
+  if (delivery === undefined) return null;
+  return <ReachSign reach={delivery.reach} label={deliveryWords(delivery, t)} />;
+}
+
+export function ReachSign({ reach, label }: { reach: Reach; label: string }) {
+  return (
+    <svg
+      className={`reach reach-${reach}`}
+      width="14"
+      height="14"
+      viewBox="0 0 14 14"
+      role="img"
+      aria-label={label}
+    >
+      <circle cx="7" cy="7" r="5.6" />
+      {reach === "waiting" ? null : <path d="M4.5 7.2l1.7 1.7l3.3-3.5" />}
+    </svg>
+  );
+}

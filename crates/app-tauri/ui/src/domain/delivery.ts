@@ -1,0 +1,35 @@
+// Which of the user's posts carry a mark or words about who has them. Pure. The node decides who has a post.
+import type { PostView, Reach } from "../ipc/bindings";
+import { writtenAt } from "./post";
+
+const reachOf = (post: PostView | undefined): Reach | undefined =>
+  post?.deleted_at === null ? post.delivery?.reach : undefined;
+
+/**
+ * Whether a post shows its mark. `neighbour` is the next post of its group towards the one that has
+ * the time: it speaks for both while their states are the same.
+ */
+export const showsMark = (post: PostView, neighbour: PostView | undefined): boolean =>
+  reachOf(post) !== undefined && reachOf(post) !== reachOf(neighbour);
+
+/** The user's posts that nobody has answered. */
+export type Unanswered = {
+  /** The id of the last one that arrived. */
+  arrived: string | null;
+  /** The id of the last one that waits. */
+  waiting: string | null;
+  /** When the first one that waits was written. */
+  waitingSince: number | null;
+};
+
+/** Looks at the user's posts after the last post of anybody else. `posts` is oldest first. */
+export function unansweredIn(posts: readonly PostView[], own: string): Unanswered {
+  const mine = posts.slice(posts.findLastIndex((post) => post.event.pubkey !== own) + 1);
+  const waiting = mine.filter((post) => reachOf(post) === "waiting");
+  const arrived = mine.findLast((post) => (reachOf(post) ?? "waiting") !== "waiting");
+  return {
+    arrived: arrived?.event.id ?? null,
+    waiting: waiting.at(-1)?.event.id ?? null,
+    waitingSince: waiting[0] === undefined ? null : writtenAt(waiting[0]),
+  };
+}

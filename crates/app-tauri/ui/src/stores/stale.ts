@@ -1,0 +1,61 @@
+// Finds the posts on screen that events have outdated, and reads them again in batches. Events say that
+// something changed; only a read gives a post's reactions, its parent and who has it.
+import { PAGE } from "../domain/window";
+import * as ipc from "../ipc";
+import type { PostView } from "../ipc/bindings";
+import { showCopies } from "./copies";
+import { useHome } from "./home";
+import type { TopicNews } from "./news-parts";
+import { useThread } from "./thread";
+import { useTimeline } from "./timeline";
+
+/** How long outdated posts are collected before they are read. */
+const COLLECT_MS = 100;
+
+const waiting = new Map<string, Set<string>>();
+let timer: ReturnType<typeof setTimeout> | null = null;
+
+function heldIn(topic: string): PostView[] {
+  const thread = useThread.getState();
+  return [
+    ...(useTimeline.getState().timelines[topic]?.window.posts ?? []),
+    ...(useHome.getState().byTopic[topic]?.posts ?? []),
+    ...(thread.topic === topic ? thread.posts : []),
+  ];
+}
+
+/** Call it after the stores have applied the news. */
+export function collectStale(topic: string, news: TopicNews): void {
+  const { changed, states, hasOtherMembers } = news;
+  if (changed.size + states.size + news.posts.length === 0 && !hasOtherMembers) return;
+  const arrived = new Set(news.posts.map((post) => post.event.id));
+  const isStale = ({ event: { id }, reply, quote, delivery }: PostView) =>
+    changed.has(id) ||
+    states.has(id) ||
+    (quote !== null && changed.has(quote.id)) ||
+    (reply !== null &&
+      (arrived.has(id) || arrived.has(reply.parent) || changed.has(reply.parent))) ||
+    (delivery !== undefined && (hasOtherMembers || arrived.has(id)));
+  const stale = heldIn(topic).filter(isStale);
+  if (stale.length === 0) return;
+  const ids = waiting.get(topic) ?? new Set<string>();
+  for (const post of stale) ids.add(post.event.id);
+  waiting.set(topic, ids);
+  timer ??= setTimeout(readCollected, COLLECT_MS);
+}
+
+function readCollected(): void {
+  timer = null;
+  const collected = [...waiting];
+  waiting.clear();
+  for (const [topic, ids] of collected) void readAgain(topic, [...ids]);
+}
+
+/** Reads a page at a time, the newest posts first. */
+async function readAgain(topic: string, ids: string[]): Promise<void> {
+  try {
+    while (ids.length > 0) showCopies(topic, await ipc.readSome(topic, ids.splice(-PAGE)));
+  } catch {
+    // What is shown stays as it was; the next change reads it again.
+  }
+}
