@@ -57,6 +57,6 @@ export function App() {
         </>
       );
     case "ready":
-      return <Shell status={state.status} attachedTo={state.attached_to} />;
+      return <Shell status={state.status} />;
   }
 }

@@ -2,6 +2,7 @@
 import { connect } from "./ipc";
 import { newMock, SCENE, topicId } from "./ipc/mock";
 import { losePhone } from "./ipc/mock/devices";
+import { addFamily, FAMILY, KEN_TALK } from "./ipc/mock/family";
 import { addLeft } from "./ipc/mock/leaving";
 import { ANEW, REQUESTS } from "./ipc/mock/talks";
 import { arriveWrite, written } from "./ipc/mock/entries";
@@ -34,6 +35,16 @@ const mock = newMock({
   isCopied: wanted.has("copied"),
 });
 
+if (wanted.has("family")) {
+  addFamily(mock.world);
+  keep("topic", topicId(wanted.has("talk") ? KEN_TALK : FAMILY));
+  // The reminder of a backup has been seen.
+  keep(`reminded.${topicId(FAMILY)}`, true);
+}
+if (wanted.has("sealed")) {
+  const vault = "/home/aya/.local/share/kukuri/default/vault";
+  mock.world.scene.keys = { kind: "type_passphrase", vault, passphrase_file: null };
+}
 if (wanted.has("first-member")) enterFirst(mock.world);
 if (wanted.has("requests")) mock.world.requests = [...REQUESTS];
 if (wanted.has("anew")) mock.world.requests = [ANEW];

@@ -238,7 +238,7 @@ const topicMenu = (item: number) =>
   });
 
 const invites = inOrder(homelab, async (page) => {
-  await page.locator(".group-line .link").first().click();
+  await page.locator("#open-invites").click();
   await page.getByRole("dialog").waitFor();
 });
 const makeBackup = inOrder(devices, async (page) => {
@@ -275,6 +275,14 @@ const thisDevice = (button: number, shown: string) =>
     await page.locator("[aria-labelledby=this-device-title] .button").nth(button).click();
     await page.locator(shown).waitFor();
   });
+const closing = inOrder(feed, async (page) => {
+  await page.evaluate("mock.close()");
+  await page.locator(".dialog").waitFor();
+});
+const startOver = inOrder(async (page) => {
+  await page.locator(".blocked-actions .button").nth(1).click();
+  await page.locator(".dialog").waitFor();
+});
 const eraseProfile = thisDevice(1, ".dialog .lucide-key-round");
 const erased = inOrder(eraseProfile, async (page) => {
   await page.locator(".dialog .checkbox").check();
@@ -294,7 +302,52 @@ const ofLeft = (button: number) =>
     await page.getByRole("dialog").waitFor();
   });
 
+const family = inOrder(feed, async (page) => {
+  await page.locator(".row-last bdi", { hasText: /9/ }).waitFor();
+  await page.locator(".row .online-dot").first().waitFor();
+});
+const inviteKnown = inOrder(family, chooseTopic("Book Circle"), async (page) => {
+  await page.keyboard.press("Control+I");
+  await page.locator(".invite-known .button").first().click();
+  await page.locator(".invite-known [aria-disabled=true]").waitFor();
+});
+const rename = inOrder(family, async (page) => {
+  await page.locator(".panel-actions .button").last().click();
+  await page.getByRole("dialog").waitFor();
+});
+
+const receipts = async (page: Page) => {
+  await page.locator(".delivery").last().click();
+  await page.locator(".receipts li").first().waitFor();
+};
+const bubbleTools = async (page: Page) => {
+  await page.locator(".bubble").nth(2).hover();
+};
+const emojiPicker = (words: string) => async (page: Page) => {
+  await page.locator(".bubble").last().hover();
+  await page.locator(".post-tools [aria-haspopup=dialog]").last().click();
+  await page.locator(".emoji-list li").first().waitFor();
+  await page.keyboard.press("PageDown");
+  await page.keyboard.insertText(words);
+  await page.mouse.move(640, 10);
+};
+/** A post that the node refuses, and then a reply that is being written. */
+const refusedReply = inOrder(write("駅まで迎えに行くね"), async (page) => {
+  await page.evaluate('mock.failNext("post", "disk_full")');
+  await page.keyboard.press("Enter");
+  await page.locator(".refused").waitFor();
+  for (const key of ["Escape", "j", "r"]) await page.keyboard.press(key);
+  await page.keyboard.insertText("わかりました");
+});
+
 const PICTURES: readonly Picture[] = [
+  { name: "family-light", query: "family", steps: family },
+  { name: "family-dark-ja", query: "family&lang=ja&theme=dark", steps: family },
+  { name: "family-small", query: "family", size: SMALL, steps: feed },
+  { name: "talk-light", query: "family&talk", steps: family },
+  { name: "talk-dark-ja", query: "family&talk&lang=ja&theme=dark", steps: family },
+  { name: "invite-known-dark", query: "family&theme=dark", steps: inviteKnown },
+  { name: "rename-light-ja", query: "family&talk&lang=ja", steps: rename },
   {
     name: "main-light",
     query: "",
@@ -414,8 +467,7 @@ const PICTURES: readonly Picture[] = [
       await page.locator(".kept").waitFor();
     }),
   },
-  { name: "attached-light", query: "attached", steps: feed },
-  { name: "attached-narrow-ja", query: "attached&lang=ja", size: NARROW, steps: feed },
+  { name: "attached-narrow-ja", query: "attached&lang=ja", size: NARROW, steps: press("Alt+3") },
   { name: "members-narrow-ja", query: "lang=ja", size: NARROW, steps: press("Control+M") },
   {
     name: "first-start-light",
@@ -441,6 +493,10 @@ const PICTURES: readonly Picture[] = [
   },
   { name: "blocked-light", query: "stage=blocked", size: NARROW },
   { name: "blocked-dark-ja", query: "stage=blocked&lang=ja&theme=dark", size: NARROW },
+  { name: "passphrase-light", query: "stage=blocked&sealed", size: NARROW },
+  { name: "start-over-ja", query: "stage=blocked&sealed&lang=ja", size: SMALL, steps: startOver },
+  { name: "closing-light", query: "family", size: NARROW, steps: closing },
+  { name: "closing-dark-ja", query: "family&lang=ja&theme=dark", size: SMALL, steps: closing },
   { name: "settings-finding-light", query: "", steps: settings(4) },
   { name: "settings-you-dark-ja", query: "lang=ja&theme=dark", steps: settings(0) },
   { name: "settings-appearance-small-ja", query: "lang=ja", size: SMALL, steps: settings(5) },
@@ -498,7 +554,7 @@ const PICTURES: readonly Picture[] = [
     query: "offline&lang=ja&theme=dark",
     size: NARROW,
     steps: inOrder(feed, async (page) => {
-      await page.locator(".notice").waitFor();
+      await page.locator(".trouble").waitFor();
     }),
   },
   {
@@ -537,11 +593,11 @@ const PICTURES: readonly Picture[] = [
   { name: "remove-light", query: "private", steps: removeMinato },
   { name: "remove-dark-ja", query: "private&lang=ja&theme=dark", steps: removeMinato },
   { name: "removed-light", query: "private", steps: removed },
-  { name: "changes-light-ja", query: "private&lang=ja", steps: topicMenu(0) },
-  { name: "new-key-dark", query: "private&theme=dark", size: NARROW, steps: topicMenu(1) },
+  { name: "changes-light-ja", query: "private&lang=ja", steps: topicMenu(1) },
+  { name: "new-key-dark", query: "private&theme=dark", size: NARROW, steps: topicMenu(2) },
   { name: "removed-dark-ja", query: "private&lang=ja&theme=dark", steps: removed },
-  { name: "changes-dark", query: "private&theme=dark", steps: topicMenu(0) },
-  { name: "new-key-light-ja", query: "private&lang=ja", size: NARROW, steps: topicMenu(1) },
+  { name: "changes-dark", query: "private&theme=dark", steps: topicMenu(1) },
+  { name: "new-key-light-ja", query: "private&lang=ja", size: NARROW, steps: topicMenu(2) },
   { name: "invites-light", query: "private", steps: invites },
   { name: "invites-dark-ja", query: "private&lang=ja&theme=dark", steps: invites },
   { name: "make-backup-light", query: "private", steps: makeBackup },
@@ -585,6 +641,17 @@ const PICTURES: readonly Picture[] = [
       await page.locator(".safety-words").waitFor();
     }),
   },
+  { name: "receipts-light", query: "family", steps: receipts },
+  { name: "receipts-dark-ja", query: "family&theme=dark&lang=ja", size: NARROW, steps: receipts },
+  { name: "bubble-tools-dark-ja", query: "family&talk&theme=dark&lang=ja", steps: bubbleTools },
+  { name: "emoji-light", query: "family", steps: emojiPicker("") },
+  {
+    name: "emoji-dark-ja",
+    query: "family&theme=dark&lang=ja",
+    size: SMALL,
+    steps: emojiPicker("ねこ"),
+  },
+  { name: "reply-light-ja", query: "family&lang=ja", size: NARROW, steps: refusedReply },
   { name: "join-light-ja", query: "lang=ja", size: NARROW, steps: press("Control+N") },
   { name: "shortcuts-light", query: "", steps: press("F1") },
 ];

@@ -1,5 +1,6 @@
 // A small menu that floats at a button. Arrow keys move, Escape closes, the focus goes back.
 import { useEffect, useRef, type ReactNode } from "react";
+import { Check } from "lucide-react";
 import { borrowFocus, moveFocus } from "./focus";
 import { useDismiss } from "./useDismiss";
 
@@ -8,6 +9,8 @@ export type MenuItem = {
   key: string;
   icon?: ReactNode;
   isDanger?: boolean;
+  /** Makes it one of several choices, of which one is checked. */
+  isChecked?: boolean;
   run: () => void;
 };
 
@@ -22,12 +25,12 @@ export function Menu({ label, items, onClose, side = "down" }: MenuProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const giveBack = borrowFocus(box.current);
-    moveFocus(box.current?.querySelector<HTMLElement>("[role=menuitem]"));
+    moveFocus(box.current?.querySelector<HTMLElement>("[role^=menuitem]"));
     return giveBack;
   }, []);
   useDismiss(box, onClose);
   const move = (by: number) => {
-    const all = [...(box.current?.querySelectorAll<HTMLElement>("[role=menuitem]") ?? [])];
+    const all = [...(box.current?.querySelectorAll<HTMLElement>("[role^=menuitem]") ?? [])];
     const at = all.findIndex((item) => item === document.activeElement);
     moveFocus(all[(at + by + all.length) % all.length]);
   };
@@ -53,7 +56,8 @@ export function Menu({ label, items, onClose, side = "down" }: MenuProps) {
         <button
           key={item.key}
           type="button"
-          role="menuitem"
+          role={item.isChecked === undefined ? "menuitem" : "menuitemradio"}
+          aria-checked={item.isChecked}
           tabIndex={-1}
           className={item.isDanger === true ? "menu-item menu-danger" : "menu-item"}
           onClick={() => {
@@ -63,6 +67,7 @@ export function Menu({ label, items, onClose, side = "down" }: MenuProps) {
         >
           {item.icon}
           <span className="ellipsis grow">{item.label}</span>
+          {item.isChecked === true ? <Check size={16} aria-hidden="true" /> : null}
         </button>
       ))}
     </div>

@@ -1,4 +1,4 @@
-// The short messages above the network line. Each ends by itself, but not under the pointer or the
+// The short messages over the topic list. Each ends by itself, but not under the pointer or the
 // focus; only errors interrupt a screen reader.
 import { useEffect, useState } from "react";
 import { Trash2, X } from "lucide-react";

@@ -1,4 +1,5 @@
 // The topic of a post that stands among those of others, with a lock if it is private.
+import { titleOf } from "../domain/names";
 import { useText } from "../i18n";
 import { useTopic } from "../stores/topics";
 import { TopicIcon } from "./signs/TopicIcon";
@@ -20,7 +21,7 @@ export function TopicName({ id, name, title, onOpen }: TopicNameProps) {
     <>
       {topic === undefined ? null : <TopicIcon topic={topic} size={12} />}
       {isPrivate ? <span className="hidden-text">{t.private.title}</span> : null}
-      <bdi className="ellipsis">{topic?.name ?? name}</bdi>
+      <bdi className="ellipsis">{topic === undefined ? name : titleOf(topic)}</bdi>
     </>
   );
   if (onOpen === undefined) return <span className={look}>{inside}</span>;

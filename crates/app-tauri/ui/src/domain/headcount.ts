@@ -1,5 +1,5 @@
 // Who is connected, by person: somebody may be here with several devices, and so may oneself. Pure.
-import type { InStepView, PeerView } from "../ipc/bindings";
+import type { PeerView } from "../ipc/bindings";
 
 /** How many others there are, and whether one's own other device is among the connected. */
 export type Headcount = { people: number; hasOwnDevice: boolean };
@@ -21,17 +21,4 @@ export function headcountOf(peers: readonly PeerView[], own: string | null): Hea
   const persons = personsOf(peers);
   const others = persons.filter(({ author }) => author === null || author.pubkey !== own);
   return { people: others.length, hasOwnDevice: others.length < persons.length };
-}
-
-/** The same of those that hold what this device holds. */
-export function inStepOf(
-  devices: readonly InStepView[],
-  peers: readonly PeerView[],
-  own: string | null,
-): Headcount {
-  const held = new Set(devices.map(({ peer }) => peer));
-  return headcountOf(
-    peers.filter(({ id }) => held.has(id)),
-    own,
-  );
 }

@@ -1,6 +1,6 @@
-// How people and keys are named on screen. Pure. Foreign names are made harmless here: no control
+// How people, topics and keys are named on screen. Foreign names are made harmless here: no control
 // characters, no characters that turn the direction of the text around them, no towers of marks.
-import type { AuthorView } from "../ipc/bindings";
+import type { AuthorView, TopicView } from "../ipc/bindings";
 
 /** Controls, and the marks and overrides of direction. */
 const UNSAFE =
@@ -26,10 +26,45 @@ export function shortId(id: string): string {
   return id.slice(0, 8);
 }
 
-/** What to call an author: the name, or the short key. */
-export function nameOf(author: AuthorView): string {
+/** The name that an author gave themselves, or their short key. Mentions use this one. */
+export function profileNameOf(author: AuthorView): string {
   const name = author.name === null ? "" : cleanName(author.name);
   return name === "" ? shortNpub(author.npub) : name;
+}
+
+let nicknames: ReadonlyMap<string, string> = new Map();
+
+/** Sets the names that `nameOf` prefers, by public key. Only the store of contacts calls it. */
+export function setNicknames(all: ReadonlyMap<string, string>): void {
+  nicknames = all;
+}
+
+/** What to call an author: the user's nickname for them, or else their own name. */
+export function nameOf(author: AuthorView): string {
+  return nicknames.get(author.pubkey) ?? profileNameOf(author);
+}
+
+type Titled = Pick<TopicView, "name" | "title" | "original_title" | "talk">;
+
+/** What to call a topic. A talk has the name of its person. */
+export function titleOf({ name, title, talk }: Titled): string {
+  if (talk !== undefined) return nameOf(talk.with);
+  return cleanName(title ?? "") || name;
+}
+
+/** The name that others know it by; null if that is its title. */
+export function originalTitleOf(topic: Titled): string | null {
+  const { talk, original_title } = topic;
+  const original = talk === undefined ? cleanName(original_title ?? "") : profileNameOf(talk.with);
+  return original === "" || original === titleOf(topic) ? null : original;
+}
+
+let graphemes: Intl.Segmenter | undefined;
+
+/** The first letter of a name, as a capital. */
+export function initialOf(name: string): string {
+  graphemes ??= new Intl.Segmenter();
+  return graphemes.segment(name).containing(0)?.segment.toUpperCase() ?? "";
 }
 
 /** The name that somebody gave a device or an invite; null if nothing of it can be shown. */

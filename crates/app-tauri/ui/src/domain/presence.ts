@@ -1,12 +1,10 @@
 // Which members of a private topic are here, and with which devices. Pure.
-import type { AuthorView, InStepView, MemberView, PeerView, Role } from "../ipc/bindings";
+import type { AuthorView, MemberView, Role } from "../ipc/bindings";
 
 export type Device = {
   id: string;
   isOwn: boolean;
   isHere: boolean;
-  /** The way to it, where there is a connection. */
-  peer: PeerView | null;
   /** When it was here last, as far as this device saw. */
   lastSeen: number | null;
   /** When it was first seen under the present key of the topic. */
@@ -22,31 +20,22 @@ export type Person = {
   lastSeen: number | null;
 };
 
-/** A device that had the same posts so lately is here, also where another one passes them on. */
-const LATELY_MS = 5 * 60_000;
-
 const timeOf = (at: string | null) => (at === null ? null : Date.parse(at));
 
 /** In the order of the members: by what they may do, then by when they came. */
 export function presentOf(
   members: readonly MemberView[],
-  peers: readonly PeerView[],
-  inStep: readonly InStepView[],
+  onlineDevices: ReadonlySet<string>,
   ownDevice: string,
-  now: number,
 ): Person[] {
   return members.map(({ author, role, since, devices }) => {
     const shown = devices.map((device): Device => {
       const id = device.peer_id;
       const isOwn = id === ownDevice;
-      const peer = peers.find((one) => one.id === id) ?? null;
-      const step = inStep.find((one) => one.peer === id);
-      const isLately = step !== undefined && now - Date.parse(step.last) < LATELY_MS;
       return {
         id,
         isOwn,
-        isHere: isOwn || peer !== null || isLately,
-        peer,
+        isHere: isOwn || onlineDevices.has(id),
         lastSeen: timeOf(device.last_seen),
         keySince: timeOf(device.secret_since),
       };

@@ -55,6 +55,13 @@ export function shortDay(at: number, now: number, language: Language): string {
   return format(language, { day: "numeric", month: "short", ...year }).format(new Date(at));
 }
 
+/** For a row of the list: "16:41" today, "Thu" and "木曜日" within a week, otherwise the date. */
+export function listTime(at: number, now: number, language: Language): string {
+  if (dayOf(at) === dayOf(now)) return clock(at, language);
+  if (Math.abs(now - at) >= WEEK_MS) return shortDay(at, now, language);
+  return format(language, { weekday: language === "ja" ? "long" : "short" }).format(new Date(at));
+}
+
 /** The whole of a time, for a tooltip. */
 export function fullTime(at: number, language: Language): string {
   return format(language, { dateStyle: "full", timeStyle: "medium" }).format(new Date(at));

@@ -23,6 +23,9 @@ export const inboxEn = {
     quote: "quoted you",
   },
   reacted: (n: number) => (n === 0 ? "reacted to you" : `and ${others(n)} reacted to you`),
+  /** The reaction is that of the named person. The others may have chosen another. */
+  reactedWith: (n: number, reaction: string) =>
+    n === 0 ? `reacted with ${reaction}` : `reacted with ${reaction}, and ${others(n)} reacted`,
   reposted: "reposted you",
   joined: "joined with your invite",
   joinedMeans: (once: boolean) =>

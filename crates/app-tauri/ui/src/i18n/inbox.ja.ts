@@ -21,6 +21,8 @@ export const inboxJa: typeof inboxEn = {
     quote: "さんがあなたの投稿を引用しました",
   },
   reacted: (n) => (n === 0 ? "さんが反応しました" : `さんほか ${grouped(n)} 人が反応しました`),
+  reactedWith: (n, reaction) =>
+    `さんが ${reaction} で反応しました${n === 0 ? "" : `（ほか ${grouped(n)} 人も反応）`}`,
   reposted: "さんがあなたの投稿をリポストしました",
   joined: "さんが招待で参加しました",
   joinedMeans: (once) => `${once ? "招待は終わりました。" : ""}以前の投稿も読めます。`,

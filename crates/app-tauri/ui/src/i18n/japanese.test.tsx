@@ -3,12 +3,13 @@ import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { topicId, type Scene } from "../ipc/mock";
 import { losePhone } from "../ipc/mock/devices";
+import { FAMILY, KEN_TALK } from "../ipc/mock/family";
 import { addLeft } from "../ipc/mock/leaving";
 import { useDevices } from "../stores/devices";
 import { useLeft } from "../stores/left";
 import { useToasts } from "../stores/toasts";
 import { useView, type Overlay } from "../stores/view";
-import { openApp } from "../testing/app";
+import { openApp, openFamily } from "../testing/app";
 import { wordsOf } from "./errors";
 import { mockError } from "../ipc/mock/errors";
 
@@ -81,7 +82,7 @@ const homelab =
   async (user) => {
     await press("{Control>}k{/Control}", "kobo{Enter}")(user);
     await screen.findByText(/spare key/);
-    await screen.findByText(/端末 5/);
+    await screen.findByText(/非公開トピック・4/);
     for (const key of keys) await user.keyboard(key);
   };
 const ofMember =
@@ -167,6 +168,14 @@ it.each(SCREENS)("%s: all Japanese", async (_name, scene, steps) => {
   await waitFor(() => {
     expect(texts(document.body).join("")).toMatch(/\p{Script=Hiragana}/u);
   });
+  expect(english()).toEqual([]);
+});
+
+it.each([FAMILY, KEN_TALK])("the conversation %s and its rename: all Japanese", async (key) => {
+  const { user } = await openFamily(key, { language: "ja" });
+  await screen.findByText(/^(元の名前|本人の表示名)/, { selector: ".panel-identity p" });
+  await screen.findByText("1月は第9章から？");
+  await user.click(screen.getByRole("button", { name: "呼び名を変更" }));
   expect(english()).toEqual([]);
 });
 

@@ -7,7 +7,6 @@ export const personEn = {
   notRead: "The profile could not be read",
   shares: "Topics that you share",
   sharesNothing: "None of your present topics.",
-  openTopic: (name: string) => `Open ${name}`,
   mute: "Mute",
   isMuted: "You do not see their posts.",
   aboutLeft: (n: number) => `${grouped(n)} characters left.`,

@@ -8,7 +8,6 @@ export const personJa: typeof personEn = {
   notRead: "プロフィールを読み込めませんでした",
   shares: "一緒に参加しているトピック",
   sharesNothing: "いまはありません。",
-  openTopic: (name) => `${name} を開く`,
   mute: "ミュート",
   isMuted: "この人の投稿は表示しません。",
   aboutLeft: (n) => `あと ${grouped(n)} 文字書けます。`,

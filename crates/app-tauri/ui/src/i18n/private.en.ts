@@ -70,21 +70,15 @@ export const privateEn = {
       ? `${["first", "second", "third", "fourth"][n - 1] ?? ""} device`
       : `device ${String(n)}`,
   thisDevice: "this device",
-  foldedDevices: devices,
 
   // The panel of members.
-  count: (persons: number, all: number) => `${people(persons)}, ${devices(all)}`,
   roles: { owner: "owner", admin: "admin", member: "member" },
-  away: "Away",
   departed: "Left",
   departedMeans: "Until an admin removes them, they could come back with their key.",
   lastHere: (device: string, at: Moment | null) =>
     at === null ? device : `${device}, last here ${at.isToday ? `at ${at.clock}` : `on ${at.day}`}`,
   getsKey: "Gets the new key when it is back.",
-  openInvites: (n: number, until: Moment | null) =>
-    `${s(n, "invite is", "invites are")} open${until === null ? "" : ` until ${since(until)}`}`,
   changes: "Who came, left and changed what",
-  show: "Show",
   inviteSomebody: "Invite somebody",
   actionsFor: (name: string) => `What you can do with ${name}`,
   makeAdmin: (name: string) => `Make ${name} an admin`,
@@ -132,16 +126,6 @@ export const privateEn = {
     open: "Open it",
     paste: "Paste as text",
     send: "Post anyway",
-  },
-
-  rename: {
-    do: "Rename",
-    title: (name: string) => `Rename ${name}`,
-    label: "New name",
-    help: "Only you see this name. The other members keep theirs.",
-    failed: "The topic was not renamed",
-    keptAs: (taken: string, kept: string) =>
-      `The name ${taken} is taken, so this topic is called ${kept} for you.`,
   },
 
   // Making an invite.

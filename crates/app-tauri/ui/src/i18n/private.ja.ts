@@ -57,21 +57,13 @@ export const privateJa: PrivateText = {
   device: "端末",
   deviceNumber: (n) => `${String(n)} 台目の端末`,
   thisDevice: "この端末",
-  foldedDevices: (n) => `端末 ${g(n)} 台`,
 
-  count: (persons, all) => `${g(persons)} 人・端末 ${g(all)} 台`,
   roles: { owner: "所有者", admin: "管理者", member: "メンバー" },
-  away: "不在",
   departed: "退出済み",
   departedMeans: "管理者が外すまでは、手元の鍵で戻れる可能性があります。",
   lastHere: (device, at) => (at === null ? device : `${device}・最終接続 ${since(at)}`),
   getsKey: "戻ったときに新しい鍵を受け取ります。",
-  openInvites: (n, until) =>
-    until === null
-      ? `招待 ${g(n)} 件が有効`
-      : `招待 ${g(n)} 件が${until.isToday ? ` ${until.clock} ` : until.day}まで有効`,
   changes: "参加・退出・変更の記録",
-  show: "表示",
   inviteSomebody: "招待する",
   actionsFor: (name) => `${san(name)}にできること`,
   makeAdmin: (name) => `${san(name)}を管理者にする`,
@@ -116,16 +108,6 @@ export const privateJa: PrivateText = {
     open: "開く",
     paste: "文字列として貼り付ける",
     send: "このまま投稿",
-  },
-
-  rename: {
-    do: "名前を変更",
-    title: (name) => `${name} の名前を変更`,
-    label: "新しい名前",
-    help: "この名前はあなたにだけ表示されます。ほかのメンバーの表示は変わりません。",
-    failed: "名前を変更できませんでした",
-    keptAs: (taken, kept) =>
-      `${taken} という名前は使用中のため、このトピックを ${kept} として追加しました。`,
   },
 
   invite: {

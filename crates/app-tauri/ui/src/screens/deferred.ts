@@ -42,6 +42,5 @@ export const Overlays = deferred((screens) => screens.Overlays);
 export const SearchView = deferred((screens) => screens.SearchView);
 export const SettingsView = deferred((screens) => screens.SettingsView);
 export const ThreadView = deferred((screens) => screens.ThreadView);
-export const GroupPanel = deferred((screens) => screens.GroupPanel);
-export const MembersPanel = deferred((screens) => screens.MembersPanel);
+export const TopicPanel = deferred((screens) => screens.TopicPanel);
 export const WaitingView = deferred((screens) => screens.WaitingView);

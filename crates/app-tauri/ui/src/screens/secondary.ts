@@ -12,6 +12,5 @@ export { SettingsView } from "./settings/SettingsView";
 export { Blocked } from "./start/Blocked";
 export { FirstStart } from "./start/FirstStart";
 export { ThreadView } from "./thread/ThreadView";
-export { GroupPanel } from "./private/GroupPanel";
-export { MembersPanel } from "./members/MembersPanel";
+export { TopicPanel } from "./panel/TopicPanel";
 export { WaitingView } from "./private/WaitingView";

@@ -1,7 +1,5 @@
 // Opens topics that the user names or adds.
-import { isolated } from "../domain/names";
 import type { TopicView } from "../ipc/bindings";
-import { useToasts } from "./toasts";
 import { useTopics } from "./topics";
 import { useView, whenNoDialogIsOpen } from "./view";
 
@@ -22,19 +20,10 @@ export async function openByName(name: string): Promise<void> {
   });
 }
 
-/** Opens a new private topic, and says so if it got another name than `wanted`. */
+/** Opens a new private topic. If its name `wanted` was taken, asks the user for another. */
 export function openAdded(topic: TopicView, wanted: string): void {
-  useView.getState().openTopic(topic.id);
-  const [taken, kept] = [normalized(wanted), topic.name];
-  if (taken === normalized(kept)) return;
-  useToasts.getState().show({
-    kind: "done",
-    text: (t) => t.private.rename.keptAs(isolated(taken), isolated(kept)),
-    action: {
-      label: (t) => t.private.rename.do,
-      run: () => {
-        useView.getState().setOverlay({ kind: "rename", topic: topic.id });
-      },
-    },
-  });
+  const { openTopic, setOverlay } = useView.getState();
+  openTopic(topic.id);
+  if (normalized(wanted) === normalized(topic.name)) return;
+  setOverlay({ kind: "rename", topic: topic.id, taken: wanted });
 }

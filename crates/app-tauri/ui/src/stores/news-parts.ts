@@ -29,6 +29,8 @@ export type NewsParts = {
   touchesRosters: boolean;
   /** Whether a topic was joined or left. */
   touchesLeft: boolean;
+  /** Whether a topic was read, on any device. */
+  touchesReadMarks: boolean;
   /** Whether the members of a private topic changed. */
   touchesMembers: boolean;
   /** Whether a nickname changed, on any device. */
@@ -60,6 +62,7 @@ export function partsOf(batch: NewsBatch): NewsParts {
     touchesPreferences: false,
     touchesRosters: false,
     touchesLeft: false,
+    touchesReadMarks: false,
     touchesMembers: false,
     touchesNames: false,
     touchesPresence: false,
@@ -76,7 +79,7 @@ export function partsOf(batch: NewsBatch): NewsParts {
   for (const event of batch.events) {
     if (event.topic_id === null) {
       if (event.type === "resync") parts.resync.add(null);
-      if (event.changed === "inbox") parts.touchesInbox = true;
+      if (event.changed === "inbox") parts.touchesInbox = parts.touchesRequests = true;
       if (event.changed === "preferences") parts.touchesPreferences = true;
       if (event.changed === "names") parts.touchesNames = true;
       if (event.changed === "presence") parts.touchesPresence = true;
@@ -123,6 +126,10 @@ export function partsOf(batch: NewsBatch): NewsParts {
         parts.touchesPeers = true;
         parts.touchesTopics = true;
         parts.touchesRosters = true;
+        break;
+      case "read":
+        parts.touchesReadMarks = true;
+        parts.touchesTopics = true;
         break;
       case "invited":
         parts.touchesRequests = true;

@@ -12,7 +12,7 @@ import { useEntries } from "./entries";
 import { useEntry } from "./entry";
 import { useHasEntries } from "./has-entries";
 import { useHome } from "./home";
-import { useInbox } from "./inbox";
+import { countNew, useInbox } from "./inbox";
 import { openByName } from "./joining";
 import { useJoins } from "./joins";
 import { useLeft } from "./left";
@@ -146,6 +146,8 @@ export function applyBatch(batch: NewsBatch): void {
     touchesPosts ||= news.changed.size > 0;
     for (const author of news.authors.values()) onAuthor(author);
   }
+  // An item is no longer new once its post was read in its topic.
+  touchesInbox ||= parts.touchesReadMarks && countNew(useInbox.getState()) > 0;
   if (touchesInbox) useInbox.getState().refresh();
   if (touchesPosts && useView.getState().screen === "bookmarks") {
     useBookmarks.getState().refresh();

@@ -1,6 +1,6 @@
 // Which topics are muted and what notifies. The node stores both, and the shelf shows them.
 import * as ipc from "../ipc";
-import type { NotifyLevel, TopicId } from "../ipc/bindings";
+import type { NotifyLevel, TopicId, TopicView } from "../ipc/bindings";
 import { handOver } from "./handover";
 import { changed, useShelf, type Shelf } from "./shelf";
 import { useToasts } from "./toasts";
@@ -24,6 +24,11 @@ export async function loadPreferences(): Promise<void> {
 export function muteTopic(topic: TopicId, isMuted: boolean): Promise<void> {
   const muted = changed(useShelf.getState().muted, topic, isMuted);
   return change({ muted }, () => ipc.setTopicPreferences(topic, isMuted, null));
+}
+
+/** Which posts of a topic notify. A node of an earlier release names no default. */
+export function notifyLevelOf(topic: TopicView, { muted, notices }: Shelf): NotifyLevel {
+  return muted.includes(topic.id) ? "none" : (notices?.[topic.id] ?? topic.notify ?? "mine");
 }
 
 export function setNotifyLevel(topic: TopicId, level: NotifyLevel): Promise<void> {

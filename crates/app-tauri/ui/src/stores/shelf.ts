@@ -1,8 +1,8 @@
 // The user's arrangement of the topics. The window stores which are pinned, and their order. The node
 // stores which are muted and what notifies; the window has a copy for its next start.
 import { create } from "zustand";
-import { groupOf, GROUPS } from "../domain/groups";
-import type { NotifyLevel, Standing, Visibility } from "../ipc/bindings";
+import { groupOf, GROUPS, isConversation, type Grouped } from "../domain/groups";
+import type { NotifyLevel } from "../ipc/bindings";
 import { isStrings, keep, kept } from "./storage";
 
 export type Shelf = {
@@ -10,7 +10,7 @@ export type Shelf = {
   muted: readonly string[];
   /** Topics that were moved, as they stand; the others follow by name. */
   order: readonly string[];
-  /** Those that are not as at first: only what is for me. */
+  /** The levels that the node has stored. Other topics have their default. */
   notices?: Readonly<Record<string, NotifyLevel>>;
 };
 
@@ -46,15 +46,24 @@ useShelf.subscribe(({ pinned, muted, order, notices = {} }) => {
 
 const byName = new Intl.Collator("ja", { numeric: true });
 
-type Arranged = { id: string; name: string; visibility?: Visibility; standing?: Standing };
+type Arranged = Grouped & { id: string; name: string };
+
+/** Whether the user chooses its place. Conversations that are not pinned follow their last post. */
+export const isMovable = (topic: Arranged, { pinned }: Pick<Shelf, "pinned">): boolean =>
+  !isConversation(topic) || pinned.includes(topic.id);
 
 /**
- * By groups. In each pinned topics come first; in each part those that were moved as they stand, then
- * the others by name.
+ * Sorts by group, with the pinned topics first in each. Movable topics stand as they were moved, then
+ * by name. The others stand by `lastPostAt`, in milliseconds by topic id, the newest first.
  */
-export function arranged<T extends Arranged>(topics: readonly T[], shelf: Shelf): T[] {
-  const rank = ({ id }: T) => {
-    const at = shelf.order.indexOf(id);
+export function arranged<T extends Arranged>(
+  topics: readonly T[],
+  shelf: Shelf,
+  lastPostAt: ReadonlyMap<string, number> = new Map(),
+): T[] {
+  const rank = (topic: T) => {
+    if (!isMovable(topic, shelf)) return -(lastPostAt.get(topic.id) ?? 0);
+    const at = shelf.order.indexOf(topic.id);
     return at === -1 ? shelf.order.length : at;
   };
   const part = (topic: T) =>

@@ -1,6 +1,7 @@
 // The joined topics and their counts. Asked again at most once a second, however much happens.
 import { create } from "zustand";
 import { isMember } from "../domain/groups";
+import { titleOf } from "../domain/names";
 import { paced, type Paced } from "../domain/pace";
 import { keptIfSame } from "../domain/same";
 import * as ipc from "../ipc";
@@ -17,6 +18,10 @@ const REFRESH_MS = 1000;
 type TopicsStore = {
   topics: readonly TopicView[];
   isLoaded: boolean;
+  /** The times that order the list while it is held; null while it follows new posts. */
+  heldTimes: ReadonlyMap<TopicId, number> | null;
+  /** Keeps new posts from reordering the list, or ends that. */
+  holdOrder: (isHeld: boolean) => void;
   set: (topics: readonly TopicView[]) => void;
   refresh: Paced;
   /** Joins by name. Only `isPublic` joins the public topic of a name that could mean a private one. */
@@ -25,8 +30,8 @@ type TopicsStore = {
   create: (name: string) => Promise<TopicView | AppError>;
   /** Asks the members of a private topic to let this device in. */
   accept: (ticket: string, inviter: AuthorView) => Promise<TopicView | AppError>;
-  /** Renames a private topic for this person alone. */
-  rename: (id: TopicId, name: string) => Promise<TopicView | AppError>;
+  /** Gives a topic a name for the user alone. Null removes it. */
+  rename: (id: TopicId, name: string | null) => Promise<TopicView | AppError>;
   /** Joins a private topic again with its owner key. */
   returnAsOwner: (id: TopicId) => Promise<TopicView | AppError>;
   leave: (id: TopicId) => Promise<AppError | null>;
@@ -35,7 +40,11 @@ type TopicsStore = {
   read: (id: TopicId) => void;
 };
 
-const sorted = (topics: readonly TopicView[]) => arranged(topics, useShelf.getState());
+const lastPostTimes = (topics: readonly TopicView[]): ReadonlyMap<TopicId, number> =>
+  new Map(topics.map(({ id, last_post_at: at }) => [id, at === null ? 0 : Date.parse(at)]));
+
+const sorted = (topics: readonly TopicView[]): TopicView[] =>
+  arranged(topics, useShelf.getState(), useTopics.getState().heldTimes ?? lastPostTimes(topics));
 
 export const useTopics = create<TopicsStore>((set, get) => {
   const load = async () => {
@@ -49,8 +58,11 @@ export const useTopics = create<TopicsStore>((set, get) => {
   const added = async (add: () => Promise<TopicView>): Promise<TopicView | AppError> => {
     try {
       const topic = await add();
-      const others = get().topics.filter((other) => other.id !== topic.id);
-      set({ topics: sorted([...others, topic]) });
+      const before = get().topics.find(({ id }) => id === topic.id);
+      const others = get().topics.filter((other) => other !== before);
+      // Only the list of all topics has the last post.
+      const last = before?.last_post === undefined ? {} : { last_post: before.last_post };
+      set({ topics: sorted([...others, { ...topic, ...last }]) });
       return topic;
     } catch (thrown) {
       return ipc.errorOf(thrown);
@@ -70,6 +82,13 @@ export const useTopics = create<TopicsStore>((set, get) => {
   return {
     topics: [],
     isLoaded: false,
+    heldTimes: null,
+    holdOrder: (isHeld) => {
+      const { topics, heldTimes } = get();
+      if (isHeld === (heldTimes !== null)) return;
+      set({ heldTimes: isHeld ? lastPostTimes(topics) : null });
+      if (!isHeld) set({ topics: keptIfSame(topics, sorted(topics)) });
+    },
     set: (told) => {
       const { topics: before, isLoaded } = get();
       const topics = keptIfSame(before, sorted(told));
@@ -91,7 +110,7 @@ export const useTopics = create<TopicsStore>((set, get) => {
         rememberInviter(topic.id, inviter);
         return topic;
       }),
-    rename: (id, name) => added(() => ipc.renameTopic(id, name)),
+    rename: (id, name) => added(() => ipc.setTopicNickname(id, name)),
     returnAsOwner: (id) =>
       added(async () => {
         const topic = await ipc.returnAsOwner(id);
@@ -132,7 +151,10 @@ export function useIsReadOnly(id: TopicId): boolean {
 
 /** The name of such a topic, for display. Empty for any other id. */
 export function useTopicName(id: TopicId | null): string {
-  const joined = useTopics((store) => store.topics.find((topic) => topic.id === id)?.name);
+  const joined = useTopics(({ topics }) => {
+    const topic = topics.find((one) => one.id === id);
+    return topic === undefined ? undefined : titleOf(topic);
+  });
   const left = useLeftTopic(id);
-  return joined ?? left?.name ?? "";
+  return joined ?? (left === undefined ? "" : titleOf(left));
 }

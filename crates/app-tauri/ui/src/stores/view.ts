@@ -37,7 +37,10 @@ export type Overlay =
   | { kind: "join"; as?: Adding; name?: string; error?: AppError }
   | { kind: "palette" }
   | { kind: "shortcuts" }
-  | { kind: "leave" | "rename"; topic: TopicId }
+  | { kind: "leave"; topic: TopicId }
+  /** With `taken` if the topic is new, and the user has another one of that name. */
+  | { kind: "rename"; topic: TopicId; taken?: string }
+  | { kind: "rename-person"; author: AuthorView }
   /** Deletes a private topic that this device is not in. */
   | { kind: "erase"; topic: TopicId }
   /** Joins a private topic again with its owner key. */
@@ -45,6 +48,8 @@ export type Overlay =
   /** One of this person's devices, by its endpoint. */
   | { kind: "rename-device" | "remove-device"; peer: string }
   | { kind: "pair-again" | "erase-profile" }
+  /** Asks whether kukuri should keep running without its window. */
+  | { kind: "closing" }
   /** An invite before it is used. Its text is a secret. */
   | { kind: "check-invite"; ticket: string; claims: TicketPreview }
   /** In a private topic: makes an invite, shows the open ones, and what was changed. */

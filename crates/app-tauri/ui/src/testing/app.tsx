@@ -4,12 +4,14 @@ import { render, screen, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { App } from "../App";
 import { connect } from "../ipc";
-import { newMock, type Mock, type Scene } from "../ipc/mock";
+import { newMock, topicId, type Mock, type Scene } from "../ipc/mock";
+import { addFamily, FAMILY } from "../ipc/mock/family";
 import { withIds, type WorldEvent } from "../ipc/mock/world";
 import type { CommandName } from "../ipc/transport";
 import { loadScreens } from "../screens/deferred";
 import { useApp } from "../stores/app";
 import { applyBatch, listenAnew } from "../stores/news";
+import { keep } from "../stores/storage";
 
 await loadScreens();
 
@@ -92,4 +94,16 @@ export async function openMeshLab() {
   await app.user.click(topics().getByRole("button", { name: /mesh-lab/ }));
   await screen.findByText(/13:00 works/);
   return app;
+}
+
+/** The window with the topics and talks of the family, at the topic with this key. */
+export async function openFamily(key = FAMILY, scene: Partial<Scene> = {}) {
+  const mock = freshMock(scene);
+  addFamily(mock.world);
+  keep("topic", topicId(key));
+  const user = userEvent.setup();
+  void useApp.getState().start();
+  const view = render(<App />);
+  await screen.findAllByRole("article");
+  return { mock, user, view };
 }

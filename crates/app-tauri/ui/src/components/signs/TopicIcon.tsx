@@ -4,8 +4,7 @@ import { groupOf } from "../../domain/groups";
 import type { TopicView } from "../../ipc/bindings";
 
 export function TopicIcon({ topic, size }: { topic: TopicView; size: number }) {
-  const group = groupOf(topic);
   const ofPublic = topic.name === "announcements" ? Megaphone : Hash;
-  const Icon = { invites: KeyRound, private: Lock, public: ofPublic }[group];
+  const Icon = { invites: KeyRound, private: Lock, talks: Lock, public: ofPublic }[groupOf(topic)];
   return <Icon size={size} strokeWidth={1.75} aria-hidden="true" />;
 }

@@ -13,7 +13,7 @@ import {
   type EntryRow,
 } from "../../domain/entry";
 import { nextEnd } from "../../domain/entries";
-import { isolated } from "../../domain/names";
+import { isolated, titleOf } from "../../domain/names";
 import { grouped } from "../../domain/time";
 import { useText } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
@@ -154,7 +154,7 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
       {!isLoaded ? (
         <Placeholders isShown={error === null} />
       ) : rows.length === 0 && !hasMore ? (
-        <Nothing name={topic.name} prefix={list.prefix} onAdd={add} />
+        <Nothing name={titleOf(topic)} prefix={list.prefix} onAdd={add} />
       ) : (
         <EntryTable
           key={`${id}\n${list.prefix}`}

@@ -514,6 +514,6 @@ describe("the entries, for everybody", () => {
   it("are reached by Alt 2, from wherever one is", async () => {
     const { user } = await openApp();
     await user.keyboard("{Alt>}2{/Alt}");
-    expect(screen.getByRole("tab", { name: "Entries" })).toHaveAttribute("aria-selected", "true");
+    expect(screen.getByRole("button", { name: "Entries" })).toHaveAttribute("aria-current", "page");
   });
 });

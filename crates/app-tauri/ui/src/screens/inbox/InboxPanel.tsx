@@ -9,9 +9,9 @@ import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
 import { TopicName } from "../../components/TopicName";
 import { langOf } from "../../domain/language";
-import { cleanText } from "../../domain/names";
-import { shownTextOf, textOf } from "../../domain/post";
-import { plainText } from "../../domain/segments";
+import { isolated } from "../../domain/names";
+import { oneLineOf, textOf } from "../../domain/post";
+import { shownReaction } from "../../domain/reactions";
 import { clock, dayName, dayOf } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { InboxItemView } from "../../ipc/bindings";
@@ -112,19 +112,21 @@ export function InboxPanel({ onClose }: { onClose: () => void }) {
 }
 
 /** What somebody did, behind their name. */
-function whatOf({ reason, others, post }: InboxItemView, t: Text): string {
-  if (reason === "reaction") return t.inbox.reacted(others);
+function whatOf({ reason, others, post, reaction }: InboxItemView, t: Text): string {
+  if (reason === "reaction") {
+    return reaction === undefined
+      ? t.inbox.reacted(others)
+      : t.inbox.reactedWith(others, isolated(shownReaction(reaction)));
+  }
   return reason === "quote" && textOf(post) === "" ? t.inbox.reposted : t.inbox.what[reason];
 }
-
-const EXCERPT = 200;
 
 function Item({ item, isNew }: { item: InboxItemView; isNew: boolean }) {
   const t = useText();
   const language = useLanguage();
   const { topic_id: topic, post, by } = item;
   const at = Date.parse(item.at);
-  const text = shownTextOf(post);
+  const text = oneLineOf(post);
   const read = () => {
     useInbox.getState().read([item]);
   };
@@ -157,7 +159,7 @@ function Item({ item, isNew }: { item: InboxItemView; isNew: boolean }) {
         </span>
         <TopicName id={topic} name={item.topic} />
         <span className="inbox-text" dir="auto" lang={langOf(text, language)}>
-          {cleanText(plainText([...text].slice(0, EXCERPT).join("")))}
+          {text}
         </span>
       </span>
       {isNew ? <span className="inbox-new" role="img" aria-label={t.inbox.isNew} /> : null}

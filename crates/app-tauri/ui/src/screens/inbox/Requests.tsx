@@ -9,6 +9,7 @@ import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { RequestView } from "../../ipc/bindings";
 import { acceptAnew, acceptRequest, declineRequest, useRequests } from "../../stores/requests";
+import { useTopicName } from "../../stores/topics";
 import { SafetyWords } from "../private/SafetyWords";
 
 export function Requests() {
@@ -45,7 +46,8 @@ export function Requests() {
 function Request({ request }: { request: RequestView }) {
   const t = useText();
   const language = useLanguage();
-  const { by, at, topic, invited_to, anew_words } = request;
+  const { by, at, invited_to, anew_words } = request;
+  const topic = useTopicName(request.topic_id) || request.topic;
   const name = isolated(nameOf(by));
   const [asks, means, verb] =
     anew_words !== null

@@ -4,7 +4,7 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { isMember } from "../../domain/groups";
-import { isolated } from "../../domain/names";
+import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, LeavePreview, TopicView } from "../../ipc/bindings";
@@ -41,7 +41,7 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   return (
     <Dialog
       isNarrow
-      title={t.leaveTitle(isolated(topic.name))}
+      title={t.leaveTitle(isolated(titleOf(topic)))}
       onClose={onClose}
       footer={
         <>
@@ -70,7 +70,8 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   );
 }
 
-async function sayWhetherHeard({ id, name }: TopicView): Promise<void> {
+async function sayWhetherHeard(topic: TopicView): Promise<void> {
+  const [id, name] = [topic.id, titleOf(topic)];
   // A node of an earlier release cannot tell.
   const view = await ipc.heard(id).catch(() => null);
   if (view === null || (!view.heard && !view.has_others)) return;

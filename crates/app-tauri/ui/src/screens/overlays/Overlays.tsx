@@ -10,8 +10,8 @@ import { InviteDialog } from "../private/InviteDialog";
 import { InvitesDialog } from "../private/InvitesDialog";
 import { RemovedDialog } from "../private/RemovedDialog";
 import { RemoveDialog } from "../private/RemoveDialog";
-import { RenameDialog } from "../private/RenameDialog";
 import { AdminDialog, NewKeyDialog, RemoveLeftDialog, ReturnDialog } from "../private/StepDialog";
+import { ClosingDialog } from "../settings/ClosingDialog";
 import { RemoveDeviceDialog, RenameDeviceDialog } from "../settings/DeviceDialogs";
 import { EraseProfileDialog, PairAgainDialog } from "../settings/ThisDevice";
 import { JoinDialog } from "./JoinDialog";
@@ -19,6 +19,7 @@ import { LeaveDialog } from "./LeaveDialog";
 import { LinkDialog } from "./LinkDialog";
 import { Palette } from "./Palette";
 import { QuoteDialog } from "./QuoteDialog";
+import { RenamePersonDialog, RenameTopicDialog } from "./RenameDialog";
 import { Shortcuts } from "./Shortcuts";
 
 export function Overlays() {
@@ -49,6 +50,8 @@ export function Overlays() {
       return <RemoveDeviceDialog peer={overlay.peer} onClose={close} />;
     case "pair-again":
       return <PairAgainDialog onClose={close} />;
+    case "closing":
+      return <ClosingDialog onClose={close} />;
     case "erase-profile":
       return <EraseProfileDialog onClose={close} />;
     case "leave":
@@ -74,6 +77,8 @@ export function Overlays() {
       );
     case "person":
       return <PersonCard author={overlay.author} onClose={close} />;
+    case "rename-person":
+      return <RenamePersonDialog author={overlay.author} onClose={close} />;
     case "link":
       return <LinkDialog address={overlay.address} onClose={close} />;
     case "entry":
@@ -108,7 +113,7 @@ function TopicOverlay({ overlay, onClose }: TopicOverlayProps) {
     case "erase":
       return <EraseDialog topic={topic} onClose={onClose} />;
     case "rename":
-      return <RenameDialog topic={topic} onClose={onClose} />;
+      return <RenameTopicDialog topic={topic} taken={overlay.taken} onClose={onClose} />;
     case "invite":
       return <InviteDialog topic={topic} onClose={onClose} />;
     case "remove":

@@ -1,10 +1,10 @@
 // "Go to…": a topic by a part of its name, a new topic, or a search for the words.
 import { useEffect, useRef, useState } from "react";
-import { Hash, Lock, Plus, Search } from "lucide-react";
+import { Hash, Lock, Plus, Search, UserRound } from "lucide-react";
 import { holdFocus, isComposing, trapTab } from "../../components/focus";
 import { onPastedSecret } from "../../components/onPastedSecret";
 import { folded } from "../../domain/folded";
-import { isolated } from "../../domain/names";
+import { isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import { openByName } from "../../stores/joining";
@@ -30,11 +30,15 @@ export function Palette({ onClose }: { onClose: () => void }) {
   const words = text.trim();
   const view = useView.getState();
   const entries: Entry[] = topics
-    .filter((topic) => folded(topic.name).includes(folded(words)))
+    .filter((topic) =>
+      [titleOf(topic), originalTitleOf(topic) ?? ""].some((name) =>
+        folded(name).includes(folded(words)),
+      ),
+    )
     .map((topic) => ({
       key: `topic ${topic.id}`,
-      icon: topic.visibility === "private" ? Lock : Hash,
-      label: topic.name,
+      icon: topic.talk !== undefined ? UserRound : topic.visibility === "private" ? Lock : Hash,
+      label: titleOf(topic),
       run: () => {
         view.openTopic(topic.id);
       },
@@ -50,7 +54,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
         view.openSearch();
       },
     });
-    if (!topics.some((topic) => topic.name === words)) {
+    if (!topics.some((topic) => folded(titleOf(topic)) === folded(words))) {
       entries.push({
         key: "join",
         icon: Plus,

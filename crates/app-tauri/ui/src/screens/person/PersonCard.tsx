@@ -1,14 +1,14 @@
 // The card of a person: what they say about themselves, where one meets them, and what one can do.
 import { useEffect, useState } from "react";
-import { Copy } from "lucide-react";
-import { Avatar } from "../../components/Avatar";
+import { Copy, Pencil } from "lucide-react";
 import { IconButton } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { Dialog } from "../../components/Dialog";
+import { Face } from "../../components/Face";
 import { ErrorNotice } from "../../components/Notice";
 import { TopicName } from "../../components/TopicName";
 import { langOf } from "../../domain/language";
-import { cleanText, isolated, nameOf, shortNpub } from "../../domain/names";
+import { cleanText, isolated, nameOf, profileNameOf, shortNpub } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, AuthorView, PersonView } from "../../ipc/bindings";
@@ -54,14 +54,25 @@ export function PersonCard({ author, onClose }: PersonCardProps) {
       }
     >
       <div className="person-card">
-        <Avatar pubkey={author.pubkey} size={48} />
+        <Face pubkey={author.pubkey} size={48} />
         <div className="grow">
           <p className="key-line">
             <span className="key">{shortNpub(author.npub)}</span>
             <IconButton label={t.copyKey} onClick={() => void copyText(author.npub)}>
               <Copy size={16} strokeWidth={1.75} />
             </IconButton>
+            <IconButton
+              label={t.frame.rename.do}
+              onClick={() => {
+                useView.getState().setOverlay({ kind: "rename-person", author: shown });
+              }}
+            >
+              <Pencil size={16} strokeWidth={1.75} />
+            </IconButton>
           </p>
+          {nameOf(shown) === profileNameOf(shown) ? null : (
+            <p className="help">{t.frame.ownName(isolated(profileNameOf(shown)))}</p>
+          )}
           {person === null ? null : person.about === null ? (
             <p className="help">{t.person.noAbout}</p>
           ) : (
@@ -84,7 +95,7 @@ export function PersonCard({ author, onClose }: PersonCardProps) {
                 <TopicName
                   id={topic}
                   name={person.topics[at]}
-                  title={t.person.openTopic(isolated(person.topics[at] ?? ""))}
+                  title={t.home.open}
                   onOpen={() => {
                     useView.getState().openTopic(topic);
                   }}

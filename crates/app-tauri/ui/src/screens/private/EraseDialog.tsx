@@ -4,7 +4,7 @@ import { useEffect, useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
-import { isolated } from "../../domain/names";
+import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, TopicView } from "../../ipc/bindings";
@@ -20,7 +20,7 @@ export function EraseDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   const t = useText();
   const p = t.private.erase;
   const { id } = topic;
-  const name = isolated(topic.name);
+  const name = isolated(titleOf(topic));
   const [isOwner, setOwner] = useState<boolean | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<AppError | null>(null);
@@ -45,7 +45,7 @@ export function EraseDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   return (
     <Dialog
       isNarrow
-      title={<LockedTitle text={p.title(name)} name={topic.name} />}
+      title={<LockedTitle text={p.title(name)} name={titleOf(topic)} />}
       onClose={onClose}
       footer={
         <>

@@ -11,7 +11,7 @@ import { ErrorNotice, Notice } from "../../components/Notice";
 import { KnotSign } from "../../components/signs/KnotSign";
 import { QrCode } from "../../components/signs/QrCode";
 import { isArrival } from "../../domain/changes";
-import { isolated } from "../../domain/names";
+import { isolated, titleOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
@@ -20,6 +20,7 @@ import type { AppError, TicketView, TopicView } from "../../ipc/bindings";
 import { useRoster, useRosterOf } from "../../stores/roster";
 import { useToasts } from "../../stores/toasts";
 import { HeardLine, useHeard } from "./Heard";
+import { InviteKnown } from "./InviteKnown";
 import { LockedTitle } from "./LockedTitle";
 import { SafetyWords } from "./SafetyWords";
 import { useHindrance } from "./useHindrance";
@@ -38,7 +39,7 @@ export function InviteDialog({ topic, onClose }: InviteProps) {
   const t = useText();
   const why = useHindrance(topic);
   const title = (
-    <LockedTitle text={t.private.invite.title(isolated(topic.name))} name={topic.name} />
+    <LockedTitle text={t.private.invite.title(isolated(titleOf(topic)))} name={titleOf(topic)} />
   );
   if (why === null) return <Making topic={topic.id} title={title} onClose={onClose} />;
   return (
@@ -146,6 +147,7 @@ function Making({ topic, title, onClose }: MakingProps) {
         )
       }
     >
+      {made === null ? <InviteKnown topic={topic} /> : null}
       <div className="invite-top">
         {made === null ? (
           <div className="qr qr-empty" aria-hidden="true" />

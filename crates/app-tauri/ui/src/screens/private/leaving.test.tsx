@@ -59,7 +59,7 @@ describe("a topic that was left", () => {
     await screen.findByText(/spare key for the rack/);
     screen.getByText("You have left this topic. What you have read stays here.");
     expect(screen.queryByRole("textbox", { name: /Write to/ })).toBeNull();
-    expect(screen.queryByRole("tab")).toBeNull();
+    expect(screen.queryByRole("complementary")).toBeNull();
     expect(screen.queryByRole("button", { name: "Return as the owner" })).toBeNull();
     const post = postWith(/spare key for the rack/);
     await user.hover(post);

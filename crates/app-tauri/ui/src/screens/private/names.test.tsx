@@ -52,14 +52,16 @@ describe("two topics of one name", () => {
     expect(composer()).toHaveValue("door code");
   });
 
-  it("are told apart by a name that the window announces", async () => {
+  it("are told apart by a name that the window asks for", async () => {
     const { user } = await openPrivate();
     await user.keyboard("{Control>}n{/Control}");
     await user.click(dialog().getByText("Make a private one"));
     await user.type(dialog().getByRole("textbox"), `${NAME}{Enter}`);
     await screen.findByText(
-      `The name ${isolated(NAME)} is taken, so this topic is called ${isolated(`${NAME}-2`)} for you.`,
+      `You already have a topic called ${isolated(NAME)}. Give this one another name.`,
     );
+    await user.keyboard("In-laws{Enter}");
+    await screen.findByRole("heading", { level: 1, name: /In-laws/ });
     expect(shown()).toBe(topicId(`${NAME}-2`));
   });
 });

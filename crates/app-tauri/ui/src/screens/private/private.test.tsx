@@ -8,7 +8,6 @@ import { enter } from "../../ipc/mock/private";
 import { made } from "../../ipc/mock/posts";
 import type { CommandName } from "../../ipc/transport";
 import { useDevices } from "../../stores/devices";
-import { useMembers } from "../../stores/members";
 import { useRoster } from "../../stores/roster";
 import { useTopics } from "../../stores/topics";
 import { composer, openApp, postWith, topics } from "../../testing/app";
@@ -29,11 +28,13 @@ async function openHomelab() {
   const app = await openApp({ hasPrivate: true });
   await app.user.click(topics().getByRole("button", { name: /kobo homelab/ }));
   await screen.findByText(/spare key for the rack/);
-  await screen.findByText("4 people, 5 devices");
+  await screen.findByText("Private topic · 4 people");
   return app;
 }
 
 const dialog = () => within(screen.getByRole("dialog"));
+const panelLink = (name: string | RegExp) =>
+  within(screen.getByRole("complementary")).getByRole("button", { name });
 const called = (mock: Awaited<ReturnType<typeof openApp>>["mock"], name: CommandName) =>
   mock.calls.filter((call) => call.name === name).map((call) => call.args);
 
@@ -99,7 +100,7 @@ describe("a private topic", () => {
     await act(() => useRoster.getState().load(topicId(NAME)));
     expect(document.body.textContent).toMatch(/2 people came by an invite for one: .?Ken/);
     expect(screen.queryByRole("article", { name: /was removed by/ })).toBeNull();
-    await user.click(screen.getByRole("button", { name: /Who came, left and changed what/ }));
+    await user.click(panelLink("What changed"));
     expect(screen.getByRole("dialog").textContent).toMatch(/Does not count: .?Mika.* removed/);
   });
 
@@ -107,17 +108,17 @@ describe("a private topic", () => {
     const { user } = await openHomelab();
     const panel = within(screen.getByRole("complementary"));
     await user.keyboard("{Control>}m{/Control}");
-    expect(document.activeElement?.textContent).toContain("Mika");
-    await user.keyboard("{ArrowDown}");
     expect(document.activeElement?.textContent).toContain("Aya Kitamura");
+    await user.keyboard("{ArrowDown}");
+    expect(document.activeElement?.textContent).toContain("Ken");
     await user.keyboard("{Escape}");
     expect(document.activeElement).toBe(composer());
-    panel.getByText("Gets the new key when it is back.");
     fireEvent.click(panel.getByText(KEN.name ?? ""));
     const items = screen.getAllByRole("menuitem").map((item) => item.textContent);
     expect(items).toEqual([
       `About ${isolated("Ken")}`,
       `Talk to ${isolated("Ken")}`,
+      "Rename",
       "Copy key",
       `Make ${isolated("Ken")} an admin`,
       `Remove ${isolated("Ken")}`,
@@ -181,7 +182,7 @@ describe("an invite", () => {
     enter(mock.world, NAME, PRIYA, mock.world.rosters.get(NAME)?.invites.at(-1)?.id ?? "");
     await dialog().findByText(/^Used by/);
     await user.keyboard("{Escape}");
-    await user.click(screen.getByRole("button", { name: "Invites: Show" }));
+    await user.click(panelLink(/^Invites/));
     const row = dialog().getByText("for <i>Priya</i>").closest("li") as HTMLElement;
     expect(row).toHaveTextContent("Used by Priya Raman");
     expect(within(row).queryByRole("button")).toBeNull();
@@ -266,7 +267,7 @@ describe("a new private topic", () => {
     });
     await user.type(dialog().getByRole("textbox"), "family{Enter}");
     await screen.findByText("People come in by your invite.");
-    expect(called(mock, "topic.create")).toEqual([{ name: "family", local_name: null }]);
+    expect(called(mock, "topic.create")).toMatchObject([{ name: "family", local_name: null }]);
     await waitFor(() => {
       expect(composer()).toHaveFocus();
     });
@@ -399,7 +400,7 @@ it("the record calls a refused try and a used invite what they are", async () =>
   );
   await act(() => useRoster.getState().load(topicId(NAME)));
   expect(document.body.textContent).not.toContain("Priya");
-  await user.click(screen.getByRole("button", { name: /Who came, left and changed what/ }));
+  await user.click(panelLink("What changed"));
   const [used, tried] = dialog().getAllByRole("listitem");
   expect(used).toHaveTextContent("An invite by Mika was used, and has ended.");
   expect(tried).toHaveTextContent("Priya Raman tried to join, and was not let in.");
@@ -417,14 +418,8 @@ it("a removed person reads on, and writes nothing", async () => {
   await screen.findByText("You are no longer a member. What you have read stays here.", {});
   screen.getByText(/spare key for the rack/);
   expect(screen.queryByRole("textbox", { name: /Write to/ })).toBeNull();
-  expect(screen.queryByRole("button", { name: "Invite somebody" })).toBeNull();
-  expect(screen.queryByText(/Looking for people/)).toBeNull();
-  act(() => {
-    useMembers.getState().refresh();
-  });
-  await waitFor(() => {
-    expect(screen.getByText("Here now").closest("section")).not.toHaveTextContent("Mika");
-  });
+  expect(screen.queryByRole("button", { name: "Invite" })).toBeNull();
+  expect(screen.queryByText(/Looking for people|are online/)).toBeNull();
 });
 
 it("no screen has a word of the protocol", async () => {

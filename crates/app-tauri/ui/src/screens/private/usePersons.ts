@@ -1,27 +1,27 @@
 // The members of a private topic with their devices, put together from what the stores hold.
 import { useMemo } from "react";
-import { isMember } from "../../domain/groups";
 import { presentOf, type Device, type Person } from "../../domain/presence";
 import { isolated, nameOf } from "../../domain/names";
 import type { Text } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { useMembers } from "../../stores/members";
+import { useKnowsPresence, usePresence } from "../../stores/presence";
 import { useRosterOf } from "../../stores/roster";
-import { useView } from "../../stores/view";
 
 /** Empty in a public topic, and before the node has answered. */
 export function usePersons(topic: TopicView): readonly Person[] {
   const roster = useRosterOf(topic.id);
-  const peers = useMembers((store) => store.here);
-  const isShown = useView((store) => store.topic === topic.id);
+  const peers = useMembers((store) => store.everywhere);
+  const people = usePresence((store) => store.people);
+  const isKnown = useKnowsPresence();
   const ownDevice = useApp(({ state }) => (state.stage === "ready" ? state.status.peer_id : ""));
-  const isIn = isMember(topic);
   return useMemo(() => {
-    // A removed device hears nothing more of the others.
-    const inStep = isIn ? topic.in_step : [];
-    return presentOf(roster?.members ?? [], isShown ? peers : [], inStep, ownDevice, Date.now());
-  }, [roster, peers, isShown, isIn, topic.in_step, ownDevice]);
+    const online = isKnown
+      ? [...people.values()].flatMap((person) => person.online_devices)
+      : peers.map((peer) => peer.id);
+    return presentOf(roster?.members ?? [], new Set(online), ownDevice);
+  }, [roster, peers, people, isKnown, ownDevice]);
 }
 
 /** What one device of a person is called. Devices have no names of their own. */

@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { ChevronDown, ChevronRight } from "lucide-react";
 import { TopicIcon } from "../../components/signs/TopicIcon";
+import { titleOf } from "../../domain/names";
 import { grouped } from "../../domain/time";
 import { useText } from "../../i18n";
 import { useLeft } from "../../stores/left";
@@ -44,8 +45,8 @@ export function LeftTopics({ chosen }: { chosen: string | null }) {
                 }}
               >
                 <TopicIcon topic={topic} size={16} />
-                <bdi className="ellipsis grow" title={topic.name}>
-                  {topic.name}
+                <bdi className="ellipsis grow" title={titleOf(topic)}>
+                  {titleOf(topic)}
                 </bdi>
               </button>
             </li>

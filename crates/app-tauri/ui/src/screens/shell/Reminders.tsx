@@ -5,6 +5,7 @@ import { openSteps } from "../../domain/checklist";
 import { isolated } from "../../domain/names";
 import { useText } from "../../i18n";
 import { useDevices } from "../../stores/devices";
+import { useTopicName } from "../../stores/topics";
 import { useUnheard } from "../../stores/unheard";
 import { useView } from "../../stores/view";
 
@@ -26,6 +27,7 @@ export function Reminders() {
         ? t.devices.checklist.sign(steps)
         : null;
   const [first] = topics;
+  const title = useTopicName(first?.topic_id ?? null);
   return (
     <div className="reminders" aria-live="polite">
       {aboutDevices === null ? null : (
@@ -49,7 +51,7 @@ export function Reminders() {
           }}
         >
           <Hourglass {...ICON} />
-          {t.private.heard.sign(isolated(first.topic), topics.length - 1)}
+          {t.private.heard.sign(isolated(title || first.topic), topics.length - 1)}
         </button>
       )}
     </div>

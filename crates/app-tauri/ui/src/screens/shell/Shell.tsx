@@ -1,4 +1,4 @@
-// The working window: topic list, main, right panel, network line; and what floats above them.
+// The working window: topic list, main and right panel, and what floats above them.
 import { useEffect, useRef, useState } from "react";
 import { Button } from "../../components/Button";
 import { focusComposer } from "../../components/focus";
@@ -6,6 +6,8 @@ import { Toasts } from "../../components/Toasts";
 import { groupOf } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { StatusView, TopicView } from "../../ipc/bindings";
+import { useApp } from "../../stores/app";
+import { useNicknames } from "../../stores/contacts";
 import { useEntry } from "../../stores/entry";
 import { useThread } from "../../stores/thread";
 import { useTopic, useTopics } from "../../stores/topics";
@@ -22,16 +24,14 @@ import {
   SearchView,
   SettingsView,
   ThreadView,
-  GroupPanel,
-  MembersPanel,
+  TopicPanel,
   WaitingView,
 } from "../deferred";
 import { TimelineView } from "../timeline/TimelineView";
-import { NetworkLine } from "./NetworkLine";
-import { LeftHeader, ListButton, TopicHeader } from "./TopicHeader";
+import { ListButton } from "./ListButton";
+import { LeftHeader, TopicHeader } from "./TopicHeader";
 import { TopicList } from "./TopicList";
 import { useTitle } from "./useTitle";
-import { useTray } from "./useTray";
 import { useKeys } from "./useKeys";
 import { useNetworkWatch } from "./useNetworkWatch";
 import { usePointer } from "./usePointer";
@@ -69,7 +69,7 @@ function useWriting(): void {
   }, [turn, isCovered]);
 }
 
-export function Shell({ status, attachedTo }: { status: StatusView; attachedTo: number | null }) {
+export function Shell({ status }: { status: StatusView }) {
   const t = useText();
   const {
     screen,
@@ -86,11 +86,11 @@ export function Shell({ status, attachedTo }: { status: StatusView; attachedTo: 
   const topic = useTopic(id);
   const isWide = useIsWide();
   const own = status.author;
+  useNicknames();
   useKeys();
   usePointer();
   useWriting();
   useTitle();
-  useTray();
   useNetworkWatch(id);
   const isJoined = useTopics((store) => store.topics.some((one) => one.id === id));
   const isThere = topic !== undefined && isJoined && groupOf(topic) !== "invites";
@@ -109,7 +109,7 @@ export function Shell({ status, attachedTo }: { status: StatusView; attachedTo: 
   return (
     <div className={hasPanel && isWide ? beside : "shell"}>
       <div className={isListOpen ? "list-frame list-open" : "list-frame"}>
-        <TopicList own={own} keyStore={status.key_store} />
+        <TopicList own={own} />
       </div>
       {isListOpen ? (
         <Veil
@@ -152,14 +152,11 @@ export function Shell({ status, attachedTo }: { status: StatusView; attachedTo: 
             />
           ) : tab === "connection" ? (
             <AdvicePanel topic={topic} onClose={onClose} />
-          ) : topic.visibility === "private" ? (
-            <GroupPanel topic={topic} own={own} onClose={onClose} />
           ) : (
-            <MembersPanel own={own} onClose={onClose} />
+            <TopicPanel key={topic.id} topic={topic} own={own} onClose={onClose} />
           )}
         </aside>
       ) : null}
-      <NetworkLine attachedTo={attachedTo} />
       <Toasts />
       <Overlays />
     </div>
@@ -205,7 +202,8 @@ function TopicScreen({ topic, isJoined, tab, isWide, own }: TopicScreenProps) {
   return (
     <div className="topic">
       <TopicHeader topic={topic} />
-      <div id="topic-view" className="topic-view" role="tabpanel" aria-labelledby={`tab-${tab}`}>
+      {tab === "connection" ? <Attached /> : null}
+      <div className="topic-view">
         {tab === "connection" ? (
           <ConnectionView topic={topic} />
         ) : tab === "entries" ? (
@@ -247,6 +245,13 @@ function Beside({ isWide, own, first, kind }: BesideProps) {
       ) : null}
     </div>
   );
+}
+
+/** Says so if another process runs the node. */
+function Attached() {
+  const t = useText();
+  const pid = useApp(({ state }) => (state.stage === "ready" ? state.attached_to : null));
+  return pid === null ? null : <p className="attached">{t.attached(pid)}</p>;
 }
 
 function NoTopic() {

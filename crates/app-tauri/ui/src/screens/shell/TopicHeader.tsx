@@ -1,139 +1,119 @@
-// The head of the topic on screen: name, views, tools.
-import { useState } from "react";
-import {
-  Ellipsis,
-  KeyRound,
-  LogOut,
-  PanelLeft,
-  PanelRight,
-  Pencil,
-  ScrollText,
-  Search,
-  UserPlus,
-} from "lucide-react";
-import { Avatar } from "../../components/Avatar";
+// The head of the topic on screen: picture, name, who is online, and tools. It opens the panel.
+import { useState, type ReactNode } from "react";
+import { ArrowLeft, Ellipsis, Lock, PanelRight, Search } from "lucide-react";
 import { IconButton } from "../../components/Button";
-import { Menu, type MenuItem } from "../../components/Menu";
-import { Presence } from "../../components/signs/Presence";
-import { TopicIcon } from "../../components/signs/TopicIcon";
-import { headcountOf, personsOf } from "../../domain/headcount";
-import { groupOf, isMember, isOver } from "../../domain/groups";
+import { Menu } from "../../components/Menu";
+import { NameKey } from "../../components/Name";
+import { TopicPicture } from "../../components/TopicPicture";
+import { groupOf } from "../../domain/groups";
+import { titleOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
+import { useHasNamesake } from "../../stores/contacts";
 import { useEntry } from "../../stores/entry";
-import { useMembers } from "../../stores/members";
 import { useSearch } from "../../stores/search";
 import { useView, type Tab } from "../../stores/view";
+import { ListButton } from "./ListButton";
+import { headerMenu } from "./topicMenu";
+import { WhoIsOnline } from "./Whereabouts";
+
+const TOOL = { size: 18, strokeWidth: 1.75 } as const;
 
 export function TopicHeader({ topic }: { topic: TopicView }) {
   const t = useText();
-  const { tab, isInboxOpen, openTab, setPanel, setOverlay } = useView();
-  const isPanelOpen = useView((store) => store.isPanelOpen) && !isInboxOpen;
-  const [isMenuOpen, setMenuOpen] = useState(false);
-  const isEntry = useEntry((entry) => entry.topic === topic.id);
-  // Of an invite that waits there is nothing to see yet.
-  const isThere = groupOf(topic) !== "invites";
-  const tabOf = (one: Tab, label: string) => (
-    <button
-      type="button"
-      role="tab"
-      id={`tab-${one}`}
-      className="tab"
-      aria-selected={tab === one}
-      aria-controls="topic-view"
-      onClick={() => {
-        openTab(one);
-      }}
-    >
-      {label}
-      {one === "connection" && topic.neighbours === 0 && !isOver(topic) ? (
-        <Presence state={topic.state} others={0} />
-      ) : null}
-    </button>
+  const tab = useView((store) => store.tab);
+  const isPanelOpen = useView(
+    (store) => store.isPanelOpen && !store.isInboxOpen && !store.isThreadOpen,
   );
+  const isEntry = useEntry((entry) => entry.topic === topic.id && entry.key !== null);
+  const togglePanel = () => {
+    const view = useView.getState();
+    // An open thread has the panel's place.
+    if (view.isThreadOpen) view.setThread(false);
+    view.setPanel(!isPanelOpen);
+  };
+  if (groupOf(topic) === "invites") {
+    return (
+      <header className="head head-topic" data-arrows="1">
+        <ListButton />
+        <Title topic={topic} note={t.private.title} />
+        <More topic={topic} />
+      </header>
+    );
+  }
+  const notes = {
+    timeline: <WhoIsOnline topic={topic} />,
+    entries: t.entriesTab,
+    connection: t.connection,
+  };
   return (
     <header className="head head-topic" data-arrows="1">
-      <Title topic={topic} />
-      {isThere ? (
-        <div className="tabs" role="tablist" aria-label={t.views}>
-          {tabOf("timeline", t.timeline)}
-          {tabOf("entries", t.entriesTab)}
-          {tabOf("connection", t.connection)}
-        </div>
-      ) : null}
-      <span className="grow" />
-      <HereNow />
-      {isThere ? <SearchButton topic={topic.id} /> : null}
-      {isMember(topic) ? (
+      <ListButton />
+      {tab === "timeline" ? null : (
         <IconButton
-          label={t.private.inviteSomebody}
+          className="head-back"
+          label={t.frame.backToPosts}
           onClick={() => {
-            setOverlay({ kind: "invite", topic: topic.id });
+            useView.getState().openTab("timeline");
           }}
         >
-          <UserPlus size={18} strokeWidth={1.75} />
+          <ArrowLeft {...TOOL} />
         </IconButton>
-      ) : null}
-      <div className="anchor">
-        <IconButton
-          label={t.more}
-          aria-haspopup="menu"
-          aria-expanded={isMenuOpen}
-          onClick={() => {
-            setMenuOpen(!isMenuOpen);
-          }}
-        >
-          <Ellipsis size={18} strokeWidth={1.75} />
-        </IconButton>
-        {isMenuOpen ? (
-          <Menu
-            label={t.more}
-            items={itemsOf(topic, t)}
-            onClose={() => {
-              setMenuOpen(false);
-            }}
-          />
-        ) : null}
-      </div>
-      {isThere ? (
-        <IconButton
-          label={panelName(tab, isEntry, t)}
-          isOn={isPanelOpen}
-          onClick={() => {
-            setPanel(!isPanelOpen);
-          }}
-        >
-          <PanelRight size={18} strokeWidth={1.75} />
-        </IconButton>
-      ) : null}
+      )}
+      <Title topic={topic} note={notes[tab]} onPress={togglePanel} />
+      <SearchButton topic={topic.id} />
+      <More topic={topic} />
+      <IconButton label={panelName(tab, isEntry, t)} isOn={isPanelOpen} onClick={togglePanel}>
+        <PanelRight {...TOOL} />
+      </IconButton>
     </header>
   );
 }
 
 /** The head of a topic that was left, which has only its posts. */
 export function LeftHeader({ topic }: { topic: TopicView }) {
+  const t = useText();
   return (
     <header className="head head-topic" data-arrows="1">
-      <Title topic={topic} />
-      <span className="grow" />
+      <ListButton />
+      <Title topic={topic} note={t.private.title} />
       <SearchButton topic={topic.id} />
     </header>
   );
 }
 
-function Title({ topic }: { topic: TopicView }) {
+type TitleProps = { topic: TopicView; note: ReactNode; onPress?: () => void };
+
+function Title({ topic, note, onPress }: TitleProps) {
   const t = useText();
-  const isPrivate = topic.visibility === "private";
+  const { talk } = topic;
+  const isNamesake = useHasNamesake(talk?.with.pubkey);
+  const title = titleOf(topic);
+  const hasLock = groupOf(topic) === "private";
+  const name = (
+    <bdi className="ellipsis" title={title}>
+      {title}
+    </bdi>
+  );
   return (
-    <>
-      <ListButton />
-      <TopicIcon topic={topic} size={18} />
-      <h1 className="heading ellipsis">
-        {isPrivate ? <span className="hidden-text">{t.private.title}</span> : null}
-        <bdi title={topic.name}>{topic.name}</bdi>
-      </h1>
-    </>
+    <div className="head-title">
+      <TopicPicture topic={topic} size={36} />
+      <div className="grow">
+        <h1 className="heading">
+          {hasLock ? <span className="hidden-text">{t.private.title}</span> : null}
+          {onPress === undefined ? (
+            name
+          ) : (
+            <button type="button" className="head-open" onClick={onPress}>
+              {name}
+            </button>
+          )}
+          {hasLock ? <Lock size={14} strokeWidth={2} aria-hidden="true" /> : null}
+          {talk !== undefined && isNamesake ? <NameKey author={talk.with} /> : null}
+        </h1>
+        <p className="head-status ellipsis">{note}</p>
+      </div>
+    </div>
   );
 }
 
@@ -147,86 +127,40 @@ function SearchButton({ topic }: { topic: string }) {
         useView.getState().openSearch();
       }}
     >
-      <Search size={18} strokeWidth={1.75} />
+      <Search {...TOOL} />
     </IconButton>
   );
 }
 
-const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
-
-function itemsOf(topic: TopicView, t: Text): MenuItem[] {
-  const { setOverlay } = useView.getState();
-  const open = (kind: "changes" | "new-key" | "rename" | "leave") => () => {
-    setOverlay({ kind, topic: topic.id });
-  };
-  const leave: MenuItem = {
-    key: "leave",
-    label: t.leaveTopic,
-    icon: <LogOut {...ICON} />,
-    isDanger: true,
-    run: open("leave"),
-  };
-  const rename: MenuItem = {
-    key: "rename",
-    label: t.private.rename.do,
-    icon: <Pencil {...ICON} />,
-    run: open("rename"),
-  };
-  if (topic.visibility === "public") return [leave];
-  if (!isMember(topic)) return [rename, leave];
-  return [
-    {
-      key: "changes",
-      label: t.private.changes,
-      icon: <ScrollText {...ICON} />,
-      run: open("changes"),
-    },
-    { key: "key", label: t.private.newKey, icon: <KeyRound {...ICON} />, run: open("new-key") },
-    rename,
-    leave,
-  ];
+function More({ topic }: { topic: TopicView }) {
+  const t = useText();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <div className="anchor">
+      <IconButton
+        label={t.more}
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        onClick={() => {
+          setOpen(!isOpen);
+        }}
+      >
+        <Ellipsis {...TOOL} />
+      </IconButton>
+      {isOpen ? (
+        <Menu
+          label={t.more}
+          items={headerMenu(topic, t)}
+          onClose={() => {
+            setOpen(false);
+          }}
+        />
+      ) : null}
+    </div>
+  );
 }
 
 function panelName(tab: Tab, isEntry: boolean, t: Text): string {
   if (tab === "connection") return t.whatYouCanDo;
-  return tab === "entries" && isEntry ? t.entries.panel : t.members;
-}
-
-/** Opens the topic list where there is no room for it. */
-export function ListButton() {
-  const t = useText();
-  const setList = useView((store) => store.setList);
-  return (
-    <IconButton
-      className="list-button"
-      label={t.toggleTopics}
-      onClick={() => {
-        setList(true);
-      }}
-    >
-      <PanelLeft size={18} strokeWidth={1.75} />
-    </IconButton>
-  );
-}
-
-/** In a narrow window: up to three of those who are here. */
-function HereNow() {
-  const t = useText();
-  const peers = useMembers((store) => store.here);
-  const persons = personsOf(peers);
-  const { people } = headcountOf(peers, useOwn()?.pubkey ?? null);
-  if (persons.length === 0) return null;
-  return (
-    <span className="here-now">
-      <span className="here-cloths">
-        {persons
-          .flatMap(({ author }) => (author ? [author] : []))
-          .slice(0, 3)
-          .map((author) => (
-            <Avatar key={author.pubkey} pubkey={author.pubkey} size={20} />
-          ))}
-      </span>
-      {t.here(people + 1)}
-    </span>
-  );
+  return tab === "entries" && isEntry ? t.entries.panel : t.frame.details;
 }

@@ -1,5 +1,5 @@
-// The topics at the left, with what is unread and who is there; oneself at the bottom.
-import { Bookmark, House, Inbox, Plus, Search, Settings } from "lucide-react";
+// The topics at the left, with what is unread; the user and the state of the network at the bottom.
+import { Bookmark, House, Inbox, Search, Settings, SquarePen } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { IconButton } from "../../components/Button";
 import { Name } from "../../components/Name";
@@ -7,27 +7,28 @@ import { Mark } from "../../components/signs/Mark";
 import { groupOf, GROUPS } from "../../domain/groups";
 import { grouped } from "../../domain/time";
 import { useText } from "../../i18n";
-import type { AuthorView, KeyStore } from "../../ipc/bindings";
+import type { AuthorView } from "../../ipc/bindings";
 import { useTopics } from "../../stores/topics";
 import { useView } from "../../stores/view";
 import { LeftTopics } from "./LeftTopics";
+import { NetworkWord } from "./NetworkWord";
 import { Reminders } from "./Reminders";
 import { TopicRow } from "./TopicRow";
 import { useInboxCount } from "./useInboxCount";
 
-export function TopicList({ own, keyStore }: { own: AuthorView; keyStore: KeyStore }) {
+export function TopicList({ own }: { own: AuthorView }) {
   const t = useText();
-  const { topics, isLoaded } = useTopics();
+  const { topics, isLoaded, holdOrder } = useTopics();
   const chosen = useView((store) => store.topic);
   const screen = useView((store) => store.screen);
   const isInboxOpen = useView((store) => store.isInboxOpen);
   const news = useInboxCount();
   const { setOverlay, setInbox, openHome, openBookmarks, openSettings } = useView.getState();
-  const kept = { os: t.keyStoreOs, file: t.keyStoreFile, memory: t.keyStoreMemory }[keyStore];
   const shown = screen === "topic" || screen === "search" ? chosen : null;
   const titles = {
     public: t.publicTopics,
     private: t.private.topics,
+    talks: t.frame.talks,
     invites: t.private.invites,
   };
   return (
@@ -43,7 +44,7 @@ export function TopicList({ own, keyStore }: { own: AuthorView; keyStore: KeySto
             setOverlay({ kind: "join" });
           }}
         >
-          <Plus size={18} strokeWidth={1.75} />
+          <SquarePen size={18} strokeWidth={1.75} />
         </IconButton>
       </div>
       <button
@@ -100,7 +101,15 @@ export function TopicList({ own, keyStore }: { own: AuthorView; keyStore: KeySto
           </button>
         </li>
       </ul>
-      <div className="list-scroll">
+      <div
+        className="list-scroll"
+        onPointerEnter={() => {
+          holdOrder(true);
+        }}
+        onPointerLeave={() => {
+          holdOrder(false);
+        }}
+      >
         {GROUPS.map((group) => {
           const own = topics.filter((topic) => groupOf(topic) === group);
           // Where there is nothing yet, it begins with a topic that everybody can join.
@@ -126,9 +135,7 @@ export function TopicList({ own, keyStore }: { own: AuthorView; keyStore: KeySto
         <Avatar pubkey={own.pubkey} size={32} />
         <div className="grow">
           <Name author={own} />
-          <p className="list-kept ellipsis" title={kept}>
-            {kept}
-          </p>
+          <NetworkWord />
         </div>
         <IconButton
           label={t.settings}

@@ -1,44 +1,52 @@
-// One topic in the list: its name, what is unread, who is there, and how it is arranged.
-import { useEffect, useRef, useState } from "react";
-import { ArrowDown, ArrowUp, Bell, BellOff, Copy, LogOut, Pencil, Pin, PinOff } from "lucide-react";
-import { copyText } from "../../components/clipboard";
+// One topic in the list. A conversation has a tall row with its last line, any other topic a short one.
+import { memo, useEffect, useRef, useState, type ReactNode } from "react";
+import { BellOff, Lock, Pin } from "lucide-react";
 import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
-import type { MenuItem } from "../../components/Menu";
-import { Presence } from "../../components/signs/Presence";
+import { NameKey } from "../../components/Name";
+import { DeliveryMark } from "../../components/signs/DeliveryMark";
 import { TopicIcon } from "../../components/signs/TopicIcon";
-import { groupOf, isOver } from "../../domain/groups";
-import { isolated } from "../../domain/names";
-import { grouped } from "../../domain/time";
-import { useText, type Text } from "../../i18n";
+import { TopicPicture } from "../../components/TopicPicture";
+import { groupOf, isConversation } from "../../domain/groups";
+import { langOf } from "../../domain/language";
+import { isolated, nameOf, titleOf } from "../../domain/names";
+import { oneLineOf } from "../../domain/post";
+import { grouped, listTime } from "../../domain/time";
+import { useLanguage, useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
+import { useOwn } from "../../stores/app";
+import { useHasNamesake, useNicknames } from "../../stores/contacts";
 import { inviterOf } from "../../stores/inviters";
 import { useMentions } from "../../stores/mentions";
-import { muteTopic } from "../../stores/preferences";
-import { moved, useShelf } from "../../stores/shelf";
-import { useTopics } from "../../stores/topics";
+import { useTyping } from "../../stores/presence";
+import { useShelf } from "../../stores/shelf";
 import { useView } from "../../stores/view";
+import { rowMenu } from "./topicMenu";
+import { useToday } from "./useToday";
 
-const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
+const SIGN = { size: 12, strokeWidth: 2 } as const;
 
-export function TopicRow({ topic, isChosen }: { topic: TopicView; isChosen: boolean }) {
+type TopicRowProps = { topic: TopicView; isChosen: boolean };
+
+export const TopicRow = memo(function TopicRow({ topic, isChosen }: TopicRowProps) {
   const t = useText();
-  const { id, name } = topic;
-  const mentions = useMentions((store) => store.byTopic[id]?.length ?? 0);
+  const { id, unread } = topic;
   const isPinned = useShelf((store) => store.pinned.includes(id));
   const isMuted = useShelf((store) => store.muted.includes(id));
+  const mentions = useMentions((store) => (isMuted ? 0 : (store.byTopic[id]?.length ?? 0)));
   const [menuAt, setMenuAt] = useState<Point | null>(null);
   const row = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     if (isChosen) row.current?.scrollIntoView({ block: "nearest" });
   }, [isChosen]);
-  const isLoud = topic.unread > 0 && !isMuted;
-  const isInvite = groupOf(topic) === "invites";
+  const isTall = isConversation(topic);
+  const look = isMuted ? " row-muted" : unread > 0 ? " row-unread" : "";
+  const Body = isTall ? Conversation : Short;
   return (
     <li>
       <button
         ref={row}
         type="button"
-        className={`row${isLoud ? " row-unread" : ""}${isMuted ? " row-muted" : ""}`}
+        className={`row${isTall ? " row-tall" : ""}${look}`}
         aria-current={isChosen ? "page" : undefined}
         onClick={() => {
           useView.getState().openTopic(id);
@@ -48,28 +56,26 @@ export function TopicRow({ topic, isChosen }: { topic: TopicView; isChosen: bool
           setMenuAt(pointOf(event));
         }}
       >
-        <TopicIcon topic={topic} size={16} />
-        <bdi className="ellipsis grow" title={name}>
-          {name}
-        </bdi>
-        {isPinned ? <Pin {...ICON} size={12} aria-label={t.pinned} aria-hidden={false} /> : null}
-        {isMuted ? <BellOff {...ICON} size={12} aria-label={t.quiet} aria-hidden={false} /> : null}
-        <Unread unread={topic.unread} mentions={isMuted ? 0 : mentions} />
-        {isInvite ? (
-          <span className="row-waits ellipsis">
-            {topic.standing === "waiting"
-              ? t.private.waitsFor(inviterOf(topic.id))
-              : t.private.ended}
-          </span>
-        ) : isOver(topic) ? null : (
-          <Presence state={topic.state} others={topic.neighbours} />
-        )}
+        <Body
+          topic={topic}
+          signs={
+            <>
+              {isPinned ? <Pin {...SIGN} role="img" aria-label={t.pinned} /> : null}
+              {isMuted ? <BellOff {...SIGN} role="img" aria-label={t.quiet} /> : null}
+            </>
+          }
+          count={
+            unread === 0 && mentions === 0 ? null : (
+              <Unread unread={unread} mentions={mentions} isAccent={isTall && !isMuted} />
+            )
+          }
+        />
       </button>
       {menuAt === null ? null : (
         <ContextMenu
           at={menuAt}
-          label={isolated(name)}
-          items={itemsOf(topic, isPinned, isMuted, t)}
+          label={isolated(titleOf(topic))}
+          items={rowMenu(topic, t)}
           onClose={() => {
             setMenuAt(null);
           }}
@@ -77,13 +83,95 @@ export function TopicRow({ topic, isChosen }: { topic: TopicView; isChosen: bool
       )}
     </li>
   );
+});
+
+type BodyProps = { topic: TopicView; signs: ReactNode; count: ReactNode };
+
+function Short({ topic, signs, count }: BodyProps) {
+  const p = useText().private;
+  const title = titleOf(topic);
+  return (
+    <>
+      <TopicIcon topic={topic} size={16} />
+      <bdi className="ellipsis grow" title={title}>
+        {title}
+      </bdi>
+      {signs}
+      {count}
+      {groupOf(topic) === "invites" ? (
+        <span className="row-waits ellipsis">
+          {topic.standing === "waiting" ? p.waitsFor(inviterOf(topic.id)) : p.ended}
+        </span>
+      ) : null}
+    </>
+  );
 }
 
-function Unread({ unread, mentions }: { unread: number; mentions: number }) {
-  const t = useText();
-  if (unread === 0 && mentions === 0) return null;
+function Conversation({ topic, signs, count }: BodyProps) {
+  const language = useLanguage();
+  const today = useToday();
+  const own = useOwn()?.pubkey;
+  const { talk, last_post: last, last_post_at: at } = topic;
+  const isNamesake = useHasNamesake(talk?.with.pubkey);
+  useNicknames();
+  const title = titleOf(topic);
+  const isOwnLast = last !== undefined && last.event.pubkey === own;
   return (
-    <span className={mentions > 0 ? "count count-mention" : "count"}>
+    <>
+      <TopicPicture topic={topic} size={40} />
+      <span className="grow">
+        <span className="row-line">
+          <bdi className="row-name ellipsis" title={title} lang={langOf(title, language)}>
+            {title}
+          </bdi>
+          {talk === undefined ? <Lock {...SIGN} aria-hidden="true" /> : null}
+          {talk !== undefined && isNamesake ? <NameKey author={talk.with} /> : null}
+          {signs}
+          {at === null ? null : (
+            <time dateTime={at}>{listTime(Date.parse(at), today, language)}</time>
+          )}
+        </span>
+        <span className="row-line">
+          <LastLine topic={topic} isOwn={isOwnLast} />
+          {count ?? (isOwnLast ? <DeliveryMark delivery={last.delivery} /> : null)}
+        </span>
+      </span>
+    </>
+  );
+}
+
+/** The newest post, or who is typing. Screen readers always get the post. */
+function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
+  const p = useText().frame;
+  const language = useLanguage();
+  const typing = useTyping(topic.id);
+  // The conversation on screen has its own line for that.
+  const isOnScreen = useView((store) => store.screen === "topic" && store.topic === topic.id);
+  const typist = isOnScreen ? undefined : typing[0];
+  const { last_post: post, talk } = topic;
+  const author = isOwn ? p.you : post && talk === undefined ? isolated(nameOf(post.author)) : null;
+  const text = post === undefined ? "" : oneLineOf(post);
+  return (
+    <>
+      {typist === undefined ? null : (
+        <span className="row-last row-typing ellipsis" aria-hidden="true">
+          {talk === undefined ? p.typingBy(isolated(nameOf(typist))) : p.typing}
+        </span>
+      )}
+      <span className={typist === undefined ? "row-last ellipsis" : "hidden-text"}>
+        {author === null ? null : p.lineBy(author)}
+        <bdi lang={langOf(text, language)}>{topic.posts === 0 && !post ? p.noPosts : text}</bdi>
+      </span>
+    </>
+  );
+}
+
+type UnreadProps = { unread: number; mentions: number; isAccent: boolean };
+
+function Unread({ unread, mentions, isAccent }: UnreadProps) {
+  const t = useText();
+  return (
+    <span className={mentions > 0 || isAccent ? "count count-accent" : "count"}>
       <span aria-hidden="true">{mentions > 0 ? `@ ${grouped(mentions)}` : grouped(unread)}</span>
       <span className="hidden-text">
         {t.unreadCount(unread)}
@@ -91,60 +179,4 @@ function Unread({ unread, mentions }: { unread: number; mentions: number }) {
       </span>
     </span>
   );
-}
-
-function itemsOf(topic: TopicView, isPinned: boolean, isMuted: boolean, t: Text): MenuItem[] {
-  const { id, name } = topic;
-  const { pin, setOrder } = useShelf.getState();
-  const move = (by: number) => () => {
-    const { topics } = useTopics.getState();
-    const isBeside = (other: TopicView) => groupOf(other) === groupOf(topic);
-    const idsOf = (some: readonly TopicView[]) => some.map((one) => one.id);
-    const beside = moved(idsOf(topics.filter(isBeside)), id, by, useShelf.getState().pinned);
-    setOrder([...beside, ...idsOf(topics.filter((other) => !isBeside(other)))]);
-  };
-  const rename: MenuItem = {
-    key: "rename",
-    label: t.private.rename.do,
-    icon: <Pencil {...ICON} />,
-    run: () => {
-      useView.getState().setOverlay({ kind: "rename", topic: id });
-    },
-  };
-  return [
-    {
-      key: "pin",
-      label: isPinned ? t.unpin : t.pin,
-      icon: isPinned ? <PinOff {...ICON} /> : <Pin {...ICON} />,
-      run: () => {
-        pin(id, !isPinned);
-      },
-    },
-    { key: "up", label: t.moveUp, icon: <ArrowUp {...ICON} />, run: move(-1) },
-    { key: "down", label: t.moveDown, icon: <ArrowDown {...ICON} />, run: move(1) },
-    {
-      key: "mute",
-      label: isMuted ? t.unmuteTopic : t.muteTopic,
-      icon: isMuted ? <Bell {...ICON} /> : <BellOff {...ICON} />,
-      run: () => {
-        void muteTopic(topic.id, !isMuted);
-      },
-    },
-    {
-      key: "copy",
-      label: t.copyName,
-      icon: <Copy {...ICON} />,
-      run: () => void copyText(name),
-    },
-    ...(topic.visibility === "private" ? [rename] : []),
-    {
-      key: "leave",
-      label: t.leaveTopic,
-      icon: <LogOut {...ICON} />,
-      isDanger: true,
-      run: () => {
-        useView.getState().setOverlay({ kind: "leave", topic: id });
-      },
-    },
-  ];
 }

@@ -1,4 +1,4 @@
-// The number beside the inbox and on the icon in the tray.
+// The number beside the inbox.
 import { countNew, useInbox } from "../../stores/inbox";
 import { useRequests } from "../../stores/requests";
 

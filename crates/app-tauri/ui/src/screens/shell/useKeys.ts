@@ -10,7 +10,7 @@ import {
   isTyping,
   moveFocus,
 } from "../../components/focus";
-import { isMember } from "../../domain/groups";
+import { takesInvites } from "../../domain/groups";
 import { useEntry } from "../../stores/entry";
 import { useSearch } from "../../stores/search";
 import { useShelf } from "../../stores/shelf";
@@ -136,18 +136,19 @@ function inbox(): boolean {
 function invite(): boolean {
   const { screen, topic: id, setOverlay } = useView.getState();
   const topic = useTopics.getState().topics.find((one) => one.id === id);
-  if (screen !== "topic" || topic === undefined || !isMember(topic)) return false;
+  if (screen !== "topic" || topic === undefined || !takesInvites(topic)) return false;
   setOverlay({ kind: "invite", topic: topic.id });
   return true;
 }
 
 /**
- * Opens the panel and closes it. The members of a private topic have the focus first: something can
- * be done with them.
+ * Opens the panel and closes it. Its first person gets the focus, or in a talk its first button.
  */
 function members(): boolean {
   const { isPanelOpen, setPanel } = useView.getState();
-  const first = () => document.querySelector<HTMLElement>("[data-person]");
+  const first = () =>
+    document.querySelector<HTMLElement>("[data-person]") ??
+    document.querySelector<HTMLElement>(".panel-actions button");
   if (isPanelOpen && first() !== null && document.activeElement?.closest(".panel") == null) {
     moveFocus(first());
     return true;
@@ -181,9 +182,11 @@ function withAlt(event: KeyboardEvent): boolean {
     case "1":
       view.openTab("timeline");
       return true;
-    case "2":
-      view.openTab("entries");
+    case "2": {
+      const topic = useTopics.getState().topics.find(({ id }) => id === view.topic);
+      if (topic?.talk === undefined) view.openTab("entries");
       return true;
+    }
     case "3":
       view.openTab("connection");
       return true;
@@ -228,6 +231,7 @@ function escape(): boolean {
   ) {
     useEntry.getState().close();
   } else if (view.screen !== "topic") view.backToTopic();
+  else if (view.tab !== "timeline") view.openTab("timeline");
   else return document.activeElement?.closest(".panel") != null && focusComposer();
   return true;
 }

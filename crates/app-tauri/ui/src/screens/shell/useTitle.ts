@@ -1,13 +1,23 @@
-// The title of the window: the topic on screen, and before it how many posts mention or answer
+// The title of the window: the view on screen, and before it how many posts mention or answer
 // the user. Rust gives it to the desktop.
 import { useEffect } from "react";
+import { useText } from "../../i18n";
 import { useMentions } from "../../stores/mentions";
 import { useShelf } from "../../stores/shelf";
 import { useView } from "../../stores/view";
 import { useTopicName } from "../../stores/topics";
 
 export function useTitle(): void {
-  const name = useTopicName(useView((store) => store.topic));
+  const t = useText();
+  const topic = useTopicName(useView((store) => store.topic));
+  const screen = useView((store) => store.screen);
+  const name = {
+    topic,
+    home: t.home.title,
+    bookmarks: t.bookmarks.title,
+    search: t.search,
+    settings: t.settings,
+  }[screen];
   const muted = useShelf((store) => store.muted);
   const count = useMentions(({ byTopic }) =>
     Object.entries(byTopic).reduce(

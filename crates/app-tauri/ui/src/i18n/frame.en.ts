@@ -1,0 +1,77 @@
+// What the window says around a conversation, in English: the list, the header and the panel. Names
+// come in isolated.
+import { grouped, type Moment } from "../domain/time";
+
+const people = (n: number) => `${grouped(n)} ${n === 1 ? "person" : "people"}`;
+
+/** "Ken", "Ken and Yui", "Ken, Minato and Yui" */
+const allOf = (names: readonly string[]) =>
+  names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1) ?? ""}`;
+
+export const frameEn = {
+  // The list.
+  talks: "Talks",
+  you: "You",
+  /** Before the last line of a conversation. */
+  lineBy: (name: string) => `${name}: `,
+  typing: "typing…",
+  typingBy: (name: string) => `${name} is typing`,
+  noPosts: "No posts yet",
+  listWithUnread: (n: number) => `Topic list, ${grouped(n)} unread elsewhere`,
+  /** The word under the user's name. */
+  network: { connected: "Connected", searching: "Searching", offline: "Offline" },
+  openConnection: "Open Connection",
+
+  // Who is online.
+  online: "online",
+  away: (since: Moment | null) =>
+    since === null ? "away" : `away since ${since.isToday ? since.clock : since.day}`,
+  areOnline: (names: readonly string[]) =>
+    `${allOf(names)} ${names.length === 1 ? "is" : "are"} online`,
+  manyOnline: (n: number) => `${people(n)} ${n === 1 ? "is" : "are"} online`,
+  nobodyOnline: "Nobody else is online",
+  searching: "Looking for people",
+  notAnswered: "has not answered yet",
+  talkEnded: "The talk has ended",
+
+  // The header and the panel.
+  details: "Details",
+  backToPosts: "Back to the conversation",
+  shortcuts: "Keyboard shortcuts",
+  publicTopic: "Public topic",
+  privateTopic: (n: number | null) =>
+    n === null ? "Private topic" : `Private topic · ${people(n)}`,
+  originalName: (name: string) => `Original name: ${name}`,
+  ownName: (name: string) => `Their own name: ${name}`,
+  invite: "Invite",
+  notify: "Notify",
+  silent: "Silent",
+  onlineTitle: "Online",
+  yourself: "you",
+  sharedTopics: "Shared topics",
+  keyOf: (name: string) => `${name}’s key`,
+  openInvites: (n: number) => `${grouped(n)} open`,
+  /** Beside "Connection". */
+  inStep: "in step",
+  catchingUp: "catching up",
+
+  rename: {
+    do: "Rename",
+    title: (name: string) => `Rename ${name}`,
+    label: "New name",
+    help: "Only you see this name.",
+    reset: "Use the original name",
+    failed: "The name was not changed",
+    taken: (name: string) => `You already have a topic called ${name}. Give this one another name.`,
+  },
+
+  // Inviting somebody whom the user knows.
+  known: {
+    title: "People you know",
+    help: "They find the invite in their inbox. Whoever joins can read older posts, too.",
+    invite: (name: string) => `Invite ${name}`,
+    invited: "Invited",
+    invitedPerson: (name: string) => `Invited: ${name}`,
+    failed: (name: string) => `${name} was not invited`,
+  },
+};

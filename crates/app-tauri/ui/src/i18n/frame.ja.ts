@@ -1,0 +1,65 @@
+// What the window says around a conversation, in Japanese. Names come in isolated.
+import { grouped } from "../domain/time";
+import type { frameEn } from "./frame.en";
+
+/** "さん" is never parted from its name. */
+const san = (name: string) => `${name}\u00a0さん`;
+
+export const frameJa: typeof frameEn = {
+  talks: "会話",
+  you: "あなた",
+  lineBy: (name) => `${name}：`,
+  typing: "入力中…",
+  typingBy: (name) => `${san(name)}が入力中…`,
+  noPosts: "まだ投稿はありません",
+  listWithUnread: (n) => `トピック一覧（ほかに未読 ${grouped(n)} 件）`,
+  network: { connected: "接続済み", searching: "接続待ち", offline: "オフライン" },
+  openConnection: "接続の状況を開く",
+
+  online: "オンライン",
+  away: (since) =>
+    since === null ? "不在" : `不在・最終接続 ${since.isToday ? since.clock : since.day}`,
+  areOnline: (names) => `${names.map(san).join("、")}がオンライン`,
+  manyOnline: (n) => `${grouped(n)} 人がオンライン`,
+  nobodyOnline: "ほかにオンラインの人はいません",
+  searching: "メンバーを探しています",
+  notAnswered: "返事待ち",
+  talkEnded: "終了した会話",
+
+  details: "詳細パネル",
+  backToPosts: "会話に戻る",
+  shortcuts: "キーボードショートカット",
+  publicTopic: "公開トピック",
+  privateTopic: (n) => (n === null ? "非公開トピック" : `非公開トピック・${grouped(n)} 人`),
+  originalName: (name) => `元の名前：${name}`,
+  ownName: (name) => `本人の表示名：${name}`,
+  invite: "招待",
+  notify: "通知オン",
+  silent: "通知オフ",
+  onlineTitle: "オンライン",
+  yourself: "あなた",
+  sharedTopics: "共通のトピック",
+  keyOf: (name) => `${san(name)}の鍵`,
+  openInvites: (n) => `${grouped(n)} 件が有効`,
+  inStep: "同期済み",
+  catchingUp: "同期中",
+
+  rename: {
+    do: "呼び名を変更",
+    title: (name) => `${name} の呼び名を変更`,
+    label: "新しい呼び名",
+    help: "この名前は自分だけに表示されます。",
+    reset: "元の名前に戻す",
+    failed: "呼び名を変更できませんでした",
+    taken: (name) => `${name} という名前のトピックがすでにあります。別の呼び名を付けてください。`,
+  },
+
+  known: {
+    title: "知り合いを招待",
+    help: "招待は相手の受信箱に届きます。参加した人は以前の投稿も読めます。",
+    invite: (name) => `${san(name)}を招待`,
+    invited: "招待済み",
+    invitedPerson: (name) => `${san(name)}を招待済み`,
+    failed: (name) => `${san(name)}を招待できませんでした`,
+  },
+};

@@ -1,0 +1,208 @@
+// The members of a private topic: who is online, their roles, and what can be done with them.
+import { useState } from "react";
+import { Copy, LogOut, MessageCircle, Pencil, Shield, UserMinus, UserRound } from "lucide-react";
+import { Avatar } from "../../components/Avatar";
+import { Button } from "../../components/Button";
+import { copyText } from "../../components/clipboard";
+import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
+import { Face } from "../../components/Face";
+import type { MenuItem } from "../../components/Menu";
+import { Name, NameKey } from "../../components/Name";
+import { isMember } from "../../domain/groups";
+import { isolated, nameOf } from "../../domain/names";
+import { useText, type Text } from "../../i18n";
+import type { AuthorView, MemberView, Role, TopicView } from "../../ipc/bindings";
+import { showPerson } from "../../stores/actions";
+import { useHasNamesake } from "../../stores/contacts";
+import { talkTo } from "../../stores/requests";
+import { useRosterOf } from "../../stores/roster";
+import { useView } from "../../stores/view";
+import { Whereabouts } from "../shell/Whereabouts";
+
+const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
+
+const byName = new Intl.Collator("ja");
+
+export function Members({ topic, own }: { topic: TopicView; own: AuthorView }) {
+  const t = useText();
+  const members = useRosterOf(topic.id)?.members ?? [];
+  const isOwn = ({ author }: MemberView) => author.pubkey === own.pubkey;
+  const ownRole = members.find(isOwn)?.role ?? "member";
+  // Not by who is online: nobody moves while the pointer is on the way to them.
+  const sorted = members.toSorted(
+    (a, b) =>
+      Number(isOwn(b)) - Number(isOwn(a)) || byName.compare(nameOf(a.author), nameOf(b.author)),
+  );
+  return (
+    <>
+      <section className="members-group">
+        <h3 className="section-title">{t.members}</h3>
+        <ul>
+          {sorted.map((member) => (
+            <Member
+              key={member.author.pubkey}
+              topic={topic}
+              member={member}
+              isOwn={isOwn(member)}
+              ownRole={ownRole}
+            />
+          ))}
+        </ul>
+      </section>
+      <Departed topic={topic.id} />
+    </>
+  );
+}
+
+/** Those who left, and whose member key is still in. */
+function Departed({ topic }: { topic: string }) {
+  const t = useText();
+  const roster = useRosterOf(topic);
+  if (roster === undefined || roster.left.length === 0) return null;
+  return (
+    <section className="members-group">
+      <h3 className="section-title">{t.private.departed}</h3>
+      <ul>
+        {roster.left.map((author) => (
+          <li key={author.pubkey} className="member">
+            <Avatar pubkey={author.pubkey} size={32} />
+            <span className="member-head grow">
+              <Name author={author} />
+            </span>
+            {roster.access === "admin" ? (
+              <Button
+                size="small"
+                aria-label={t.private.remove(isolated(nameOf(author)))}
+                onClick={() => {
+                  useView.getState().setOverlay({ kind: "remove-left", topic, author });
+                }}
+              >
+                {t.devices.remove}
+              </Button>
+            ) : null}
+          </li>
+        ))}
+      </ul>
+      <p className="member-note">{t.private.departedMeans}</p>
+    </section>
+  );
+}
+
+type MemberProps = { topic: TopicView; member: MemberView; isOwn: boolean; ownRole: Role };
+
+function Member({ topic, member, isOwn, ownRole }: MemberProps) {
+  const t = useText();
+  const [menuAt, setMenuAt] = useState<Point | null>(null);
+  const { author, role } = member;
+  const hasNamesake = useHasNamesake(author.pubkey);
+  const openMenu = (event: React.MouseEvent) => {
+    event.preventDefault();
+    setMenuAt(pointOf(event));
+  };
+  return (
+    <li>
+      <button
+        type="button"
+        className="member"
+        data-person
+        aria-haspopup="menu"
+        onClick={openMenu}
+        onContextMenu={openMenu}
+      >
+        {/* The words beside it say what the dot shows. */}
+        <span aria-hidden="true">
+          <Face pubkey={author.pubkey} size={32} />
+        </span>
+        <span className="grow">
+          <span className="member-head">
+            <Name author={author} />
+            {hasNamesake ? <NameKey author={author} /> : null}
+          </span>{" "}
+          <span className="member-note">
+            {isOwn ? t.frame.yourself : null}
+            {/* A device that is out hears nothing of the members. */}
+            {!isOwn && isMember(topic) ? <Whereabouts pubkey={author.pubkey} /> : null}
+          </span>
+        </span>{" "}
+        {role === "member" ? null : <span className="member-note">{t.private.roles[role]}</span>}
+      </button>
+      {menuAt === null ? null : (
+        <ContextMenu
+          at={menuAt}
+          label={t.private.actionsFor(isolated(nameOf(author)))}
+          items={itemsOf(topic.id, member, isOwn, ownRole, t)}
+          onClose={() => {
+            setMenuAt(null);
+          }}
+        />
+      )}
+    </li>
+  );
+}
+
+function itemsOf(
+  topic: string,
+  member: MemberView,
+  isOwn: boolean,
+  ownRole: Role,
+  t: Text,
+): MenuItem[] {
+  const { setOverlay } = useView.getState();
+  const { author, role } = member;
+  const name = isolated(nameOf(author));
+  const copy: MenuItem = {
+    key: "copy",
+    label: t.copyKey,
+    icon: <Copy {...ICON} />,
+    run: () => void copyText(author.npub),
+  };
+  if (isOwn) {
+    const leave = () => {
+      setOverlay({ kind: "leave", topic });
+    };
+    const icon = <LogOut {...ICON} />;
+    return [copy, { key: "leave", label: t.leaveTopic, icon, isDanger: true, run: leave }];
+  }
+  const about: MenuItem = {
+    key: "person",
+    label: t.person.open(name),
+    icon: <UserRound {...ICON} />,
+    run: () => {
+      showPerson(author);
+    },
+  };
+  const talk: MenuItem = {
+    key: "talk",
+    label: t.inbox.talkTo(name),
+    icon: <MessageCircle {...ICON} />,
+    run: () => void talkTo(author),
+  };
+  const rename: MenuItem = {
+    key: "rename",
+    label: t.frame.rename.do,
+    icon: <Pencil {...ICON} />,
+    run: () => {
+      setOverlay({ kind: "rename-person", author });
+    },
+  };
+  const common = [about, talk, rename, copy];
+  if (ownRole === "member") return common;
+  const open = (kind: "admin" | "remove") => () => {
+    setOverlay({ kind, topic, pubkey: author.pubkey });
+  };
+  const remove: MenuItem = {
+    key: "remove",
+    label: t.private.remove(name),
+    icon: <UserMinus {...ICON} />,
+    isDanger: true,
+    run: open("remove"),
+  };
+  if (role !== "member") return [...common, remove];
+  const admin: MenuItem = {
+    key: "admin",
+    label: t.private.makeAdmin(name),
+    icon: <Shield {...ICON} />,
+    run: open("admin"),
+  };
+  return [...common, admin, remove];
+}

@@ -1,0 +1,56 @@
+// Chooses which posts of a topic notify.
+import { useState } from "react";
+import { Bell, BellOff } from "lucide-react";
+import { Button } from "../../components/Button";
+import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
+import { isolated, titleOf } from "../../domain/names";
+import { useText } from "../../i18n";
+import type { NotifyLevel, TopicView } from "../../ipc/bindings";
+import { muteTopic, notifyLevelOf, setNotifyLevel } from "../../stores/preferences";
+import { useShelf } from "../../stores/shelf";
+
+const LEVELS: readonly NotifyLevel[] = ["all", "mine", "none"];
+
+async function choose(topic: string, level: NotifyLevel): Promise<void> {
+  await setNotifyLevel(topic, level);
+  // A muted topic never notifies.
+  if (level !== "none" && useShelf.getState().muted.includes(topic)) await muteTopic(topic, false);
+}
+
+export function NotifyButton({ topic }: { topic: TopicView }) {
+  const t = useText();
+  const level = useShelf((shelf) => notifyLevelOf(topic, shelf));
+  const [menuAt, setMenuAt] = useState<Point | null>(null);
+  const Icon = level === "none" ? BellOff : Bell;
+  return (
+    <>
+      <Button
+        look="quiet"
+        icon={<Icon size={14} strokeWidth={2} aria-hidden="true" />}
+        aria-haspopup="menu"
+        aria-expanded={menuAt !== null}
+        onClick={(event) => {
+          const { left, bottom } = event.currentTarget.getBoundingClientRect();
+          setMenuAt({ ...pointOf(event), x: left, y: bottom });
+        }}
+      >
+        {level === "none" ? t.frame.silent : t.frame.notify}
+      </Button>
+      {menuAt === null ? null : (
+        <ContextMenu
+          at={menuAt}
+          label={t.notices.of(isolated(titleOf(topic)))}
+          items={LEVELS.map((one) => ({
+            key: one,
+            label: t.notices.kinds[one],
+            isChecked: one === level,
+            run: () => void choose(topic.id, one),
+          }))}
+          onClose={() => {
+            setMenuAt(null);
+          }}
+        />
+      )}
+    </>
+  );
+}

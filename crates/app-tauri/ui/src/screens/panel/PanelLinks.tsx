@@ -1,0 +1,120 @@
+// The foot of the panel: the ways to invites, changes, Entries and Connection.
+import { useEffect, type ReactNode } from "react";
+import { ChevronRight, KeyRound, ScrollText, TableProperties, Waypoints } from "lucide-react";
+import { isOver } from "../../domain/groups";
+import { isolated, nameOf, shortNpub } from "../../domain/names";
+import { useText, type Text } from "../../i18n";
+import type { TopicView } from "../../ipc/bindings";
+import { showPerson } from "../../stores/actions";
+import { useHasEntries } from "../../stores/has-entries";
+import { useRosterOf } from "../../stores/roster";
+import { useSettings } from "../../stores/settings";
+import { useView } from "../../stores/view";
+
+export function PanelLinks({ topic }: { topic: TopicView }) {
+  const t = useText();
+  const { id, talk } = topic;
+  const { setOverlay, openTab } = useView.getState();
+  const { invites = [], closedInvites = [] } = useRosterOf(id) ?? {};
+  const isGroup = topic.visibility === "private" && talk === undefined;
+  return (
+    <footer className="panel-links">
+      {talk === undefined ? null : (
+        <Link
+          name="key"
+          icon={KeyRound}
+          label={t.frame.keyOf(isolated(nameOf(talk.with)))}
+          note={<span className="key">{shortNpub(talk.with.npub)}</span>}
+          onOpen={() => {
+            showPerson(talk.with);
+          }}
+        />
+      )}
+      {isGroup && invites.length + closedInvites.length > 0 ? (
+        <Link
+          name="invites"
+          icon={KeyRound}
+          label={t.private.invites}
+          note={invites.length === 0 ? null : t.frame.openInvites(invites.length)}
+          onOpen={() => {
+            setOverlay({ kind: "invites", topic: id });
+          }}
+        />
+      ) : null}
+      {isGroup ? (
+        <Link
+          name="changes"
+          icon={ScrollText}
+          label={t.private.whatChanged}
+          onOpen={() => {
+            setOverlay({ kind: "changes", topic: id });
+          }}
+        />
+      ) : null}
+      {talk === undefined ? <EntriesLink topic={id} /> : null}
+      <Link
+        name="connection"
+        icon={Waypoints}
+        label={t.connection}
+        note={syncOf(topic, t)}
+        onOpen={() => {
+          openTab("connection");
+        }}
+      />
+    </footer>
+  );
+}
+
+function syncOf(topic: TopicView, { frame }: Text): string | null {
+  if (isOver(topic) || topic.neighbours === 0 || topic.stalled !== null) return null;
+  if (topic.state === "syncing") return frame.catchingUp;
+  return topic.in_step.length > 0 ? frame.inStep : null;
+}
+
+/** Shown if the topic has an entry, or by a setting. */
+function EntriesLink({ topic }: { topic: string }) {
+  const t = useText();
+  const isAlwaysShown = useSettings((store) => store.settings.show_entries);
+  const hasEntries = useHasEntries((store) => store.byTopic[topic] === true);
+  const isOpen = useView((store) => store.tab === "entries");
+  useEffect(() => {
+    void useHasEntries.getState().load(topic);
+  }, [topic]);
+  if (!hasEntries && !isAlwaysShown && !isOpen) return null;
+  return (
+    <Link
+      name="entries"
+      icon={TableProperties}
+      label={t.entriesTab}
+      isCurrent={isOpen}
+      onOpen={() => {
+        useView.getState().openTab("entries");
+      }}
+    />
+  );
+}
+
+type LinkProps = {
+  name: string;
+  icon: typeof KeyRound;
+  label: string;
+  note?: ReactNode;
+  isCurrent?: boolean;
+  onOpen: () => void;
+};
+
+function Link({ name, icon: Icon, label, note, isCurrent, onOpen }: LinkProps) {
+  return (
+    <button
+      type="button"
+      id={`open-${name}`}
+      className="row"
+      aria-current={isCurrent === true ? "page" : undefined}
+      onClick={onOpen}
+    >
+      <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
+      <span className="grow ellipsis">{label}</span> <span className="row-note">{note}</span>
+      <ChevronRight size={14} strokeWidth={2} aria-hidden="true" />
+    </button>
+  );
+}

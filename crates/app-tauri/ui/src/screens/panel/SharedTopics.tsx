@@ -1,0 +1,78 @@
+// In the panel of a talk: the other topics that the user shares with its person.
+import { useEffect, useState } from "react";
+import { TopicPicture } from "../../components/TopicPicture";
+import { isolated, originalTitleOf, titleOf } from "../../domain/names";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { AuthorView, TopicView } from "../../ipc/bindings";
+import { useTopics } from "../../stores/topics";
+import { useView } from "../../stores/view";
+
+export function SharedTopics({ person: { pubkey } }: { person: AuthorView }) {
+  const t = useText();
+  const topics = useTopics((store) => store.topics);
+  const [ids, setIds] = useState<readonly string[]>([]);
+  useEffect(() => {
+    let isWanted = true;
+    ipc.person(pubkey).then(
+      ({ topic_ids }) => {
+        if (isWanted) setIds(topic_ids);
+      },
+      // The section is left out. The person's card says what is wrong.
+      () => undefined,
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [pubkey, topics.length]);
+  const shared = topics.filter(({ id, talk }) => talk === undefined && ids.includes(id));
+  if (shared.length === 0) return null;
+  return (
+    <section className="members-group">
+      <h3 className="section-title">{t.frame.sharedTopics}</h3>
+      <ul>
+        {shared.map((topic) => (
+          <li key={topic.id}>
+            <button
+              type="button"
+              className="member"
+              onClick={() => {
+                useView.getState().openTopic(topic.id);
+              }}
+            >
+              <TopicPicture topic={topic} size={32} />
+              <span className="grow">
+                <span className="member-head">
+                  <bdi className="name ellipsis">{titleOf(topic)}</bdi>
+                </span>
+                <span className="member-note ellipsis">
+                  <Note topic={topic} />
+                </span>
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Note({ topic }: { topic: TopicView }) {
+  const p = useText().frame;
+  const [people, setPeople] = useState<number | null>(null);
+  const { id } = topic;
+  const isPrivate = topic.visibility === "private";
+  useEffect(() => {
+    if (!isPrivate) return;
+    ipc.members(id).then(
+      ({ members }) => {
+        setPeople(members.length === 0 ? null : members.length);
+      },
+      // Only the number is missing.
+      () => undefined,
+    );
+  }, [id, isPrivate]);
+  const original = originalTitleOf(topic);
+  if (original !== null) return p.originalName(isolated(original));
+  return isPrivate ? p.privateTopic(people) : p.publicTopic;
+}

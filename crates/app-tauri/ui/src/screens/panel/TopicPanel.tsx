@@ -1,0 +1,90 @@
+// The panel of a topic or a talk: who it is, its people, and the ways to the machinery behind it.
+import { Pencil, UserPlus, X } from "lucide-react";
+import { Button, IconButton } from "../../components/Button";
+import { TopicPicture } from "../../components/TopicPicture";
+import { takesInvites } from "../../domain/groups";
+import { isolated, originalTitleOf, titleOf } from "../../domain/names";
+import { useText } from "../../i18n";
+import type { AuthorView, TopicView } from "../../ipc/bindings";
+import { useRosterOf } from "../../stores/roster";
+import { useView } from "../../stores/view";
+import { askForName } from "../shell/topicMenu";
+import { WhoIsOnline } from "../shell/Whereabouts";
+import { Members } from "./Members";
+import { NotifyButton } from "./NotifyButton";
+import { OnlinePeople } from "./OnlinePeople";
+import { PanelLinks } from "./PanelLinks";
+import { SharedTopics } from "./SharedTopics";
+
+const ICON = { size: 14, strokeWidth: 2, "aria-hidden": true } as const;
+
+type TopicPanelProps = { topic: TopicView; own: AuthorView; onClose: () => void };
+
+export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
+  const t = useText();
+  return (
+    <>
+      <IconButton className="panel-close" label={t.close} onClick={onClose}>
+        <X size={18} strokeWidth={1.75} />
+      </IconButton>
+      <div className="panel-scroll">
+        <div className="panel-identity">
+          <TopicPicture topic={topic} size={72} />
+          <h2 className="title">
+            <bdi>{titleOf(topic)}</bdi>
+          </h2>
+          <Description topic={topic} />
+        </div>
+        <div className="panel-actions">
+          {takesInvites(topic) ? (
+            <Button
+              icon={<UserPlus {...ICON} />}
+              onClick={() => {
+                useView.getState().setOverlay({ kind: "invite", topic: topic.id });
+              }}
+            >
+              {t.frame.invite}
+            </Button>
+          ) : null}
+          <NotifyButton topic={topic} />
+          <Button
+            look="quiet"
+            icon={<Pencil {...ICON} />}
+            onClick={() => {
+              askForName(topic);
+            }}
+          >
+            {t.frame.rename.do}
+          </Button>
+        </div>
+        {topic.talk !== undefined ? (
+          <SharedTopics person={topic.talk.with} />
+        ) : topic.visibility === "private" ? (
+          <Members topic={topic} own={own} />
+        ) : (
+          <OnlinePeople own={own} />
+        )}
+      </div>
+      <PanelLinks topic={topic} />
+    </>
+  );
+}
+
+/** What kind of topic it is, and its original name if the user has renamed it. */
+function Description({ topic }: { topic: TopicView }) {
+  const p = useText().frame;
+  const people = useRosterOf(topic.id)?.members.length ?? 0;
+  const original = originalTitleOf(topic);
+  if (topic.talk !== undefined) {
+    return (
+      <p>{original === null ? <WhoIsOnline topic={topic} /> : p.ownName(isolated(original))}</p>
+    );
+  }
+  const isPrivate = topic.visibility === "private";
+  return (
+    <>
+      <p>{isPrivate ? p.privateTopic(people === 0 ? null : people) : p.publicTopic}</p>
+      {original === null ? null : <p>{p.originalName(isolated(original))}</p>}
+    </>
+  );
+}

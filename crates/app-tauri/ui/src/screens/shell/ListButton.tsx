@@ -1,0 +1,42 @@
+// Opens the topic list where there is no room for it, and shows what is unread behind it.
+import { PanelLeft } from "lucide-react";
+import { IconButton } from "../../components/Button";
+import { isConversation } from "../../domain/groups";
+import { useText } from "../../i18n";
+import type { TopicView } from "../../ipc/bindings";
+import { useShelf } from "../../stores/shelf";
+import { useTopics } from "../../stores/topics";
+import { useView } from "../../stores/view";
+
+/** The badge has room for two digits. */
+const COUNT_MAX = 99;
+
+const unreadIn = (topics: readonly TopicView[]) =>
+  topics.reduce((sum, topic) => sum + topic.unread, 0);
+
+export function ListButton() {
+  const t = useText();
+  const shown = useView((store) => (store.screen === "topic" ? store.topic : null));
+  const muted = useShelf((store) => store.muted);
+  const topics = useTopics((store) => store.topics);
+  const others = topics.filter(({ id }) => id !== shown && !muted.includes(id));
+  // Conversations are counted. Public topics only show a dot.
+  const counted = unreadIn(others.filter(isConversation));
+  const unread = counted > 0 ? counted : unreadIn(others);
+  return (
+    <IconButton
+      className="list-button"
+      label={unread === 0 ? t.toggleTopics : t.frame.listWithUnread(unread)}
+      onClick={() => {
+        useView.getState().setList(true);
+      }}
+    >
+      <PanelLeft size={18} strokeWidth={1.75} />
+      {unread === 0 ? null : (
+        <span className="list-badge" aria-hidden="true">
+          {counted === 0 ? null : Math.min(counted, COUNT_MAX)}
+        </span>
+      )}
+    </IconButton>
+  );
+}

@@ -1,0 +1,47 @@
+// Above the composer: what keeps posts from coming or going, if anything does.
+import { TriangleAlert } from "lucide-react";
+import { clock } from "../../domain/time";
+import { useLanguage, useText, type Text } from "../../i18n";
+import type { Language, TopicView } from "../../ipc/bindings";
+import { useMembers } from "../../stores/members";
+import { useView } from "../../stores/view";
+
+export function Trouble({ topic }: { topic: TopicView }) {
+  const t = useText();
+  const language = useLanguage();
+  const offlineSince = useMembers((store) => store.offlineSince);
+  const sentence = sentenceOf(topic, offlineSince, t, language);
+  return (
+    <div aria-live="polite">
+      {sentence === null ? null : (
+        <p className="trouble">
+          <TriangleAlert size={14} strokeWidth={2} aria-hidden="true" />
+          <span>{sentence}</span>
+          <button
+            type="button"
+            className="link"
+            onClick={() => {
+              useView.getState().openTab("connection");
+            }}
+          >
+            {t.why}
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}
+
+function sentenceOf(
+  topic: TopicView,
+  offlineSince: number | null,
+  t: Text,
+  language: Language,
+): string | null {
+  if (topic.stalled !== null) return t.stalled[topic.stalled.reason];
+  if (offlineSince !== null) {
+    const hasMembers = topic.visibility === "private" && topic.talk === undefined;
+    return (hasMembers ? t.private.offline : t.noNetworkSince)(clock(offlineSince, language));
+  }
+  return topic.clock.dispute === null ? null : t.clock(topic.clock.dispute);
+}

@@ -1,0 +1,107 @@
+// The items of a topic's menus: in its row of the list, and in its header.
+import {
+  ArrowDown,
+  ArrowUp,
+  Bell,
+  BellOff,
+  Copy,
+  Keyboard,
+  KeyRound,
+  LogOut,
+  Pencil,
+  Pin,
+  PinOff,
+  ScrollText,
+  UserPlus,
+} from "lucide-react";
+import { copyText } from "../../components/clipboard";
+import type { MenuItem } from "../../components/Menu";
+import { groupOf, isMember, takesInvites } from "../../domain/groups";
+import { originalTitleOf, titleOf } from "../../domain/names";
+import type { Text } from "../../i18n";
+import type { TopicView } from "../../ipc/bindings";
+import { muteTopic } from "../../stores/preferences";
+import { isMovable, moved, useShelf } from "../../stores/shelf";
+import { useTopics } from "../../stores/topics";
+import { useView, type Overlay } from "../../stores/view";
+
+function item(key: string, label: string, Icon: typeof Pin, run: () => void): MenuItem {
+  return { key, label, icon: <Icon size={16} strokeWidth={1.75} aria-hidden="true" />, run };
+}
+
+const opens = (overlay: Overlay) => () => {
+  useView.getState().setOverlay(overlay);
+};
+
+/** Opens the dialog that renames the topic, or the person of a talk. */
+export function askForName({ id, talk }: TopicView): void {
+  useView
+    .getState()
+    .setOverlay(
+      talk === undefined
+        ? { kind: "rename", topic: id }
+        : { kind: "rename-person", author: talk.with },
+    );
+}
+
+function renameAndLeave(topic: TopicView, t: Text): MenuItem[] {
+  const leave = item("leave", t.leaveTopic, LogOut, opens({ kind: "leave", topic: topic.id }));
+  return [
+    item("rename", t.frame.rename.do, Pencil, () => {
+      askForName(topic);
+    }),
+    { ...leave, isDanger: true },
+  ];
+}
+
+export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
+  const open = (kind: "invite" | "changes" | "new-key") => opens({ kind, topic: topic.id });
+  const items: MenuItem[] = [];
+  if (takesInvites(topic)) {
+    items.push(
+      item("invite", t.private.inviteSomebody, UserPlus, open("invite")),
+      item("changes", t.private.changes, ScrollText, open("changes")),
+    );
+  }
+  if (isMember(topic)) items.push(item("key", t.private.newKey, KeyRound, open("new-key")));
+  items.push(item("keys", t.frame.shortcuts, Keyboard, opens({ kind: "shortcuts" })));
+  return [...items, ...renameAndLeave(topic, t)];
+}
+
+function move(topic: TopicView, by: number): void {
+  const { topics } = useTopics.getState();
+  const shelf = useShelf.getState();
+  const isBeside = (other: TopicView) => groupOf(other) === groupOf(topic);
+  const idsOf = (some: readonly TopicView[]) => some.map((one) => one.id);
+  const beside = moved(idsOf(topics.filter(isBeside)), topic.id, by, shelf.pinned);
+  shelf.setOrder([...beside, ...idsOf(topics.filter((other) => !isBeside(other)))]);
+}
+
+export function rowMenu(topic: TopicView, t: Text): MenuItem[] {
+  const { id } = topic;
+  const shelf = useShelf.getState();
+  const [isPinned, isMuted] = [shelf.pinned.includes(id), shelf.muted.includes(id)];
+  const items = [
+    item("pin", isPinned ? t.unpin : t.pin, isPinned ? PinOff : Pin, () => {
+      shelf.pin(id, !isPinned);
+    }),
+  ];
+  if (isMovable(topic, shelf)) {
+    items.push(
+      item("up", t.moveUp, ArrowUp, () => {
+        move(topic, -1);
+      }),
+      item("down", t.moveDown, ArrowDown, () => {
+        move(topic, 1);
+      }),
+    );
+  }
+  items.push(
+    item("mute", isMuted ? t.unmuteTopic : t.muteTopic, isMuted ? Bell : BellOff, () => {
+      void muteTopic(id, !isMuted);
+    }),
+    // Others know it by its original name.
+    item("copy", t.copyName, Copy, () => void copyText(originalTitleOf(topic) ?? titleOf(topic))),
+  );
+  return [...items, ...renameAndLeave(topic, t)];
+}
