@@ -1,5 +1,5 @@
 // The path of a file, which somebody types or chooses in the system's dialog.
-import type { ComponentProps } from "react";
+import { useRef, type ComponentProps } from "react";
 import { FolderOpen } from "lucide-react";
 import { useText } from "../i18n";
 import * as ipc from "../ipc";
@@ -12,7 +12,11 @@ type FileFieldProps = Omit<ComponentProps<typeof Field>, "tool"> & { purpose: Fi
 
 export function FileField({ purpose, ...field }: FileFieldProps) {
   const t = useText();
+  // The system's dialog is not modal, so the button can be pressed again while it is open.
+  const isOpen = useRef(false);
   const choose = async (button: HTMLElement) => {
+    if (isOpen.current) return;
+    isOpen.current = true;
     try {
       const file = await ipc.chooseFile(field.label, purpose, field.value);
       if (file === null) return;
@@ -22,6 +26,8 @@ export function FileField({ purpose, ...field }: FileFieldProps) {
     } catch (thrown) {
       const error = ipc.errorOf(thrown);
       useToasts.getState().show({ kind: "error", text: (text) => text.devices.notChosen, error });
+    } finally {
+      isOpen.current = false;
     }
   };
   return (

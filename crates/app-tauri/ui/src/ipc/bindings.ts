@@ -156,7 +156,7 @@ export type BookmarkView = {
  * Something that has to be mended. Of several the least is named: what is greater may follow
  * from it.
  */
-export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "knows_nobody" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
+export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "knows_nobody" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
 
 /** What to read again after a change on any device of this person. */
 export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence";
@@ -1140,6 +1140,10 @@ export type NewsBatch = {
   has_link?: boolean;
   /** The inbox was chosen at the icon in the tray. */
   opens_inbox?: boolean;
+  /** The notification of this post was clicked. */
+  opens_post?: PostLocation;
+  /** The user closes the window. The page asks what that should do, and calls `close_window`. */
+  asks_before_closing?: boolean;
   /** The node has ended. Nothing follows; the window opens the profile again. */
   is_over?: boolean;
 };
@@ -1860,6 +1864,8 @@ export type SettingsChange = {
   enter_posts?: boolean;
   text_size?: number;
   single_keys?: boolean;
+  notification_text?: boolean;
+  show_entries?: boolean;
   keep_running?: boolean;
   /** Not kept in a file of the profile. */
   start_at_login?: boolean;
@@ -1870,6 +1876,12 @@ export type SettingsChange = {
   bootstrap?: Array<string>;
   peers?: Array<string>;
 };
+
+/** A post and its topic. */
+export type PostLocation = { topic_id: TopicId; id: EventId };
+
+/** The user's answer to the question whether kukuri should keep running. */
+export type CloseChoice = "keep_running" | "minimize" | "quit";
 
 /** What the window shows of all settings. */
 export type SettingsView = {
@@ -1916,6 +1928,9 @@ export type SettingsView = {
   text_size: number;
   /** Whether single letters act in the timeline. */
   single_keys: boolean;
+  notification_text: boolean;
+  show_entries: boolean;
+  was_asked_before_closing: boolean;
   /** Whether the program runs on in the tray when its window is closed. */
   keep_running: boolean;
   /** Whether name and topics were chosen once. */
@@ -2258,7 +2273,7 @@ export type ContactView = { author: AuthorView; nickname: string | null; is_know
 
 export type InvitedView = { author: AuthorView; is_here: boolean };
 
-export type PresenceView = { people: Array<PersonPresence>; typing: Array<TypingView>; shares_typing: boolean };
+export type PresenceView = { people: Array<PersonPresence>; own_devices: Array<PeerId>; typing: Array<TypingView>; shares_typing: boolean };
 
 export type PersonPresence = { person: AuthorId; is_online: boolean; last_seen: string | null; online_devices: Array<PeerId> };
 
@@ -2280,8 +2295,8 @@ export type Commands = {
   check_device: { args: Record<string, never>; result: ChecksView };
   /** Shows the system's dialog for a file. Returns its path, or nothing if somebody closes it. */
   choose_file: { args: { title: string; purpose: FilePurpose; suggested: string }; result: string | null };
-  /** Has the icon in the tray say how much is new in the inbox. */
-  count_inbox: { args: { count: number }; result: null };
+  close_window: { args: { choice: CloseChoice | null }; result: null };
+  start_over: { args: Record<string, never>; result: null };
   /** Has Rust delete an own post if the program ends before the page does that, or cancels this. */
   delete_at_close: { args: { topic: TopicRef; id: EventId; is_pending: boolean }; result: null };
   /** Deletes the profile and its secrets from this device. Returns the paths that stay. */
@@ -2310,11 +2325,6 @@ export type Commands = {
   keep_keys_in_file: { args: { passphrase: string | null }; result: AppState };
   /** Moves the owner key of a topic into a new file. */
   move_owner_key: { args: { topic: TopicRef; file: string }; result: null };
-  /**
-   * Shows a notification if one of these new posts notifies. Does nothing while the window has the focus,
-   * while notifications are off, and for a moment after the last one.
-   */
-  notify: { args: { topic: TopicRef; ids: Array<EventId> }; result: null };
   /** Opens a backup at the first start. Nothing changes yet. */
   open_backup: { args: { file: string; passphrase: string }; result: OpenedBackupView };
   /** Opens the folder of the profile in the file manager. */
@@ -2524,8 +2534,6 @@ export type Requests = {
    * With `since`, what they did as an admin after that statement is void.
    */
   "topic.remove": { args: { topic: TopicRef; person: AuthorId; since: EventId | null }; result: null };
-  /** Gives a private topic another name, for this person alone. */
-  "topic.rename": { args: { topic: TopicRef; name: TopicName }; result: TopicView };
   /**
    * Joins again with the owner key on this device and a new member key. Once it has compared logs with
    * another person, the node revokes all invites and removes the owner's other member keys.
@@ -2609,7 +2617,6 @@ export const METHODS: readonly string[] = [
   "topic.members",
   "topic.preferences",
   "topic.remove",
-  "topic.rename",
   "topic.return",
   "topic.revoke",
   "topic.set_preferences",

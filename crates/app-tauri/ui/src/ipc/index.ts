@@ -3,6 +3,7 @@
 import type {
   AppError,
   BookmarkQuery,
+  CloseChoice,
   Cause,
   DeviceKind,
   EntryForm,
@@ -70,8 +71,6 @@ export const status = () => call("status", {});
 export const topics = () => call("topic.list", {});
 export const joinTopic = (name: string, isPublic: boolean) =>
   call("topic.join", { topic: name, public: isPublic, spelling: name });
-export const renameTopic = (topic: TopicId, name: string) =>
-  call("topic.rename", { topic: ref(topic), name });
 export const setTopicNickname = (topic: TopicId, nickname: string | null) =>
   call("topic.set_nickname", { topic: ref(topic), nickname });
 export const invitePerson = (topic: TopicId, person: string) =>
@@ -133,7 +132,6 @@ export const addBookmark = (topic: TopicId, id: string) =>
   call("bookmark.add", { topic: ref(topic), id });
 export const removeBookmark = (id: string) => call("bookmark.remove", { id });
 export const bookmarks = (query: BookmarkQuery) => call("bookmark.list", query);
-export const countInbox = (count: number) => call("count_inbox", { count });
 export const readEntries = (query: EntryQuery) =>
   call("kv.list", { ...query, topic: ref(query.topic) });
 export const readEntry = (topic: TopicId, key: string) =>
@@ -163,7 +161,6 @@ export const typing = (topic: TopicId, is_typing: boolean) =>
 export const shareTyping = (is_on: boolean) => call("typing.share", { is_on });
 export const setProfile = (name: string, about: string | null) =>
   call("set_profile", { name, about });
-export const notify = (topic: TopicId, ids: string[]) => call("notify", { topic: ref(topic), ids });
 export const draft = (topic: TopicId, thread: string | null) =>
   call("draft.get", { topic: ref(topic), thread });
 export const setDraft = (topic: TopicId, thread: string | null, text: string) =>
@@ -187,6 +184,8 @@ export const cancelOperation = (id: number) => call("operation.cancel", { id });
 export const acceptPairing = (ticket: string) => call("accept_pairing", { ticket });
 export const pairAgain = (ticket: string) => call("pair_again", { ticket });
 export const eraseProfile = () => call("erase_profile", {});
+export const startOver = () => call("start_over", {});
+export const closeWindow = (choice: CloseChoice | null) => call("close_window", { choice });
 export const setupProgress = () => call("setup_progress", {});
 export const cancelSetup = () => call("cancel_setup", {});
 export const backups = () => call("backups", {});

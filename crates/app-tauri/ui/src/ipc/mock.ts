@@ -24,6 +24,8 @@ export type Mock = {
   tell: (...events: WorldEvent[]) => void;
   /** A link is opened while the program runs. */
   open: (link: string) => void;
+  /** The user closes the window for the first time. */
+  close: () => void;
   /** The node ends, and tells nothing more. */
   end: () => void;
   /** Commands that were called, in order, with the keys of their topics in place of ids. */
@@ -89,6 +91,9 @@ export function newMock(change: Partial<Scene> = {}): Mock {
     open: (link) => {
       world.link = link;
       for (const listener of listeners) listener({ events: [], has_link: true });
+    },
+    close: () => {
+      for (const listener of listeners) listener({ events: [], asks_before_closing: true });
     },
     end: () => {
       const last = [...listeners];

@@ -19,6 +19,7 @@ import { aloneAttempts, CHECKS, connectedAttempts, SOURCES } from "./explain";
 import { leavingAnswers } from "./leaving";
 import { LEA, MINATO, OTHERS, PEERS } from "./people";
 import { generated, generatedIndex, HUGE, made, nextId } from "./posts";
+import { presenceAnswers } from "./presence";
 import { peersIn, privateAnswers } from "./private";
 import { talkAnswers } from "./talks";
 import { fail, MockFailure, statusOf, topicOf, type World } from "./world";
@@ -75,7 +76,11 @@ export function answersOf(world: World): Answers {
       case "blocked":
         return {
           stage: "blocked",
-          error: BLOCKED,
+          error:
+            world.scene.keys?.kind === "type_passphrase" &&
+            world.scene.keys.passphrase_file === null
+              ? mockError("missing_passphrase", "the vault needs a passphrase")
+              : BLOCKED,
           keys: world.scene.keys,
         };
       case "first_start":
@@ -121,6 +126,7 @@ export function answersOf(world: World): Answers {
     ...privateAnswers(world),
     ...leavingAnswers(world),
     ...talkAnswers(world),
+    ...presenceAnswers(world),
     ...deviceAnswers(world),
     ...conversationAnswers(world),
     init_p2p: () => state(),
@@ -274,7 +280,6 @@ export function answersOf(world: World): Answers {
       world.emit({ topic: null, type: "read", changed: "preferences" });
       return null;
     },
-    count_inbox: () => null,
     "kv.list": (query) => {
       topic(query.topic);
       return pageOfEntries(world, query);
@@ -283,7 +288,6 @@ export function answersOf(world: World): Answers {
     "kv.history": ({ topic: name, key, limit }) =>
       writesTo(world, joined(name), key).slice(0, limit),
     "kv.write": ({ topic: name, writes }) => writes.map((one) => write(world, joined(name), one)),
-    notify: () => null,
     mark_read: ({ topic: name }) => {
       if (!world.left.has(name)) world.topics.set(name, { ...topic(name), unread: 0 });
       return null;
@@ -356,12 +360,13 @@ export function answersOf(world: World): Answers {
     },
     explain: ({ topic: name }) => {
       const isAlone = topic(name).neighbours === 0;
+      const roster = world.rosters.get(name);
       return {
         topic: topic(name),
         state: topic(name).state,
         sources: [...SOURCES],
         attempts: isAlone ? aloneAttempts(Date.now()) : connectedAttempts(Date.now()),
-        peers: isAlone ? [] : [...PEERS],
+        peers: isAlone ? [] : roster === undefined ? [...PEERS] : peersIn(roster),
         cause: null,
         remedy: null,
       };
@@ -387,6 +392,8 @@ export function answersOf(world: World): Answers {
       world.settings = { ...world.settings, ...change, needs_restart };
       return world.settings;
     },
+    close_window: () => null,
+    start_over: () => null,
     open_link: () => null,
     open_log_folder: () => null,
     open_data_folder: () => null,

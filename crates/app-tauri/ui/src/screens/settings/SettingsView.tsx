@@ -5,11 +5,13 @@ import { IconButton } from "../../components/Button";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { OtherCopy } from "../../components/OtherCopy";
 import { TopicIcon } from "../../components/signs/TopicIcon";
-import { isolated } from "../../domain/names";
+import { useAsking } from "../../components/useAsking";
+import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { AuthorView, KeyStore, StatusView } from "../../ipc/bindings";
 import { TEXT_SIZES, useSettings } from "../../stores/settings";
-import { setNotifyLevel } from "../../stores/preferences";
+import { notifyLevelOf, setNotifyLevel } from "../../stores/preferences";
+import { usePresence } from "../../stores/presence";
 import { useShelf } from "../../stores/shelf";
 import { useTopics } from "../../stores/topics";
 import { useView, type SettingsGroup } from "../../stores/view";
@@ -258,7 +260,14 @@ function Appearance() {
         </select>
         <p className="help">{t.textSizeHelp}</p>
       </div>
+      <Switch
+        label={t.desktop.showEntries}
+        help={t.desktop.showEntriesHelp}
+        isOn={settings.show_entries}
+        onChange={(show_entries) => void change({ show_entries })}
+      />
       <h3 className="setting-head">{t.writing}</h3>
+      <Typing />
       <Switch
         label={t.enterPosts}
         help={t.enterPostsHelp}
@@ -272,6 +281,25 @@ function Appearance() {
         onChange={(single_keys) => void change({ single_keys })}
       />
     </Group>
+  );
+}
+
+/** The node keeps this choice. One of an earlier release knows no typing. */
+function Typing() {
+  const t = useText();
+  const isOn = usePresence((store) => store.sharesTyping);
+  const { error, ask } = useAsking();
+  if (isOn === null) return null;
+  return (
+    <>
+      <Switch
+        label={t.desktop.typing}
+        help={t.desktop.typingHelp}
+        isOn={isOn}
+        onChange={(wanted) => void ask(() => usePresence.getState().setSharesTyping(wanted))}
+      />
+      {error === null ? null : <ErrorNotice error={error} title={t.notSaved} />}
+    </>
   );
 }
 
@@ -305,6 +333,12 @@ function Notifications() {
         help={t.notificationsHelp}
         isOn={settings.notifications}
         onChange={(notifications) => void change({ notifications })}
+      />
+      <Switch
+        label={t.desktop.notificationText}
+        help={t.desktop.notificationTextHelp}
+        isOn={settings.notification_text}
+        onChange={(notification_text) => void change({ notification_text })}
       />
       <WhenClosed />
       <TopicNotices isOn={settings.notifications} />
@@ -355,13 +389,13 @@ function TopicNotices({ isOn }: { isOn: boolean }) {
           return (
             <li key={topic.id}>
               <TopicIcon topic={topic} size={16} />
-              <bdi className="grow ellipsis">{topic.name}</bdi>
+              <bdi className="grow ellipsis">{titleOf(topic)}</bdi>
               {isMuted ? <span className="help">{t.quiet}</span> : null}
               <select
                 className="input"
-                aria-label={t.notices.of(isolated(topic.name))}
+                aria-label={t.notices.of(isolated(titleOf(topic)))}
                 disabled={!isOn || isMuted}
-                value={isMuted ? "none" : (shelf.notices?.[topic.id] ?? "mine")}
+                value={notifyLevelOf(topic, shelf)}
                 onChange={(event) => {
                   const chosen = NOTICES.find((one) => one === event.target.value);
                   if (chosen !== undefined) void setNotifyLevel(topic.id, chosen);

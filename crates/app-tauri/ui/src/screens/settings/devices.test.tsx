@@ -416,7 +416,7 @@ describe("notifications", () => {
 describe("without the window", () => {
   it("kukuri runs on and starts by itself, if the user wants that", async () => {
     const { user, mock, page } = await openGroup("notifications");
-    await user.click(page.getByRole("switch", { name: /Keep running/ }));
+    await user.click(page.getByRole("switch", { name: /Keep kukuri running/ }));
     await user.click(page.getByRole("switch", { name: /Start when you log in/ }));
     expect(called(mock, "change_settings")).toEqual([
       { change: { keep_running: true } },

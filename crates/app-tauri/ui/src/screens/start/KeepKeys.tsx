@@ -26,6 +26,8 @@ export function KeepKeys({ error, passphraseFile }: { error: AppError; passphras
     () => focusAfterPress(() => form.current?.querySelector<HTMLElement>("[type=password]")),
     [isOwn],
   );
+  // The configuration asks for a file, so no keyring has refused.
+  const isFileChosen = error.code === "missing_passphrase";
   const submit = () => {
     const isTooShort = isOwn && [...passphrase].length < PASSPHRASE_CHARS_MIN;
     setWeak(isTooShort);
@@ -59,12 +61,16 @@ export function KeepKeys({ error, passphraseFile }: { error: AppError; passphras
         <div className="keep-keys-why" role="alert">
           <KeyRound size={18} strokeWidth={1.75} aria-hidden="true" />
           <div className="grow">
-            <h1 className="key-title">{t.keyringRefuses}</h1>
-            <p className="key-text">{t.keyringRefusesMore}</p>
+            <h1 className="key-title">{isFileChosen ? t.desktop.keyFile : t.keyringRefuses}</h1>
+            <p className="key-text">
+              {isFileChosen ? t.desktop.keyFileMore : t.keyringRefusesMore}
+            </p>
           </div>
-          <Button size="small" aria-busy={isBusy} onClick={() => void start()}>
-            {t.askAgain}
-          </Button>
+          {isFileChosen ? null : (
+            <Button size="small" aria-busy={isBusy} onClick={() => void start()}>
+              {t.askAgain}
+            </Button>
+          )}
         </div>
         <div role="radiogroup" aria-label={t.whereToKeepKey}>
           <div className="keep-keys-way">

@@ -10,6 +10,7 @@ import { detailsOf } from "../../i18n/errors";
 import type { AppError } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { ErrorWords } from "./ErrorWords";
+import { StartOver } from "./StartOver";
 import { Switches } from "./Switches";
 
 type UnlockProps = { error: AppError; vault: string; passphraseFile: string | null };
@@ -20,6 +21,7 @@ export function Unlock({ error, vault, passphraseFile }: UnlockProps) {
   const [typed, setTyped] = useState("");
   /** The failure that was there when the field was last changed: it is about the text before. */
   const [answered, setAnswered] = useState<AppError | null>(null);
+  const [isForgotten, setForgotten] = useState(false);
   const isWrong = error.code === "wrong_passphrase" && answered !== error;
   const ofFile = passphraseFile !== null && error.code !== "missing_passphrase";
   return (
@@ -57,10 +59,24 @@ export function Unlock({ error, vault, passphraseFile }: UnlockProps) {
           {passphraseFile === null ? null : (
             <Button onClick={() => void start()}>{t.tryAgain}</Button>
           )}
+          <Button
+            onClick={() => {
+              setForgotten(true);
+            }}
+          >
+            {t.desktop.forgot.open}
+          </Button>
           <Button onClick={() => void copyText(detailsOf(error))}>{t.copyDetails}</Button>
         </div>
         <ErrorWords error={error} />
       </form>
+      {isForgotten ? (
+        <StartOver
+          onClose={() => {
+            setForgotten(false);
+          }}
+        />
+      ) : null}
     </main>
   );
 }

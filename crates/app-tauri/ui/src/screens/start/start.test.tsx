@@ -148,6 +148,24 @@ describe("blocked keys", () => {
     await screen.findByRole("navigation", { name: "Topics" });
     expect(argsOf(mock, "unlock")).toEqual({ passphrase: "correct horse" });
   });
+
+  it("lets somebody who forgot the passphrase start over, once they are sure", async () => {
+    const { user, mock } = await openApp({
+      stage: "blocked",
+      keys: { kind: "type_passphrase", vault: "/home/vault", passphrase_file: null },
+    });
+    await user.click(screen.getByRole("button", { name: "I forgot the passphrase" }));
+    expect(screen.getByRole("dialog")).toHaveTextContent("deletes your key");
+    expect(screen.getByRole("button", { name: "Cancel" })).toHaveFocus();
+    const erase = screen.getByRole("button", { name: "Erase and start over" });
+    expect(erase).toBeDisabled();
+    await user.click(screen.getByRole("checkbox", { name: /cannot be undone/ }));
+    mock.failNext("start_over", "in_use");
+    await user.click(erase);
+    expect(await screen.findByText("The profile was not erased")).toBeVisible();
+    await user.click(erase);
+    expect(mock.calls.filter((call) => call.name === "start_over")).toHaveLength(2);
+  });
 });
 
 describe("a node of another process", () => {

@@ -1,0 +1,35 @@
+// What the window says about the desktop around it, in Japanese.
+import type { desktopEn } from "./desktop.en";
+
+export const desktopJa: typeof desktopEn = {
+  notificationText: "通知に本文を表示する",
+  notificationTextHelp: "画面を見た人にも読めます。ロック中の画面に出ることもあります。",
+  typing: "入力中の表示を送受信する",
+  typingHelp:
+    "この端末の非公開トピックと会話に適用されます。オフにすると、相手の入力中も表示されません。",
+  showEntries: "エントリを常に表示する",
+  showEntriesHelp: "オフのときは、エントリのあるトピックにだけ表示します。",
+  closing: {
+    title: "kukuri を動かしておきますか？",
+    why: "投稿を預かるサーバーはありません。送受信できるのは、kukuri が動いている間だけです。",
+    inTray: "トレイで動かしておくと、新しい投稿をお知らせします。",
+    noTray: "このデスクトップにはトレイがありません。最小化しておくと、投稿を受け取れます。",
+    later: "この確認は一度だけです。あとから設定の「通知」で変更できます。",
+    once: "この確認は一度だけです。次からは、ウィンドウを閉じると終了します。",
+    keepRunning: "動かしておく",
+    minimize: "最小化",
+    quit: "kukuri を終了",
+    failed: "ウィンドウを閉じられませんでした",
+  },
+  forgot: {
+    open: "パスフレーズを忘れた場合",
+    title: "この端末で最初からやり直しますか？",
+    noReset: "パスフレーズは誰にも再設定できません。パスフレーズがないと、鍵は開けません。",
+    deletes: "やり直すと、この端末にあるあなたの鍵、投稿、トピックを削除します。",
+    returns: "バックアップ、ほかの端末、鍵のコピーのどれかがあれば、同じ名前で戻れます。",
+    newcomer: "どれもない場合は別の人として始めます。非公開トピックには招待し直してもらいます。",
+    do: "消去してやり直す",
+  },
+  keyFile: "鍵は封じたファイルに保管します",
+  keyFileMore: "ファイルを封じるパスフレーズを選んでください。",
+};

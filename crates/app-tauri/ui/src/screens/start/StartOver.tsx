@@ -1,0 +1,62 @@
+// The way on for somebody who forgot the passphrase: erases the profile. Rust then starts the
+// program again, at its first page.
+import { useState } from "react";
+import { Archive, KeyRound, Trash2, UserPlus } from "lucide-react";
+import { Button } from "../../components/Button";
+import { Dialog } from "../../components/Dialog";
+import { ErrorNotice } from "../../components/Notice";
+import { useAsking } from "../../components/useAsking";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import { Fact } from "../private/RemoveDialog";
+
+export function StartOver({ onClose }: { onClose: () => void }) {
+  const t = useText();
+  const p = t.desktop.forgot;
+  const [isSure, setSure] = useState(false);
+  const { isBusy, error, ask } = useAsking();
+  const startOver = () =>
+    ask(async () => {
+      await ipc.startOver();
+    });
+  return (
+    <Dialog
+      title={p.title}
+      onClose={onClose}
+      footer={
+        <>
+          <Button data-first-focus onClick={onClose}>
+            {t.cancel}
+          </Button>
+          <Button
+            look="danger"
+            disabled={!isSure}
+            aria-busy={isBusy}
+            onClick={() => void startOver()}
+          >
+            {p.do}
+          </Button>
+        </>
+      }
+    >
+      <ul className="facts-list">
+        <Fact icon={KeyRound}>{p.noReset}</Fact>
+        <Fact icon={Trash2}>{p.deletes}</Fact>
+        <Fact icon={Archive}>{p.returns}</Fact>
+        <Fact icon={UserPlus}>{p.newcomer}</Fact>
+      </ul>
+      <label className="claims-tick">
+        <input
+          type="checkbox"
+          className="checkbox"
+          checked={isSure}
+          onChange={(event) => {
+            setSure(event.target.checked);
+          }}
+        />
+        {t.devices.erase.sure}
+      </label>
+      {error === null ? null : <ErrorNotice error={error} title={t.devices.erase.failed} />}
+    </Dialog>
+  );
+}
