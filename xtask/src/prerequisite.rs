@@ -267,14 +267,24 @@ pub const CHROMIUM: Prerequisite = Prerequisite {
     install: Install::Apt(&["chromium"]),
 };
 
-/// Letters for the pictures: Japanese, and what else people write in.
+/// Letters for the pictures: Japanese, emoji, and what else people write in.
 pub const CJK_FONTS: Prerequisite = Prerequisite {
-    name: "Japanese fonts",
-    check: |workspace| match version(workspace, "fc-list", &["Noto Sans CJK JP"])? {
-        found if found.is_empty() => Err("Noto Sans CJK JP is not installed".to_owned()),
-        _ => Ok("Noto Sans CJK JP".to_owned()),
+    name: "Japanese and emoji fonts",
+    check: |workspace| {
+        let families = ["Noto Sans CJK JP", "Noto Color Emoji"];
+        for family in families {
+            if version(workspace, "fc-list", &[family])?.is_empty() {
+                return Err(format!("{family} is not installed"));
+            }
+        }
+        Ok(families.join(", "))
     },
-    install: Install::Apt(&["fontconfig", "fonts-dejavu-core", "fonts-noto-cjk"]),
+    install: Install::Apt(&[
+        "fontconfig",
+        "fonts-dejavu-core",
+        "fonts-noto-cjk",
+        "fonts-noto-color-emoji",
+    ]),
 };
 
 /// The right to make network namespaces.
