@@ -19,11 +19,12 @@ use std::{
 use kukuri_application::{
     causes::Conclusion,
     views::{
-        AuthorView, BackupLacks, BookmarkView, ChecksView, DeviceRemovedView, DiscoveryView,
-        EntryView, ExplainView, FoundView, HeardView, InboxItemView, InviteView, LeavePreview,
-        LeftTopicView, LogView, Loss, MembersView, OpenedBackupView, OperationResult,
-        OperationView, OwnDevicesView, PairingOffer, PeerView, PersonView, PostView, ProfileView,
-        RequestView, SentView, StatusView, TicketPreview, TicketView, TopicPreferences, TopicView,
+        AuthorView, BackupLacks, BookmarkView, ChecksView, ContactView, DeviceRemovedView,
+        DiscoveryView, EntryView, ExplainView, FoundView, HeardView, InboxItemView, InviteView,
+        InvitedView, LeavePreview, LeftTopicView, LogView, Loss, MembersView, OpenedBackupView,
+        OperationResult, OperationView, OwnDevicesView, PairingOffer, PeerView, PersonView,
+        PostView, PresenceView, ProfileView, ReceiptsView, RequestView, SentView, StatusView,
+        TicketPreview, TicketView, TopicPreferences, TopicView,
     },
 };
 use kukuri_domain::{AuthorId, EntryKey, EventId, PeerId, TopicRef};
@@ -35,7 +36,7 @@ use syn::{FnArg, GenericArgument, Item, ItemFn, Pat, PathArguments, ReturnType, 
 use ts_rs::{Config, TS, TypeVisitor};
 
 use crate::{
-    app::{AppState, OwnerAct, OwnerKeyView},
+    app::{AppState, CloseChoice, OwnerAct, OwnerKeyView},
     chooser::FilePurpose,
     commands::devices::BackupsView,
     error::AppError,
@@ -82,7 +83,9 @@ impl Types {
         types.visit::<BookmarkQuery>();
         types.visit::<BookmarkView>();
         types.visit::<ChecksView>();
+        types.visit::<CloseChoice>();
         types.visit::<Conclusion>();
+        types.visit::<ContactView>();
         types.visit::<DeviceRemovedView>();
         types.visit::<DiscoveryView>();
         types.visit::<DroppedFile>();
@@ -101,6 +104,7 @@ impl Types {
         types.visit::<InboxItemView>();
         types.visit::<InboxQuery>();
         types.visit::<InviteView>();
+        types.visit::<InvitedView>();
         types.visit::<LeavePreview>();
         types.visit::<LeftTopicView>();
         types.visit::<LogView>();
@@ -118,8 +122,10 @@ impl Types {
         types.visit::<PersonView>();
         types.visit::<PostView>();
         types.visit::<Posts>();
+        types.visit::<PresenceView>();
         types.visit::<ProfileView>();
         types.visit::<ReadQuery>();
+        types.visit::<ReceiptsView>();
         types.visit::<RequestView>();
         types.visit::<SentView>();
         types.visit::<SettingsChange>();

@@ -4,9 +4,12 @@
 //! Owns requests and their answers as plain data, so that all three ways answer the same. Must
 //! never hand out a port, an engine handle or a closure.
 
+mod alerts;
 mod authors;
 mod bookmarks;
 mod composed;
+mod contacts;
+mod delivery;
 mod devices;
 mod doctor;
 mod entries;
@@ -19,7 +22,9 @@ mod names;
 mod operations;
 mod owner_keys;
 mod people;
+mod posts;
 mod preferences;
+mod presence;
 mod quotes;
 mod remote;
 mod request;
@@ -29,6 +34,10 @@ mod stored;
 mod sync;
 mod table;
 mod talks;
+#[cfg(test)]
+mod tests;
+mod titles;
+mod unread;
 
 use std::sync::Arc;
 
@@ -47,6 +56,7 @@ use crate::{
 };
 use local::Local;
 
+pub use alerts::Alerts;
 pub use bookmarks::BookmarkQuery;
 pub use devices::DeviceAdmission;
 pub use entries::{Entries, EntryForm, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX};
@@ -213,6 +223,7 @@ impl Client {
             clock,
             profile,
             safety_words: Default::default(),
+            founded_names: Default::default(),
         };
         Self {
             way: Way::Local(Local::Stored(Arc::new(stored))),
@@ -232,7 +243,7 @@ impl Client {
     /// # Errors
     /// Those of [`join_topic`](Self::join_topic).
     pub async fn join(&self, topic: impl Into<TopicRef>) -> Result<TopicView, Failure> {
-        self.join_topic(topic, false).await
+        self.join_topic(topic, false, None).await
     }
 
     /// Joins the public topic of this name, also if a private topic has or had the name.
@@ -240,7 +251,7 @@ impl Client {
     /// # Errors
     /// Those of [`join_topic`](Self::join_topic).
     pub async fn join_public(&self, topic: impl Into<TopicRef>) -> Result<TopicView, Failure> {
-        self.join_topic(topic, true).await
+        self.join_topic(topic, true, None).await
     }
 
     /// [`create_as`](Self::create_as) under the default name.
@@ -248,7 +259,7 @@ impl Client {
     /// # Errors
     /// Those of [`create_as`](Self::create_as).
     pub async fn create_private(&self, name: TopicName) -> Result<TopicView, Failure> {
-        self.create_as(name, None).await
+        self.create_as(name, None, None).await
     }
 
     /// [`accept_as`](Self::accept_as) under the default name.

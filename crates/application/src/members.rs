@@ -200,6 +200,15 @@ pub fn members(roster: &Roster) -> MembersView {
     }
 }
 
+/// The endpoints that each person has or had in the topic.
+pub(crate) fn endpoints(roster: &Roster) -> BTreeMap<AuthorId, BTreeSet<PeerId>> {
+    let mut endpoints: BTreeMap<AuthorId, BTreeSet<PeerId>> = BTreeMap::new();
+    for (person, endpoint) in Keys::of(roster).people.into_values() {
+        endpoints.entry(person).or_default().insert(endpoint);
+    }
+    endpoints
+}
+
 /// What the device of `person` at `endpoint` may do.
 pub(crate) fn access(roster: &Roster, person: AuthorId, endpoint: PeerId) -> Access {
     let state = &roster.state;

@@ -1,4 +1,4 @@
-//! Drafts, the preferences of topics, the labels of invites, and the read marks of the inbox.
+//! Drafts, the preferences of topics, nicknames, the labels of invites, and the read marks of the inbox.
 //!
 //! They are entries in the devices' topic, in the forms that released windows read. While this device cannot
 //! write there, a change waits among the profile's notes and overrides the shared entry. What concerns only
@@ -7,6 +7,7 @@
 mod drafts;
 mod inbox;
 mod labels;
+mod names;
 mod topics;
 
 use std::{collections::BTreeMap, sync::Arc};
@@ -26,12 +27,18 @@ use crate::{
 
 pub use inbox::INBOX_MARKS_MAX;
 pub(crate) use labels::InviteLabel;
+pub(crate) use names::{Named, Nickname};
 
 /// The prefix of a note that waits to become the shared entry with the rest of its key.
 const PENDING: &str = "pending/";
 
 /// The prefixes of the shared entries that outlast their devices' topic.
-const COPIED: [&str; 3] = ["topic-draft/", topics::MUTED, "invite-label/"];
+const COPIED: [&str; 4] = [
+    "topic-draft/",
+    topics::MUTED,
+    "invite-label/",
+    names::PREFIX,
+];
 
 /// Entries that are read at once.
 const PAGE: u32 = 500;
@@ -62,6 +69,8 @@ pub(crate) fn changed_by(key: &str) -> Option<Changed> {
         Some(Changed::Inbox)
     } else if key.starts_with(topics::MUTED) {
         Some(Changed::Preferences)
+    } else if key.starts_with(names::PREFIX) {
+        Some(Changed::Names)
     } else {
         drafts::is_draft(key).then_some(Changed::Drafts)
     }
@@ -131,6 +140,14 @@ impl<'a> Reader<'a> {
                 return Ok(texts);
             }
         }
+    }
+
+    /// The shared values under a prefix, with the changes that wait. An empty text is a deletion that waits.
+    async fn current(&self, prefix: &str) -> Result<BTreeMap<String, String>, Failure> {
+        let mut texts = self.texts(self.shared, prefix).await?;
+        let pending = format!("{PENDING}{prefix}");
+        texts.extend(self.texts(Some(NOTES), &pending).await?);
+        Ok(texts)
     }
 
     async fn pending(&self, key: &str) -> Result<Option<String>, Failure> {

@@ -3,6 +3,7 @@
 //! Owns that no two private topics share a name, and which names are reserved for private use. Must
 //! never let such a name join a public topic, unless the user asks for the public one.
 
+mod spelling;
 #[cfg(test)]
 mod tests;
 
@@ -20,6 +21,8 @@ use crate::{
     ports::{GroupSecretName, JoinedTopic, StoreError, StoredGroup, TopicBook},
     views::LeftTopicView,
 };
+
+pub use spelling::{SPELLING_KEY, spelling_of};
 
 /// The name that a private topic is to have on this profile.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,11 +5,13 @@
 //! version. Must never hold a secret, except the ticket in [`TicketView`], and never a type of an
 //! adapter.
 
+mod alerts;
 mod backups;
 mod bookmarks;
 mod checklist;
 mod checks;
 mod counters;
+mod delivery;
 mod devices;
 mod discovery;
 mod entries;
@@ -20,6 +22,7 @@ mod members;
 mod operations;
 mod people;
 mod preferences;
+mod presence;
 mod topics;
 
 use std::{collections::BTreeMap, net::SocketAddr, ops::Range};
@@ -37,6 +40,7 @@ use crate::ports::{
     Edited, KeyStore, OtherCopy, PostState, ReactionCount, StoreTrouble, StoredPost,
 };
 
+pub use alerts::{Alert, Notice, NoticeKind, UnreadView};
 pub use backups::{
     BackupLacks, BackupView, EarlierDeviceView, KeyKind, MissingKeyView, OpenedBackupView,
     RestoredView,
@@ -45,6 +49,7 @@ pub use bookmarks::BookmarkView;
 pub use checklist::{ChecklistLine, ChecklistView, Cure, RemovedDeviceView};
 pub use checks::{CheckName, CheckResult, CheckView, ChecksView};
 pub use counters::Counters;
+pub use delivery::{DeliveryView, Reach, ReceiptsView, RecipientView};
 pub use devices::{DeviceKind, DeviceRemovedView, Loss, OwnDeviceView, OwnDevicesView};
 pub use discovery::{
     AttemptResult, AttemptView, DhtView, DiscoveryView, ExplainView, MdnsView, RelayView,
@@ -62,8 +67,9 @@ pub use members::{
 pub use operations::{
     OperationKind, OperationResult, OperationView, PairingOffer, ProgressView, Step,
 };
-pub use people::PersonView;
+pub use people::{ContactView, PersonView};
 pub use preferences::{Changed, NotificationView, NotifyLevel, TopicPreferences};
+pub use presence::{PersonPresence, PresenceView, TypingView};
 pub use topics::{LeavePreview, LeftTopicView, NamedTopic, SyncView};
 
 /// How an event reached this node.
@@ -326,6 +332,52 @@ pub struct PostView {
     /// The post that it quotes.
     #[serde(default)]
     pub quote: Option<QuoteView>,
+    /// The post that it replies to. A `post` event does not have it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub parent: Option<ParentView>,
+    /// How many people have it, if it was written on this device. A `post` event does not have it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub delivery: Option<DeliveryView>,
+}
+
+/// What a reply shows of the post that it replies to.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct ParentView {
+    /// Whether it can be shown.
+    pub state: ParentState,
+    /// Its author; `None` if it is missing or they are muted.
+    pub author: Option<AuthorView>,
+    /// The start of its present text, on one line. Empty unless it is here.
+    pub line: String,
+}
+
+/// Whether the post that a reply names can be shown.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum ParentState {
+    /// It can.
+    Here,
+    /// This device does not have it.
+    Missing,
+    /// Its author deleted it.
+    Deleted,
+    /// The reader has muted its author.
+    Muted,
+}
+
+/// Most characters of a line that stands for a post.
+const LINE_CHARS_MAX: usize = 200;
+
+/// The start of a text, with each run of white space and control characters as one space.
+pub(crate) fn one_line(text: &str) -> String {
+    let words = text.split(|c: char| c.is_whitespace() || c.is_control());
+    let words = words.filter(|word| !word.is_empty());
+    let spaced = words.flat_map(|word| std::iter::once(' ').chain(word.chars()));
+    spaced.skip(1).take(LINE_CHARS_MAX).collect()
 }
 
 /// A quoted post.
@@ -385,6 +437,8 @@ impl PostView {
             edited: None,
             bookmarked_at: None,
             quote,
+            parent: None,
+            delivery: None,
         }
     }
 
@@ -395,6 +449,15 @@ impl PostView {
             (Some(edited), _) => &edited.text,
             (None, Some(quote)) => &quote.words,
             (None, None) => self.event.content(),
+        }
+    }
+
+    /// The start of its text on one line; for a repost, that of the quoted post.
+    pub fn line(&self) -> String {
+        let quoted = self.quote.as_ref().and_then(|quote| quote.post.as_deref());
+        match quoted.filter(|quoted| self.text().is_empty() && quoted.deleted_at.is_none()) {
+            Some(quoted) => one_line(quoted.text()),
+            None => one_line(self.text()),
         }
     }
 
@@ -489,6 +552,10 @@ pub struct ReactionView {
     pub count: u32,
     /// The own one, which can be taken back.
     pub own: Option<EventId>,
+    /// The first 20 of those authors, by key.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
+    pub by: Vec<AuthorView>,
 }
 
 impl From<ReactionCount> for ReactionView {
@@ -497,11 +564,16 @@ impl From<ReactionCount> for ReactionView {
             content,
             count,
             own,
+            by,
         } = reaction;
+        let by = by.into_iter();
         Self {
             content,
             count,
             own,
+            by: by
+                .map(|(pubkey, name)| AuthorView { pubkey, name })
+                .collect(),
         }
     }
 }
@@ -614,6 +686,23 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub talk: Option<TalkView>,
+    /// What to call it: the user's nickname for it, or else its name as it was spelled. For a talk, the
+    /// nickname or name of the other person.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub title: Option<String>,
+    /// What its maker calls it, if the title is another name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub original_title: Option<String>,
+    /// Which posts notify unless it is muted: the user's choice, or the default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub notify: Option<NotifyLevel>,
+    /// The newest post that is not deleted. Only in `topic.list`, and not for a public topic.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub last_post: Option<Box<PostView>>,
     /// Where it stands; `None` while no node is running.
     pub state: Option<ConnectionState>,
     /// Connected neighbours.

@@ -53,10 +53,11 @@ pub(crate) const ANSWERS: &str = "
         ON t.topic = ?1 AND t.created_at = n.created_at AND t.ms = n.ms AND t.id = n.id
     ORDER BY n.created_at DESC, n.ms DESC, n.id DESC";
 
-/// Posts of the reader by the latest reaction, with its author: SQLite takes that from the row with
+/// Posts of the reader by the latest reaction, with its author and content: SQLite takes these from the row with
 /// the maximum (https://www.sqlite.org/lang_select.html#bareagg).
 pub(crate) const REACTIONS: &str = "
-    SELECT r.target, MAX(r.created_at * 1000 + r.ms) AS at, r.author, COUNT(DISTINCT r.author) - 1
+    SELECT r.target, MAX(r.created_at * 1000 + r.ms) AS at, r.author, COUNT(DISTINCT r.author) - 1,
+        r.content
     FROM (
         SELECT o.id FROM author_posts o
         WHERE o.topic = ?1 AND o.author = ?2 AND (o.created_at, o.ms, o.id) < (?3, ?4, ?5)
@@ -103,8 +104,8 @@ struct Found {
     topic: TopicId,
     post: EventId,
     at: UnixMs,
-    /// Who reacted last, and how many others did; `None` for an answer.
-    reacted: Option<(AuthorId, u32)>,
+    /// Who reacted last, how many others did, and that last reaction; `None` for an answer.
+    reacted: Option<(AuthorId, u32, String)>,
 }
 
 impl Found {
@@ -188,7 +189,7 @@ impl Wanted {
                 topic,
                 post: event_id(row)?,
                 at: UnixMs(number(row, 1)?),
-                reacted: Some((AuthorId(row.get(2)?), row.get(3)?)),
+                reacted: Some((AuthorId(row.get(2)?), row.get(3)?, row.get(4)?)),
             })
         })
     }
@@ -232,7 +233,7 @@ pub(crate) fn inbox(
             continue;
         };
         let (reason, by, others) = match reacted {
-            Some((by, others)) => (InboxReason::Reaction, by, others),
+            Some((by, others, _)) => (InboxReason::Reaction, by, others),
             None if parent(&post).is_some_and(|parent| own.contains(&parent)) => {
                 (InboxReason::Answer, post.event.author(), 0)
             }
@@ -246,6 +247,7 @@ pub(crate) fn inbox(
             by,
             name: None,
             others,
+            reaction: reacted.map(|(_, _, content)| content),
             post,
         });
     }

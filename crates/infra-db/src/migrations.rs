@@ -17,6 +17,7 @@ mod m0010_quotes;
 mod m0011_tokenizer;
 mod m0012_private_names;
 mod m0013_records;
+mod m0014_receipt_times;
 
 use kukuri_application::ports::StoreError;
 use rusqlite::Connection;
@@ -27,7 +28,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 13] {
+fn all() -> [M<'static>; 14] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -52,6 +53,7 @@ fn all() -> [M<'static>; 13] {
         M::up(m0011_tokenizer::SQL),
         M::up(m0012_private_names::SQL),
         M::up(m0013_records::SQL),
+        M::up(m0014_receipt_times::SQL),
     ]
 }
 
@@ -106,6 +108,7 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     // The newest first: an older file lacks a longer start of the list.
     const ADDED: &[&str] = &[
+        m0014_receipt_times::VIEW,
         m0013_records::EMPTY,
         m0012_private_names::TEMPORARY,
         m0010_quotes::EMPTY,
@@ -114,13 +117,14 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        13 => 0,
-        12 => 1,
-        10 | 11 => 2,
-        9 => 3,
-        8 => 4,
-        7 => 5,
-        6 => 6,
+        14 => 0,
+        13 => 1,
+        12 => 2,
+        10 | 11 => 3,
+        9 => 4,
+        8 => 5,
+        7 => 6,
+        6 => 7,
         _ => return None,
     };
     Some(&ADDED[..missing])

@@ -10,8 +10,8 @@ use std::{
 };
 
 use kukuri_application::ports::{
-    DELETED_SHOWN_MS, LastReply, Page, REACTIONS_COUNTED_MAX, REPLIES_COUNTED_MAX, ReactionCount,
-    ReplySummary, StoredPost, StoredProfile,
+    DELETED_SHOWN_MS, LastReply, Page, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX,
+    REPLIES_COUNTED_MAX, ReactionCount, ReplySummary, StoredPost, StoredProfile,
 };
 use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile};
 use rusqlite::{Connection, Row, ToSql, params};
@@ -414,13 +414,18 @@ pub(crate) fn all_names(
 fn name_all(conn: &Connection, posts: &mut [StoredPost]) -> rusqlite::Result<()> {
     let authors = posts.iter().flat_map(|post| {
         let last = post.answers.last.as_ref().map(|last| last.author);
-        [Some(post.event.author()), last]
+        let reactors = post.reactions.iter().flat_map(|reaction| &reaction.by);
+        let reactors = reactors.map(|(author, _)| *author);
+        reactors.chain(last).chain([post.event.author()])
     });
-    let names = names_of(conn, authors.flatten().collect())?;
+    let names = names_of(conn, authors.collect())?;
     for post in posts {
         post.name = names.get(&post.event.author()).cloned();
         if let Some(last) = &mut post.answers.last {
             last.name = names.get(&last.author).cloned();
+        }
+        for (author, name) in post.reactions.iter_mut().flat_map(|one| &mut one.by) {
+            *name = names.get(author).cloned();
         }
     }
     Ok(())
@@ -488,11 +493,15 @@ fn counted(found: Vec<Reaction>, reader: AuthorId) -> Vec<ReactionCount> {
             Some(last) => {
                 last.count += 1;
                 last.own = last.own.or(own);
+                if last.by.len() < REACTORS_NAMED_MAX {
+                    last.by.push((author, None));
+                }
             }
             None => reactions.push(ReactionCount {
                 content,
                 count: 1,
                 own,
+                by: vec![(author, None)],
             }),
         }
     }

@@ -50,6 +50,8 @@ mod tests {
             log::COUNT,
             expiry::COUNTED,
             log::UNSENT,
+            log::OWN,
+            log::RECEIPTS,
             posts::POSTS,
             posts::POSTS_OF_AUTHOR,
             posts::THREAD,

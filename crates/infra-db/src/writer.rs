@@ -89,12 +89,14 @@ pub(crate) enum Write {
         topic: TopicId,
         peer: PeerId,
         ids: Vec<EventId>,
+        at: i64,
     },
     /// A peer holds all own events that were written within a time.
     Complete {
         topic: TopicId,
         peer: PeerId,
         written: Range<UnixMs>,
+        at: i64,
     },
     /// Own writes to entries were made after this time, by a clock that was ahead.
     Withdraw { topic: TopicId, after: UnixMs },

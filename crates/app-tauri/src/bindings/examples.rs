@@ -13,14 +13,15 @@ use kukuri_application::{
     reasons::{Reason, SourceState},
     views::{
         Access, Arrival, AttemptResult, AttemptView, AuthorView, BackupView, BookmarkView,
-        CheckName, CheckResult, CheckView, ChecklistLine, ChecklistView, ChecksView, Counters,
-        Cure, DeviceKind, DeviceRemovedView, DeviceView, DhtView, DiscoveryView, EarlierDeviceView,
-        EditedView, EntryView, ExplainView, FlowView, FoundView, InStepView, InboxItemView,
-        InviteView, KeyKind, LogEntryView, LogView, LogWhat, MdnsView, MemberChange, MemberView,
-        MemberWarning, MembersView, MissingKeyView, NodeEvent, OpenedBackupView, OperationKind,
-        OperationView, OtherCopyView, Outcome, OwnDeviceView, OwnDevicesView, PairingOffer,
-        PeerView, PersonView, PostView, ProcessView, ProfileView, ProgressView, QuoteView,
-        ReactionView, RelayView, RemovedDeviceView, RepliesView, RequestView, Role, SourceReasons,
+        CheckName, CheckResult, CheckView, ChecklistLine, ChecklistView, ChecksView, ContactView,
+        Counters, Cure, DeliveryView, DeviceKind, DeviceRemovedView, DeviceView, DhtView,
+        DiscoveryView, EarlierDeviceView, EditedView, EntryView, ExplainView, FlowView, FoundView,
+        InStepView, InboxItemView, InviteView, KeyKind, LogEntryView, LogView, LogWhat, MdnsView,
+        MemberChange, MemberView, MemberWarning, MembersView, MissingKeyView, NodeEvent,
+        NotifyLevel, OpenedBackupView, OperationKind, OperationView, OtherCopyView, Outcome,
+        OwnDeviceView, OwnDevicesView, PairingOffer, ParentState, ParentView, PeerView, PersonView,
+        PostView, ProcessView, ProfileView, ProgressView, QuoteView, ReactionView, ReceiptsView,
+        RecipientView, RelayView, RemovedDeviceView, RepliesView, RequestView, Role, SourceReasons,
         SourceView, StalledView, Standing, StatusView, Step, TicketPreview, TicketView, TopicEvent,
         TopicView, TrafficView,
     },
@@ -57,6 +58,13 @@ pub(super) fn rendered(header: &str) -> String {
     file.add("BackupsView[]", backups());
     file.add("ChecksView", checks());
     file.add("ClockView[]", clocks());
+    let contact = ContactView {
+        author: author(None),
+        nickname: Some("Oma".to_owned()),
+        is_known: true,
+        has_namesake: false,
+    };
+    file.add("ContactView", contact);
     file.add("DeviceRemovedView", removed());
     file.add("OpenedBackupView", opened_backup());
     file.add("Entries[]", entries());
@@ -74,7 +82,7 @@ pub(super) fn rendered(header: &str) -> String {
         named: Some("lobby".parse().expect("a name")),
         has_link: true,
         opens_inbox: true,
-        is_over: false,
+        ..NewsBatch::default()
     };
     file.add("NewsBatch", batch);
     file.add("OwnDevicesView", devices());
@@ -99,6 +107,16 @@ pub(super) fn rendered(header: &str) -> String {
     file.add("Posts", posts());
     file.add("ProfileView[]", profiles());
     file.add("PersonView[]", persons());
+    let recipient = |at: Option<UnixMs>| RecipientView {
+        author: author(None),
+        has_it: at.is_some(),
+        at,
+    };
+    let receipts = ReceiptsView {
+        delivery: Some(DeliveryView::private(1, 2)),
+        recipients: [Some(AT), None].map(recipient).into(),
+    };
+    file.add("ReceiptsView", receipts);
     file.add("RequestView[]", requests());
     file.add("SettingsView[]", settings());
     file.add("TicketView", ticket());
@@ -344,6 +362,10 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         epoch: Epoch(1),
         standing: None,
         talk: None,
+        title: is_known.then(|| "Hall".to_owned()),
+        original_title: is_known.then(|| "Lobby".to_owned()),
+        notify: is_known.then_some(NotifyLevel::Mine),
+        last_post: (!is_known).then(|| Box::new(bare_post())),
         state,
         neighbours: 1,
         posts: 1,
@@ -471,6 +493,7 @@ fn full_post() -> PostView {
         content: "+".to_owned(),
         count: 1,
         own,
+        by: vec![author(None)],
     };
     PostView {
         reply: Some(Reply {
@@ -497,6 +520,12 @@ fn full_post() -> PostView {
             post: Some(Box::new(bare_post())),
             is_muted: false,
         }),
+        parent: Some(ParentView {
+            state: ParentState::Here,
+            author: Some(author(None)),
+            line: "words".to_owned(),
+        }),
+        delivery: Some(DeliveryView::public(true)),
         ..bare_post()
     }
 }
@@ -510,6 +539,7 @@ fn inbox() -> Vec<InboxItemView> {
         at: AT,
         by: author(Some("Mika")),
         others: u32::from(reason == Reaction),
+        reaction: (reason == Reaction).then(|| "+".to_owned()),
         post: found().post,
         id: "0a0a0a0a0a0a0a0a".to_owned(),
         is_new: true,
@@ -799,7 +829,10 @@ fn settings() -> Vec<SettingsView> {
             enter_posts: true,
             text_size: 100,
             single_keys: true,
+            notification_text: false,
+            show_entries: false,
             keep_running: true,
+            was_asked_before_closing: false,
             is_started: true,
         },
         network_mode,

@@ -21,7 +21,7 @@ pub async fn request(app: State<'_, App>, method: String, params: Value) -> Answ
 fn check_typed_name(method: &str, params: &Value) -> Result<(), Failure> {
     match (method, params["topic"].as_str(), params["name"].as_str()) {
         ("topic.join", Some(typed), _) => drop(typed.parse::<TopicRef>()?),
-        ("topic.create" | "topic.rename", _, Some(typed)) => drop(typed.parse::<TopicName>()?),
+        ("topic.create", _, Some(typed)) => drop(typed.parse::<TopicName>()?),
         _ => {}
     }
     Ok(())
@@ -38,7 +38,7 @@ mod tests {
         let long = "x".repeat(500);
         let reason = Failure::from(long.parse::<TopicName>().expect_err("too long"));
         let params = json!({ "topic": long, "name": long });
-        for method in ["topic.join", "topic.create", "topic.rename"] {
+        for method in ["topic.join", "topic.create"] {
             assert_eq!(check_typed_name(method, &params), Err(reason.clone()));
         }
         assert_eq!(

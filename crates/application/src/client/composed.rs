@@ -15,11 +15,23 @@ pub(super) async fn toggle_reaction(
     content: &str,
 ) -> Result<PostView, Failure> {
     let post = client.find_post(topic, id.into()).await?;
-    match post.own_reactions().get(content) {
-        Some(own) => client.delete(topic, *own).await?,
-        None => client.react(topic, id, content).await?,
-    };
+    let mut own = post.own_reactions();
+    own.retain(|given, _| emoji_of(given) == emoji_of(content));
+    if own.is_empty() {
+        client.react(topic, id, content).await?;
+    }
+    for reaction in own.into_values() {
+        client.delete(topic, reaction).await?;
+    }
     client.find_post(topic, id.into()).await
+}
+
+/// A reaction as people see it: `+` is a thumb (NIP-25), and U+FE0F only chooses a picture.
+fn emoji_of(content: &str) -> String {
+    match content.trim() {
+        "+" => "👍".to_owned(),
+        content => content.replace('\u{FE0F}', ""),
+    }
 }
 
 pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<TicketPreview, Failure> {

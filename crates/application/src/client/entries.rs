@@ -15,6 +15,7 @@ use crate::{
     engine::{Condition, EntryWrite},
     ports::{EntryPage, StoredEntry},
     preferences,
+    topic_names::SPELLING_KEY,
     views::EntryView,
 };
 
@@ -202,9 +203,16 @@ impl Stored {
         let page = EntryPage {
             prefix: query.prefix.clone(),
             after: query.after.clone(),
-            limit,
+            // One more, in case the topic's spelling is among them.
+            limit: limit + 1,
         };
-        let (stored, now) = (self.store.entries(topic, page).await?, self.now());
+        let (mut stored, now) = (self.store.entries(topic, page).await?, self.now());
+        stored.retain(|one| {
+            one.event
+                .entry()
+                .is_none_or(|entry| entry.key.as_str() != SPELLING_KEY)
+        });
+        stored.truncate(limit as usize);
         let is_full = stored.len() == limit as usize;
         let (mut bytes, all) = (0, stored.len());
         let entries = stored.into_iter().take_while(|stored| {

@@ -48,11 +48,19 @@ impl Local {
         &self,
         topic: &TopicRef,
         is_public: bool,
+        spelling: Option<&str>,
     ) -> Result<TopicView, Failure> {
         let stored = self.stored();
         let id = match (stored.join_target(topic, is_public).await?, self.running()) {
             (JoinTarget::Private(joined), _) => joined.id,
-            (JoinTarget::Public(name), Some(node)) => node.engine.join(name).await?.keys().id,
+            (JoinTarget::Public(name), Some(node)) => {
+                let id = TopicKeys::public(name.clone()).id;
+                let is_new = spelling.is_some() && stored.book.joined_topic(id).await?.is_none();
+                let topic = node.engine.join(name.clone()).await?;
+                node.keep_spelling(&topic, &name, spelling.filter(|_| is_new))
+                    .await;
+                topic.keys().id
+            }
             (JoinTarget::Public(name), None) => {
                 let keys = TopicKeys::public(name);
                 stored
@@ -66,10 +74,12 @@ impl Local {
     }
 
     pub(super) async fn topics(&self) -> Result<Vec<TopicView>, Failure> {
-        match self {
-            Self::Running(node) => node.topics().await,
-            Self::Stored(stored) => stored.topics().await,
-        }
+        let mut views = match self {
+            Self::Running(node) => node.topics().await?,
+            Self::Stored(stored) => stored.topics().await?,
+        };
+        self.add_last_posts(&mut views).await?;
+        Ok(views)
     }
 
     pub(super) async fn topic(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
@@ -87,6 +97,7 @@ impl Local {
             joined => joined?,
         };
         let posts = self.stored().read(topic.id, query).await?;
+        let posts = self.completed(topic.id, posts).await?;
         Ok(Posts { topic, posts })
     }
 

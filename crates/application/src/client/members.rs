@@ -64,10 +64,13 @@ impl Running {
         &self,
         name: TopicName,
         local_name: Option<TopicName>,
+        spelling: Option<&str>,
     ) -> Result<TopicView, Failure> {
         let (engine, naming) = (self.engine.clone(), naming(&name, local_name)?);
-        let founded = apart(async move { Ok(engine.found_as(&name, naming).await?) });
-        Ok(founded.await?.view().await?)
+        let founded = name.clone();
+        let topic = apart(async move { Ok(engine.found_as(&founded, naming).await?) }).await?;
+        self.keep_spelling(&topic, &name, spelling).await;
+        self.view(&topic).await
     }
 
     pub(super) async fn accept(
@@ -83,7 +86,7 @@ impl Running {
         if let Some(name) = local_name.filter(|name| *name != topic.name()) {
             self.devices.rename(&topic, name).await?;
         }
-        Ok(topic.view().await?)
+        self.view(&topic).await
     }
 
     pub(super) async fn leave_preview(&self, topic: &TopicRef) -> Result<LeavePreview, Failure> {
@@ -173,6 +176,10 @@ impl Running {
         let (roster, me) = (group_of(&topic)?.roster().await?, &self.stored.profile);
         let mut view = members::members(&roster);
         view.access = Some(members::access(&roster, me.author, me.peer_id));
+        let seen = self.engine.presence().last_seen_in(topic.keys().id);
+        for device in view.members.iter_mut().flat_map(|it| &mut it.devices) {
+            device.last_seen = device.last_seen.max(seen.get(&device.peer_id).copied());
+        }
         let mut names = NameCache::of(self);
         let members = view.members.iter_mut().map(|member| &mut member.author);
         for author in members.chain(&mut view.left) {

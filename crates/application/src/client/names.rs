@@ -17,6 +17,7 @@ use crate::{
     },
     devices,
     ports::JoinedTopic,
+    preferences::Named,
     topic_names::{self, NameTaken, Reserved},
     views::{LeftTopicView, TopicView},
 };
@@ -107,6 +108,8 @@ impl Running {
             return Err(Failure::not_private(&topic.name()));
         }
         self.devices.rename(&topic, name).await?;
+        // A nickname would hide the new name.
+        self.set_name(Named::Topic(topic.keys().id), None).await?;
         self.view(&topic).await
     }
 }

@@ -1,4 +1,4 @@
-//! The requests for drafts, the preferences of topics, the read marks of the inbox, and notifications.
+//! The requests for drafts, the preferences of topics, names, and the read marks of the inbox.
 
 use kukuri_domain::{EventId, TopicRef, UnixMs};
 
@@ -6,8 +6,8 @@ use super::{InboxQuery, Running, Stored};
 use crate::{
     Failure,
     engine::TopicHandle,
-    preferences::{InviteLabel, Reader, Writer},
-    views::{InboxItemView, NotificationView, NotifyLevel, TopicPreferences},
+    preferences::{InviteLabel, Named, Nickname, Reader, Writer},
+    views::{NotifyLevel, TopicPreferences},
 };
 
 impl Stored {
@@ -26,41 +26,6 @@ impl Stored {
 
     pub(super) async fn topic_preferences(&self) -> Result<Vec<TopicPreferences>, Failure> {
         self.preferences().await?.topics().await
-    }
-
-    pub(super) async fn flagged_inbox(
-        &self,
-        query: InboxQuery,
-    ) -> Result<Vec<InboxItemView>, Failure> {
-        let mut items = self.inbox(query).await?;
-        self.preferences().await?.flag_new(&mut items).await?;
-        Ok(items)
-    }
-
-    pub(super) async fn notifications(
-        &self,
-        topic: &TopicRef,
-        ids: Vec<EventId>,
-    ) -> Result<Vec<NotificationView>, Failure> {
-        let joined = self.find(topic).await?;
-        let level = self.preferences().await?.notify_level(joined.id).await?;
-        if level == NotifyLevel::None {
-            return Ok(Vec::new());
-        }
-        let (own, muted) = (self.own_author().await?, self.store.muted().await?);
-        let mut posts = self.posts(topic, ids).await?;
-        posts.retain(|post| {
-            let author = post.author.pubkey;
-            author != own.pubkey && post.deleted_at.is_none() && !muted.contains(&author)
-        });
-        posts.sort_by_key(|post| post.event.order());
-        let views = posts.into_iter().map(|post| NotificationView {
-            topic: joined.name.clone(),
-            is_for_me: post.addresses(&own),
-            post,
-        });
-        let views = views.filter(|view| view.is_for_me || level == NotifyLevel::All);
-        Ok(views.collect())
     }
 }
 
@@ -102,7 +67,11 @@ impl Running {
             limit: Writer::INBOX_ITEMS,
             before: None,
         };
-        let (newest, shared) = (self.stored.inbox(query).await?, self.shared().await?);
+        let topics = self.stored.joined().await?;
+        let (newest, shared) = (
+            self.stored.inbox(&topics, query).await?,
+            self.shared().await?,
+        );
         let writer = &self.devices.preferences;
         writer
             .mark_inbox_read(shared.as_ref(), ids, until, &newest)
@@ -118,6 +87,15 @@ impl Running {
         writer
             .set_invite_label(shared.as_ref(), invite, label)
             .await
+    }
+
+    pub(super) async fn set_name(
+        &self,
+        named: Named,
+        name: Option<Nickname<'_>>,
+    ) -> Result<(), Failure> {
+        let (shared, writer) = (self.shared().await?, &self.devices.preferences);
+        Box::pin(writer.set_name(shared.as_ref(), named, name)).await
     }
 
     async fn shared(&self) -> Result<Option<TopicHandle>, Failure> {

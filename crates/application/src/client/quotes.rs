@@ -50,9 +50,10 @@ impl Running {
         let seen = self.stored.store.posts_by_id(topic, ids, reader).await?;
         let seen = seen.into_iter().next().map(PostView::from);
         let seen = seen.ok_or_else(|| Failure::no_event(posted.id))?;
-        Ok(PostView {
+        let post = PostView {
             state: posted.state,
             ..seen
-        })
+        };
+        Ok(self.just_posted(topic, post).await)
     }
 }

@@ -25,13 +25,13 @@ use crate::{
     causes::{Cause, Conclusion},
     membership::Command,
     views::{
-        AuthorView, BackupLacks, BackupView, BookmarkView, ChecksView, DeviceKind,
+        AuthorView, BackupLacks, BackupView, BookmarkView, ChecksView, ContactView, DeviceKind,
         DeviceRemovedView, EntryView, ExplainView, FoundView, FoundedView, HeardView,
-        InboxItemView, InviteView, LeavePreview, LeftTopicView, LogView, Loss, MembersView,
-        NotificationView, NotifyLevel, OperationResult, OperationView, OwnDevicesView,
-        OwnedTopicView, PairingOffer, PeerView, PersonView, PostView, ProfileView, RemovalView,
-        RequestView, SentView, StatusView, SyncView, TicketPreview, TicketView, TopicPreferences,
-        TopicView,
+        InboxItemView, InviteView, InvitedView, LeavePreview, LeftTopicView, LogView, Loss,
+        MembersView, NotificationView, NotifyLevel, OperationResult, OperationView, OwnDevicesView,
+        OwnedTopicView, PairingOffer, PeerView, PersonView, PostView, PresenceView, ProfileView,
+        ReceiptsView, RemovalView, RequestView, SentView, StatusView, SyncView, TicketPreview,
+        TicketView, TopicPreferences, TopicView, UnreadView,
     },
 };
 
@@ -42,13 +42,17 @@ requests! {
 
     /// Joins a public topic and begins to look for its members. Joining again changes nothing.
     /// Without a node it is noted, and the next node joins. Without `public`, the name of a joined
-    /// private topic means that one.
+    /// private topic means that one. `spelling` is the name as it was typed, which a node keeps as the title.
     ///
     /// # Errors
     /// [`Code::Refused`] without `public` for a name that was private here or has an `@`;
     /// [`Code::Network`], [`Code::Database`] and its kin, [`Code::Closed`].
-    "topic.join" [Window] TopicJoin { topic: TopicRef, #[serde(default)] public: bool } -> TopicView,
-    pub fn join_topic = local.join(&topic, public);
+    "topic.join" [Window] TopicJoin {
+        topic: TopicRef,
+        #[serde(default)] public: bool,
+        #[serde(default)] spelling: Option<String>,
+    } -> TopicView,
+    pub fn join_topic = local.join(&topic, public, spelling.as_deref());
 
     /// Leaves a topic on all devices. Its posts and its keys stay in the database.
     ///
@@ -86,7 +90,7 @@ requests! {
     "topic.sync" [] TopicSync { #[serde(default)] topic: Option<TopicRef>, timeout_ms: u64 } -> Vec<SyncView>,
     pub fn sync = local.node()?.sync(topic.as_ref(), timeout_ms);
 
-    /// The joined topics, by name.
+    /// The joined topics, by name. Private topics and talks have their last post.
     ///
     /// # Errors
     /// [`Code::Database`], [`Code::Closed`].
@@ -118,10 +122,22 @@ requests! {
     } -> (),
     pub fn set_topic_preferences = local.node()?.set_topic_preferences(&topic, is_muted, notify);
 
+    /// Gives a topic a title on all devices of this person, or removes it. For a talk it names the person.
+    ///
+    /// # Errors
+    /// [`Code::Usage`] unless it is one short line; [`Code::NotJoined`], [`Code::NoNode`],
+    /// [`Code::DiskFull`] and its kin.
+    "topic.set_nickname" [Window] TopicSetNickname {
+        topic: TopicRef,
+        #[serde(default)] nickname: Option<String>,
+    } -> TopicView,
+    pub fn set_topic_nickname = local.node()?.set_topic_nickname(&topic, nickname.as_deref());
+
     // Private topics
 
     /// Founds a private topic. When it returns `Ok`, the topic and its keys are on the disk. This
     /// profile calls it `local_name`; by default `name`, with a number if another private topic has that.
+    /// `spelling` is the name as it was typed, which all members see as the title.
     ///
     /// # Errors
     /// [`Code::Refused`] if another private topic has `local_name`; [`Code::NoNode`],
@@ -129,15 +145,16 @@ requests! {
     "topic.create" [Window] TopicCreate {
         name: TopicName,
         #[serde(default)] local_name: Option<TopicName>,
+        #[serde(default)] spelling: Option<String>,
     } -> TopicView,
-    pub fn create_as = local.node()?.create_private(name, local_name);
+    pub fn create_as = local.node()?.create_private(name, local_name, spelling.as_deref());
 
     /// Gives a private topic another name, for this person alone.
     ///
     /// # Errors
     /// [`Code::Refused`] if another private topic has the name; [`Code::NotPrivate`],
     /// [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.rename" [Window] TopicRename { topic: TopicRef, name: TopicName } -> TopicView,
+    "topic.rename" [] TopicRename { topic: TopicRef, name: TopicName } -> TopicView,
     pub fn rename = local.node()?.rename(&topic, name);
 
     /// Founds a private topic and invites everybody who is in `from`, but those `without`.
@@ -150,8 +167,9 @@ requests! {
         from: TopicRef,
         #[serde(default)] without: Vec<AuthorId>,
         #[serde(default)] local_name: Option<TopicName>,
+        #[serde(default)] spelling: Option<String>,
     } -> FoundedView,
-    pub fn create_from = local.node()?.create_from(name, &from, &without, local_name);
+    pub fn create_from = local.node()?.create_from(name, &from, &without, local_name, spelling.as_deref());
 
     /// What a ticket claims, and its safety words. Nothing is sent, and nothing changes.
     ///
@@ -183,6 +201,14 @@ requests! {
         #[serde(default)] label: Option<String>,
     } -> TicketView,
     pub fn invite_labelled = local.node()?.invite(&topic, once, expires_at, label.as_deref());
+
+    /// Sends a person a request to join a private topic, through a talk or a topic that both share.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] if they share none; [`Code::Refused`] for a member, a talk, and who may not
+    /// invite; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
+    "topic.invite_person" [Window] TopicInvitePerson { topic: TopicRef, person: AuthorId } -> InvitedView,
+    pub fn invite_person = local.node()?.invite_person(&topic, person);
 
     /// The open invites of a private topic; with `all`, the closed ones too.
     ///
@@ -466,7 +492,7 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "thread" [Window] Thread { topic: TopicRef, id: EventId } -> Vec<PostView>,
-    pub fn thread = local.stored().thread(&topic, id);
+    pub fn thread = local.thread(&topic, id);
 
     /// Those of the ids that are posts which the topic holds, in any order; at most
     /// `PAGE_POSTS_MAX`.
@@ -474,7 +500,14 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "posts" [Window] Posts { topic: TopicRef, ids: Vec<EventId> } -> Vec<PostView>,
-    pub fn posts = local.stored().posts(&topic, ids);
+    pub fn posts = local.posts(&topic, ids);
+
+    /// Which people have confirmed an own event: a post, a reaction or a write.
+    ///
+    /// # Errors
+    /// [`Code::NoEvent`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "receipts" [Window] Receipts { topic: TopicRef, id: EventId } -> ReceiptsView,
+    pub fn receipts = local.receipts(&topic, id);
 
     /// The post of the topic that is meant, deleted or not.
     ///
@@ -482,14 +515,14 @@ requests! {
     /// [`Code::NoEvent`] if there is none, [`Code::Ambiguous`] if there are several, which it
     /// names; [`Code::NotJoined`], [`Code::Database`].
     "find_post" [] FindPost { topic: TopicRef, id: EventRef } -> PostView,
-    pub fn find_post = local.stored().find_post(&topic, id);
+    pub fn find_post = local.find_post(&topic, id);
 
     /// Posts that match, newest first. A post is found from the moment on at which it is stored.
     ///
     /// # Errors
     /// [`Code::Query`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "search" [Window] Search(query: FindQuery) -> Vec<FoundView>,
-    pub fn search = local.stored().search(&query);
+    pub fn search = local.search(&query);
 
     /// What others wrote for this author in all joined topics, newest first: mentions, answers and
     /// reactions.
@@ -497,7 +530,7 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "inbox" [Window] Inbox(query: InboxQuery) -> Vec<InboxItemView>,
-    pub fn inbox = local.stored().flagged_inbox(query);
+    pub fn inbox = local.inbox(query);
 
     /// Marks items of the inbox as read on all devices: these, and all that arrived up to `until`.
     ///
@@ -516,6 +549,13 @@ requests! {
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "notifications" [] Notifications { topic: TopicRef, ids: Vec<EventId> } -> Vec<NotificationView>,
     pub fn notifications = local.stored().notifications(&topic, ids);
+
+    /// How much waits for the user: the number for a tray or a badge.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    "unread" [] Unread -> UnreadView,
+    pub fn unread = local.stored().unread();
 
     /// Notes that a topic was read up to and including this post.
     ///
@@ -601,6 +641,23 @@ requests! {
     "person" [Window] Person { author: AuthorId } -> PersonView,
     pub fn person = local.person(author);
 
+    /// The people who share a private topic or a talk with the user, and those with a nickname, by key.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::Database`].
+    "contact.list" [Window] ContactList -> Vec<ContactView>,
+    pub fn contacts = local.node()?.contacts();
+
+    /// Gives a person a name on all devices of the user, or removes it. Nobody else sees it.
+    ///
+    /// # Errors
+    /// [`Code::Usage`] unless it is one short line; [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    "contact.set_nickname" [Window] ContactSetNickname {
+        author: AuthorId,
+        #[serde(default)] nickname: Option<String>,
+    } -> (),
+    pub fn set_nickname = local.node()?.set_nickname(author, nickname.as_deref());
+
     /// The author that is meant by `npub1...`, at least the first eight hexadecimal digits of a
     /// key, or a name; `None` if nobody is.
     ///
@@ -630,6 +687,28 @@ requests! {
     /// [`Code::Database`].
     "muted" [Window] Muted -> Vec<AuthorView>,
     pub fn muted = local.stored().muted();
+
+    /// Who is online and who is typing in the private topics.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::Database`].
+    "presence" [Window] Presence -> PresenceView,
+    pub fn presence = local.node()?.presence();
+
+    /// Tells a private topic that the user has pressed a key, or with `false` that they have stopped. Typing
+    /// ends by itself after 6 s. Does nothing if this device does not share typing.
+    ///
+    /// # Errors
+    /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
+    "typing" [Window] Typing { topic: TopicRef, is_typing: bool } -> (),
+    pub fn set_typing = local.node()?.set_typing(&topic, is_typing);
+
+    /// Sets whether this device sends and shows typing. It does until this says otherwise.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    "typing.share" [Window] TypingShare { is_on: bool } -> (),
+    pub fn share_typing = local.node()?.share_typing(is_on);
 
     // Long operations
 

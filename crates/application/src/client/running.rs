@@ -7,7 +7,7 @@ use kukuri_domain::{EventId, TopicId, TopicRef};
 
 use tokio::task::JoinSet;
 
-use super::{NodeEvents, Profile, Stored, TopicEvents};
+use super::{NodeEvents, Profile, Stored, TopicEvents, delivery::Deliveries};
 use crate::{
     Failure,
     devices::Devices,
@@ -74,6 +74,7 @@ impl Running {
                 clock: ports.clock.clone(),
                 profile,
                 safety_words: Default::default(),
+                founded_names: Default::default(),
             },
             operations: Operations::new(engine.clone()),
             engine,
@@ -91,7 +92,7 @@ impl Running {
         topics.retain(|topic| !topic.keys().is_of_devices());
         let views = stream::iter(topics).map(|handle| async move { handle.view().await });
         let mut views: Vec<TopicView> = views.buffered(VIEWS_AT_ONCE).try_collect().await?;
-        self.name_talks(&mut views).await?;
+        self.describe(&mut views).await?;
         Ok(views)
     }
 
@@ -101,7 +102,7 @@ impl Running {
 
     pub(super) async fn view(&self, topic: &TopicHandle) -> Result<TopicView, Failure> {
         let mut view = [topic.view().await?];
-        self.name_talks(&mut view).await?;
+        self.describe(&mut view).await?;
         let [view] = view;
         Ok(view)
     }
@@ -119,7 +120,23 @@ impl Running {
         };
         let author = handle.own_author();
         let post = PostView::bare(posted.event, self.stored.now(), posted.state);
-        Ok(PostView { author, ..post })
+        Ok(self
+            .just_posted(handle.keys().id, PostView { author, ..post })
+            .await)
+    }
+
+    /// Completes the view of a post that was stored a moment ago.
+    pub(super) async fn just_posted(&self, topic: TopicId, mut post: PostView) -> PostView {
+        let completing = async {
+            let deliveries = Deliveries::new(&self.stored, Some(self));
+            post.delivery = Some(deliveries.unconfirmed(topic).await?);
+            self.stored.add_parents(topic, &mut [&mut post]).await
+        };
+        // An error would make the caller post it again.
+        if let Err(failure) = Box::pin(completing).await {
+            tracing::warn!(why = %failure.in_one_line(), "failed to read what stands beside a new post");
+        }
+        post
     }
 
     pub(super) async fn edit(

@@ -10,7 +10,10 @@ use kukuri_domain::{
     UnixMs, event, search::SearchQuery, topic::Visibility,
 };
 
-use super::{Before, FindQuery, InboxQuery, Profile, ReadQuery, safety_words::SafetyWordsCache};
+use super::{
+    Before, FindQuery, InboxQuery, Profile, ReadQuery, safety_words::SafetyWordsCache,
+    titles::FoundedNames,
+};
 use crate::{
     Code, Failure,
     engine::Roster,
@@ -38,6 +41,7 @@ pub(crate) struct Stored {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) profile: Profile,
     pub(crate) safety_words: SafetyWordsCache,
+    pub(crate) founded_names: FoundedNames,
 }
 
 impl Stored {
@@ -116,13 +120,13 @@ impl Stored {
         Ok(view)
     }
 
-    /// Adds to the views of private topics the epoch that the log names, and the other person of a talk.
+    /// Adds to the views of private topics the epoch that the log names, and describes all.
     async fn complete(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         if views
             .iter()
             .all(|view| view.visibility == Visibility::Public)
         {
-            return Ok(());
+            return self.describe(views).await;
         }
         for group in self.book.groups().await? {
             if let Some(view) = views
@@ -134,7 +138,7 @@ impl Stored {
                 view.epoch = best.epoch;
             }
         }
-        self.name_talks(views).await
+        self.describe(views).await
     }
 
     pub(super) async fn read(
@@ -158,21 +162,20 @@ impl Stored {
 
     pub(super) async fn thread(
         &self,
-        topic: &TopicRef,
+        topic: TopicId,
         root: EventId,
     ) -> Result<Vec<PostView>, Failure> {
-        let (topic, reader) = (self.find_readable(topic).await?.id, self.profile.author);
-        let limit = PAGE_POSTS_MAX;
+        let (limit, reader) = (PAGE_POSTS_MAX, self.profile.author);
         let posts = self.store.thread(topic, root, limit, reader).await?;
         Ok(posts.into_iter().map(PostView::from).collect())
     }
 
     pub(super) async fn posts(
         &self,
-        topic: &TopicRef,
+        topic: TopicId,
         mut ids: Vec<EventId>,
     ) -> Result<Vec<PostView>, Failure> {
-        let (topic, reader) = (self.find_readable(topic).await?.id, self.profile.author);
+        let reader = self.profile.author;
         ids.truncate(PAGE_POSTS_MAX as usize);
         let posts = self.store.posts_by_id(topic, ids, reader).await?;
         Ok(posts.into_iter().map(PostView::from).collect())
@@ -180,10 +183,10 @@ impl Stored {
 
     pub(super) async fn find_post(
         &self,
-        topic: &TopicRef,
+        joined: &JoinedTopic,
         post: EventRef,
     ) -> Result<PostView, Failure> {
-        let (joined, reader) = (self.find_readable(topic).await?, self.profile.author);
+        let reader = self.profile.author;
         let matches = self
             .store
             .posts_within(joined.id, post.ids(), MATCHES_MAX, reader)
@@ -254,8 +257,11 @@ impl Stored {
         Ok(found.into_iter().filter_map(view).collect())
     }
 
-    pub(super) async fn inbox(&self, query: InboxQuery) -> Result<Vec<InboxItemView>, Failure> {
-        let topics = self.joined().await?;
+    pub(super) async fn inbox(
+        &self,
+        topics: &[JoinedTopic],
+        query: InboxQuery,
+    ) -> Result<Vec<InboxItemView>, Failure> {
         let ids: Vec<TopicId> = topics.iter().map(|topic| topic.id).collect();
         let limit = query.limit.min(PAGE_POSTS_MAX);
         let (reader, before) = (self.profile.author, query.before);
@@ -372,7 +378,7 @@ impl Stored {
         self.clock.now().unix
     }
 
-    async fn view(&self, topic: JoinedTopic) -> Result<TopicView, Failure> {
+    pub(super) async fn view(&self, topic: JoinedTopic) -> Result<TopicView, Failure> {
         let reader = self.profile.author;
         let summary = self.store.summary(topic.id, reader).await?;
         Ok(TopicView {
@@ -385,6 +391,10 @@ impl Stored {
             epoch: topic.epoch,
             standing: None,
             talk: None,
+            title: None,
+            original_title: None,
+            notify: None,
+            last_post: None,
             state: None,
             neighbours: 0,
             complete_since: summary.complete_since(),
@@ -410,6 +420,7 @@ fn mention(found: SearchHit) -> InboxItem {
         by: post.event.author(),
         name: post.name.clone(),
         others: 0,
+        reaction: None,
         post,
     }
 }

@@ -8,7 +8,7 @@ use super::{Running, Stored, apart, members::naming, names::check_name};
 use crate::{
     Failure,
     invitations::{all_received, all_talks, newest_request},
-    views::{FoundedView, InvitedView, RequestView, TalkView, TopicView},
+    views::{Changed, FoundedView, InvitedView, NodeEvent, RequestView, TalkView, TopicView},
 };
 
 impl Running {
@@ -31,6 +31,7 @@ impl Running {
 
     pub(super) async fn decline_request(&self, id: EventId) -> Result<(), Failure> {
         self.talks.decline(id).await?;
+        self.engine.broadcast(NodeEvent::changed(Changed::Inbox));
         self.devices.changed();
         Ok(())
     }
@@ -41,16 +42,18 @@ impl Running {
         from: &TopicRef,
         without: &[AuthorId],
         local_name: Option<TopicName>,
+        spelling: Option<&str>,
     ) -> Result<FoundedView, Failure> {
         let naming = naming(&name, local_name)?;
         let from = self.handle(from).await?;
         let (talks, without) = (self.talks.clone(), without.to_vec());
-        let devices = self.devices.clone();
+        let (devices, founded_as) = (self.devices.clone(), name.clone());
         let founded = apart(async move {
-            let founded = talks.found_from(&name, naming, from, &without, &devices);
+            let founded = talks.found_from(&founded_as, naming, from, &without, &devices);
             founded.await
         });
         let (topic, people) = founded.await?;
+        self.keep_spelling(&topic, &name, spelling).await;
         let mut invited = Vec::new();
         for (person, is_here) in people {
             invited.push(InvitedView {
@@ -59,14 +62,28 @@ impl Running {
             });
         }
         Ok(FoundedView {
-            topic: topic.view().await?,
+            topic: self.view(&topic).await?,
             invited,
         })
     }
 
-    /// Adds to the view of each talk the other person, and where the talk stands.
-    pub(super) async fn name_talks(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
-        self.stored.name_talks(topics).await?;
+    pub(super) async fn invite_person(
+        &self,
+        topic: &TopicRef,
+        person: AuthorId,
+    ) -> Result<InvitedView, Failure> {
+        let topic = self.handle(topic).await?;
+        let (talks, devices) = (self.talks.clone(), self.devices.clone());
+        let is_here = apart(async move { talks.invite(person, &topic, &devices).await }).await?;
+        Ok(InvitedView {
+            author: self.stored.profile_of(person).await?.author,
+            is_here,
+        })
+    }
+
+    /// Like [`Stored::describe`], and adds where each talk stands.
+    pub(super) async fn describe(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
+        self.stored.describe(topics).await?;
         if topics.iter().all(|topic| topic.talk.is_none()) {
             return Ok(());
         }
@@ -87,10 +104,10 @@ impl Running {
 }
 
 impl Stored {
-    /// Adds the other person to the view of each talk.
-    pub(super) async fn name_talks(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
+    /// Adds the other person to the view of each talk, and the titles to all views.
+    pub(super) async fn describe(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
         let talks = all_talks(self.store.as_ref()).await?;
-        for topic in topics {
+        for topic in topics.iter_mut() {
             if let Some(talk) = talks.iter().find(|talk| talk.topic == topic.id) {
                 topic.talk = Some(TalkView {
                     with: self.profile_of(talk.person).await?.author,
@@ -100,7 +117,7 @@ impl Stored {
                 });
             }
         }
-        Ok(())
+        Box::pin(self.add_titles(topics)).await
     }
 
     pub(super) async fn requests(&self) -> Result<Vec<RequestView>, Failure> {

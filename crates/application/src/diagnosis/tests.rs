@@ -12,11 +12,6 @@ use crate::{
     views::{Counters, FlowView, PeerView, SourceReasons, SourceView, StalledView},
 };
 
-const NO_RELAY: RelayView = RelayView {
-    enabled: false,
-    connected: false,
-};
-
 /// A public topic in which everybody was asked and nobody is there.
 pub(crate) fn alone() -> ExplainView {
     let keys = TopicKeys::public("lobby".parse().expect("a name"));
@@ -27,6 +22,10 @@ pub(crate) fn alone() -> ExplainView {
         epoch: keys.epoch,
         standing: None,
         talk: None,
+        title: None,
+        original_title: None,
+        notify: None,
+        last_post: None,
         state: Some(ConnectionState::Alone),
         neighbours: 0,
         posts: 0,
@@ -121,7 +120,11 @@ fn with(mut view: ExplainView, change: impl FnOnce(&mut TopicView)) -> ExplainVi
 
 #[track_caller]
 fn check(view: &ExplainView, expected: Option<Cause>) {
-    assert_eq!(of_topic(view, NO_RELAY, None), expected, "{view:#?}");
+    assert_eq!(
+        of_topic(view, &NetworkStatus::default(), None),
+        expected,
+        "{view:#?}"
+    );
 }
 
 #[test]
@@ -214,7 +217,11 @@ fn a_silent_relay_is_named_where_one_is_used() {
         enabled: true,
         connected,
     };
-    let cause = |connected| of_topic(&silent, relay(connected), None);
+    let network = |connected| NetworkStatus {
+        relay: relay(connected),
+        ..NetworkStatus::default()
+    };
+    let cause = |connected| of_topic(&silent, &network(connected), None);
     assert_eq!(cause(false), Some(Cause::RelayDown));
     assert_eq!(cause(true), Some(Cause::NoWayThrough));
 }
@@ -245,7 +252,13 @@ fn what_is_wrong_on_this_machine_comes_first() {
     );
     check(&stands(Standing::InviteUsed, 0), Some(Cause::InviteUsed));
     check(&stands(Standing::Full, 0), Some(Cause::NotInTopic));
-    let put_off_as = |answer| of_topic(&stands(Standing::Waiting, 0), NO_RELAY, Some(answer));
+    let put_off_as = |answer| {
+        of_topic(
+            &stands(Standing::Waiting, 0),
+            &NetworkStatus::default(),
+            Some(answer),
+        )
+    };
     assert_eq!(put_off_as(Standing::Waiting), Some(Cause::NoLogYet));
     assert_eq!(put_off_as(Standing::InviteUsed), Some(Cause::InviteUsed));
     check(&stands(Standing::Waiting, 0), Some(Cause::NoMemberOnline));
@@ -271,4 +284,32 @@ fn it_is_told_whose_clock_is_wrong() {
 fn frames_of_another_version_are_named() {
     let view = with(connected(), |topic| topic.counters.other_version = 2);
     check(&view, Some(Cause::OtherVersion));
+}
+
+#[test]
+fn a_machine_without_a_network_is_not_said_to_work() {
+    let cause = |view: &ExplainView, listen: &str, addresses: &[&str]| {
+        let addresses = addresses.iter().map(|it| it.parse().expect("an address"));
+        let network = NetworkStatus {
+            listen: vec![listen.parse().expect("a socket")],
+            addresses: addresses.collect(),
+            ..NetworkStatus::default()
+        };
+        of_topic(view, &network, None)
+    };
+    let (any, loopback) = ("0.0.0.0:4001", "127.0.0.1:4001");
+    let (cut_off, works) = (Some(Cause::NoNetwork), Some(Cause::NobodyElse));
+    assert_eq!(cause(&alone(), any, &[]), cut_off);
+    assert_eq!(
+        cause(&alone(), any, &[loopback, "https://relay.example/"]),
+        cut_off
+    );
+    assert_eq!(cause(&alone(), any, &["192.168.1.5:4001"]), works);
+    assert_eq!(cause(&alone(), loopback, &[loopback]), works);
+    // Another node on this machine.
+    assert_eq!(cause(&connected(), any, &[loopback]), None);
+
+    let mut waiting = alone();
+    waiting.topic.standing = Some(Standing::Waiting);
+    assert_eq!(cause(&waiting, any, &[loopback]), cut_off);
 }

@@ -12,7 +12,8 @@ use std::{
 use kukuri_domain::{AuthorId, PeerId, TopicId, TopicKeys, TopicName};
 use tokio::sync::{Notify, OwnedMutexGuard, broadcast};
 
-use crate::views::{AuthorView, NamedTopic, NodeEvent, TopicEvent};
+use crate::topic_names::SPELLING_KEY;
+use crate::views::{AuthorView, Changed, NamedTopic, NodeEvent, TopicEvent};
 
 /// Events of all topics that a subscriber may lag behind before it is told to read again.
 const NEWS_CAPACITY: usize = 4_096;
@@ -166,6 +167,12 @@ impl Audience {
         self.named(self.own)
     }
 
+    /// An author with their name, unless they are muted.
+    pub(super) fn unmuted(&self, author: AuthorId) -> Option<AuthorView> {
+        let muted = self.muted.read().unwrap_or_else(PoisonError::into_inner);
+        (!muted.contains(&author)).then(|| self.named(author))
+    }
+
     fn named(&self, pubkey: AuthorId) -> AuthorView {
         let names = self.names.read().unwrap_or_else(PoisonError::into_inner);
         let name = names.get(&pubkey).cloned();
@@ -175,6 +182,10 @@ impl Audience {
     /// What is shown of something that happened, with the names of those who did it; nothing of
     /// muted authors.
     pub(super) fn shown(&self, mut event: TopicEvent) -> Option<TopicEvent> {
+        if matches!(&event, TopicEvent::Entry { entry } if entry.key.as_str() == SPELLING_KEY) {
+            self.broadcast(NodeEvent::changed(Changed::Names));
+            return None;
+        }
         if let Some(author) = doer(&mut event) {
             let muted = self.muted.read().unwrap_or_else(PoisonError::into_inner);
             if muted.contains(&author.pubkey) {

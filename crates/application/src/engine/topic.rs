@@ -487,9 +487,9 @@ impl TopicHandle {
             peers,
             conclusion: Conclusion::default(),
         };
-        let relay = self.ports.network.status().await.relay;
+        let network = self.ports.network.status().await;
         let put_off_as = self.group.as_ref().and_then(GroupHandle::put_off_as);
-        let cause = diagnosis::of_topic(&explained, relay, put_off_as);
+        let cause = diagnosis::of_topic(&explained, &network, put_off_as);
         explained.conclusion = cause.map(Diagnosis::from).into();
         Ok(explained)
     }
@@ -535,6 +535,10 @@ impl TopicHandle {
             epoch: snapshot.epoch,
             standing: self.group.as_ref().map(GroupHandle::standing),
             talk: None,
+            title: None,
+            original_title: None,
+            notify: None,
+            last_post: None,
             state: Some(snapshot.state),
             neighbours: snapshot.neighbours.len(),
             posts: summary.posts,

@@ -16,14 +16,14 @@ use super::Source;
 
 pub use entries::{EntryPage, EntryStore, StoredEntry};
 pub use log::{
-    COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, ReconcileError, StoredEvent,
+    COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError, StoredEvent,
     horizon_max, kept_bytes,
 };
 pub use preferences::{BookmarkRecord, PreferenceStore, StoredBookmark};
 pub use timeline::{
     DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, InboxItem, InboxReason, LastReply, Page,
-    REACTIONS_COUNTED_MAX, REPLIES_COUNTED_MAX, ReactionCount, ReplySummary, SearchHit, StoredPost,
-    StoredProfile, StoredQuote, Timeline, TopicSummary,
+    REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX, REPLIES_COUNTED_MAX, ReactionCount, ReplySummary,
+    SearchHit, StoredPost, StoredProfile, StoredQuote, Timeline, TopicSummary,
 };
 
 /// A whole store.

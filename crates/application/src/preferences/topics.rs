@@ -1,15 +1,16 @@
 //! Which topics are muted, and which of their posts notify.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::TopicId;
+use kukuri_domain::{TopicId, topic::Visibility};
 
-use super::{PENDING, Reader, Writer};
+use super::{Reader, Writer};
 use crate::{
     Failure,
     devices::json,
     engine::TopicHandle,
     invitations::NOTES,
+    ports::JoinedTopic,
     views::{Changed, NotifyLevel, TopicPreferences},
 };
 
@@ -19,36 +20,59 @@ pub(super) const MUTED: &str = "muted-topic/";
 /// The prefix of a note, before the topic's id.
 const NOTIFY: &str = "notify/";
 
-impl Reader<'_> {
-    /// The preferences of each topic for which the person has ever chosen any, by id.
-    pub(crate) async fn topics(&self) -> Result<Vec<TopicPreferences>, Failure> {
-        let mut muted = self.texts(self.shared, MUTED).await?;
-        let pending = format!("{PENDING}{MUTED}");
-        muted.extend(self.texts(Some(NOTES), &pending).await?);
-        let levels = self.texts(Some(NOTES), NOTIFY).await?;
-        let ids: BTreeSet<&String> = muted.keys().chain(levels.keys()).collect();
-        let preferences = ids.into_iter().filter_map(|id| {
-            // A later version may know more levels.
-            let level = levels
-                .get(id)
-                .and_then(|text| serde_json::from_str(text).ok());
-            Some(TopicPreferences {
-                topic_id: id.parse().ok()?,
-                is_muted: muted.get(id).is_some_and(|text| text == "true"),
-                notify: level.unwrap_or_default(),
-            })
-        });
-        Ok(preferences.collect())
+/// What the person has chosen for their topics.
+pub(crate) struct Choices {
+    muted: BTreeMap<String, String>,
+    levels: BTreeMap<String, String>,
+}
+
+impl Choices {
+    fn is_muted(&self, topic: TopicId) -> bool {
+        let text = self.muted.get(&topic.to_string());
+        text.is_some_and(|text| text == "true")
+    }
+
+    /// The chosen level of a topic, or its default.
+    pub(crate) fn level(&self, topic: TopicId, visibility: Visibility) -> NotifyLevel {
+        let text = self.levels.get(&topic.to_string());
+        // A later version may know more levels.
+        let chosen = text.and_then(|text| serde_json::from_str(text).ok());
+        chosen.unwrap_or(NotifyLevel::default_for(visibility))
     }
 
     /// Which posts of a topic notify: none while it is muted.
-    pub(crate) async fn notify_level(&self, topic: TopicId) -> Result<NotifyLevel, Failure> {
-        let mut all = self.topics().await?.into_iter();
-        Ok(match all.find(|chosen| chosen.topic_id == topic) {
-            Some(chosen) if chosen.is_muted => NotifyLevel::None,
-            Some(chosen) => chosen.notify,
-            None => NotifyLevel::default(),
+    pub(crate) fn notifying(&self, topic: &JoinedTopic) -> NotifyLevel {
+        match self.is_muted(topic.id) {
+            true => NotifyLevel::None,
+            false => self.level(topic.id, topic.visibility),
+        }
+    }
+}
+
+impl Reader<'_> {
+    pub(crate) async fn choices(&self) -> Result<Choices, Failure> {
+        Ok(Choices {
+            muted: self.current(MUTED).await?,
+            levels: self.texts(Some(NOTES), NOTIFY).await?,
         })
+    }
+
+    /// The preferences of each topic for which the person has ever chosen any, by id.
+    pub(crate) async fn topics(&self) -> Result<Vec<TopicPreferences>, Failure> {
+        let choices = self.choices().await?;
+        let joined = self.book.joined().await?.into_iter();
+        let joined: BTreeMap<_, _> = joined.map(|topic| (topic.id, topic.visibility)).collect();
+        let ids = choices.muted.keys().chain(choices.levels.keys());
+        let ids: BTreeSet<TopicId> = ids.filter_map(|id| id.parse().ok()).collect();
+        let preferences = ids.into_iter().map(|id| {
+            let visibility = joined.get(&id).copied().unwrap_or(Visibility::Public);
+            TopicPreferences {
+                topic_id: id,
+                is_muted: choices.is_muted(id),
+                notify: choices.level(id, visibility),
+            }
+        });
+        Ok(preferences.collect())
     }
 }
 

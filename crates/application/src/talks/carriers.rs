@@ -54,7 +54,7 @@ impl Carrier {
         })
     }
 
-    fn has_member(&self, person: AuthorId) -> bool {
+    pub(super) fn has_member(&self, person: AuthorId) -> bool {
         self.members.iter().flatten().any(|one| *one == person)
     }
 }

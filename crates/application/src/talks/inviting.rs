@@ -1,4 +1,4 @@
-//! Sends requests: to talk, and to join a topic that is founded for the people of another one.
+//! Sends requests: to talk, and to join a private topic.
 //!
 //! Must never send two people the same ticket, or one that works twice: a request cannot be taken back.
 
@@ -9,13 +9,14 @@ use kukuri_domain::{
     limits::{INVITATION_MS, TOPIC_PERSONS_MAX},
 };
 
-use super::{Talks, carriers::Carrier};
+use super::{Talks, carriers::Carrier, joined::Phase};
 use crate::{
     Failure,
     catalogue::problems::TalkProblem,
     client::{add_addresses, is_on_loopback},
     devices::Devices,
     engine::TopicHandle,
+    invitations::all_talks,
     membership::{Command, Done},
     topic_names::Naming,
 };
@@ -55,7 +56,37 @@ impl Talks {
         Ok((topic, invited))
     }
 
-    /// Sends `person` a request for the talk `topic`. Fails only if it sent nothing.
+    /// Sends `person` a request to join `topic`: through their talk, or else through a topic that both share.
+    /// Returns whether they are connected there.
+    pub(crate) async fn invite(
+        &self,
+        person: AuthorId,
+        topic: &TopicHandle,
+        devices: &Devices,
+    ) -> Result<bool, Failure> {
+        if topic.group().is_none() {
+            return Err(Failure::not_private(&topic.name()));
+        }
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        if talks.iter().any(|talk| talk.topic == topic.keys().id) {
+            return Err(TalkProblem::InviteToTalk { talk: topic.name() }.into());
+        }
+        if person == self.me() || Carrier::read(topic.clone()).await?.has_member(person) {
+            return Err(TalkProblem::AlreadyMember {
+                topic: topic.name(),
+            }
+            .into());
+        }
+        let talk = self.joined_with(person).await?.into_iter().next();
+        let through = match talk.filter(|talk| talk.phase == Phase::Live) {
+            Some(talk) => vec![Carrier::read(talk.topic).await?],
+            None => self.carriers().await?.for_talk(person).await?,
+        };
+        self.send_request(person, topic, &through, devices).await?;
+        Ok(through.iter().any(|one| one.connected.contains(&person)))
+    }
+
+    /// Sends `person` a request for `topic`. Fails only if it sent nothing.
     pub(super) async fn send_request(
         &self,
         person: AuthorId,

@@ -569,7 +569,7 @@ async fn each_person_of_another_topic_gets_a_ticket_of_their_own() {
     sleep(SETTLE).await;
     let founded = ann
         .client
-        .create_from(name("club"), lobby(), Vec::new(), None);
+        .create_from(name("club"), lobby(), Vec::new(), None, None);
     assert_eq!(founded.await.expect("founded").invited.len(), 2);
     let invites = ann.client.invites(name("club")).await.expect("listed");
     assert_eq!(

@@ -118,10 +118,17 @@ struct Row {
 #[derive(Clone, Default)]
 struct Own {
     sent_to: u32,
-    holders: BTreeSet<PeerId>,
+    holders: BTreeMap<PeerId, UnixMs>,
 }
 
 impl Own {
+    /// Returns whether the peer is a new holder.
+    fn add_holder(&mut self, peer: PeerId, at: UnixMs) -> bool {
+        let is_new = !self.holders.contains_key(&peer);
+        self.holders.entry(peer).or_insert(at);
+        is_new
+    }
+
     fn state(&self) -> PostState {
         let held_by = u32::try_from(self.holders.len()).expect("fewer peers than 2^32");
         PostState {

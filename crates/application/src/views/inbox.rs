@@ -27,6 +27,10 @@ pub struct InboxItemView {
     pub by: AuthorView,
     /// How many others reacted to the same post.
     pub others: u32,
+    /// The latest reaction, which is that of `by`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub reaction: Option<String>,
     /// What they wrote, or to which post they reacted.
     pub post: PostView,
     /// Its id, the same on each device. Another reaction to the post gives it a new one.
@@ -52,6 +56,7 @@ impl InboxItemView {
                 name: item.name,
             },
             others: item.others,
+            reaction: item.reaction,
             post: item.post.into(),
         }
     }

@@ -174,7 +174,7 @@ pub struct DeviceView {
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub since: UnixMs,
-    /// When this node heard of it last; `None` if it has not since it started.
+    /// When this node last saw it online; the present if it is. `None` if it does not know.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub last_seen: Option<UnixMs>,

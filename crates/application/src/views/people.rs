@@ -21,3 +21,17 @@ pub struct PersonView {
     /// Whether the reader has muted them.
     pub is_muted: bool,
 }
+
+/// Somebody whom the user knows, or has given a nickname. Everybody else is a stranger.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct ContactView {
+    /// Who, and what they call themselves.
+    pub author: AuthorView,
+    /// The name that only the user sees.
+    pub nickname: Option<String>,
+    /// Whether they share a private topic or a talk with the user.
+    pub is_known: bool,
+    /// Whether the user, or another known person, is shown under the same name.
+    pub has_namesake: bool,
+}

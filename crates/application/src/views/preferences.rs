@@ -1,22 +1,31 @@
 //! What a person has chosen for a topic, and what follows from it.
 
-use kukuri_domain::{TopicId, TopicName};
+use kukuri_domain::{TopicId, TopicName, topic::Visibility};
 use serde::{Deserialize, Serialize};
 
-use super::PostView;
+use super::{PostView, topics};
 
 /// Which posts of a topic notify.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum NotifyLevel {
     /// Every post of somebody else.
     All,
     /// Posts that mention this person or reply to them.
-    #[default]
     Mine,
     /// No post.
     None,
+}
+
+impl NotifyLevel {
+    /// The level of a topic for which the user has chosen none.
+    pub fn default_for(visibility: Visibility) -> Self {
+        match visibility {
+            Visibility::Private => Self::All,
+            Visibility::Public => Self::Mine,
+        }
+    }
 }
 
 /// A person's choices for one topic.
@@ -40,6 +49,22 @@ pub struct NotificationView {
     pub is_for_me: bool,
     /// The post.
     pub post: PostView,
+    /// The id of its topic.
+    #[serde(default = "topics::unknown_id")]
+    pub topic_id: TopicId,
+    /// The title of its topic.
+    #[serde(default)]
+    pub title: Option<String>,
+    /// Whether its topic is a talk.
+    #[serde(default)]
+    pub is_talk: bool,
+    /// The user's nickname for its author.
+    #[serde(default)]
+    pub nickname: Option<String>,
+    /// Whether it is history: a device of this person has read it, or it was written before this device
+    /// joined the topic.
+    #[serde(default)]
+    pub is_old: bool,
 }
 
 /// What to read again after a change on any device of this person.
@@ -53,4 +78,8 @@ pub enum Changed {
     Preferences,
     /// A draft.
     Drafts,
+    /// A nickname, or the spelling of a topic.
+    Names,
+    /// Who is online or typing.
+    Presence,
 }

@@ -1,23 +1,26 @@
 //! The port `EventLog`: the queries for events, and the writes that go to the writer.
 
-use std::{collections::BTreeSet, ops::Range};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+};
 
 use async_trait::async_trait;
 use kukuri_application::{
     ports::{
-        COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, ReconcileError, StoreError,
-        StoredEvent,
+        COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError,
+        StoreError, StoredEvent,
     },
     sync_set::{Step, SyncSet},
 };
 use kukuri_domain::{
     EventId, EventOrder, PeerId, TopicId, UnixMs, VerifiedEvent, wire::SetSummary,
 };
-use rusqlite::{Connection, params};
+use rusqlite::{Connection, Row, params};
 use tokio::sync::watch;
 
 use crate::{
-    convert::{event_id, ids_column, number, place_of, stored_event},
+    convert::{event_id, from_column, ids_column, number, place_of, stored_event},
     database::Database,
     sql,
     writer::{Write, Written},
@@ -105,6 +108,21 @@ pub(super) const UNSENT: &str = concat!(
     ORDER BY e.created_at, e.ms, e.id
     LIMIT ?2"
 );
+
+pub(super) const OWN: &str = "
+    SELECT o.id FROM json_each(?2) wanted
+    CROSS JOIN own_events o ON o.topic = ?1 AND o.id = unhex(wanted.value)";
+
+pub(super) const RECEIPTS: &str = "
+    SELECT peer, at FROM receipts WHERE topic = ?1 AND event = ?2 ORDER BY peer LIMIT ?3";
+
+fn receipt(row: &Row<'_>) -> rusqlite::Result<Receipt> {
+    let at: Option<i64> = row.get(1)?;
+    Ok(Receipt {
+        peer: PeerId(row.get(0)?),
+        at: at.map(from_column).transpose()?.map(UnixMs),
+    })
+}
 
 #[async_trait]
 impl EventLog for Database {
@@ -214,7 +232,16 @@ impl EventLog for Database {
         peer: PeerId,
         ids: Vec<EventId>,
     ) -> Result<Vec<(EventId, PostState)>, StoreError> {
-        match self.write(Write::Held { topic, peer, ids }).await? {
+        let at = self.now();
+        match self
+            .write(Write::Held {
+                topic,
+                peer,
+                ids,
+                at,
+            })
+            .await?
+        {
             Written::Grown(grown) => Ok(grown),
             _ => unreachable!("holders are answered by what grew"),
         }
@@ -230,6 +257,7 @@ impl EventLog for Database {
             topic,
             peer,
             written,
+            at: self.now(),
         };
         match self.write(complete).await? {
             Written::Grown(mut grown) => {
@@ -238,6 +266,23 @@ impl EventLog for Database {
             }
             _ => unreachable!("holders are answered by what grew"),
         }
+    }
+
+    async fn receipts(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        limit: u32,
+    ) -> Result<BTreeMap<EventId, Vec<Receipt>>, StoreError> {
+        self.read(move |conn| {
+            let own = sql::rows(conn, OWN, params![topic.0, ids_column(&ids)], event_id)?;
+            let of_event = |id: EventId| {
+                let receipts = sql::rows(conn, RECEIPTS, params![topic.0, id.0, limit], receipt)?;
+                Ok((id, receipts))
+            };
+            own.into_iter().map(of_event).collect()
+        })
+        .await
     }
 
     async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError> {

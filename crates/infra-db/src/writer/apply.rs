@@ -52,12 +52,18 @@ pub(super) fn all(
                 ids,
                 neighbours,
             } => sent(conn, topic, ids, *neighbours)?,
-            Write::Held { topic, peer, ids } => held(conn, topic, peer, ids)?,
+            Write::Held {
+                topic,
+                peer,
+                ids,
+                at,
+            } => held(conn, topic, peer, ids, *at)?,
             Write::Complete {
                 topic,
                 peer,
                 written,
-            } => complete(conn, topic, peer, written)?,
+                at,
+            } => complete(conn, topic, peer, written, *at)?,
             Write::Withdraw { topic, after } => {
                 let withdrawn = withdrawal::withdraw(conn, *topic, *after)?;
                 inserted.changes.extend(withdrawn.changes);
@@ -144,8 +150,8 @@ pub(super) fn all(
 const SENT: &str = "UPDATE own_events SET sent_to = ?3 WHERE topic = ?1 AND id = ?2";
 
 const HELD: &str = "
-    INSERT OR IGNORE INTO receipts (topic, event, peer)
-    SELECT topic, id, ?3 FROM own_events WHERE topic = ?1 AND id = ?2";
+    INSERT OR IGNORE INTO receipts (topic, event, peer, at)
+    SELECT topic, id, ?3, ?4 FROM own_events WHERE topic = ?1 AND id = ?2";
 
 const GROW: &str = "UPDATE own_events SET held_by = held_by + 1 WHERE topic = ?1 AND id = ?2";
 
@@ -168,10 +174,11 @@ fn held(
     topic: &TopicId,
     peer: &PeerId,
     ids: &[EventId],
+    at: i64,
 ) -> rusqlite::Result<Written> {
     let mut new = Vec::new();
     for id in ids {
-        if sql::execute(conn, HELD, [topic.0, id.0, peer.0])? > 0 {
+        if sql::execute(conn, HELD, params![topic.0, id.0, peer.0, at])? > 0 {
             new.push(*id);
         }
     }
@@ -180,8 +187,8 @@ fn held(
 
 // What it was noted for already is passed over by the index of receipts.
 const COMPLETE: &str = "
-    INSERT OR IGNORE INTO receipts (topic, event, peer)
-    SELECT o.topic, o.id, ?2 FROM own_events o CROSS JOIN events e ON e.id = o.id
+    INSERT OR IGNORE INTO receipts (topic, event, peer, at)
+    SELECT o.topic, o.id, ?2, ?5 FROM own_events o CROSS JOIN events e ON e.id = o.id
     WHERE o.topic = ?1 AND e.created_at * 1000 + e.ms >= ?3 AND e.created_at * 1000 + e.ms < ?4
     RETURNING event";
 
@@ -191,9 +198,10 @@ fn complete(
     topic: &TopicId,
     peer: &PeerId,
     written: &Range<UnixMs>,
+    at: i64,
 ) -> rusqlite::Result<Written> {
     let (start, end) = (to_column(written.start.0), to_column(written.end.0));
-    let values = params![topic.0, peer.0, start, end];
+    let values = params![topic.0, peer.0, start, end, at];
     count_holder(conn, topic, sql::rows(conn, COMPLETE, values, event_id)?)
 }
 

@@ -90,7 +90,7 @@ async fn the_database_of_a_newer_program_is_refused() {
                 error,
                 StoreError::NewerSchema {
                     found: 14,
-                    known: 13
+                    known: 14
                 }
             ),
             "{error}"

@@ -2,8 +2,8 @@
 //! when that does not work.
 //!
 //! `fixtures/schema-N.db` was made by the program whose schema was N, with the same content in
-//! each; `schema-12.db` is `schema-11.db` after migration 12. To add a schema, check in a file of the
-//! one before it.
+//! each; those of schemas 12 and 13 are the one before after that migration. To add a schema, check
+//! in a file of the one before it.
 
 use std::{
     fs,
@@ -34,7 +34,7 @@ const CONVERSATION: TopicId = TopicId([4; 32]);
 const EDITS: TopicId = TopicId([5; 32]);
 
 /// The newest schema, of which there is no fixture.
-const KNOWN: i64 = 13;
+const KNOWN: i64 = 14;
 
 fn fixture_of(schema: i64) -> PathBuf {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
@@ -145,6 +145,10 @@ async fn what_the_fixtures_hold(db: &Database) {
     ];
     assert_eq!(texts, expected);
     assert_eq!((posts[2].state.sent_to, posts[2].state.held_by), (3, 1));
+    let held = posts[2].event.id();
+    let receipts = db.receipts(TOPIC, vec![held], 9).await.expect("receipts");
+    let times = Vec::from_iter(receipts[&held].iter().map(|receipt| receipt.at));
+    assert_eq!(times, [None]);
     for stored in posts {
         stored.event.verify().expect("not a byte was changed");
     }

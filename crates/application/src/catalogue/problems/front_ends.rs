@@ -22,9 +22,6 @@ problems! {
         NodeOfOtherProgram => InUse,
             "another program runs the node of this profile",
             "このプロファイルのノードは別のプログラムが動かしています";
-        NoFileDialog => Unexpected,
-            "kukuri has no dialog for files on this system yet; type the path",
-            "このシステムではまだファイルを選ぶ画面を使えません。パスを入力してください";
         SecretAsAuthorName { found: Secret } => Usage,
             "this is {found}, not a name",
             "これは{found}で、名前ではありません";

@@ -111,6 +111,9 @@ problems! {
         BadLabel { limit: usize } => Usage,
             "a label is one line of 1 to {limit} characters",
             "ラベルは 1〜{limit} 文字の 1 行にしてください";
+        BadNickname { limit: usize } => Usage,
+            "a nickname is one line of at most {limit} characters",
+            "呼び名は {limit} 文字までの 1 行にしてください";
         EmptyEntryKey => Empty, "a key has at least one character", "キーには 1 文字以上が必要です";
         LongEntryKey { bytes: usize } => TooLong,
             "a key has at most {ENTRY_KEY_BYTES_MAX} bytes in UTF-8, this one has {bytes}",

@@ -35,6 +35,9 @@ problems! {
             "you know nobody else in #{topic}",
             "#{topic} には、ほかに知っている人がいません",
             remedy = TopicRemedy::CreateTopicAlone;
+        AlreadyMember { topic: TopicName } => Refused,
+            "this person is in #{topic} already",
+            "この人はすでに #{topic} のメンバーです";
         InviteToTalk { talk: TopicName } => Refused,
             "{talk} is for two people",
             "{talk} は二人だけの会話です",

@@ -1,6 +1,6 @@
 //! The event log: what a topic holds, who has received own events, and the sync set.
 
-use std::ops::Range;
+use std::{collections::BTreeMap, ops::Range};
 
 use async_trait::async_trait;
 use kukuri_domain::{
@@ -115,6 +115,18 @@ pub trait EventLog: Send + Sync {
         written: Range<UnixMs>,
     ) -> Result<Vec<(EventId, PostState)>, StoreError>;
 
+    /// The receipts of those of `ids` that were written here: for each event the first `limit` by peer.
+    /// An event that nobody has confirmed has an empty list.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn receipts(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        limit: u32,
+    ) -> Result<BTreeMap<EventId, Vec<Receipt>>, StoreError>;
+
     /// Own [live](Self::get_live) events that were never broadcast to anyone, oldest first, at most
     /// `limit`.
     ///
@@ -189,6 +201,15 @@ pub struct PostState {
     pub sent_to: u32,
     /// Distinct peers that said they hold it.
     pub held_by: u32,
+}
+
+/// A peer's confirmation that it holds an own event.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Receipt {
+    /// The peer.
+    pub peer: PeerId,
+    /// When its first confirmation was stored. Earlier releases stored no time.
+    pub at: Option<UnixMs>,
 }
 
 /// An event of a topic with what this node knows about it.

@@ -252,7 +252,12 @@ pub struct ReactionCount {
     pub count: u32,
     /// The reader's own reaction.
     pub own: Option<EventId>,
+    /// The first [`REACTORS_NAMED_MAX`] of the authors by key, each with their name if it is known.
+    pub by: Vec<(AuthorId, Option<String>)>,
 }
+
+/// The most authors that are listed for one reaction.
+pub const REACTORS_NAMED_MAX: usize = 20;
 
 /// The most replies that are counted in one thread.
 pub const REPLIES_COUNTED_MAX: u32 = 1_000;
@@ -334,6 +339,8 @@ pub struct InboxItem {
     pub name: Option<String>,
     /// How many others reacted to the same post.
     pub others: u32,
+    /// The content of the latest reaction; `None` for a post.
+    pub reaction: Option<String>,
     /// Their post, or the post that they reacted to.
     pub post: StoredPost,
 }

@@ -30,6 +30,7 @@ where
     topics_are_apart(&*make().await).await;
     missing_and_get_divide_the_ids(&*make().await).await;
     own_events_count_where_they_are(&*make().await).await;
+    receipts_name_the_holders_of_own_events(&*make().await).await;
     unsent_events_are_the_own_ones_that_nobody_got(&*make().await).await;
     large_batches_are_taken(&*make().await).await;
     a_closed_store_says_so(&*make().await).await;
@@ -313,6 +314,32 @@ async fn own_events_count_where_they_are(store: &impl EventLog) {
     assert_eq!(states, [state(0, 0), state(3, 2), state(2, 2)]);
     let got = store.get(TOPIC, vec![own]).await.expect("get");
     assert_eq!(got[0].state, state(2, 2));
+}
+
+async fn receipts_name_the_holders_of_own_events(store: &impl EventLog) {
+    let events = events(4);
+    put(store, TOPIC, &events[..3], Origin::Local).await;
+    put(store, TOPIC, &events[3..], Origin::Peer).await;
+    let (all, [first, second]) = (ids(&events), [PeerId([3; 32]), PeerId([4; 32])]);
+    let held = store.record_held(TOPIC, second, vec![all[0], all[3]]);
+    held.await.expect("record_held");
+    let synced = store.record_synced(TOPIC, first, BASE..UnixMs(BASE.0 + 2));
+    synced.await.expect("record_synced");
+
+    let now = store.get(TOPIC, vec![all[0]]).await.expect("get")[0].received_at;
+    let holders = async |topic, limit| {
+        let receipts = store.receipts(topic, all.clone(), limit).await;
+        let receipts = receipts.expect("receipts");
+        assert!(receipts.values().flatten().all(|one| one.at >= Some(now)));
+        let peers = |id| Some(Vec::from_iter(receipts.get(id)?.iter().map(|one| one.peer)));
+        Vec::from_iter(all.iter().map(peers))
+    };
+    let both = Some(vec![first, second]);
+    let (one, nobody) = (Some(vec![first]), Some(vec![]));
+    let expected = [both, one.clone(), nobody.clone(), None];
+    assert_eq!(holders(TOPIC, 9).await, expected);
+    assert_eq!(holders(TOPIC, 1).await, [one.clone(), one, nobody, None]);
+    assert_eq!(holders(OTHER, 9).await, [None, None, None, None]);
 }
 
 async fn unsent_events_are_the_own_ones_that_nobody_got(store: &impl EventLog) {

@@ -1,6 +1,9 @@
 //! The fake's event log. It computes the sync set from the rules after every write.
 
-use std::{collections::BTreeSet, ops::Range};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+};
 
 use async_trait::async_trait;
 use kukuri_domain::{
@@ -16,8 +19,8 @@ use tokio::sync::watch;
 use super::{MemoryStore, Row, State, StoreFault, Topic};
 use crate::{
     ports::{
-        COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, ReconcileError, StoreError,
-        StoredEvent, horizon_max, kept_bytes,
+        COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError,
+        StoreError, StoredEvent, horizon_max, kept_bytes,
     },
     sync_set::{Step, SyncSet},
 };
@@ -125,11 +128,12 @@ impl EventLog for MemoryStore {
         peer: PeerId,
         ids: Vec<EventId>,
     ) -> Result<Vec<(EventId, PostState)>, StoreError> {
+        let now = self.clock.now().unix;
         self.write(topic, |t| {
             let mut grown = Vec::new();
             for id in ids {
                 if let Some(own) = t.own_mut(&id)
-                    && own.holders.insert(peer)
+                    && own.add_holder(peer, now)
                 {
                     grown.push((id, own.state()));
                 }
@@ -144,7 +148,27 @@ impl EventLog for MemoryStore {
         peer: PeerId,
         written: Range<UnixMs>,
     ) -> Result<Vec<(EventId, PostState)>, StoreError> {
-        self.write(topic, |t| t.record_synced(peer, written))
+        let now = self.clock.now().unix;
+        self.write(topic, |t| t.record_synced(peer, written, now))
+    }
+
+    async fn receipts(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        limit: u32,
+    ) -> Result<BTreeMap<EventId, Vec<Receipt>>, StoreError> {
+        self.read(topic, |t| {
+            let of_event = |id: EventId| {
+                let holders = t.row(&id)?.own.as_ref()?.holders.iter();
+                let receipts = holders.map(|(peer, at)| Receipt {
+                    peer: *peer,
+                    at: Some(*at),
+                });
+                Some((id, receipts.take(limit as usize).collect()))
+            };
+            ids.into_iter().filter_map(of_event).collect()
+        })
     }
 
     async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError> {
@@ -310,13 +334,14 @@ impl Topic {
         &mut self,
         peer: PeerId,
         written: Range<UnixMs>,
+        now: UnixMs,
     ) -> Vec<(EventId, PostState)> {
         let own = self.rows.iter_mut().rev();
         let own = own.filter(|(order, _)| written.contains(&order.at()));
         let own = own.filter_map(|(order, row)| Some((order.id, row.own.as_mut()?)));
         let mut grown = Vec::new();
         for (id, own) in own {
-            if own.holders.insert(peer) {
+            if own.add_holder(peer, now) {
                 grown.push((id, own.state()));
             }
         }

@@ -15,8 +15,9 @@ use kukuri_domain::{
 
 use super::{MemoryStore, Row, State, Topic};
 use crate::ports::{
-    DELETED_SHOWN_MS, Edited, InboxItem, InboxReason, LastReply, Page, ReactionCount, ReplySummary,
-    SearchHit, StoreError, StoredPost, StoredProfile, Timeline, TopicSummary,
+    DELETED_SHOWN_MS, Edited, InboxItem, InboxReason, LastReply, Page, REACTORS_NAMED_MAX,
+    ReactionCount, ReplySummary, SearchHit, StoreError, StoredPost, StoredProfile, Timeline,
+    TopicSummary,
 };
 
 #[async_trait]
@@ -422,6 +423,10 @@ impl State {
                         by: last.event.author(),
                         name: self.name(last.event.author()),
                         others,
+                        reaction: match last.event.meaning() {
+                            Meaning::Reaction { content, .. } => Some(content.to_owned()),
+                            _ => None,
+                        },
                         post: self.seen(t, post, reader),
                     }),
             );
@@ -520,10 +525,14 @@ impl State {
                     content: content.to_owned(),
                     count: 0,
                     own: None,
+                    by: Vec::new(),
                 });
             }
             if let Some(last) = counts.last_mut() {
                 last.count += 1;
+                if last.by.len() < REACTORS_NAMED_MAX {
+                    last.by.push((author, self.name(author)));
+                }
                 last.own = last.own.or((author == reader).then(|| row.event.id()));
             }
         }

@@ -283,7 +283,7 @@ async fn ask_about_talks(client: &Client) {
         client.accept_request(nothing, None).await.map(drop),
         client.decline_request(nothing).await,
         client
-            .create_from(name, &lobby(), vec![stranger], None)
+            .create_from(name, &lobby(), vec![stranger], None, None)
             .await
             .map(drop),
     ] {
@@ -328,6 +328,10 @@ const OF_OTHERS: &[&str] = &[
     r#"{"jsonrpc":"2.0","id":64,"method":"inbox.mark_read","params":{"ids":["0a0a0a0a0a0a0a0a"],"until":1}}"#,
     r#"{"jsonrpc":"2.0","id":65,"method":"notifications","params":{"topic":"tea","ids":[]}}"#,
     r#"{"jsonrpc":"2.0","id":66,"method":"topic.owned","params":{}}"#,
+    r#"{"jsonrpc":"2.0","id":67,"method":"unread"}"#,
+    r#"{"jsonrpc":"2.0","id":68,"method":"topic.set_nickname","params":{"topic":"tea","nickname":"Tea room"}}"#,
+    r#"{"jsonrpc":"2.0","id":69,"method":"contact.set_nickname","params":["0303030303030303030303030303030303030303030303030303030303030303","Oma"]}"#,
+    r#"{"jsonrpc":"2.0","id":70,"method":"contact.list"}"#,
     r#"{"jsonrpc":"2.0","id":28,"method":"no.such","params":{"topic":"tea"}}"#,
     r#"{"jsonrpc":"2.0","id":29,"method":"event","params":{}}"#,
     r#"{"jsonrpc":"2.0","id":30,"method":"Post","params":{}}"#,

@@ -237,7 +237,6 @@ type PrivateCommands =
   | "take_link"
   | "find_secret"
   | "take_dropped"
-  | "topic.rename"
   | "topic.leave_preview"
   | "topic.accept"
   | "topic.invites"
@@ -310,13 +309,6 @@ export function privateAnswers(world: World): Answers {
       if (text === null) return null;
       const secret = secretIn(text);
       return { secret, ticket: secret === "ticket" ? text : null };
-    },
-    "topic.rename": ({ topic, name }) => {
-      if (freeName(name) !== name) fail("usage", `you have a topic called ${name}`);
-      const renamed = { ...(world.topics.get(topic) ?? fail("not_joined", topic)), name };
-      world.topics.set(topic, renamed);
-      world.emit({ topic, type: "topic_joined" });
-      return renamed;
     },
     "topic.leave_preview": ({ topic }) => {
       const members = world.rosters.get(topic)?.members ?? [];

@@ -99,6 +99,15 @@ pub(super) async fn check(store: &impl EventStore) {
     assert_eq!(items[0].topic, OTHER);
     assert_eq!(items[2].at, UnixMs(BASE.0 + 19_000));
     assert_eq!(items[2].post.reactions.len(), 2);
+    let reactions = Vec::from_iter(items.iter().map(|item| item.reaction.as_deref()));
+    assert_eq!(reactions, [None, Some("+"), Some("同感"), None, None, None]);
+    let mut approving = [READER, 2, 3].map(|who| (author(who), None));
+    approving.sort();
+    assert_eq!(items[2].post.reactions[0].by, approving);
+    let named = tagged(3, 0, &[], r#"{"name":"Mika"}"#, 26);
+    put(store, OTHER, &[named], Origin::Peer).await;
+    let by = read(store, 9, None).await[2].post.reactions[1].by.clone();
+    assert_eq!(by, [(author(3), Some("Mika".to_owned()))]);
     assert_seen(&read(store, 2, None).await, &all[..2]);
     assert_seen(&read(store, 2, Some(items[1].at)).await, &all[2..4]);
 

@@ -1,0 +1,251 @@
+//! Notifications and the unread count of a node, in whichever process it runs.
+//!
+//! Owns their pace: a flood is one notification for each topic and second. The requests `notifications`,
+//! `request.list` and `unread` decide what is reported.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, VecDeque},
+    mem,
+    time::Duration,
+};
+
+use futures_util::{
+    StreamExt as _,
+    stream::{self, BoxStream},
+};
+use kukuri_domain::{EventId, TopicId, TopicRef};
+use tokio::time::{Instant, timeout_at};
+
+use super::{Client, NodeEvents, PAGE_POSTS_MAX};
+#[cfg(doc)]
+use crate::Code;
+use crate::{
+    Failure,
+    views::{
+        Alert, Arrival, AuthorView, Changed, NodeEvent, Notice, NoticeKind, TopicEvent, one_line,
+    },
+};
+
+/// How long an event waits for those that belong to it, such as the name of a post's author.
+const SETTLE: Duration = Duration::from_millis(200);
+
+/// Least time between two reports.
+const PACE: Duration = Duration::from_secs(1);
+
+/// Most time between two counts. Some changes have no event: a request ends, or another device declines it.
+const RECOUNT: Duration = Duration::from_secs(60);
+
+/// Characters of a key that stands for a name: `npub1` and seven more.
+const KEY_CHARS: usize = 12;
+
+/// The alerts of a node, in order.
+pub struct Alerts(BoxStream<'static, Alert>);
+
+impl Alerts {
+    /// The next alert; `None` when a node in another process is gone. Cancel-safe.
+    pub async fn next(&mut self) -> Option<Alert> {
+        self.0.next().await
+    }
+}
+
+impl Client {
+    /// The unread count now, and from then on its changes and all notifications.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::Closed`], [`Code::Database`].
+    pub async fn alerts(&self) -> Result<Alerts, Failure> {
+        let events = self.subscribe_all().await?;
+        let requests = self.requests().await?;
+        let watcher = Watcher {
+            client: self.clone(),
+            events,
+            pending: Pending::default(),
+            due: Instant::now(),
+            earliest: Instant::now(),
+            recount_at: Instant::now(),
+            count: None,
+            known_requests: requests.iter().map(|request| request.id).collect(),
+            ready: VecDeque::new(),
+        };
+        let alerts = stream::unfold(watcher, |mut watcher| async move {
+            let alert = watcher.next().await?;
+            Some((alert, watcher))
+        });
+        Ok(Alerts(alerts.fuse().boxed()))
+    }
+}
+
+struct Watcher {
+    client: Client,
+    events: NodeEvents,
+    pending: Pending,
+    /// The time of the next report.
+    due: Instant,
+    /// The time before which the pace allows no report.
+    earliest: Instant,
+    recount_at: Instant,
+    count: Option<u64>,
+    known_requests: BTreeSet<EventId>,
+    ready: VecDeque<Alert>,
+}
+
+/// What happened since the last report.
+#[derive(Default)]
+struct Pending {
+    posts: BTreeMap<TopicId, BTreeMap<EventId, Arrival>>,
+    has_requests: bool,
+    is_count_stale: bool,
+}
+
+impl Pending {
+    /// Returns whether the event needs a report.
+    fn add(&mut self, event: NodeEvent) -> bool {
+        match (event.event, event.topic_id) {
+            (TopicEvent::Post { post, arrival }, Some(topic)) if arrival != Arrival::Local => {
+                let posts = self.posts.entry(topic).or_default();
+                if posts.len() < PAGE_POSTS_MAX as usize {
+                    posts.insert(post.event.id(), arrival);
+                }
+            }
+            (TopicEvent::Invited { .. } | TopicEvent::Resync, _) => {
+                (self.has_requests, self.is_count_stale) = (true, true);
+            }
+            (TopicEvent::TopicJoined | TopicEvent::TopicLeft, _) | (TopicEvent::Read, Some(_)) => {
+                self.is_count_stale = true;
+            }
+            _ if matches!(event.changed, Some(Changed::Inbox | Changed::Preferences)) => {
+                self.is_count_stale = true;
+            }
+            _ => return false,
+        }
+        true
+    }
+}
+
+impl Watcher {
+    async fn next(&mut self) -> Option<Alert> {
+        loop {
+            if let Some(alert) = self.ready.pop_front() {
+                return Some(alert);
+            }
+            // In a flood the next event is always there, and the timeout would never end.
+            if Instant::now() >= self.due {
+                self.report().await;
+            } else if let Ok(event) = timeout_at(self.due, self.events.next()).await
+                && self.pending.add(event?)
+            {
+                self.due = self.due.min(self.earliest.max(Instant::now() + SETTLE));
+            }
+        }
+    }
+
+    async fn report(&mut self) {
+        let mut pending = mem::take(&mut self.pending);
+        for (topic, posts) in pending.posts {
+            match self.report_posts(topic, posts).await {
+                Ok(are_counted) => pending.is_count_stale |= are_counted,
+                Err(failure) => log(&failure),
+            }
+        }
+        if pending.has_requests
+            && let Err(failure) = self.report_requests().await
+        {
+            log(&failure);
+        }
+        if pending.is_count_stale || Instant::now() >= self.recount_at {
+            self.recount_at = Instant::now() + RECOUNT;
+            match self.client.unread().await {
+                Ok(unread) if self.count == Some(unread.total) => {}
+                Ok(unread) => {
+                    self.count = Some(unread.total);
+                    self.ready.push_back(Alert::Count(unread.total));
+                }
+                Err(failure) => log(&failure),
+            }
+        }
+        self.earliest = Instant::now() + PACE;
+        self.due = self.recount_at.max(self.earliest);
+    }
+
+    /// Reports the newest post for the user, or else the newest. Returns whether any may change the count.
+    async fn report_posts(
+        &mut self,
+        topic_id: TopicId,
+        posts: BTreeMap<EventId, Arrival>,
+    ) -> Result<bool, Failure> {
+        let (topic, ids) = (
+            TopicRef::IdPrefix(topic_id.to_string()),
+            Vec::from_iter(posts.keys().copied()),
+        );
+        let mut views = self.client.notifications(topic, ids).await?;
+        let are_counted = !views.is_empty();
+        // A live post is new, whatever its author's clock says.
+        views.retain(|view| {
+            !view.is_old || posts.get(&view.post.event.id()) == Some(&Arrival::Live)
+        });
+        let more = views.len().saturating_sub(1);
+        if let Some(view) = views
+            .into_iter()
+            .max_by_key(|view| view.is_for_me && !view.is_talk)
+        {
+            self.ready.push_back(Alert::Notice(Notice {
+                kind: match (view.is_talk, view.is_for_me) {
+                    (true, _) => NoticeKind::Talk,
+                    (false, true) => NoticeKind::ForMe,
+                    (false, false) => NoticeKind::Post,
+                },
+                author: shown_name(&view.post.author, view.nickname),
+                topic_id,
+                topic: one_line(view.title.as_deref().unwrap_or(view.topic.as_str())),
+                post: Some(view.post.event.id()),
+                text: Some(view.post.line()).filter(|line| !line.is_empty()),
+                more,
+            }));
+        }
+        Ok(are_counted)
+    }
+
+    /// Reports the first new request. Those of known people come first.
+    async fn report_requests(&mut self) -> Result<(), Failure> {
+        let mut requests = self.client.requests().await?;
+        let open = requests.iter().map(|request| request.id).collect();
+        let known = mem::replace(&mut self.known_requests, open);
+        requests.retain(|request| !known.contains(&request.id));
+        let Some(request) = requests.first() else {
+            return Ok(());
+        };
+        // The node of an earlier release has no contacts.
+        let contacts = self.client.contacts().await.unwrap_or_default();
+        let contact = contacts
+            .into_iter()
+            .find(|one| one.author.pubkey == request.by.pubkey);
+        self.ready.push_back(Alert::Notice(Notice {
+            kind: match request.invited_to {
+                Some(_) => NoticeKind::Invite,
+                None => NoticeKind::TalkRequest,
+            },
+            author: shown_name(&request.by, contact.and_then(|contact| contact.nickname)),
+            topic_id: request.topic_id,
+            topic: request
+                .invited_to
+                .as_ref()
+                .unwrap_or(&request.topic)
+                .to_string(),
+            post: None,
+            text: None,
+            more: requests.len() - 1,
+        }));
+        Ok(())
+    }
+}
+
+fn shown_name(author: &AuthorView, nickname: Option<String>) -> String {
+    let name = nickname.as_deref().or(author.name.as_deref()).map(one_line);
+    let name = name.filter(|name| !name.is_empty());
+    name.unwrap_or_else(|| author.pubkey.npub().chars().take(KEY_CHARS).collect())
+}
+
+/// The topic may have been left meanwhile, or an earlier release runs the node. The next report tries again.
+fn log(failure: &Failure) {
+    tracing::debug!(why = %failure.in_one_line(), "failed to prepare a notification");
+}

@@ -1,0 +1,195 @@
+//! Which people have the user's events.
+//!
+//! The store has the receipts of endpoints, and the membership log says whose they are. Must never count
+//! an event that was only sent, nor a device of the user.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, TopicRef, UnixMs, topic::Visibility};
+use tokio::sync::OnceCell;
+
+use super::{Running, Stored};
+use crate::{
+    Failure,
+    engine::Roster,
+    invitations::{Talk, all_talks},
+    members,
+    ports::{Receipt, StoredGroup},
+    views::{DeliveryView, ReceiptsView, RecipientView},
+};
+
+/// The receipts that are read for an event of a public topic: more than a person has devices.
+const PUBLIC_RECEIPTS_MAX: u32 = 64;
+
+/// Counts deliveries for one request. It reads at most once what all topics share.
+pub(super) struct Deliveries<'a> {
+    stored: &'a Stored,
+    node: Option<&'a Running>,
+    groups: OnceCell<Vec<StoredGroup>>,
+    talks: OnceCell<Vec<Talk>>,
+    own_devices: OnceCell<BTreeSet<PeerId>>,
+}
+
+/// The other people of a private topic, each with their endpoints.
+type Recipients = Vec<(AuthorId, BTreeSet<PeerId>)>;
+
+impl<'a> Deliveries<'a> {
+    pub(super) fn new(stored: &'a Stored, node: Option<&'a Running>) -> Self {
+        Self {
+            stored,
+            node,
+            groups: OnceCell::new(),
+            talks: OnceCell::new(),
+            own_devices: OnceCell::new(),
+        }
+    }
+
+    /// The delivery of those of `ids` that were written on this device.
+    pub(super) async fn of(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<BTreeMap<EventId, DeliveryView>, Failure> {
+        let mut deliveries = BTreeMap::new();
+        if ids.is_empty() {
+            return Ok(deliveries);
+        }
+        let recipients = self.recipients(topic).await?;
+        let limit = match recipients {
+            Some(_) => u32::MAX,
+            None => PUBLIC_RECEIPTS_MAX,
+        };
+        for (id, receipts) in self.stored.store.receipts(topic, ids, limit).await? {
+            deliveries.insert(id, self.count(recipients.as_ref(), &receipts).await?);
+        }
+        Ok(deliveries)
+    }
+
+    /// The delivery of an event that was written a moment ago.
+    pub(super) async fn unconfirmed(&self, topic: TopicId) -> Result<DeliveryView, Failure> {
+        let recipients = self.recipients(topic).await?;
+        self.count(recipients.as_ref(), &[]).await
+    }
+
+    /// Who has an event.
+    pub(super) async fn receipts(
+        &self,
+        topic: &TopicRef,
+        id: EventId,
+    ) -> Result<ReceiptsView, Failure> {
+        let (topic, _) = self.stored.position_of(topic, id).await?;
+        let mut receipts = self
+            .stored
+            .store
+            .receipts(topic, vec![id], u32::MAX)
+            .await?;
+        let Some(receipts) = receipts.remove(&id) else {
+            return Ok(ReceiptsView {
+                delivery: None,
+                recipients: Vec::new(),
+            });
+        };
+        let people = self.recipients(topic).await?;
+        let delivery = Some(self.count(people.as_ref(), &receipts).await?);
+        let mut recipients = Vec::new();
+        for (person, endpoints) in people.unwrap_or_default() {
+            let first = first_receipt(&receipts, &endpoints);
+            recipients.push(RecipientView {
+                author: self.stored.profile_of(person).await?.author,
+                has_it: first.is_some(),
+                at: first.flatten(),
+            });
+        }
+        recipients.sort_by_key(|recipient| (!recipient.has_it, recipient.at));
+        Ok(ReceiptsView {
+            delivery,
+            recipients,
+        })
+    }
+
+    async fn count(
+        &self,
+        recipients: Option<&Recipients>,
+        receipts: &[Receipt],
+    ) -> Result<DeliveryView, Failure> {
+        Ok(match recipients {
+            Some(people) => {
+                let confirmed = people
+                    .iter()
+                    .filter_map(|(_, endpoints)| first_receipt(receipts, endpoints));
+                DeliveryView::private(confirmed.count(), people.len())
+            }
+            None if receipts.is_empty() => DeliveryView::public(false),
+            None => {
+                let own = self
+                    .own_devices
+                    .get_or_try_init(|| self.read_own_devices())
+                    .await?;
+                DeliveryView::public(receipts.iter().any(|one| !own.contains(&one.peer)))
+            }
+        })
+    }
+
+    /// `None` for a public topic.
+    async fn recipients(&self, topic: TopicId) -> Result<Option<Recipients>, Failure> {
+        let Some(roster) = self.roster(topic).await? else {
+            return Ok(None);
+        };
+        let talks = self
+            .talks
+            .get_or_try_init(|| all_talks(self.stored.store.as_ref()))
+            .await?;
+        // The other person of a talk counts before they have come, and after they have left.
+        let mut people = match talks.iter().find(|talk| talk.topic == topic) {
+            Some(talk) => vec![talk.person],
+            None => {
+                let members = members::members(&roster).members.into_iter();
+                members.map(|member| member.author.pubkey).collect()
+            }
+        };
+        people.retain(|person| *person != self.stored.profile.author);
+        let mut endpoints = members::endpoints(&roster);
+        let with_endpoints = |person| (person, endpoints.remove(&person).unwrap_or_default());
+        Ok(Some(people.into_iter().map(with_endpoints).collect()))
+    }
+
+    /// The endpoints of all devices that were ever paired with this one.
+    async fn read_own_devices(&self) -> Result<BTreeSet<PeerId>, Failure> {
+        let mut own = BTreeSet::new();
+        for topic in self.stored.book.joined().await? {
+            if topic.visibility == Visibility::Private
+                && topic.name.is_of_devices()
+                && let Some(roster) = self.roster(topic.id).await?
+            {
+                let endpoints = members::endpoints(&roster).remove(&self.stored.profile.author);
+                own.extend(endpoints.unwrap_or_default());
+            }
+        }
+        Ok(own)
+    }
+
+    /// `None` for a public topic.
+    async fn roster(&self, topic: TopicId) -> Result<Option<Roster>, Failure> {
+        if let Some(running) = self.node.and_then(|node| node.engine.topic(&topic)) {
+            let Some(group) = running.group() else {
+                return Ok(None);
+            };
+            // If the topic has ended meanwhile, the book still has its log.
+            if let Ok(roster) = group.roster().await {
+                return Ok(Some(roster));
+            }
+        }
+        let groups = self
+            .groups
+            .get_or_try_init(|| self.stored.book.groups())
+            .await?;
+        let group = groups.iter().find(|group| group.group.local_id() == topic);
+        Ok(group.map(|group| Roster::stored(group.clone(), self.stored.now()).unwrap_or_default()))
+    }
+}
+
+/// The time of the first receipt from these endpoints, if there is one.
+fn first_receipt(receipts: &[Receipt], endpoints: &BTreeSet<PeerId>) -> Option<Option<UnixMs>> {
+    let theirs = receipts.iter().filter(|one| endpoints.contains(&one.peer));
+    theirs.map(|one| one.at).min()
+}

@@ -1,0 +1,60 @@
+//! What a front end shows while its user looks elsewhere: notifications and one count.
+
+use kukuri_domain::{EventId, TopicId};
+use serde::{Deserialize, Serialize};
+
+/// What waits for the user. Muted topics and muted people never count.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct UnreadView {
+    /// The sum of the others.
+    pub total: u64,
+    /// Unread posts of the topics in which every post notifies.
+    pub posts: u64,
+    /// New mentions, replies and quotes in the topics in which only those notify.
+    pub mentions: u64,
+    /// Requests that wait for an answer.
+    pub requests: u64,
+}
+
+/// Something to show outside the conversation.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Alert {
+    /// The new [`UnreadView::total`].
+    Count(u64),
+    /// A notification.
+    Notice(Notice),
+}
+
+/// A notification. Its texts are single lines that others wrote, and are not escaped for any markup.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Notice {
+    /// What happened.
+    pub kind: NoticeKind,
+    /// The author's nickname or name, or the start of their key.
+    pub author: String,
+    /// The topic of the post, or the one that carried the request.
+    pub topic_id: TopicId,
+    /// Its title; for [`NoticeKind::Invite`], the name of the topic to join.
+    pub topic: String,
+    /// The post to open; `None` for a request, which is in the inbox.
+    pub post: Option<EventId>,
+    /// The start of the post.
+    pub text: Option<String>,
+    /// The further posts or requests for which it stands.
+    pub more: usize,
+}
+
+/// The reason for a notification.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum NoticeKind {
+    /// A post in a talk.
+    Talk,
+    /// A post in a topic in which every post notifies.
+    Post,
+    /// A post that mentions the user or replies to them.
+    ForMe,
+    /// A request to talk.
+    TalkRequest,
+    /// A request to join a private topic.
+    Invite,
+}

@@ -1,0 +1,83 @@
+//! Which people have an own post.
+
+use kukuri_domain::UnixMs;
+use serde::{Deserialize, Serialize};
+
+use super::{AuthorView, json};
+
+/// How far an own post has come. The author's own devices never count.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum Reach {
+    /// Nobody has confirmed it.
+    #[default]
+    Waiting,
+    /// Somebody has confirmed it. A public topic goes no further.
+    Somebody,
+    /// Every other member has confirmed it.
+    Everybody,
+}
+
+/// How many people have an own post. A person has it when one of their devices confirms it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct DeliveryView {
+    /// How far it has come.
+    pub reach: Reach,
+    /// The other members who have confirmed it; `None` in a public topic.
+    pub confirmed: Option<usize>,
+    /// All other members; `None` in a public topic.
+    pub people: Option<usize>,
+}
+
+impl DeliveryView {
+    /// The delivery in a public topic, whose members nobody can count.
+    pub fn public(is_confirmed: bool) -> Self {
+        Self {
+            reach: match is_confirmed {
+                true => Reach::Somebody,
+                false => Reach::Waiting,
+            },
+            confirmed: None,
+            people: None,
+        }
+    }
+
+    /// The delivery in a private topic with this many other `people`.
+    pub fn private(confirmed: usize, people: usize) -> Self {
+        Self {
+            reach: match confirmed {
+                0 => Reach::Waiting,
+                some if some < people => Reach::Somebody,
+                _ => Reach::Everybody,
+            },
+            confirmed: Some(confirmed),
+            people: Some(people),
+        }
+    }
+}
+
+/// Who has an own event.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct ReceiptsView {
+    /// The count; `None` unless it was written on this device, which alone gets its receipts.
+    pub delivery: Option<DeliveryView>,
+    /// The other members, in the order in which they confirmed it. Empty in a public topic.
+    pub recipients: Vec<RecipientView>,
+}
+
+/// Another member, and whether they have an own event.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct RecipientView {
+    /// Who.
+    pub author: AuthorView,
+    /// Whether one of their devices has confirmed it.
+    pub has_it: bool,
+    /// When the first did; `None` also for a receipt that an earlier release stored.
+    #[serde(with = "json::time_option")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
+    pub at: Option<UnixMs>,
+}
