@@ -21,12 +21,12 @@ use crate::{access, args::ProfileArgs};
 /// # Errors
 /// [`Failure`] with its exit code; Ctrl-C and signals are [`kukuri_node::Code::Interrupted`].
 pub async fn run(args: &ProfileArgs, topic: &str, is_public: bool) -> Result<(), Failure> {
-    let topic: TopicRef = topic.parse()?;
+    let (spelling, topic) = (Some(topic), topic.parse::<TopicRef>()?);
     let guard = StopGuard::watch()?;
     let log = LogScreen::default();
     let access = access::open_unless_ended(args, Need::LastingNode, &log, &guard).await?;
     let joined = tokio::select! {
-        joined = access.client().join_topic(&topic, is_public) => joined,
+        joined = access.client().join_topic(&topic, is_public, spelling) => joined,
         () = guard.asked() => Err(Failure::interrupted()),
     };
     let begun = joined.and_then(|joined| Ok((joined, open_terminal(&log)?)));

@@ -212,7 +212,7 @@ impl<'a> Shell<'a> {
         let entry = kv.write(write).await?;
         let sent = Sent::Entry(entry.key.clone(), entry.revision);
         self.last = Some((kv.topic.clone(), sent));
-        kv.answer_written(&entry)?;
+        kv.answer_written(&entry).await?;
         kv.warn_of_alike(&entry).await
     }
 

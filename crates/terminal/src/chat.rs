@@ -248,8 +248,8 @@ impl Chat {
         }
         self.show_arrivals().await?;
         self.mark_read().await?;
-        for (event, state) in self.own.take_all() {
-            self.show_later_state(&event, state);
+        for (event, people) in self.own.take_all() {
+            self.show_later_state(&event, people);
         }
         if let Some(remark) = self.own.what_is_open() {
             self.output.complain(&remark);
@@ -339,7 +339,7 @@ impl Chat {
                     let topic = &self.topic;
                     let post = with_quote(&self.client, topic, post).await;
                     learn(&self.client, topic, [&post], &mut self.render).await?;
-                    self.show_post(&post, None);
+                    self.show_post(&post);
                 }
             }
             TopicEvent::PostChanged { id } => self.note_change(id),
@@ -351,7 +351,7 @@ impl Chat {
                     self.tell(news);
                 }
             }
-            TopicEvent::PostState { id, state } => self.note_state(id, state),
+            TopicEvent::PostState { id, state } => self.note_state(id, state).await,
             TopicEvent::PeerJoined {
                 peer,
                 found_by,
@@ -443,8 +443,8 @@ impl Chat {
         if self.clock.due() <= now {
             self.show_clock().await?;
         }
-        for (event, state) in self.own.take_settled(now) {
-            self.show_later_state(&event, state);
+        for (event, people) in self.own.take_settled(now) {
+            self.show_later_state(&event, people);
         }
         Ok(())
     }

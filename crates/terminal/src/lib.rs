@@ -8,6 +8,7 @@
 pub mod asking;
 pub mod chat;
 pub mod console;
+pub mod delivery;
 pub mod editor;
 pub mod failure;
 pub mod heard;

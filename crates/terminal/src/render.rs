@@ -28,14 +28,11 @@ mod talks;
 mod words;
 
 use chrono::{DateTime, Days, NaiveDate, TimeZone};
-use kukuri_application::{
-    ports::PostState,
-    views::{AuthorView, FoundView, PostView},
-};
+use kukuri_application::views::{AuthorView, DeliveryView, FoundView, PostView};
 use kukuri_domain::{AuthorId, SignedEvent, TopicName, UnixMs};
 use kukuri_node::config::KeyView;
 
-use crate::{language::say, screen, text};
+use crate::{delivery::mark, language::say, screen, text};
 use figures::table;
 
 pub use backups::{
@@ -44,7 +41,7 @@ pub use backups::{
 };
 pub use checks::{check, conclusion};
 pub use clock::clock;
-pub use conversation::{deleted, edited, reacted, reaction_undone, sent};
+pub use conversation::{deleted, edited, reacted, reaction_undone};
 pub use devices::{
     checklist_warning, device_added, device_name, device_removed, own_devices, paired,
 };
@@ -101,8 +98,8 @@ pub struct Render<Tz: TimeZone> {
 
 impl<Tz: TimeZone> Render<Tz> {
     /// A post: time, author, text, and for own posts how far it has come.
-    pub fn post(&self, post: &PostView, state: Option<PostState>, columns: usize) -> String {
-        self.whole(post, &self.whom(post), state, columns)
+    pub fn post(&self, post: &PostView, delivery: Option<DeliveryView>, columns: usize) -> String {
+        self.whole(post, &self.whom(post), delivery, columns)
     }
 
     /// A post with what stands beside it; `whom` it answers stands before its text.
@@ -110,7 +107,7 @@ impl<Tz: TimeZone> Render<Tz> {
         &self,
         post: &PostView,
         whom: &str,
-        state: Option<PostState>,
+        delivery: Option<DeliveryView>,
         columns: usize,
     ) -> String {
         let deleted = say!("(deleted by its author)");
@@ -121,8 +118,8 @@ impl<Tz: TimeZone> Render<Tz> {
             None => post.text(),
         };
         let (shown, left_out) = self.text_of(post, whom, content, columns);
-        let shown = match state.filter(|_| post.author.pubkey == self.own) {
-            Some(state) => with_state(&shown, &state_text(state), columns),
+        let shown = match delivery.filter(|_| post.author.pubkey == self.own) {
+            Some(delivery) => with_state(&shown, &mark(delivery), columns),
             None => shown,
         };
         self.with_details(post, shown, left_out, columns)
@@ -232,8 +229,13 @@ impl<Tz: TimeZone> Render<Tz> {
     }
 
     /// What is said below an own post that has scrolled away.
-    pub fn later_state(&self, event: &SignedEvent, state: PostState, columns: usize) -> String {
-        let states = state_text(state);
+    pub fn later_state(
+        &self,
+        event: &SignedEvent,
+        delivery: DeliveryView,
+        columns: usize,
+    ) -> String {
+        let states = mark(delivery);
         let room = columns
             .min(COLUMNS_MAX)
             .saturating_sub(text::width(&states) + 10);
@@ -351,20 +353,6 @@ fn with_state(post: &str, state: &str, columns: usize) -> String {
         let gap = " ".repeat(columns.saturating_sub(text::width(state)));
         format!("{post}\n{gap}{state}")
     }
-}
-
-/// "stored here · sent to 2 · held by 2".
-pub fn state_text(state: PostState) -> String {
-    let mut text = say!("stored here");
-    if state.sent_to > 0 {
-        text.push_str(" · ");
-        text.push_str(&say!("sent to {n}", n = state.sent_to));
-    }
-    if state.held_by > 0 {
-        text.push_str(" · ");
-        text.push_str(&say!("held by {n}", n = state.held_by));
-    }
-    text
 }
 
 /// `kukuri config show`

@@ -10,6 +10,7 @@ use kukuri_domain::{EventId, TopicRef};
 use kukuri_node::{Client, Code, Failure, client::PAGE_POSTS_MAX};
 use kukuri_terminal::{
     console::Console,
+    delivery::Delivery,
     language::say,
     references::{APPROVAL, learn, post_ref},
     render, text,
@@ -94,10 +95,9 @@ async fn show_thread(
             console.text(&day)?;
         }
         last_at = Some(at);
-        let state = Some(post.state);
         console.text(&match post.reply {
-            None => render.post(post, state, columns),
-            Some(_) => render.answer(post, first.event.id(), state, columns),
+            None => render.post(post, post.delivery, columns),
+            Some(_) => render.answer(post, first.event.id(), post.delivery, columns),
         })?;
         if let Some(first) = render.first_text(post, columns) {
             console.text(&first)?;
@@ -120,12 +120,19 @@ impl Target<'_> {
     }
 
     /// Follows what was sent until somebody holds it.
-    async fn follow(self, console: Console, sent: Option<SentView>) -> Option<SentView> {
-        let mut sent = sent?;
-        let SentView { id, state } = &mut sent;
-        let event = Sent::Post(*id);
-        self.sending.wait_for_holder(console, event, state).await;
-        Some(sent)
+    async fn follow(
+        self,
+        console: Console,
+        sent: Option<SentView>,
+    ) -> (Option<SentView>, Option<Delivery>) {
+        let Some(SentView { id, mut state }) = sent else {
+            return (None, None);
+        };
+        self.sending
+            .wait_for_holder(console, Sent::Post(id), &mut state)
+            .await;
+        let delivery = Delivery::of(self.client, &self.topic, id, state).await;
+        (Some(SentView { id, state }), Some(delivery))
     }
 }
 
@@ -188,11 +195,9 @@ pub async fn react(
             true => None,
             false => Some(target.client.react(&target.topic, id, sign).await?),
         };
-        let sent = target.follow(console, sent).await;
+        let (sent, delivery) = target.follow(console, sent).await;
         let answer = json!({ "reacted": true, "changed": sent.is_some(), "sent": sent });
-        console.answer(&answer, |_| {
-            render::reacted(id, sign, sent.map(|sent| sent.state))
-        })
+        console.answer(&answer, |_| render::reacted(id, sign, delivery))
     })
     .await
 }
@@ -219,11 +224,9 @@ pub async fn undo(
             None => None,
         };
         let id = target.id();
-        let sent = target.follow(console, sent).await;
+        let (sent, delivery) = target.follow(console, sent).await;
         let answer = json!({ "reacted": false, "changed": sent.is_some(), "sent": sent });
-        console.answer(&answer, |_| {
-            render::reaction_undone(id, sent.map(|sent| sent.state))
-        })
+        console.answer(&answer, |_| render::reaction_undone(id, delivery))
     })
     .await
 }
@@ -237,9 +240,9 @@ pub async fn edit(args: &ProfileArgs, about: AboutPost<'_>, text: &str) -> Resul
             true => None,
             false => Some(target.client.edit(&target.topic, id, text).await?),
         };
-        let sent = target.follow(console, sent).await;
+        let (sent, delivery) = target.follow(console, sent).await;
         let answer = json!({ "edited": true, "changed": sent.is_some(), "sent": sent });
-        console.answer(&answer, |_| render::edited(id, sent.map(|sent| sent.state)))
+        console.answer(&answer, |_| render::edited(id, delivery))
     })
     .await
 }
@@ -252,11 +255,9 @@ pub async fn delete(args: &ProfileArgs, about: AboutPost<'_>) -> Result<(), Fail
             Some(_) => None,
             None => Some(target.client.delete(&target.topic, id).await?),
         };
-        let sent = target.follow(console, sent).await;
+        let (sent, delivery) = target.follow(console, sent).await;
         let answer = json!({ "deleted": true, "changed": sent.is_some(), "sent": sent });
-        console.answer(&answer, |_| {
-            render::deleted(id, sent.map(|sent| sent.state))
-        })
+        console.answer(&answer, |_| render::deleted(id, delivery))
     })
     .await
 }

@@ -23,6 +23,7 @@ use kukuri_node::{
 };
 use kukuri_terminal::{
     console::Console,
+    delivery::Delivery,
     render::{self, Render},
 };
 use kukuri_wiring::Need;
@@ -110,7 +111,7 @@ async fn written(
         {
             entry = again;
         }
-        kv.answer_written(&entry)?;
+        kv.answer_written(&entry).await?;
         kv.warn_of_alike(&entry).await
     })
     .await
@@ -194,10 +195,14 @@ impl<'a> KvTopic<'a> {
     }
 
     /// Says what was written, and how far it has come.
-    pub fn answer_written(&self, entry: &EntryView) -> Result<(), Failure> {
+    pub async fn answer_written(&self, entry: &EntryView) -> Result<(), Failure> {
         match self.console.is_json {
             true => self.console.json(&self.with_topic(entry)),
-            false => self.console.text(&render::entry_written(entry)),
+            false => {
+                let delivery =
+                    Delivery::of(self.client, &self.topic, entry.revision, entry.state).await;
+                self.console.text(&render::entry_written(entry, delivery))
+            }
         }
     }
 

@@ -56,7 +56,7 @@ pub(super) async fn create(
     is_private: bool,
     local_name: Option<TopicName>,
 ) -> Result<(), Failure> {
-    let name: TopicName = name.parse()?;
+    let (spelling, name) = (Some(name), name.parse::<TopicName>()?);
     if !is_private {
         let message = "a public topic need not be made: it is there as soon as somebody joins it";
         return Err(Failure::new(Code::Usage, message).hint(
@@ -65,7 +65,10 @@ pub(super) async fn create(
     }
     with_client(args, Need::Node, async |access, console| {
         let asked = local_name.clone().unwrap_or_else(|| name.clone());
-        let topic = access.client().create_as(name, local_name).await?;
+        let topic = access
+            .client()
+            .create_as(name, local_name, spelling)
+            .await?;
         remark_on_number(console, &asked, &topic);
         console.answer(&topic, render::created)
     })
@@ -80,7 +83,7 @@ pub(super) async fn create_from(
     without: &[String],
     local_name: Option<TopicName>,
 ) -> Result<(), Failure> {
-    let name: TopicName = name.parse()?;
+    let (spelling, name) = (Some(name), name.parse::<TopicName>()?);
     with_topic(args, from, async |access, console, from| {
         let client = access.client();
         let mut left_out = Vec::new();
@@ -89,7 +92,9 @@ pub(super) async fn create_from(
         }
         waiting::until_connected(access, console, from).await;
         let asked = local_name.clone().unwrap_or_else(|| name.clone());
-        let founded = client.create_from(name, from, left_out, local_name).await?;
+        let founded = client
+            .create_from(name, from, left_out, local_name, spelling)
+            .await?;
         remark_on_number(console, &asked, &founded.topic);
         waiting::until_own_device_has(access, console, (&founded.topic.named()).into()).await;
         let render = console.render(client.author());

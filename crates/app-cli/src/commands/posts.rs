@@ -22,6 +22,7 @@ use kukuri_node::{
 };
 use kukuri_terminal::{
     console::{self, Console},
+    delivery::Delivery,
     input,
     language::say,
     references::{author_of, learn, post_ref, with_quote},
@@ -30,10 +31,7 @@ use kukuri_terminal::{
 use kukuri_wiring::{Access, Need};
 use serde_json::json;
 
-use super::{
-    sending::{Sending, Sent},
-    with_client,
-};
+use super::{sending::Sending, with_client};
 use crate::args::ProfileArgs;
 
 /// What `kukuri post` was asked for.
@@ -65,10 +63,7 @@ pub async fn post(args: &ProfileArgs, options: PostOptions<'_>) -> Result<(), Fa
                 client.reply(&topic, id, &text).await?
             }
         };
-        let sent = Sent::Post(posted.event.id());
-        sending
-            .wait_for_holder(console, sent, &mut posted.state)
-            .await;
+        sending.follow_post(console, &mut posted).await;
         answer_posted(console, &posted)
     })
     .await
@@ -90,7 +85,8 @@ pub fn text_given(args: &ProfileArgs, text: Option<&str>) -> Result<String, Fail
 
 /// Says what was posted, and how far it has come.
 pub fn answer_posted(console: Console, posted: &PostView) -> Result<(), Failure> {
-    console.answer(posted, |posted| render::sent(posted.state))
+    let (state, people) = (posted.state, posted.delivery.unwrap_or_default());
+    console.answer(posted, |_| Delivery { state, people }.sentence())
 }
 
 /// Bytes of standard input that are counted: input may have no end.
@@ -245,7 +241,7 @@ async fn show_page(
             console.text(&day)?;
         }
         last_at = Some(at);
-        console.text(&render.post(&post, Some(post.state), columns))?;
+        console.text(&render.post(&post, post.delivery, columns))?;
     }
     Ok(())
 }
@@ -285,8 +281,7 @@ async fn follow(access: &Access, console: Console, query: &ReadQuery) -> Result<
             TopicEvent::Post { post, .. } => {
                 let post = with_quote(client, &topic, post).await;
                 learn(client, &topic, [&post], &mut render).await?;
-                let state = Some(post.state);
-                console.text(&render.post(&post, state, console.columns()))?;
+                console.text(&render.post(&post, post.delivery, console.columns()))?;
             }
             TopicEvent::Profile { author } => render.seen.name(&author),
             TopicEvent::Resync => {

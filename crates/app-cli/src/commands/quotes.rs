@@ -7,11 +7,7 @@ use kukuri_node::{Code, Failure};
 use kukuri_terminal::references::post_ref;
 use kukuri_wiring::Need;
 
-use super::{
-    posts,
-    sending::{Sending, Sent},
-    with_client,
-};
+use super::{posts, sending::Sending, with_client};
 use crate::args::{ProfileArgs, QuoteArgs};
 
 /// `kukuri quote`
@@ -44,10 +40,7 @@ async fn send(args: &ProfileArgs, options: &QuoteArgs, text: &str) -> Result<(),
         let sending = Sending::begin(access, target, wait).await?;
         let id = id.found(client, &topic, None).await?.event.id();
         let mut posted = client.quote(&topic, id, text, into.clone()).await?;
-        let sent = Sent::Post(posted.event.id());
-        sending
-            .wait_for_holder(console, sent, &mut posted.state)
-            .await;
+        sending.follow_post(console, &mut posted).await;
         posts::answer_posted(console, &posted)
     })
     .await

@@ -5,10 +5,13 @@
 
 use std::time::Duration;
 
-use kukuri_application::{ports::PostState, views::TopicEvent};
+use kukuri_application::{
+    ports::PostState,
+    views::{PostView, TopicEvent},
+};
 use kukuri_domain::{EntryKey, EventId, TopicRef};
 use kukuri_node::{Client, Failure, TopicEvents};
-use kukuri_terminal::{console::Console, render};
+use kukuri_terminal::{console::Console, delivery::Delivery, render};
 use kukuri_wiring::Access;
 use tokio::time::{Instant, timeout_at};
 
@@ -104,6 +107,16 @@ impl<'a> Sending<'a> {
             }
         }
         sent
+    }
+
+    /// Waits like [`wait_for_holder`](Self::wait_for_holder), and then counts the people who have the post.
+    pub async fn follow_post(self, console: Console, post: &mut PostView) {
+        let (client, topic, id) = (self.client, self.topic.clone(), post.event.id());
+        self.wait_for_holder(console, Sent::Post(id), &mut post.state)
+            .await;
+        if post.state.held_by > 0 {
+            post.delivery = Some(Delivery::of(client, topic, id, post.state).await.people);
+        }
     }
 
     /// Says what members say against this machine's clock; returns whether they do.

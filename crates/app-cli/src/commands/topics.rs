@@ -127,10 +127,10 @@ fn show_tracker(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
 }
 
 async fn join(args: &ProfileArgs, topic: &str, is_public: bool) -> Result<(), Failure> {
-    let topic: TopicRef = topic.parse()?;
+    let (spelling, topic) = (Some(topic), topic.parse::<TopicRef>()?);
     with_client(args, Need::Note, async |access, console| {
         let client = access.client();
-        let view = client.join_topic(&topic, is_public).await?;
+        let view = client.join_topic(&topic, is_public, spelling).await?;
         if is_public && client.topic(&view.name).await?.id != view.id {
             console.remark(&render::names::shadowed(&view));
         }

@@ -143,7 +143,7 @@ async fn strangers_find_each_other_by_the_name_alone_and_what_is_posted_arrives(
         let said = run(&mut join_by_dht(&second, dht), "eight strands\n");
         said.check(0, &[]);
         assert!(said.out.contains("by DHT in"), "{said:#?}");
-        assert!(said.out.contains("held by 1"), "{said:#?}");
+        assert!(said.out.contains("somebody has it"), "{said:#?}");
         assert!(!said.err.contains("nobody"), "{said:#?}");
         let line = listener.wait_for("eight strands");
         assert!(!line.contains("you"), "{line}");

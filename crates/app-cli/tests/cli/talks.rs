@@ -249,3 +249,28 @@ fn after_one_has_left_the_other_accepts_a_new_talk_and_keeps_the_old_one() {
     assert_eq!(json_of(&ken, &["talk", "aoi"])["id"], asked["id"]);
     assert_eq!(texts(&ken, &id_of(&old)), ["old words"]);
 }
+
+#[test]
+fn a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
+    let (aoi, _aoi) = person("aoi", &[]);
+    let (ken, _ken) = person("ken", &[peer_of(&aoi)]);
+    let family = "Kitamura Family";
+    says(&aoi, &["topic", "create", family, "--private"]).check(0, &[]);
+    let alone = json_of(&aoi, &["post", family, "dinner at six"]);
+    let delivery = |reach, n| json!({ "reach": reach, "confirmed": n, "people": n });
+    assert_eq!(alone["delivery"], delivery("waiting", 0));
+
+    let invite = json_of(&aoi, &["topic", "invite", family]);
+    let ticket = invite["ticket"].as_str().expect("a ticket");
+    says(&ken, &["topic", "accept", ticket, "--yes"]).check(0, &[]);
+    until("Ken has confirmed the post", || {
+        json_of(&aoi, &["read", family])["posts"][0]["delivery"] == delivery("everybody", 1)
+    });
+    let shown = says(&aoi, &["read", family]).out;
+    assert!(shown.contains("stored here · everybody has it"), "{shown}");
+    until("Ken has the spelling", || {
+        json_of(&ken, &["read", family])["topic"]["title"] == family
+    });
+    assert_eq!(names(&ken), ["kitamura family", "lobby"]);
+    assert!(!says(&ken, &["kv", "list", family]).out.contains("spelling"));
+}

@@ -2,11 +2,15 @@
 
 use std::{collections::HashMap, time::Duration};
 
-use kukuri_application::ports::PostState;
+use kukuri_application::{ports::PostState, views::DeliveryView};
 use kukuri_domain::{EventId, SignedEvent};
 use tokio::time::Instant;
 
-use crate::{language::say, render};
+use crate::{
+    delivery::{Delivery, mark},
+    language::say,
+    render,
+};
 
 /// How long a state is left to settle before a line of its own is spent on it.
 const SETTLE: Duration = Duration::from_secs(1);
@@ -20,7 +24,7 @@ pub(super) struct OwnPosts {
 #[derive(Debug)]
 struct OwnPost {
     event: SignedEvent,
-    state: PostState,
+    delivery: Delivery,
     /// When a line about the state is due.
     settled_at: Option<Instant>,
     /// One line is enough.
@@ -28,15 +32,16 @@ struct OwnPost {
 }
 
 impl OwnPosts {
-    pub(super) fn add(&mut self, event: SignedEvent, state: PostState) {
+    pub(super) fn add(&mut self, event: SignedEvent, delivery: Delivery) {
         // Posts that somebody holds need nothing more; only the open ones are kept for long.
         const KEPT_MAX: usize = 1_024;
         if self.posts.len() >= KEPT_MAX {
-            self.posts.retain(|_, post| post.state.held_by == 0);
+            self.posts
+                .retain(|_, post| post.delivery.state.held_by == 0);
         }
         let post = OwnPost {
             event,
-            state,
+            delivery,
             settled_at: None,
             is_told: false,
         };
@@ -48,14 +53,15 @@ impl OwnPosts {
     }
 
     /// A post came further; `is_shown` when the screen says so already.
-    pub(super) fn note(&mut self, id: EventId, state: PostState, is_shown: bool, now: Instant) {
+    pub(super) fn note(&mut self, id: EventId, delivery: Delivery, is_shown: bool, now: Instant) {
         let Some(post) = self.posts.get_mut(&id) else {
             return;
         };
-        if post.state == state {
+        let has_same_mark = mark(post.delivery.people) == mark(delivery.people);
+        post.delivery = delivery;
+        if has_same_mark {
             return;
         }
-        post.state = state;
         post.settled_at = match is_shown {
             true => None,
             false if post.is_told => None,
@@ -69,13 +75,13 @@ impl OwnPosts {
     }
 
     /// The posts about which a line is due now, oldest first.
-    pub(super) fn take_settled(&mut self, now: Instant) -> Vec<(SignedEvent, PostState)> {
+    pub(super) fn take_settled(&mut self, now: Instant) -> Vec<(SignedEvent, DeliveryView)> {
         let mut due = Vec::new();
         for post in self.posts.values_mut() {
             if post.settled_at.is_some_and(|at| at <= now) {
                 post.settled_at = None;
                 post.is_told = true;
-                due.push((post.event.clone(), post.state));
+                due.push((post.event.clone(), post.delivery.people));
             }
         }
         due.sort_by_key(|(event, _)| event.order());
@@ -83,7 +89,7 @@ impl OwnPosts {
     }
 
     /// All posts about which a line is still due, oldest first.
-    pub(super) fn take_all(&mut self) -> Vec<(SignedEvent, PostState)> {
+    pub(super) fn take_all(&mut self) -> Vec<(SignedEvent, DeliveryView)> {
         match self.posts.values().filter_map(|post| post.settled_at).max() {
             Some(last) => self.take_settled(last),
             None => Vec::new(),
@@ -92,7 +98,9 @@ impl OwnPosts {
 
     /// Whether another member holds every post.
     pub(super) fn all_held(&self) -> bool {
-        self.posts.values().all(|post| post.state.held_by > 0)
+        self.posts
+            .values()
+            .all(|post| post.delivery.state.held_by > 0)
     }
 
     /// What is to be said at the end about posts that nobody confirmed.
@@ -100,7 +108,7 @@ impl OwnPosts {
         let open: Vec<PostState> = self
             .posts
             .values()
-            .map(|post| post.state)
+            .map(|post| post.delivery.state)
             .filter(|state| state.held_by == 0)
             .collect();
         let unsent = open.iter().filter(|state| state.sent_to == 0).count() as u64;
@@ -138,8 +146,11 @@ mod tests {
         SignedEvent::from_json(&json).expect("an event")
     }
 
-    fn state(sent_to: u32, held_by: u32) -> PostState {
-        PostState { sent_to, held_by }
+    fn state(sent_to: u32, held_by: u32) -> Delivery {
+        Delivery {
+            state: PostState { sent_to, held_by },
+            people: DeliveryView::private(held_by as usize, 4),
+        }
     }
 
     #[test]
@@ -151,9 +162,27 @@ mod tests {
         own.note(event(1).id(), state(2, 2), false, now);
         assert_eq!(own.next_settled(), Some(now + SETTLE));
         assert!(own.take_settled(now).is_empty());
-        assert_eq!(own.take_settled(now + SETTLE), [(event(1), state(2, 2))]);
+        assert_eq!(
+            own.take_settled(now + SETTLE),
+            [(event(1), state(2, 2).people)]
+        );
         own.note(event(1).id(), state(2, 3), false, now);
         assert_eq!(own.next_settled(), None);
+    }
+
+    #[test]
+    fn a_post_that_was_only_sent_or_reached_an_own_device_gets_no_line() {
+        let mut own = OwnPosts::default();
+        own.add(event(1), state(0, 0));
+        let on_own_device = Delivery {
+            people: DeliveryView::private(0, 4),
+            ..state(1, 1)
+        };
+        for delivery in [state(1, 0), on_own_device] {
+            own.note(event(1).id(), delivery, false, Instant::now());
+            assert_eq!(own.next_settled(), None);
+        }
+        assert!(own.all_held());
     }
 
     #[test]

@@ -4,13 +4,16 @@
 
 use std::time::Duration;
 
-use kukuri_application::{ports::PostState, views::PostView};
+use kukuri_application::{
+    ports::PostState,
+    views::{DeliveryView, PostView},
+};
 use kukuri_domain::{EventId, SignedEvent};
 use kukuri_node::{Failure, client::ReadQuery};
 use tokio::time::Instant;
 
 use super::{Chat, shown::Change};
-use crate::{language::say, references::learn, render};
+use crate::{delivery::Delivery, language::say, references::learn, render};
 
 /// Posts of the stored history that are shown at the start.
 const HISTORY_SHOWN: u32 = 200;
@@ -48,7 +51,7 @@ impl Chat {
         let posts = self.client.read(&query).await?.posts;
         for post in &posts {
             self.note_change(post.event.id());
-            self.note_state(post.event.id(), post.state);
+            self.note_state(post.event.id(), post.state).await;
         }
         self.show_newest(posts).await
     }
@@ -66,7 +69,7 @@ impl Chat {
     pub(super) async fn show_page(&mut self, posts: &[PostView]) -> Result<(), Failure> {
         learn(&self.client, &self.topic, posts, &mut self.render).await?;
         for post in posts {
-            self.show_post(post, Some(post.state));
+            self.show_post(post);
         }
         Ok(())
     }
@@ -148,22 +151,22 @@ impl Chat {
         at < self.began_at || at.0 + LATE_MS < self.client.now().0
     }
 
-    pub(super) fn show_post(&mut self, post: &PostView, state: Option<PostState>) {
+    pub(super) fn show_post(&mut self, post: &PostView) {
         if self.begin_post(post) {
-            let lines = self.render.post(post, state, self.output.columns());
+            let lines = self.render.post(post, post.delivery, self.output.columns());
             self.output.print(&lines);
         }
     }
 
     pub(super) fn show_own(&mut self, post: PostView) {
-        let state = post.state;
+        let (state, people) = (post.state, post.delivery.unwrap_or_default());
         self.render.seen.add(&post);
         if self.begin_post(&post) {
-            let lines = self.render.post(&post, Some(state), self.output.columns());
+            let lines = self.render.post(&post, Some(people), self.output.columns());
             self.output
                 .print_replaceable(name_of(post.event.id()), &lines);
         }
-        self.own.add(post.event, state);
+        self.own.add(post.event, Delivery { state, people });
     }
 
     /// Whether the post is still to be shown; then its day stands above it.
@@ -188,19 +191,24 @@ impl Chat {
         true
     }
 
-    pub(super) fn show_later_state(&self, event: &SignedEvent, state: PostState) {
-        let line = self.render.later_state(event, state, self.output.columns());
+    pub(super) fn show_later_state(&self, event: &SignedEvent, people: DeliveryView) {
+        let line = self
+            .render
+            .later_state(event, people, self.output.columns());
         self.output.print(&line);
     }
 
-    pub(super) fn note_state(&mut self, id: EventId, state: PostState) {
-        let Some(event) = self.own.event(id) else {
+    pub(super) async fn note_state(&mut self, id: EventId, state: PostState) {
+        let Some(event) = self.own.event(id).cloned() else {
             return;
         };
-        let post = PostView::bare(event.clone(), self.client.now(), state);
-        let lines = self.render.post(&post, Some(state), self.output.columns());
+        let delivery = Delivery::of(&self.client, &self.topic, id, state).await;
+        let post = PostView::bare(event, self.client.now(), state);
+        let lines = self
+            .render
+            .post(&post, Some(delivery.people), self.output.columns());
         let is_shown = self.output.replace(name_of(id), &lines);
-        self.own.note(id, state, is_shown, Instant::now());
+        self.own.note(id, delivery, is_shown, Instant::now());
     }
 }
 

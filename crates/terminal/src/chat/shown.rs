@@ -132,6 +132,7 @@ mod tests {
             content: "+".to_owned(),
             count: 1,
             own: None,
+            by: Vec::new(),
         });
         assert!(!shown.add(&post), "it is read again, and not shown again");
         assert_eq!(shown.changed(&post), [Change::Reactions]);

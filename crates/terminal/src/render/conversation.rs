@@ -6,13 +6,13 @@
 
 use chrono::TimeZone;
 use kukuri_application::{
-    ports::{PostState, REPLIES_COUNTED_MAX},
-    views::{PostView, ReactionView},
+    ports::REPLIES_COUNTED_MAX,
+    views::{DeliveryView, PostView, ReactionView},
 };
 use kukuri_domain::EventId;
 
-use super::{Render, counted, state_text};
-use crate::{language::say, text};
+use super::{Render, counted};
+use crate::{delivery::Delivery, language::say, text};
 
 /// Kinds of reactions that are named, the most frequent ones.
 const REACTIONS_NAMED_MAX: usize = 6;
@@ -29,7 +29,7 @@ impl<Tz: TimeZone> Render<Tz> {
         &self,
         post: &PostView,
         root: EventId,
-        state: Option<PostState>,
+        delivery: Option<DeliveryView>,
         columns: usize,
     ) -> String {
         let is_direct = post.reply.is_some_and(|reply| reply.parent == root);
@@ -38,7 +38,7 @@ impl<Tz: TimeZone> Render<Tz> {
             false => self.whom(post),
         };
         let columns = columns.saturating_sub(ANSWER_INDENT.len());
-        let answer = self.whole(post, &whom, state, columns);
+        let answer = self.whole(post, &whom, delivery, columns);
         let lines = answer.lines().map(|line| format!("{ANSWER_INDENT}{line}"));
         lines.collect::<Vec<_>>().join("\n")
     }
@@ -148,30 +148,18 @@ fn reactions(all: &[ReactionView]) -> Vec<String> {
     parts
 }
 
-/// How far an own event has come, and what follows.
-pub fn sent(state: PostState) -> String {
-    let text = state_text(state);
-    match state.sent_to {
-        0 => say!(
-            "{state}; it will be sent when another member is online",
-            state = text
-        ),
-        _ => text,
-    }
-}
-
-/// `kukuri edit`; `state` where something was sent for it.
-pub fn edited(id: EventId, state: Option<PostState>) -> String {
-    match state {
-        Some(state) => sent(state),
+/// `kukuri edit`; `sent` where something was sent for it.
+pub fn edited(id: EventId, sent: Option<Delivery>) -> String {
+    match sent {
+        Some(sent) => sent.sentence(),
         None => say!("{id} has this text already", id = id.short()),
     }
 }
 
-/// `kukuri react`; `state` where something was sent for it.
-pub fn reacted(to: EventId, content: &str, state: Option<PostState>) -> String {
-    match state {
-        Some(state) => sent(state),
+/// `kukuri react`; `sent` where something was sent for it.
+pub fn reacted(to: EventId, content: &str, sent: Option<Delivery>) -> String {
+    match sent {
+        Some(sent) => sent.sentence(),
         None => say!(
             "you have reacted to {id} with {sign} already",
             id = to.short(),
@@ -180,21 +168,21 @@ pub fn reacted(to: EventId, content: &str, state: Option<PostState>) -> String {
     }
 }
 
-/// `kukuri react --undo`; `state` where something was sent for it.
-pub fn reaction_undone(to: EventId, state: Option<PostState>) -> String {
-    match state {
-        Some(state) => sent(state),
+/// `kukuri react --undo`; `sent` where something was sent for it.
+pub fn reaction_undone(to: EventId, sent: Option<Delivery>) -> String {
+    match sent {
+        Some(sent) => sent.sentence(),
         None => say!("you have not given this reaction to {id}", id = to.short()),
     }
 }
 
-/// `kukuri delete`; `state` where something was sent for it.
-pub fn deleted(id: EventId, state: Option<PostState>) -> String {
-    match state {
-        Some(state) => say!(
+/// `kukuri delete`; `sent` where something was sent for it.
+pub fn deleted(id: EventId, sent: Option<Delivery>) -> String {
+    match sent {
+        Some(sent) => say!(
             "{state}\n\
              kukuri asks everybody who has the post to hide it (NIP-09), but cannot force them to",
-            state = sent(state)
+            state = sent.sentence()
         ),
         None => say!("{id} was deleted already", id = id.short()),
     }

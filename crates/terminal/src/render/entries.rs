@@ -11,11 +11,11 @@ use kukuri_domain::{Hlc, UnixMs};
 
 use super::{
     LostBy, Render,
-    conversation::sent,
     figures::{duration, milliseconds, table},
     grouped,
 };
 use crate::{
+    delivery::Delivery,
     language::say,
     quoting::{in_quotes, quoted},
     text,
@@ -31,7 +31,7 @@ const VALUE_COLUMNS_MAX: usize = 60;
 const MILLISECONDS_MAX: u64 = 10_000;
 
 /// `kukuri kv put`, `kukuri kv delete`
-pub fn entry_written(entry: &EntryView) -> String {
+pub fn entry_written(entry: &EntryView, delivery: Delivery) -> String {
     let key = quoted(entry.key.as_str());
     let revision = entry.revision.short();
     let what = match bytes_of(entry) {
@@ -46,7 +46,7 @@ pub fn entry_written(entry: &EntryView) -> String {
             revision = revision
         ),
     };
-    format!("{what}\n{}", sent(entry.state))
+    format!("{what}\n{}", delivery.sentence())
 }
 
 impl<Tz: TimeZone> Render<Tz> {

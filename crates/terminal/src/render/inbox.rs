@@ -4,7 +4,7 @@ use chrono::TimeZone;
 use kukuri_application::{ports::InboxReason, views::InboxItemView};
 
 use super::Render;
-use crate::language::say;
+use crate::{language::say, text};
 
 impl<Tz: TimeZone> Render<Tz> {
     /// Who did what, in which topic and when.
@@ -30,6 +30,8 @@ impl<Tz: TimeZone> Render<Tz> {
         let day = self
             .date(item.at)
             .map_or_else(String::new, |date| date.to_string());
-        self.dim(&format!("#{}  {day}  {what}", item.topic))
+        let reaction = item.reaction.as_deref().map(text::one_line);
+        let reaction = reaction.map_or_else(String::new, |sign| format!(": {sign}"));
+        self.dim(&format!("#{}  {day}  {what}{reaction}", item.topic))
     }
 }

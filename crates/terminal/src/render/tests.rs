@@ -5,6 +5,7 @@ mod standing;
 
 use chrono::FixedOffset;
 use kukuri_application::{
+    ports::PostState,
     reasons::{Reason, SourceState},
     views::{Counters, EditedView, FlowView, ReactionView, SourceReasons, SourceView, TopicView},
 };
@@ -15,6 +16,7 @@ use kukuri_domain::{
 };
 
 use super::*;
+use crate::delivery::Delivery;
 
 /// 2026-11-21 09:13:20 in UTC.
 const NOW: UnixMs = UnixMs(1_795_252_400_000);
@@ -92,10 +94,10 @@ fn lines_of_one_post_stand_below_each_other() {
 #[test]
 fn an_own_post_says_how_far_it_has_come() {
     let own = post(1, "hello both", NOW);
-    let state = |sent_to, held_by| Some(PostState { sent_to, held_by });
+    let state = |people, confirmed| Some(DeliveryView::private(confirmed, people));
     assert_eq!(
         render(0).post(&own, state(2, 1), 80),
-        "09:13  you       hello both                  stored here · sent to 2 · held by 1"
+        "09:13  you       hello both                          stored here · 1 of 2 has it"
     );
     assert!(
         render(0)
@@ -105,7 +107,7 @@ fn an_own_post_says_how_far_it_has_come() {
     let narrow = render(0).post(&own, state(2, 2), 40);
     assert_eq!(
         narrow,
-        "09:13  you       hello both\n     stored here · sent to 2 · held by 2"
+        "09:13  you       hello both\n          stored here · everybody has it"
     );
     let foreign = post(2, "x", NOW);
     assert_eq!(
@@ -201,6 +203,7 @@ fn reaction(content: &str, count: u32, own: bool) -> ReactionView {
         content: content.to_owned(),
         count,
         own: own.then_some(EventId([9; 32])),
+        by: Vec::new(),
     }
 }
 
@@ -272,20 +275,23 @@ fn answers_stand_below_the_first_post_of_their_thread() {
         render.answer(&answer(0xab, "yes", 7), root, None, 80),
         "  00000000  09:13  abababab  to 07070707, which is not here: yes"
     );
-    let own = render.answer(&answer(1, "x", 1), root, Some(PostState::default()), 60);
+    let own = render.answer(&answer(1, "x", 1), root, Some(DeliveryView::default()), 60);
     assert_eq!(text::width(&own), 60, "{own}");
 }
 
 #[test]
 fn what_is_sent_says_how_far_it_came() {
-    let state = |sent_to| {
-        Some(PostState {
-            sent_to,
-            held_by: 0,
+    let state = |held_by| {
+        Some(Delivery {
+            state: PostState {
+                sent_to: 0,
+                held_by,
+            },
+            people: DeliveryView::public(held_by > 0),
         })
     };
     let id = EventId([0x3f; 32]);
-    assert_eq!(reacted(id, "+", state(1)), "stored here · sent to 1");
+    assert_eq!(reacted(id, "+", state(1)), "stored here · somebody has it");
     assert!(reacted(id, "+", state(0)).contains("it will be sent when"));
     assert_eq!(
         reacted(id, "+", None),
@@ -296,7 +302,7 @@ fn what_is_sent_says_how_far_it_came() {
         "you have not given this reaction to 3f3f3f3f"
     );
     let deleted_now = deleted(id, state(2));
-    assert!(deleted_now.starts_with("stored here · sent to 2\n"));
+    assert!(deleted_now.starts_with("stored here · somebody has it\n"));
     assert!(
         deleted_now.contains("cannot force them to"),
         "{deleted_now}"
@@ -323,7 +329,7 @@ fn only_the_time_is_coloured() {
 fn colours_take_no_columns() {
     let mut render = render(0);
     let own = |render: &Render<FixedOffset>| {
-        render.post(&post(1, "hello", NOW), Some(PostState::default()), 60)
+        render.post(&post(1, "hello", NOW), Some(DeliveryView::default()), 60)
     };
     let plain = own(&render);
     render.has_colours = true;
@@ -371,6 +377,10 @@ pub(crate) fn topic() -> TopicView {
         epoch: Epoch(0),
         standing: None,
         talk: None,
+        title: None,
+        original_title: None,
+        notify: None,
+        last_post: None,
         state: Some(ConnectionState::Joined),
         unread: 0,
         last_post_at: None,
@@ -456,15 +466,12 @@ fn in_japanese_the_same_lines_are_said() {
             ),
             "0.9 秒で 3f3f3f3f を発見（DHT）、直接接続、23 ミリ秒"
         );
-        let state = Some(PostState {
-            sent_to: 2,
-            held_by: 1,
-        });
+        let state = Some(DeliveryView::private(3, 4));
         let line = render(0).post(&post(1, "hello", NOW), state, 80);
         assert_eq!(text::width(&line), 80, "{line}");
         assert!(line.starts_with("09:13  自分      hello  "), "{line}");
         assert!(
-            line.ends_with("保存済み · 2 人に送信 · 1 人が保持"),
+            line.ends_with("保存済み · 4 人中 3 人に届きました"),
             "{line}"
         );
         let day = render(0).day(NOW, None, NOW, 30).expect("a day begins");

@@ -212,8 +212,21 @@ pub const SAID: Pairs = &[
     ("today", "今日"),
     ("yesterday", "昨日"),
     ("stored here", "保存済み"),
-    ("sent to {n}", "{n} 人に送信"),
-    ("held by {n}", "{n} 人が保持"),
+    ("somebody has it", "誰かに届きました"),
+    ("1 of {people} has it", "{people} 人中 1 人に届きました"),
+    (
+        "{n} of {people} have it",
+        "{people} 人中 {n} 人に届きました",
+    ),
+    ("everybody has it", "全員に届きました"),
+    (
+        "{state}; nobody has confirmed it yet",
+        "{state}。受け取りの確認はまだありません",
+    ),
+    (
+        "{state}; so far only another device of yours has it",
+        "{state}。今のところ自分の別の端末にだけ届いています",
+    ),
     (
         "stored here; looking for a member to receive it (Ctrl-C leaves, nothing is lost)",
         "保存しました。受け取る相手を探しています（Ctrl-C で終えても失われません）",

@@ -1,0 +1,109 @@
+//! Which people have an own event, and the words for it.
+//!
+//! Must never say that somebody has an event that was only sent, or that only the user's devices hold.
+
+use kukuri_application::{
+    ports::PostState,
+    views::{DeliveryView, Reach},
+};
+use kukuri_domain::{EventId, TopicRef};
+use kukuri_node::Client;
+
+use crate::language::say;
+
+/// How far an own event has come, in devices and in people.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Delivery {
+    /// The peers that it was sent to, and those that hold it.
+    pub state: PostState,
+    /// The people who have it.
+    pub people: DeliveryView,
+}
+
+impl Delivery {
+    /// Asks the node whose the peers are that hold an event.
+    pub async fn of(
+        client: &Client,
+        topic: impl Into<TopicRef>,
+        id: EventId,
+        state: PostState,
+    ) -> Self {
+        let people = match state.held_by {
+            0 => DeliveryView::default(),
+            _ => {
+                // The node of an earlier release counts only devices.
+                let counted = client.receipts(topic, id).await.ok();
+                counted
+                    .and_then(|counted| counted.delivery)
+                    .unwrap_or(DeliveryView::public(true))
+            }
+        };
+        Self { state, people }
+    }
+
+    /// The answer of a command that has sent the event.
+    pub fn sentence(self) -> String {
+        let state = mark(self.people);
+        match (self.people.reach, self.state.held_by, self.state.sent_to) {
+            (Reach::Somebody | Reach::Everybody, ..) => state,
+            (Reach::Waiting, 0, 0) => say!(
+                "{state}; it will be sent when another member is online",
+                state = state
+            ),
+            (Reach::Waiting, 0, _) => say!("{state}; nobody has confirmed it yet", state = state),
+            (Reach::Waiting, ..) => say!(
+                "{state}; so far only another device of yours has it",
+                state = state
+            ),
+        }
+    }
+}
+
+/// What stands beside an own post: "stored here · 3 of 4 have it".
+pub fn mark(delivery: DeliveryView) -> String {
+    let who = match (delivery.reach, delivery.confirmed.zip(delivery.people)) {
+        (Reach::Waiting, _) => return say!("stored here"),
+        (Reach::Somebody, None) => say!("somebody has it"),
+        (Reach::Somebody, Some((1, people))) => say!("1 of {people} has it", people = people),
+        (Reach::Somebody, Some((n, people))) => {
+            say!("{n} of {people} have it", n = n, people = people)
+        }
+        (Reach::Everybody, _) => say!("everybody has it"),
+    };
+    format!("{} · {who}", say!("stored here"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_people_who_confirmed_have_it() {
+        let (public, private) = (DeliveryView::public, DeliveryView::private);
+        for (sent_to, held_by, people, expected) in [
+            (
+                0,
+                0,
+                public(false),
+                "; it will be sent when another member is online",
+            ),
+            (2, 0, private(0, 4), "; nobody has confirmed it yet"),
+            (
+                1,
+                1,
+                private(0, 1),
+                "; so far only another device of yours has it",
+            ),
+            (5, 5, public(true), " · somebody has it"),
+            (2, 2, private(1, 4), " · 1 of 4 has it"),
+            (4, 5, private(3, 4), " · 3 of 4 have it"),
+            (0, 1, private(1, 1), " · everybody has it"),
+        ] {
+            let state = PostState { sent_to, held_by };
+            assert_eq!(
+                Delivery { state, people }.sentence(),
+                format!("stored here{expected}")
+            );
+        }
+    }
+}
