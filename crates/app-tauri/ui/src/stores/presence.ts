@@ -17,6 +17,8 @@ type PresenceStore = {
   /** By public key. */
   people: ReadonlyMap<string, PersonPresence>;
   online: ReadonlySet<string>;
+  /** The endpoint ids of all devices that are online, also one's own other ones. */
+  devices: ReadonlySet<string>;
   /** By topic id. */
   typing: Readonly<Record<string, readonly AuthorView[]>>;
   /** Null until the node has answered. A node of an earlier release never does. */
@@ -26,6 +28,14 @@ type PresenceStore = {
   refresh: Paced;
   /** Throws if the node does not store the choice. */
   setSharesTyping: (isOn: boolean) => Promise<void>;
+};
+
+const UNKNOWN = {
+  people: new Map<string, PersonPresence>(),
+  online: new Set<string>(),
+  devices: new Set<string>(),
+  typing: {},
+  sharesTyping: null,
 };
 
 export const usePresence = create<PresenceStore>((set, get) => {
@@ -42,6 +52,7 @@ export const usePresence = create<PresenceStore>((set, get) => {
     set({
       people: new Map(view.people.map((one) => [one.person, one])),
       online: isSame ? before.online : new Set(online),
+      devices: new Set([...view.own_devices, ...view.people.flatMap((one) => one.online_devices)]),
       typing,
       sharesTyping: view.shares_typing,
     });
@@ -53,13 +64,10 @@ export const usePresence = create<PresenceStore>((set, get) => {
     const view = await ipc.presence().catch(() => null);
     if (turn !== asked) return;
     if (view !== null) take(view);
-    else if (get().people.size > 0) set({ people: new Map(), online: new Set(), typing: {} });
+    else if (get().sharesTyping !== null) set(UNKNOWN);
   };
   return {
-    people: new Map(),
-    online: new Set(),
-    typing: {},
-    sharesTyping: null,
+    ...UNKNOWN,
     reported: null,
     refresh: paced(REFRESH_MS, () => void load()),
     setSharesTyping: async (isOn) => {
@@ -72,6 +80,9 @@ export const usePresence = create<PresenceStore>((set, get) => {
 /** Whether a device of this person answered within 30 s. False for oneself and for strangers. */
 export const useIsOnline = (pubkey: string): boolean =>
   usePresence((store) => store.online.has(pubkey));
+
+/** False until the node has answered. A node of an earlier release never does. */
+export const useKnowsPresence = (): boolean => usePresence((store) => store.sharesTyping !== null);
 
 /** The public keys of all who are online. */
 export const useOnline = (): ReadonlySet<string> => usePresence((store) => store.online);

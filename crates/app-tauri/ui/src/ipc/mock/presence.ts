@@ -72,6 +72,7 @@ export function presenceAnswers(world: World): Answers {
   return {
     presence: () => ({
       people: peopleOf(world),
+      own_devices: [],
       typing: [...(state.sharesTyping && !world.isOffline ? state.typing : [])].flatMap(
         ([topic, people]) => people.map((author) => ({ topic_id: topicId(topic), author })),
       ),

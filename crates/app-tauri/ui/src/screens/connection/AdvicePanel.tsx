@@ -6,7 +6,7 @@ import { copyText } from "../../components/clipboard";
 import { ErrorNotice } from "../../components/Notice";
 import { KnotSign } from "../../components/signs/KnotSign";
 import type { Knot } from "../../domain/lanes";
-import { isolated } from "../../domain/names";
+import { isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { reportOf } from "../../domain/report";
 import { fullTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -21,6 +21,8 @@ export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () 
   const t = useText();
   const settings = useSettings((store) => store.settings);
   const { explain, checks } = useConnection();
+  // Others do not know this person's own name for the topic.
+  const spelling = originalTitleOf(topic) ?? titleOf(topic);
   return (
     <>
       <header className="head">
@@ -39,14 +41,14 @@ export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () 
           <>
             <section>
               <h3>{t.checkName}</h3>
-              <p>{t.checkNameText(isolated(topic.name))}</p>
+              <p>{t.checkNameText(isolated(spelling))}</p>
             </section>
             <section>
               <h3>{t.tellSomebody}</h3>
               <p>{t.tellSomebodyText}</p>
               <Button
                 icon={<Copy size={14} strokeWidth={2} aria-hidden="true" />}
-                onClick={() => void copyText(topic.name)}
+                onClick={() => void copyText(spelling)}
               >
                 {t.copyName}
               </Button>

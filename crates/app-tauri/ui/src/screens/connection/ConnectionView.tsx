@@ -14,6 +14,7 @@ import { useConnection } from "../../stores/connection";
 import { useOwn } from "../../stores/app";
 import { useMembers } from "../../stores/members";
 import { CauseNotice } from "./CauseNotice";
+import { DeviceList } from "./DeviceList";
 import { AttemptsTable, LaneList } from "./LaneList";
 
 export function ConnectionView({ topic }: { topic: TopicView }) {
@@ -24,6 +25,7 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
   const isHere = explain !== null && explain.topic.id === topic.id;
   const axis = isHere ? lanesOf(explain, at) : null;
   const isAlone = !isHere || explain.peers.length === 0;
+  const isCutOff = isHere && explain.diagnosis?.cause === "no_network";
   const own = useOwn()?.pubkey ?? null;
   const elsewhere = headcountOf(everywhere, own);
   return (
@@ -32,19 +34,25 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
         <div className="connection-head">
           <div className="grow">
             <h2 className="display">
-              {isAlone ? t.alone : t.connectedHere(headcountOf(explain.peers, own))}
+              {isCutOff
+                ? t.connectionView.noNetwork
+                : isAlone
+                  ? t.alone
+                  : t.connectedHere(headcountOf(explain.peers, own))}
             </h2>
             <p className="connection-sentence" role="status">
               {axis === null || !isHere
                 ? null
-                : isAlone
-                  ? aloneSentence(
-                      axis.lanes.filter((lane) => lane.isOn).length,
-                      axis.nowMs,
-                      elsewhere,
-                      t,
-                    )
-                  : firstSentence(explain, t)}
+                : isCutOff
+                  ? t.connectionView.noNetworkText
+                  : isAlone
+                    ? aloneSentence(
+                        axis.lanes.filter((lane) => lane.isOn).length,
+                        axis.nowMs,
+                        elsewhere,
+                        t,
+                      )
+                    : firstSentence(explain, t)}
             </p>
           </div>
           <Button
@@ -58,6 +66,7 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
         {error === null ? null : <ErrorNotice error={error} />}
         <Clock clock={isHere ? explain.topic.clock : topic.clock} />
         {isHere ? <CauseNotice explain={explain} /> : null}
+        {isHere ? <DeviceList topic={topic.id} peers={explain.peers} /> : null}
         {axis === null || !isHere ? null : (
           <Lanes axis={axis} isAlone={isAlone} explain={explain} />
         )}

@@ -117,6 +117,14 @@ describe("the cause of a topic", () => {
     );
   });
 
+  it("is the headline when there is no network", async () => {
+    await nodeWith("en", { explain: "no_network" });
+    render(<ConnectionView topic={ALONE} />);
+    await settled();
+    expect(document.querySelector("h2")?.textContent).toBe("No network");
+    expect(notice()).toContain("no_network");
+  });
+
   it("is named while the topic waits for a member", async () => {
     await nodeWith("en", { explain: "no_log_yet" });
     render(<WaitingView topic={{ ...ALONE, standing: "waiting" }} />);

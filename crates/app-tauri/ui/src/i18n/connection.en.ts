@@ -1,0 +1,8 @@
+// The devices in Connection, in English.
+export const connectionEn = {
+  devices: "Devices",
+  throughOthers: "online, through other members",
+  away: "away",
+  noNetwork: "No network",
+  noNetworkText: "What you write waits on this device.",
+};

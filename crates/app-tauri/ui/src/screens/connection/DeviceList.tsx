@@ -1,0 +1,96 @@
+// The devices of a topic, each with the way to it: all member devices of a private topic, and the
+// connected ones of a public topic.
+import { useId } from "react";
+import { Laptop } from "lucide-react";
+import { Avatar } from "../../components/Avatar";
+import { Name } from "../../components/Name";
+import { Path } from "../../components/signs/Path";
+import { shortId } from "../../domain/names";
+import { clock, duration, moment } from "../../domain/time";
+import { useLanguage, useText } from "../../i18n";
+import type { AuthorView, DeviceView, PeerView } from "../../ipc/bindings";
+import { useApp } from "../../stores/app";
+import { useConnection } from "../../stores/connection";
+import { usePresence } from "../../stores/presence";
+import { useRosterOf } from "../../stores/roster";
+
+/** A neighbour that the log does not name has no `device`, and an absent member no `peer`. */
+type Row = { id: string; author: AuthorView | null; device?: DeviceView; peer?: PeerView };
+
+export function DeviceList({ topic, peers }: { topic: string; peers: readonly PeerView[] }) {
+  const t = useText();
+  const heading = useId();
+  const members = useRosterOf(topic)?.members ?? [];
+  const listed = members.flatMap(({ author, devices }) =>
+    devices.map((device): Row => {
+      const id = device.peer_id;
+      const peer = peers.find((one) => one.id === id);
+      return peer === undefined ? { id, author, device } : { id, author, device, peer };
+    }),
+  );
+  // By when they came, so that no row moves while somebody reads it.
+  const others = peers
+    .filter((peer) => !listed.some((row) => row.id === peer.id))
+    .sort((a, b) => a.connected_at.localeCompare(b.connected_at))
+    .map((peer): Row => ({ id: peer.id, author: peer.author, peer }));
+  const rows = [...listed, ...others];
+  if (rows.length === 0) return null;
+  return (
+    <section className="ways" aria-labelledby={heading}>
+      <h3 id={heading}>{t.connectionView.devices}</h3>
+      <ul>
+        {rows.map((row) => (
+          <DeviceRow key={`${row.author?.pubkey ?? ""} ${row.id}`} {...row} />
+        ))}
+      </ul>
+      {peers.some((peer) => peer.path === "relay") ? (
+        <p className="way-note">{t.relayMeans}</p>
+      ) : null}
+    </section>
+  );
+}
+
+function DeviceRow({ id, author, device, peer }: Row) {
+  const t = useText();
+  const language = useLanguage();
+  const isThis = useApp(({ state }) => state.stage === "ready" && state.status.peer_id === id);
+  const isOnline = usePresence((store) => store.devices.has(id));
+  const now = useConnection((store) => store.at);
+  const seen = device?.last_seen ?? null;
+  const isAway = !isThis && !isOnline && peer === undefined;
+  const state = (): string => {
+    if (isThis) return t.private.thisDevice;
+    if (peer) return t.foundBy[peer.found_by](clock(Date.parse(peer.connected_at), language));
+    if (isOnline) return t.connectionView.throughOthers;
+    const at = seen === null ? null : moment(Date.parse(seen), now, language);
+    return t.private.lastHere(t.connectionView.away, at);
+  };
+  return (
+    <li className="way">
+      {author === null ? (
+        <span className="way-device">
+          <Laptop size={16} strokeWidth={1.75} aria-hidden="true" />
+        </span>
+      ) : (
+        <Avatar pubkey={author.pubkey} size={32} />
+      )}
+      <div className="grow">
+        <p className="way-name">
+          {author === null ? t.aDevice : <Name author={author} />}
+          <span className="key">{shortId(id)}</span>
+        </p>
+        <p className="way-note">{state()}</p>
+        {isAway && seen !== null && device?.secret_since === null ? (
+          <p className="way-note">{t.private.getsKey}</p>
+        ) : null}
+      </div>
+      {peer === undefined ? null : (
+        <p className="way-path">
+          <Path kind={peer.path} />
+          <span>{t.paths[peer.path]}</span>
+          <span className="way-time">{peer.rtt_ms === null ? "–" : duration(peer.rtt_ms)}</span>
+        </p>
+      )}
+    </li>
+  );
+}

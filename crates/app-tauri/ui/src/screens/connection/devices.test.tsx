@@ -1,0 +1,43 @@
+// Connection lists the devices of a topic with their paths.
+import { render, screen, waitFor, within } from "@testing-library/react";
+import { expect, it } from "vitest";
+import { KEN } from "../../ipc/mock/people";
+import { setOnline } from "../../ipc/mock/presence";
+import { useApp } from "../../stores/app";
+import { usePresence } from "../../stores/presence";
+import { useRoster } from "../../stores/roster";
+import { freshMock } from "../../testing/app";
+import { ConnectionView } from "./ConnectionView";
+
+async function open(name: string) {
+  const { world } = freshMock({ hasPrivate: true });
+  const topic = world.topics.get(name);
+  if (topic === undefined) throw new Error(`the mock has no ${name}`);
+  await useApp.getState().start();
+  if (topic.visibility === "private") await useRoster.getState().load(topic.id);
+  render(<ConnectionView topic={topic} />);
+  const list = within(await screen.findByRole("region", { name: "Devices" }));
+  return { world, rows: () => list.getAllByRole("listitem").map((row) => row.textContent) };
+}
+
+it("shows the path and the distance of each neighbour in a public topic", async () => {
+  const { rows } = await open("mesh-lab");
+  expect(rows()).toHaveLength(5);
+  expect(rows()[0]).toMatch(/^みなと.*found on the LAN.*LAN0\.6\sms$/);
+  expect(rows()[4]).toMatch(/^Léa Fournier.*found by DHT.*relay231\sms$/);
+  expect(screen.getByText(/^A relay sees the sender/)).toBeDefined();
+});
+
+it("shows every member device of a private topic, also one behind other members", async () => {
+  const { world, rows } = await open("kobo homelab");
+  expect(rows()).toHaveLength(5);
+  expect(rows()[0]).toMatch(/^Mika.*direct18\sms$/);
+  expect(rows()[1]).toMatch(/^Aya Kitamura.*this device$/);
+  expect(rows()[4]).toMatch(/^Ken.*away, last here on .*Gets the new key when it is back\.$/);
+
+  setOnline(world, KEN);
+  usePresence.getState().refresh();
+  await waitFor(() => {
+    expect(rows()[4]).toMatch(/^Ken.*online, through other members$/);
+  });
+});
