@@ -176,6 +176,8 @@ causes! {
     RelayCertificate = "relay_certificate",
     /// There is no way to the internet.
     NoInternet = "no_internet",
+    /// No interface is up but the loopback.
+    NoNetwork = "no_network",
     /// The network lets no UDP through.
     UdpBlocked = "udp_blocked",
     /// The DHT cannot be reached.
@@ -245,7 +247,8 @@ impl Cause {
     pub fn is_effect(self) -> bool {
         matches!(
             self,
-            Cause::Dht
+            Cause::NoNetwork
+                | Cause::Dht
                 | Cause::RelayDown
                 | Cause::NoWayThrough
                 | Cause::NameOrClock

@@ -15,7 +15,7 @@ use kukuri_domain::{
 
 use crate::{
     causes::Cause,
-    ports::StoreTrouble,
+    ports::{NetworkStatus, StoreTrouble},
     reasons::Reason,
     views::{AttemptResult, AttemptView, ExplainView, RelayView, Standing, TopicView},
 };
@@ -27,15 +27,18 @@ const ASKED_MS: u64 = 10_000;
 /// asked. `put_off_as` is as in [`standing`].
 pub fn of_topic(
     explained: &ExplainView,
-    relay: RelayView,
+    network: &NetworkStatus,
     put_off_as: Option<Standing>,
 ) -> Option<Cause> {
     let topic = &explained.topic;
+    // The sources do not show it: they keep their last results, and multicast may work on the loopback.
+    let is_cut_off = explained.peers.is_empty() && network.is_without_network();
     storage(topic)
+        .or(is_cut_off.then_some(Cause::NoNetwork))
         .or_else(|| standing(topic.standing?, topic.epoch, put_off_as))
         .or_else(|| own_clock(&topic.clock))
         .or_else(|| match explained.peers.is_empty() {
-            true => absence(explained, relay),
+            true => absence(explained, network.relay),
             false => None,
         })
         .or_else(|| of_others(topic))

@@ -93,6 +93,10 @@ impl Cause {
                 "this machine has no way to the internet",
                 "この端末からインターネットに届きません"
             ),
+            Cause::NoNetwork => words!(
+                "this machine is not connected to any network",
+                "この端末はどのネットワークにも接続されていません"
+            ),
             Cause::UdpBlocked => words!(
                 "UDP to the internet is blocked by this network (TCP works)",
                 "このネットワークはインターネットへの UDP を遮断しています（TCP は使えます）"
@@ -287,6 +291,10 @@ impl Cause {
             Cause::NoInternet => words!(
                 "check the network; behind a proxy set HTTPS_PROXY; on a LAN without internet set network.mode to lan",
                 "ネットワークを確認してください。プロキシがあれば HTTPS_PROXY を設定します。インターネットのない LAN では network.mode を lan にします"
+            ),
+            Cause::NoNetwork => words!(
+                "switch on Wi-Fi or plug in the cable; kukuri then connects by itself",
+                "Wi-Fi をオンにするか、ケーブルをつないでください。kukuri は自動で再接続します"
             ),
             Cause::UdpBlocked => words!(
                 "allow outgoing UDP; or use a relay over HTTPS (network.mode = \"internet\", network.relays), and join by a ticket or by network.peers",

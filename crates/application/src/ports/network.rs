@@ -185,6 +185,16 @@ pub struct NetworkStatus {
     pub traffic: TrafficView,
 }
 
+impl NetworkStatus {
+    /// Whether no interface but the loopback is up. A node that is bound to the loopback needs no other.
+    pub fn is_without_network(&self) -> bool {
+        // A relay stays listed while it cannot be reached.
+        let leads_out = |address: &PeerAddress| matches!(address, PeerAddress::Ip(at) if !at.ip().is_loopback());
+        let needs_one = self.listen.iter().any(|at| !at.ip().is_loopback());
+        needs_one && !self.addresses.iter().any(leads_out)
+    }
+}
+
 /// Another process with the endpoint key of this one: a profile that was copied and runs twice.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OtherCopy {

@@ -104,6 +104,13 @@ pub(crate) const FAULTS: &[Fault] = &[
         inject: || Box::pin(paths::no_internet()),
     },
     Fault {
+        name: "no-network",
+        about: "the only link goes down while the node runs",
+        in_ci: true,
+        named: &[(Doctor, "no_network"), (Explain, "no_network")],
+        inject: || Box::pin(paths::no_network()),
+    },
+    Fault {
         name: "no-multicast",
         about: "the machine cannot send multicast",
         in_ci: true,

@@ -55,6 +55,16 @@ pub(super) async fn no_internet() -> anyhow::Result<Scene> {
     Ok(Scene::new(node).in_topic(topic).with(machine).with(net))
 }
 
+pub(super) async fn no_network() -> anyhow::Result<Scene> {
+    let lan = Lan::new(1)?;
+    let mut node = Kukuri::new(&lan.machines[0], &[("network.mode", "lan")])?;
+    let topic = fresh_topic();
+    node.up().await?;
+    node.join(&topic).await?;
+    lan.machines[0].ip("link set lan0 down")?;
+    Ok(Scene::new(node).in_topic(topic).with(lan))
+}
+
 pub(super) async fn no_multicast() -> anyhow::Result<Scene> {
     let lan = Lan::new(1)?;
     let machine = &lan.machines[0];
