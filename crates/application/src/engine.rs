@@ -12,6 +12,7 @@ mod farewell;
 mod group;
 mod leaving;
 mod listeners;
+mod presence;
 mod private;
 mod stopped;
 mod tasks;
@@ -60,6 +61,7 @@ use actor::{Actor, GroupLink, Setup};
 use audience::{Audience, NAMES_MAX};
 use farewell::Hidden;
 use group::Group;
+use presence::PresenceBoard;
 
 pub use audience::EventFilter;
 pub(crate) use comparison::Comparison;
@@ -72,6 +74,9 @@ pub use topic::{PostError, Posted, TopicClosed, TopicHandle};
 
 /// How long one topic may take to finish its acknowledgements when the node stops.
 const SHUTDOWN_PATIENCE: Duration = Duration::from_secs(2);
+
+/// How long storing the times of presence may take then.
+const SAVE_PATIENCE: Duration = Duration::from_millis(500);
 
 /// Topics that a node which starts comes back to at the same time: each waits for the disk a few
 /// times, and the next one to be joined waits for them.
@@ -147,6 +152,7 @@ struct Inner {
     /// Topics that were left, until a member has heard of it.
     farewells: Mutex<HashMap<TopicId, Hidden>>,
     audience: Arc<Audience>,
+    presence: Arc<PresenceBoard>,
     /// Set when the audience knows what the store knows.
     has_audience: OnceCell<()>,
     /// Set when no two private topics in the book share a name.
@@ -186,6 +192,8 @@ impl Engine {
             .retain(|kind| kinds.contains(kind));
         let (store, identity) = (ports.store.clone(), ports.identity.clone());
         let own = identity.author();
+        let audience = Arc::new(Audience::new(own));
+        let presence = Arc::new(PresenceBoard::new(&ports, audience.clone()));
         let notes = Notes::new(store, identity, ports.clock.clone());
         Self {
             inner: Arc::new(Inner {
@@ -195,7 +203,8 @@ impl Engine {
                 settings,
                 topics: Mutex::default(),
                 farewells: Mutex::default(),
-                audience: Arc::new(Audience::new(own)),
+                audience,
+                presence,
                 has_audience: OnceCell::new(),
                 has_distinct_names: AtomicBool::new(false),
                 schedule: Arc::default(),
@@ -367,6 +376,7 @@ impl Engine {
             },
             self.inner.audience.clone(),
         );
+        let group = group.map(|group| (group, self.inner.presence.clone()));
         let task = tokio::spawn(run(actor, handle.clone(), group, cancel.clone()));
         let joined = Joined {
             handle: handle.clone(),
@@ -396,6 +406,11 @@ impl Engine {
             }
         }
         Ok(())
+    }
+
+    /// Who is online and typing in the private topics.
+    pub(crate) fn presence(&self) -> &PresenceBoard {
+        &self.inner.presence
     }
 
     /// What this profile notes of invites and talks.
@@ -514,6 +529,12 @@ impl Engine {
         let topics = futures_util::future::join_all(all.into_iter().map(finish));
         let farewells = futures_util::future::join_all(farewells.into_values().map(Hidden::end));
         futures_util::future::join(topics, farewells).await;
+        if timeout(SAVE_PATIENCE, self.presence().save())
+            .await
+            .is_err()
+        {
+            tracing::debug!("failed to store in time when members were last seen");
+        }
     }
 
     fn lock_topics(&self) -> std::sync::MutexGuard<'_, HashMap<TopicId, Joined>> {
@@ -532,10 +553,15 @@ impl Drop for Inner {
 
 /// Drives a topic until it ends. The membership of a private one ends last, because the session asks
 /// it who may write.
-async fn run(actor: Actor, handle: TopicHandle, group: Option<Group>, cancel: CancellationToken) {
+async fn run(
+    actor: Actor,
+    handle: TopicHandle,
+    group: Option<(Group, Arc<PresenceBoard>)>,
+    cancel: CancellationToken,
+) {
     let (over, mut tasks) = (CancellationToken::new(), JoinSet::new());
-    if let Some(group) = group {
-        tasks.spawn(group.run(handle.clone(), over.clone()));
+    if let Some((group, presence)) = group {
+        tasks.spawn(group.run(handle.clone(), presence, over.clone()));
         let (handle, over) = (handle, over.clone());
         tasks.spawn(async move {
             over.run_until_cancelled(private::introduce_when_in(handle))

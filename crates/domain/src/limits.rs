@@ -144,6 +144,12 @@ pub const TOPIC_PERSONS_MAX: usize = 100;
 /// another one.
 pub const MEMBER_DEVICES_AT_ONCE_MAX: usize = 16;
 
+/// Greatest number of neighbours in a presence frame. Gossip keeps 5 in each epoch.
+pub const PRESENCE_NEIGHBOURS_MAX: usize = 32;
+
+/// How long somebody counts as typing after their last key, in milliseconds.
+pub const TYPING_MS: u16 = 6_000;
+
 /// Greatest number of open invites in a private topic. An admin counts them before inviting.
 pub const OPEN_INVITES_MAX: usize = 128;
 

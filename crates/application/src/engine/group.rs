@@ -2,13 +2,14 @@
 //!
 //! Owns the tasks, the answers that peers wait for, and what is on the disk of the log. `epochs` joins
 //! the gossip topics, `network` gives the session one topic over them, `questions` speaks with single
-//! devices, `rendezvous` attends the meeting places of invites. Must never decide who belongs to the
-//! topic, and never tell a statement that is not on the disk.
+//! devices, `rendezvous` attends the meeting places of invites, `presence` finds out who is online. Must
+//! never decide who belongs to the topic, and never tell a statement that is not on the disk.
 
 mod epochs;
 mod handle;
 mod members;
 mod network;
+mod presence;
 mod questions;
 mod rendezvous;
 mod roster;
@@ -34,7 +35,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use super::{Ports, TopicHandle, actor::GroupLink, stopped};
+use super::{Ports, TopicHandle, actor::GroupLink, presence::PresenceBoard, stopped};
 use crate::{
     membership::{
         Answer, AskToken, Command, CommandToken, Done, Effect, Input, Membership, News, Question,
@@ -51,6 +52,7 @@ use epochs::{Epochs, Following, NeighbourNews};
 use handle::{Request, Stands};
 use members::MembersSource;
 use network::{Current, EpochNetwork};
+use presence::{Peers, PresenceActor};
 use questions::Asked;
 use rendezvous::Rendezvous;
 
@@ -98,6 +100,7 @@ pub(super) enum FromTopic {
 pub(super) struct Group {
     actor: GroupActor,
     epochs: Epochs,
+    presence: presence::Channels,
 }
 
 /// What the actor of the topic needs of them.
@@ -132,6 +135,13 @@ impl Group {
             trouble: None,
             put_off_as: None,
         });
+        let (to_presence, inputs) = mpsc::channel(presence::INPUTS_CAPACITY);
+        let peers = watch::Sender::new(Peers::default());
+        let presence = presence::Channels {
+            inputs,
+            peers: peers.subscribe(),
+            following: followed.clone(),
+        };
         let current = Current::default();
         let epochs = Epochs {
             network: ports.network.clone(),
@@ -140,6 +150,7 @@ impl Group {
             current: current.clone(),
             topic,
             neighbours: news,
+            presence: to_presence.clone(),
         };
         let network = Arc::new(EpochNetwork {
             network: ports.network.clone(),
@@ -163,6 +174,9 @@ impl Group {
             places,
             writers,
             standing,
+            presence: to_presence.clone(),
+            peers,
+            links: BTreeSet::new(),
             tasks: JoinSet::new(),
             asked: HashMap::new(),
             next_ask: 0,
@@ -180,6 +194,7 @@ impl Group {
             id,
             requests,
             standing: stands,
+            presence: to_presence,
         };
         let link = GroupLink {
             handle,
@@ -195,17 +210,44 @@ impl Group {
                 places: endpoints,
             }),
         };
-        (Self { actor, epochs }, ends)
+        (
+            Self {
+                actor,
+                epochs,
+                presence,
+            },
+            ends,
+        )
     }
 
     /// Drives it until the topic is left or the node stops.
-    pub(super) async fn run(self, topic: TopicHandle, over: CancellationToken) {
-        let Self { actor, epochs } = self;
-        // The membership first, so that what it still says finds the epochs.
+    pub(super) async fn run(
+        self,
+        topic: TopicHandle,
+        board: Arc<PresenceBoard>,
+        over: CancellationToken,
+    ) {
+        let Self {
+            actor,
+            epochs,
+            presence,
+        } = self;
+        // The epochs end last, so that what the membership and the presence still say finds them.
+        let _keeps_epochs = actor.following.clone();
         let mut following = JoinSet::new();
         let followed = CancellationToken::new();
         following.spawn(epochs.run(followed.clone()));
+        let (mut presences, ending) = (JoinSet::new(), over.child_token());
+        // The devices' topic has no other person in it.
+        if !topic.keys.is_of_devices() {
+            let presence = PresenceActor::new(actor.ports.clone(), topic.keys.id, board, presence);
+            presences.spawn(presence.run(ending.clone()));
+        }
         actor.run(Some(topic), over).await;
+        ending.cancel();
+        if let Some(Err(error)) = presences.join_next().await {
+            tracing::error!(%error, "the presence of a private topic failed");
+        }
         followed.cancel();
         while let Some(ended) = following.join_next().await {
             if let Err(error) = ended {
@@ -259,6 +301,10 @@ struct GroupActor {
     places: watch::Sender<Arc<BTreeSet<PeerId>>>,
     writers: watch::Sender<Arc<Writers>>,
     standing: watch::Sender<Stands>,
+    presence: mpsc::Sender<presence::Input>,
+    peers: watch::Sender<Peers>,
+    /// The neighbours, each with its epoch.
+    links: BTreeSet<(PeerId, EventId)>,
     tasks: JoinSet<Ended>,
     /// Peers that wait for an answer.
     asked: HashMap<AskToken, (PeerId, oneshot::Sender<GroupReply>)>,
@@ -447,6 +493,10 @@ impl GroupActor {
         let NeighbourNews { epoch, peer, is_up } = news;
         self.see(peer);
         self.meet(epoch, peer);
+        match is_up {
+            true => self.links.insert((peer, epoch)),
+            false => self.links.remove(&(peer, epoch)),
+        };
         self.tell(match is_up {
             true => Input::NeighbourUp { epoch, peer },
             false => Input::NeighbourDown { epoch, peer },
@@ -468,6 +518,8 @@ impl GroupActor {
             }
             FromTopic::NetworkChanged => {
                 self.rendezvous.network_changed();
+                // If it is lost, neighbours stay online until their connections time out.
+                let _ = self.presence.try_send(presence::Input::NetworkChanged);
                 self.tell(Input::NetworkChanged);
             }
             FromTopic::Deaf => {
@@ -525,6 +577,10 @@ impl GroupActor {
     fn show_state(&mut self) {
         let (writers, places) = shown(&self.membership);
         self.seen_at.retain(|peer, _| places.contains(peer));
+        let peers = Peers::of(&self.membership, &self.links);
+        if *self.peers.borrow() != peers {
+            self.peers.send_replace(peers);
+        }
         self.writers.send_if_modified(|shown| {
             let has_changed = **shown != writers;
             if has_changed {

@@ -159,6 +159,7 @@ impl Default for State {
 struct Node {
     reach: Reach,
     is_closed: bool,
+    is_unplugged: bool,
     requests: Vec<Request>,
 }
 
@@ -236,6 +237,11 @@ impl Hub {
     /// How `peer` treats those who try to reach it from now on. Neighbours it has stay.
     pub fn set_reach(&self, peer: PeerId, reach: Reach) {
         self.lock().nodes.entry(peer).or_default().reach = reach;
+    }
+
+    /// Takes all addresses from a node, or gives them back. Its neighbours stay, as until QUIC times out.
+    pub fn set_unplugged(&self, peer: PeerId, is_unplugged: bool) {
+        self.lock().nodes.entry(peer).or_default().is_unplugged = is_unplugged;
     }
 
     /// Cuts or mends the path between two nodes; cutting also ends their being neighbours.
@@ -385,6 +391,10 @@ impl State {
 
     fn is_closed(&self, peer: PeerId) -> bool {
         self.nodes.get(&peer).is_some_and(|node| node.is_closed)
+    }
+
+    fn is_unplugged(&self, peer: PeerId) -> bool {
+        self.nodes.get(&peer).is_some_and(|node| node.is_unplugged)
     }
 
     /// How `from` sees `to`; a node that does not exist, was shut down or is cut off is dead.
@@ -725,7 +735,7 @@ impl TopicNetwork for FakeNetwork {
             mine.into_iter()
                 .any(|(_, member)| member.neighbours.contains(peer))
         };
-        let path = |peer| match is_neighbour(&peer) {
+        let path = |peer| match is_neighbour(&peer) && !state.is_unplugged(self.peer) {
             true => PeerPath {
                 peer,
                 kind: PathKind::Lan,
@@ -748,6 +758,12 @@ impl TopicNetwork for FakeNetwork {
         let PeerAddress::Ip(socket) = address_of(self.peer) else {
             return NetworkStatus::default();
         };
+        if self.hub.lock().is_unplugged(self.peer) {
+            return NetworkStatus {
+                listen: vec![(Ipv4Addr::UNSPECIFIED, socket.port()).into()],
+                ..NetworkStatus::default()
+            };
+        }
         NetworkStatus {
             listen: vec![socket],
             addresses: vec![address_of(self.peer)],

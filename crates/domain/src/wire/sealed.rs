@@ -17,6 +17,9 @@ pub const SEALED_VERSION: u8 = 2;
 /// Random bytes of one frame.
 pub type SealNonce = [u8; 24];
 
+/// The start of the associated data of a [`GossipFrame`].
+const GOSSIP_PURPOSE: &[u8] = b"kukuri v1 frame";
+
 /// Magic, version, nonce.
 const HEAD_BYTES: usize = 3 + size_of::<SealNonce>();
 const TAG_BYTES: usize = 16;
@@ -53,17 +56,27 @@ impl GossipFrame {
 /// [`FrameError`]; `Foreign` also for what another key sealed, because that says nothing about
 /// the neighbour who passed it on.
 pub fn open(keys: &EpochKeys, bytes: &[u8]) -> Result<Vec<u8>, FrameError> {
+    let body = open_as(GOSSIP_PURPOSE, keys, bytes)?;
+    Ok([&GOSSIP_MAGIC[..], &[GOSSIP_VERSION], &body].concat())
+}
+
+/// The body of a message that was sealed for this purpose.
+pub(super) fn open_as(
+    purpose: &[u8],
+    keys: &EpochKeys,
+    bytes: &[u8],
+) -> Result<Vec<u8>, FrameError> {
     let sealed = body_of(bytes, SEALED_VERSION, GOSSIP_PAYLOAD_BYTES_MAX)?;
     let (nonce, sealed) = sealed.split_first_chunk().ok_or(FrameError::Malformed)?;
     let payload = Payload {
         msg: sealed,
-        aad: &bound_to(keys),
+        aad: &bound_to(purpose, keys),
     };
     let padded = cipher(keys)
         .decrypt(&XNonce::from(*nonce), payload)
         .map_err(|_| FrameError::Foreign)?;
     let body = unpadded(&padded).ok_or(FrameError::Malformed)?;
-    Ok([&GOSSIP_MAGIC[..], &[GOSSIP_VERSION], body].concat())
+    Ok(body.to_vec())
 }
 
 /// Seals a frame of [`GossipFrame::encode`]; `None` if it is none, or too long
@@ -75,6 +88,16 @@ pub fn seal_encoded(keys: &EpochKeys, nonce: SealNonce, plain: &[u8]) -> Option<
 
 /// Seals the body of a frame.
 pub fn seal(keys: &EpochKeys, nonce: SealNonce, body: &[u8]) -> Option<Vec<u8>> {
+    seal_as(GOSSIP_PURPOSE, keys, nonce, body)
+}
+
+/// Seals a body so that it opens for this purpose only.
+pub(super) fn seal_as(
+    purpose: &[u8],
+    keys: &EpochKeys,
+    nonce: SealNonce,
+    body: &[u8],
+) -> Option<Vec<u8>> {
     let length = LENGTH_BYTES + body.len();
     let padded = PADDED_BYTES.into_iter().find(|padded| length <= *padded)?;
     let mut plain = u16::try_from(body.len()).ok()?.to_be_bytes().to_vec();
@@ -82,7 +105,7 @@ pub fn seal(keys: &EpochKeys, nonce: SealNonce, body: &[u8]) -> Option<Vec<u8>> 
     plain.resize(padded, 0);
     let payload = Payload {
         msg: &plain,
-        aad: &bound_to(keys),
+        aad: &bound_to(purpose, keys),
     };
     let sealed = cipher(keys).encrypt(&XNonce::from(nonce), payload).ok()?;
     Some([&GOSSIP_MAGIC[..], &[SEALED_VERSION], &nonce, &sealed].concat())
@@ -100,12 +123,12 @@ fn cipher(keys: &EpochKeys) -> XChaCha20Poly1305 {
 }
 
 /// A frame opens in its own gossip topic only.
-fn bound_to(keys: &EpochKeys) -> Vec<u8> {
-    [&b"kukuri v1 frame"[..], &keys.topic.swarm.0].concat()
+fn bound_to(purpose: &[u8], keys: &EpochKeys) -> Vec<u8> {
+    [purpose, &keys.topic.swarm.0].concat()
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use proptest::{collection::vec, prelude::*};
 
     use super::*;
@@ -115,7 +138,7 @@ mod tests {
         topic::{Epoch, GroupId},
     };
 
-    fn keys(secret: u8) -> EpochKeys {
+    pub(in crate::wire) fn keys(secret: u8) -> EpochKeys {
         let secret = EpochSecret::from_bytes([secret; 32]);
         let epoch = GoodEpoch {
             id: EventId([2; 32]),

@@ -15,12 +15,12 @@ use bytes::Bytes;
 use kukuri_domain::{
     EventId, PeerId,
     roster::EpochKeys,
-    wire::{self, GossipFrame},
+    wire::{self, GossipFrame, PresenceFrame},
 };
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
-use super::network::Current;
+use super::{network::Current, presence};
 use crate::{
     membership::Followed,
     ports::{NetworkEvent, TopicLink, TopicNetwork},
@@ -54,6 +54,7 @@ pub(super) struct Epochs {
     pub(super) current: Current,
     pub(super) topic: mpsc::Sender<NetworkEvent>,
     pub(super) neighbours: mpsc::Sender<NeighbourNews>,
+    pub(super) presence: mpsc::Sender<presence::Input>,
 }
 
 /// One gossip topic.
@@ -208,8 +209,17 @@ impl Epochs {
                 is_direct,
                 payload,
             } => {
-                // What does not open is counted as the message of another program.
                 let opened = wire::open(&joined.keys, &payload);
+                if opened.is_err()
+                    && let Ok(frame) = PresenceFrame::open(&joined.keys, &payload)
+                {
+                    if let Some(frame) = frame.filter(|_| !joined.is_over) {
+                        // Senders repeat their frames.
+                        let _ = self.presence.try_send(presence::Input::Frame(frame));
+                    }
+                    return Ok(());
+                }
+                // What does not open is counted as the message of another program.
                 let payload = opened.map_or_else(|_| Bytes::new(), Bytes::from);
                 // A removed device can still write here. The sync brings the posts of the others.
                 if joined.is_over && !is_statement(&payload) {
@@ -321,6 +331,7 @@ mod tests {
         let keys = secret.keys(&epoch, group, "home".parse().expect("a name"));
         let keys = Arc::new(keys.expect("its secret"));
         let (topic, mut session) = mpsc::channel(8);
+        let (presence, mut frames) = mpsc::channel(8);
         let mut epochs = Epochs {
             network: Hub::new().network(PeerId([1; 32])),
             wanted: watch::channel(Following::default()).1,
@@ -328,6 +339,7 @@ mod tests {
             current: Current::default(),
             topic,
             neighbours: mpsc::channel(1).0,
+            presence,
         };
         let mut followed = Joint {
             joined: Vec::new(),
@@ -360,6 +372,21 @@ mod tests {
             };
             assert!(epochs.take(&mut followed, id, message).await.is_ok());
             assert_eq!(session.try_recv().is_ok(), passes, "is_over: {is_over}");
+
+            let typing = PresenceFrame {
+                device: PeerId([2; 32]),
+                sequence: 1,
+                body: wire::PresenceBody::Typing { for_ms: 1 },
+            };
+            let sealed = typing.seal(&keys, rand::random());
+            let message = NetworkEvent::Message {
+                from: typing.device,
+                is_direct: true,
+                payload: sealed.expect("a short frame").into(),
+            };
+            assert!(epochs.take(&mut followed, id, message).await.is_ok());
+            assert_eq!(frames.try_recv().is_ok(), !is_over);
+            assert!(session.try_recv().is_err(), "the session would count it");
         }
     }
 }

@@ -6,7 +6,7 @@ use kukuri_domain::topic::GroupId;
 use thiserror::Error;
 use tokio::sync::{mpsc, oneshot, watch};
 
-use super::Roster;
+use super::{Roster, presence};
 use crate::{
     engine::topic::TopicClosed,
     membership::{Command, Done, Refused},
@@ -43,6 +43,7 @@ pub struct GroupHandle {
     pub(super) id: GroupId,
     pub(super) requests: mpsc::Sender<Request>,
     pub(super) standing: watch::Receiver<Stands>,
+    pub(super) presence: mpsc::Sender<presence::Input>,
 }
 
 /// Whether this device is in, and what keeps the first change from the disk.
@@ -79,6 +80,12 @@ impl GroupHandle {
         let sent = self.requests.send(Request::Roster(reply)).await;
         sent.map_err(|_| TopicClosed)?;
         roster.await.map_err(|_| TopicClosed)
+    }
+
+    /// Tells the members that the user has pressed a key, or with `false` that they have stopped.
+    pub fn set_typing(&self, is_typing: bool) {
+        // If it is lost, the next key or the end of the 6 s corrects that.
+        let _ = self.presence.try_send(presence::Input::Typing(is_typing));
     }
 
     /// Whether this device is in.

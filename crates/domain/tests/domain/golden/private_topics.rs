@@ -10,7 +10,10 @@ use kukuri_domain::{
         PairingTicket, SafetyWords, Statement, Ticket,
     },
     topic::GroupId,
-    wire::{GroupFrame, GroupRefusal, GroupRequest, PairFrame, PairingReply, seal},
+    wire::{
+        GroupFrame, GroupRefusal, GroupRequest, PairFrame, PairingReply, PresenceBody,
+        PresenceFrame, seal,
+    },
 };
 
 use super::{Vectors, event, ids, put};
@@ -123,6 +126,25 @@ fn keys(vectors: &mut Vectors) {
     let sealed = seal(&keys, nonce, b"hello").expect("short");
     // The frame is long, and its hash says as much.
     put("sealed_frame/blake3", blake3::hash(&sealed).as_bytes());
+    let links = PresenceBody::Links {
+        neighbours: vec![PeerId(range(0xa0))],
+        asks: true,
+    };
+    for (name, body) in [
+        ("links", links),
+        ("typing", PresenceBody::Typing { for_ms: 6_000 }),
+    ] {
+        let frame = PresenceFrame {
+            device: PeerId(range(0x60)),
+            sequence: 1_700_000_000_123,
+            body,
+        };
+        let sealed = frame.seal(&keys, nonce).expect("short");
+        put(
+            &format!("presence_frame/{name}/blake3"),
+            blake3::hash(&sealed).as_bytes(),
+        );
+    }
     put("local_id", &group.local_id().0);
     put("group_tag", &hex::decode(group.tag()).expect("hexadecimal"));
     let recognition_key = group.recognition_key();

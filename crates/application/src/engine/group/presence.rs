@@ -1,0 +1,264 @@
+//! Drives the presence of one private topic: sends its frames, and shows its state on the node's board.
+//!
+//! Must never hold up the topic: whoever has an input for it drops the input if its channel is full.
+
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
+
+use kukuri_domain::{EventId, PeerAddress, PeerId, TopicId, wire::PresenceFrame};
+use tokio::{
+    sync::{mpsc, watch},
+    task::JoinSet,
+    time::sleep,
+};
+use tokio_util::sync::CancellationToken;
+
+use super::epochs::Following;
+use crate::{
+    engine::{
+        Ports,
+        presence::{MemberDevice, PresenceBoard, SAVE_EVERY_MS, TopicPresence},
+    },
+    membership::Membership,
+    presence::Presence,
+};
+
+/// Inputs that may wait: the reports of a large topic, which all answer one request.
+pub(super) const INPUTS_CAPACITY: usize = 256;
+
+/// Least time between two rounds. It bounds the work and the events that a flood of frames causes.
+const ROUND_PAUSE: Duration = Duration::from_millis(50);
+
+/// Time for a goodbye to leave before the connections close.
+const GOODBYE_PAUSE: Duration = Duration::from_millis(100);
+
+/// How long the endpoint may take to notice its addresses after a change of the network.
+const NETWORK_SETTLES_MS: u64 = 5_000;
+
+/// Between two looks at those addresses.
+const NETWORK_CHECK_MS: u64 = 1_000;
+
+/// What other tasks tell the presence.
+#[derive(Debug)]
+pub(super) enum Input {
+    Frame(PresenceFrame),
+    /// See [`Presence::set_typing`].
+    Typing(bool),
+    NetworkChanged,
+}
+
+/// The devices around this one.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(super) struct Peers {
+    /// Empty while this device is not in the topic.
+    members: BTreeSet<MemberDevice>,
+    /// In any epoch, so that nobody goes offline while the topic moves to the next one.
+    neighbours: BTreeSet<PeerId>,
+}
+
+impl Peers {
+    pub(super) fn of(membership: &Membership, neighbours: &BTreeSet<(PeerId, EventId)>) -> Self {
+        let state = membership.state();
+        let places = state.places.iter().filter(|_| membership.is_in());
+        let mut members = BTreeSet::new();
+        for place in places {
+            let endpoint = place.endpoint;
+            let people = state.members.get(&place.member).map(|it| &it.people);
+            let people = people.into_iter().flatten();
+            members.extend(people.map(|&person| MemberDevice { person, endpoint }));
+        }
+        Self {
+            members,
+            neighbours: neighbours.iter().map(|(peer, _)| *peer).collect(),
+        }
+    }
+}
+
+/// What the task begins with.
+pub(super) struct Channels {
+    pub(super) inputs: mpsc::Receiver<Input>,
+    pub(super) peers: watch::Receiver<Peers>,
+    pub(super) following: watch::Receiver<Following>,
+}
+
+pub(super) struct PresenceActor {
+    ports: Ports,
+    topic: TopicId,
+    board: Arc<PresenceBoard>,
+    channels: Channels,
+    shares_typing: watch::Receiver<bool>,
+    presence: Presence,
+    /// The epoch in which frames go out.
+    epoch: Option<EventId>,
+    /// Until when the machine's network is checked in each round.
+    checks_network_until_ms: u64,
+    save_at_ms: Option<u64>,
+    saving: JoinSet<()>,
+}
+
+impl PresenceActor {
+    pub(super) fn new(
+        ports: Ports,
+        topic: TopicId,
+        board: Arc<PresenceBoard>,
+        channels: Channels,
+    ) -> Self {
+        Self {
+            presence: Presence::new(ports.network.local_peer()),
+            shares_typing: board.shares_typing(),
+            ports,
+            topic,
+            board,
+            channels,
+            epoch: None,
+            checks_network_until_ms: 0,
+            save_at_ms: None,
+            saving: JoinSet::new(),
+        }
+    }
+
+    pub(super) async fn run(mut self, over: CancellationToken) {
+        over.run_until_cancelled(self.serve()).await;
+        if let Some(goodbye) = self.presence.goodbye(self.ports.clock.now()) {
+            self.send(&goodbye).await;
+            sleep(GOODBYE_PAUSE).await;
+        }
+    }
+
+    async fn serve(&mut self) {
+        if let Err(error) = self.board.load().await {
+            tracing::debug!(%error, "typing stays off until its setting can be read");
+        }
+        let mut inputs = Vec::new();
+        loop {
+            let next_ms = self.round(std::mem::take(&mut inputs)).await;
+            sleep(ROUND_PAUSE).await;
+            let now_ms = self.ports.clock.now().mono_ms;
+            let pause = Duration::from_millis(next_ms.unwrap_or(0).saturating_sub(now_ms));
+            let channels = &mut self.channels;
+            let is_open = tokio::select! {
+                biased;
+                count = channels.inputs.recv_many(&mut inputs, INPUTS_CAPACITY) => count > 0,
+                changed = channels.peers.changed() => changed.is_ok(),
+                changed = channels.following.changed() => changed.is_ok(),
+                changed = self.shares_typing.changed() => changed.is_ok(),
+                () = sleep(pause), if next_ms.is_some() => true,
+            };
+            if !is_open {
+                return;
+            }
+        }
+    }
+
+    /// Takes all that has changed, and does what is due. Returns the time of the next round.
+    async fn round(&mut self, inputs: Vec<Input>) -> Option<u64> {
+        let Peers {
+            members,
+            mut neighbours,
+        } = self.channels.peers.borrow_and_update().clone();
+        if inputs.iter().any(|it| matches!(it, Input::NetworkChanged)) {
+            self.extend_network_checks();
+        }
+        if self.ports.clock.now().mono_ms < self.checks_network_until_ms {
+            self.drop_unreachable(&mut neighbours).await;
+        }
+
+        let now = self.ports.clock.now();
+        let endpoints = members.iter().map(|device| device.endpoint).collect();
+        self.presence.set_peers(endpoints, &neighbours, now);
+        let epoch = self.channels.following.borrow_and_update().talks_in;
+        if std::mem::replace(&mut self.epoch, epoch) != epoch {
+            self.presence.announce(now);
+        }
+        for input in inputs {
+            match input {
+                Input::Frame(frame) => self.presence.receive(frame, now),
+                Input::Typing(is_typing) => self.presence.set_typing(is_typing, now),
+                Input::NetworkChanged => {}
+            }
+        }
+        let shares_typing = *self.shares_typing.borrow_and_update();
+        if !shares_typing {
+            self.presence.set_typing(false, now);
+        }
+        for frame in self.presence.poll(now) {
+            self.send(&frame).await;
+        }
+
+        let mut shown = TopicPresence::default();
+        for device in members {
+            if self.presence.is_online(device.endpoint) {
+                shown.online.insert(device);
+            }
+            if shares_typing && self.presence.is_typing(device.endpoint, now) {
+                shown.typing.insert(device.person);
+            }
+        }
+        let has_company = !shown.online.is_empty();
+        self.board.publish(self.topic, shown);
+        self.save_now_and_then(has_company, now.mono_ms);
+
+        let checks = now.mono_ms < self.checks_network_until_ms;
+        let check_at_ms = checks.then_some(now.mono_ms + NETWORK_CHECK_MS);
+        let deadlines = [
+            self.presence.next_poll_ms(now),
+            self.save_at_ms,
+            check_at_ms,
+        ];
+        deadlines.into_iter().flatten().min()
+    }
+
+    /// Without a network, keeps only the neighbours on this machine. QUIC would take 30 s to give up the others.
+    async fn drop_unreachable(&mut self, neighbours: &mut BTreeSet<PeerId>) {
+        let network = &self.ports.network;
+        if neighbours.is_empty() || !network.status().await.is_without_network() {
+            return;
+        }
+        let is_loopback =
+            |address: &PeerAddress| matches!(address, PeerAddress::Ip(at) if at.ip().is_loopback());
+        let mut paths = network.paths(neighbours.iter().copied().collect()).await;
+        paths.retain(|path| path.addresses.iter().any(is_loopback));
+        if paths.len() < neighbours.len() {
+            *neighbours = paths.iter().map(|path| path.peer).collect();
+            self.extend_network_checks();
+        }
+    }
+
+    fn extend_network_checks(&mut self) {
+        self.checks_network_until_ms = self.ports.clock.now().mono_ms + NETWORK_SETTLES_MS;
+    }
+
+    /// Stores the times while others are online, and once more afterwards, so that a crash loses few.
+    fn save_now_and_then(&mut self, has_company: bool, now_ms: u64) {
+        while self.saving.try_join_next().is_some() {}
+        if self.save_at_ms.take_if(|at_ms| *at_ms <= now_ms).is_some() && self.saving.is_empty() {
+            let board = self.board.clone();
+            self.saving.spawn(async move { board.save_if_due().await });
+        }
+        if has_company {
+            self.save_at_ms.get_or_insert(now_ms + SAVE_EVERY_MS);
+        }
+    }
+
+    async fn send(&self, frame: &PresenceFrame) {
+        let keys = {
+            let following = self.channels.following.borrow();
+            let mut epochs = following.epochs.iter();
+            let present = epochs.find(|epoch| Some(epoch.id) == following.talks_in);
+            present.map(|epoch| epoch.keys.clone())
+        };
+        if let Some(keys) = keys
+            && let Some(sealed) = frame.seal(&keys, rand::random())
+            && let Err(error) = (self.ports.network)
+                .broadcast(keys.topic.swarm, sealed.into())
+                .await
+        {
+            tracing::debug!(%error, "a presence frame was not handed to gossip");
+        }
+    }
+}
+
+impl Drop for PresenceActor {
+    fn drop(&mut self) {
+        self.board.publish(self.topic, TopicPresence::default());
+    }
+}

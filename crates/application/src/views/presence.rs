@@ -1,0 +1,46 @@
+//! Who is online and who is typing in the private topics.
+
+use kukuri_domain::{AuthorId, PeerId, TopicId, UnixMs};
+use serde::{Deserialize, Serialize};
+
+use super::{AuthorView, json};
+
+/// Who is online and who is typing. Public topics tell neither.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct PresenceView {
+    /// The other people whom this device has ever seen online in a joined private topic.
+    pub people: Vec<PersonPresence>,
+    /// This person's other devices that are online in such a topic.
+    pub own_devices: Vec<PeerId>,
+    /// The other people who are typing, without muted ones.
+    pub typing: Vec<TypingView>,
+    /// Whether this device sends and shows typing.
+    pub shares_typing: bool,
+}
+
+/// Whether a person is online.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct PersonPresence {
+    /// Who.
+    pub person: AuthorId,
+    /// Whether one of their devices is connected to this one, directly or through other members.
+    pub is_online: bool,
+    /// When this device last saw them online; `None` while they are.
+    #[serde(with = "json::time_option")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
+    pub last_seen: Option<UnixMs>,
+    /// Their devices that are online.
+    pub online_devices: Vec<PeerId>,
+}
+
+/// Somebody who is typing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct TypingView {
+    /// Where.
+    pub topic_id: TopicId,
+    /// Who.
+    pub author: AuthorView,
+}
