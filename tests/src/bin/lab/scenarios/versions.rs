@@ -1,5 +1,6 @@
 //! An older program shares a topic with this one.
 
+mod presence;
 mod private;
 
 use std::{
@@ -49,7 +50,9 @@ pub(super) async fn versions(older: Option<PathBuf>) -> anyhow::Result<Report> {
         &mut report,
     )
     .await?;
-    private::share(&older, &mut report).await?;
+    if private::share(&older, &mut report).await? {
+        presence::pass(&older, &mut report).await?;
+    }
     Ok(report)
 }
 

@@ -14,7 +14,8 @@ use kukuri_tests::{
 
 use crate::scenarios::{find_limit, post_limit, up};
 
-pub(super) async fn share(older: &Path, report: &mut Report) -> anyhow::Result<()> {
+/// Returns whether the older program has private topics.
+pub(super) async fn share(older: &Path, report: &mut Report) -> anyhow::Result<bool> {
     for (role, old) in [("founder", 0), ("member", 1)] {
         let lan = Lan::new(3)?;
         let profile = |machine| Kukuri::new(machine, &[("network.mode", "lan")]);
@@ -23,7 +24,7 @@ pub(super) async fn share(older: &Path, report: &mut Report) -> anyhow::Result<(
         nodes[old].set_program(Some(older));
         if nodes[old].run(&["topic", "invite", "--help"]).await?.code != Some(0) {
             report.note("the older program has no private topics".to_owned());
-            return Ok(());
+            return Ok(false);
         }
         up(&mut nodes).await?;
         let played = leave_remove_and_return(&mut nodes).await;
@@ -32,7 +33,7 @@ pub(super) async fn share(older: &Path, report: &mut Report) -> anyhow::Result<(
             "older {role}: the membership logs are equal, {statements} statements"
         ));
     }
-    Ok(())
+    Ok(true)
 }
 
 /// Returns the length of the log that all three hold in the end.
@@ -70,7 +71,11 @@ async fn leave_remove_and_return(nodes: &mut [Kukuri]) -> anyhow::Result<usize> 
     equal_logs(nodes, &topic).await
 }
 
-async fn admit(admin: &Kukuri, newcomer: &Kukuri, topic: &TopicName) -> anyhow::Result<()> {
+pub(super) async fn admit(
+    admin: &Kukuri,
+    newcomer: &Kukuri,
+    topic: &TopicName,
+) -> anyhow::Result<()> {
     let ticket = admin.client()?.invite(topic, true, None).await?.ticket;
     newcomer.client()?.accept(&ticket).await?;
     stands(newcomer, topic, Standing::In).await
