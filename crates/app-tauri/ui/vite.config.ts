@@ -21,6 +21,8 @@ export default defineConfig(({ mode }) => {
       outDir: isMock ? "dist-mock" : "dist",
       // The content security policy allows no data: addresses.
       assetsInlineLimit: 0,
+      // The largest chunks are the emoji data, which loads when a picker opens.
+      chunkSizeWarningLimit: 1200,
       modulePreload: { polyfill: false },
       rollupOptions: {
         input: isMock ? "mock.html" : "index.html",

@@ -213,7 +213,9 @@ export function Composer(props: ComposerProps) {
           <div className="reply-bar">
             <Reply size={16} strokeWidth={1.75} aria-hidden="true" />
             <p className="reply-quote grow">
-              <span className="name ellipsis">{placeholder}</span>
+              <span className="reply-author">
+                <span className="name ellipsis">{placeholder}</span>
+              </span>
               <bdi className="ellipsis">{oneLineOf(target)}</bdi>
             </p>
             <IconButton

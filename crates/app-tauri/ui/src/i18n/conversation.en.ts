@@ -13,6 +13,7 @@ export const conversationEn = {
   yesterday: "Yesterday",
   unread: (n: number) => `${grouped(n)} new`,
   emptyTalk: (name: string) => `You and ${name} have written nothing yet`,
+  writeToPerson: (name: string) => `Write to ${name}`,
   online: "online",
   away: "away",
   you: "you",

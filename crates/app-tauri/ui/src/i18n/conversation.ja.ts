@@ -11,6 +11,7 @@ export const conversationJa: typeof conversationEn = {
   yesterday: "昨日",
   unread: (n) => `新着 ${grouped(n)} 件`,
   emptyTalk: (name) => `${name} さんとのやり取りはまだありません`,
+  writeToPerson: (name) => `${name} さんに書く`,
   online: "オンライン",
   away: "不在",
   you: "あなた",

@@ -205,7 +205,7 @@ export const ja: Text = {
   writeTo: (name) => `${name} に書く`,
   post: "投稿",
   reply: "返信",
-  replyToName: (name) => `${name} さんへの返信`,
+  replyToName: (name) => `${name} さんに返信`,
   publicComposer: "公開：名前を知る人は誰でも読めます",
   mention: "メンション",
   emoji: "絵文字",

@@ -71,7 +71,7 @@ describe("the timeline", () => {
   it("shows the unread line, the thread's summary and the own post's way", async () => {
     await openMeshLab();
     expect(screen.getByText(/^2 new since/)).toBeVisible();
-    expect(screen.getByRole("button", { name: /6 replies/ })).toBeVisible();
+    expect(await screen.findByRole("button", { name: /6 replies/ })).toBeVisible();
     expect(within(postWith(/mounting plates/)).getByRole("img")).toHaveAccessibleName(
       "Somebody has it",
     );
@@ -129,17 +129,17 @@ describe("the timeline", () => {
     const { user } = await openMeshLab();
     await user.hover(postWith(/出町柳/));
     const post = within(postWith(/出町柳/));
-    await user.click(post.getByRole("button", { name: "👍, 3" }));
-    expect(await post.findByRole("button", { name: "👍, 4" })).toHaveAttribute(
+    await user.click(post.getByRole("button", { name: /^👍, 3/ }));
+    expect(await post.findByRole("button", { name: /^👍, 4/ })).toHaveAttribute(
       "aria-pressed",
       "true",
     );
-    await user.click(post.getByRole("button", { name: "👍, 4" }));
-    expect(await post.findByRole("button", { name: "👍, 3" })).toHaveAttribute(
+    await user.click(post.getByRole("button", { name: /^👍, 4/ }));
+    expect(await post.findByRole("button", { name: /^👍, 3/ })).toHaveAttribute(
       "aria-pressed",
       "false",
     );
-    expect(post.getByRole("button", { name: "同感, 2" })).toBeVisible();
+    expect(post.getByRole("button", { name: /^同感, 2/ })).toBeVisible();
   });
 
   it("mutes an author and gives them back", async () => {
@@ -326,9 +326,9 @@ describe("search", () => {
     await user.type(screen.getByRole("textbox", { name: "Words to search for" }), "アンテナ");
     await waitFor(() => {
       expect(view.container.querySelectorAll("mark").length).toBeGreaterThan(1);
+      for (const mark of view.container.querySelectorAll("mark"))
+        expect(mark).toHaveTextContent("アンテナ");
     });
-    for (const mark of view.container.querySelectorAll("mark"))
-      expect(mark).toHaveTextContent("アンテナ");
     expect(screen.getByText(/all on this device/)).toBeVisible();
     await user.click(screen.getAllByRole("button", { name: /アンテナの根元/ })[0] as HTMLElement);
     expect(await screen.findByText(/Done, twice/)).toBeVisible();

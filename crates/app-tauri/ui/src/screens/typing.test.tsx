@@ -121,7 +121,7 @@ it("keeps the focus in a dialog that opens while a post is on its way", async ()
   act(() => {
     useView.getState().openTopic(topicId("kobo homelab"));
   });
-  await screen.findByText("4 people, 5 devices");
+  await screen.findByText(/for the 4.members/);
   const field = composer();
   const release = holdBack(mock, "post");
   await user.keyboard("hello{Enter}{Control>}i{/Control}");

@@ -50,9 +50,9 @@ describe("the composer has the focus", () => {
     "the search was closed": async (user) => {
       await user.keyboard("{Control>}f{/Control}words{Escape}");
     },
-    "the members were closed": async (user) => {
+    "the panel was closed": async (user) => {
       postWith(/13:00 works/).focus();
-      await user.click(screen.getByRole("button", { name: "Members" }));
+      await user.click(screen.getByRole("button", { name: "Details" }));
     },
     "a reaction was given": async (user) => {
       await user.hover(postWith(/13:00 works/));
@@ -69,7 +69,7 @@ describe("the composer has the focus", () => {
       await user.click(postWith(/13:00 works/));
     },
     "a thread was closed": async (user) => {
-      await user.click(screen.getByRole("button", { name: /6 replies/ }));
+      await user.click(await screen.findByRole("button", { name: /6 replies/ }));
       await screen.findByRole("textbox", { name: /Reply to/ });
       await user.click(screen.getByRole("button", { name: "Close" }));
     },

@@ -1,5 +1,6 @@
 // Finds the posts on screen that events have outdated, and reads them again in batches. Events say that
 // something changed; only a read gives a post's reactions, its parent and who has it.
+import { create } from "zustand";
 import { PAGE } from "../domain/window";
 import * as ipc from "../ipc";
 import type { PostView } from "../ipc/bindings";
@@ -12,8 +13,8 @@ import { useTimeline } from "./timeline";
 /** How long outdated posts are collected before they are read. */
 const COLLECT_MS = 100;
 
-const waiting = new Map<string, Set<string>>();
-let timer: ReturnType<typeof setTimeout> | null = null;
+/** The ids of the posts that wait to be read, by topic. */
+export const useStale = create<Readonly<Record<string, ReadonlySet<string>>>>(() => ({}));
 
 function heldIn(topic: string): PostView[] {
   const thread = useThread.getState();
@@ -38,16 +39,15 @@ export function collectStale(topic: string, news: TopicNews): void {
     (delivery !== undefined && (hasOtherMembers || arrived.has(id)));
   const stale = heldIn(topic).filter(isStale);
   if (stale.length === 0) return;
-  const ids = waiting.get(topic) ?? new Set<string>();
-  for (const post of stale) ids.add(post.event.id);
-  waiting.set(topic, ids);
-  timer ??= setTimeout(readCollected, COLLECT_MS);
+  const waiting = useStale.getState();
+  if (Object.keys(waiting).length === 0) setTimeout(readCollected, COLLECT_MS);
+  const ids = [...(waiting[topic] ?? []), ...stale.map((post) => post.event.id)];
+  useStale.setState({ [topic]: new Set(ids) });
 }
 
 function readCollected(): void {
-  timer = null;
-  const collected = [...waiting];
-  waiting.clear();
+  const collected = Object.entries(useStale.getState());
+  useStale.setState({}, true);
   for (const [topic, ids] of collected) void readAgain(topic, [...ids]);
 }
 

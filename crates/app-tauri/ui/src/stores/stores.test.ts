@@ -93,7 +93,7 @@ describe("a flood", () => {
 });
 
 describe("the timeline", () => {
-  it("shows first posts of threads only, each once", async () => {
+  it("shows posts and replies, each once", async () => {
     await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     const before = posts("mesh-lab").length;
     const post = made(MINATO, Date.now(), "once");
@@ -101,7 +101,7 @@ describe("the timeline", () => {
       reply: { root: post.event.id, parent: post.event.id },
     });
     applyEvents([live("mesh-lab", post), live("mesh-lab", reply), live("mesh-lab", post)]);
-    expect(posts("mesh-lab").length).toBe(before + 1);
+    expect(posts("mesh-lab").slice(before)).toEqual([post, reply]);
   });
 
   it("opens at the first unread post", async () => {
@@ -251,8 +251,8 @@ describe("news", () => {
 
   it("of a resync read again what is shown, once", async () => {
     await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
-    // Mentions are looked for among answers, too.
-    const isPage = ({ args }: { args: object }) => JSON.stringify(args).includes('"roots":true');
+    // The search for mentions reads only the unread posts.
+    const isPage = ({ args }: { args: object }) => JSON.stringify(args).includes('"limit":200');
     const pages = () => called("read").filter(isPage);
     const before = pages().length;
     applyEvents([

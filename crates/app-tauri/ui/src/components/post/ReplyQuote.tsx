@@ -5,25 +5,34 @@ import { oneLine } from "../../domain/segments";
 import { useLanguage, useText } from "../../i18n";
 import type { ParentView } from "../../ipc/bindings";
 import { Name } from "../Name";
+import { AuthorKey } from "./AuthorKey";
 
 type ReplyQuoteProps = {
+  topic: string;
   /** Undefined until the node has said what it is. */
   parent: ParentView | undefined;
   onJump: () => void;
 };
 
-export function ReplyQuote({ parent, onJump }: ReplyQuoteProps) {
+export function ReplyQuote({ topic, parent, onJump }: ReplyQuoteProps) {
   const t = useText();
   const c = t.conversation;
   const language = useLanguage();
   const source = parent?.line ?? "…";
   const line = useMemo(() => oneLine(source), [source]);
+  const author =
+    parent?.author == null ? null : (
+      <span className="reply-author">
+        <Name author={parent.author} />
+        <AuthorKey author={parent.author} topic={topic} />
+      </span>
+    );
   if (parent !== undefined && parent.state !== "here") {
     const why = { missing: c.parentMissing, deleted: c.parentDeleted, muted: t.quote.muted };
     return (
       <p className="reply-quote reply-quote-gone">
         <span className="hidden-text">{c.inReplyTo} </span>
-        {parent.author === null ? null : <Name author={parent.author} />}
+        {author}
         <span className="ellipsis">{why[parent.state]}</span>
       </p>
     );
@@ -31,7 +40,7 @@ export function ReplyQuote({ parent, onJump }: ReplyQuoteProps) {
   return (
     <button type="button" className="reply-quote" onClick={onJump}>
       <span className="hidden-text">{c.inReplyTo} </span>
-      {parent?.author == null ? null : <Name author={parent.author} />}{" "}
+      {author}{" "}
       <bdi className="ellipsis" lang={langOf(line, language)}>
         {line}
       </bdi>

@@ -6,16 +6,17 @@ import { made } from "../../ipc/mock/posts";
 import { REQUESTS } from "../../ipc/mock/talks";
 import { arrive } from "../../ipc/mock/world";
 import { applyBatch } from "../../stores/news";
-import { useThread } from "../../stores/thread";
 import { useTopics } from "../../stores/topics";
 import { useRequests } from "../../stores/requests";
 import { useView } from "../../stores/view";
 import { composer, openApp, openMeshLab, topics } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 
-/** The post itself, which the inbox may name, too. */
+/** The post itself, which the inbox or a reply may name, too. */
 const postWith = (text: RegExp): HTMLElement => {
-  const found = screen.getAllByRole("article").find((post) => text.test(post.textContent));
+  const found = screen
+    .getAllByRole("article")
+    .find((post) => text.test(post.querySelector(".post-text")?.textContent ?? ""));
   if (found === undefined) throw new Error(`no post says ${String(text)}`);
   return found;
 };
@@ -77,7 +78,7 @@ describe("the inbox", () => {
     await panel().findByRole("heading", { name: "Inbox" });
   });
 
-  it("opens the thread of an answer at that answer, which is answered next", async () => {
+  it("leads to a reply in the timeline", async () => {
     const { user, mock } = await openMeshLab();
     const own = mock.world.posts
       .get("mesh-lab")
@@ -92,10 +93,10 @@ describe("the inbox", () => {
     });
     await user.keyboard("{Control>}j{/Control}");
     await user.click(await item(/Priya Raman answered you/));
-    const thread = within(await screen.findByRole("region", { name: "Thread" }));
-    await thread.findByText("Thank you, 42 it is");
-    expect(useThread.getState().target).not.toBeNull();
-    await thread.findByPlaceholderText(/Priya Raman/);
+    await waitFor(() => {
+      expect(postWith(/42 it is/)).toHaveClass("post-found");
+    });
+    expect(useView.getState().isThreadOpen).toBe(false);
   });
 
   it("can be gone through by keys, and leaves out whom one muted", async () => {
@@ -216,6 +217,7 @@ describe("home", () => {
     const sent = mock.calls.find((call) => call.name === "post")?.args;
     expect(sent).toMatchObject({ topic: "mesh-lab", text: "See you then" });
     await within(postWith(/13:00 works/)).findByText("1 reply");
+    await within(postWith(/See you then/)).findByRole("button", { name: /In reply to Léa/ });
   });
 
   it("reacts, and goes to the place of a post", async () => {

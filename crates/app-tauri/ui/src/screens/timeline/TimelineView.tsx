@@ -203,7 +203,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
         <Composer
           place={{ topic: id, root: null }}
           replyTo={null}
-          placeholder={t.writeTo(isolated(title))}
+          placeholder={(isTalk ? t.conversation.writeToPerson : t.writeTo)(isolated(title))}
           note={readers}
           isPrivate={isPrivate}
           verb={t.post}
