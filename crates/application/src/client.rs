@@ -194,8 +194,8 @@ impl Client {
         }
     }
 
-    /// The client of a node in this process. It spawns the tasks that sync a person's devices and
-    /// keep their talks into `tasks`.
+    /// The client of a node in this process. It spawns the tasks that sync a person's devices,
+    /// keep their talks and collect receipts into `tasks`.
     pub fn start(
         engine: Engine,
         ports: &Ports,

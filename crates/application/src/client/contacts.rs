@@ -81,11 +81,12 @@ fn mark_namesakes(contacts: &mut [ContactView], own_name: Option<&str>) {
     }
 }
 
-/// A name as a search compares it: without case, width and punctuation.
+/// A name as a search compares it: without case, width, spaces and punctuation.
 fn folded(name: &str) -> String {
     let mut terms = String::new();
     push_index_terms(&mut terms, name);
-    match terms.trim().is_empty() {
+    terms.retain(|c| c != ' ');
+    match terms.is_empty() {
         true => name.to_owned(),
         false => terms,
     }

@@ -10,6 +10,7 @@ use tokio::task::JoinSet;
 use super::{NodeEvents, Profile, Stored, TopicEvents, delivery::Deliveries};
 use crate::{
     Failure,
+    confirmations::Confirmations,
     devices::Devices,
     doctor::Doctor,
     engine::{Engine, Ports, Posted, TopicHandle},
@@ -51,6 +52,7 @@ pub(crate) struct Running {
     pub(crate) started_mono_ms: u64,
     pub(crate) devices: Devices,
     pub(crate) talks: Talks,
+    pub(crate) confirmations: Confirmations,
     pub(crate) operations: Operations,
     pub(crate) services: Services,
 }
@@ -67,6 +69,8 @@ impl Running {
         let talks = Talks::new(engine.clone(), ports.clone());
         tasks.spawn(devices.clone().run());
         tasks.spawn(talks.clone().run());
+        let confirmations = Confirmations::new(engine.clone(), ports.clone());
+        tasks.spawn(confirmations.clone().run());
         Self {
             stored: Stored {
                 store: ports.store.clone(),
@@ -83,6 +87,7 @@ impl Running {
             started_mono_ms: ports.clock.now().mono_ms,
             devices,
             talks,
+            confirmations,
             services,
         }
     }
@@ -125,7 +130,7 @@ impl Running {
             .await)
     }
 
-    /// Completes the view of a post that was stored a moment ago.
+    /// Completes the view of a post that was stored a moment ago, and sees to its receipts.
     pub(super) async fn just_posted(&self, topic: TopicId, mut post: PostView) -> PostView {
         let completing = async {
             let deliveries = Deliveries::new(&self.stored, Some(self));
@@ -135,6 +140,12 @@ impl Running {
         // An error would make the caller post it again.
         if let Err(failure) = Box::pin(completing).await {
             tracing::warn!(why = %failure.in_one_line(), "failed to read what stands beside a new post");
+        }
+        if post
+            .delivery
+            .is_some_and(|delivery| delivery.people.is_some())
+        {
+            self.confirmations.expect(topic);
         }
         post
     }

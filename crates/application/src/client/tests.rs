@@ -14,7 +14,7 @@ use crate::{
     pairing::{accept, parse_ticket},
     ports::{PeerContact, TopicBook as _},
     testing::{
-        network::{Hub, address_of},
+        network::{Hub, Request, address_of},
         pairing::FakeLink,
         profile::{FakeNode, FakeProfile},
     },
@@ -256,6 +256,34 @@ async fn delivery_counts_people_who_confirmed_and_no_own_device() {
         .await
         .expect("found");
     assert_eq!(post.delivery, last.delivery);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_member_who_is_no_neighbour_is_asked_for_a_receipt() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = three(&hub).await;
+    aya.found_family(&[&ken, &yui]).await;
+    let [ayas, kens, yuis] = [&aya, &ken, &yui].map(|device| device.client.peer_id());
+    let lobby = TopicKeys::public(name("lobby")).swarm;
+    let family = hub
+        .requests(yuis)
+        .into_iter()
+        .rev()
+        .find_map(|request| match request {
+            Request::Call { topic, .. } if topic != lobby => Some(topic),
+            _ => None,
+        });
+    let family = family.expect("Yui has compared sets in the family");
+    hub.link(family, kens, yuis);
+    hub.unlink(family, ayas, yuis);
+    sleep(Duration::from_millis(500)).await;
+    let id = aya.post(FAMILY, "dinner at six").await;
+    for confirmed in [1, 2] {
+        sleep(Duration::from_millis(1_500)).await;
+        assert_eq!(hub.neighbours(family, ayas), [kens]);
+        let delivery = aya.find(FAMILY, id).await.delivery;
+        assert_eq!(delivery, Some(DeliveryView::private(confirmed, 2)));
+    }
 }
 
 #[tokio::test(start_paused = true)]

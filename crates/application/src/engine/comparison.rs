@@ -1,17 +1,20 @@
-//! A comparison of sets that a user asks for.
+//! Questions to one member: whether its set equals ours, and whether it has our events.
 //!
 //! The session mends what differs; this only asks whether anything still does. A private topic's set
 //! includes its log. Must never report equal sets from an earlier comparison.
 
 use std::time::Duration;
 
-use kukuri_domain::{PeerId, UnixMs, limits::EVENT_FUTURE_MS_MAX};
+use kukuri_domain::{EventId, PeerId, UnixMs, limits::EVENT_FUTURE_MS_MAX};
 use tokio::time::timeout;
 
 use super::{TopicClosed, TopicHandle, topic::Command};
-use crate::ports::{StoreError, SyncAnswer, SyncRequest};
+use crate::{
+    ports::{StoreError, SyncAnswer, SyncRequest},
+    views::TopicEvent,
+};
 
-/// How long a member may take to send its summary.
+/// How long a member may take to answer.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The outcome of one comparison with a member, from the worst to the best.
@@ -46,6 +49,26 @@ impl TopicHandle {
             true => Comparison::Equal,
             false => Comparison::Different,
         })
+    }
+
+    /// Asks a member for own events, and records a receipt for each one that it returns.
+    pub(crate) async fn confirm_with(
+        &self,
+        peer: PeerId,
+        mut ids: Vec<EventId>,
+    ) -> Result<(), StoreError> {
+        let (ports, request) = (&self.ports, SyncRequest::Get(ids.clone()));
+        let call = ports
+            .network
+            .call(self.keys.swarm, peer, request, ports.clock.now().unix);
+        let Ok(Ok(SyncAnswer::Events { events, .. })) = timeout(ANSWER_TIMEOUT, call).await else {
+            return Ok(());
+        };
+        ids.retain(|id| events.iter().any(|event| event.id() == *id));
+        for (id, state) in ports.store.record_held(self.keys.id, peer, ids).await? {
+            self.announce(TopicEvent::PostState { id, state });
+        }
+        Ok(())
     }
 
     /// Makes the session exchange with a member whatever one of them lacks.
