@@ -7,14 +7,15 @@
 //!
 //! All calls block and therefore run on the blocking pool, one at a time in this process. The
 //! store is made by us and not by the crate `keyring`, which makes one and remembers its failure
-//! for the life of the process (ADR 0015). Each call makes its own: a service that was restarted
-//! or hangs does not spoil the next call, and connecting takes a few milliseconds. What an entry contains is
-//! in `payload`, how a platform's errors are understood in `platform`.
+//! for the life of the process (ADR 0015). Calls share one connection, because KeePassXC asks its
+//! user for permission once per connection. A connection that fails or hangs is replaced. What an
+//! entry contains is in `payload`, how a platform's errors are understood in `platform`.
 
 mod payload;
 mod platform;
 
 use std::{
+    cell::Cell,
     fmt,
     sync::{
         Arc,
@@ -113,20 +114,12 @@ impl OsVault {
     /// write nothing any more.
     async fn call<T: Send + 'static>(
         &self,
-        work: impl FnOnce(&Visit) -> Result<T, VaultError> + Send + 'static,
+        work: impl Fn(&Visit<'_>) -> Result<T, VaultError> + Send + 'static,
     ) -> Result<T, VaultError> {
         let _turn = TURN.lock().await;
         let abandoned = Arc::new(AtomicBool::new(false));
         let (shared, is_abandoned) = (self.shared.clone(), abandoned.clone());
-        let mut task = tokio::task::spawn_blocking(move || {
-            let opened = shared.keyring.open();
-            let store = opened.map_err(|error| understood(SERVICE, error))?;
-            work(&Visit {
-                shared,
-                store,
-                abandoned: is_abandoned,
-            })
-        });
+        let mut task = tokio::task::spawn_blocking(move || shared.run(&is_abandoned, work));
         let ended = match timeout(self.sign_of_life, &mut task).await {
             Ok(ended) => ended,
             Err(_) => {
@@ -190,20 +183,54 @@ impl SecretVault for OsVault {
 }
 
 impl Shared {
+    /// Runs `work` on the kept connection, or on a new one. Blocks.
+    fn run<T>(
+        &self,
+        abandoned: &AtomicBool,
+        work: impl Fn(&Visit<'_>) -> Result<T, VaultError>,
+    ) -> Result<T, VaultError> {
+        loop {
+            // While a call hangs it owns the connection, so the next call opens another.
+            let kept = self.keyring.take_connection();
+            let is_reused = kept.is_some();
+            let store = kept.map_or_else(|| self.keyring.open(), Ok);
+            let visit = Visit {
+                shared: self,
+                store: store.map_err(|error| understood(SERVICE, error))?,
+                abandoned,
+                has_changed: Cell::new(false),
+            };
+            let result = work(&visit);
+            if abandoned.load(Ordering::SeqCst) {
+                return result;
+            }
+            if !result.as_ref().is_err_and(may_be_disconnected) {
+                self.keyring.keep_connection(visit.store);
+                return result;
+            }
+            // A restarted service does not know the old session. A change is never tried twice.
+            if !is_reused || visit.has_changed.get() {
+                return result;
+            }
+        }
+    }
+
     fn user(&self, what: &str) -> String {
         format!("{what}@{}", self.vault_id)
     }
 }
 
 /// One call to the keyring, on the blocking pool.
-struct Visit {
-    shared: Arc<Shared>,
+struct Visit<'a> {
+    shared: &'a Shared,
     store: Arc<Store>,
     /// Nobody waits for us any more.
-    abandoned: Arc<AtomicBool>,
+    abandoned: &'a AtomicBool,
+    /// Whether the keyring was asked to write or delete a secret. The probe does not count.
+    has_changed: Cell<bool>,
 }
 
-impl Visit {
+impl Visit<'_> {
     /// The entry, or `None` when the keyring definitely has none. The question is asked again
     /// after the probe, because the probe may have made somebody unlock the keyring.
     fn load(&self, name: SecretName) -> Result<Option<SecretBytes>, VaultError> {
@@ -222,6 +249,7 @@ impl Visit {
     fn store(&self, name: SecretName, secret: &SecretBytes) -> Result<(), VaultError> {
         let user = self.shared.user(name.code());
         let content = payload::encode(name, secret);
+        self.has_changed.set(true);
         self.write(&user, name.code(), &content)?;
         if self.read(&user)?.as_ref() != Some(&content) {
             return Err(forgets());
@@ -231,6 +259,7 @@ impl Visit {
 
     fn delete(&self, name: SecretName) -> Result<(), VaultError> {
         let user = self.shared.user(name.code());
+        self.has_changed.set(true);
         self.erase(&user, name.code())?;
         if self.read(&user)?.is_some() {
             return Err(VaultError::Refused(
@@ -300,6 +329,14 @@ impl Visit {
         let built = keyring.entry(self.store.as_ref(), SERVICE, user, &label);
         built.map_err(|error| understood(user, error))
     }
+}
+
+/// Whether a new connection may mend this error.
+fn may_be_disconnected(error: &VaultError) -> bool {
+    matches!(
+        error,
+        VaultError::Unavailable(_) | VaultError::Access(_) | VaultError::Refused(_)
+    )
 }
 
 fn forgets() -> VaultError {

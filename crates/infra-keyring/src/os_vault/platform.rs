@@ -11,7 +11,10 @@
 ))]
 mod secret_service;
 
-use std::{collections::HashMap, sync::Arc};
+use std::{
+    collections::HashMap,
+    sync::{Arc, LazyLock, Mutex, PoisonError},
+};
 
 use keyring_core::{Entry, Error, api::CredentialStore};
 use kukuri_application::ports::VaultError;
@@ -52,9 +55,16 @@ fn open() -> keyring_core::Result<Arc<Store>> {
     Err(Error::NoDefaultStore)
 }
 
+/// The connection between two calls.
+type Idle = Arc<Mutex<Option<Arc<Store>>>>;
+
+/// All vaults of a process share one connection to the system's keyring.
+static IDLE: LazyLock<Idle> = LazyLock::new(Idle::default);
+
 /// How a keyring is reached.
 pub(super) struct Keyring {
     open: Box<dyn Fn() -> keyring_core::Result<Arc<Store>> + Send + Sync>,
+    idle: Idle,
     takes_labels: bool,
 }
 
@@ -63,6 +73,7 @@ impl Keyring {
     pub(super) fn of_platform() -> Self {
         Self {
             open: Box::new(open),
+            idle: IDLE.clone(),
             takes_labels: cfg!(all(unix, not(target_os = "macos"))),
         }
     }
@@ -74,6 +85,7 @@ impl Keyring {
     ) -> Self {
         Self {
             open: Box::new(open),
+            idle: Idle::default(),
             takes_labels: false,
         }
     }
@@ -81,6 +93,17 @@ impl Keyring {
     /// Connects. Blocks.
     pub(super) fn open(&self) -> keyring_core::Result<Arc<Store>> {
         (self.open)()
+    }
+
+    /// Takes the connection that the last call kept.
+    pub(super) fn take_connection(&self) -> Option<Arc<Store>> {
+        let mut idle = self.idle.lock().unwrap_or_else(PoisonError::into_inner);
+        idle.take()
+    }
+
+    /// Keeps a working connection for the next call.
+    pub(super) fn keep_connection(&self, store: Arc<Store>) {
+        *self.idle.lock().unwrap_or_else(PoisonError::into_inner) = Some(store);
     }
 
     /// An entry, which need not exist.

@@ -140,6 +140,53 @@ async fn a_missing_keyring_is_unavailable_and_asked_again_the_next_time() {
     vault.self_test().await.expect("it is there now");
 }
 
+/// A vault, and how often it has connected.
+fn counting(store: &Arc<mock::Store>) -> (OsVault, impl Fn() -> usize + use<>) {
+    let (store, opened) = (store.clone(), Arc::new(AtomicUsize::new(0)));
+    let count = opened.clone();
+    let vault = over_opener(move || {
+        count.fetch_add(1, Ordering::Relaxed);
+        Ok(store.clone())
+    });
+    (vault, move || opened.load(Ordering::Relaxed))
+}
+
+#[tokio::test]
+async fn calls_share_one_connection() {
+    let (vault, connections) = counting(&memory());
+    for name in [SecretName::Root, SecretName::Identity] {
+        vault.create(name, secret(1)).await.expect("it is new");
+        let again = vault.create(name, secret(2)).await;
+        assert!(matches!(again, Err(VaultError::Exists)), "{again:?}");
+        assert_eq!(vault.load(name).await.expect("read"), Some(secret(1)));
+    }
+    assert_eq!(connections(), 1);
+}
+
+#[tokio::test]
+async fn a_stale_connection_is_replaced_within_the_call() {
+    let store = memory();
+    let (vault, connections) = counting(&store);
+    let created = vault.create(SecretName::Root, secret(1)).await;
+    created.expect("it is new");
+    fail_next(&store, "root@id", Error::NotSupportedByStore("gone".into()));
+    let loaded = vault.load(SecretName::Root).await;
+    assert_eq!(loaded.expect("the second try works"), Some(secret(1)));
+    assert_eq!(connections(), 2);
+}
+
+#[tokio::test]
+async fn a_failed_change_is_not_repeated() {
+    let (vault, connections) = counting(&memory());
+    vault.self_test().await.expect("memory works");
+    let changed = vault.call(|visit| {
+        visit.store(SecretName::Root, &secret(1))?;
+        Err::<(), _>(forgets())
+    });
+    changed.await.expect_err("it failed after the change");
+    assert_eq!(connections(), 1);
+}
+
 /// A keyring that answers when somebody lets it.
 fn hanging(store: &Arc<mock::Store>) -> (OsVault, Sender<()>) {
     let (answer, answers) = mpsc::channel();
