@@ -2,6 +2,7 @@
 //!
 //! Owns where the app stands. Must never start two nodes of a profile: opening waits its turn.
 
+mod closing;
 mod deletions;
 mod erasure;
 mod keys;
@@ -24,25 +25,26 @@ use kukuri_application::{
     ports::KeyStore,
     views::{AuthorView, ChecksView, StatusView},
 };
-use kukuri_domain::{TopicName, TopicRef, roster::SecretKind};
+use kukuri_domain::{EventId, TopicId, TopicName, TopicRef, roster::SecretKind};
 use kukuri_node::{
     Client, Failure, Home, Settings,
     logs::{self, LogOptions},
 };
 use kukuri_wiring::{Access, Need, Place, Role, access, checks};
 use serde::Serialize;
-use tokio::sync::{Mutex, MutexGuard, broadcast};
+use tokio::sync::{Mutex, MutexGuard, broadcast, watch};
 
 use crate::{
+    activation::Activation,
     error::AppError,
     link::{Link, Named},
     login::AtLogin,
-    notify::Notifier,
     person::AtWindow,
-    settings::{self, Language, OfDesktop, SettingsChange, SettingsView, WindowSettings},
+    settings::{self, OfDesktop, SettingsChange, SettingsView, WindowSettings},
     tray::Tray,
 };
 
+pub use closing::CloseChoice;
 use deletions::PendingDeletions;
 pub use keys::KeyStep;
 pub use owner_keys::{OwnerAct, OwnerKeyView};
@@ -82,26 +84,40 @@ pub enum AppState {
     },
 }
 
-/// What was named by later starts and not shown yet. Of more, the oldest are not shown.
-const NAMED_CAPACITY: usize = 8;
+/// Requests that the page has not taken yet. Of more, the oldest are dropped.
+const PAGE_REQUESTS_CAPACITY: usize = 8;
 
-/// What a later start has for the window.
+/// What the desktop asks the page to show: by a later start, the tray, a notification or the window's frame.
 #[derive(Debug, Clone)]
-pub enum NamedLater {
-    /// A topic that it should show.
+pub enum PageRequest {
+    /// A topic.
     Topic(TopicName),
-    /// A link, which it may take.
+    /// The invite of a link, which the page takes.
     Link,
-    /// The inbox, which was chosen at the icon in the tray.
+    /// The inbox.
     Inbox,
+    /// A post.
+    Post(PostLocation),
+    /// The question whether kukuri should keep running.
+    AskBeforeClosing,
+}
+
+/// A post and its topic.
+#[derive(Debug, Clone, Copy, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct PostLocation {
+    /// The topic.
+    pub topic_id: TopicId,
+    /// The post.
+    pub id: EventId,
 }
 
 /// The profile, and what the window set.
 pub struct App {
     /// Where the profile is.
     pub home: Home,
-    /// When the desktop was told of a post last.
-    pub notifier: Notifier,
+    /// The token with which the window may come to the front.
+    pub activation: Activation,
     /// The icon in the tray.
     pub tray: Tray,
     /// The posts to delete when the program ends.
@@ -113,6 +129,8 @@ pub struct App {
     log: Option<String>,
     person: Arc<AtWindow>,
     opened: Mutex<Option<Opened>>,
+    /// Changes whenever the profile was opened.
+    openings: watch::Sender<()>,
     /// Why opening ahead of the window failed.
     failed_ahead: Mutex<Option<Failure>>,
     window: Mutex<WindowSettings>,
@@ -120,10 +138,13 @@ pub struct App {
     named: Mutex<Option<TopicName>>,
     /// The link that was opened last, until the window has it.
     link: Mutex<Option<Link>>,
-    /// What later starts name.
-    named_later: broadcast::Sender<NamedLater>,
+    page_requests: broadcast::Sender<PageRequest>,
     is_closing: AtomicBool,
     is_erased: AtomicBool,
+    /// Whether the program starts again after it has erased the profile.
+    starts_over: AtomicBool,
+    /// Whether the page has yet to answer the question before closing.
+    is_asking: AtomicBool,
     /// The progress of a restore or a pairing at the first start.
     setup: std::sync::Mutex<Progress>,
     /// The backup from which the profile is to come.
@@ -155,7 +176,7 @@ impl App {
         };
         Self {
             home,
-            notifier: Notifier::default(),
+            activation: Activation::default(),
             tray: Tray::default(),
             deletions: PendingDeletions::default(),
             dropped: Mutex::default(),
@@ -164,13 +185,16 @@ impl App {
             log,
             person: Arc::default(),
             opened: Mutex::new(None),
+            openings: watch::Sender::new(()),
             failed_ahead: Mutex::default(),
             window,
             named: Mutex::new(topic),
             link: Mutex::new(link),
-            named_later: broadcast::channel(NAMED_CAPACITY).0,
+            page_requests: broadcast::channel(PAGE_REQUESTS_CAPACITY).0,
             is_closing: AtomicBool::new(false),
             is_erased: AtomicBool::new(false),
+            starts_over: AtomicBool::new(false),
+            is_asking: AtomicBool::new(false),
             setup: std::sync::Mutex::default(),
             restore: Mutex::default(),
         }
@@ -209,7 +233,24 @@ impl App {
         let now_open = self.try_open().await?;
         let client = now_open.access.client().clone();
         *opened = Some(now_open);
+        self.openings.send_replace(());
         Ok(client)
+    }
+
+    /// Tells of each later opening of the profile.
+    pub fn openings(&self) -> watch::Receiver<()> {
+        self.openings.subscribe()
+    }
+
+    /// Whether the profile is open and in use, so that the window has nothing to ask.
+    pub async fn is_ready(&self) -> bool {
+        let Ok(client) = self.client().await else {
+            return false;
+        };
+        match client.status().await {
+            Ok(status) => !self.is_first_start(&status).await,
+            Err(_) => false,
+        }
     }
 
     /// Opens the profile while the window is still being made; [`open`](Self::open) tells what
@@ -221,7 +262,10 @@ impl App {
             .await
             .unwrap_or_else(|error| Err(Failure::unexpected(error)))
         {
-            Ok(now_open) => *opened = Some(now_open),
+            Ok(now_open) => {
+                *opened = Some(now_open);
+                self.openings.send_replace(());
+            }
             Err(failure) => *self.failed_ahead.lock().await = Some(failure),
         }
     }
@@ -398,8 +442,8 @@ impl App {
             Named::Topic(topic) => {
                 // Before the window listens, it learns the topic as if it had been named at first.
                 if self
-                    .named_later
-                    .send(NamedLater::Topic(topic.clone()))
+                    .page_requests
+                    .send(PageRequest::Topic(topic.clone()))
                     .is_err()
                 {
                     *self.named.lock().await = Some(topic);
@@ -408,7 +452,7 @@ impl App {
             Named::Link(link) => {
                 *self.link.lock().await = Some(link);
                 // A window that does not listen yet asks when it does.
-                let _ = self.named_later.send(NamedLater::Link);
+                let _ = self.page_requests.send(PageRequest::Link);
             }
         }
     }
@@ -418,9 +462,9 @@ impl App {
         self.link.lock().await.take()
     }
 
-    /// What later starts name from now on.
-    pub fn named_later(&self) -> broadcast::Receiver<NamedLater> {
-        self.named_later.subscribe()
+    /// What the page is asked to show from now on.
+    pub fn page_requests(&self) -> broadcast::Receiver<PageRequest> {
+        self.page_requests.subscribe()
     }
 
     /// Gives the author a name and joins the topics to begin with.
@@ -501,26 +545,14 @@ impl App {
         self.settings().await
     }
 
-    /// The language of the window.
-    pub async fn language(&self) -> Language {
-        self.window.lock().await.language
+    /// The settings that concern the window alone.
+    pub async fn window_settings(&self) -> WindowSettings {
+        self.window.lock().await.clone()
     }
 
-    /// Whether the program is to run on when its window is closed.
-    pub async fn keeps_running(&self) -> bool {
-        self.window.lock().await.keep_running
-    }
-
-    /// Has the window show the inbox.
-    pub fn open_inbox(&self) {
-        // A window that does not listen yet has none.
-        let _ = self.named_later.send(NamedLater::Inbox);
-    }
-
-    /// The language in which the desktop is told of posts, if it is told at all.
-    pub async fn language_of_notices(&self) -> Option<Language> {
-        let window = self.window.lock().await;
-        window.notifications.then_some(window.language)
+    /// Asks the page to show something. Returns false if no page listens yet.
+    pub fn request(&self, request: PageRequest) -> bool {
+        self.page_requests.send(request).is_ok()
     }
 
     /// Carries out the pending deletions, and ends the node if it is ours.
@@ -583,7 +615,7 @@ mod tests {
         let flags = offline.iter().chain(settings);
         let flags = flags.map(|flag| (*flag).to_owned()).collect();
         let home = home.expect("a profile");
-        let at_login = AtLogin::new(&home, Some(folder.path().to_owned()));
+        let at_login = AtLogin::in_folder(&folder.path().join("autostart"), &home, None);
         App::new(home, flags, None, None, at_login)
     }
 

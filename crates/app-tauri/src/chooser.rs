@@ -4,8 +4,11 @@
 
 use std::path::{Path, PathBuf};
 
+use kukuri_node::Failure;
 use serde::Deserialize;
 use tauri::WebviewWindow;
+use tauri_plugin_dialog::{DialogExt as _, FilePath};
+use tokio::sync::oneshot;
 
 use crate::error::AppError;
 
@@ -20,77 +23,37 @@ pub enum FilePurpose {
     Make,
 }
 
-/// Shows the dialog over the window, and waits. Nothing, if somebody closes it without a choice.
+/// Shows the dialog and waits. Returns `None` if the user closes it without a choice.
 ///
 /// # Errors
 /// When the window ends meanwhile.
-#[cfg(target_os = "linux")]
 pub async fn choose(
     window: WebviewWindow,
     title: String,
     purpose: FilePurpose,
     suggested: PathBuf,
 ) -> Result<Option<PathBuf>, AppError> {
-    use std::cell::Cell;
-
-    use gtk::{FileChooserAction, FileChooserNative, ResponseType, prelude::*};
-    use tokio::sync::oneshot;
-
+    let mut dialog = window.dialog().file().set_parent(&window).set_title(title);
+    if let Some(folder) = folder_of(&suggested) {
+        dialog = dialog.set_directory(folder);
+    }
+    let name = suggested.file_name().filter(|_| !suggested.is_dir());
+    if let (FilePurpose::Make, Some(name)) = (purpose, name) {
+        dialog = dialog.set_file_name(name.to_string_lossy());
+    }
     let (answer, chosen) = oneshot::channel();
-    let over = window.clone();
-    let show = move || {
-        let action = match purpose {
-            FilePurpose::Read => FileChooserAction::Open,
-            FilePurpose::Make => FileChooserAction::Save,
-        };
-        // Without its parent the dialog stands beside the window.
-        let parent = over.gtk_window().ok();
-        let dialog = FileChooserNative::new(Some(&title), parent.as_ref(), action, None, None);
-        dialog.set_modal(true);
-        if let Some(folder) = folder_of(&suggested) {
-            dialog.set_current_folder(folder);
-        }
-        let name = suggested.file_name().filter(|_| !suggested.is_dir());
-        if let (FilePurpose::Make, Some(name)) = (purpose, name) {
-            dialog.set_current_name(&name.to_string_lossy());
-        }
-        // The toolkit does not keep the dialog: its own answer does, until it comes.
-        let kept = Cell::new(Some((dialog.clone(), answer)));
-        dialog.connect_response(move |_, response| {
-            if let Some((dialog, answer)) = kept.take() {
-                let file = dialog
-                    .filename()
-                    .filter(|_| response == ResponseType::Accept);
-                dialog.destroy();
-                // Nobody waits any more if the window has ended.
-                let _ = answer.send(file);
-            }
-        });
-        dialog.show();
-    };
-    let shown = window.run_on_main_thread(show);
-    shown.map_err(kukuri_node::Failure::unexpected)?;
-    let ended = |_| kukuri_node::Failure::interrupted().into();
-    chosen.await.map_err(ended)
-}
-
-/// Where there is no such dialog yet.
-///
-/// # Errors
-/// Always.
-#[cfg(not(target_os = "linux"))]
-pub async fn choose(
-    _window: WebviewWindow,
-    _title: String,
-    _purpose: FilePurpose,
-    _suggested: PathBuf,
-) -> Result<Option<PathBuf>, AppError> {
-    use kukuri_application::catalogue::problems::FrontEndProblem;
-    Err(AppError::of(FrontEndProblem::NoFileDialog))
+    // Nobody waits any more if the window has ended.
+    let reply = move |file: Option<FilePath>| drop(answer.send(file));
+    match purpose {
+        FilePurpose::Read => dialog.pick_file(reply),
+        FilePurpose::Make => dialog.save_file(reply),
+    }
+    let chosen = chosen.await.map_err(|_| Failure::interrupted())?;
+    let path = chosen.map(FilePath::into_path).transpose();
+    Ok(path.map_err(Failure::unexpected)?)
 }
 
 /// The folder in which the dialog begins, if it is there.
-#[cfg(target_os = "linux")]
 fn folder_of(file: &Path) -> Option<&Path> {
     let folder = if file.is_dir() {
         Some(file)

@@ -19,11 +19,11 @@ use tauri_plugin_opener::OpenerExt as _;
 use tokio::time::{Duration, Instant, sleep};
 
 use crate::{
-    app::{App, AppState},
+    app::{App, AppState, CloseChoice},
     error::AppError,
     frame,
     news::{self, NewsBatch},
-    notify,
+    screen,
     settings::{SettingsChange, SettingsView},
 };
 
@@ -118,10 +118,21 @@ pub async fn delete_at_close(
     Ok(())
 }
 
-/// Has the icon in the tray say how much is new in the inbox.
+/// Answers the question whether kukuri should keep running. Without a choice the window stays.
 #[tauri::command]
-pub async fn count_inbox(app: State<'_, App>, count: u32) -> Answer<()> {
-    app.tray.count(count).await;
+pub async fn close_window(
+    app: State<'_, App>,
+    handle: AppHandle,
+    choice: Option<CloseChoice>,
+) -> Answer<()> {
+    if let Err(error) = app.answer_before_closing(choice).await {
+        tracing::warn!(error = error.message, "failed to save what closing does");
+    }
+    match choice {
+        Some(CloseChoice::KeepRunning | CloseChoice::Quit) => screen::close(&handle).await,
+        Some(CloseChoice::Minimize) => screen::minimize(&handle),
+        None => {}
+    }
     Ok(())
 }
 
@@ -191,36 +202,7 @@ fn open(handle: &AppHandle, folder: std::path::PathBuf) -> Answer<()> {
 #[tauri::command]
 pub async fn subscribe(app: State<'_, App>, channel: Channel<NewsBatch>) -> Answer<()> {
     let events = app.client().await?.subscribe_all().await?;
-    let named = app.named_later();
+    let named = app.page_requests();
     tauri::async_runtime::spawn(news::tell(events, named, channel));
-    Ok(())
-}
-
-/// Shows a notification if one of these new posts notifies. Does nothing while the window has the focus,
-/// while notifications are off, and for a moment after the last one.
-#[tauri::command]
-pub async fn notify(
-    app: State<'_, App>,
-    handle: AppHandle,
-    topic: TopicRef,
-    ids: Vec<EventId>,
-) -> Answer<()> {
-    let is_looked_at = handle
-        .get_webview_window(crate::WINDOW)
-        // Where the focus is not known, one notification too many is better than none.
-        .is_some_and(|window| window.is_focused().unwrap_or(false));
-    let Some(language) = app.language_of_notices().await else {
-        return Ok(());
-    };
-    if is_looked_at || app.notifier.is_paused(std::time::Instant::now()) {
-        return Ok(());
-    }
-    let client = app.client_for(&topic).await?;
-    let views = client.notifications(&topic, ids).await?;
-    if let Some(view) = views.iter().max_by_key(|view| view.is_for_me)
-        && app.notifier.is_due(std::time::Instant::now())
-    {
-        notify::show(&view.post, &view.topic, view.is_for_me, language).await;
-    }
     Ok(())
 }

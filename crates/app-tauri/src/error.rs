@@ -3,7 +3,7 @@
 
 use kukuri_application::catalogue::{
     Problem, Remedy, Words,
-    problems::{PostRemedy, TopicRemedy},
+    problems::{KeyProblem, PostRemedy, TopicRemedy},
 };
 use kukuri_node::Failure;
 use serde::Serialize;
@@ -48,6 +48,8 @@ impl From<Failure> for AppError {
         let code = failure.code.as_str().to_owned();
         let (message, words) = (failure.in_one_line(), failure.heading());
         let mut details = failure.details;
+        // The note says that no terminal can ask, but the window does.
+        let asks_itself = failure.problem.as_deref() == Some(&KeyProblem::PassphraseNeeded.into());
         let (kind, note) = match failure.problem {
             Some(problem) => (problem.kind(), problem.note()),
             None => {
@@ -66,7 +68,7 @@ impl From<Failure> for AppError {
             code,
             message,
             problem: Box::new(Worded { kind, words }),
-            note: note.map(Box::new),
+            note: note.filter(|_| !asks_itself).map(Box::new),
             details,
             remedy: remedy.map(Box::new),
         }
@@ -104,6 +106,15 @@ mod tests {
         let error = AppError::from(Failure::from(StoreError::Corrupt("bad page".into())));
         assert_eq!(error.details, ["bad page"]);
         assert!(error.note.is_some());
+    }
+
+    #[test]
+    fn a_missing_passphrase_speaks_of_no_terminal() {
+        let error = AppError::of(KeyProblem::PassphraseNeeded);
+        assert!(
+            error.note.is_none() && error.details.is_empty(),
+            "{error:?}"
+        );
     }
 
     #[test]

@@ -23,6 +23,17 @@ const BYTES_MAX: usize = 16 * 1024;
 /// The argument in place of a link that standard input has.
 pub const ON_STDIN: &str = "--link-on-stdin";
 
+/// Where a launcher puts the activation token: on Wayland, and on X11.
+#[cfg(unix)]
+const TOKEN_VARIABLES: [&str; 2] = ["XDG_ACTIVATION_TOKEN", "DESKTOP_STARTUP_ID"];
+
+/// The activation token with which this process was started. GTK removes it from the environment.
+#[cfg(unix)]
+pub fn activation_token() -> Option<String> {
+    let tokens = TOKEN_VARIABLES.iter().map(std::env::var);
+    tokens.flatten().find(|token| !token.is_empty())
+}
+
 /// What the window is to show.
 #[derive(Debug, Clone)]
 pub enum Named {
@@ -77,7 +88,7 @@ impl Link {
     /// # Errors
     /// When that fails; it never returns otherwise.
     #[cfg(unix)]
-    pub fn leave_arguments(&self) -> io::Result<Infallible> {
+    pub fn leave_arguments(&self, activation_token: Option<&str>) -> io::Result<Infallible> {
         use std::{io::Write as _, os::unix::process::CommandExt as _, process::Command};
 
         let (reader, mut writer) = io::pipe()?;
@@ -91,6 +102,10 @@ impl Link {
             .arg(ON_STDIN)
             .args(others.filter(|arg| arg != self.expose()))
             .stdin(reader);
+        // GTK has removed the token from the environment.
+        for name in TOKEN_VARIABLES {
+            command.envs(activation_token.map(|token| (name, token)));
+        }
         Err(command.exec())
     }
 }

@@ -4,7 +4,12 @@
 //! (<https://specifications.freedesktop.org/autostart-spec/latest/>). The desktop's own settings may turn
 //! it off there, so the file is what counts.
 
-use std::{env, ffi::OsString, fs, io, path::PathBuf};
+use std::{
+    env,
+    ffi::OsString,
+    fs, io,
+    path::{self, Path, PathBuf},
+};
 
 use kukuri_node::{Home, home::in_home_folder};
 
@@ -12,6 +17,9 @@ use crate::{error::AppError, settings::not_written};
 
 /// Has the program begin without a window.
 pub const IN_TRAY: &str = "--in-tray";
+
+/// Linux appends this to the path of a running program whose file was replaced, as by an upgrade.
+const REPLACED: &str = " (deleted)";
 
 /// The entry of one profile.
 #[derive(Debug)]
@@ -28,10 +36,17 @@ impl AtLogin {
         let configuration = configuration
             .filter(|path| path.is_absolute())
             .unwrap_or_else(|| in_home_folder("~/.config".as_ref()));
+        Self::in_folder(&configuration.join("autostart"), home, folder)
+    }
+
+    /// The same with the folder of the entries given.
+    pub fn in_folder(autostart: &Path, home: &Home, folder: Option<PathBuf>) -> Self {
         let (name, arguments) = match folder {
             Some(folder) => {
                 // Several profiles start side by side.
                 let id = blake3::hash(folder.as_os_str().as_encoded_bytes()).to_hex();
+                // A login starts in another working directory.
+                let folder = path::absolute(&folder).unwrap_or(folder);
                 (
                     format!("kukuri-{}", &id[..8]),
                     vec!["--home".into(), folder.into()],
@@ -45,7 +60,7 @@ impl AtLogin {
             }
         };
         Self {
-            file: configuration.join("autostart").join(name + ".desktop"),
+            file: autostart.join(name + ".desktop"),
             arguments,
         }
     }
@@ -81,12 +96,20 @@ impl AtLogin {
         done.map_err(|error| not_written(&self.file, &error))
     }
 
+    /// Mends an entry that an earlier release wrote after an upgrade, with a path that does not exist.
+    pub fn repair(&self) {
+        // Most profiles have no entry.
+        let text = fs::read_to_string(&self.file).unwrap_or_default();
+        let mended = text.replacen(&format!("{REPLACED}\" "), "\" ", 1);
+        if mended != text
+            && let Err(error) = fs::write(&self.file, mended)
+        {
+            tracing::warn!(%error, "failed to mend the entry for the start at login");
+        }
+    }
+
     fn write(&self) -> io::Result<()> {
-        // The program in an AppImage lies elsewhere at each start.
-        let program = match env::var_os("APPIMAGE") {
-            Some(image) => image,
-            None => env::current_exe()?.into_os_string(),
-        };
+        let program = program()?.into_os_string();
         let words = [program].into_iter().chain(self.arguments.iter().cloned());
         let words = words.chain([IN_TRAY.into()]);
         let words = words.map(|word| word.into_string().map(|word| quoted(&word)));
@@ -101,6 +124,25 @@ impl AtLogin {
         );
         fs::write(&self.file, text)
     }
+}
+
+/// The path by which this program starts again.
+///
+/// # Errors
+/// When the system does not tell it.
+pub fn program() -> io::Result<PathBuf> {
+    // The program in an AppImage lies elsewhere at each start.
+    match env::var_os("APPIMAGE") {
+        Some(image) => Ok(image.into()),
+        None => env::current_exe().map(after_upgrade),
+    }
+}
+
+fn after_upgrade(running: PathBuf) -> PathBuf {
+    let replaced = running
+        .to_str()
+        .and_then(|path| path.strip_suffix(REPLACED));
+    replaced.map(PathBuf::from).unwrap_or(running)
 }
 
 /// A word of a command as the desktop reads it: first the text of the line, then the quotes, then the
@@ -152,6 +194,24 @@ mod tests {
         assert_eq!(entry.is_on(), Some(true));
         entry.set(false).expect("it is removed");
         assert!(!entry.file.exists());
+    }
+
+    #[test]
+    fn an_upgrade_leaves_no_dead_path() {
+        let program = Path::new("/usr/bin/kukuri-desktop");
+        let replaced = PathBuf::from("/usr/bin/kukuri-desktop (deleted)");
+        assert_eq!(after_upgrade(replaced), program);
+        assert_eq!(after_upgrade(program.to_owned()), program);
+
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let entry = entry(&folder);
+        entry.repair();
+        assert!(!entry.file.exists());
+        entry.set(true).expect("it is written");
+        let text = |ending| format!("Exec=\"/bin/k{ending}\" \"--in-tray\"\nHidden=true\n");
+        fs::write(&entry.file, text(REPLACED)).expect("written");
+        entry.repair();
+        assert_eq!(fs::read_to_string(&entry.file).expect("read"), text(""));
     }
 
     #[test]

@@ -4,6 +4,9 @@
 //! decided in `kukuri-wiring`; what the window shows, in `ui/`.
 #![cfg_attr(not(debug_assertions), windows_subsystem = "windows")]
 
+#[cfg_attr(not(target_os = "linux"), path = "activation/none.rs")]
+mod activation;
+mod alerts;
 mod app;
 #[cfg(test)]
 mod bindings;
@@ -14,10 +17,13 @@ mod frame;
 mod link;
 mod login;
 mod news;
-mod notify;
+#[cfg_attr(not(target_os = "linux"), path = "notifier/none.rs")]
+mod notifier;
 #[cfg(target_os = "linux")]
 mod painting;
 mod person;
+#[cfg(target_os = "linux")]
+mod portal;
 mod screen;
 mod secret;
 mod settings;
@@ -77,16 +83,35 @@ struct Args {
     man: bool,
 }
 
+/// How the program was started.
+struct Launch {
+    /// What the command line names.
+    argument: Option<Named>,
+    /// Whether the window is hidden at first.
+    in_tray: bool,
+    #[cfg(unix)]
+    activation_token: Option<String>,
+    #[cfg(target_os = "linux")]
+    portal: portal::Portal,
+}
+
 fn main() -> ExitCode {
     platform::make_new_files_private();
-    platform::keep_memory_private();
     #[cfg(target_os = "linux")]
     painting::choose();
     let mut args = Args::parse();
     if args.man {
         return print_manual();
     }
-    let argument = args.named.clone();
+    let launch = Launch {
+        argument: args.named.clone(),
+        in_tray: args.in_tray,
+        #[cfg(unix)]
+        activation_token: link::activation_token(),
+        #[cfg(target_os = "linux")]
+        portal: portal::Portal::ask(),
+    };
+    platform::keep_memory_private();
     if args.link_on_stdin {
         args.named = match Link::read(io::stdin()) {
             Ok(link) => Some(Named::Link(link)),
@@ -100,8 +125,9 @@ fn main() -> ExitCode {
     match Home::locate(folder.as_deref(), &args.profile) {
         Ok(home) => {
             let at_login = AtLogin::new(&home, folder);
+            at_login.repair();
             let app = App::new(home, args.set, args.log, args.named, at_login);
-            run(app, argument, args.in_tray)
+            run(app, &launch)
         }
         Err(error) => {
             let failure = kukuri_node::Failure::from(error);
@@ -122,9 +148,9 @@ fn print_manual() -> ExitCode {
     }
 }
 
-/// Shows the window until it is closed. `argument` is what the command line names. With `in_tray` the
-/// window is not shown at first.
-fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
+/// Shows the window until it is closed.
+fn run(app: App, launch: &Launch) -> ExitCode {
+    let (argument, in_tray) = (&launch.argument, launch.in_tray);
     let runtime = match background() {
         Ok(runtime) => runtime,
         Err(error) => {
@@ -147,6 +173,8 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
         runtime.shutdown_background();
         return ExitCode::FAILURE;
     }
+    #[cfg(target_os = "linux")]
+    launch.portal.apply();
     tauri::async_runtime::set(runtime.handle().clone());
     let folder = app.home.folder();
     let webview_data = folder.join("webview");
@@ -156,10 +184,15 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
     // Another profile is another program to the desktop: each has one window of its own.
     let instance = blake3::hash(folder.as_os_str().as_encoded_bytes()).to_hex();
     let instance = format!("dev.kukuri.desktop.p{}", &instance[..16]);
+    #[cfg(target_os = "linux")]
+    if let Some(token) = &launch.activation_token {
+        // This fails at every first start, whose own window uses the token.
+        let _ = runtime.block_on(activation::forward(&instance, token));
+    }
     let built = tauri::Builder::default()
         .plugin(
             tauri_plugin_single_instance::Builder::new()
-                .dbus_id(instance)
+                .dbus_id(instance.clone())
                 .callback(|handle, arguments, _| show_again(handle, arguments))
                 .build(),
         )
@@ -171,6 +204,7 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
                 .with_state_flags(StateFlags::all() & !StateFlags::SIZE & !StateFlags::VISIBLE)
                 .build(),
         )
+        .plugin(tauri_plugin_dialog::init())
         .plugin(tauri_plugin_opener::init())
         .manage(app)
         .invoke_handler(tauri::generate_handler![
@@ -181,7 +215,7 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             commands::check_cause,
             commands::check_device,
             commands::devices::choose_file,
-            commands::count_inbox,
+            commands::close_window,
             commands::delete_at_close,
             commands::devices::erase_profile,
             commands::export_key,
@@ -193,7 +227,6 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             commands::init_p2p,
             commands::keep_keys_in_file,
             commands::devices::move_owner_key,
-            commands::notify,
             commands::devices::open_backup,
             commands::open_data_folder,
             commands::open_link,
@@ -206,6 +239,7 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             commands::members::save_invite,
             commands::settings,
             commands::devices::setup_progress,
+            commands::devices::start_over,
             commands::subscribe,
             commands::members::take_dropped,
             commands::members::take_link,
@@ -214,11 +248,8 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
         ])
         .setup(move |app| {
             let handle = app.handle().clone();
-            tauri::async_runtime::spawn(async move {
+            let opened = tauri::async_runtime::spawn(async move {
                 handle.state::<App>().open_ahead(opening).await;
-                if in_tray {
-                    screen::stay_away(handle).await;
-                }
             });
             let window = WebviewWindowBuilder::new(app, WINDOW, WebviewUrl::App("index.html".into()))
                 .title("kukuri")
@@ -236,13 +267,25 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             }
             end_on_signal(app.handle().clone());
             tauri::async_runtime::spawn(screen::keep_icon(app.handle().clone()));
+            tauri::async_runtime::spawn(screen::keep_alerts(app.handle().clone()));
+            #[cfg(target_os = "linux")]
+            tauri::async_runtime::spawn(accept_tokens(app.handle().clone(), instance));
+            if in_tray {
+                // Opening can fail before the window exists, so this starts only now.
+                let handle = app.handle().clone();
+                tauri::async_runtime::spawn(async move {
+                    // After a panic the profile is closed, and the window says so.
+                    let _ = opened.await;
+                    screen::stay_away(&handle).await;
+                });
+            }
             Ok(())
         })
         .build(tauri::generate_context!());
     // A program that runs already would have got the link, and this one would have ended.
     #[cfg(unix)]
-    if let (Ok(_), Some(Named::Link(link))) = (&built, &argument) {
-        let Err(error) = link.leave_arguments();
+    if let (Ok(_), Some(Named::Link(link))) = (&built, argument) {
+        let Err(error) = link.leave_arguments(launch.activation_token.as_deref());
         eprintln!("warn: other users of this machine can see the link: {error}");
     }
     match built {
@@ -250,12 +293,38 @@ fn run(app: App, argument: Option<Named>, in_tray: bool) -> ExitCode {
             let handle = app.handle().clone();
             let code = app.run_return(on_event);
             handle.state::<App>().finish_erasure();
+            if handle.state::<App>().starts_over()
+                && let Err(error) = start_again()
+            {
+                eprintln!("error: the profile is erased, but kukuri did not start again: {error}");
+                return ExitCode::FAILURE;
+            }
             ExitCode::from(u8::try_from(code).unwrap_or(1))
         }
         Err(error) => {
             eprintln!("error: the window could not be opened: {error}");
             ExitCode::FAILURE
         }
+    }
+}
+
+/// Starts this program again with its window, on the same profile.
+fn start_again() -> io::Result<()> {
+    let arguments = std::env::args_os().skip(1);
+    let mut command = std::process::Command::new(login::program()?);
+    command.args(arguments.filter(|word| word != login::IN_TRAY && word != link::ON_STDIN));
+    #[cfg(unix)]
+    return Err(std::os::unix::process::CommandExt::exec(&mut command));
+    #[cfg(not(unix))]
+    command.spawn().map(drop)
+}
+
+/// Accepts the activation tokens of later starts until the program ends.
+#[cfg(target_os = "linux")]
+async fn accept_tokens(handle: tauri::AppHandle, instance: String) {
+    match handle.state::<App>().activation.serve(&instance).await {
+        Ok(_connection) => std::future::pending().await,
+        Err(error) => tracing::debug!(%error, "there is no bus for activation tokens"),
     }
 }
 
@@ -303,7 +372,7 @@ fn on_event(handle: &tauri::AppHandle, event: RunEvent) {
     {
         screen::keep_size(handle);
         api.prevent_close();
-        tauri::async_runtime::spawn(screen::leave(handle.clone()));
+        tauri::async_runtime::spawn(screen::request_close(handle.clone()));
     }
     if let RunEvent::WindowEvent {
         event: WindowEvent::DragDrop(DragDropEvent::Drop { ref paths, .. }),

@@ -16,7 +16,7 @@ use tokio::{
     time::{Instant, timeout_at},
 };
 
-use crate::app::NamedLater;
+use crate::app::{PageRequest, PostLocation};
 
 /// Events of one batch. If there are more, the window reads its newest page in place of them.
 const BATCH_MAX: usize = 500;
@@ -45,26 +45,34 @@ pub struct NewsBatch {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub has_link: bool,
-    /// The inbox was chosen at the icon in the tray.
+    /// The inbox was chosen in the tray, or by the notification of a request.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub opens_inbox: bool,
+    /// The notification of this post was clicked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub opens_post: Option<PostLocation>,
+    /// The user closes the window. The page asks what that should do, and calls `close_window`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub asks_before_closing: bool,
     /// The node has ended. Nothing follows; the window opens the profile again.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub is_over: bool,
 }
 
-/// Hands on what happens, and what later starts name, until the window or the node is
+/// Hands on what happens, and the desktop's requests, until the window or the node is
 /// gone. Then it says so.
 pub async fn tell(
     events: NodeEvents,
-    named: broadcast::Receiver<NamedLater>,
+    named: broadcast::Receiver<PageRequest>,
     window: Channel<NewsBatch>,
 ) {
     tokio::select! {
         () = forward(events, window.clone()) => {}
-        () = forward_named(named, &window) => {}
+        () = forward_requests(named, &window) => {}
     }
     let end = NewsBatch {
         is_over: true,
@@ -75,13 +83,18 @@ pub async fn tell(
     }
 }
 
-async fn forward_named(mut later: broadcast::Receiver<NamedLater>, window: &Channel<NewsBatch>) {
+async fn forward_requests(
+    mut later: broadcast::Receiver<PageRequest>,
+    window: &Channel<NewsBatch>,
+) {
     loop {
         let mut batch = NewsBatch::default();
         match later.recv().await {
-            Ok(NamedLater::Topic(topic)) => batch.named = Some(topic),
-            Ok(NamedLater::Link) => batch.has_link = true,
-            Ok(NamedLater::Inbox) => batch.opens_inbox = true,
+            Ok(PageRequest::Topic(topic)) => batch.named = Some(topic),
+            Ok(PageRequest::Link) => batch.has_link = true,
+            Ok(PageRequest::Inbox) => batch.opens_inbox = true,
+            Ok(PageRequest::Post(post)) => batch.opens_post = Some(post),
+            Ok(PageRequest::AskBeforeClosing) => batch.asks_before_closing = true,
             // The later one counts.
             Err(RecvError::Lagged(_)) => continue,
             Err(RecvError::Closed) => return,

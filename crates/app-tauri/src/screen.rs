@@ -5,9 +5,10 @@
 use tauri::{AppHandle, Manager as _};
 
 use crate::{
-    WINDOW,
-    app::App,
+    WINDOW, alerts,
+    app::{App, PageRequest},
     frame,
+    notifier::Notifier,
     tray::{Action, Picture},
 };
 
@@ -16,6 +17,9 @@ pub fn show(handle: &AppHandle) {
     let Some(window) = handle.get_webview_window(WINDOW) else {
         return;
     };
+    if handle.state::<App>().activation.present(&window) {
+        return;
+    }
     let shown = window
         .unminimize()
         .and_then(|()| window.show())
@@ -25,13 +29,36 @@ pub fn show(handle: &AppHandle) {
     }
 }
 
-/// Somebody closes the window. The program runs on in the tray if its user wants that and sees it there.
-pub async fn leave(handle: AppHandle) {
+/// Brings the window to the front, and has the page show something.
+fn show_with(handle: &AppHandle, request: PageRequest) {
+    show(handle);
+    handle.state::<App>().request(request);
+}
+
+/// Whether the user looks at the window. In doubt they do not.
+pub fn has_focus(handle: &AppHandle) -> bool {
+    let window = handle.get_webview_window(WINDOW);
+    window.is_some_and(|window| {
+        window.is_visible().unwrap_or(false) && window.is_focused().unwrap_or(false)
+    })
+}
+
+/// The user asks to close the window. The first time that this matters, the page asks what they want.
+pub async fn request_close(handle: AppHandle) {
+    match handle.state::<App>().ask_before_closing().await {
+        // A taskbar can close a minimised window.
+        true => show(&handle),
+        false => close(&handle).await,
+    }
+}
+
+/// Closes the window. The program runs on in the tray if its user wants that and sees it there.
+pub async fn close(handle: &AppHandle) {
     let Some(window) = handle.get_webview_window(WINDOW) else {
         return;
     };
     let app = handle.state::<App>();
-    let gone = match app.keeps_running().await && app.tray.is_seen().await {
+    let gone = match app.window_settings().await.keep_running && app.tray.is_seen().await {
         true => window.hide(),
         false => window.destroy(),
     };
@@ -40,13 +67,22 @@ pub async fn leave(handle: AppHandle) {
     }
 }
 
-/// The program began without its window, which comes if it has something to ask, or if nobody would see
+/// Minimises the window.
+pub fn minimize(handle: &AppHandle) {
+    if let Some(window) = handle.get_webview_window(WINDOW)
+        && let Err(error) = window.minimize()
+    {
+        tracing::warn!(%error, "failed to minimise the window");
+    }
+}
+
+/// The program began with a hidden window. Shows it if it has something to ask, or if nobody would see
 /// the program otherwise.
-pub async fn stay_away(handle: AppHandle) {
+pub async fn stay_away(handle: &AppHandle) {
     let app = handle.state::<App>();
-    let is_open = app.client().await.is_ok();
-    if !(is_open && app.keeps_running().await && app.tray.comes().await) {
-        show(&handle);
+    let may_stay = app.is_ready().await && app.window_settings().await.keep_running;
+    if !(may_stay && app.tray.comes().await) {
+        show(handle);
     }
 }
 
@@ -57,19 +93,28 @@ pub async fn keep_icon(handle: AppHandle) {
         None => Picture::new(0, 0, &[]),
     };
     let app = handle.state::<App>();
-    let language = app.language().await;
+    let language = app.window_settings().await.language;
     let act = |action| match action {
         Action::Open => show(&handle),
-        Action::Inbox => {
-            show(&handle);
-            app.open_inbox();
-        }
+        Action::Inbox => show_with(&handle, PageRequest::Inbox),
         Action::Quit => {
             let handle = handle.clone();
             tauri::async_runtime::spawn(async move { end(&handle).await });
         }
     };
-    app.tray.run(picture, language, act).await;
+    let activation = app.activation.clone();
+    app.tray.run(picture, language, activation, act).await;
+}
+
+/// Shows the node's alerts on the desktop, and opens what the user clicks there.
+pub async fn keep_alerts(handle: AppHandle) {
+    let icon = handle.default_window_icon();
+    let notifier = Notifier::connect(icon.map(|icon| icon.clone().to_owned())).await;
+    let app = handle.state::<App>();
+    tokio::join!(
+        alerts::follow(&handle, &notifier),
+        notifier.listen(&app.activation, |request| show_with(&handle, request)),
+    );
 }
 
 /// Ends the node, and then the program.

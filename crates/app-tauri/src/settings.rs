@@ -72,7 +72,7 @@ pub struct WindowSettings {
     pub theme: Theme,
     /// Its language.
     pub language: Language,
-    /// Whether the desktop tells of mentions.
+    /// Whether the desktop shows notifications.
     pub notifications: bool,
     /// Whether Enter posts.
     pub enter_posts: bool,
@@ -80,8 +80,14 @@ pub struct WindowSettings {
     pub text_size: u16,
     /// Whether single letters act in the timeline.
     pub single_keys: bool,
+    /// Whether a notification shows the text of its post.
+    pub notification_text: bool,
+    /// Whether a topic offers Entries before it has one.
+    pub show_entries: bool,
     /// Whether the program runs on in the tray when its window is closed.
     pub keep_running: bool,
+    /// Whether the user has decided what closing the window does.
+    pub was_asked_before_closing: bool,
     /// Whether name and topics were chosen once.
     pub is_started: bool,
 }
@@ -95,7 +101,10 @@ impl Default for WindowSettings {
             enter_posts: true,
             text_size: TEXT_SIZE,
             single_keys: true,
+            notification_text: false,
+            show_entries: false,
             keep_running: false,
+            was_asked_before_closing: false,
             is_started: false,
         }
     }
@@ -175,6 +184,8 @@ pub struct SettingsChange {
     enter_posts: Option<bool>,
     text_size: Option<u16>,
     single_keys: Option<bool>,
+    notification_text: Option<bool>,
+    show_entries: Option<bool>,
     keep_running: Option<bool>,
     /// Not kept in a file of the profile.
     pub start_at_login: Option<bool>,
@@ -261,6 +272,11 @@ pub fn change(
         changed.text_size = percent.clamp(TEXT_SIZE / 2, TEXT_SIZE * 2);
     }
     changed.keep_running = change.keep_running.unwrap_or(changed.keep_running);
+    changed.was_asked_before_closing |= change.keep_running.is_some();
+    changed.notification_text = change
+        .notification_text
+        .unwrap_or(changed.notification_text);
+    changed.show_entries = change.show_entries.unwrap_or(changed.show_entries);
     changed.single_keys = change.single_keys.unwrap_or(changed.single_keys);
     let mode = change.network_mode.map(NetworkMode::code);
     let keys: [(&str, Option<Item>); 6] = [

@@ -1,4 +1,4 @@
-//! The icon in the tray of the desktop: how much is new in the inbox, and a small menu.
+//! The icon in the tray of the desktop: how much is unread, and a small menu.
 //!
 //! Speaks the protocol of StatusNotifierItem
 //! (<https://www.freedesktop.org/wiki/Specifications/StatusNotifierItem/>) and, for the menu, that of
@@ -12,7 +12,7 @@ mod picture;
 use std::{
     sync::{
         Arc, Mutex, MutexGuard, OnceLock, PoisonError,
-        atomic::{AtomicBool, Ordering},
+        atomic::{AtomicBool, AtomicU32, Ordering},
     },
     time::Duration,
 };
@@ -21,7 +21,7 @@ use futures_util::StreamExt as _;
 use tokio::{sync::mpsc, time::sleep};
 use zbus::{Connection, connection, fdo::DBusProxy};
 
-use crate::settings::Language;
+use crate::{activation::Activation, settings::Language};
 use item::Item;
 use menu::Menu;
 pub use picture::Picture;
@@ -57,7 +57,7 @@ pub enum Action {
 /// What the icon says.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Said {
-    /// How much is new in the inbox.
+    /// How much is unread.
     count: u32,
     language: Language,
 }
@@ -66,6 +66,7 @@ struct Said {
 struct Shared {
     said: Mutex<Said>,
     picture: Picture,
+    activation: Activation,
     actions: mpsc::Sender<Action>,
 }
 
@@ -86,16 +87,25 @@ impl Shared {
 pub struct Tray {
     shown: OnceLock<(Connection, Arc<Shared>)>,
     is_registered: AtomicBool,
+    /// The node may tell the count before the icon is there.
+    count: AtomicU32,
 }
 
 impl Tray {
     /// Puts the icon into the tray, now and whenever there is another one, until the bus is gone. `act`
     /// does what somebody asks for there.
-    pub async fn run(&self, picture: Picture, language: Language, act: impl Fn(Action)) {
+    pub async fn run(
+        &self,
+        picture: Picture,
+        language: Language,
+        activation: Activation,
+        act: impl Fn(Action),
+    ) {
         let (actions, mut asked) = mpsc::channel(WISHES_CAPACITY);
         let shared = Arc::new(Shared {
             said: Mutex::new(Said { count: 0, language }),
             picture,
+            activation,
             actions,
         });
         let connection = match connect(&shared).await {
@@ -105,6 +115,7 @@ impl Tray {
         if self.shown.set((connection.clone(), shared)).is_err() {
             return tracing::debug!("the icon is in the tray already");
         }
+        self.show_count().await;
         tokio::select! {
             followed = self.follow(&connection) => if let Err(error) = followed {
                 tracing::debug!(%error, "the icon left the tray");
@@ -177,9 +188,17 @@ impl Tray {
         tokio::time::timeout(TRAY_WITHIN, seen).await.is_ok()
     }
 
-    /// Says how much is new in the inbox.
-    pub async fn count(&self, count: u32) {
-        self.say(|said| said.count = count).await;
+    /// Says how much is unread.
+    pub async fn count(&self, count: u64) {
+        let count = u32::try_from(count).unwrap_or(u32::MAX);
+        self.count.store(count, Ordering::SeqCst);
+        self.show_count().await;
+    }
+
+    async fn show_count(&self) {
+        let count = &self.count;
+        self.say(|said| said.count = count.load(Ordering::SeqCst))
+            .await;
     }
 
     /// Speaks this language from now on.

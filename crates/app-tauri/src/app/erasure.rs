@@ -4,9 +4,8 @@
 
 use std::{fs, io, sync::atomic::Ordering};
 
-use kukuri_application::erase;
-use kukuri_node::Failure;
-use kukuri_wiring::access;
+use kukuri_application::{catalogue::problems::FrontEndProblem, erase};
+use kukuri_wiring::{Place, access, keys};
 
 use super::{App, take_own_node};
 use crate::error::AppError;
@@ -20,17 +19,36 @@ impl App {
     pub async fn erase(&self) -> Result<Vec<String>, AppError> {
         let mut opened = self.opened.lock().await;
         let place = self.place()?;
-        let access = take_own_node(&mut opened)?;
-        let erased = async {
-            access.close().await?;
-            let _lock = access::hold(&place).await?;
-            erase::erase(&place).await
-        };
-        let erased: Result<_, Failure> = erased.await;
-        let kept = erased?.kept;
+        take_own_node(&mut opened)?.close().await?;
+        self.erase_closed(&place).await
+    }
+
+    /// Erases a profile whose passphrase is forgotten. The program then has to start again.
+    ///
+    /// # Errors
+    /// When the profile is open or has no sealed file; those of [`erase`](Self::erase).
+    pub async fn start_over(&self) -> Result<(), AppError> {
+        let opened = self.opened.lock().await;
+        let place = self.place()?;
+        if opened.is_some() || !keys::has_sealed_file(&place) {
+            return Err(AppError::of(FrontEndProblem::ProfileBegun));
+        }
+        self.erase_closed(&place).await?;
+        self.starts_over.store(true, Ordering::Release);
+        Ok(())
+    }
+
+    /// Whether the program should start again once it has ended.
+    pub fn starts_over(&self) -> bool {
+        self.starts_over.load(Ordering::Acquire)
+    }
+
+    /// The caller holds the lock on `opened`.
+    async fn erase_closed(&self, place: &Place) -> Result<Vec<String>, AppError> {
+        let _lock = access::hold(place).await?;
+        let kept = erase::erase(place).await?.kept;
         self.is_closing.store(true, Ordering::Release);
         self.is_erased.store(true, Ordering::Release);
-        drop(opened);
         self.window.lock().await.keep_running = false;
         // The next login would make a new profile.
         if let Err(error) = self.at_login.set(false) {
@@ -72,7 +90,9 @@ mod tests {
         app.finish_erasure();
         assert!(webview.exists(), "nothing was erased yet");
 
+        app.at_login.set(true).expect("it starts at login");
         app.erase().await.expect("it is erased");
+        assert_ne!(app.at_login.is_on(), Some(true));
         let state = app.open().await.expect("a state");
         assert!(matches!(state, AppState::Blocked { .. }), "{state:?}");
         std::fs::create_dir_all(&webview).expect("the web view writes on");
@@ -81,5 +101,29 @@ mod tests {
         for path in [home.identity_file(), home.vault(), home.database(), webview] {
             assert!(!path.exists(), "{path:?}");
         }
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn only_a_profile_that_does_not_open_starts_over() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let first = app(&folder, &[]);
+        first.open().await.expect("it opens");
+        let author = first.client().await.expect("it is open").author();
+        first.start_over().await.expect_err("it is open");
+        assert!(first.home.vault().exists() && !first.starts_over());
+        first.close().await;
+
+        let locked = app(&folder, &[]);
+        std::fs::write(folder.path().join("passphrase"), "a wrong guess").expect("written");
+        let state = locked.open().await.expect("a state");
+        assert!(matches!(state, AppState::Blocked { .. }), "{state:?}");
+        locked.start_over().await.expect("it needs no passphrase");
+        assert!(locked.starts_over());
+
+        let again = app(&folder, &[]);
+        let state = again.open().await.expect("it opens");
+        assert!(matches!(state, AppState::FirstStart { .. }), "{state:?}");
+        assert_ne!(again.client().await.expect("it is open").author(), author);
+        again.close().await;
     }
 }

@@ -48,6 +48,14 @@ pub async fn erase_profile(app: State<'_, App>) -> Answer<Vec<String>> {
     app.erase().await
 }
 
+/// Erases a profile whose passphrase is forgotten, and starts the program again.
+#[tauri::command]
+pub async fn start_over(app: State<'_, App>, handle: AppHandle) -> Answer<()> {
+    app.start_over().await?;
+    handle.exit(0);
+    Ok(())
+}
+
 /// How far the backup is that is being opened, or the pairing, at the first start.
 #[tauri::command]
 pub fn setup_progress(app: State<'_, App>) -> Answer<ProgressView> {

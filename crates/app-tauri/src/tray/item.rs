@@ -84,8 +84,8 @@ impl Item {
         let said = *self.shared.said();
         let text = match (said.count, said.language) {
             (0, _) => String::new(),
-            (count, Language::English) => format!("{count} new in the inbox"),
-            (count, Language::Japanese) => format!("受信箱に新着 {count} 件"),
+            (count, Language::English) => format!("{count} unread"),
+            (count, Language::Japanese) => format!("未読 {count} 件"),
         };
         (String::new(), Vec::new(), "kukuri".to_owned(), text)
     }
@@ -99,6 +99,11 @@ impl Item {
     #[zbus(property)]
     fn menu(&self) -> ObjectPath<'static> {
         ObjectPath::from_static_str_unchecked(MENU_PATH)
+    }
+
+    /// A desktop on Wayland calls this before it passes on a click.
+    fn provide_xdg_activation_token(&self, token: String) {
+        self.shared.activation.provide(token);
     }
 
     fn activate(&self, _x: i32, _y: i32) {

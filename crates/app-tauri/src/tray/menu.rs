@@ -46,13 +46,13 @@ pub(super) struct Menu {
 
 fn label(action: Action, said: Said) -> String {
     match (said.language, action, said.count) {
-        (Language::English, Action::Open, _) => "Open kukuri".to_owned(),
-        (Language::English, Action::Inbox, 0) => "Inbox".to_owned(),
-        (Language::English, Action::Inbox, count) => format!("Inbox ({count} new)"),
+        (Language::English, Action::Open, 0) => "Open kukuri".to_owned(),
+        (Language::English, Action::Open, count) => format!("Open kukuri ({count} unread)"),
+        (Language::English, Action::Inbox, _) => "Inbox".to_owned(),
         (Language::English, Action::Quit, _) => "Quit".to_owned(),
-        (Language::Japanese, Action::Open, _) => "kukuri を開く".to_owned(),
-        (Language::Japanese, Action::Inbox, 0) => "受信箱".to_owned(),
-        (Language::Japanese, Action::Inbox, count) => format!("受信箱（新着 {count} 件）"),
+        (Language::Japanese, Action::Open, 0) => "kukuri を開く".to_owned(),
+        (Language::Japanese, Action::Open, count) => format!("kukuri を開く（未読 {count} 件）"),
+        (Language::Japanese, Action::Inbox, _) => "受信箱".to_owned(),
         (Language::Japanese, Action::Quit, _) => "終了".to_owned(),
     }
 }

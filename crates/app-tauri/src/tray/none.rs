@@ -1,6 +1,6 @@
 //! Where kukuri has no icon in the tray.
 
-use crate::settings::Language;
+use crate::{activation::Activation, settings::Language};
 
 /// What somebody asks for at the icon.
 #[derive(Debug, Clone, Copy)]
@@ -30,7 +30,14 @@ pub struct Tray;
 
 impl Tray {
     /// Does nothing.
-    pub async fn run(&self, _picture: Picture, _language: Language, _act: impl Fn(Action)) {}
+    pub async fn run(
+        &self,
+        _picture: Picture,
+        _language: Language,
+        _activation: Activation,
+        _act: impl Fn(Action),
+    ) {
+    }
 
     /// Nobody sees it.
     pub async fn is_seen(&self) -> bool {
@@ -43,7 +50,7 @@ impl Tray {
     }
 
     /// Tells nobody.
-    pub async fn count(&self, _count: u32) {}
+    pub async fn count(&self, _count: u64) {}
 
     /// Says nothing.
     pub async fn speak(&self, _language: Language) {}

@@ -1,0 +1,101 @@
+//! The pace of notifications: at most one per topic in 5 seconds. Later ones wait and are merged.
+
+use std::{collections::HashMap, time::Duration};
+
+use kukuri_application::views::Notice;
+use kukuri_domain::TopicId;
+use tokio::time::Instant;
+
+const PACE: Duration = Duration::from_secs(5);
+
+/// What a notification is about. A newer one with the same subject replaces it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Subject {
+    /// Posts in a topic.
+    Posts(TopicId),
+    /// Requests to talk, and invites.
+    Requests,
+}
+
+impl Subject {
+    /// The subject of a notice.
+    pub fn of(notice: &Notice) -> Self {
+        match notice.post {
+            Some(_) => Self::Posts(notice.topic_id),
+            None => Self::Requests,
+        }
+    }
+}
+
+/// Notices that wait for their turn.
+#[derive(Debug, Default)]
+pub struct Pacer {
+    waiting: HashMap<Subject, (Instant, Notice)>,
+    paused_until: HashMap<Subject, Instant>,
+}
+
+impl Pacer {
+    /// Queues a notice. It absorbs a waiting one of the same subject.
+    pub fn push(&mut self, mut notice: Notice, now: Instant) {
+        self.paused_until.retain(|_, until| *until > now);
+        let subject = Subject::of(&notice);
+        if let Some((_, older)) = self.waiting.remove(&subject) {
+            notice.more += older.more + 1;
+        }
+        let due = self.paused_until.get(&subject).copied().unwrap_or(now);
+        self.waiting.insert(subject, (due, notice));
+    }
+
+    /// Holds back the next notice of a subject that was shown just now.
+    pub fn pause(&mut self, subject: Subject, now: Instant) {
+        self.paused_until.insert(subject, now + PACE);
+    }
+
+    /// When the next notice is due.
+    pub fn next_due(&self) -> Option<Instant> {
+        self.waiting.values().map(|(due, _)| *due).min()
+    }
+
+    /// Removes and returns the notices that are due.
+    pub fn take_due(&mut self, now: Instant) -> Vec<Notice> {
+        let due = self.waiting.extract_if(|_, (due, _)| *due <= now);
+        due.map(|(_, (_, notice))| notice).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_application::views::NoticeKind;
+
+    use super::{super::words::tests::notice, *};
+
+    #[test]
+    fn a_burst_waits_and_comes_as_one() {
+        let (mut pacer, start) = (Pacer::default(), Instant::now());
+        let first = notice(NoticeKind::Talk, "one");
+        pacer.pause(Subject::of(&first), start);
+        pacer.push(first, start);
+        let mut last = notice(NoticeKind::Talk, "four");
+        last.more = 2;
+        pacer.push(last, start + PACE / 2);
+        assert!(pacer.take_due(start + PACE / 2).is_empty());
+        assert_eq!(pacer.next_due(), Some(start + PACE));
+        let due = pacer.take_due(start + PACE);
+        let due: Vec<_> = due.iter().map(|n| (n.text.as_deref(), n.more)).collect();
+        assert_eq!(due, [(Some("four"), 3)]);
+        assert_eq!(pacer.next_due(), None);
+    }
+
+    #[test]
+    fn a_busy_topic_delays_no_other_subject() {
+        let (mut pacer, now) = (Pacer::default(), Instant::now());
+        let busy = notice(NoticeKind::Post, "busy");
+        pacer.pause(Subject::of(&busy), now);
+        let mut other = notice(NoticeKind::Post, "other");
+        other.topic_id = TopicId([9; 32]);
+        for notice in [busy, other, notice(NoticeKind::TalkRequest, "")] {
+            pacer.push(notice, now);
+        }
+        assert_eq!(pacer.take_due(now).len(), 2);
+    }
+}

@@ -1,0 +1,134 @@
+//! The words of a notification.
+//!
+//! Must never show a post's text unless the user asked for it: a locked screen may show it too.
+
+use kukuri_application::views::{Notice, NoticeKind};
+
+use crate::{
+    app::{PageRequest, PostLocation},
+    notifier::Notification,
+    settings::{Language, WindowSettings},
+};
+
+/// Most characters of a name that are shown.
+const NAME_CHARS_MAX: usize = 40;
+
+/// Words a notice.
+pub fn notification(notice: &Notice, settings: &WindowSettings) -> Notification {
+    let language = settings.language;
+    let (author, topic) = (name(&notice.author), name(&notice.topic));
+    let text = notice.text.as_ref().filter(|_| settings.notification_text);
+    let (summary, mut body) = match (text, notice.kind) {
+        (Some(text), NoticeKind::Talk) => (author, text.clone()),
+        (Some(text), NoticeKind::Post | NoticeKind::ForMe) => {
+            (format!("{author} · {topic}"), text.clone())
+        }
+        (_, kind) => (author, deed(kind, &topic, language)),
+    };
+    match (notice.more, language) {
+        (0, _) => {}
+        (more, Language::English) => body += &format!(" (and {more} more)"),
+        (more, Language::Japanese) => body += &format!("（ほか {more} 件）"),
+    }
+    let topic_id = notice.topic_id;
+    Notification {
+        summary,
+        body,
+        action: match language {
+            Language::English => "Open",
+            Language::Japanese => "開く",
+        },
+        on_click: match notice.post {
+            Some(id) => PageRequest::Post(PostLocation { topic_id, id }),
+            None => PageRequest::Inbox,
+        },
+    }
+}
+
+/// What the author did.
+fn deed(kind: NoticeKind, topic: &str, language: Language) -> String {
+    use {Language::*, NoticeKind::*};
+    match (language, kind) {
+        (English, Talk) => "wrote to you".to_owned(),
+        (English, Post) => format!("wrote in {topic}"),
+        (English, ForMe) => format!("wrote to you in {topic}"),
+        (English, TalkRequest) => "would like to talk with you".to_owned(),
+        (English, Invite) => format!("invites you to {topic}"),
+        (Japanese, Talk) => "メッセージが届きました".to_owned(),
+        (Japanese, Post) => format!("{topic} に投稿しました"),
+        (Japanese, ForMe) => format!("{topic} であなた宛ての投稿があります"),
+        (Japanese, TalkRequest) => "会話のリクエストが届きました".to_owned(),
+        (Japanese, Invite) => format!("{topic} への招待が届きました"),
+    }
+}
+
+/// A name on one line, without the marks that would reverse the words after it.
+fn name(text: &str) -> String {
+    let is_bidi = |c: char| matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let shown = text.chars().filter(|c| !c.is_control() && !is_bidi(*c));
+    shown.take(NAME_CHARS_MAX).collect()
+}
+
+#[cfg(test)]
+pub(super) mod tests {
+    use kukuri_domain::{EventId, TopicId};
+
+    use super::*;
+
+    pub fn notice(kind: NoticeKind, text: &str) -> Notice {
+        let is_post = !matches!(kind, NoticeKind::TalkRequest | NoticeKind::Invite);
+        Notice {
+            kind,
+            author: "Ken".to_owned(),
+            topic_id: TopicId([1; 32]),
+            topic: "Kitamura Family".to_owned(),
+            post: is_post.then_some(EventId([2; 32])),
+            text: is_post.then(|| text.to_owned()),
+            more: 0,
+        }
+    }
+
+    fn words(notice: &Notice, language: Language, notification_text: bool) -> String {
+        let settings = WindowSettings {
+            language,
+            notification_text,
+            ..WindowSettings::default()
+        };
+        let Notification { summary, body, .. } = notification(notice, &settings);
+        format!("{summary} | {body}")
+    }
+
+    #[test]
+    fn the_text_shows_only_on_request() {
+        assert!(!WindowSettings::default().notification_text);
+        for (kind, without, with) in [
+            (NoticeKind::Talk, "Ken | wrote to you", "Ken | at six"),
+            (
+                NoticeKind::Post,
+                "Ken | wrote in Kitamura Family",
+                "Ken · Kitamura Family | at six",
+            ),
+            (
+                NoticeKind::Invite,
+                "Ken | invites you to Kitamura Family",
+                "Ken | invites you to Kitamura Family",
+            ),
+        ] {
+            let notice = notice(kind, "at six");
+            assert_eq!(words(&notice, Language::English, false), without);
+            assert_eq!(words(&notice, Language::English, true), with);
+        }
+    }
+
+    #[test]
+    fn merged_posts_are_counted_and_names_stay_on_their_line() {
+        let mut notice = notice(NoticeKind::Talk, "");
+        notice.author = "み\u{202e}なと\n".to_owned();
+        notice.more = 2;
+        assert_eq!(
+            words(&notice, Language::Japanese, false),
+            "みなと | メッセージが届きました（ほか 2 件）"
+        );
+        assert_eq!(name(&"x".repeat(500)).len(), NAME_CHARS_MAX);
+    }
+}

@@ -1,0 +1,38 @@
+//! Where kukuri shows no notifications.
+
+use tauri::image::Image;
+
+use crate::{activation::Activation, alerts::Subject, app::PageRequest};
+
+/// A notification in plain text.
+#[derive(Debug)]
+#[expect(dead_code, reason = "nobody shows it here")]
+pub struct Notification {
+    /// The first line.
+    pub summary: String,
+    /// The text below it.
+    pub body: String,
+    /// The label of a click.
+    pub action: &'static str,
+    /// What a click opens.
+    pub on_click: PageRequest,
+}
+
+/// Shows nothing.
+pub struct Notifier;
+
+impl Notifier {
+    /// Connects to nothing.
+    pub async fn connect(_icon: Option<Image<'static>>) -> Self {
+        Self
+    }
+
+    /// Does nothing.
+    pub async fn show(&self, _subject: Subject, _notification: Notification) {}
+
+    /// Does nothing.
+    pub async fn withdraw_all(&self) {}
+
+    /// Hears of no click.
+    pub async fn listen(&self, _activation: &Activation, _open: impl Fn(PageRequest)) {}
+}
