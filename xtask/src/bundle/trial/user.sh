@@ -64,4 +64,6 @@ tar -xzf /srv/kukuri.tar.gz --strip-components=1 -C unpacked
 for program in kukuri kukuri-desktop; do
     [ "$("unpacked/bin/$program" --version)" = "$("$program" --version)" ]
 done
-step "the archive has the same programs"
+update-desktop-database unpacked/share/applications
+grep -q '^x-scheme-handler/kukuri=' unpacked/share/applications/mimeinfo.cache
+step "the archive has the same programs, and one command registers its links"
