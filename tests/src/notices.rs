@@ -18,9 +18,12 @@ use tokio::{
     process::{Child, Command},
     time::timeout,
 };
-use zbus::zvariant::OwnedValue;
+use zbus::{message::Header, zvariant::OwnedValue};
 
 use kukuri_application::testing::deadline;
+
+const NAME: &str = "org.freedesktop.Notifications";
+const PATH: &str = "/org/freedesktop/Notifications";
 
 /// What a desktop was told.
 #[derive(Debug, Clone)]
@@ -33,8 +36,15 @@ pub struct Notice {
     pub summary: String,
     /// What stands below it.
     pub body: String,
-    /// Everything that was told, hints and actions included.
+    /// Everything that was told, hints and actions included, but no picture.
     pub all: String,
+    /// Whether it has a picture, and names the icon and the menu entry of kukuri.
+    pub has_icon: bool,
+    /// Whether its program has closed it.
+    pub is_closed: bool,
+    id: u32,
+    /// The connection that sent it.
+    sender: String,
 }
 
 /// The desktop and its bus, as long as this lives.
@@ -42,7 +52,7 @@ pub struct Notice {
 pub struct Desktop {
     address: String,
     told: Arc<Mutex<Vec<Notice>>>,
-    _connection: zbus::Connection,
+    connection: zbus::Connection,
     _bus: Child,
     _folder: TempDir,
 }
@@ -90,15 +100,15 @@ impl Desktop {
         let told = Arc::<Mutex<Vec<Notice>>>::default();
         let service = Service { told: told.clone() };
         let connection = zbus::connection::Builder::address(address.as_str())?
-            .serve_at("/org/freedesktop/Notifications", service)?
-            .name("org.freedesktop.Notifications")?
+            .serve_at(PATH, service)?
+            .name(NAME)?
             .build()
             .await
             .context("the service was not taken")?;
         Ok(Self {
             address,
             told,
-            _connection: connection,
+            connection,
             _bus: bus,
             _folder: folder,
         })
@@ -115,6 +125,19 @@ impl Desktop {
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
             .clone()
+    }
+
+    /// Clicks a notification as GNOME does: only the connection that sent it hears of the click.
+    ///
+    /// # Errors
+    /// When the bus is gone.
+    pub async fn click(&self, notice: &Notice) -> anyhow::Result<()> {
+        for (signal, text) in [("ActivationToken", "token"), ("ActionInvoked", "default")] {
+            let (to, body) = (Some(notice.sender.as_str()), (notice.id, text));
+            let sent = self.connection.emit_signal(to, PATH, NAME, signal, &body);
+            sent.await?;
+        }
+        Ok(())
     }
 }
 
@@ -133,24 +156,39 @@ impl Service {
         summary: String,
         body: String,
         actions: Vec<String>,
-        hints: HashMap<String, OwnedValue>,
+        mut hints: HashMap<String, OwnedValue>,
         expires_ms: i32,
+        #[zbus(header)] header: Header<'_>,
     ) -> u32 {
+        let picture = hints.remove("image-data");
+        let has_icon = picture.is_some_and(|data| data.value_signature() == "(iiibiiay)")
+            && icon == "kukuri"
+            && hints.contains_key("desktop-entry");
         let all = format!(
             "{program:?} {replaces} {icon:?} {summary:?} {body:?} {actions:?} {hints:?} {expires_ms}"
         );
         let mut told = self.told.lock().unwrap_or_else(PoisonError::into_inner);
+        let id = u32::try_from(told.len() + 1).unwrap_or(u32::MAX);
         told.push(Notice {
             at: Instant::now(),
             program,
             summary,
             body,
             all,
+            has_icon,
+            is_closed: false,
+            id,
+            sender: header.sender().map(ToString::to_string).unwrap_or_default(),
         });
-        u32::try_from(told.len()).unwrap_or(u32::MAX)
+        id
     }
 
-    fn close_notification(&self, _id: u32) {}
+    fn close_notification(&self, id: u32) {
+        let mut told = self.told.lock().unwrap_or_else(PoisonError::into_inner);
+        for notice in told.iter_mut().filter(|notice| notice.id == id) {
+            notice.is_closed = true;
+        }
+    }
 
     fn get_capabilities(&self) -> Vec<String> {
         ["body", "body-markup", "actions"].map(str::to_owned).into()

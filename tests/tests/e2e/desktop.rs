@@ -6,7 +6,9 @@
 
 mod backup;
 mod devices;
+mod family;
 mod frame;
+mod login;
 mod names;
 mod secrets;
 mod tray;
@@ -194,8 +196,8 @@ impl Place {
         let (aya, ren) = place.open().await?;
         start_as(&aya, &ENGLISH, "Aya Kitamura", "mesh-lab").await?;
         start_as(&ren, &JAPANESE, "田中 蓮", "mesh-lab").await?;
-        aya.wait_for_text("Connected to 1 person").await?;
-        ren.wait_for_text("1 人とつながっています").await?;
+        aya.wait_for_text("1 person is online").await?;
+        ren.wait_for_text("1 人がオンライン").await?;
         Ok((place, aya, ren))
     }
 
@@ -213,17 +215,21 @@ async fn desktop_two_people_in_two_windows() -> anyhow::Result<()> {
     // A post, an answer to it, a reaction to the answer: each is seen on the other side.
     write(&aya, ".timeline textarea", "Does anybody have the antenna?").await?;
     let question = post_with(&ren, "the antenna?").await?;
-    aya.wait_for_text("held by 1").await?;
+    aya.find(".delivery[data-state=somebody]").await?;
     question.send_keys(&format!("{DOWN}r")).await?;
-    write(&ren, ".thread textarea", "はい、明日持って行きます。").await?;
+    ren.find(".reply-bar").await?;
+    write(&ren, ".timeline textarea", "はい、明日持って行きます。").await?;
+    aya.find(".timeline .reply-quote").await?;
     let line = aya.find("button.replies").await?;
     line.click().await?;
     let answer = aya
         .find_by_path("//section[contains(@class, 'thread')]//article[contains(., '明日持って')]")
         .await?;
     answer.send_keys(&format!("{DOWN}e")).await?;
-    aya.click("Agree").await?;
-    ren.find("[aria-label='賛成、1\u{a0}件']").await?;
+    aya.find(".emoji-list [aria-label]").await?;
+    fill_in(&aya, ".emoji-head input", "thumbs up").await?;
+    aya.click("thumbs up").await?;
+    ren.find(".reaction[aria-label^='👍']").await?;
     // Each knows the name that the other chose.
     aya.wait_for_text("田中 蓮").await?;
     ren.wait_for_text("Aya Kitamura").await?;
@@ -241,9 +247,9 @@ async fn desktop_two_people_in_two_windows() -> anyhow::Result<()> {
         window.find("button.replies").await?.click().await?;
         post_with(window, "明日持って").await?;
     }
-    aya.find("[aria-label='Agree, 1']").await?;
-    ren.find("[aria-label='賛成、1\u{a0}件']").await?;
-    aya.wait_for_text("Connected to 1 person").await?;
+    aya.find(".reaction-own[aria-label^='👍']").await?;
+    ren.find(".reaction[aria-label^='👍']").await?;
+    aya.wait_for_text("1 person is online").await?;
     aya.quit().await?;
     ren.quit().await
 }
@@ -275,6 +281,12 @@ async fn fill_in(window: &Window, field: &str, text: &str) -> anyhow::Result<()>
     Ok(found.send_keys(text).await?)
 }
 
+/// Alt and 2 open Entries, also while the topic has none.
+async fn open_entries(window: &Window) -> anyhow::Result<()> {
+    let composer = window.find(".timeline textarea").await?;
+    Ok(composer.send_keys("\u{e00a}2\u{e000}").await?)
+}
+
 /// The row of an entry with this key and this value, as soon as it is in the table.
 async fn entry_with(window: &Window, key: &str, value: &str) -> anyhow::Result<Element> {
     let path = format!("//*[@data-key='{key}' and contains(., '{value}')]");
@@ -286,7 +298,7 @@ async fn entry_with(window: &Window, key: &str, value: &str) -> anyhow::Result<E
 async fn desktop_entries_in_two_windows() -> anyhow::Result<()> {
     let (place, aya, ren) = Place::with_two().await?;
     for window in [&aya, &ren] {
-        window.find("#tab-entries").await?.click().await?;
+        open_entries(window).await?;
     }
 
     // An entry that one writes is in the other's table.
@@ -324,7 +336,7 @@ async fn desktop_entries_in_two_windows() -> anyhow::Result<()> {
     ren.quit().await?;
     let ren = Window::open(&place.screen, &place.ren).await?;
     open_topic(&ren, "mesh-lab").await?;
-    ren.find("#tab-entries").await?.click().await?;
+    open_entries(&ren).await?;
     ren.wait_for_text("にはまだエントリがありません").await?;
     aya.quit().await?;
     ren.quit().await
@@ -366,7 +378,7 @@ async fn desktop_beside_a_terminal() -> anyhow::Result<()> {
     let mut typed = terminal.stdin.take().context("no standard input")?;
     let told = terminal.stdout.take().context("no standard output")?;
     let mut lines = BufReader::new(told).lines();
-    window.wait_for_text("Connected to 1 person").await?;
+    window.wait_for_text("1 person is online").await?;
     typed.write_all("from the terminal\n".as_bytes()).await?;
     post_with(&window, "from the terminal").await?;
     // The name is another event than the post.
@@ -399,6 +411,7 @@ async fn desktop_beside_a_terminal() -> anyhow::Result<()> {
     post_with(&window, "from the window").await?;
     let id = node.id().context("the node ended")?;
     let attached = format!("kukuri up (process {id}) runs the node");
+    window.find(".network-word").await?.click().await?;
     window.wait_for_text(&attached).await?;
     window.quit().await?;
     ensure!(
@@ -409,6 +422,7 @@ async fn desktop_beside_a_terminal() -> anyhow::Result<()> {
     // When that node ends, the window that used it starts one of its own.
     let window = Window::open(&screen, &other).await?;
     open_topic(&window, "mesh-lab").await?;
+    window.find(".network-word").await?.click().await?;
     window.wait_for_text(&attached).await?;
     terminate(id)?;
     ensure!(timeout(deadline(), node.wait()).await??.success());
@@ -417,6 +431,7 @@ async fn desktop_beside_a_terminal() -> anyhow::Result<()> {
             "return !document.body.innerText.includes({attached:?})"
         ))
         .await?;
+    window.find(".head-back").await?.click().await?;
     write(&window, ".timeline textarea", "after the other node").await?;
     post_with(&window, "after the other node").await?;
     let said = other.kukuri(&["status", "--json"])?.output().await?;

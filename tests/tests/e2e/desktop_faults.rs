@@ -20,7 +20,7 @@ async fn desktop_the_connection_view_names_a_wrong_interface() -> anyhow::Result
     let window = Window::open(&screen, &profile).await?;
     let close_panel = window.find("aside [aria-label='Close']").await?;
     close_panel.click().await?;
-    window.find("#tab-connection").await?.click().await?;
+    window.find(".network-word").await?.click().await?;
 
     let notice = "//section[@class='connection']//div[\
         contains(., 'an interface by which nobody reaches it') and \

@@ -41,7 +41,7 @@ async fn desktop_notices_say_who_and_where_at_most_once_in_5_seconds() -> anyhow
     let ren = TestNode::start(NodeOptions::on(&dht)).await?;
     ren.client().set_profile("Ren <b>T</b>", None).await?;
     ren.join_and_meet(&topic, deadline()).await?;
-    window.wait_for_text("Connected to 1 person").await?;
+    window.wait_for_text("1 person is online").await?;
 
     // Nobody is told of what is meant for nobody.
     ren.post(&topic, "to everybody, in confidence").await?;
@@ -76,13 +76,18 @@ async fn desktop_notices_say_who_and_where_at_most_once_in_5_seconds() -> anyhow
     let told = desktop.told();
     for notice in &told {
         ensure!(notice.program == "kukuri", "{notice:?}");
-        ensure!(notice.summary == "Ren bT/b", "{notice:?}");
-        ensure!(notice.body == "wrote to you in mesh-lab", "{notice:?}");
+        ensure!(notice.summary == "Ren <b>T</b>", "{notice:?}");
+        ensure!(
+            notice.body.starts_with("wrote to you in mesh-lab"),
+            "{notice:?}"
+        );
+        ensure!(notice.has_icon, "{notice:?}");
         ensure!(!notice.all.contains("confidence"), "{notice:?}");
     }
     for pair in told.windows(2) {
         let pause = pair[1].at - pair[0].at;
         ensure!(pause + BUS >= PACE, "told again after {pause:?}");
+        ensure!(pair[0].is_closed, "a topic has one notification at a time");
     }
     other.quit().await?;
     window.quit().await?;

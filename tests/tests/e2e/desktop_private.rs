@@ -121,7 +121,7 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
     at_ken
         .find_by_path("//article[contains(., 'welcome home')]")
         .await?;
-    at_mika.wait_for_text("2 people, 2 devices").await?;
+    at_mika.wait_for_text("Private topic · 2 people").await?;
     at_mika.find(".quiet").await?;
     keep(&at_mika, "private-members-en.png").await?;
     keep(&at_ken, "private-members-ja.png").await?;
@@ -145,7 +145,7 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
     at_aoi
         .find_by_path("//article[contains(., 'welcome home')]")
         .await?;
-    at_mika.wait_for_text("3 people, 3 devices").await?;
+    at_mika.wait_for_text("Private topic · 3 people").await?;
 
     // She removes him. He is told, and keeps what he has read.
     let row = "//*[@data-person and contains(., '健')]";

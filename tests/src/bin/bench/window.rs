@@ -297,7 +297,7 @@ async fn seen(
         .click()
         .await?;
     window.find(".timeline textarea").await?;
-    window.wait_for_text("Connected to 1 person").await?;
+    window.wait_for_text("1 person is online").await?;
     window.wait_for(TO_THE_END).await?;
     window.run(NOTE_POSTS, vec![]).await?;
     let mut times = Trials::default();

@@ -36,7 +36,8 @@ async fn post(window: &Window, text: &str) -> anyhow::Result<()> {
 }
 
 async fn open(window: &Window, group: &str, name: &str) -> anyhow::Result<()> {
-    let row = format!("//section[@aria-labelledby='list-{group}']//button[bdi='{name}']");
+    let row =
+        format!("//section[@aria-labelledby='list-{group}']//button[.//bdi[@title='{name}']]");
     Ok(window.find_by_path(&row).await?.click().await?)
 }
 
@@ -84,17 +85,13 @@ async fn desktop_topics_of_one_name_stay_apart() -> anyhow::Result<()> {
     )
     .await?;
     window.click("Join without checking").await?;
-    window
-        .wait_for_text("is taken, so this topic is called")
-        .await?;
-    shows_only(&window, "the in-laws").await?;
-
-    choose(&window, "Rename").await?;
+    window.wait_for_text("You already have a topic").await?;
     let field = window.find("#rename-name").await?;
     field.clear().await?;
     keep(&window, "names-rename.png").await?;
     type_line(&window, "#rename-name", "in-laws").await?;
-    window.find_by_path("//h1[bdi='in-laws']").await?;
+    window.find("h1 bdi[title='in-laws']").await?;
+    shows_only(&window, "the in-laws").await?;
     type_line(&at_ken, ".timeline textarea", "still here").await?;
     shows_only(&window, "the in-laws,still here").await?;
 

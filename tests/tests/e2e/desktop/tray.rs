@@ -3,8 +3,6 @@
 //!
 //! Run with `cargo xtask test desktop`.
 
-use std::time::{Duration, Instant};
-
 use anyhow::ensure;
 use kukuri_application::testing::deadline;
 use kukuri_infra_iroh::testnet::PrivateDht;
@@ -12,16 +10,15 @@ use kukuri_tests::{
     node::{NodeOptions, TestNode, eventually},
     notices::Desktop,
     tray::Tray,
-    window::{AppProfile, Screen},
+    window::{AppProfile, Screen, Window},
     x11,
 };
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 
-/// Pause between two answers.
-const BETWEEN_ANSWERS: Duration = Duration::from_millis(250);
+use super::{devices::says, keep};
 
 /// What the switch in the settings writes.
-const KEEP_RUNNING: &str = r#"{"keep_running":true,"is_started":true,"language":"en"}"#;
+pub(super) const KEEP_RUNNING: &str = r#"{"keep_running":true,"is_started":true,"language":"en"}"#;
 
 /// A profile in one topic that keeps running, on this desktop.
 async fn profile(dht: &PrivateDht, desktop: &Desktop) -> anyhow::Result<AppProfile> {
@@ -88,21 +85,18 @@ async fn desktop_it_runs_on_in_the_tray() -> anyhow::Result<()> {
         Ok(found.map(|post| post.event.id()))
     })
     .await?;
-    // What comes before the page has begun is not new to it.
-    let began = Instant::now();
-    while desktop.told().is_empty() {
-        ensure!(
-            began.elapsed() < deadline(),
-            "the desktop is told of nothing"
-        );
-        ren.client().reply(&topic, question, "I do").await?;
-        sleep(BETWEEN_ANSWERS).await;
-    }
+    ren.client().reply(&topic, question, "I do").await?;
+    let notice = eventually(deadline(), async || Ok(desktop.told().pop())).await?;
     eventually(deadline(), async || {
-        let tip = tray.tool_tip().await?;
-        Ok(tip.ends_with(" new in the inbox").then_some(()))
+        Ok((tray.tool_tip().await? == "1 unread").then_some(()))
     })
     .await?;
+
+    // A click on the notification brings the window back.
+    desktop.click(&notice).await?;
+    is_shown(true).await?;
+    x11::close(screen.display(), process)?;
+    is_shown(false).await?;
 
     // A second start brings the window back, and the menu ends the program.
     let mut second = profile.desktop(&screen, &[])?.spawn()?;
@@ -132,4 +126,41 @@ async fn desktop_without_a_tray_it_ends_with_its_window() -> anyhow::Result<()> 
     let said = String::from_utf8_lossy(&said.stderr);
     ensure!(!said.to_lowercase().contains("tray"), "{said}");
     Ok(())
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs a screen: cargo xtask test desktop"]
+async fn desktop_the_first_closing_asks_whether_to_keep_running() -> anyhow::Result<()> {
+    let (desktop, screen) = (Desktop::start().await?, Screen::start().await?);
+    let tray = Tray::start(desktop.address()).await?;
+    let profile = AppProfile::on(&[])?
+        .with("DBUS_SESSION_BUS_ADDRESS", desktop.address())
+        .with_keys_and_topics(&[])
+        .await?;
+    says(&profile, &["topic", "create", "family", "--private"], "").await?;
+    let window = Window::open(&screen, &profile).await?;
+    window.find(".timeline textarea").await?;
+    eventually(deadline(), async || Ok(tray.item())).await?;
+    let is_shown = async |wanted: bool| {
+        eventually(deadline(), async || {
+            let is_shown = x11::is_shown(screen.display(), window.process())?;
+            Ok((is_shown == wanted).then_some(()))
+        })
+        .await
+    };
+
+    x11::close(screen.display(), window.process())?;
+    window.wait_for_text("kukuri can stay in the tray").await?;
+    keep(&window, "closing.png").await?;
+    let choose = "document.querySelector('.dialog .button-main').click()";
+    window.run(choose, vec![]).await?;
+    is_shown(false).await?;
+
+    // The second time it does not ask.
+    tray.click().await?;
+    is_shown(true).await?;
+    x11::close(screen.display(), window.process())?;
+    is_shown(false).await?;
+    tray.choose("Quit").await?;
+    window.wait_for_end().await
 }

@@ -1,0 +1,275 @@
+//! A family's day in three windows, by mouse and keys: Mika and Yui in English, Ken in Japanese.
+//!
+//! Ken's desktop has a tray and takes notifications. Run with `cargo xtask test desktop`.
+
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use fantoccini::{
+    actions::{InputSource as _, KeyAction, KeyActions, MouseActions, PointerAction},
+    elements::Element,
+};
+use kukuri_application::testing::deadline;
+use kukuri_tests::{
+    node::eventually,
+    notices::{Desktop, Notice},
+    tray::Tray,
+    window::{AppProfile, Screen, Window},
+    x11,
+};
+
+use super::{devices::says, keep, open_topic, post_with};
+
+const FAMILY: &str = "Kitamura Family";
+
+const ENTER: &str = "\u{e007}";
+
+/// Between two keys of a fast typist.
+const KEY_PAUSE: Duration = Duration::from_millis(60);
+
+const KENS_SETTINGS: &str = r#"{"language":"ja","theme":"dark","keep_running":true,
+    "notification_text":true,"is_started":true}"#;
+
+/// Types where the focus is.
+async fn type_keys(window: &Window, text: &str) -> anyhow::Result<()> {
+    let mut keys = KeyActions::new("keyboard".to_owned());
+    for value in text.chars() {
+        keys = keys.then(KeyAction::Down { value });
+        keys = keys.then(KeyAction::Up { value }).pause(KEY_PAUSE);
+    }
+    Ok(window.client().perform_actions(keys).await?)
+}
+
+async fn press(window: &Window, css: &str) -> anyhow::Result<()> {
+    let pressed = window.find(css).await?.click().await;
+    pressed.with_context(|| format!("clicking {css}"))
+}
+
+async fn say(window: &Window, text: &str) -> anyhow::Result<()> {
+    press(window, ".timeline textarea").await?;
+    type_keys(window, &format!("{text}{ENTER}")).await
+}
+
+/// Points at a post, and clicks one of the tools that appear.
+async fn use_tool(window: &Window, text: &str, tool: &str) -> anyhow::Result<()> {
+    let post = format!("//article[.//*[contains(@class, 'post-text')][contains(., '{text}')]]");
+    let element: Element = window.find_by_path(&post).await?;
+    let point = PointerAction::MoveToElement {
+        element,
+        duration: None,
+        x: 0.0,
+        y: 0.0,
+    };
+    let mouse = MouseActions::new("mouse".to_owned()).then(point);
+    window.client().perform_actions(mouse).await?;
+    let tool = format!("{post}//button[@aria-label='{tool}']");
+    Ok(window.find_by_path(&tool).await?.click().await?)
+}
+
+/// Waits until the mark of an own post says who has it.
+async fn has_mark(window: &Window, text: &str, state: &str) -> anyhow::Result<Element> {
+    let mark = format!("//article[contains(., '{text}')]//*[@data-state='{state}']");
+    window.find_by_path(&mark).await
+}
+
+/// Waits until an element shows the text, whatever marks isolate the names in it.
+async fn shows(window: &Window, css: &str, text: &str) -> anyhow::Result<()> {
+    let script = format!(
+        "return [...document.querySelectorAll({css:?})].some((element) => element.textContent\
+         .replace(/\\p{{Cf}}/gu, '').replace(/\\s/gu, ' ').includes({text:?}))"
+    );
+    window.wait_for(&script).await
+}
+
+async fn no_dialog(window: &Window) -> anyhow::Result<()> {
+    let is_closed = "return !document.querySelector('.dialog')";
+    window.wait_for(is_closed).await
+}
+
+async fn found(window: &Window, topic: &str) -> anyhow::Result<()> {
+    window.click("Join a topic").await?;
+    window.click("Make a private one").await?;
+    press(window, "#join-name").await?;
+    type_keys(window, &format!("{topic}{ENTER}")).await?;
+    window.find(&format!("h1 bdi[title='{topic}']")).await?;
+    no_dialog(window).await
+}
+
+/// The host makes an invite, and the guest pastes it. `words` are the guest's two buttons.
+async fn bring_in(host: &Window, guest: &Window, words: [&str; 2]) -> anyhow::Result<()> {
+    press(host, ".panel-actions .button").await?;
+    host.click("Make the invite").await?;
+    let ticket = host.find("#invite-text").await?.prop("value").await?;
+    let ticket = ticket.context("the invite has no text")?;
+    for word in words {
+        guest.click(word).await?;
+    }
+    guest.find("#join-invite").await?.send_keys(&ticket).await?;
+    press(guest, ".dialog-foot .button-main").await?;
+    press(guest, ".claims-tick input").await?;
+    press(guest, ".dialog-foot .button-main").await?;
+    guest.find(&format!("h1 bdi[title='{FAMILY}']")).await?;
+    host.wait_for_text("Used by").await?;
+    host.click("Done").await?;
+    no_dialog(host).await
+}
+
+async fn person(name: &str) -> anyhow::Result<AppProfile> {
+    let profile = AppProfile::on(&[])?.with_keys_and_topics(&[]).await?;
+    says(&profile, &["identity", "name", name], "").await?;
+    Ok(profile)
+}
+
+/// Ken's screen, tray and notifications.
+struct KensDesktop<'a> {
+    screen: &'a Screen,
+    desktop: Desktop,
+    tray: Tray,
+}
+
+impl KensDesktop<'_> {
+    async fn is_shown(&self, ken: &Window, wanted: bool) -> anyhow::Result<()> {
+        eventually(deadline(), async || {
+            let is_shown = x11::is_shown(self.screen.display(), ken.process())?;
+            Ok((is_shown == wanted).then_some(()))
+        })
+        .await
+    }
+
+    async fn close(&self, ken: &Window) -> anyhow::Result<()> {
+        x11::close(self.screen.display(), ken.process())?;
+        self.is_shown(ken, false).await
+    }
+
+    async fn notice(&self, body: &str) -> anyhow::Result<Notice> {
+        let found = eventually(deadline(), async || {
+            let mut told = self.desktop.told().into_iter();
+            Ok(told.rfind(|notice| notice.body.starts_with(body)))
+        });
+        let found = found.await;
+        found.with_context(|| format!("{body} is none of {:?}", self.desktop.told()))
+    }
+
+    async fn counts(&self, tool_tip: &str) -> anyhow::Result<()> {
+        let said = eventually(deadline(), async || {
+            Ok((self.tray.tool_tip().await? == tool_tip).then_some(()))
+        });
+        let said = said.await;
+        let last = self.tray.tool_tip().await?;
+        said.with_context(|| format!("the tray says {last:?}, not {tool_tip:?}"))
+    }
+}
+
+/// Everybody is online: typing, marks, a reply to an older post, and a reaction.
+async fn morning(mika: &Window, ken: &Window, yui: &Window) -> anyhow::Result<()> {
+    shows(mika, ".head-status", "are online").await?;
+    press(mika, ".timeline textarea").await?;
+    type_keys(mika, "who is home for dinner?").await?;
+    shows(yui, ".typing", "Mika is typing").await?;
+    type_keys(mika, ENTER).await?;
+    has_mark(mika, "for dinner?", "everybody").await?;
+    let is_still = "return !document.querySelector('.typing')";
+    yui.wait_for(is_still).await?;
+
+    say(yui, "me, at ~~six~~ seven").await?;
+    shows(ken, "article s, article del", "six").await?;
+    use_tool(ken, "for dinner?", "返信").await?;
+    ken.find(".reply-bar").await?;
+    type_keys(ken, &format!("ピザを買って帰ります{ENTER}")).await?;
+    shows(mika, ".timeline .reply-quote", "who is home for dinner?").await?;
+
+    use_tool(mika, "ピザ", "React").await?;
+    mika.find(".emoji-list [aria-label]").await?;
+    type_keys(mika, "pizza").await?;
+    mika.find(".emoji-list [aria-label=pizza]").await?;
+    type_keys(mika, ENTER).await?;
+    ken.find(".reaction[aria-label^='🍕'][aria-label*=Mika]")
+        .await?;
+    keep(mika, "family-en.png").await?;
+    keep(ken, "family-ja.png").await
+}
+
+/// Ken's window is closed. Mika asks him to talk, and writes to him.
+async fn evening(mika: &Window, ken: &Window, at_ken: &KensDesktop<'_>) -> anyhow::Result<()> {
+    at_ken.close(ken).await?;
+    let row = "//*[@data-person and contains(., '健')]";
+    mika.find_by_path(row).await?.click().await?;
+    let talk = "//*[@role='menuitem' and contains(., 'Talk to')]";
+    mika.find_by_path(talk).await?.click().await?;
+    let request = at_ken.notice("会話のリクエスト").await?;
+    ensure!(request.summary == "Mika", "{request:?}");
+    at_ken.desktop.click(&request).await?;
+    at_ken.is_shown(ken, true).await?;
+    press(ken, ".inbox-answers .button").await?;
+    ken.find("h1 bdi[title=Mika]").await?;
+    mika.find("h1 bdi[title='健']").await?;
+    shows(mika, ".head-status", "online").await?;
+
+    open_topic(ken, FAMILY).await?;
+    at_ken.close(ken).await?;
+    say(mika, "bring <b>milk</b> & eggs").await?;
+    shows(mika, ".timeline", "健 has it").await?;
+    let message = at_ken
+        .notice("bring &lt;b&gt;milk&lt;/b&gt; &amp; eggs")
+        .await?;
+    ensure!(message.summary == "Mika" && message.has_icon, "{message:?}");
+    at_ken.counts("未読 1 件").await?;
+    at_ken.desktop.click(&message).await?;
+    at_ken.is_shown(ken, true).await?;
+    ken.find("h1 bdi[title=Mika]").await?;
+    post_with(ken, "bring <b>milk</b> & eggs").await?;
+    say(ken, "了解").await?;
+    post_with(mika, "了解").await?;
+    at_ken.counts("").await?;
+    keep(mika, "talk-en.png").await?;
+    keep(ken, "talk-ja.png").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs a screen: cargo xtask test desktop"]
+async fn desktop_a_day_of_a_family() -> anyhow::Result<()> {
+    let (screen, desktop) = (Screen::start().await?, Desktop::start().await?);
+    let (mikas, kens, yuis) = tokio::try_join!(person("Mika"), person("健"), person("Yui"))?;
+    let kens = kens.with("DBUS_SESSION_BUS_ADDRESS", desktop.address());
+    std::fs::write(kens.home().join("desktop.json"), KENS_SETTINGS)?;
+    let at_ken = KensDesktop {
+        screen: &screen,
+        tray: Tray::start(desktop.address()).await?,
+        desktop,
+    };
+    let mika = Window::open(&screen, &mikas).await?;
+    let ken = Window::open(&screen, &kens).await?;
+    let yui = Window::open(&screen, &yuis).await?;
+    found(&mika, FAMILY).await?;
+    bring_in(&mika, &ken, ["トピックに参加", "招待を使う"]).await?;
+    bring_in(&mika, &yui, ["Join a topic", "Use an invite"]).await?;
+    morning(&mika, &ken, &yui).await?;
+
+    // Yui is at school. A post waits for her, and reaches her when she is back.
+    yui.quit().await?;
+    shows(&mika, ".head-status", "健 is online").await?;
+    say(&mika, "take the umbrella").await?;
+    let mark = has_mark(&mika, "the umbrella", "somebody").await?;
+    mark.click().await?;
+    shows(&mika, ".receipts", "Yui gets it from any of you.").await?;
+    keep(&mika, "family-receipts.png").await?;
+    type_keys(&mika, "\u{e00c}").await?;
+    let yui = Window::open(&screen, &yuis).await?;
+    post_with(&yui, "the umbrella").await?;
+    has_mark(&mika, "the umbrella", "everybody").await?;
+
+    evening(&mika, &ken, &at_ken).await?;
+
+    // One click invites somebody whom Mika knows.
+    found(&mika, "Birthday").await?;
+    press(&mika, ".panel-actions .button").await?;
+    press(&mika, ".invite-known .button[aria-label*=Yui]").await?;
+    let inbox = "//nav//button[contains(., 'Inbox')]";
+    yui.find_by_path(inbox).await?.click().await?;
+    press(&yui, ".inbox-answers .button").await?;
+    yui.find("h1 bdi[title=Birthday]").await?;
+    for window in [mika, ken, yui] {
+        window.quit().await?;
+    }
+    Ok(())
+}
