@@ -303,7 +303,7 @@ const ofLeft = (button: number) =>
   });
 
 const family = inOrder(feed, async (page) => {
-  await page.locator(".row-last bdi", { hasText: /9/ }).waitFor();
+  await page.locator(".row-post", { hasText: /9/ }).waitFor();
   await page.locator(".row .online-dot").first().waitFor();
 });
 const inviteKnown = inOrder(family, chooseTopic("Book Circle"), async (page) => {
@@ -322,6 +322,24 @@ const receipts = async (page: Page) => {
 };
 const bubbleTools = async (page: Page) => {
   await page.locator(".bubble").nth(2).hover();
+};
+/** Own posts with each kind of Markdown, one of them edited, and the tools of a wide one. */
+const richBubbles = async (page: Page) => {
+  const field = page.locator(".timeline textarea");
+  for (const text of [
+    "For Sunday:\n- mochi\n- ~~oranges~~ tangerines\n\n> Train at 14:10",
+    "Here is [the timetable](https://trains.example/sunday). Take the **express**: the local train stops everywhere, and takes twice as long.",
+    "See you on Saturday",
+  ]) {
+    await field.fill(text);
+    await field.press("Enter");
+  }
+  await page.locator(".post-text", { hasText: "See you on" }).waitFor();
+  await field.press("ArrowUp");
+  await page.locator(".post-edit textarea").fill("See you on Sunday");
+  await page.keyboard.press("Enter");
+  await page.locator(".stamp-edited").waitFor();
+  await page.locator(".bubble", { hasText: "timetable" }).hover();
 };
 const emojiPicker = (words: string) => async (page: Page) => {
   await page.locator(".bubble").last().hover();
@@ -644,6 +662,7 @@ const PICTURES: readonly Picture[] = [
   { name: "receipts-light", query: "family", steps: receipts },
   { name: "receipts-dark-ja", query: "family&theme=dark&lang=ja", size: NARROW, steps: receipts },
   { name: "bubble-tools-dark-ja", query: "family&talk&theme=dark&lang=ja", steps: bubbleTools },
+  { name: "bubbles-markdown-light", query: "family", steps: richBubbles },
   { name: "emoji-light", query: "family", steps: emojiPicker("") },
   {
     name: "emoji-dark-ja",

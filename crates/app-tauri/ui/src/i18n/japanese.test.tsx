@@ -17,7 +17,7 @@ type User = Awaited<ReturnType<typeof openApp>>["user"];
 
 /** Names and units that Japanese writes with Latin letters. */
 const LATIN = new Set(
-  "kukuri Nostr NIP Mainline ID QR DHT LAN UDP TCP IP mDNS Wi Fi base64 nsec ncryptsec KiB MiB GiB ms Ctrl Alt Shift Enter English".split(
+  "kukuri OK Nostr NIP Mainline ID QR DHT LAN UDP TCP IP mDNS Wi Fi base64 nsec ncryptsec KiB MiB GiB ms Ctrl Alt Shift Enter English".split(
     " ",
   ),
 );
@@ -174,7 +174,7 @@ it.each(SCREENS)("%s: all Japanese", async (_name, scene, steps) => {
 it.each([FAMILY, KEN_TALK])("the conversation %s and its rename: all Japanese", async (key) => {
   const { user } = await openFamily(key, { language: "ja" });
   await screen.findByText(/^(元の名前|本人の表示名)/, { selector: ".panel-identity p" });
-  await screen.findByText("1月は第9章から？");
+  await screen.findByText("1月は第9章から？", { ignore: false });
   await user.click(screen.getByRole("button", { name: "呼び名を変更" }));
   expect(english()).toEqual([]);
 });
@@ -217,7 +217,7 @@ it("an error shows its meaning and its path, and copies its English", async () =
     useToasts.getState().show({ kind: "error", text: (t) => t.devices.notMade, error });
   });
   expect(screen.getByRole("alert")).toHaveTextContent("書き込めません。~/a.key");
-  await user.click(screen.getByRole("button", { name: /詳細/ }));
+  await user.click(screen.getByRole("button", { name: /詳細をコピー/ }));
   expect(await navigator.clipboard.readText()).toContain(error.message);
   mock.failNext("device.list", "busy");
   await settings(1)(user);

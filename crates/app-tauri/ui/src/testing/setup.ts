@@ -13,6 +13,8 @@ const ROW_HEIGHT = 60;
 
 configure({
   asyncUtilTimeout: DEADLINE_MS,
+  // A query for the text of a post means the post, not its copy in the topic list.
+  defaultIgnore: "script, style, .row-post",
   // The default prints the page for each look of a wait. `afterEach` prints it once, for a failure.
   getElementError: (message) => new Error(message ?? ""),
 });

@@ -3,8 +3,9 @@ import { Pencil, UserPlus, X } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
 import { TopicPicture } from "../../components/TopicPicture";
 import { takesInvites } from "../../domain/groups";
+import { langOf } from "../../domain/language";
 import { isolated, originalTitleOf, titleOf } from "../../domain/names";
-import { useText } from "../../i18n";
+import { useLanguage, useText } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
 import { useRosterOf } from "../../stores/roster";
 import { useView } from "../../stores/view";
@@ -22,6 +23,8 @@ type TopicPanelProps = { topic: TopicView; own: AuthorView; onClose: () => void 
 
 export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
   const t = useText();
+  const language = useLanguage();
+  const title = titleOf(topic);
   return (
     <>
       <IconButton className="panel-close" label={t.close} onClick={onClose}>
@@ -31,7 +34,7 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
         <div className="panel-identity">
           <TopicPicture topic={topic} size={72} />
           <h2 className="title">
-            <bdi>{titleOf(topic)}</bdi>
+            <bdi lang={langOf(title, language)}>{title}</bdi>
           </h2>
           <Description topic={topic} />
         </div>

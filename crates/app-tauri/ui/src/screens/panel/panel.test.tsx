@@ -65,7 +65,7 @@ describe("a private topic", () => {
 
   it("notifies of all posts until the user chooses less", async () => {
     const { mock, user } = await openFamily();
-    await topics().findByText(/Chapter 9/);
+    await topics().findByText(/Chapter 9/, { ignore: false });
     await user.click(panel().getByRole("button", { name: "Notify" }));
     expect(screen.getByRole("menuitemradio", { name: "All posts" })).toBeChecked();
     await user.keyboard("{ArrowUp}{Enter}");
@@ -161,7 +161,7 @@ it("calls nobody away where the node knows nothing of presence and contacts", as
     usePresence.setState(usePresence.getInitialState());
     useContacts.setState({ contacts: null });
   });
-  header().getByText("Private topic");
+  header().getByText("Private topic", { selector: "p" });
   expect(members()).toContain("Ken Kitamura  admin");
   expect(screen.getByRole("complementary")).not.toHaveTextContent(/away|online/);
 });

@@ -6,22 +6,24 @@ import type { Text } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { useMembers } from "../../stores/members";
-import { useKnowsPresence, usePresence } from "../../stores/presence";
+import { usePresence } from "../../stores/presence";
 import { useRosterOf } from "../../stores/roster";
 
 /** Empty in a public topic, and before the node has answered. */
 export function usePersons(topic: TopicView): readonly Person[] {
   const roster = useRosterOf(topic.id);
-  const peers = useMembers((store) => store.everywhere);
+  const peers = useMembers((store) => store.here);
   const people = usePresence((store) => store.people);
-  const isKnown = useKnowsPresence();
   const ownDevice = useApp(({ state }) => (state.stage === "ready" ? state.status.peer_id : ""));
   return useMemo(() => {
-    const online = isKnown
-      ? [...people.values()].flatMap((person) => person.online_devices)
-      : peers.map((peer) => peer.id);
+    const connected = ({ pubkey }: AuthorView) =>
+      peers.filter((peer) => peer.author?.pubkey === pubkey).map((peer) => peer.id);
+    // The node reports the presence of others only, and one of an earlier release that of nobody.
+    const online = (roster?.members ?? []).flatMap(
+      ({ author }) => people.get(author.pubkey)?.online_devices ?? connected(author),
+    );
     return presentOf(roster?.members ?? [], new Set(online), ownDevice);
-  }, [roster, peers, people, isKnown, ownDevice]);
+  }, [roster, peers, people, ownDevice]);
 }
 
 /** What one device of a person is called. Devices have no names of their own. */

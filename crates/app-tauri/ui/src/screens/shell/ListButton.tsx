@@ -33,9 +33,11 @@ export function ListButton() {
     >
       <PanelLeft size={18} strokeWidth={1.75} />
       {unread === 0 ? null : (
-        <span className="list-badge" aria-hidden="true">
-          {counted === 0 ? null : Math.min(counted, COUNT_MAX)}
-        </span>
+        <span
+          className="list-badge"
+          data-count={counted === 0 ? undefined : Math.min(counted, COUNT_MAX)}
+          aria-hidden="true"
+        />
       )}
     </IconButton>
   );

@@ -160,7 +160,9 @@ function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
       )}
       <span className={typist === undefined ? "row-last ellipsis" : "hidden-text"}>
         {author === null ? null : p.lineBy(author)}
-        <bdi lang={langOf(text, language)}>{topic.posts === 0 && !post ? p.noPosts : text}</bdi>
+        <bdi className="row-post" lang={langOf(text, language)}>
+          {topic.posts === 0 && !post ? p.noPosts : text}
+        </bdi>
       </span>
     </>
   );

@@ -9,6 +9,7 @@ import { setOnline, setTyping } from "../../ipc/mock/presence";
 import { arrive, type World } from "../../ipc/mock/world";
 import { applyBatch } from "../../stores/news";
 import { muteTopic } from "../../stores/preferences";
+import { keep } from "../../stores/storage";
 import { useView } from "../../stores/view";
 import { openFamily, topics } from "../../testing/app";
 
@@ -108,12 +109,13 @@ describe("the order", () => {
 it("counts unread posts elsewhere on the button of a hidden list", async () => {
   await openFamily();
   const button = screen.getByRole("button", { name: "Topic list, 4 unread elsewhere" });
-  expect(button).toHaveTextContent("4");
+  const badge = button.querySelector(".list-badge");
+  expect(badge).toHaveAttribute("data-count", "4");
   await act(() => muteTopic(topicId("book circle"), true));
-  expect(button).toHaveTextContent("1");
+  expect(badge).toHaveAttribute("data-count", "1");
   await act(() => muteTopic(topicId("@mika-2"), true));
   expect(button).toHaveAccessibleName("Topic list, 12 unread elsewhere");
-  expect(button.querySelector(".list-badge")).toBeEmptyDOMElement();
+  expect(badge).not.toHaveAttribute("data-count");
 });
 
 it("says in one word that it is connected, which opens Connection", async () => {
@@ -142,11 +144,13 @@ it("opens the post of a notification", async () => {
   });
   const kite = await screen.findByText(/First kite/);
   await waitFor(() => {
-    expect(kite.closest("article")).toHaveAttribute("tabindex", "0");
+    expect(kite.closest("article")).toHaveClass("post-found");
   });
 });
 
 it("stops counting a reply in the inbox once another device has read it", async () => {
+  // Else the first start marks all that is there as read.
+  keep("handed-over", true);
   const { mock } = await openFamily(KEN_TALK);
   const inbox = await topics().findByRole("button", { name: /^Inbox.*1 new/ });
   mock.world.inboxMarks.until = FAMILY_NOW;
