@@ -13,6 +13,8 @@ import type { ClockView, ExplainView, PeerView, TopicView } from "../../ipc/bind
 import { useConnection } from "../../stores/connection";
 import { useOwn } from "../../stores/app";
 import { useMembers } from "../../stores/members";
+import { useOnline } from "../../stores/presence";
+import { useRosterOf } from "../../stores/roster";
 import { CauseNotice } from "./CauseNotice";
 import { DeviceList } from "./DeviceList";
 import { AttemptsTable, LaneList } from "./LaneList";
@@ -27,6 +29,11 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
   const isAlone = !isHere || explain.peers.length === 0;
   const isCutOff = isHere && explain.diagnosis?.cause === "no_network";
   const own = useOwn()?.pubkey ?? null;
+  const near = headcountOf(isHere ? explain.peers : [], own);
+  // In a private topic, members count who are not this device's neighbours.
+  const online = useOnline();
+  const members = useRosterOf(topic.id)?.members ?? [];
+  const onlineMembers = members.filter(({ author }) => online.has(author.pubkey)).length;
   const elsewhere = headcountOf(everywhere, own);
   return (
     <section className="connection" data-fields aria-label={t.connection}>
@@ -38,7 +45,7 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
                 ? t.connectionView.noNetwork
                 : isAlone
                   ? t.alone
-                  : t.connectedHere(headcountOf(explain.peers, own))}
+                  : t.connectedHere({ ...near, people: Math.max(near.people, onlineMembers) })}
             </h2>
             <p className="connection-sentence" role="status">
               {axis === null || !isHere

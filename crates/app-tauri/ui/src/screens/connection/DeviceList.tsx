@@ -36,7 +36,7 @@ export function DeviceList({ topic, peers }: { topic: string; peers: readonly Pe
   const rows = [...listed, ...others];
   if (rows.length === 0) return null;
   return (
-    <section className="ways" aria-labelledby={heading}>
+    <section className="routes" aria-labelledby={heading}>
       <h3 id={heading}>{t.connectionView.devices}</h3>
       <ul>
         {rows.map((row) => (
@@ -44,7 +44,7 @@ export function DeviceList({ topic, peers }: { topic: string; peers: readonly Pe
         ))}
       </ul>
       {peers.some((peer) => peer.path === "relay") ? (
-        <p className="way-note">{t.relayMeans}</p>
+        <p className="route-note">{t.relayMeans}</p>
       ) : null}
     </section>
   );
@@ -66,29 +66,29 @@ function DeviceRow({ id, author, device, peer }: Row) {
     return t.private.lastHere(t.connectionView.away, at);
   };
   return (
-    <li className="way">
+    <li className="route">
       {author === null ? (
-        <span className="way-device">
+        <span className="route-device">
           <Laptop size={16} strokeWidth={1.75} aria-hidden="true" />
         </span>
       ) : (
         <Avatar pubkey={author.pubkey} size={32} />
       )}
       <div className="grow">
-        <p className="way-name">
+        <p className="route-name">
           {author === null ? t.aDevice : <Name author={author} />}
           <span className="key">{shortId(id)}</span>
         </p>
-        <p className="way-note">{state()}</p>
+        <p className="route-note">{state()}</p>
         {isAway && seen !== null && device?.secret_since === null ? (
-          <p className="way-note">{t.private.getsKey}</p>
+          <p className="route-note">{t.private.getsKey}</p>
         ) : null}
       </div>
       {peer === undefined ? null : (
-        <p className="way-path">
+        <p className="route-path">
           <Path kind={peer.path} />
           <span>{t.paths[peer.path]}</span>
-          <span className="way-time">{peer.rtt_ms === null ? "–" : duration(peer.rtt_ms)}</span>
+          <span className="route-time">{peer.rtt_ms === null ? "–" : duration(peer.rtt_ms)}</span>
         </p>
       )}
     </li>

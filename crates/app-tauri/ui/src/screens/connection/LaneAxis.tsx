@@ -3,7 +3,7 @@ import type { Lane, Lanes, Thread } from "../../domain/lanes";
 
 type AxisProps = { lane: Lane; axis: Lanes; isOver: boolean };
 
-const WIDTH = 352;
+const WIDTH = 320;
 const ROW = 11;
 
 export const placeOf = (at: number, axis: Pick<Lanes, "fromMs" | "toMs">) =>

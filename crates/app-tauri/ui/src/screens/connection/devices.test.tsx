@@ -40,4 +40,5 @@ it("shows every member device of a private topic, also one behind other members"
   await waitFor(() => {
     expect(rows()[4]).toMatch(/^Ken.*online, through other members$/);
   });
+  expect(screen.getByRole("heading", { level: 2 }).textContent).toMatch(/^3 people/);
 });
