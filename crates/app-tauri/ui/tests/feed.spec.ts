@@ -132,7 +132,7 @@ test("the emoji leave the typed text in sight", async ({ page }) => {
   const field = page.locator(".timeline textarea");
   await field.fill("tea for two");
   await field.press("Control+e");
-  const picker = await page.locator(".emoji").boundingBox();
+  const picker = await page.getByRole("dialog", { name: "Emoji" }).boundingBox();
   const text = await field.boundingBox();
   if (picker === null || text === null) throw new Error("one of them is not shown");
   expect(picker.y + picker.height).toBeLessThanOrEqual(text.y);
@@ -240,5 +240,56 @@ test("a toast keeps clear of the composer at each size", async ({ page }) => {
   ] as const) {
     await page.setViewportSize({ width, height });
     await expect.poll(covers).toBe(false);
+  }
+});
+
+test("the tools of the top post in Home are whole", async ({ page }) => {
+  await open(page, "");
+  await page.locator(".feed-row").first().waitFor();
+  await page.keyboard.press("Alt+Home");
+  await page.locator(".home article").first().hover();
+  await expect(page.locator(".home .post-tools").first()).toBeInViewport({ ratio: 1 });
+});
+
+test("a reply leads to the post that it answers, far above, and typing goes on", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 960, height: 640 });
+  await open(page, "family");
+  const answered = page.locator(".post-text", { hasText: "Who comes when" });
+  await page.locator(".bubble").first().waitFor();
+  await page.evaluate(() => {
+    const { arrive } = window as unknown as {
+      arrive: (topic: string, author: object, text: string, at: number) => void;
+    };
+    const author = { name: "Yui", npub: "npub1y5r8m2c4k7v9d3u2a", pubkey: "f".repeat(64) };
+    const noon = Date.parse("2026-12-26T12:00:00+09:00");
+    for (let n = 0; n < 150; n += 1)
+      arrive("kitamura family", author, `between ${String(n)}`, noon + n);
+  });
+  await expect(answered).toBeHidden();
+  await page.locator(".reply-quote").click();
+  await expect(answered).toBeInViewport();
+  await page.keyboard.type("On Sunday");
+  await page.keyboard.press("Enter");
+  await expect(page.locator(".post-text", { hasText: "On Sunday" }).last()).toBeInViewport();
+});
+
+test("what opens at the last bubble of a small window is whole, and closes at its button", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 720, height: 520 });
+  await open(page, "family&talk");
+  const last = page.locator("article").last();
+  for (const name of ["More", "React", /Waiting/]) {
+    await last.hover();
+    const box = await last.getByRole("button", { name, exact: true }).boundingBox();
+    if (box === null) throw new Error("the button is not shown");
+    const press = () => page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+    await press();
+    await expect(page.locator(".menu-frame")).toBeInViewport({ ratio: 1 });
+    await press();
+    await expect(page.locator(".menu-frame")).toBeHidden();
+    await expect(page.locator(".timeline textarea")).toBeFocused();
   }
 });

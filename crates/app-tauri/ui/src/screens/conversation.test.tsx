@@ -125,6 +125,9 @@ describe("the mark", () => {
     const { ken } = familyOf(mock.world);
     arrive(mock.world, KEN_TALK, ken, "Will do");
     await findPost("Will do");
+    // The mock confirms a post if its topic has neighbours.
+    const talk = mock.world.topics.get(KEN_TALK);
+    if (talk !== undefined) mock.world.topics.set(KEN_TALK, { ...talk, neighbours: 0 });
     await user.type(composer(), "And eggs{Enter}");
     await waitFor(() => {
       expect(markOf(/And eggs/)).toBe("Waiting");

@@ -31,16 +31,14 @@ export function ReplyQuote({ topic, parent, onJump }: ReplyQuoteProps) {
     const why = { missing: c.parentMissing, deleted: c.parentDeleted, muted: t.quote.muted };
     return (
       <p className="reply-quote reply-quote-gone">
-        <span className="hidden-text">{c.inReplyTo} </span>
-        {author}
+        <span className="hidden-text">{c.inReplyTo}</span> {author}
         <span className="ellipsis">{why[parent.state]}</span>
       </p>
     );
   }
   return (
     <button type="button" className="reply-quote" onClick={onJump}>
-      <span className="hidden-text">{c.inReplyTo} </span>
-      {author}{" "}
+      <span className="hidden-text">{c.inReplyTo}</span> {author}{" "}
       <bdi className="ellipsis" lang={langOf(line, language)}>
         {line}
       </bdi>

@@ -15,7 +15,7 @@ const sign = (post: HTMLElement) => within(post).queryByRole("img", { name: "boo
 async function choose(user: User, post: HTMLElement, item: string): Promise<void> {
   await user.hover(post);
   await user.click(within(post).getByRole("button", { name: "More" }));
-  await user.click(within(post).getByRole("menuitem", { name: item }));
+  await user.click(screen.getByRole("menuitem", { name: item }));
 }
 
 async function openBookmarks(user: User) {

@@ -105,7 +105,10 @@ export function TimelineView({ topic, own }: TimelineProps) {
     if (waiting !== null) deliveryNotes.set(waiting, t.conversation.waitsFor(isolated(title)));
   }
   // With somebody online, absence is not why a post waits. Nor is it in a topic without other members.
-  const others = [...(members ?? [])].filter((pubkey) => pubkey !== own.pubkey);
+  const others =
+    topic.talk?.is_over === false
+      ? [topic.talk.with.pubkey]
+      : [...(members ?? [])].filter((pubkey) => pubkey !== own.pubkey);
   const areAllAway = isPrivate
     ? others.length > 0 && !others.some((pubkey) => online.has(pubkey))
     : peers.every((peer) => peer.author?.pubkey === own.pubkey);
