@@ -185,9 +185,13 @@ fn run(app: App, launch: &Launch) -> ExitCode {
     let instance = blake3::hash(folder.as_os_str().as_encoded_bytes()).to_hex();
     let instance = format!("dev.kukuri.desktop.p{}", &instance[..16]);
     #[cfg(target_os = "linux")]
-    if let Some(token) = &launch.activation_token {
-        // This fails at every first start, whose own window uses the token.
-        let _ = runtime.block_on(activation::forward(&instance, token));
+    if let Some(token) = launch.activation_token.as_ref().filter(|_| !in_tray)
+        && runtime
+            .block_on(activation::forward(&instance, token))
+            .is_err()
+    {
+        // No other window runs, so the token is for this one.
+        app.activation.provide(token.clone());
     }
     let built = tauri::Builder::default()
         .plugin(
@@ -265,6 +269,7 @@ fn run(app: App, launch: &Launch) -> ExitCode {
             if text_size != settings::TEXT_SIZE {
                 frame::zoom(&window, text_size);
             }
+            app.state::<App>().activation.present(&window);
             end_on_signal(app.handle().clone());
             tauri::async_runtime::spawn(screen::keep_icon(app.handle().clone()));
             tauri::async_runtime::spawn(screen::keep_alerts(app.handle().clone()));
