@@ -196,10 +196,10 @@ test("the first of thousands of unread posts is on screen", async ({ page }) => 
   await page.evaluate(() => {
     const { world, tell } = (window as unknown as { mock: Mock }).mock;
     const topic = world.topics.get("global");
-    if (topic !== undefined) world.topics.set("global", { ...topic, unread: 2990, neighbours: 77 });
+    if (topic !== undefined) world.topics.set("global", { ...topic, unread: 2990 });
     tell({ topic: "global", type: "read" });
   });
-  await page.locator(".list-scroll .row", { hasText: "77" }).click();
+  await page.locator(".list-scroll .row", { hasText: "global", hasNotText: "148" }).click();
   await expect(page.getByRole("feed").getByText(/2,990.new/)).toBeInViewport();
   await expect(page.getByRole("feed").getByText(", 97010:")).toBeInViewport();
 });
@@ -207,11 +207,11 @@ test("the first of thousands of unread posts is on screen", async ({ page }) => 
 test("the list of topics follows the chosen one", async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 520 });
   await open(page, "private");
-  const last = page.locator(".list-scroll .row", { hasText: "boat-share" });
+  const last = page.locator(".list-scroll .row", { hasText: "写真フィルム" });
   await last.waitFor();
   await expect(last).not.toBeInViewport();
   await page.keyboard.press("Control+K");
-  await page.keyboard.type("boat");
+  await page.keyboard.type("写真");
   await page.keyboard.press("Enter");
   await expect(last).toBeInViewport({ ratio: 0.9 });
 });

@@ -1,8 +1,14 @@
 // A box that floats at an element, outside of whatever scrolls or clips there, and inside the window.
-import { useEffect, useLayoutEffect, useRef, type KeyboardEvent, type ReactNode } from "react";
+import {
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+} from "react";
 import { createPortal } from "react-dom";
 import { borrowFocus, isComposing, moveFocus, trapTab } from "./focus";
-import { useDismiss } from "./useDismiss";
 
 const GAP_PX = 6;
 const EDGE_PX = 8;
@@ -11,11 +17,12 @@ type FloatingProps = {
   anchor: Element;
   /** The edge of the anchor that the box lines up with. */
   align: "start" | "end";
+  onClose: () => void;
   children: ReactNode;
 };
 
 /** Stands above the anchor, or below it if only there is room. */
-export function Floating({ anchor, align, children }: FloatingProps) {
+export function Floating({ anchor, align, onClose, children }: FloatingProps) {
   const frame = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const box = frame.current;
@@ -43,14 +50,23 @@ export function Floating({ anchor, align, children }: FloatingProps) {
       window.removeEventListener("resize", place);
     };
   }, [anchor, align]);
+  const dismiss = (event: MouseEvent) => {
+    event.preventDefault();
+    onClose();
+  };
   return createPortal(
-    <>
-      {/* Takes the press that closes the box, so that the anchor does not open it again. */}
-      <div className="floating-backdrop" />
-      <div ref={frame} className="menu-frame">
-        {children}
-      </div>
-    </>,
+    <div ref={frame} className="menu-frame">
+      {/* Takes the press that closes the box, which must neither open it again nor move the focus. */}
+      <div
+        className="floating-backdrop"
+        onMouseDown={(event) => {
+          event.preventDefault();
+        }}
+        onClick={dismiss}
+        onContextMenu={dismiss}
+      />
+      {children}
+    </div>,
     anchor.closest("nav, main, aside") ?? document.body,
   );
 }
@@ -58,7 +74,6 @@ export function Floating({ anchor, align, children }: FloatingProps) {
 type PopoverProps = FloatingProps & {
   label: string;
   className: string;
-  onClose: () => void;
   onKeyDown?: (event: KeyboardEvent) => void;
 };
 
@@ -71,9 +86,8 @@ export function Popover(props: PopoverProps) {
     moveFocus(box.current?.querySelector("input") ?? box.current, true);
     return giveBack;
   }, []);
-  useDismiss(box, onClose);
   return (
-    <Floating anchor={props.anchor} align={props.align}>
+    <Floating anchor={props.anchor} align={props.align} onClose={onClose}>
       <div
         ref={box}
         className={`popover ${props.className}`}

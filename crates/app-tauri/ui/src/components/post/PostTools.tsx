@@ -27,6 +27,9 @@ export function PostTools(props: PostToolsProps) {
   const [isMenuOpen, setMenuOpen] = useState(false);
   const [bar, setBar] = useState<HTMLElement | null>(null);
   const isPicking = props.isPicking && !isReadOnly;
+  const closeMenu = () => {
+    setMenuOpen(false);
+  };
   return (
     <div
       ref={setBar}
@@ -73,14 +76,8 @@ export function PostTools(props: PostToolsProps) {
         <Ellipsis {...ICON} />
       </IconButton>
       {isMenuOpen && bar !== null ? (
-        <Floating anchor={bar} align="end">
-          <Menu
-            label={t.moreOf}
-            items={props.items()}
-            onClose={() => {
-              setMenuOpen(false);
-            }}
-          />
+        <Floating anchor={bar} align="end" onClose={closeMenu}>
+          <Menu label={t.moreOf} items={props.items()} onClose={closeMenu} />
         </Floating>
       ) : null}
       {isPicking && bar !== null ? (
