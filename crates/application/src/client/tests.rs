@@ -275,15 +275,17 @@ async fn a_member_who_is_no_neighbour_is_asked_for_a_receipt() {
         });
     let family = family.expect("Yui has compared sets in the family");
     hub.link(family, kens, yuis);
-    hub.unlink(family, ayas, yuis);
-    sleep(Duration::from_millis(500)).await;
+    hub.set_connected(ayas, yuis, false);
+    settle().await;
     let id = aya.post(FAMILY, "dinner at six").await;
-    for confirmed in [1, 2] {
-        sleep(Duration::from_millis(1_500)).await;
-        assert_eq!(hub.neighbours(family, ayas), [kens]);
-        let delivery = aya.find(FAMILY, id).await.delivery;
-        assert_eq!(delivery, Some(DeliveryView::private(confirmed, 2)));
-    }
+    // The path returns just before the question is due, or discovery would make the two neighbours.
+    sleep(Duration::from_millis(1_990)).await;
+    let delivery = async || aya.find(FAMILY, id).await.delivery;
+    assert_eq!(delivery().await, Some(DeliveryView::private(1, 2)));
+    hub.set_connected(ayas, yuis, true);
+    sleep(Duration::from_millis(50)).await;
+    assert_eq!(hub.neighbours(family, ayas), [kens]);
+    assert_eq!(delivery().await, Some(DeliveryView::private(2, 2)));
 }
 
 #[tokio::test(start_paused = true)]
