@@ -435,6 +435,13 @@ const PICTURES: readonly Picture[] = [
   { name: "search-dark-ja", query: "lang=ja&theme=dark", size: NARROW, steps: search("アンテナ") },
   { name: "connection-light", query: "", steps: connection },
   { name: "connection-dark-ja", query: "lang=ja&theme=dark", steps: connection },
+  {
+    name: "connection-private-ja",
+    query: "family&lang=ja",
+    steps: inOrder(family, press("Alt+3"), async (page) => {
+      await page.locator(".route").nth(3).waitFor();
+    }),
+  },
   { name: "connection-narrow", query: "", size: NARROW, steps: connection },
   {
     name: "connected-dark",
