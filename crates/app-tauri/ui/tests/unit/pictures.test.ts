@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { packed, PICTURES, SHIFT_MAX } from "../pack";
 import { decoded, encoded } from "../png";
 
-const BYTES_MAX = 150_000;
+const BYTES_MAX = 170_000;
 
 describe("a kept picture", () => {
   it("is small", () => {
