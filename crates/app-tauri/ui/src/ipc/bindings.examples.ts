@@ -1,7 +1,7 @@
 // Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:
 // KUKURI_TEST_WRITE=1 cargo test -p kukuri-desktop bindings
 // What Rust gives, held against the types by the compiler; nothing reads it.
-import type { AppError, AppState, BackupsView, ChecksView, ClockView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, FoundView, InboxItemView, BookmarkView, TicketPreview, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, OperationView, PairingOffer, PeerView, Posts, ProfileView, PersonView, RequestView, SettingsView, TicketView } from "./bindings";
+import type { AppError, AppState, BackupsView, ChecksView, ClockView, ContactView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, FoundView, InboxItemView, BookmarkView, TicketPreview, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, OperationView, PairingOffer, PeerView, Posts, ProfileView, PersonView, ReceiptsView, RequestView, SettingsView, TicketView } from "./bindings";
 
 export const appError: AppError = {
   "code": "corrupt",
@@ -187,6 +187,48 @@ export const appState: AppState[] = [
           "id": "0303030303030303030303030303030303030303030303030303030303030303",
           "visibility": "private",
           "epoch": 1,
+          "last_post": {
+            "event": {
+              "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "created_at": 1795253201,
+              "kind": 1,
+              "tags": [
+                [
+                  "t",
+                  "lobby"
+                ],
+                [
+                  "ms",
+                  "114"
+                ]
+              ],
+              "content": "words",
+              "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b"
+            },
+            "author": {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            },
+            "received_at": "2026-11-21T09:26:41.114Z",
+            "state": {
+              "stored": true,
+              "sent_to": 1,
+              "held_by": 1
+            },
+            "reply": null,
+            "replies": {
+              "count": 0,
+              "last_at": null,
+              "last_by": null
+            },
+            "reactions": [],
+            "deleted_at": null,
+            "edited": null,
+            "bookmarked_at": null,
+            "quote": null
+          },
           "state": null,
           "neighbours": 1,
           "posts": 1,
@@ -238,6 +280,9 @@ export const appState: AppState[] = [
           "id": "0303030303030303030303030303030303030303030303030303030303030303",
           "visibility": "public",
           "epoch": 1,
+          "title": "Hall",
+          "original_title": "Lobby",
+          "notify": "mine",
           "state": "joined",
           "neighbours": 1,
           "posts": 1,
@@ -351,6 +396,48 @@ export const appState: AppState[] = [
           "id": "0303030303030303030303030303030303030303030303030303030303030303",
           "visibility": "private",
           "epoch": 1,
+          "last_post": {
+            "event": {
+              "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "created_at": 1795253201,
+              "kind": 1,
+              "tags": [
+                [
+                  "t",
+                  "lobby"
+                ],
+                [
+                  "ms",
+                  "114"
+                ]
+              ],
+              "content": "words",
+              "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b"
+            },
+            "author": {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            },
+            "received_at": "2026-11-21T09:26:41.114Z",
+            "state": {
+              "stored": true,
+              "sent_to": 1,
+              "held_by": 1
+            },
+            "reply": null,
+            "replies": {
+              "count": 0,
+              "last_at": null,
+              "last_by": null
+            },
+            "reactions": [],
+            "deleted_at": null,
+            "edited": null,
+            "bookmarked_at": null,
+            "quote": null
+          },
           "state": null,
           "neighbours": 1,
           "posts": 1,
@@ -402,6 +489,9 @@ export const appState: AppState[] = [
           "id": "0303030303030303030303030303030303030303030303030303030303030303",
           "visibility": "public",
           "epoch": 1,
+          "title": "Hall",
+          "original_title": "Lobby",
+          "notify": "mine",
           "state": "joined",
           "neighbours": 1,
           "posts": 1,
@@ -627,6 +717,17 @@ export const clockView: ClockView[] = [
     "is_synchronised": null
   }
 ];
+
+export const contactView: ContactView = {
+  "author": {
+    "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+    "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+    "name": null
+  },
+  "nickname": "Oma",
+  "is_known": true,
+  "has_namesake": false
+};
 
 export const deviceRemovedView: DeviceRemovedView = {
   "peer_id": "0202020202020202020202020202020202020202020202020202020202020202",
@@ -887,6 +988,48 @@ export const explainView: ExplainView = {
     "id": "0303030303030303030303030303030303030303030303030303030303030303",
     "visibility": "private",
     "epoch": 1,
+    "last_post": {
+      "event": {
+        "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "created_at": 1795253201,
+        "kind": 1,
+        "tags": [
+          [
+            "t",
+            "lobby"
+          ],
+          [
+            "ms",
+            "114"
+          ]
+        ],
+        "content": "words",
+        "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b"
+      },
+      "author": {
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+        "name": null
+      },
+      "received_at": "2026-11-21T09:26:41.114Z",
+      "state": {
+        "stored": true,
+        "sent_to": 1,
+        "held_by": 1
+      },
+      "reply": null,
+      "replies": {
+        "count": 0,
+        "last_at": null,
+        "last_by": null
+      },
+      "reactions": [],
+      "deleted_at": null,
+      "edited": null,
+      "bookmarked_at": null,
+      "quote": null
+    },
     "state": null,
     "neighbours": 1,
     "posts": 1,
@@ -1366,12 +1509,26 @@ export const foundView: FoundView[] = [
       {
         "content": "+",
         "count": 1,
-        "own": null
+        "own": null,
+        "by": [
+          {
+            "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+            "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+            "name": null
+          }
+        ]
       },
       {
         "content": "+",
         "count": 1,
-        "own": "0606060606060606060606060606060606060606060606060606060606060606"
+        "own": "0606060606060606060606060606060606060606060606060606060606060606",
+        "by": [
+          {
+            "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+            "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+            "name": null
+          }
+        ]
       }
     ],
     "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -1428,6 +1585,20 @@ export const foundView: FoundView[] = [
         "quote": null
       },
       "is_muted": false
+    },
+    "parent": {
+      "state": "here",
+      "author": {
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+        "name": null
+      },
+      "line": "words"
+    },
+    "delivery": {
+      "reach": "somebody",
+      "confirmed": null,
+      "people": null
     },
     "matches": [
       [
@@ -1501,12 +1672,26 @@ export const inboxItemView: InboxItemView[] = [
         {
           "content": "+",
           "count": 1,
-          "own": null
+          "own": null,
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         },
         {
           "content": "+",
           "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+          "own": "0606060606060606060606060606060606060606060606060606060606060606",
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         }
       ],
       "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -1563,6 +1748,20 @@ export const inboxItemView: InboxItemView[] = [
           "quote": null
         },
         "is_muted": false
+      },
+      "parent": {
+        "state": "here",
+        "author": {
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "name": null
+        },
+        "line": "words"
+      },
+      "delivery": {
+        "reach": "somebody",
+        "confirmed": null,
+        "people": null
       }
     },
     "id": "0a0a0a0a0a0a0a0a",
@@ -1626,12 +1825,26 @@ export const inboxItemView: InboxItemView[] = [
         {
           "content": "+",
           "count": 1,
-          "own": null
+          "own": null,
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         },
         {
           "content": "+",
           "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+          "own": "0606060606060606060606060606060606060606060606060606060606060606",
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         }
       ],
       "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -1688,6 +1901,20 @@ export const inboxItemView: InboxItemView[] = [
           "quote": null
         },
         "is_muted": false
+      },
+      "parent": {
+        "state": "here",
+        "author": {
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "name": null
+        },
+        "line": "words"
+      },
+      "delivery": {
+        "reach": "somebody",
+        "confirmed": null,
+        "people": null
       }
     },
     "id": "0a0a0a0a0a0a0a0a",
@@ -1751,12 +1978,26 @@ export const inboxItemView: InboxItemView[] = [
         {
           "content": "+",
           "count": 1,
-          "own": null
+          "own": null,
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         },
         {
           "content": "+",
           "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+          "own": "0606060606060606060606060606060606060606060606060606060606060606",
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         }
       ],
       "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -1813,6 +2054,20 @@ export const inboxItemView: InboxItemView[] = [
           "quote": null
         },
         "is_muted": false
+      },
+      "parent": {
+        "state": "here",
+        "author": {
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "name": null
+        },
+        "line": "words"
+      },
+      "delivery": {
+        "reach": "somebody",
+        "confirmed": null,
+        "people": null
       }
     },
     "id": "0a0a0a0a0a0a0a0a",
@@ -1876,12 +2131,26 @@ export const inboxItemView: InboxItemView[] = [
         {
           "content": "+",
           "count": 1,
-          "own": null
+          "own": null,
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         },
         {
           "content": "+",
           "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+          "own": "0606060606060606060606060606060606060606060606060606060606060606",
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         }
       ],
       "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -1938,6 +2207,20 @@ export const inboxItemView: InboxItemView[] = [
           "quote": null
         },
         "is_muted": false
+      },
+      "parent": {
+        "state": "here",
+        "author": {
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "name": null
+        },
+        "line": "words"
+      },
+      "delivery": {
+        "reach": "somebody",
+        "confirmed": null,
+        "people": null
       }
     },
     "id": "0a0a0a0a0a0a0a0a",
@@ -1954,6 +2237,7 @@ export const inboxItemView: InboxItemView[] = [
       "name": "Mika"
     },
     "others": 1,
+    "reaction": "+",
     "post": {
       "event": {
         "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
@@ -2001,12 +2285,26 @@ export const inboxItemView: InboxItemView[] = [
         {
           "content": "+",
           "count": 1,
-          "own": null
+          "own": null,
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         },
         {
           "content": "+",
           "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+          "own": "0606060606060606060606060606060606060606060606060606060606060606",
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         }
       ],
       "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -2063,6 +2361,20 @@ export const inboxItemView: InboxItemView[] = [
           "quote": null
         },
         "is_muted": false
+      },
+      "parent": {
+        "state": "here",
+        "author": {
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "name": null
+        },
+        "line": "words"
+      },
+      "delivery": {
+        "reach": "somebody",
+        "confirmed": null,
+        "people": null
       }
     },
     "id": "0a0a0a0a0a0a0a0a",
@@ -2130,12 +2442,26 @@ export const bookmarkView: BookmarkView[] = [
         {
           "content": "+",
           "count": 1,
-          "own": null
+          "own": null,
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         },
         {
           "content": "+",
           "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+          "own": "0606060606060606060606060606060606060606060606060606060606060606",
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         }
       ],
       "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -2192,6 +2518,20 @@ export const bookmarkView: BookmarkView[] = [
           "quote": null
         },
         "is_muted": false
+      },
+      "parent": {
+        "state": "here",
+        "author": {
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "name": null
+        },
+        "line": "words"
+      },
+      "delivery": {
+        "reach": "somebody",
+        "confirmed": null,
+        "people": null
       }
     }
   }
@@ -2534,12 +2874,26 @@ export const newsBatch: NewsBatch = {
         {
           "content": "+",
           "count": 1,
-          "own": null
+          "own": null,
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         },
         {
           "content": "+",
           "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+          "own": "0606060606060606060606060606060606060606060606060606060606060606",
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         }
       ],
       "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -2596,6 +2950,20 @@ export const newsBatch: NewsBatch = {
           "quote": null
         },
         "is_muted": false
+      },
+      "parent": {
+        "state": "here",
+        "author": {
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "name": null
+        },
+        "line": "words"
+      },
+      "delivery": {
+        "reach": "somebody",
+        "confirmed": null,
+        "people": null
       },
       "arrival": "local"
     },
@@ -2649,12 +3017,26 @@ export const newsBatch: NewsBatch = {
         {
           "content": "+",
           "count": 1,
-          "own": null
+          "own": null,
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         },
         {
           "content": "+",
           "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+          "own": "0606060606060606060606060606060606060606060606060606060606060606",
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         }
       ],
       "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -2711,6 +3093,20 @@ export const newsBatch: NewsBatch = {
           "quote": null
         },
         "is_muted": false
+      },
+      "parent": {
+        "state": "here",
+        "author": {
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "name": null
+        },
+        "line": "words"
+      },
+      "delivery": {
+        "reach": "somebody",
+        "confirmed": null,
+        "people": null
       },
       "arrival": "live"
     },
@@ -2764,12 +3160,26 @@ export const newsBatch: NewsBatch = {
         {
           "content": "+",
           "count": 1,
-          "own": null
+          "own": null,
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         },
         {
           "content": "+",
           "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+          "own": "0606060606060606060606060606060606060606060606060606060606060606",
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         }
       ],
       "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -2826,6 +3236,20 @@ export const newsBatch: NewsBatch = {
           "quote": null
         },
         "is_muted": false
+      },
+      "parent": {
+        "state": "here",
+        "author": {
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "name": null
+        },
+        "line": "words"
+      },
+      "delivery": {
+        "reach": "somebody",
+        "confirmed": null,
+        "people": null
       },
       "arrival": "fetched"
     },
@@ -3349,6 +3773,9 @@ export const posts: Posts = {
     "id": "0303030303030303030303030303030303030303030303030303030303030303",
     "visibility": "public",
     "epoch": 1,
+    "title": "Hall",
+    "original_title": "Lobby",
+    "notify": "mine",
     "state": "syncing",
     "neighbours": 1,
     "posts": 1,
@@ -3488,12 +3915,26 @@ export const posts: Posts = {
         {
           "content": "+",
           "count": 1,
-          "own": null
+          "own": null,
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         },
         {
           "content": "+",
           "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+          "own": "0606060606060606060606060606060606060606060606060606060606060606",
+          "by": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
         }
       ],
       "deleted_at": "2026-11-21T09:26:41.114Z",
@@ -3550,6 +3991,20 @@ export const posts: Posts = {
           "quote": null
         },
         "is_muted": false
+      },
+      "parent": {
+        "state": "here",
+        "author": {
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "name": null
+        },
+        "line": "words"
+      },
+      "delivery": {
+        "reach": "somebody",
+        "confirmed": null,
+        "people": null
       }
     }
   ]
@@ -3607,6 +4062,34 @@ export const personView: PersonView[] = [
   }
 ];
 
+export const receiptsView: ReceiptsView = {
+  "delivery": {
+    "reach": "somebody",
+    "confirmed": 1,
+    "people": 2
+  },
+  "recipients": [
+    {
+      "author": {
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+        "name": null
+      },
+      "has_it": true,
+      "at": "2026-11-21T09:26:41.114Z"
+    },
+    {
+      "author": {
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+        "name": null
+      },
+      "has_it": false,
+      "at": null
+    }
+  ]
+};
+
 export const requestView: RequestView[] = [
   {
     "id": "0505050505050505050505050505050505050505050505050505050505050505",
@@ -3650,8 +4133,8 @@ export const settingsView: SettingsView[] = [
     "single_keys": true,
     "notification_text": false,
     "show_entries": false,
-    "was_asked_before_closing": false,
     "keep_running": true,
+    "was_asked_before_closing": false,
     "is_started": true,
     "network_mode": "internet",
     "dht": true,
@@ -3681,8 +4164,8 @@ export const settingsView: SettingsView[] = [
     "single_keys": true,
     "notification_text": false,
     "show_entries": false,
-    "was_asked_before_closing": false,
     "keep_running": true,
+    "was_asked_before_closing": false,
     "is_started": true,
     "network_mode": "serverless",
     "dht": true,
@@ -3712,8 +4195,8 @@ export const settingsView: SettingsView[] = [
     "single_keys": true,
     "notification_text": false,
     "show_entries": false,
-    "was_asked_before_closing": false,
     "keep_running": true,
+    "was_asked_before_closing": false,
     "is_started": true,
     "network_mode": "lan",
     "dht": true,

@@ -248,6 +248,9 @@ export type ClockView = {
   is_synchronised: boolean | null;
 };
 
+/** The user's answer to the question whether kukuri should keep running. */
+export type CloseChoice = "keep_running" | "minimize" | "quit";
+
 /** What a diagnosis ends in. All of it is empty if nothing has to be mended. */
 export type Conclusion = {
   /** The first thing that has to be mended, in English; `None` if nothing has to. */
@@ -274,6 +277,18 @@ export type Condition =
 
 /** Where a topic stands on its way to its members. */
 export type ConnectionState = "starting" | "listening" | "discovering" | "connecting" | "joined" | "syncing" | "alone";
+
+/** Somebody whom the user knows, or has given a nickname. Everybody else is a stranger. */
+export type ContactView = {
+  /** Who, and what they call themselves. */
+  author: AuthorView;
+  /** The name that only the user sees. */
+  nickname: string | null;
+  /** Whether they share a private topic or a talk with the user. */
+  is_known: boolean;
+  /** Whether the user, or another known person, is shown under the same name. */
+  has_namesake: boolean;
+};
 
 /** What a session counted since it started. Nothing that a peer sends is an error. */
 export type Counters = {
@@ -334,6 +349,16 @@ export type Cure =
     "what": "shut_out"
   };
 
+/** How many people have an own post. A person has it when one of their devices confirms it. */
+export type DeliveryView = {
+  /** How far it has come. */
+  reach: Reach;
+  /** The other members who have confirmed it; `None` in a public topic. */
+  confirmed: number | null;
+  /** All other members; `None` in a public topic. */
+  people: number | null;
+};
+
 /** What a device may do for its person. */
 export type DeviceKind = "full" | "limited";
 
@@ -357,7 +382,7 @@ export type DeviceView = {
   peer_id: PeerId;
   /** When it came, by the clock of who brought it. */
   since: string;
-  /** When this node heard of it last; `None` if it has not since it started. */
+  /** When this node last saw it online; the present if it is. `None` if it does not know. */
   last_seen: string | null;
   /**
    * When this node first met it under the topic's present secret; `None` if it has not since it
@@ -843,9 +868,9 @@ export type FoundView = {
   bookmarked_at: string | null;
   /** The post that it quotes. */
   quote: QuoteView | null;
-  /** The post that it replies to. Absent in a `post` event: `posts` has it. */
+  /** The post that it replies to. A `post` event does not have it. */
   parent?: ParentView;
-  /** How many people have it. Only for a post that was written on this device. */
+  /** How many people have it, if it was written on this device. A `post` event does not have it. */
   delivery?: DeliveryView;
 };
 
@@ -898,14 +923,14 @@ export type InboxItemView = {
   by: AuthorView;
   /** How many others reacted to the same post. */
   others: number;
+  /** The latest reaction, which is that of `by`. */
+  reaction?: string;
   /** What they wrote, or to which post they reacted. */
   post: PostView;
   /** Its id, the same on each device. Another reaction to the post gives it a new one. */
   id: string;
   /** Whether no device of this person has marked it as read. */
   is_new: boolean;
-  /** The latest reaction, which is that of `by`. */
-  reaction?: string;
 };
 
 /** What of the inbox is wanted. */
@@ -937,6 +962,14 @@ export type InviteView = {
   label: string | null;
   /** Whether it is used up, has ended or was revoked. */
   is_closed: boolean;
+};
+
+/** Somebody who was invited through the topic that they were in. */
+export type InvitedView = {
+  /** Who. */
+  author: AuthorView;
+  /** Whether they were connected. Others get the invite when they are back. */
+  is_here: boolean;
 };
 
 /** A key of a private topic. */
@@ -1138,7 +1171,7 @@ export type NewsBatch = {
   named?: TopicName;
   /** The program was started again by a link: `take_link` has it. */
   has_link?: boolean;
-  /** The inbox was chosen at the icon in the tray. */
+  /** The inbox was chosen in the tray, or by the notification of a request. */
   opens_inbox?: boolean;
   /** The notification of this post was clicked. */
   opens_post?: PostLocation;
@@ -1186,6 +1219,10 @@ export type NodeEvent = {
     bookmarked_at: string | null;
     /** The post that it quotes. */
     quote: QuoteView | null;
+    /** The post that it replies to. A `post` event does not have it. */
+    parent?: ParentView;
+    /** How many people have it, if it was written on this device. A `post` event does not have it. */
+    delivery?: DeliveryView;
   }
   | {
     "type": "post_changed";
@@ -1440,6 +1477,19 @@ export type PairingOffer = {
   expires_at: string;
 };
 
+/** Whether the post that a reply names can be shown. */
+export type ParentState = "here" | "missing" | "deleted" | "muted";
+
+/** What a reply shows of the post that it replies to. */
+export type ParentView = {
+  /** Whether it can be shown. */
+  state: ParentState;
+  /** Its author; `None` if it is missing or they are muted. */
+  author: AuthorView | null;
+  /** The start of its present text, on one line. Empty unless it is here. */
+  line: string;
+};
+
 /** The kind of path that packets to a peer take. */
 export type PathKind = "direct" | "relay" | "lan" | "none";
 
@@ -1475,6 +1525,18 @@ export type PeerView = {
   connected_at: string;
 };
 
+/** Whether a person is online. */
+export type PersonPresence = {
+  /** Who. */
+  person: AuthorId;
+  /** Whether one of their devices is connected to this one, directly or through other members. */
+  is_online: boolean;
+  /** When this device last saw them online; `None` while they are. */
+  last_seen: string | null;
+  /** Their devices that are online. */
+  online_devices: Array<PeerId>;
+};
+
 /** What is known about a person. */
 export type PersonView = {
   /** Who, and how they want to be called. */
@@ -1487,6 +1549,14 @@ export type PersonView = {
   topic_ids: Array<TopicId>;
   /** Whether the reader has muted them. */
   is_muted: boolean;
+};
+
+/** A post and its topic. */
+export type PostLocation = {
+  /** The topic. */
+  topic_id: TopicId;
+  /** The post. */
+  id: EventId;
 };
 
 /** How far a post has come. */
@@ -1523,9 +1593,9 @@ export type PostView = {
   bookmarked_at: string | null;
   /** The post that it quotes. */
   quote: QuoteView | null;
-  /** The post that it replies to. Absent in a `post` event: `posts` has it. */
+  /** The post that it replies to. A `post` event does not have it. */
   parent?: ParentView;
-  /** How many people have it. Only for a post that was written on this device. */
+  /** How many people have it, if it was written on this device. A `post` event does not have it. */
   delivery?: DeliveryView;
 };
 
@@ -1535,6 +1605,18 @@ export type Posts = {
   topic: TopicView;
   /** Its posts. */
   posts: Array<PostView>;
+};
+
+/** Who is online and who is typing. Public topics tell neither. */
+export type PresenceView = {
+  /** The other people whom this device has ever seen online in a joined private topic. */
+  people: Array<PersonPresence>;
+  /** This person's other devices that are online in such a topic. */
+  own_devices: Array<PeerId>;
+  /** The other people who are typing, without muted ones. */
+  typing: Array<TypingView>;
+  /** Whether this device sends and shows typing. */
+  shares_typing: boolean;
 };
 
 /** What the process of a node takes. `None` where the system does not say it. */
@@ -1580,6 +1662,9 @@ export type QuoteView = {
   is_muted: boolean;
 };
 
+/** How far an own post has come. The author's own devices never count. */
+export type Reach = "waiting" | "somebody" | "everybody";
+
 /** How often one reaction was given to a post. */
 export type ReactionView = {
   /** The sign or word; `+` for approval. */
@@ -1588,7 +1673,7 @@ export type ReactionView = {
   count: number;
   /** The own one, which can be taken back. */
   own: EventId | null;
-  /** The first 20 of them. */
+  /** The first 20 of those authors, by key. */
   by?: Array<AuthorView>;
 };
 
@@ -1784,6 +1869,24 @@ export type Reason =
     text: string;
   };
 
+/** Who has an own event. */
+export type ReceiptsView = {
+  /** The count; `None` unless it was written on this device, which alone gets its receipts. */
+  delivery: DeliveryView | null;
+  /** The other members, in the order in which they confirmed it. Empty in a public topic. */
+  recipients: Array<RecipientView>;
+};
+
+/** Another member, and whether they have an own event. */
+export type RecipientView = {
+  /** Who. */
+  author: AuthorView;
+  /** Whether one of their devices has confirmed it. */
+  has_it: boolean;
+  /** When the first did; `None` also for a receipt that an earlier release stored. */
+  at: string | null;
+};
+
 /** Where the connection to a relay stands, by which members behind NATs are reached. */
 export type RelayView = {
   /** Whether relays are used. */
@@ -1877,12 +1980,6 @@ export type SettingsChange = {
   peers?: Array<string>;
 };
 
-/** A post and its topic. */
-export type PostLocation = { topic_id: TopicId; id: EventId };
-
-/** The user's answer to the question whether kukuri should keep running. */
-export type CloseChoice = "keep_running" | "minimize" | "quit";
-
 /** What the window shows of all settings. */
 export type SettingsView = {
   /**
@@ -1920,7 +2017,7 @@ export type SettingsView = {
   theme: Theme;
   /** Its language. */
   language: Language;
-  /** Whether the desktop tells of mentions. */
+  /** Whether the desktop shows notifications. */
   notifications: boolean;
   /** Whether Enter posts. */
   enter_posts: boolean;
@@ -1928,11 +2025,14 @@ export type SettingsView = {
   text_size: number;
   /** Whether single letters act in the timeline. */
   single_keys: boolean;
+  /** Whether a notification shows the text of its post. */
   notification_text: boolean;
+  /** Whether a topic offers Entries before it has one. */
   show_entries: boolean;
-  was_asked_before_closing: boolean;
   /** Whether the program runs on in the tray when its window is closed. */
   keep_running: boolean;
+  /** Whether the user has decided what closing the window does. */
+  was_asked_before_closing: boolean;
   /** Whether name and topics were chosen once. */
   is_started: boolean;
 };
@@ -2184,6 +2284,17 @@ export type TopicView = {
   standing?: Standing;
   /** With whom, if it is a private topic of two. */
   talk?: TalkView;
+  /**
+   * What to call it: the user's nickname for it, or else its name as it was spelled. For a talk, the
+   * nickname or name of the other person.
+   */
+  title?: string;
+  /** What its maker calls it, if the title is another name. */
+  original_title?: string;
+  /** Which posts notify unless it is muted: the user's choice, or the default. */
+  notify?: NotifyLevel;
+  /** The newest post that is not deleted. Only in `topic.list`, and not for a public topic. */
+  last_post?: PostView;
   /** Where it stands; `None` while no node is running. */
   state: ConnectionState | null;
   /** Connected neighbours. */
@@ -2217,14 +2328,6 @@ export type TopicView = {
   counters: Counters;
   /** How fast posts arrive, and what waits; nothing while no node is running. */
   flow: FlowView;
-  /** What to show: the user's nickname for it, or else its name as it was spelled. */
-  title?: string;
-  /** The maker's spelling, if the title is another name. */
-  original_title?: string;
-  /** Which posts notify while it is not muted: the user's choice, or the default. */
-  notify?: NotifyLevel;
-  /** The newest post that is not deleted. Only in `topic.list`, for private topics and talks. */
-  last_post?: PostView;
 };
 
 /** What a part of the node carried since it started. */
@@ -2233,6 +2336,14 @@ export type TrafficView = {
   sent_bytes: number;
   /** Bytes of UDP that came in. */
   received_bytes: number;
+};
+
+/** Somebody who is typing. */
+export type TypingView = {
+  /** Where. */
+  topic_id: TopicId;
+  /** Who. */
+  author: AuthorView;
 };
 
 /** Milliseconds since the Unix epoch, UTC. */
@@ -2257,28 +2368,6 @@ export type Words = {
   ja: string;
 };
 
-export type ParentState = "here" | "missing" | "deleted" | "muted";
-
-export type ParentView = { state: ParentState; author: AuthorView | null; line: string };
-
-export type Reach = "waiting" | "somebody" | "everybody";
-
-export type DeliveryView = { reach: Reach; confirmed: number | null; people: number | null };
-
-export type RecipientView = { author: AuthorView; has_it: boolean; at: string | null };
-
-export type ReceiptsView = { delivery: DeliveryView | null; recipients: Array<RecipientView> };
-
-export type ContactView = { author: AuthorView; nickname: string | null; is_known: boolean; has_namesake: boolean };
-
-export type InvitedView = { author: AuthorView; is_here: boolean };
-
-export type PresenceView = { people: Array<PersonPresence>; own_devices: Array<PeerId>; typing: Array<TypingView>; shares_typing: boolean };
-
-export type PersonPresence = { person: AuthorId; is_online: boolean; last_seen: string | null; online_devices: Array<PeerId> };
-
-export type TypingView = { topic_id: TopicId; author: AuthorView };
-
 /** What the window may ask; every one may fail with an `AppError`. */
 export type Commands = {
   /** Becomes the person on another device, by its ticket, at the first start. */
@@ -2295,8 +2384,8 @@ export type Commands = {
   check_device: { args: Record<string, never>; result: ChecksView };
   /** Shows the system's dialog for a file. Returns its path, or nothing if somebody closes it. */
   choose_file: { args: { title: string; purpose: FilePurpose; suggested: string }; result: string | null };
+  /** Answers the question whether kukuri should keep running. Without a choice the window stays. */
   close_window: { args: { choice: CloseChoice | null }; result: null };
-  start_over: { args: Record<string, never>; result: null };
   /** Has Rust delete an own post if the program ends before the page does that, or cancels this. */
   delete_at_close: { args: { topic: TopicRef; id: EventId; is_pending: boolean }; result: null };
   /** Deletes the profile and its secrets from this device. Returns the paths that stay. */
@@ -2352,6 +2441,8 @@ export type Commands = {
   settings: { args: Record<string, never>; result: SettingsView };
   /** How far the backup is that is being opened, or the pairing, at the first start. */
   setup_progress: { args: Record<string, never>; result: ProgressView };
+  /** Erases a profile whose passphrase is forgotten, and starts the program again. */
+  start_over: { args: Record<string, never>; result: null };
   /** The file that was dropped on the window, once. */
   take_dropped: { args: Record<string, never>; result: DroppedFile | null };
   /** The link by which the program was opened, once. Its text may be an invite, which is a secret. */
@@ -2380,6 +2471,10 @@ export type Requests = {
   "bookmark.list": { args: BookmarkQuery; result: Array<BookmarkView> };
   /** Keeps a post no longer. Returns which one is meant. */
   "bookmark.remove": { args: { id: string }; result: EventId };
+  /** The people who share a private topic or a talk with the user, and those with a nickname, by key. */
+  "contact.list": { args: Record<string, never>; result: Array<ContactView> };
+  /** Gives a person a name on all devices of the user, or removes it. Nobody else sees it. */
+  "contact.set_nickname": { args: { author: AuthorId; nickname: string | null }; result: null };
   /** Asks everybody to delete an own event of the topic: a post or a reaction. */
   "delete": { args: { topic: TopicRef; id: EventId }; result: SentView };
   /** The devices of this person, as the private topics know them. */
@@ -2451,6 +2546,8 @@ export type Requests = {
    * `PAGE_POSTS_MAX`.
    */
   "posts": { args: { topic: TopicRef; ids: Array<EventId> }; result: Array<PostView> };
+  /** Who is online and who is typing in the private topics. */
+  "presence": { args: Record<string, never>; result: PresenceView };
   /** What an author told about themselves; without a name where nothing is known. */
   "profile": { args: { author: AuthorId }; result: ProfileView };
   /** Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any. */
@@ -2459,6 +2556,8 @@ export type Requests = {
   "react.toggle": { args: { topic: TopicRef; id: EventId; content: string }; result: PostView };
   /** Posts of a topic, newest first; also of one that was left, as long as they are here. */
   "read": { args: ReadQuery; result: Posts };
+  /** Which people have confirmed an own event: a post, a reaction or a write. */
+  "receipts": { args: { topic: TopicRef; id: EventId }; result: ReceiptsView };
   /** Joins the topic to which a request invites. */
   "request.accept": { args: { id: EventId; local_name: TopicName | null }; result: TopicView };
   /** Declines a request. The sender is not told. */
@@ -2499,6 +2598,7 @@ export type Requests = {
   /**
    * Founds a private topic. When it returns `Ok`, the topic and its keys are on the disk. This
    * profile calls it `local_name`; by default `name`, with a number if another private topic has that.
+   * `spelling` is the name as it was typed, which all members see as the title.
    */
   "topic.create": { args: { name: TopicName; local_name: TopicName | null; spelling: string | null }; result: TopicView };
   /** Deletes the posts, the log and the keys of a topic that this device is not in. Nobody is told. */
@@ -2507,12 +2607,14 @@ export type Requests = {
   "topic.heard": { args: { topic: TopicRef }; result: HeardView };
   /** Makes a ticket for a private topic. Only the devices of this person see the `label`. */
   "topic.invite": { args: { topic: TopicRef; once: boolean; expires_at: UnixMs | null; label: string | null }; result: TicketView };
+  /** Sends a person a request to join a private topic, through a talk or a topic that both share. */
+  "topic.invite_person": { args: { topic: TopicRef; person: AuthorId }; result: InvitedView };
   /** The open invites of a private topic; with `all`, the closed ones too. */
   "topic.invites": { args: { topic: TopicRef; all: boolean }; result: Array<InviteView> };
   /**
    * Joins a public topic and begins to look for its members. Joining again changes nothing.
    * Without a node it is noted, and the next node joins. Without `public`, the name of a joined
-   * private topic means that one.
+   * private topic means that one. `spelling` is the name as it was typed, which a node keeps as the title.
    */
   "topic.join": { args: { topic: TopicRef; public: boolean; spelling: string | null }; result: TopicView };
   /** Leaves a topic on all devices. Its posts and its keys stay in the database. */
@@ -2521,7 +2623,7 @@ export type Requests = {
   "topic.leave_preview": { args: { topic: TopicRef }; result: LeavePreview };
   /** The private topics and talks that were left, by name. */
   "topic.left": { args: Record<string, never>; result: Array<LeftTopicView> };
-  /** The joined topics, by name. */
+  /** The joined topics, by name. Private topics and talks have their last post. */
   "topic.list": { args: Record<string, never>; result: Array<TopicView> };
   /** What was written about who belongs to a private topic. */
   "topic.log": { args: { topic: TopicRef }; result: LogView };
@@ -2541,20 +2643,21 @@ export type Requests = {
   "topic.return": { args: { topic: TopicRef }; result: TopicView };
   /** Closes one invite, or all. With `since`, who came by it after that statement is out, too. */
   "topic.revoke": { args: { topic: TopicRef; invite: EventId | null; since: EventId | null }; result: null };
+  /** Gives a topic a title on all devices of this person, or removes it. For a talk it names the person. */
+  "topic.set_nickname": { args: { topic: TopicRef; nickname: string | null }; result: TopicView };
   /** Mutes or unmutes a topic on all devices, and sets which posts notify on this one. `None` changes nothing. */
   "topic.set_preferences": { args: { topic: TopicRef; is_muted: boolean | null; notify: NotifyLevel | null }; result: null };
   /** The private topics, joined or left, in which other members have yet to hear of such a change. */
   "topic.unheard": { args: Record<string, never>; result: Array<HeardView> };
+  /**
+   * Tells a private topic that the user has pressed a key, or with `false` that they have stopped. Typing
+   * ends by itself after 6 s. Does nothing if this device does not share typing.
+   */
+  "typing": { args: { topic: TopicRef; is_typing: boolean }; result: null };
+  /** Sets whether this device sends and shows typing. It does until this says otherwise. */
+  "typing.share": { args: { is_on: boolean }; result: null };
   /** Shows this author again. Returns whether they were muted. */
   "unmute": { args: { author: AuthorId }; result: boolean };
-  "receipts": { args: { topic: TopicRef; id: EventId }; result: ReceiptsView };
-  "contact.list": { args: Record<string, never>; result: Array<ContactView> };
-  "contact.set_nickname": { args: { author: AuthorId; nickname: string | null }; result: null };
-  "topic.set_nickname": { args: { topic: TopicRef; nickname: string | null }; result: TopicView };
-  "topic.invite_person": { args: { topic: TopicRef; person: AuthorId }; result: InvitedView };
-  "presence": { args: Record<string, never>; result: PresenceView };
-  "typing": { args: { topic: TopicRef; is_typing: boolean }; result: null };
-  "typing.share": { args: { is_on: boolean }; result: null };
 };
 
 export const METHODS: readonly string[] = [
@@ -2563,6 +2666,8 @@ export const METHODS: readonly string[] = [
   "bookmark.add",
   "bookmark.list",
   "bookmark.remove",
+  "contact.list",
+  "contact.set_nickname",
   "delete",
   "device.list",
   "device.remove",
@@ -2588,10 +2693,12 @@ export const METHODS: readonly string[] = [
   "person",
   "post",
   "posts",
+  "presence",
   "profile",
   "quote",
   "react.toggle",
   "read",
+  "receipts",
   "request.accept",
   "request.decline",
   "request.list",
@@ -2607,6 +2714,7 @@ export const METHODS: readonly string[] = [
   "topic.erase",
   "topic.heard",
   "topic.invite",
+  "topic.invite_person",
   "topic.invites",
   "topic.join",
   "topic.leave",
@@ -2619,15 +2727,10 @@ export const METHODS: readonly string[] = [
   "topic.remove",
   "topic.return",
   "topic.revoke",
+  "topic.set_nickname",
   "topic.set_preferences",
   "topic.unheard",
-  "unmute",
-  "receipts",
-  "contact.list",
-  "contact.set_nickname",
-  "topic.set_nickname",
-  "topic.invite_person",
-  "presence",
   "typing",
   "typing.share",
+  "unmute",
 ];

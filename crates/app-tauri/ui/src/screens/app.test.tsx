@@ -4,7 +4,6 @@ import { describe, expect, it, vi } from "vitest";
 import { MINATO, PEERS } from "../ipc/mock/people";
 import { made } from "../ipc/mock/posts";
 import { arrive } from "../ipc/mock/world";
-import { useMembers } from "../stores/members";
 import { useSettings } from "../stores/settings";
 import { useThread } from "../stores/thread";
 import { useTimeline } from "../stores/timeline";
