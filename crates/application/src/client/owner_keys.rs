@@ -12,13 +12,13 @@ use super::{Client, Running, add_addresses, apart, members::group_of, names::che
 use crate::{
     Code, Failure,
     catalogue::problems::MemberProblem,
-    engine::TopicHandle,
+    engine::GroupHandle,
     membership::{Command, Done},
 };
 
 /// The topic of an owner key.
 enum KeyTopic {
-    Joined(TopicHandle),
+    Joined(GroupHandle),
     Left(TopicId),
 }
 
@@ -38,12 +38,10 @@ impl Client {
 impl Running {
     pub(super) async fn owner_key(&self, topic: &TopicRef) -> Result<String, Failure> {
         let key = match self.key_topic(topic).await? {
-            KeyTopic::Joined(topic) => {
-                match group_of(&topic)?.command(Command::CopyOwnerKey).await? {
-                    Done::OwnerKey(key) => Some(*key),
-                    _ => None,
-                }
-            }
+            KeyTopic::Joined(group) => match group.command(Command::CopyOwnerKey).await? {
+                Done::OwnerKey(key) => Some(*key),
+                _ => None,
+            },
             KeyTopic::Left(id) => self.engine.stored_owner_key(id).await?,
         };
         let mut key = key.ok_or_else(|| MemberProblem::OwnerKeyElsewhere {
@@ -59,8 +57,8 @@ impl Running {
 
     pub(super) async fn forget_owner_key(&self, topic: &TopicRef) -> Result<(), Failure> {
         match self.key_topic(topic).await? {
-            KeyTopic::Joined(topic) => {
-                group_of(&topic)?.command(Command::ForgetOwnerKey).await?;
+            KeyTopic::Joined(group) => {
+                group.command(Command::ForgetOwnerKey).await?;
             }
             KeyTopic::Left(id) => self.engine.forget_left_owner_key(id).await?,
         }
@@ -94,14 +92,15 @@ impl Running {
     }
 
     async fn key_topic(&self, topic: &TopicRef) -> Result<KeyTopic, Failure> {
-        let joined = match self.handle(topic).await {
-            Ok(joined) if joined.group().is_some() => return Ok(KeyTopic::Joined(joined)),
-            Err(failure) if failure.code != Code::NotJoined => return Err(failure),
-            public_or_none => public_or_none,
+        let failure = match self.handle(topic).await {
+            Ok(joined) => match group_of(&joined) {
+                Ok(group) => return Ok(KeyTopic::Joined(group.clone())),
+                Err(is_public) => is_public,
+            },
+            Err(failure) if failure.code == Code::NotJoined => failure,
+            Err(failure) => return Err(failure),
         };
-        match self.stored.find_left(topic).await? {
-            Some(left) => Ok(KeyTopic::Left(left.id)),
-            None => joined.map(KeyTopic::Joined),
-        }
+        let left = self.stored.find_left(topic).await?;
+        left.map(|left| KeyTopic::Left(left.id)).ok_or(failure)
     }
 }
