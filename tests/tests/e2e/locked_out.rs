@@ -19,7 +19,7 @@ use kukuri_application::{
 use kukuri_domain::{
     EventId, PeerId, TopicName, UnixMs,
     roster::{Act, EpochKeys, EpochSecret, Log, STATEMENT_KIND, Statement},
-    wire::{self, GossipFrame, GroupRefusal},
+    wire::{self, GossipFrame, GroupRefusal, PresenceFrame},
 };
 use kukuri_infra_iroh::{
     dht::{DhtSource, SlotTracker, TrackerPolicy},
@@ -127,10 +127,16 @@ impl Changed {
         Ok(())
     }
 
+    /// What a frame holds. `None` for a presence frame, which holds no event.
+    fn open(&self, frame: &[u8]) -> Option<Vec<u8>> {
+        let is_presence = PresenceFrame::open(&self.keys, frame).is_ok();
+        (!is_presence).then(|| wire::open(&self.keys, frame).expect("a frame of this epoch"))
+    }
+
     /// The ids that gossip brought, with or without their events. Statements are left out.
     fn read(&self, heard: &Heard) -> BTreeSet<EventId> {
-        let ids = heard.frames.iter().flat_map(|frame| {
-            let plain = wire::open(&self.keys, frame).expect("a frame of this epoch");
+        let opened = heard.frames.iter().filter_map(|frame| self.open(frame));
+        let ids = opened.flat_map(|plain| {
             match GossipFrame::decode(&plain).expect("a member wrote it") {
                 GossipFrame::Event(event) if event.kind != STATEMENT_KIND => vec![event.id],
                 GossipFrame::Have(ids) => ids,
@@ -197,7 +203,9 @@ impl Changed {
     async fn replay(&self) -> anyhow::Result<()> {
         let frames = self.heard.borrow().frames.clone();
         for frame in frames {
-            let plain = wire::open(&self.keys, &frame)?;
+            let Some(plain) = self.open(&frame) else {
+                continue;
+            };
             let anew = wire::seal_encoded(&self.keys, rand::random(), &plain);
             for frame in [frame, anew.context("too long")?.into()] {
                 self.node

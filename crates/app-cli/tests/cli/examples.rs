@@ -23,7 +23,7 @@ use rustix::process::{Pid, Signal, kill_process_group};
 use crate::program::{Home, write_private};
 
 /// Commands that are not run here, by a part of them, and why.
-const NOT_HERE: [(&str, &str); 25] = [
+const NOT_HERE: [(&str, &str); 26] = [
     ("cargo ", "it builds the program"),
     ("kukuri demo", "it has a test of its own"),
     ("docker compose", "`cargo xtask compose` has the containers"),
@@ -31,6 +31,7 @@ const NOT_HERE: [(&str, &str); 25] = [
     ("network.peers=", "it calls another machine"),
     ("network.relays=", "it calls another machine"),
     ("iroh-relay --config-path", "it is a program of others"),
+    ("update-desktop-database", "it is a program of others"),
     (
         "identity export > ",
         "it asks for a passphrase on the terminal",

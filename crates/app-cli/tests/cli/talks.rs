@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 #[cfg(unix)]
 use crate::terminal::Terminal;
 use crate::{
-    family::id_of,
+    family::{accept, id_of},
     program::{Home, Running, json_of, run, says, until, up},
 };
 
@@ -262,7 +262,7 @@ fn a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
 
     let invite = json_of(&aoi, &["topic", "invite", family]);
     let ticket = invite["ticket"].as_str().expect("a ticket");
-    says(&ken, &["topic", "accept", ticket, "--yes"]).check(0, &[]);
+    accept(&ken, ticket, &[]).check(0, &[]);
     until("Ken has confirmed the post", || {
         json_of(&aoi, &["read", family])["posts"][0]["delivery"] == delivery("everybody", 1)
     });

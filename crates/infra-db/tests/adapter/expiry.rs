@@ -86,6 +86,7 @@ async fn what_an_earlier_program_did_not_note_is_noted() {
         DROP TABLE shut_out;
         DROP TABLE private_names;
         DROP TABLE records;
+        ALTER TABLE receipts DROP COLUMN at;
         PRAGMA user_version = 6;
         UPDATE profiles SET name = 'Aya', about = NULL, at = at - 1, id = x'00'";
     change(&home.path().join("kukuri.db"), as_it_was);
