@@ -154,7 +154,7 @@ impl Group {
         };
         let network = Arc::new(EpochNetwork {
             network: ports.network.clone(),
-            current,
+            current: current.clone(),
         });
         let calls = ports.network.serve_group(id);
         ports.network.set_group_members(id, places.borrow().clone());
@@ -171,6 +171,7 @@ impl Group {
             heard,
             neighbours,
             following,
+            current,
             places,
             writers,
             standing,
@@ -298,6 +299,7 @@ struct GroupActor {
     calls: mpsc::Receiver<GroupCall>,
     rendezvous: Rendezvous,
     following: watch::Sender<Following>,
+    current: Current,
     places: watch::Sender<Arc<BTreeSet<PeerId>>>,
     writers: watch::Sender<Arc<Writers>>,
     standing: watch::Sender<Stands>,
@@ -560,14 +562,12 @@ impl GroupActor {
 
     fn tell(&mut self, input: Input) {
         let now = self.ports.clock.now();
-        for effect in self.membership.handle(input, now) {
+        let effects = self.membership.handle(input, now);
+        // First, so that nobody hears of a removal while the removed device is still served.
+        self.show_state();
+        for effect in effects {
             self.carry_out(effect);
         }
-        let put_off_as = self.membership.put_off_as();
-        self.standing.send_if_modified(|stands| {
-            std::mem::replace(&mut stands.put_off_as, put_off_as) != put_off_as
-        });
-        self.show_state();
         if self.topic.is_some() {
             self.rendezvous.follow(&self.membership);
         }
@@ -575,6 +575,14 @@ impl GroupActor {
 
     /// Lets those know who take events and requests.
     fn show_state(&mut self) {
+        let good = self.membership.state().epochs.iter();
+        self.current
+            .allow_only(good.map(|epoch| epoch.id).collect());
+        // Nobody waits for a change of this.
+        self.standing.send_if_modified(|stands| {
+            stands.put_off_as = self.membership.put_off_as();
+            false
+        });
         let (writers, places) = shown(&self.membership);
         self.seen_at.retain(|peer, _| places.contains(peer));
         let peers = Peers::of(&self.membership, &self.links);

@@ -162,7 +162,7 @@ impl Epochs {
         if has_moved {
             followed.present = present;
             let keys = followed.present().map(|joined| joined.keys.clone());
-            self.current.set(keys.clone());
+            self.current.set(present.zip(keys.clone()));
             let keys = keys.map(|keys| Arc::new(keys.topic.clone()));
             self.tell(NetworkEvent::Epoch(keys)).await?;
             for (peer, inbound) in followed.present_neighbours() {

@@ -1,14 +1,18 @@
 //! The network as the session of a private topic sees it: one topic, whatever its epoch.
 //!
 //! Owns the present epoch, and sealing what goes there. `epochs` joins and leaves the gossip topics,
-//! and opens what comes. Must never send anything while there is no epoch.
+//! and opens what comes. Must never send anything while there is no epoch, or in one that is over.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::{
+    collections::BTreeSet,
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+};
 
 use async_trait::async_trait;
 use bytes::Bytes;
 use kukuri_domain::{
-    PeerAddress, PeerId, SwarmId, TopicKeys, UnixMs, roster::EpochKeys, topic::GroupId, wire,
+    EventId, PeerAddress, PeerId, SwarmId, TopicKeys, UnixMs, roster::EpochKeys, topic::GroupId,
+    wire,
 };
 use tokio::sync::mpsc;
 
@@ -19,16 +23,36 @@ use crate::ports::{
 
 /// The epoch in which a topic talks.
 #[derive(Clone, Default)]
-pub(super) struct Current(Arc<Mutex<Option<Arc<EpochKeys>>>>);
+pub(super) struct Current(Arc<Mutex<State>>);
+
+#[derive(Default)]
+struct State {
+    joined: Option<(EventId, Arc<EpochKeys>)>,
+    good: BTreeSet<EventId>,
+}
 
 impl Current {
-    pub(super) fn set(&self, keys: Option<Arc<EpochKeys>>) {
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = keys;
+    /// Moves to an epoch whose gossip topic is joined.
+    pub(super) fn set(&self, epoch: Option<(EventId, Arc<EpochKeys>)>) {
+        self.lock().joined = epoch;
+    }
+
+    /// Closes every other epoch at once. News of a removal reaches the session through two channels,
+    /// and a post can overtake it. The sync in the next epoch delivers such a post.
+    pub(super) fn allow_only(&self, good: BTreeSet<EventId>) {
+        self.lock().good = good;
     }
 
     fn get(&self) -> Result<Arc<EpochKeys>, NetworkError> {
-        let keys = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        keys.clone().ok_or(NetworkError::NotJoined)
+        let state = self.lock();
+        match &state.joined {
+            Some((id, keys)) if state.good.contains(id) => Ok(keys.clone()),
+            _ => Err(NetworkError::NotJoined),
+        }
+    }
+
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

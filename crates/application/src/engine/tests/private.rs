@@ -112,6 +112,29 @@ async fn the_others_learn_the_name_of_a_newcomer() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_post_that_overtakes_a_removal_is_not_sent_to_the_removed() {
+    let hub = Hub::new();
+    let ((a, at_a), (b, at_b)) = two(&hub).await;
+    let mut events_b = at_b.subscribe();
+    at_a.post("before").await.expect("posts");
+    hears(&mut events_b, "before").await;
+
+    // The session hears of a removal only once it is stored.
+    a.book.set_fault(Some(StoreFault::DiskFull));
+    let remove = Command::Remove {
+        person: person(2),
+        since: None,
+    };
+    let outcome = group(&at_a).command(remove).await;
+    outcome.expect_err("the removal waits for the disk");
+    let after = at_a.post("after").await.expect("posts").id;
+    a.book.set_fault(None);
+
+    stands(&at_b, Standing::Out).await;
+    assert!(!b.store.ids(at_b.keys().id).contains(&after));
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_invited_person_talks_until_they_are_removed() {
     let hub = Hub::new();
     let ((a, at_a), (b, at_b)) = two(&hub).await;
