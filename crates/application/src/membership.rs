@@ -300,6 +300,11 @@ impl Membership {
         !self.has_left && self.own_places().next().is_some()
     }
 
+    /// Whether this device is out while its person is still in with another one.
+    pub fn is_device_removed(&self) -> bool {
+        self.standing() == Standing::Out && self.state.places_of(self.me.person).next().is_some()
+    }
+
     /// Whether this device waits to be let in.
     pub fn is_entering(&self) -> bool {
         let claiming = self.claiming.as_ref();

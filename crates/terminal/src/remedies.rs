@@ -218,6 +218,7 @@ fn member(remedy: &MemberRemedy) -> Spelling {
     use MemberRemedy::*;
     match remedy {
         ListMembers | ListRoles => run("topic members TOPIC"),
+        CheckOwnDevices => run("device list"),
         ReadLog => run("topic log TOPIC"),
         UseTicket => Instead(
             "to join the topic, run this and paste the ticket: kukuri topic accept",
@@ -291,6 +292,7 @@ fn topic(remedy: &TopicRemedy) -> Spelling {
     use TopicRemedy::*;
     match remedy {
         JoinTopic { topic } => Run(format!("topic join {}", argument(topic))),
+        ReturnAsOwner { topic } => Run(format!("topic owner {} --return", argument(topic))),
         ListTopics => run("topic list"),
         ListTopicIds => run("topic list --json"),
         CreatePrivateTopic | CreateAnotherTopic | CreateTopicAlone => {

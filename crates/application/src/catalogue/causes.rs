@@ -103,8 +103,8 @@ impl Cause {
             ),
             Cause::Dht => words!("the DHT cannot be reached", "DHT に届きません"),
             Cause::Removed => words!(
-                "you were removed from a private topic",
-                "ある非公開のトピックから外されました"
+                "you or this device were removed from a private topic",
+                "あなたかこの端末が、ある非公開のトピックから外されました"
             ),
             Cause::InviteEnded => words!(
                 "the invite to a private topic ended before a member let you in",

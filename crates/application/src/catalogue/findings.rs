@@ -288,8 +288,8 @@ impl Standing {
             ),
             Standing::In => words!("you are a member", "メンバーです"),
             Standing::Out => words!(
-                "you are not a member any more",
-                "もうメンバーではありません"
+                "this device is not in it any more",
+                "この端末はもう参加していません"
             ),
             Standing::Left => words!("you have left", "退出しました"),
             Standing::InviteEnded => words!("the invite has ended", "招待の期限が切れています"),

@@ -11,10 +11,7 @@ use kukuri_domain::{
 use super::{Running, Stored};
 use crate::{
     Code, Failure,
-    catalogue::{
-        Remedy,
-        problems::{TalkRemedy, TopicProblem, TopicRemedy},
-    },
+    catalogue::problems::{TalkRemedy, TopicProblem, TopicRemedy},
     devices,
     ports::JoinedTopic,
     preferences::Named,
@@ -52,10 +49,23 @@ impl Stored {
         let failure = Failure::not_joined(topic);
         Err(
             match topic_names::reserved(self.book.as_ref(), topic).await? {
-                Some(reserved) => failure.remedy(remedy_for(reserved)),
+                Some(Reserved::Private) => failure.remedy(self.way_back(topic).await?),
+                Some(Reserved::Talk) => failure.remedy(TalkRemedy::BeginTalk),
                 None => failure,
             },
         )
+    }
+
+    /// How to get into a private topic again that is not joined.
+    async fn way_back(&self, topic: &TopicRef) -> Result<TopicRemedy, Failure> {
+        let left = topic.meant(self.left_topics().await?, |left| (&left.name, &left.id));
+        let mut owned = left
+            .into_iter()
+            .filter(|it| it.has_owner_key && !it.is_talk);
+        Ok(match owned.next() {
+            Some(left) => TopicRemedy::ReturnAsOwner { topic: left.name },
+            None => TopicRemedy::AskToComeBack,
+        })
     }
 
     /// With `is_public`, picks the public topic even if the name also matches a private one.
@@ -86,9 +96,10 @@ impl Stored {
         let Some(reserved) = topic_names::reserved(self.book.as_ref(), topic).await? else {
             return Ok(());
         };
+        let way_back = self.way_back(topic).await?;
         let topic = topic.clone();
         Err(match reserved {
-            Reserved::Private => TopicProblem::WasPrivate { topic }.into(),
+            Reserved::Private => Failure::from(TopicProblem::WasPrivate { topic }).remedy(way_back),
             Reserved::Talk => TopicProblem::NoSuchTalk { topic }.into(),
         })
     }
@@ -172,11 +183,4 @@ fn check_unique<'a>(
         details,
         ..TopicProblem::AmbiguousTopic { topic }.into()
     })
-}
-
-fn remedy_for(reserved: Reserved) -> Remedy {
-    match reserved {
-        Reserved::Private => TopicRemedy::AskToComeBack.into(),
-        Reserved::Talk => TalkRemedy::BeginTalk.into(),
-    }
 }

@@ -382,11 +382,11 @@ async fn a_running_node_answers_for_its_port_its_dht_and_its_topics() {
         (CheckName::Relay, "none answers"),
         (
             CheckName::PrivateTopics,
-            "#lobby: you are not a member any more",
+            "#lobby: this device is not in it any more",
         ),
         (
             CheckName::Members,
-            "#lobby: you were removed from a private topic",
+            "#lobby: you or this device were removed from a private topic",
         ),
     ] {
         assert_eq!(named(&found, name).detail, detail);

@@ -740,11 +740,14 @@ impl Actor {
         let Some(reply) = self.posts.remove(&token) else {
             return;
         };
-        let standing = self.group.as_ref().map(|group| group.handle.standing());
+        let group = self.group.as_ref().map(|group| &group.handle);
         let result = result.map_err(|refused| match refused {
             PostRefused::NotAdmitted(error) => PostError::Refused(error),
-            PostRefused::NotAMember if standing == Some(Standing::Waiting) => PostError::Waiting,
-            PostRefused::NotAMember => PostError::NotAMember,
+            PostRefused::NotAMember => match group {
+                Some(group) if group.standing() == Standing::Waiting => PostError::Waiting,
+                Some(group) if group.is_device_removed() => PostError::DeviceRemoved,
+                _ => PostError::NotAMember,
+            },
             PostRefused::NotStored => {
                 PostError::Store(self.store_error.take().unwrap_or(StoreError::Closed))
             }

@@ -134,6 +134,7 @@ impl Group {
             standing: membership.standing(),
             trouble: None,
             put_off_as: None,
+            is_device_removed: membership.is_device_removed(),
         });
         let (to_presence, inputs) = mpsc::channel(presence::INPUTS_CAPACITY);
         let peers = watch::Sender::new(Peers::default());
@@ -578,9 +579,10 @@ impl GroupActor {
         let good = self.membership.state().epochs.iter();
         self.current
             .allow_only(good.map(|epoch| epoch.id).collect());
-        // Nobody waits for a change of this.
+        // Nobody waits for a change of these two.
         self.standing.send_if_modified(|stands| {
             stands.put_off_as = self.membership.put_off_as();
+            stands.is_device_removed = self.membership.is_device_removed();
             false
         });
         let (writers, places) = shown(&self.membership);

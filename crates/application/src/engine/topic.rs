@@ -114,6 +114,9 @@ pub enum PostError {
     /// This device is not in the private topic.
     #[error("you are not a member of this topic")]
     NotAMember,
+    /// The person is in the private topic, but not with this device.
+    #[error("this device was removed from the topic")]
+    DeviceRemoved,
     /// This device waits to be let into the private topic.
     #[error("no member has let you in yet")]
     Waiting,

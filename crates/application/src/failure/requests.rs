@@ -143,6 +143,7 @@ impl From<Refused> for Failure {
     fn from(refused: Refused) -> Self {
         Self::from(match refused {
             Refused::NotAMember => MemberProblem::NotAMember,
+            Refused::DeviceRemoved => MemberProblem::DeviceRemoved,
             Refused::NotAnAdmin => MemberProblem::NotAnAdmin,
             Refused::NotTheOwner => MemberProblem::NotTheOwner,
             Refused::NotTheFirstDevice => MemberProblem::NotTheFirstDevice,
@@ -270,6 +271,7 @@ impl From<PostError> for Failure {
             PostError::Refused(error) => error.into(),
             PostError::Waiting => MemberProblem::NotLetInYet.into(),
             PostError::NotAMember => MemberProblem::NotAMember.into(),
+            PostError::DeviceRemoved => MemberProblem::DeviceRemoved.into(),
             PostError::Identity(IdentityError::Draft(error)) => error.into(),
             PostError::Identity(error) => Self::caused(PostProblem::PostNotSigned, &error),
             PostError::Store(error) => error.into(),

@@ -50,6 +50,7 @@ impl Membership {
             Command::TakeMemberKey(member) => self.take_member_key(member),
             Command::CopyOwnerKey if self.owner.is_some() => self.copy_owner_key(now),
             Command::ForgetOwnerKey if self.owner.is_some() => self.forget_owner_key(),
+            _ if self.is_device_removed() => Err(Refused::DeviceRemoved),
             _ if !self.is_in() => Err(Refused::NotAMember),
             Command::Rotate => Err(Refused::NotAMember),
             Command::Invite { once, until } => self.invite(once, until, now).map(Done::Invited),

@@ -122,6 +122,9 @@ pub enum Refused {
     /// Only members can do this.
     #[error("you are not a member of this topic")]
     NotAMember,
+    /// The person is a member, but not with this device.
+    #[error("this device was removed from the topic")]
+    DeviceRemoved,
     /// Only admins can do this.
     #[error("only an admin can do this")]
     NotAnAdmin,

@@ -29,7 +29,9 @@ pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
         true => say!("You own #{topic}.", topic = topic),
         false => say!("You are the last admin of #{topic}.", topic = topic),
     }];
-    lines.push(if preview.others == 0 {
+    lines.push(if preview.others == 0 && preview.has_owner_key {
+        say!("Nobody else is in it. Only the owner key can bring you back.")
+    } else if preview.others == 0 {
         say!("Nobody else is in it, so nobody can let you in again.")
     } else if preview.is_last_admin {
         say!("Without you, none of the others can invite or remove anybody.")

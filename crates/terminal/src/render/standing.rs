@@ -273,6 +273,10 @@ pub(super) fn membership(topic: &TopicView) -> Option<String> {
             "{standing}: kukuri goes on asking while your node runs",
             standing = language::standing(standing)
         )),
+        Some(standing @ Standing::Out) => Some(say!(
+            "{standing}: ask an admin for a ticket, unless you removed only this device",
+            standing = language::standing(standing)
+        )),
         Some(standing) => Some(say!(
             "{standing}: ask an admin for a ticket",
             standing = language::standing(standing)

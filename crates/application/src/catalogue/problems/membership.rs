@@ -18,6 +18,10 @@ problems! {
             "you are not a member of this topic any more",
             "あなたはもうこのトピックのメンバーではありません",
             remedy = MemberRemedy::AskAdminForTicket;
+        DeviceRemoved => Refused,
+            "this device was removed from the topic; you are still a member on another device",
+            "この端末はトピックから外されました。あなたは別の端末で引き続きメンバーです",
+            remedy = MemberRemedy::CheckOwnDevices;
         NotLetInYet => Refused,
             "no member has let you in yet; keep your node running until one does",
             "まだどのメンバーからも参加を認められていません。認められるまでノードを動かしておいてください";
@@ -145,6 +149,9 @@ remedies! {
             "copy only the one that you want to use", "使いたいものを一つだけコピーしてください";
         FindOwnerKey =>
             "look for the file that has the owner key", "所有者の鍵のあるファイルを探してください";
+        CheckOwnDevices =>
+            "use that device, or see how to add this one again",
+            "その端末を使うか、この端末を追加し直す方法を確かめてください";
         ListMembers => "see who is in", "メンバーを確かめてください";
         ListRoles => "see who may", "誰に権限があるか確かめてください";
         ReadLog => "see what there is", "メンバーの記録を確かめてください";

@@ -75,6 +75,9 @@ remedies! {
         ListTopicIds => "see the ids", "ID を確かめてください";
         NameTopicById => "name one of them by its id", "どれか一つを ID で指定してください";
         AskToComeBack => "to come back, ask for a ticket", "戻るには、招待券を頼んでください";
+        ReturnAsOwner { topic: TopicName } =>
+            "you left it, and its owner key can bring you back",
+            "退出済みです。所有者の鍵で戻れます";
         ChooseAnotherName => "choose another name", "別の名前を選んでください";
         CreatePrivateTopic => "make a private one", "非公開のトピックを作ってください";
         CreateAnotherTopic => "make another topic", "別のトピックを作ってください";

@@ -4,6 +4,7 @@ use kukuri_domain::TopicName;
 
 use crate::{
     Client, Code,
+    catalogue::problems::TopicRemedy,
     client::{Profile, ReadQuery},
     ports::{KeyStore, TopicBook as _},
     testing::{
@@ -152,6 +153,9 @@ async fn an_owner_who_left_returns_and_a_member_cannot() {
     assert_eq!(refused.code, Code::Refused);
     owner.leave(family()).await.expect("left");
     until_heard(owner).await;
+    let way_back = TopicRemedy::ReturnAsOwner { topic: family() };
+    let again = owner.leave(family()).await.expect_err("left already");
+    assert_eq!(again.remedy, Some(Box::new(way_back.into())));
 
     hub.set_reach(member.peer_id(), Reach::Dead);
     let view = owner.return_as_owner(family()).await.expect("returned");

@@ -1,6 +1,7 @@
 //! Devices that are out of a topic while their person is not, or comes back.
 
 use super::*;
+use crate::catalogue::problems::MemberProblem;
 
 /// Ken is in Mika's `family` with a laptop and a phone. Mika has removed him, and both devices know.
 async fn removed_ken() -> [Device; 3] {
@@ -57,4 +58,22 @@ async fn a_device_that_is_out_stops_the_topic_only_for_itself() {
         assert_eq!(device.standing("family").await, Some(Standing::In));
         reads_a_new_post(&mika, device).await;
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_removed_device_is_not_told_that_its_person_is_out() {
+    let [mika, laptop, phone] = removed_ken().await;
+    let problems = async |device: &Device| {
+        let post = device.client.post(name("family"), "hello").await;
+        let invite = device.client.invite(name("family"), true, None).await;
+        [post.err(), invite.err()].map(|failure| failure.and_then(|it| it.problem))
+    };
+    let both = |problem: MemberProblem| [0; 2].map(|_| Some(Box::new(problem.clone().into())));
+    assert_eq!(problems(&phone).await, both(MemberProblem::NotAMember));
+
+    mika.invite(&laptop, "family").await;
+    phone.wait_for_standing("family", Standing::In).await;
+    laptop.remove(&phone, Loss::default()).await;
+    phone.wait_for_standing("family", Standing::Out).await;
+    assert_eq!(problems(&phone).await, both(MemberProblem::DeviceRemoved));
 }

@@ -52,6 +52,7 @@ pub(super) struct Stands {
     pub(super) standing: Standing,
     pub(super) trouble: Option<StoreTrouble>,
     pub(super) put_off_as: Option<Standing>,
+    pub(super) is_device_removed: bool,
 }
 
 impl GroupHandle {
@@ -96,6 +97,11 @@ impl GroupHandle {
     /// See [`Membership::put_off_as`](crate::membership::Membership::put_off_as).
     pub fn put_off_as(&self) -> Option<Standing> {
         self.standing.borrow().put_off_as
+    }
+
+    /// See [`Membership::is_device_removed`](crate::membership::Membership::is_device_removed).
+    pub fn is_device_removed(&self) -> bool {
+        self.standing.borrow().is_device_removed
     }
 
     /// Waits until it is known whether this device is let in.

@@ -284,6 +284,10 @@ pub const SAID: Pairs = &[
         "{standing}。ノードが動いている間、kukuri は頼み続けます",
     ),
     (
+        "{standing}: ask an admin for a ticket, unless you removed only this device",
+        "{standing}。この端末だけを外したのでなければ、管理者に招待券を頼んでください",
+    ),
+    (
         "{standing}: ask an admin for a ticket",
         "{standing}。管理者に招待券を頼んでください",
     ),

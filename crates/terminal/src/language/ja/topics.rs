@@ -109,6 +109,10 @@ pub const SAID: Pairs = &[
         "あなたは #{topic} の最後の管理者です。",
     ),
     (
+        "Nobody else is in it. Only the owner key can bring you back.",
+        "ほかにメンバーはいません。戻るには所有者の鍵が必要です。",
+    ),
+    (
         "Nobody else is in it, so nobody can let you in again.",
         "ほかにメンバーがいないので、招待し直してくれる人はいません。",
     ),
