@@ -1,4 +1,4 @@
-//! What a window manager does with windows: sees whether they are on the screen, and asks them to close.
+//! What a window manager does with windows: sees whether they are on the screen, focuses and closes them.
 //!
 //! Speaks as much of the protocol of X as that needs
 //! (<https://www.x.org/releases/current/doc/xproto/x11protocol.html>), since the screen of the tests has
@@ -140,6 +140,19 @@ pub fn has_icon(display: &str, process: u32) -> anyhow::Result<bool> {
         }
     }
     Ok(false)
+}
+
+/// Gives the focus to a window of a process.
+///
+/// # Errors
+/// When it has none on the screen.
+pub fn focus(display: &str, process: u32) -> anyhow::Result<()> {
+    let mut screen = Connection::open(display)?;
+    let window = screen.shown(process)?.pop();
+    let window = window.with_context(|| format!("process {process} shows no window"))?;
+    screen.send([42, 1], &[window, 0])?;
+    // An answer to a later request says that the screen has read it.
+    screen.atom("WM_PROTOCOLS").map(drop)
 }
 
 /// Asks the windows of a process to close, as the button in their frame does.

@@ -136,7 +136,14 @@ impl KensDesktop<'_> {
         .await
     }
 
+    /// Ken looks at his window until nothing is unread.
+    async fn read(&self, ken: &Window) -> anyhow::Result<()> {
+        x11::focus(self.screen.display(), ken.process())?;
+        self.counts("").await
+    }
+
     async fn close(&self, ken: &Window) -> anyhow::Result<()> {
+        self.read(ken).await?;
         x11::close(self.screen.display(), ken.process())?;
         self.is_shown(ken, false).await
     }
@@ -220,7 +227,7 @@ async fn evening(mika: &Window, ken: &Window, at_ken: &KensDesktop<'_>) -> anyho
     post_with(ken, "bring <b>milk</b> & eggs").await?;
     say(ken, "了解").await?;
     post_with(mika, "了解").await?;
-    at_ken.counts("").await?;
+    at_ken.read(ken).await?;
     keep(mika, "talk-en.png").await?;
     keep(ken, "talk-ja.png").await
 }
