@@ -1,12 +1,14 @@
 // The private topics in which no other member has heard of this device's latest removal, invite or
 // leave. Tells the user when one has.
 import { create } from "zustand";
-import { isolated } from "../domain/names";
+import { isolated, titleOf } from "../domain/names";
 import { paced, type Paced } from "../domain/pace";
 import { keptIfSame } from "../domain/same";
 import * as ipc from "../ipc";
-import type { HeardView } from "../ipc/bindings";
+import type { HeardView, TopicView } from "../ipc/bindings";
+import { leftTopic } from "./left";
 import { useToasts } from "./toasts";
+import { useTopics } from "./topics";
 import { useView } from "./view";
 
 const REFRESH_MS = 1000;
@@ -40,15 +42,27 @@ export const useUnheard = create<UnheardStore>((set, get) => {
   };
 });
 
+/** The user makes no change in a talk. The checklist tells of a device that was removed from one. */
+const isTalk = (joined: readonly TopicView[], id: string): boolean =>
+  joined.some((topic) => topic.id === id && topic.talk !== undefined);
+
+/** The topics of which the window reminds the user. */
+export function useReminded(): readonly HeardView[] {
+  const joined = useTopics((store) => store.topics);
+  return useUnheard((store) => store.topics).filter((one) => !isTalk(joined, one.topic_id));
+}
+
 /** A topic also drops off the list when nobody is left who could hear, so this asks again. */
 async function announce({ topic, topic_id }: HeardView): Promise<void> {
-  if (!(await ipc.heard(topic_id)).heard) return;
+  const joined = useTopics.getState().topics;
+  if (isTalk(joined, topic_id) || !(await ipc.heard(topic_id)).heard) return;
   const { overlay } = useView.getState();
   const isShown = overlay?.kind === "invite" || overlay?.kind === "removed";
   if (isShown && overlay.topic === topic_id) return;
+  const view = joined.find(({ id }) => id === topic_id) ?? leftTopic(topic_id);
   useToasts.getState().show({
     kind: "done",
-    text: (t) => t.private.heard.doneIn(isolated(topic)),
+    text: (t) => t.private.heard.doneIn(isolated(view === undefined ? topic : titleOf(view))),
     key: `heard ${topic_id}`,
   });
 }

@@ -8,7 +8,7 @@ import { ownDeviceName } from "../../i18n/device-names";
 import * as ipc from "../../ipc";
 import type { HeardView } from "../../ipc/bindings";
 import { useDevices } from "../../stores/devices";
-import { useUnheard } from "../../stores/unheard";
+import { useReminded } from "../../stores/unheard";
 
 const ASK_MS = 1000;
 
@@ -58,7 +58,7 @@ export function HeardLine({ view }: { view: HeardView }) {
 
 /** Above the posts of a topic, until a member has heard. */
 export function Unheard({ topic }: { topic: string }) {
-  const view = useUnheard((store) => store.topics.find((one) => one.topic_id === topic));
+  const view = useReminded().find((one) => one.topic_id === topic);
   return view === undefined ? null : <UnheardNotice view={view} />;
 }
 

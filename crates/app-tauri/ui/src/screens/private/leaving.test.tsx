@@ -5,6 +5,7 @@ import { isolated } from "../../domain/names";
 import * as ipc from "../../ipc";
 import { topicId } from "../../ipc/mock";
 import { OTHER_DEVICE } from "../../ipc/mock/devices";
+import { FAMILY, KEN_TALK } from "../../ipc/mock/family";
 import { addLeft } from "../../ipc/mock/leaving";
 import { LEA } from "../../ipc/mock/people";
 import { enterFirst } from "../../ipc/mock/private";
@@ -13,7 +14,7 @@ import { useDrafts } from "../../stores/drafts";
 import { useLeft } from "../../stores/left";
 import { useUnheard } from "../../stores/unheard";
 import { useView } from "../../stores/view";
-import { argsOf, composer, openApp, postWith, topics } from "../../testing/app";
+import { argsOf, composer, openApp, openFamily, postWith, topics } from "../../testing/app";
 
 const dialog = () => within(screen.getByRole("dialog"));
 const NOT_YET = "No member has heard of your latest change yet. Keep kukuri running.";
@@ -143,6 +144,20 @@ describe("a change that no member has heard of", () => {
       expect(topics().queryByText(/Not heard yet/)).toBeNull();
     });
     expect(screen.queryByText(/A member of/)).toBeNull();
+  });
+
+  it("is told under the topic's title, and not for a talk", async () => {
+    const { mock } = await openFamily(KEN_TALK);
+    mock.world.unheard.set(KEN_TALK, null).set(FAMILY, null);
+    act(useUnheard.getState().refresh);
+    await topics().findByText(
+      `Not heard yet in ${isolated("Kitamura Family")}. Keep kukuri running.`,
+    );
+    expect(useUnheard.getState().topics).toHaveLength(2);
+    expect(screen.queryByText(NOT_YET)).toBeNull();
+    mock.world.unheard.clear();
+    await screen.findByText(`A member of ${isolated("Kitamura Family")} has heard of your change.`);
+    expect(screen.getAllByText(/A member of/)).toHaveLength(1);
   });
 
   it("is told beside a new invite", async () => {

@@ -5,20 +5,27 @@ import { openSteps } from "../../domain/checklist";
 import { isolated } from "../../domain/names";
 import { useText } from "../../i18n";
 import { useDevices } from "../../stores/devices";
-import { useTopicName } from "../../stores/topics";
-import { useUnheard } from "../../stores/unheard";
+import { useTopicName, useTopics } from "../../stores/topics";
+import { useReminded, useUnheard } from "../../stores/unheard";
 import { useView } from "../../stores/view";
 
 /** No event tells that a member has heard. */
 const ASK_MS = 5000;
+/** A member who is connected hears at once. */
+const ASK_SOON_MS = 1000;
 
 const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
 
 export function Reminders() {
   const t = useText();
   const view = useDevices((store) => store.view);
-  const { topics, refresh } = useUnheard();
-  usePoll(topics.length > 0, ASK_MS, refresh);
+  const topics = useReminded();
+  const isConnected = useTopics((store) =>
+    store.topics.some(
+      ({ id, neighbours }) => neighbours > 0 && topics.some((one) => one.topic_id === id),
+    ),
+  );
+  usePoll(topics.length > 0, isConnected ? ASK_SOON_MS : ASK_MS, useUnheard.getState().refresh);
   const steps = view === null ? 0 : openSteps(view.checklist);
   const aboutDevices =
     view?.is_removed === true
