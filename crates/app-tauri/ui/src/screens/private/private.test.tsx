@@ -406,6 +406,21 @@ it("the record calls a refused try and a used invite what they are", async () =>
   expect(tried).toHaveTextContent("Priya Raman tried to join, and was not let in.");
 });
 
+it("Escape leads from the composer back to a line about members", async () => {
+  const { user } = await openHomelab();
+  const line = await waitFor(() => {
+    const found = document.querySelector<HTMLElement>(".quiet");
+    if (found === null) throw new Error("nobody has joined");
+    return found;
+  });
+  act(() => {
+    line.focus();
+  });
+  await user.click(screen.getByRole("textbox", { name: /Write to/ }));
+  await user.keyboard("{Escape}");
+  expect(line).toHaveFocus();
+});
+
 it("a removed person reads on, and writes nothing", async () => {
   const { mock } = await openHomelab();
   const topic = mock.world.topics.get(NAME);

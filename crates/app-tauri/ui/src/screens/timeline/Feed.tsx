@@ -374,7 +374,9 @@ export function Feed(props: FeedProps) {
   useImperativeHandle(props.handle, () => ({
     focusPost,
     focusActive: () => {
-      if (current !== null) focusPost(current);
+      const all = stops();
+      const stop = all.find(({ id }) => id === current) ?? all.at(-1);
+      if (stop !== undefined) focusPost(stop.id, stop.row);
     },
     scroll,
   }));
