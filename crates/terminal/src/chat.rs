@@ -31,6 +31,7 @@ use crate::{
     failure, input,
     language::{self, say},
     newcomer::backup_advice_on_arrival,
+    quoting::argument,
     references::{learn, with_quote},
     render::{self, Layout, Render, Rest, Seen},
     screen::Typed,
@@ -256,8 +257,9 @@ impl Chat {
         }
         if !self.has_left {
             self.output.complain(&say!(
-                "you stay a member of #{topic}; to leave it: kukuri topic leave {topic}",
-                topic = self.topic
+                "you stay a member of #{topic}; to leave it: kukuri topic leave {argument}",
+                topic = self.topic,
+                argument = argument(&self.topic.name)
             ));
         }
         if ended == Ended::Left && self.refused > 0 && !self.has_commands {

@@ -1,10 +1,11 @@
-//! Words of a line, and text in quotes: what `kukuri shell` reads, and how keys and values are
-//! shown.
+//! Words of a line, and text in quotes: what `kukuri shell` reads, and how keys, values and the
+//! topics in hints are shown.
 //!
 //! Owns both ways, so that what is shown can be typed. Must never show a character that turns or
 //! hides its surroundings: it stands as its code point. Crates that split lines as shells do say
 //! nothing of the word that is not finished, which completion needs, and read no code points.
 
+use kukuri_domain::TopicName;
 use thiserror::Error;
 
 use crate::text;
@@ -119,6 +120,18 @@ pub fn quoted(text: &str) -> String {
     match is_plain {
         true => text.to_owned(),
         false => in_quotes(text),
+    }
+}
+
+/// A topic's name as one argument that a POSIX shell does not expand, for the command in a hint.
+pub fn argument(topic: &TopicName) -> String {
+    let name = topic.as_str();
+    let is_plain = |c: char| c.is_alphanumeric() || "-_.@".contains(c);
+    // With its '#', a name is not taken for a flag.
+    let mark = if name.starts_with('-') { "#" } else { "" };
+    match mark.is_empty() && name.chars().all(is_plain) {
+        true => name.to_owned(),
+        false => format!("'{mark}{}'", name.replace('\'', r"'\''")),
     }
 }
 

@@ -10,7 +10,8 @@ use kukuri_application::{
     },
     ports::KeyStore,
 };
-use kukuri_domain::TopicName;
+
+use crate::quoting::argument;
 
 /// The hint for a remedy.
 pub fn hint(remedy: &Remedy) -> Words {
@@ -44,18 +45,6 @@ const OTHER_FOLDER_JA: &str = "。--home DIR で別のフォルダーも指定�
 
 fn run(arguments: &str) -> Spelling {
     Run(arguments.to_owned())
-}
-
-/// A topic's name as one argument that a POSIX shell does not expand.
-pub(crate) fn argument(topic: &TopicName) -> String {
-    let name = topic.as_str();
-    let is_plain = |c: char| c.is_alphanumeric() || "-_.@".contains(c);
-    // With its '#', a name is not taken for a flag.
-    let mark = if name.starts_with('-') { "#" } else { "" };
-    match mark.is_empty() && name.chars().all(is_plain) {
-        true => name.to_owned(),
-        false => format!("'{mark}{}'", name.replace('\'', r"'\''")),
-    }
 }
 
 fn spelling(remedy: &Remedy) -> Spelling {
@@ -312,6 +301,8 @@ fn topic(remedy: &TopicRemedy) -> Spelling {
 
 #[cfg(test)]
 mod tests {
+    use kukuri_domain::TopicName;
+
     use super::*;
 
     #[test]

@@ -251,9 +251,9 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
             console.remark(&render.member_warning(warning));
         }
         // Everybody else has no such key, and two people need no admin.
-        let is_talk = client.topic(topic).await?.talk.is_some();
-        if !is_talk && client.owner_key(topic).await.is_ok() {
-            for advice in render.advice_for_owner(name, &members.members) {
+        let view = client.topic(topic).await?;
+        if view.talk.is_none() && client.owner_key(topic).await.is_ok() {
+            for advice in render.advice_for_owner(&view.name, &members.members) {
                 console.remark(&advice);
             }
         }

@@ -255,14 +255,16 @@ fn a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
     let (aoi, _aoi) = person("aoi", &[]);
     let (ken, _ken) = person("ken", &[peer_of(&aoi)]);
     let family = "Kitamura Family";
-    says(&aoi, &["topic", "create", family, "--private"]).check(0, &[]);
+    let made = says(&aoi, &["topic", "create", family, "--private"]).out;
+    assert!(made.contains("topic invite 'kitamura family'"), "{made}");
     let alone = json_of(&aoi, &["post", family, "dinner at six"]);
     let delivery = |reach, n| json!({ "reach": reach, "confirmed": n, "people": n });
     assert_eq!(alone["delivery"], delivery("waiting", 0));
 
     let invite = json_of(&aoi, &["topic", "invite", family]);
     let ticket = invite["ticket"].as_str().expect("a ticket");
-    accept(&ken, ticket, &[]).check(0, &[]);
+    let entered = accept(&ken, ticket, &[]).out;
+    assert!(entered.contains("join 'kitamura family'"), "{entered}");
     until("Ken has confirmed the post", || {
         json_of(&aoi, &["read", family])["posts"][0]["delivery"] == delivery("everybody", 1)
     });

@@ -19,6 +19,7 @@ use crate::{
     failure,
     heard::{self, Heard},
     language::say,
+    quoting::argument,
     references::{APPROVAL, PostName, author_of, learn, post_ref},
     render, text,
 };
@@ -192,8 +193,9 @@ impl Chat {
             _ => Heard::NobodyToTell,
         };
         self.remark(&say!(
-            "you left #{topic}; its posts stay here: kukuri read {topic}",
-            topic = self.topic
+            "you left #{topic}; its posts stay here: kukuri read {argument}",
+            topic = self.topic,
+            argument = argument(&self.topic.name)
         ));
         if let Some(line) = heard.line() {
             self.remark_plainly(&line);

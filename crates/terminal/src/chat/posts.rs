@@ -13,7 +13,7 @@ use kukuri_node::{Failure, client::ReadQuery};
 use tokio::time::Instant;
 
 use super::{Chat, shown::Change};
-use crate::{delivery::Delivery, language::say, references::learn, render};
+use crate::{delivery::Delivery, language::say, quoting::argument, references::learn, render};
 
 /// Posts of the stored history that are shown at the start.
 const HISTORY_SHOWN: u32 = 200;
@@ -84,7 +84,7 @@ impl Chat {
                 false => say!(
                     "{posts} came as well: kukuri read {topic}",
                     posts = posts,
-                    topic = self.topic
+                    topic = argument(&self.topic.name)
                 ),
             });
         }
@@ -140,7 +140,7 @@ impl Chat {
             self.remark(&say!(
                 "{posts} changed as well: kukuri read {topic}",
                 posts = posts,
-                topic = self.topic
+                topic = argument(&self.topic.name)
             ));
         }
         Ok(())

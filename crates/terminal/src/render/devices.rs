@@ -9,7 +9,7 @@ use super::{
     backups::named,
     figures::{duration, table},
 };
-use crate::{heard::Heard, language::say, remedies::argument, text};
+use crate::{heard::Heard, language::say, quoting::argument, text};
 
 /// A device by its name and digits. The name alone proves nothing, since the device chooses it.
 pub fn device_name(peer: PeerId, name: Option<&str>) -> String {

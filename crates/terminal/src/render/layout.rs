@@ -5,7 +5,7 @@
 use kukuri_domain::TopicName;
 
 use super::grouped;
-use crate::{language::say, text};
+use crate::{language::say, quoting::argument, text};
 
 /// Rows of a long text that are shown.
 const ROWS_SHOWN: usize = 10;
@@ -131,7 +131,7 @@ impl Layout {
             Some(Rest::Thread(topic)) => say!(
                 "… {n} more lines: kukuri thread {topic} {id}",
                 n = n,
-                topic = topic,
+                topic = argument(topic),
                 id = id
             ),
             Some(Rest::Chat) | None => say!("… {n} more lines: /show {id}", n = n, id = id),

@@ -7,13 +7,13 @@ use kukuri_application::views::{
     AuthorView, InviteView, LogEntryView, LogWhat, MemberChange, MemberView, MemberWarning,
     MembersView, Role, TicketPreview, TicketView, TopicView,
 };
-use kukuri_domain::UnixMs;
+use kukuri_domain::{TopicName, UnixMs};
 
 use super::{
     Render, counted,
     figures::{duration, table, time_left},
 };
-use crate::{language::say, text};
+use crate::{language::say, quoting::argument, text};
 
 /// `kukuri topic create`
 pub fn created(topic: &TopicView) -> String {
@@ -24,7 +24,7 @@ pub fn created(topic: &TopicView) -> String {
          This part of kukuri is new, and nobody outside has reviewed it.\n\
          invite somebody: kukuri topic invite {name}",
         topic = format!("#{}", topic.name),
-        name = topic.name
+        name = argument(&topic.name)
     )
 }
 
@@ -163,7 +163,7 @@ impl<Tz: TimeZone> Render<Tz> {
     }
 
     /// What somebody should do whose device has the owner key, once others rely on the topic.
-    pub fn advice_for_owner(&self, topic: &str, members: &[MemberView]) -> Vec<String> {
+    pub fn advice_for_owner(&self, topic: &TopicName, members: &[MemberView]) -> Vec<String> {
         let mut others = members
             .iter()
             .filter(|member| member.author.pubkey != self.own);
@@ -173,14 +173,14 @@ impl<Tz: TimeZone> Render<Tz> {
         let mut advice = vec![
             say!(
                 "Without this device nobody can name admins. Keep the owner key in a file elsewhere: kukuri topic owner {topic} --to owner.key",
-                topic = topic
+                topic = argument(topic)
             ),
             say!("A backup brings your keys back if this device breaks: kukuri backup FILE"),
         ];
         if others.all(|member| member.role == Role::Member) {
             advice.push(say!(
                 "Only you can invite and remove people. Name a second admin: kukuri topic admin add {topic} PERSON",
-                topic = topic
+                topic = argument(topic)
             ));
         }
         advice
@@ -336,8 +336,9 @@ impl<Tz: TimeZone> Render<Tz> {
     /// What a newcomer is told.
     pub fn entered(&self, topic: &TopicView, members: &[MemberView]) -> String {
         say!(
-            "you are in #{topic}, with {members}; chat: kukuri join {topic}",
+            "you are in #{topic}, with {members}; chat: kukuri join {argument}",
             topic = topic.name,
+            argument = argument(&topic.name),
             members = counted(members.len().saturating_sub(1) as u64, "member")
         )
     }

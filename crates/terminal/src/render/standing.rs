@@ -21,6 +21,7 @@ use super::{
 };
 use crate::{
     language::{self, say},
+    quoting::argument,
     text,
 };
 
@@ -91,7 +92,7 @@ pub fn joined(topic: &TopicView, has_node: bool) -> String {
     let next = if has_node {
         say!(
             "looking for members; see how: kukuri explain {topic}",
-            topic = topic.name
+            topic = argument(&topic.name)
         )
     } else {
         say!("no node is running; the next one looks for members: kukuri up")

@@ -6,7 +6,7 @@ use chrono::TimeZone;
 use kukuri_application::views::{AuthorView, FoundedView, RequestView, Standing, TopicView};
 
 use super::Render;
-use crate::{language::say, text};
+use crate::{language::say, quoting::argument, text};
 
 impl<Tz: TimeZone> Render<Tz> {
     /// `kukuri talk`, `kukuri topic accept --request`
@@ -19,8 +19,9 @@ impl<Tz: TimeZone> Render<Tz> {
                     topic = name
                 ),
                 _ => say!(
-                    "you are in #{topic}; chat: kukuri join '{topic}'",
-                    topic = name
+                    "you are in #{topic}; chat: kukuri join {argument}",
+                    topic = name,
+                    argument = argument(name)
                 ),
             };
         };
@@ -31,15 +32,15 @@ impl<Tz: TimeZone> Render<Tz> {
                 who = who
             ),
             (_, Some(false)) => say!(
-                "{who} is asked. You can write already: kukuri join '{topic}'\n\
+                "{who} is asked. You can write already: kukuri join {argument}\n\
                  Keep your node running, so that {who} can come in: kukuri up",
                 who = who,
-                topic = name
+                argument = argument(name)
             ),
             _ => say!(
-                "you talk with {who}; chat: kukuri join '{topic}'",
+                "you talk with {who}; chat: kukuri join {argument}",
                 who = who,
-                topic = name
+                argument = argument(name)
             ),
         };
         let Some(words) = &talk.words else {

@@ -10,7 +10,7 @@ use kukuri_node::{
 };
 use kukuri_terminal::{
     language::say,
-    quoting::quoted,
+    quoting::{argument, quoted},
     render::{self, LostBy, bytes_of},
     text,
 };
@@ -45,7 +45,7 @@ impl KvTopic<'_> {
             None => console.text(&say!(
                 "{n} bytes that are not text; to save them: kukuri kv get {topic} {key} > FILE",
                 n = render::grouped(bytes.len() as u64),
-                topic = self.topic,
+                topic = argument(&self.topic.name),
                 key = quoted(key.as_str())
             )),
         }

@@ -69,12 +69,12 @@ pub const SAID: Pairs = &[
          //本文           / で始まる行を投稿する",
     ),
     (
-        "you stay a member of #{topic}; to leave it: kukuri topic leave {topic}",
-        "#{topic} への参加は続きます。抜けるには: kukuri topic leave {topic}",
+        "you stay a member of #{topic}; to leave it: kukuri topic leave {argument}",
+        "#{topic} への参加は続きます。抜けるには: kukuri topic leave {argument}",
     ),
     (
-        "you left #{topic}; its posts stay here: kukuri read {topic}",
-        "#{topic} から抜けました。投稿はここに残り、読めます: kukuri read {topic}",
+        "you left #{topic}; its posts stay here: kukuri read {argument}",
+        "#{topic} から抜けました。投稿はここに残り、読めます: kukuri read {argument}",
     ),
     (
         "{name} is muted: you no longer see their posts",

@@ -390,8 +390,8 @@ pub const SAID: Pairs = &[
     ),
     ("{who} is an admin now", "{who} が管理者になりました"),
     (
-        "you are in #{topic}, with {members}; chat: kukuri join {topic}",
-        "#{topic} に参加しました（ほかに {members}）。会話する: kukuri join {topic}",
+        "you are in #{topic}, with {members}; chat: kukuri join {argument}",
+        "#{topic} に参加しました（ほかに {members}）。会話する: kukuri join {argument}",
     ),
     ("somebody", "誰か"),
     ("the ticket is in {file}", "招待券を {file} に書きました"),
@@ -434,22 +434,22 @@ pub const SAID: Pairs = &[
         "#{topic} は、参加を受け付けるメンバーを待っています。ノードを動かし続けてください: kukuri up",
     ),
     (
-        "you are in #{topic}; chat: kukuri join '{topic}'",
-        "#{topic} に参加しました。チャット: kukuri join '{topic}'",
+        "you are in #{topic}; chat: kukuri join {argument}",
+        "#{topic} に参加しました。チャット: kukuri join {argument}",
     ),
     (
         "{who} lets you in as soon as both of your nodes run; keep yours running: kukuri up",
         "両方のノードが動くと、{who} さんとの会話に入れます。ノードを動かし続けてください: kukuri up",
     ),
     (
-        "{who} is asked. You can write already: kukuri join '{topic}'\n\
+        "{who} is asked. You can write already: kukuri join {argument}\n\
          Keep your node running, so that {who} can come in: kukuri up",
-        "{who} さんに申し込みました。もう書き始められます: kukuri join '{topic}'\n\
+        "{who} さんに申し込みました。もう書き始められます: kukuri join {argument}\n\
          {who} さんが入れるように、ノードを動かし続けてください: kukuri up",
     ),
     (
-        "you talk with {who}; chat: kukuri join '{topic}'",
-        "{who} さんとの会話です。チャット: kukuri join '{topic}'",
+        "you talk with {who}; chat: kukuri join {argument}",
+        "{who} さんとの会話です。チャット: kukuri join {argument}",
     ),
     (
         "not now; {who} is not told",
