@@ -216,7 +216,7 @@ test("the list of topics follows the chosen one", async ({ page }) => {
   await expect(last).toBeInViewport({ ratio: 0.9 });
 });
 
-test("a toast keeps clear of the composer at each size", async ({ page }) => {
+test("a toast keeps clear of the composer at each size, and above a dialog", async ({ page }) => {
   await open(page, "");
   await page.locator(".timeline textarea").fill("a line\n".repeat(30));
   await page.evaluate(() => {
@@ -241,6 +241,11 @@ test("a toast keeps clear of the composer at each size", async ({ page }) => {
     await page.setViewportSize({ width, height });
     await expect.poll(covers).toBe(false);
   }
+  // A click reaches it only if it lies above the veil of a dialog.
+  await page.keyboard.press("Control+n");
+  await page.getByRole("dialog").waitFor();
+  await page.locator(".toast .icon-button").click();
+  await expect(page.locator(".toast")).toHaveCount(0);
 });
 
 test("the tools of the top post in Home are whole", async ({ page }) => {
