@@ -53,6 +53,12 @@ impl Local {
     }
 
     pub(super) async fn erase_topic(&self, topic: &TopicRef) -> Result<(), Failure> {
+        if let Some(id) = self.stored().left_public(topic).await? {
+            return match self.running().map(|node| node.engine.clone()) {
+                Some(engine) => apart(async move { Ok(engine.erase(id).await?) }).await,
+                None => Ok(self.stored().book.erase(id).await?),
+            };
+        }
         let kept = self.stored().find_erasable(topic).await?;
         let Some(node) = self.running() else {
             let roster = self.roster(kept.id).await?;
@@ -157,6 +163,20 @@ impl Stored {
             visibility,
             is_joined: self.book.joined_topic(id).await?.is_some(),
         })
+    }
+
+    /// The public topic that was left and has events here, if `topic` is its whole id. No name of it is stored.
+    async fn left_public(&self, topic: &TopicRef) -> Result<Option<TopicId>, Failure> {
+        let TopicRef::IdPrefix(digits) = topic else {
+            return Ok(None);
+        };
+        let Ok(id) = digits.parse() else {
+            return Ok(None);
+        };
+        let is_left_public = self.book.joined_topic(id).await?.is_none()
+            && self.book.group(id).await?.is_none()
+            && self.store.count(id).await? > 0;
+        Ok(is_left_public.then_some(id))
     }
 
     /// Like [`find_kept`](Self::find_kept), but never guesses among several topics that were left.

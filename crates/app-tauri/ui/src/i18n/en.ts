@@ -148,6 +148,7 @@ export const en = {
   leaveTitle: (name: string) => `Leave ${name}?`,
   leaveText:
     "You stop receiving and passing on posts of this topic. The posts that you have stay on this device, and you can join again by the name.",
+  leaveErase: "Also erase its posts from this device",
   leaveDo: "Leave the topic",
 
   // Palette.

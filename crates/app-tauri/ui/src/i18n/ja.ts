@@ -142,6 +142,7 @@ export const ja: Text = {
   leaveTitle: (name) => `${name} から退出しますか？`,
   leaveText:
     "このトピックの投稿の受け取りと受け渡しをやめます。保存済みの投稿はこの端末に残り、同じ名前でまた参加できます。",
+  leaveErase: "この端末にある投稿も消去する",
   leaveDo: "トピックから退出",
 
   paletteLabel: "トピックへの移動と検索",

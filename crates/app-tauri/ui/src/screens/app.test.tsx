@@ -297,6 +297,20 @@ describe("topics and overlays", () => {
     });
   });
 
+  it.each([true, false])("erases a public topic that is left only if asked: %s", async (erases) => {
+    const { user, mock } = await openMeshLab();
+    const before = mock.world.posts.size;
+    await user.click(screen.getAllByRole("button", { name: "More" })[0] as HTMLElement);
+    await user.click(screen.getByRole("menuitem", { name: "Leave this topic" }));
+    if (erases) await user.click(screen.getByRole("checkbox", { name: /Also erase/ }));
+    await user.click(screen.getByRole("button", { name: "Leave the topic" }));
+    await waitFor(() => {
+      expect(screen.queryByRole("dialog")).toBeNull();
+    });
+    if (erases) await screen.findByText(/is erased from this device/);
+    expect(mock.world.posts.size).toBe(erases ? before - 1 : before);
+  });
+
   it("keeps the focus in a dialog and gives it back", async () => {
     const { user } = await openMeshLab();
     composer().focus();

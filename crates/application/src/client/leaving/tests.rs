@@ -1,6 +1,6 @@
 //! Leaving, erasing and returning through the API, with and without a node.
 
-use kukuri_domain::TopicName;
+use kukuri_domain::{TopicName, TopicRef};
 
 use crate::{
     Client, Code,
@@ -114,6 +114,23 @@ async fn a_public_topic_is_erased_after_leaving() {
     client.leave(family()).await.expect("left");
     client.erase_topic(family()).await.expect("erased");
     assert_eq!(posts(client).await, Err(Code::NotJoined));
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_id_of_a_left_public_topic_spares_its_private_namesake() {
+    let mika = Person::new(&Hub::new()).await;
+    let client = &mika.node.client;
+    let public = client.join(family()).await.expect("joined").id;
+    client.post(family(), "hello").await.expect("posted");
+    client.leave(family()).await.expect("left");
+    client.create_private(family()).await.expect("founded");
+    client.leave(family()).await.expect("left");
+
+    let public = TopicRef::IdPrefix(public.to_string());
+    client.erase_topic(&public).await.expect("erased");
+    let again = client.erase_topic(&public).await.expect_err("it is gone");
+    assert_eq!(again.code, Code::NotJoined);
+    assert_eq!(client.left_topics().await.expect("a list").len(), 1);
 }
 
 #[tokio::test(start_paused = true)]

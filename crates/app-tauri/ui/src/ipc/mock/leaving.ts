@@ -75,7 +75,8 @@ export function leavingAnswers(world: World): Answers {
         is_talk: talk !== undefined,
       })),
     "topic.erase": ({ topic }) => {
-      if (known(topic).standing === "in") fail("refused", "you are in this topic");
+      const isLeftPublic = world.posts.has(topic) && !world.topics.has(topic);
+      if (!isLeftPublic && known(topic).standing === "in") fail("refused", "you are in this topic");
       for (const all of [world.topics, world.left, world.posts, world.rosters, world.unheard]) {
         all.delete(topic);
       }

@@ -3,12 +3,14 @@ import { useEffect, useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
+import { Tick } from "../../components/Tick";
 import { isMember } from "../../domain/groups";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, LeavePreview, TopicView } from "../../ipc/bindings";
 import { closeTopic } from "../../stores/actions";
+import { useDrafts } from "../../stores/drafts";
 import { useToasts } from "../../stores/toasts";
 import { useTopics } from "../../stores/topics";
 import { useUnheard } from "../../stores/unheard";
@@ -20,6 +22,8 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   const isPrivate = topic.visibility === "private";
   const [preview, setPreview] = useState<LeavePreview | null>(null);
   const [error, setError] = useState<AppError | null>(null);
+  // A public topic that was left is in no list, so this is the place to erase it.
+  const [erases, setErases] = useState(false);
   useEffect(() => {
     if (!isPrivate) return;
     ipc.leavePreview(id).then(setPreview, (thrown: unknown) => {
@@ -35,7 +39,8 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
     }
     closeTopic(id);
     onClose();
-    if (isMember(topic)) await sayWhetherHeard(topic);
+    if (erases) await erase(topic);
+    else if (isMember(topic)) await sayWhetherHeard(topic);
   };
   const others = preview?.others ?? 0;
   return (
@@ -57,6 +62,11 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       <p className="dialog-text">
         {!isPrivate ? t.leaveText : isMember(topic) ? p.text : p.onlyHere}
       </p>
+      {isPrivate ? null : (
+        <Tick isOn={erases} onChange={setErases}>
+          {t.leaveErase}
+        </Tick>
+      )}
       {preview?.has_owner_key === false ? <Notice kind="info">{p.cannot}</Notice> : null}
       {preview?.is_owner === true && (others > 0 || !preview.has_owner_key) ? (
         <Notice kind="warn">{p.owner(others)}</Notice>
@@ -68,6 +78,20 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       {error === null ? null : <ErrorNotice error={error} title={t.notLeft} />}
     </Dialog>
   );
+}
+
+async function erase(topic: TopicView): Promise<void> {
+  const failed = await useTopics.getState().erase(topic.id);
+  // The node knows nothing of a topic without events.
+  if (failed !== null && failed.code !== "not_joined") {
+    useToasts
+      .getState()
+      .show({ kind: "error", text: (t) => t.private.erase.failed, error: failed });
+    return;
+  }
+  useDrafts.getState().forget(topic.id);
+  const name = isolated(titleOf(topic));
+  useToasts.getState().show({ kind: "done", text: (t) => t.private.erase.done(name) });
 }
 
 async function sayWhetherHeard(topic: TopicView): Promise<void> {

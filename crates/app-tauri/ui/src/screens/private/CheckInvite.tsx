@@ -8,6 +8,7 @@ import { Dialog } from "../../components/Dialog";
 import { Name } from "../../components/Name";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { KnotSign } from "../../components/signs/KnotSign";
+import { Tick } from "../../components/Tick";
 import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -106,18 +107,9 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
         </div>
       </dl>
       <SafetyWords words={claims.words} />
-      <label className="claims-tick">
-        <input
-          type="checkbox"
-          className="checkbox"
-          data-first-focus
-          checked={isCompared}
-          onChange={(event) => {
-            setCompared(event.target.checked);
-          }}
-        />
+      <Tick isOn={isCompared} onChange={setCompared} hasFirstFocus>
         {p.tick(by)}
-      </label>
+      </Tick>
       {isExpired && end !== null ? (
         <Notice kind="warn">{p.expired(by, end)}</Notice>
       ) : (

@@ -6,6 +6,7 @@ import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
+import { Tick } from "../../components/Tick";
 import { isolated } from "../../domain/names";
 import { daysSince } from "../../domain/time";
 import { useText } from "../../i18n";
@@ -164,17 +165,9 @@ export function EraseProfileDialog({ onClose }: { onClose: () => void }) {
           <Fact icon={KeyRound}>{p.ownerKeys(atStake.ownerKeys)}</Fact>
         )}
       </ul>
-      <label className="claims-tick">
-        <input
-          type="checkbox"
-          className="checkbox"
-          checked={isSure}
-          onChange={(event) => {
-            setSure(event.target.checked);
-          }}
-        />
+      <Tick isOn={isSure} onChange={setSure}>
         {p.sure}
-      </label>
+      </Tick>
       {unheard.length === 0 ? null : (
         <Notice kind="warn">{p.unheard(unheard.map((one) => isolated(one.topic)))}</Notice>
       )}

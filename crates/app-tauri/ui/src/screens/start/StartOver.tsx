@@ -6,6 +6,7 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
+import { Tick } from "../../components/Tick";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import { Fact } from "../private/RemoveDialog";
@@ -45,17 +46,9 @@ export function StartOver({ onClose }: { onClose: () => void }) {
         <Fact icon={Archive}>{p.returns}</Fact>
         <Fact icon={UserPlus}>{p.newcomer}</Fact>
       </ul>
-      <label className="claims-tick">
-        <input
-          type="checkbox"
-          className="checkbox"
-          checked={isSure}
-          onChange={(event) => {
-            setSure(event.target.checked);
-          }}
-        />
+      <Tick isOn={isSure} onChange={setSure}>
         {t.devices.erase.sure}
-      </label>
+      </Tick>
       {error === null ? null : <ErrorNotice error={error} title={t.devices.erase.failed} />}
     </Dialog>
   );
