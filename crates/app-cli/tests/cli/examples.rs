@@ -459,7 +459,12 @@ fn those_of_the_help_run() {
 
 #[test]
 fn every_exception_is_still_an_example() {
-    let guide = ["first-steps", "how-members-are-found", "operators"];
+    let guide = [
+        "first-steps",
+        "how-members-are-found",
+        "install",
+        "operators",
+    ];
     let guide = guide.map(|name| format!("docs/guide/{name}.md"));
     let pages = guide.iter().map(String::as_str);
     let pages = pages.chain(["README.md", "docs/reference/cli.md"]);

@@ -9,7 +9,7 @@ use super::{
     FrameError, SealNonce, encode_body,
     sealed::{open_as, seal_as},
 };
-use crate::{PeerId, limits::PRESENCE_NEIGHBOURS_MAX, roster::EpochKeys};
+use crate::{limits::PRESENCE_NEIGHBOURS_MAX, peer::PeerId, roster::EpochKeys};
 
 /// The start of the associated data.
 const PURPOSE: &[u8] = b"kukuri v1 presence";
@@ -74,7 +74,7 @@ mod tests {
 
     use super::*;
     use crate::{
-        EventId,
+        event::EventId,
         wire::{self, GossipFrame, sealed::tests::keys},
     };
 
