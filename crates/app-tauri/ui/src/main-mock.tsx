@@ -1,6 +1,7 @@
 // The entry of the page with invented people. The address says which scene is played.
 import { connect } from "./ipc";
 import { newMock, SCENE, topicId } from "./ipc/mock";
+import { addAlbum } from "./ipc/mock/album";
 import { losePhone } from "./ipc/mock/devices";
 import { addFamily, FAMILY, KEN_TALK } from "./ipc/mock/family";
 import { addLeft } from "./ipc/mock/leaving";
@@ -41,6 +42,7 @@ if (wanted.has("family")) {
   // The reminder of a backup has been seen.
   keep(`reminded.${topicId(FAMILY)}`, true);
 }
+if (wanted.has("album")) addAlbum(mock.world);
 if (wanted.has("sealed")) {
   const vault = "/home/aya/.local/share/kukuri/default/vault";
   mock.world.scene.keys = { kind: "type_passphrase", vault, passphrase_file: null };

@@ -306,6 +306,30 @@ const family = inOrder(feed, async (page) => {
   await page.locator(".row-post", { hasText: /9/ }).waitFor();
   await page.locator(".row .online-dot").first().waitFor();
 });
+const album = inOrder(family, async (page) => {
+  await page.locator(".picture img").last().waitFor();
+});
+const gallery = async (page: Page) => {
+  await page.keyboard.press("End");
+  await page.locator(".beyond").waitFor({ state: "detached" });
+  await page.locator("#open-gallery").click();
+  await page.locator(".gallery .picture img").first().waitFor();
+  await page.mouse.move(640, 10);
+};
+const attached = async (page: Page) => {
+  await page.keyboard.press("Control+U");
+  await page.locator(".tile-details .input").fill("Minato flies a white kite");
+  await page.locator(".tile-original input").check();
+  await page.mouse.move(640, 10);
+};
+const largeView = async (page: Page) => {
+  await page.locator(".picture-open").nth(4).click();
+  await page.locator(".viewer-stage [data-state=loaded]").waitFor();
+  await page.mouse.move(640, 10);
+};
+const onTheWay = async (page: Page) => {
+  await page.locator(".picture-progress").waitFor();
+};
 const inviteKnown = inOrder(family, chooseTopic("Book Circle"), async (page) => {
   await page.keyboard.press("Control+I");
   await page.locator(".invite-known .button").first().click();
@@ -364,6 +388,24 @@ const PICTURES: readonly Picture[] = [
   { name: "family-small", query: "family", size: SMALL, steps: feed },
   { name: "talk-light", query: "family&talk", steps: family },
   { name: "talk-dark-ja", query: "family&talk&lang=ja&theme=dark", steps: family },
+  { name: "album-light", query: "family&album", steps: inOrder(album, gallery) },
+  {
+    name: "files-coming-dark-ja",
+    query: "family&album&talk&lang=ja&theme=dark",
+    steps: inOrder(album, onTheWay),
+  },
+  {
+    name: "attaching-light",
+    query: "family&album",
+    steps: inOrder(album, chooseTopic("Film Photography"), attached),
+  },
+  { name: "large-view", query: "family&album", size: NARROW, steps: inOrder(album, largeView) },
+  {
+    name: "settings-files-light-ja",
+    query: "family&album&lang=ja",
+    size: NARROW,
+    steps: settings(8),
+  },
   { name: "invite-known-dark", query: "family&theme=dark", steps: inviteKnown },
   { name: "rename-light-ja", query: "family&talk&lang=ja", steps: rename },
   {
@@ -525,7 +567,7 @@ const PICTURES: readonly Picture[] = [
   { name: "settings-finding-light", query: "", steps: settings(4) },
   { name: "settings-you-dark-ja", query: "lang=ja&theme=dark", steps: settings(0) },
   { name: "settings-appearance-small-ja", query: "lang=ja", size: SMALL, steps: settings(5) },
-  { name: "settings-about-narrow", query: "", size: NARROW, steps: settings(8) },
+  { name: "settings-about-narrow", query: "", size: NARROW, steps: settings(9) },
   { name: "settings-devices-light", query: "private", steps: devices },
   { name: "settings-devices-dark-ja", query: "private&lang=ja&theme=dark", steps: devices },
   { name: "settings-notifications-dark", query: "private&theme=dark", steps: settings(7) },

@@ -1,7 +1,9 @@
-// The cloth of a key. Helps the eye, proves nothing; hidden from readers, who get the name. Drawn
-// with three elements, because a feed shows many.
+// The photo of a person, or else the cloth of their key. Helps the eye, proves nothing; hidden from
+// readers, who get the name. A cloth is drawn with three elements, because a feed shows many.
 import { memo } from "react";
 import { clothOf, type Cloth, type Form } from "../domain/avatar";
+import { usePhotos } from "../stores/photos";
+import { Photo } from "./Photo";
 
 const MARK = "#F7F4EA";
 
@@ -50,7 +52,23 @@ function drawn(cloth: Cloth): { marks: string; dots: string } {
   return { marks, dots };
 }
 
-export const Avatar = memo(function Avatar({ pubkey, size }: { pubkey: string; size: number }) {
+type AvatarProps = { pubkey: string; size: number };
+
+/** The node has photos only of the people in the user's private topics, so strangers keep their cloth. */
+export const Avatar = memo(function Avatar({ pubkey, size }: AvatarProps) {
+  const url = usePhotos((store) => store.people.get(pubkey));
+  const cloth = <KeyCloth pubkey={pubkey} size={size} />;
+  return url === undefined ? (
+    cloth
+  ) : (
+    <Photo url={url} size={size}>
+      {cloth}
+    </Photo>
+  );
+});
+
+/** For a key that somebody only claims, where a known face would lend trust. */
+export function KeyCloth({ pubkey, size }: AvatarProps) {
   const { ground, isRing, marks, dots } = clothFor(pubkey);
   return (
     <svg className="avatar" width={size} height={size} viewBox="0 0 20 20" aria-hidden="true">
@@ -64,4 +82,4 @@ export const Avatar = memo(function Avatar({ pubkey, size }: { pubkey: string; s
       <path d={dots} fill={MARK} opacity="0.34" />
     </svg>
   );
-});
+}

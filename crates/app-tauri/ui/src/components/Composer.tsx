@@ -5,16 +5,30 @@ import {
   useId,
   useRef,
   useState,
+  type ClipboardEvent,
   type KeyboardEvent,
   type ReactNode,
   type Ref,
 } from "react";
-import { ArrowUp, Lock, Reply, Smile, X } from "lucide-react";
+import { ArrowUp, Lock, Paperclip, Reply, Smile, X } from "lucide-react";
+import { POST_FILES_MAX } from "../domain/files";
 import { meant, wantedAt } from "../domain/mention";
 import { isolated, nameOf } from "../domain/names";
 import { oneLineOf } from "../domain/post";
 import { useText } from "../i18n";
 import type { PostView } from "../ipc/bindings";
+import { Tiles } from "../screens/deferred";
+import {
+  activeComposer,
+  attachChosen,
+  attachmentsOf,
+  attachPasted,
+  chooseTile,
+  needsConsent,
+  NO_ATTACHMENTS,
+  noteComposer,
+  useAttachments,
+} from "../stores/attachments";
 import { draftKey, useDrafts, type Place } from "../stores/drafts";
 import { useHasFocus } from "../screens/timeline/useMarkRead";
 import { noteTyping } from "../stores/presence";
@@ -64,7 +78,10 @@ export function Composer(props: ComposerProps) {
   const text = useDrafts((store) => store.texts[key] ?? "");
   const refused = useDrafts((store) => store.refused[key]);
   const target = useDrafts((store) => store.targets[key]);
-  const isSending = useDrafts((store) => key in store.unsent);
+  const unsent = useDrafts((store) => store.unsent[key]);
+  const files = useAttachments((store) => store.files[key] ?? NO_ATTACHMENTS);
+  const isAdding = useAttachments((store) => store.adding[key] !== undefined);
+  const takesDrop = useAttachments((store) => store.isDragging && activeComposer() === key);
   const question = useDrafts((store) => store.questions[key]);
   const enterPosts = useSettings((store) => store.settings.enter_posts);
   const { write, post, retry, reclaim, setTarget, checkPasted, answer } = useDrafts.getState();
@@ -93,7 +110,14 @@ export function Composer(props: ComposerProps) {
     const end = field.current?.value.length ?? 0;
     if (end > 0) field.current?.setSelectionRange(end, end);
   }, [key]);
+  useEffect(() => {
+    noteComposer(key, true);
+    return () => {
+      noteComposer(key, false);
+    };
+  }, [key]);
   const listId = useId();
+  const preparing = unsent?.flatMap((one) => one.files).length ?? 0;
 
   const wanted = wantedAt(text, cursor);
   const found = wanted === null || wanted.from === refusedAt ? [] : meant(wanted.letters, names);
@@ -108,12 +132,36 @@ export function Composer(props: ComposerProps) {
   const submit = async () => {
     // Not after the answer: by then the user may be somewhere else.
     field.current?.focus();
-    if (text.trim() === "") {
+    // A picture that was pasted a moment ago belongs to this post.
+    const adding = useAttachments.getState().adding[key];
+    if (adding !== undefined) await adding;
+    const attached = attachmentsOf(key);
+    const undecided = attached.find(needsConsent);
+    if (undecided !== undefined) chooseTile(key, undecided.n);
+    if (undecided !== undefined || attached.length > POST_FILES_MAX) return;
+    if (text.trim() === "" && attached.length === 0) {
       setEmptyTold(true);
       return;
     }
     noteTyping(place.topic, "");
     posted(await post(place, replyTo));
+  };
+  const onPaste = (event: ClipboardEvent<HTMLTextAreaElement>) => {
+    const { clipboardData: data, currentTarget: area } = event;
+    const words = data.getData("text");
+    const namesFiles = data.types.includes("text/uri-list") || data.types.includes("Files");
+    // A word processor adds a picture of the text that was copied.
+    const isRichText = data.types.includes("text/html") && data.types.includes("text/rtf");
+    if (words !== "" && (!namesFiles || isRichText)) {
+      pasted.current = words;
+      return;
+    }
+    event.preventDefault();
+    void attachPasted(key, [...data.files]).then((hadFiles) => {
+      if (hadFiles || words === "" || !area.isConnected) return;
+      pasted.current = words;
+      typeInto(area, words);
+    });
   };
   const take = (name: string) => {
     if (field.current === null || wanted === null) return;
@@ -181,6 +229,11 @@ export function Composer(props: ComposerProps) {
         />
       )}
       {props.children}
+      {preparing === 0 ? null : (
+        <p className="composer-preparing" role="status">
+          {t.files.preparing(preparing)}
+        </p>
+      )}
       {question === undefined ? null : (
         <SecretNotice
           secret={question.secret}
@@ -208,7 +261,14 @@ export function Composer(props: ComposerProps) {
           }}
         />
       )}
-      <div ref={frame} className="composer composer-grid">
+      <div
+        ref={frame}
+        className="composer composer-grid"
+        onFocus={() => {
+          if (activeComposer() !== key) noteComposer(key, true);
+        }}
+      >
+        {takesDrop ? <p className="composer-drop">{t.files.dropHere}</p> : null}
         {target === undefined ? null : (
           <div className="reply-bar">
             <Reply size={16} strokeWidth={1.75} aria-hidden="true" />
@@ -229,6 +289,15 @@ export function Composer(props: ComposerProps) {
             </IconButton>
           </div>
         )}
+        {files.length > 0 || isAdding ? (
+          <Tiles
+            draft={key}
+            files={files}
+            isAdding={isAdding}
+            rank={place.root === null ? 3.5 : 6.5}
+            onDone={() => field.current?.focus()}
+          />
+        ) : null}
         {isOffering ? (
           <MentionList
             id={listId}
@@ -271,12 +340,17 @@ export function Composer(props: ComposerProps) {
               setCursor(event.currentTarget.selectionStart);
             }}
             onKeyDown={onKeyDown}
-            onPaste={(event) => {
-              pasted.current = event.clipboardData.getData("text");
-            }}
+            onPaste={onPaste}
           />
         </div>
         <div className="composer-tools" data-arrows={place.root === null ? 5 : 8}>
+          <IconButton
+            className="composer-clip"
+            label={t.files.attach}
+            onClick={() => void attachChosen(key, t.files.attach)}
+          >
+            <Paperclip size={18} strokeWidth={1.75} />
+          </IconButton>
           <IconButton
             label={t.emoji}
             aria-haspopup="dialog"
@@ -289,8 +363,12 @@ export function Composer(props: ComposerProps) {
           </IconButton>
           <IconButton
             label={props.verb}
-            className={text.trim() === "" ? "composer-send" : "composer-send composer-ready"}
-            aria-busy={isSending}
+            className={
+              text.trim() === "" && files.length === 0
+                ? "composer-send"
+                : "composer-send composer-ready"
+            }
+            aria-busy={unsent !== undefined}
             onClick={() => void submit()}
           >
             <ArrowUp size={18} strokeWidth={2} />
@@ -303,11 +381,13 @@ export function Composer(props: ComposerProps) {
       <div className="composer-foot">
         <span className="composer-note ellipsis grow" role="status">
           {props.isPrivate === true ? <Lock size={12} strokeWidth={2} aria-hidden="true" /> : null}
-          {isEmptyTold
-            ? t.emptyPost
-            : wanted?.letters === "" && names.length === 0
-              ? t.nobodyToMention
-              : props.note}
+          {files.length > POST_FILES_MAX
+            ? t.files.tooMany(POST_FILES_MAX)
+            : isEmptyTold && files.length === 0
+              ? t.emptyPost
+              : wanted?.letters === "" && names.length === 0
+                ? t.nobodyToMention
+                : props.note}
         </span>
         {enterPosts ? null : <kbd>Ctrl Enter</kbd>}
       </div>

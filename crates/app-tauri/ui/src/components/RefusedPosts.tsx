@@ -1,4 +1,4 @@
-// Posts that the node did not take, as madder bubbles above the composer. Their text is never dropped.
+// Posts that the node did not take, as madder bubbles above the composer. Their text and files stay.
 import { CircleAlert } from "lucide-react";
 import { useLanguage, useText } from "../i18n";
 import { detailsOf, meaningOf } from "../i18n/errors";
@@ -16,9 +16,9 @@ export function RefusedPosts({ refused: { posts, error }, onRetry, onEdit }: Ref
   const isDiskFull = error.code === "disk_full";
   return (
     <div className="refused">
-      {posts.map(({ text }, index) => (
+      {posts.map(({ text, files }, index) => (
         <p key={index} className="refused-text selectable" dir="auto">
-          {text}
+          {[files.map(({ name }) => name).join(", "), text].join("\n").trim()}
         </p>
       ))}
       <p className="refused-why" role="alert">

@@ -29,6 +29,7 @@ function OneToast({ toast }: { toast: Toast }) {
   const { id, lifeMs } = toast;
   const remedy = useRemedyAction(toast.error);
   const action = toast.action === null ? remedy : { ...toast.action, label: toast.action.label(t) };
+  const offer = toast.offer === null ? null : { ...toast.offer, label: toast.offer.label(t) };
   useEffect(() => {
     // A deletion that is counting down is not stopped by looking at it.
     if (lifeMs === null || (isHeld && toast.kind !== "deleting")) return;
@@ -74,17 +75,20 @@ function OneToast({ toast }: { toast: Toast }) {
           {t.copyDetails}
         </button>
       )}
-      {action === null ? null : (
-        <button
-          type="button"
-          className="link"
-          onClick={() => {
-            action.run();
-            close(id);
-          }}
-        >
-          {action.label}
-        </button>
+      {[offer, action].map((one, index) =>
+        one === null ? null : (
+          <button
+            key={index}
+            type="button"
+            className="link"
+            onClick={() => {
+              one.run();
+              close(id);
+            }}
+          >
+            {one.label}
+          </button>
+        ),
       )}
       {toast.kind === "deleting" ? null : (
         <IconButton

@@ -1,16 +1,23 @@
-// The picture of a topic: the face of a talk, the first letter of a private topic, otherwise its icon.
+// The picture of a topic: the face of a talk, the photo or first letter of a private topic, otherwise its icon.
 import { isConversation } from "../domain/groups";
 import { initialOf, titleOf } from "../domain/names";
 import type { TopicView } from "../ipc/bindings";
+import { usePhotos } from "../stores/photos";
 import { Face } from "./Face";
+import { Photo } from "./Photo";
 import { TopicIcon } from "./signs/TopicIcon";
 
 export function TopicPicture({ topic, size }: { topic: TopicView; size: number }) {
+  const url = usePhotos((store) => store.topics.get(topic.id));
   if (topic.talk !== undefined) return <Face pubkey={topic.talk.with.pubkey} size={size} />;
   const style = { width: size, height: size, fontSize: Math.round(size * 0.42) };
   if (isConversation(topic)) {
     const initial = initialOf(titleOf(topic));
-    return <span className="topic-picture" style={style} data-initial={initial} aria-hidden />;
+    return (
+      <Photo url={url} size={size}>
+        <span className="topic-picture" style={style} data-initial={initial} aria-hidden />
+      </Photo>
+    );
   }
   return (
     <span className="topic-picture topic-picture-plain" style={style}>

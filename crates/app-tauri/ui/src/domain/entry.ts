@@ -11,8 +11,8 @@ const PREVIEW_CHARS = 160;
 /** What a table holds of the write that counts of a key. */
 export type EntryRow = {
   readonly key: string;
-  readonly kind: "text" | "binary" | "deleted";
-  /** The beginning of a text. */
+  readonly kind: "text" | "binary" | "file" | "deleted";
+  /** The beginning of a text, or the name of a file. */
   readonly preview: string;
   readonly bytes: number;
   readonly revision: string;
@@ -25,10 +25,11 @@ export type EntryRow = {
 
 export function rowOf(view: EntryView): EntryRow {
   const isDeleted = view.value === undefined && view.value_base64 === undefined;
+  const kind = isDeleted ? "deleted" : view.value === undefined ? "binary" : "text";
   return {
     key: view.key,
-    kind: isDeleted ? "deleted" : view.value === undefined ? "binary" : "text",
-    preview: whole((view.value ?? "").slice(0, PREVIEW_CHARS)),
+    kind: view.file === undefined ? kind : "file",
+    preview: view.file?.name ?? whole((view.value ?? "").slice(0, PREVIEW_CHARS)),
     bytes: bytesOf(view),
     revision: view.revision,
     author: view.author,
@@ -48,7 +49,8 @@ const encoder = new TextEncoder();
 export const utf8Length = (text: string): number => encoder.encode(text).length;
 
 /** How many bytes a write holds. */
-export function bytesOf({ value, value_base64 }: EntryView): number {
+export function bytesOf({ value, value_base64, file }: EntryView): number {
+  if (file !== undefined) return file.size;
   if (value !== undefined) return utf8Length(value);
   if (value_base64 === undefined) return 0;
   return (value_base64.length / 4) * 3 - (/=*$/.exec(value_base64)?.[0].length ?? 0);

@@ -1,6 +1,7 @@
 // Facts about posts that follow from their events. Pure.
 import type { AuthorView, ParentView, PostView, SignedEvent } from "../ipc/bindings";
 import { blocksOf } from "./blocks";
+import { boxOf, filesOf, isPicture, summaryOf, withoutUrls } from "./files";
 import { isMentioned, oneLine } from "./segments";
 
 /** What was found out about an event is kept as long as the event: sorting asks for it often. */
@@ -84,24 +85,32 @@ const linesOf = remembered(({ content }) => linesIn(content.slice(0, 2000)));
 
 /** How high the row of a post will be, before it is measured. */
 export function estimatedHeight(post: PostView, isContinued: boolean, isBubble: boolean): number {
-  const text = linesOf(post) * 24;
+  const files = filesOf(post);
+  const pictures = files.filter(isPicture);
+  // The text has a line with the URL of each file.
+  const text = Math.max(0, linesOf(post) - files.length) * 24;
   const extras =
+    boxOf(pictures).height +
+    (files.length - pictures.length) * (isBubble ? 46 : 60) +
     (post.reactions.length > 0 ? 30 : 0) +
     (post.replies.count > 0 ? 30 : 0) +
     (post.reply === null ? 0 : isBubble ? 38 : 22);
   return text + extras + (isBubble ? (isContinued ? 14 : 42) : isContinued ? 6 : 33);
 }
 
-/** What a post said at first, without what it quotes. */
-export const firstTextOf = (post: PostView): string => post.quote?.words ?? post.event.content;
+/** What a post said at first, without what it quotes and the URLs of its files. */
+export const firstTextOf = (post: PostView): string =>
+  withoutUrls(post.quote?.words ?? post.event.content, post.files);
 
-/** What a post says now, without what it quotes; nothing if it is a repost. */
-export const textOf = (post: PostView): string => post.edited?.text ?? firstTextOf(post);
+/** What a post says now, likewise. Empty for a repost, and for files without words. */
+export const textOf = (post: PostView): string =>
+  post.edited === null ? firstTextOf(post) : withoutUrls(post.edited.text, post.files);
 
-/** The same; of a repost what it shows. */
+/** The same; of a repost what it shows, and of files without words their descriptions. */
 export const shownTextOf = (post: PostView): string => {
   const quoted = post.quote?.post ?? null;
-  return textOf(post) === "" && quoted !== null ? textOf(quoted) : textOf(post);
+  const said = (one: PostView) => textOf(one) || summaryOf(one);
+  return said(post) === "" && quoted !== null ? said(quoted) : said(post);
 };
 
 /** The start of that as one line without Markdown. Empty for a deleted post. */

@@ -55,6 +55,13 @@ export function shortDay(at: number, now: number, language: Language): string {
   return format(language, { day: "numeric", month: "short", ...year }).format(new Date(at));
 }
 
+/** "December" and "12月"; with the year if it is another one. */
+export function monthName(at: number, now: number, language: Language): string {
+  const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear();
+  const year: Intl.DateTimeFormatOptions = isThisYear ? {} : { year: "numeric" };
+  return format(language, { month: "long", ...year }).format(new Date(at));
+}
+
 /** For a row of the list: "16:41" today, "Thu" and "木曜日" within a week, otherwise the date. */
 export function listTime(at: number, now: number, language: Language): string {
   if (dayOf(at) === dayOf(now)) return clock(at, language);

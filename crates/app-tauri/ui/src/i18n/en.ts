@@ -8,6 +8,7 @@ import { connectionEn } from "./connection.en";
 import { conversationEn } from "./conversation.en";
 import { desktopEn } from "./desktop.en";
 import { devicesEn } from "./devices.en";
+import { filesEn } from "./files.en";
 import { frameEn } from "./frame.en";
 import { homeEn, inboxEn } from "./inbox.en";
 import { personEn } from "./person.en";
@@ -597,6 +598,7 @@ export const en = {
     relay: "Relay",
     members: "Members",
     pkarr_relay: "Pkarr relay",
+    files: "Files",
     private_topics: "Private topics",
   },
   checkResults: { ok: "works", warn: "caution", fails: "fails", skipped: "not checked" },
@@ -611,6 +613,7 @@ export const en = {
     appearance: "Appearance",
     language: "Language",
     notifications: "Notifications",
+    files: "Pictures and files",
     about: "About",
   },
   settingsGroups: "Groups of settings",
@@ -717,7 +720,7 @@ export const en = {
     regions: "Next, previous area; arrows within it",
     posts: "Next, previous post",
     postActions: "Reply, react, open thread, bookmark, who has it",
-    openPost: "Open the thread, or the entry",
+    openPost: "Open the picture, thread or entry",
     entryActions: "Change, delete an entry",
     entryFilter: "Filter the entries",
     escape: "Close, or back to the composer",
@@ -735,6 +738,7 @@ export const en = {
   person: personEn,
   private: privateEn,
   quote: quoteEn,
+  files: filesEn,
   conversation: conversationEn,
 
   // Toasts.

@@ -3,7 +3,9 @@ import type { AppError, Language, Words } from "../ipc/bindings";
 import { phrased } from "./phrased";
 import { capitalised, sentence } from "./sentence";
 
-const said = (words: Words, language: Language) => sentence(phrased(words[language]), language);
+/** Words of Rust as a sentence. */
+export const said = (words: Words, language: Language) =>
+  sentence(phrased(words[language]), language);
 
 /** The problem, as a heading. */
 export const meaningOf = ({ problem }: AppError, language: Language): string =>

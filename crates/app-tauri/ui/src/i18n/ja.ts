@@ -8,6 +8,7 @@ import { connectionJa } from "./connection.ja";
 import { conversationJa } from "./conversation.ja";
 import { desktopJa } from "./desktop.ja";
 import { devicesJa } from "./devices.ja";
+import { filesJa } from "./files.ja";
 import { frameJa } from "./frame.ja";
 import { homeJa, inboxJa } from "./inbox.ja";
 import { personJa } from "./person.ja";
@@ -565,6 +566,7 @@ export const ja: Text = {
     relay: "リレー",
     members: "メンバー",
     pkarr_relay: "Pkarr リレー",
+    files: "ファイル",
     private_topics: "非公開のトピック",
   },
   checkResults: { ok: "正常", warn: "注意", fails: "失敗", skipped: "未確認" },
@@ -578,6 +580,7 @@ export const ja: Text = {
     appearance: "外観",
     language: "言語",
     notifications: "通知",
+    files: "写真とファイル",
     about: "kukuri について",
   },
   settingsGroups: "設定の分類",
@@ -682,7 +685,7 @@ export const ja: Text = {
     regions: "次、前の領域（中の移動は矢印）",
     posts: "次、前の投稿",
     postActions: "返信、リアクション、スレッド、ブックマーク、届いた人",
-    openPost: "スレッドまたはエントリを開く",
+    openPost: "写真、スレッド、エントリを開く",
     entryActions: "エントリの変更、削除",
     entryFilter: "エントリの絞り込み",
     escape: "閉じる、または入力欄に戻る",
@@ -700,6 +703,7 @@ export const ja: Text = {
   person: personJa,
   private: privateJa,
   quote: quoteJa,
+  files: filesJa,
   conversation: conversationJa,
 
   cameHere: (name, way, took) =>

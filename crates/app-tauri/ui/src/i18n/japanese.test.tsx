@@ -155,7 +155,7 @@ const SCREENS: [string, Partial<Scene>, Step?][] = [
   ["a new key", PRIVATE, ofTopic(/鍵/)],
   ["leaving a private topic", PRIVATE, ofTopic(/から退出/)],
   ["a window without topics", { isEmpty: true }],
-  ...[0, 1, 2, 3, 4, 5, 6, 7, 8].map((group): [string, Partial<Scene>, Step] => [
+  ...[0, 1, 2, 3, 4, 5, 6, 7, 8, 9].map((group): [string, Partial<Scene>, Step] => [
     `group ${String(group)} of the settings`,
     {},
     settings(group),

@@ -103,6 +103,7 @@ export type BackupLacks = {
 
 /** A backup that was made and read back. */
 export type BackupView = {
+  files?: BackupFilesView;
   /** Where it is. */
   file: string;
   /** How large it is. */
@@ -159,7 +160,7 @@ export type BookmarkView = {
 export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "knows_nobody" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
 
 /** What to read again after a change on any device of this person. */
-export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence";
+export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence" | "photos";
 
 /** Something that a node needs. */
 export type CheckName = "node" | "database" | "keyring" | "clock" | "DHT" | "LAN" | "UDP" | "port" | "relay" | "pkarr_relay" | "members" | "private_topics";
@@ -494,6 +495,7 @@ export type EntryQuery = {
 
 /** A write to an entry. */
 export type EntryView = {
+  file?: FileView;
   /** The key. */
   key: EntryKey;
   /** What was written, if that is a text; neither this nor the next for a deletion. */
@@ -840,6 +842,7 @@ export type FoundBy = "ticket" | "known" | "mdns" | "dht" | "manual" | "bootstra
 
 /** A post that a search found. */
 export type FoundView = {
+  files?: Array<FileView>;
   /** In which topic. */
   topic: TopicName;
   /** The id of that topic. */
@@ -1334,6 +1337,10 @@ export type NodeEvent = {
     standing: Standing;
   }
   | {
+    "type": "file";
+    file: FileProgress;
+  }
+  | {
     "type": "operation";
     /** Its state. */
     operation: OperationView;
@@ -1354,6 +1361,7 @@ export type NotifyLevel = "all" | "mine" | "none";
 
 /** What an opened backup holds. */
 export type OpenedBackupView = {
+  files?: BackupFilesView;
   /** Whose profile it is. */
   author: AuthorView;
   /** When the backup was made. */
@@ -1571,6 +1579,7 @@ export type PostState = {
 
 /** A post as a reader sees it. */
 export type PostView = {
+  files?: Array<FileView>;
   /** The event. */
   event: SignedEvent;
   /** Author. */
@@ -1961,6 +1970,9 @@ export type SentView = {
 
 /** Only what is to be changed. */
 export type SettingsChange = {
+  files_fetch?: FetchSetting;
+  files_carry?: boolean;
+  files_bytes_max?: number;
   theme?: Theme;
   language?: Language;
   notifications?: boolean;
@@ -1982,6 +1994,9 @@ export type SettingsChange = {
 
 /** What the window shows of all settings. */
 export type SettingsView = {
+  files_fetch: FetchSetting;
+  files_carry: boolean;
+  files_bytes_max: number;
   /**
    * Which help from strangers the node uses. This and the next five are kept in the
    * configuration, and act at the next start of the node.
@@ -2369,7 +2384,34 @@ export type Words = {
 };
 
 /** What the window may ask; every one may fail with an `AppError`. */
+export type FileId = string;
+export type MediaKind = "picture" | "video" | "audio" | "pdf" | "text" | "other";
+export type NoPicture = "format" | "heic" | "too_large" | "damaged";
+export type FileState = "here" | "partly" | "nobody" | "relayed" | "no_room" | "evicted" | "forgotten" | "absent";
+export type Availability = { state: FileState; have: number; is_wanted: boolean; providers: number; held_by: number; is_kept: boolean };
+export type FileProgress = { id: FileId; state: FileState; have: number; is_wanted: boolean; providers: number; held_by: number; is_kept: boolean };
+export type FileView = { n: number; id: FileId; url: string; name: string; type: string; kind: MediaKind; size: number; width: number | null; height: number | null; blurhash: string | null; alt: string | null; state: FileState; have: number; is_wanted: boolean; providers: number; held_by: number; is_kept: boolean };
+export type FileDetails = { file: FileView; holders: Array<AuthorView> };
+export type FileUsage = { files: number; bytes: number; own_bytes: number; kept_bytes: number; preview_bytes: number; ceiling_bytes: number | null; only_here: number };
+export type ForgottenView = { id: FileId; name: string; at: string };
+export type TopicFile = { topic_id: TopicId; file: FileId };
+export type PhotosView = { people: Array<{ author: AuthorId; photo: TopicFile }>; topics: Array<{ topic_id: TopicId; photo: TopicFile }> };
+export type DraftFile = { n: number; name: string; size: number; kind: MediaKind; no_picture: NoPicture | null; has_location: boolean; preview: string | null; no_picture_words: Words | null };
+export type Attached = { added: Array<DraftFile>; refused: Array<{ name: string; error: AppError }>; left_out: number };
+export type FileChoice = { n: number; alt: string | null; original: boolean; with_location: boolean };
+export type FetchSetting = "auto" | "all" | "asked";
+export type FileTotal = { count: number; bytes: number };
+export type BackupFilesView = { included: FileTotal; left_out: FileTotal; missing: FileTotal };
+
 export type Commands = {
+  attach_chosen: { args: { title: string; room: number }; result: Attached };
+  attach_dropped: { args: { room: number }; result: Attached };
+  paste_picture: { args: { room: number; bytes: Array<number> | null }; result: Attached };
+  detach: { args: { n: number }; result: null };
+  post_files: { args: { topic: TopicRef; text: string; reply_to: EventId | null; files: Array<FileChoice> }; result: PostView };
+  open_file: { args: { topic: TopicRef; file: FileId }; result: null };
+  save_file: { args: { topic: TopicRef; file: FileId; title: string }; result: boolean };
+  choose_photo: { args: { topic: TopicRef | null; title: string }; result: boolean };
   /** Becomes the person on another device, by its ticket, at the first start. */
   accept_pairing: { args: { ticket: string }; result: AppState };
   /** The last backup, and a place for the next one. */
@@ -2461,6 +2503,19 @@ export type Channels = {
 
 /** The methods that the command `request` takes. */
 export type Requests = {
+  "file.list": { args: { topic: TopicRef; limit: number; before: EventId | null }; result: Array<PostView> };
+  "file.show": { args: { topic: TopicRef; file: FileId }; result: FileDetails };
+  "file.look": { args: { topic: TopicRef; files: Array<FileId> }; result: Array<FileProgress> };
+  "file.fetch": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
+  "file.stop": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
+  "file.keep": { args: { topic: TopicRef; file: FileId; is_kept: boolean }; result: FileProgress };
+  "file.forget": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
+  "file.forget_author": { args: { author: AuthorId }; result: number };
+  "file.forgotten": { args: Record<string, never>; result: Array<ForgottenView> };
+  "file.unforget": { args: { file: FileId }; result: boolean };
+  "file.usage": { args: Record<string, never>; result: FileUsage };
+  "photo.list": { args: Record<string, never>; result: PhotosView };
+  "photo.remove": { args: { topic: TopicRef | null }; result: null };
   /** What a backup that was made at this time lacks. */
   "backup.lacks": { args: { since: UnixMs }; result: BackupLacks };
   /** Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters. */
@@ -2661,6 +2716,19 @@ export type Requests = {
 };
 
 export const METHODS: readonly string[] = [
+  "file.list",
+  "file.show",
+  "file.look",
+  "file.fetch",
+  "file.stop",
+  "file.keep",
+  "file.forget",
+  "file.forget_author",
+  "file.forgotten",
+  "file.unforget",
+  "file.usage",
+  "photo.list",
+  "photo.remove",
   "backup.lacks",
   "backup.start",
   "bookmark.add",

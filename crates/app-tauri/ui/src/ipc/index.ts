@@ -8,6 +8,8 @@ import type {
   DeviceKind,
   EntryForm,
   EntryQuery,
+  FileChoice,
+  FileId,
   FindQuery,
   InboxQuery,
   Loss,
@@ -50,6 +52,7 @@ async function call<K extends CommandName>(name: K, args: Args<K>): Promise<Resu
 }
 
 export const subscribe = (onBatch: (batch: NewsBatch) => void) => transport.subscribe(onBatch);
+export const pictureUrl: Transport["pictureUrl"] = (...args) => transport.pictureUrl(...args);
 
 /** Requests name a topic by its id: two topics may share a name, and a name may change. */
 const ref = (topic: TopicId) => `id:${topic}`;
@@ -140,6 +143,44 @@ export const entryHistory = (topic: TopicId, key: string, limit: number) =>
   call("kv.history", { topic: ref(topic), key, limit });
 export const writeEntries = (topic: TopicId, writes: EntryForm[]) =>
   call("kv.write", { topic: ref(topic), writes });
+export const attachChosen = (title: string, room: number) => call("attach_chosen", { title, room });
+export const attachDropped = (room: number) => call("attach_dropped", { room });
+export const pastePicture = (room: number, bytes: number[] | null) =>
+  call("paste_picture", { room, bytes });
+export const detach = (n: number) => call("detach", { n });
+export const postFiles = (
+  topic: TopicId,
+  text: string,
+  reply_to: string | null,
+  files: FileChoice[],
+) => call("post_files", { topic: ref(topic), text, reply_to, files });
+export const postsWithFiles = (topic: TopicId, limit: number, before: string | null) =>
+  call("file.list", { topic: ref(topic), limit, before });
+export const fileDetails = (topic: TopicId, file: FileId) =>
+  call("file.show", { topic: ref(topic), file });
+export const lookAtFiles = (topic: TopicId, files: FileId[]) =>
+  call("file.look", { topic: ref(topic), files });
+export const fetchFile = (topic: TopicId, file: FileId) =>
+  call("file.fetch", { topic: ref(topic), file });
+export const stopFile = (topic: TopicId, file: FileId) =>
+  call("file.stop", { topic: ref(topic), file });
+export const keepFile = (topic: TopicId, file: FileId, is_kept: boolean) =>
+  call("file.keep", { topic: ref(topic), file, is_kept });
+export const forgetFile = (topic: TopicId, file: FileId) =>
+  call("file.forget", { topic: ref(topic), file });
+export const forgetFilesOf = (author: string) => call("file.forget_author", { author });
+export const forgottenFiles = () => call("file.forgotten", {});
+export const unforgetFile = (file: FileId) => call("file.unforget", { file });
+export const fileUsage = () => call("file.usage", {});
+export const openFile = (topic: TopicId, file: FileId) =>
+  call("open_file", { topic: ref(topic), file });
+export const saveFile = (topic: TopicId, file: FileId, title: string) =>
+  call("save_file", { topic: ref(topic), file, title });
+export const photos = () => call("photo.list", {});
+export const choosePhoto = (topic: TopicId | null, title: string) =>
+  call("choose_photo", { topic: refOrAll(topic), title });
+export const removePhoto = (topic: TopicId | null) =>
+  call("photo.remove", { topic: refOrAll(topic) });
 export const markRead = (topic: TopicId, up_to: string) =>
   call("mark_read", { topic: ref(topic), up_to });
 export const mute = (author: string) => call("mute", { author });

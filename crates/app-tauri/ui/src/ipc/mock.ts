@@ -2,6 +2,7 @@
 // part of what is built for the window; a test looks for it there.
 import type { NewsBatch } from "./bindings";
 import { answersOf } from "./mock/commands";
+import { drawingOf } from "./mock/drawings";
 import { topicId } from "./mock/ids";
 import {
   MockFailure,
@@ -83,6 +84,7 @@ export function newMock(change: Partial<Scene> = {}): Mock {
       listeners.add(onBatch);
       return Promise.resolve(() => listeners.delete(onBatch));
     },
+    pictureUrl: (_topic, file) => drawingOf(file),
   };
   return {
     transport,

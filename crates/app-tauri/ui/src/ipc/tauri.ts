@@ -27,4 +27,10 @@ export const tauri: Transport = {
       isOpen = false;
     };
   },
+  pictureUrl: (topic, file, side) => {
+    // WebView2 on Windows has no schemes of its own.
+    const isWindows = window.location.hostname === "tauri.localhost";
+    const origin = isWindows ? "http://picture.localhost" : "picture://localhost";
+    return `${origin}/${topic}/${file}/${String(side)}`;
+  },
 };

@@ -1,5 +1,5 @@
 // What a back end must be able to do. Owns no state; Tauri and the mock both have this shape.
-import type { AppError, Commands, NewsBatch, Requests } from "./bindings";
+import type { AppError, Commands, FileId, NewsBatch, Requests, TopicId } from "./bindings";
 
 export type Calls = Omit<Commands, "request"> & Requests;
 
@@ -11,6 +11,8 @@ export type Transport = {
   call: <K extends CommandName>(name: K, args: Args<K>) => Promise<Result<K>>;
   /** Calls back with every batch until the window ends or the returned function is called. */
   subscribe: (onBatch: (batch: NewsBatch) => void) => Promise<() => void>;
+  /** The address of a picture that is here, as Rust has encoded it anew with at most this many pixels a side. */
+  pictureUrl: (topic: TopicId, file: FileId, side: 640 | 2048) => string;
 };
 
 /** Whatever was thrown, as the error that the window shows. */

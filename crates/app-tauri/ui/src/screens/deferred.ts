@@ -42,5 +42,6 @@ export const Overlays = deferred((screens) => screens.Overlays);
 export const SearchView = deferred((screens) => screens.SearchView);
 export const SettingsView = deferred((screens) => screens.SettingsView);
 export const ThreadView = deferred((screens) => screens.ThreadView);
+export const Tiles = deferred((screens) => screens.Tiles);
 export const TopicPanel = deferred((screens) => screens.TopicPanel);
 export const WaitingView = deferred((screens) => screens.WaitingView);

@@ -4,6 +4,7 @@ export { AdvicePanel } from "./connection/AdvicePanel";
 export { ConnectionView } from "./connection/ConnectionView";
 export { EntriesView } from "./entries/EntriesView";
 export { EntryPanel } from "./entries/EntryPanel";
+export { Tiles } from "./files/Tiles";
 export { HomeView } from "./home/HomeView";
 export { InboxPanel } from "./inbox/InboxPanel";
 export { Overlays } from "./overlays/Overlays";

@@ -6,8 +6,11 @@ import type { Text } from "../i18n/en";
 import { ownAuthor, useApp } from "./app";
 import { useBookmarks } from "./bookmarks";
 import { showCopies } from "./copies";
+import { forgetFilesOf } from "./files";
+import { useGallery } from "./gallery";
 import { useHome } from "./home";
 import { useInbox } from "./inbox";
+import { usePhotos } from "./photos";
 import { useRoster } from "./roster";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
@@ -49,6 +52,7 @@ export async function muteAuthor(author: AuthorView): Promise<void> {
         label: (t) => t.undo,
         run: () => void setMuted(author, false),
       },
+      offer: { label: (t) => t.files.forgetTheirs, run: () => void forgetFilesOf(author) },
     });
   }
 }
@@ -78,6 +82,8 @@ async function reread(): Promise<void> {
   for (const one of [...opened]) forget(one);
   useInbox.setState({ items: [], isLoaded: false });
   useInbox.getState().refresh();
+  useGallery.getState().reload();
+  usePhotos.getState().refresh();
   if (screen === "bookmarks") useBookmarks.getState().refresh();
   await Promise.all([
     topic === null ? undefined : open(topic, 0, null),

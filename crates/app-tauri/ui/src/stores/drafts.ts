@@ -4,6 +4,14 @@
 import { create } from "zustand";
 import * as ipc from "../ipc";
 import type { AppError, PostView, Secret, TopicId } from "../ipc/bindings";
+import {
+  attachmentsOf,
+  choiceOf,
+  release,
+  setAttachments,
+  useAttachments,
+  type Attachment,
+} from "./attachments";
 import { noNews } from "./news-parts";
 import { enqueue } from "./outbox";
 import { isStrings, isTexts, keep, kept } from "./storage";
@@ -20,6 +28,7 @@ type ByDraft<T> = Readonly<Record<string, T>>;
 /** An object, because two posts may have the same text. */
 type Unsent = {
   text: string;
+  files: readonly Attachment[];
   replyTo: string | null;
   /** What the composer showed as the post that this one replies to. */
   target: PostView | undefined;
@@ -86,7 +95,7 @@ function withText(texts: ByDraft<string>, key: string, text: string): ByDraft<st
 
 /** The unsent posts, each on its own line, and then what was typed since. */
 const rejoined = (unsent: readonly Unsent[], typed = ""): string =>
-  [...unsent.map(({ text }) => text), ...(typed === "" ? [] : [typed])].join("\n");
+  [...unsent.map(({ text }) => text), typed].filter((text) => text !== "").join("\n");
 
 export const useDrafts = create<DraftStore>((set, get) => {
   const unsentOf = (key: string) => get().unsent[key] ?? [];
@@ -102,6 +111,7 @@ export const useDrafts = create<DraftStore>((set, get) => {
   const restore = (place: Place, posts: readonly Unsent[]) => {
     const key = draftKey(place);
     get().write(place, rejoined(posts, get().texts[key]));
+    setAttachments(key, [...posts.flatMap(({ files }) => files), ...attachmentsOf(key)]);
     const target = posts[0]?.target;
     if (target !== undefined) get().setTarget(place, target);
   };
@@ -114,11 +124,13 @@ export const useDrafts = create<DraftStore>((set, get) => {
     setUnsent(key, [...unsentOf(key), unsent]);
     return enqueue(async () => {
       if (!unsentOf(key).includes(unsent)) return null;
-      const { text } = unsent;
+      const { text, replyTo, files } = unsent;
       try {
         const secret = await ipc.findSecret(text.replace(unsent.allowed, ""));
         if (secret === null) {
-          const post = await ipc.post(place.topic, text, unsent.replyTo);
+          const post = await (files.length === 0
+            ? ipc.post(place.topic, text, replyTo)
+            : ipc.postFiles(place.topic, text, replyTo, files.map(choiceOf)));
           setUnsent(key, unsentOf(key).slice(1));
           markUnsaved(key);
           show(place.topic, post);
@@ -189,10 +201,12 @@ export const useDrafts = create<DraftStore>((set, get) => {
       const key = draftKey(place);
       const { texts, targets, questions, allowed } = get();
       const text = texts[key] ?? "";
-      if (text.trim() === "") return null;
+      const files = attachmentsOf(key);
+      if (text.trim() === "" && files.length === 0) return null;
       const target = targets[key];
       const sent = send(place, {
         text,
+        files,
         replyTo: target?.event.id ?? replyTo,
         target,
         allowed: allowed[key] ?? "",
@@ -203,6 +217,7 @@ export const useDrafts = create<DraftStore>((set, get) => {
         allowed: without(allowed, key),
       });
       get().write(place, "");
+      setAttachments(key, []);
       return sent;
     },
     retry: async (place) => {
@@ -217,6 +232,14 @@ export const useDrafts = create<DraftStore>((set, get) => {
       const others = <T>(all: ByDraft<T>) =>
         Object.fromEntries(Object.entries(all).filter(([key]) => isOther(key)));
       const { texts, targets, refused, unsaved } = get();
+      for (const key of Object.keys({ ...useAttachments.getState().files, ...refused })) {
+        if (isOther(key)) continue;
+        release([
+          ...attachmentsOf(key),
+          ...(refused[key]?.posts ?? []).flatMap(({ files }) => files),
+        ]);
+        setAttachments(key, []);
+      }
       set({
         texts: others(texts),
         targets: others(targets),

@@ -1,5 +1,12 @@
 // Sorts a batch of events by topic and kind, so that every store can apply it in one update. Pure.
-import type { AuthorView, EntryView, NewsBatch, PostState, PostView } from "../ipc/bindings";
+import type {
+  AuthorView,
+  EntryView,
+  FileProgress,
+  NewsBatch,
+  PostState,
+  PostView,
+} from "../ipc/bindings";
 
 export type TopicNews = {
   posts: PostView[];
@@ -7,6 +14,8 @@ export type TopicNews = {
   entries: EntryView[];
   states: Map<string, PostState>;
   changed: Set<string>;
+  /** The latest state of each file that changed. */
+  files: Map<string, FileProgress>;
   /** Somebody came or went, which changes how many people should have a post. */
   hasOtherMembers: boolean;
   authors: Map<string, AuthorView>;
@@ -37,6 +46,8 @@ export type NewsParts = {
   touchesNames: boolean;
   /** Whether somebody came online, went away, or began or stopped to type. */
   touchesPresence: boolean;
+  /** Whether the photo of a person or a topic changed. */
+  touchesPhotos: boolean;
 };
 
 /** The delivery of a post that was written on this device just now. */
@@ -47,6 +58,7 @@ export const noNews = (): TopicNews => ({
   entries: [],
   states: new Map(),
   changed: new Set(),
+  files: new Map(),
   hasOtherMembers: false,
   authors: new Map(),
 });
@@ -66,6 +78,7 @@ export function partsOf(batch: NewsBatch): NewsParts {
     touchesMembers: false,
     touchesNames: false,
     touchesPresence: false,
+    touchesPhotos: false,
     touchesRequests: false,
   };
   const of = (topic: string): TopicNews => {
@@ -77,6 +90,7 @@ export function partsOf(batch: NewsBatch): NewsParts {
     return news;
   };
   for (const event of batch.events) {
+    if (event.changed === "photos") parts.touchesPhotos = true;
     if (event.topic_id === null) {
       if (event.type === "resync") parts.resync.add(null);
       if (event.changed === "inbox") parts.touchesInbox = parts.touchesRequests = true;
@@ -102,6 +116,9 @@ export function partsOf(batch: NewsBatch): NewsParts {
         break;
       case "post_changed":
         of(event.topic_id).changed.add(event.id);
+        break;
+      case "file":
+        of(event.topic_id).files.set(event.file.id, event.file);
         break;
       case "profile":
         of(event.topic_id).authors.set(event.author.pubkey, event.author);

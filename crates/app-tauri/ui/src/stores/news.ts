@@ -10,6 +10,8 @@ import { useDevices } from "./devices";
 import { saveDrafts } from "./drafts";
 import { useEntries } from "./entries";
 import { useEntry } from "./entry";
+import { applyProgress, refreshFiles } from "./files";
+import { useGallery } from "./gallery";
 import { useHasEntries } from "./has-entries";
 import { useHome } from "./home";
 import { countNew, useInbox } from "./inbox";
@@ -20,6 +22,7 @@ import { useMembers } from "./members";
 import { lookForMentions, useMentions } from "./mentions";
 import { migrateNamesToIds } from "./migration";
 import { partsOf, type NewsParts, type TopicNews } from "./news-parts";
+import { usePhotos } from "./photos";
 import { showPostById } from "./places";
 import { loadPreferences } from "./preferences";
 import { applyOperations } from "./operations";
@@ -27,7 +30,7 @@ import { usePresence } from "./presence";
 import { useRequests } from "./requests";
 import { useRoster } from "./roster";
 import { showWaitingInvite } from "./secrets";
-import { collectStale } from "./stale";
+import { collectStale, hasOtherHolders } from "./stale";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 import { useToasts } from "./toasts";
@@ -81,6 +84,7 @@ export async function begin(
   useMembers.getState().refresh();
   useContacts.getState().refresh();
   usePresence.getState().refresh();
+  usePhotos.getState().refresh();
   // The status, from which these topics come, lacks their last posts.
   if (topics.some(isConversation)) useTopics.getState().refresh();
   const firstPosts = useTimeline.getState().readAhead();
@@ -133,9 +137,11 @@ export function applyBatch(batch: NewsBatch): void {
   useHome.getState().apply(parts.byTopic);
   useEntries.getState().apply(parts.byTopic);
   useEntry.getState().apply(parts.byTopic);
+  useGallery.getState().apply(parts.byTopic);
   let touchesInbox = parts.touchesInbox || parts.resync.size > 0;
   let touchesPosts = parts.resync.size > 0;
   for (const [topic, news] of parts.byTopic) {
+    applyProgress(topic, [...news.files.values()]);
     collectStale(topic, news);
     if (touchesLastPost(topic, news)) useTopics.getState().refresh();
     if (news.entries.length > 0) useHasEntries.getState().note(topic);
@@ -180,14 +186,19 @@ function refreshPeople(parts: NewsParts): void {
     refresh();
     useTopics.getState().refresh();
   }
+  if (parts.touchesPhotos || isLost || parts.touchesMembers || parts.touchesLeft) {
+    usePhotos.getState().refresh();
+  }
   if (isRenamed) useRoster.getState().refresh();
   if (parts.touchesPresence || isLost) usePresence.getState().refresh();
 }
 
 /** Whether the post in the topic's row of the list was edited, deleted or confirmed. */
-function touchesLastPost(topic: string, { changed, states }: TopicNews): boolean {
-  const id = useTopics.getState().topics.find((one) => one.id === topic)?.last_post?.event.id;
-  return id !== undefined && (changed.has(id) || states.has(id));
+function touchesLastPost(topic: string, news: TopicNews): boolean {
+  const last = useTopics.getState().topics.find((one) => one.id === topic)?.last_post;
+  if (last === undefined) return false;
+  const { id } = last.event;
+  return news.changed.has(id) || news.states.has(id) || hasOtherHolders(last, news);
 }
 
 /** Reads again all that is shown: what happened was not told for a while. */
@@ -197,6 +208,7 @@ export async function readAllAgain(): Promise<void> {
   useRoster.getState().refresh();
   useContacts.getState().refresh();
   usePresence.getState().refresh();
+  usePhotos.getState().refresh();
   await resync();
 }
 
@@ -229,6 +241,8 @@ async function resync(): Promise<void> {
         useToasts.getState().show({ kind: "trying", text: (t) => t.manyAtOnce, key: "many" });
       }
     }
+    refreshFiles();
+    if (asked.has(null) || asked.has(useGallery.getState().topic)) useGallery.getState().reload();
     await useThread.getState().reload();
     if (useView.getState().screen === "home") await useHome.getState().open();
     for (const topic of asked.has(null) ? [null] : asked) {

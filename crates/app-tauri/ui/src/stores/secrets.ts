@@ -4,6 +4,7 @@ import { create } from "zustand";
 import type { Text } from "../i18n/en";
 import * as ipc from "../ipc";
 import type { AppError, Secret } from "../ipc/bindings";
+import { activeComposer, attachDropped } from "./attachments";
 import { useToasts } from "./toasts";
 import { useTopics } from "./topics";
 import { useView, whenNoDialogIsOpen } from "./view";
@@ -63,13 +64,14 @@ export async function showWaitingInvite(): Promise<void> {
 async function takeDropped(): Promise<void> {
   try {
     const dropped = await ipc.takeDropped();
-    if (dropped === null) return;
-    if (dropped.secret === null) {
-      fail((t) => t.private.add.fileError);
+    const { overlay, setOverlay } = useView.getState();
+    if (dropped?.secret == null) {
+      const draft = overlay === null ? activeComposer() : undefined;
+      if (draft !== undefined) await attachDropped(draft);
+      else if (dropped !== null) fail((t) => t.private.add.fileError);
       return;
     }
     // The join dialog asks for this very file.
-    const { overlay, setOverlay } = useView.getState();
     if (dropped.secret === "ticket" && overlay?.kind === "join") setOverlay(null);
     await receiveSecret(dropped.secret, dropped.ticket ?? "");
   } catch (thrown) {

@@ -25,10 +25,15 @@ function heldIn(topic: string): PostView[] {
   ];
 }
 
+/** Whether the mark of an own post may have changed with who has its files. */
+export const hasOtherHolders = ({ delivery, files = [] }: PostView, news: TopicNews): boolean =>
+  delivery !== undefined &&
+  files.some(({ id, held_by }) => (news.files.get(id)?.held_by ?? held_by) !== held_by);
+
 /** Call it after the stores have applied the news. */
 export function collectStale(topic: string, news: TopicNews): void {
-  const { changed, states, hasOtherMembers } = news;
-  if (changed.size + states.size + news.posts.length === 0 && !hasOtherMembers) return;
+  const { changed, states, files, hasOtherMembers } = news;
+  if (changed.size + states.size + files.size + news.posts.length === 0 && !hasOtherMembers) return;
   const arrived = new Set(news.posts.map((post) => post.event.id));
   const isStale = ({ event: { id }, reply, quote, delivery }: PostView) =>
     changed.has(id) ||
@@ -37,7 +42,7 @@ export function collectStale(topic: string, news: TopicNews): void {
     (reply !== null &&
       (arrived.has(id) || arrived.has(reply.parent) || changed.has(reply.parent))) ||
     (delivery !== undefined && (hasOtherMembers || arrived.has(id)));
-  const stale = heldIn(topic).filter(isStale);
+  const stale = heldIn(topic).filter((post) => isStale(post) || hasOtherHolders(post, news));
   if (stale.length === 0) return;
   const waiting = useStale.getState();
   if (Object.keys(waiting).length === 0) setTimeout(readCollected, COLLECT_MS);

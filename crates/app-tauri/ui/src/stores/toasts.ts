@@ -8,20 +8,24 @@ const TOASTS_MAX = 3;
 const PLAIN_MS = 6000;
 const ACTION_MS = 10_000;
 
+type Action = { label: (t: Text) => string; run: () => void };
+
 export type Toast = {
   id: number;
   kind: "done" | "trying" | "deleting" | "error";
   text: (t: Text) => string;
   /** Toasts of one key replace each other. */
   key: string | null;
-  action: { label: (t: Text) => string; run: () => void } | null;
+  action: Action | null;
+  /** A further step that the user may want to take. */
+  offer: Action | null;
   /** Null: stays until it is closed. */
   lifeMs: number | null;
   error: AppError | null;
 };
 
 type NewToast = Pick<Toast, "kind" | "text"> &
-  Partial<Pick<Toast, "key" | "action" | "lifeMs" | "error">>;
+  Partial<Pick<Toast, "key" | "action" | "offer" | "lifeMs" | "error">>;
 
 type ToastStore = {
   toasts: readonly Toast[];
@@ -43,6 +47,7 @@ export const useToasts = create<ToastStore>((set, get) => ({
       text: toast.text,
       key: toast.key ?? null,
       action,
+      offer: toast.offer ?? null,
       lifeMs: toast.lifeMs ?? life,
       error: toast.error ?? null,
     };

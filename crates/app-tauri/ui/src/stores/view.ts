@@ -1,9 +1,11 @@
 // What is on screen: topic, tab, panel, thread, search, overlay. Owns no data of these.
 import { create } from "zustand";
+import type { PostFile } from "../domain/files";
 import type {
   AppError,
   AuthorView,
   EntryView,
+  FileView,
   TicketPreview,
   InviteView,
   PostView,
@@ -22,6 +24,7 @@ export type SettingsGroup =
   | "appearance"
   | "language"
   | "notifications"
+  | "files"
   | "about";
 /** How a topic comes into the list: by its name, newly made, or by an invite. */
 export type Adding = "public" | "private" | "invite";
@@ -63,6 +66,9 @@ export type Overlay =
   | { kind: "removed"; topic: TopicId; id: string; invites: readonly InviteView[] }
   /** A post that is to be shown again. */
   | { kind: "quote"; topic: TopicId; post: PostView; unsent?: UnsentQuote }
+  /** The large view, and what its arrows go through. */
+  | { kind: "picture"; topic: TopicId; first: PostFile; walks: "post" | "gallery" }
+  | { kind: "forget-file"; topic: TopicId; file: FileView }
   /** The card of a person. */
   | { kind: "person"; author: AuthorView }
   /** A web address that a post names, before it is opened. */

@@ -4,7 +4,7 @@ import { render, screen, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { App } from "../App";
 import { connect } from "../ipc";
-import { newMock, topicId, type Mock, type Scene } from "../ipc/mock";
+import { newMock, topicId, type Mock, type Scene, type World } from "../ipc/mock";
 import { addFamily, FAMILY } from "../ipc/mock/family";
 import { withIds, type WorldEvent } from "../ipc/mock/world";
 import type { CommandName } from "../ipc/transport";
@@ -97,9 +97,14 @@ export async function openMeshLab() {
 }
 
 /** The window with the topics and talks of the family, at the topic with this key. */
-export async function openFamily(key = FAMILY, scene: Partial<Scene> = {}) {
+export async function openFamily(
+  key = FAMILY,
+  scene: Partial<Scene> = {},
+  prepare?: (world: World) => void,
+) {
   const mock = freshMock(scene);
   addFamily(mock.world);
+  prepare?.(mock.world);
   keep("topic", topicId(key));
   const user = userEvent.setup();
   void useApp.getState().start();

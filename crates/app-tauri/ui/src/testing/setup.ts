@@ -93,13 +93,29 @@ class NoResizes {
   }
 }
 
+/** Whatever is in the page is in view. */
+class AllInView {
+  constructor(private readonly tell: (entries: Partial<IntersectionObserverEntry>[]) => void) {}
+  observe(target: Element): void {
+    this.tell([{ target, isIntersecting: true }]);
+  }
+  unobserve(): void {
+    // Each element is told once.
+  }
+}
+
 // That of jsdom keeps no marks.
 Object.defineProperty(window, "performance", {
   value: performance,
   configurable: true,
   writable: true,
 });
-Object.assign(window, { ResizeObserver: NoResizes, innerWidth: 1280, innerHeight: 800 });
+Object.assign(window, {
+  ResizeObserver: NoResizes,
+  IntersectionObserver: AllInView,
+  innerWidth: 1280,
+  innerHeight: 800,
+});
 Element.prototype.scrollTo = function scrollTo(this: Element, to?: ScrollToOptions | number): void {
   if (typeof to !== "object" || to.top === undefined) return;
   this.scrollTop = Math.max(0, Math.min(to.top, this.scrollHeight - this.clientHeight));

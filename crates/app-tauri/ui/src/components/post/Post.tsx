@@ -1,7 +1,16 @@
 // One post, as a row or as a bubble: who, when, what, and what became of it. Knows nothing of the list
 // around it.
-import { memo, useRef, useState, type KeyboardEvent, type MouseEvent } from "react";
+import {
+  memo,
+  useRef,
+  useState,
+  type CSSProperties,
+  type KeyboardEvent,
+  type MouseEvent,
+} from "react";
 import { Bookmark, MessagesSquare } from "lucide-react";
+import { deliveryOf } from "../../domain/delivery";
+import { boxOf, filesOf, isPicture } from "../../domain/files";
 import { isolated, nameOf } from "../../domain/names";
 import { parentFrom, textOf, writtenAt } from "../../domain/post";
 import { contentFor } from "../../domain/reactions";
@@ -17,6 +26,7 @@ import { useSettings } from "../../stores/settings";
 import { useIsReadOnly } from "../../stores/topics";
 import { Avatar } from "../Avatar";
 import { ContextMenu, pointOf, type Point } from "../ContextMenu";
+import { openPicture } from "../files/PostFiles";
 import { isSelectedByKeys, isTyping } from "../focus";
 import { Name } from "../Name";
 import { deliveryWords } from "../signs/DeliveryMark";
@@ -98,7 +108,7 @@ export const Post = memo(function Post(props: PostProps) {
   const isOwn = pubkey === own.pubkey;
   const isDeleted = post.deleted_at !== null;
   const isBubble = look !== "row";
-  const delivery = isDeleted ? undefined : post.delivery;
+  const delivery = isDeleted ? undefined : deliveryOf(post);
   const hasReplies = post.replies.count > 0 && look !== "talk";
   const classes = {
     post: true,
@@ -135,6 +145,12 @@ export const Post = memo(function Post(props: PostProps) {
   };
   const items = (under: Under) => itemsOf({ topic, post, isOwn, isReadOnly }, wishes, under, t);
   const onKeyDown = (event: KeyboardEvent) => {
+    const picture = filesOf(post).find(isPicture);
+    if (event.key === "Enter" && event.target === event.currentTarget && picture !== undefined) {
+      event.preventDefault();
+      event.stopPropagation();
+      openPicture(topic, post, picture);
+    }
     if (event.key !== "i" || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.target !== event.currentTarget || delivery === undefined) return;
     if (!isSelectedByKeys() || !useSettings.getState().settings.single_keys) return;
@@ -150,7 +166,9 @@ export const Post = memo(function Post(props: PostProps) {
     event.preventDefault();
     const marked = window.getSelection()?.toString().trim() ?? "";
     const address = target.closest("[data-address]")?.getAttribute("data-address") ?? "";
-    if (!isDeleted) setMenu({ at: pointOf(event), under: { marked, address } });
+    const n = Number(target.closest("[data-file]")?.getAttribute("data-file"));
+    const file = filesOf(post).find((one) => one.n === n) ?? null;
+    if (!isDeleted) setMenu({ at: pointOf(event), under: { marked, address, file } });
   };
 
   const stamp = (
@@ -189,6 +207,8 @@ export const Post = memo(function Post(props: PostProps) {
         edit={edit}
         names={props.names}
         ownName={own.name}
+        isOwn={isOwn}
+        isBubble={isBubble}
         isFirstTextShown={isFirstTextShown}
       />
       {isStampBehind ? stamp : null}
@@ -252,7 +272,7 @@ export const Post = memo(function Post(props: PostProps) {
         {hasSide && !isContinued ? <Head {...props} stamp={isBubble ? null : stamp} /> : null}
         {isBubble ? (
           <div className="bubble-line">
-            <div className="bubble">{content}</div>
+            <div {...bubbleOf(post, edit !== null || isFirstTextShown)}>{content}</div>
             <div className="bubble-margin">
               {bookmark}
               {tools}
@@ -290,7 +310,7 @@ export const Post = memo(function Post(props: PostProps) {
       {receiptsAt === null || delivery === undefined ? null : (
         <Receipts
           topic={topic}
-          id={id}
+          post={post}
           delivery={delivery}
           anchor={receiptsAt}
           align={isBubble ? "end" : "start"}
@@ -302,6 +322,21 @@ export const Post = memo(function Post(props: PostProps) {
     </article>
   );
 });
+
+/** The least width of a bubble that has words beside its pictures. */
+const WORDS_PX = 240;
+
+/** The class and size of a bubble. Its pictures decide its width. */
+function bubbleOf(post: PostView, hasMore: boolean): { className: string; style?: CSSProperties } {
+  const files = filesOf(post);
+  const { width, height } = boxOf(files.filter(isPicture));
+  if (width === 0) return { className: "bubble" };
+  const isBare = !hasMore && textOf(post) === "" && post.quote === null && files.every(isPicture);
+  if (isBare) return { className: "bubble bubble-pictures bubble-bare", style: { width } };
+  if (width >= WORDS_PX) return { className: "bubble bubble-pictures", style: { width } };
+  const style = { width: WORDS_PX, "--pictures-height": `${String(height)}px` };
+  return { className: "bubble bubble-pictures bubble-widened", style };
+}
 
 function Face({ post, size }: { post: PostView; size: number }) {
   const t = useText();

@@ -1,10 +1,12 @@
-// What a post says: its text or the field that edits it, what it quotes, and its text before an edit.
+// What a post says: its text or the field that edits it, its files, what it quotes, and its text before an edit.
+import { filesOf } from "../../domain/files";
 import { langOf } from "../../domain/language";
 import { cleanText } from "../../domain/names";
 import { firstTextOf, textOf } from "../../domain/post";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
 import type { Edit } from "../../stores/edits";
+import { PostFiles } from "../files/PostFiles";
 import { EditField } from "./EditField";
 import { PostText } from "./PostText";
 import { QuoteBox, Reposted } from "./QuoteBox";
@@ -15,6 +17,9 @@ type PostContentProps = {
   edit: Edit | null;
   names: readonly string[];
   ownName: string | null;
+  isOwn: boolean;
+  /** In a bubble the files stand above the text. */
+  isBubble: boolean;
   isFirstTextShown: boolean;
 };
 
@@ -25,15 +30,21 @@ export function PostContent(props: PostContentProps) {
   if (post.deleted_at !== null) return <p className="post-deleted">{t.deleted}</p>;
   const text = textOf(post);
   const first = firstTextOf(post);
+  const files =
+    filesOf(post).length === 0 ? null : (
+      <PostFiles topic={props.topic} post={post} isOwn={props.isOwn} />
+    );
   return (
     <>
+      {props.isBubble ? files : null}
       {edit !== null ? (
         <EditField edit={edit} />
-      ) : text === "" && post.quote !== null ? (
+      ) : text === "" && files !== null ? null : text === "" && post.quote !== null ? (
         <Reposted />
       ) : (
         <PostText text={text} names={props.names} own={props.ownName} />
       )}
+      {props.isBubble ? null : files}
       {post.quote === null ? null : <QuoteBox topic={props.topic} quote={post.quote} />}
       {props.isFirstTextShown ? (
         <p className="post-before selectable" dir="auto" lang={langOf(first, language)}>

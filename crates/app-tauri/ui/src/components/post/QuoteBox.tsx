@@ -9,6 +9,7 @@ import type { PostView, QuoteView } from "../../ipc/bindings";
 import { showInPlace } from "../../stores/places";
 import { useTopics } from "../../stores/topics";
 import { Avatar } from "../Avatar";
+import { FilesLine } from "../files/PostFiles";
 import { Name } from "../Name";
 import { TopicName } from "../TopicName";
 import { AuthorKey } from "./AuthorKey";
@@ -74,6 +75,7 @@ export function Quoted({ topic, from, post, isFixed = false }: QuotedProps) {
       ) : (
         <span className="quote-text quote-gone">{t.deleted}</span>
       )}
+      <FilesLine post={post} />
     </>
   );
   if (isFixed || !isJoined || post.deleted_at !== null)

@@ -1,10 +1,11 @@
-// Lists who has an own post, and since when.
+// Lists who has an own post and its files, and since when.
 import { useEffect, useState } from "react";
+import { filesOf } from "../../domain/files";
 import { isolated, nameOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { DeliveryView, RecipientView } from "../../ipc/bindings";
+import type { DeliveryView, PostView, RecipientView } from "../../ipc/bindings";
 import { useHasNamesake } from "../../stores/contacts";
 import { useIsOnline } from "../../stores/presence";
 import { Avatar } from "../Avatar";
@@ -17,37 +18,57 @@ const NAMED_MAX = 3;
 
 type ReceiptsProps = {
   topic: string;
-  id: string;
+  post: PostView;
   delivery: DeliveryView;
   anchor: Element;
   align: "start" | "end";
   onClose: () => void;
 };
 
-export function Receipts({ topic, id, delivery, anchor, align, onClose }: ReceiptsProps) {
+/** A recipient has it with all its files. */
+type Holder = RecipientView & { hasTextOnly: boolean };
+
+async function holdersOf(topic: string, id: string, files: string[]): Promise<Holder[]> {
+  const [{ recipients }, ...details] = await Promise.all([
+    ipc.receipts(topic, id),
+    ...files.map((file) => ipc.fileDetails(topic, file)),
+  ]);
+  return recipients.map((one) => {
+    const hasFiles = details.every(({ holders }) =>
+      holders.some(({ pubkey }) => pubkey === one.author.pubkey),
+    );
+    return { ...one, has_it: one.has_it && hasFiles, hasTextOnly: one.has_it && !hasFiles };
+  });
+}
+
+export function Receipts({ topic, post, delivery, anchor, align, onClose }: ReceiptsProps) {
   const t = useText();
   const c = t.conversation;
   const { reach, confirmed, people } = delivery;
-  const [recipients, setRecipients] = useState<readonly RecipientView[] | "failed">([]);
+  const { id } = post.event;
+  const haveText = post.delivery?.confirmed;
+  // A string, because each read of the post makes a new array.
+  const files = filesOf(post)
+    .flatMap((file) => (file.state === "here" ? file.id : []))
+    .join(" ");
+  const [recipients, setRecipients] = useState<readonly Holder[] | "failed">([]);
   useEffect(() => {
     let isCurrent = true;
-    void ipc
-      .receipts(topic, id)
-      .then(
-        (receipts) => receipts.recipients,
-        () => "failed" as const,
-      )
+    void holdersOf(topic, id, files === "" ? [] : files.split(" "))
+      .catch(() => "failed" as const)
       .then((read) => {
         if (isCurrent) setRecipients(read);
       });
     return () => {
       isCurrent = false;
     };
-  }, [topic, id, confirmed, people]);
+  }, [topic, id, files, haveText, confirmed, people]);
 
   const listed = recipients === "failed" ? [] : recipients;
   const note = (): string | null => {
     if (recipients === "failed") return c.holdersUnknown;
+    if (reach !== post.delivery?.reach || listed.some((one) => one.hasTextOnly))
+      return t.files.lacksFiles;
     if (people === null) return reach === "waiting" ? c.whyWaiting.public : c.passedOn;
     if (people === 0) return c.nobodyElse;
     if (reach === "waiting") return c.whyWaiting[people === 1 ? "talk" : "private"];
@@ -76,8 +97,8 @@ export function Receipts({ topic, id, delivery, anchor, align, onClose }: Receip
   );
 }
 
-function Recipient({ recipient: { author, has_it, at } }: { recipient: RecipientView }) {
-  const c = useText().conversation;
+function Recipient({ recipient: { author, has_it, hasTextOnly, at } }: { recipient: Holder }) {
+  const { conversation: c, files } = useText();
   const language = useLanguage();
   const isOnline = useIsOnline(author.pubkey);
   const hasNamesake = useHasNamesake(author.pubkey);
@@ -88,7 +109,9 @@ function Recipient({ recipient: { author, has_it, at } }: { recipient: Recipient
       <Avatar pubkey={author.pubkey} size={20} />
       <Name author={author} />
       {hasNamesake ? <NameKey author={author} /> : null}
-      <span className="receipts-when">{has_it ? time : isOnline ? c.online : c.away}</span>
+      <span className="receipts-when">
+        {has_it ? time : hasTextOnly ? files.textOnly : isOnline ? c.online : c.away}
+      </span>
       <ReachSign reach={has_it ? "everybody" : "waiting"} label={has_it ? c.hasIt : c.waiting} />
     </li>
   );

@@ -18,7 +18,7 @@ export function ReplyQuote({ topic, parent, onJump }: ReplyQuoteProps) {
   const t = useText();
   const c = t.conversation;
   const language = useLanguage();
-  const source = parent?.line ?? "…";
+  const source = parent?.line === "" ? t.files.withoutText : (parent?.line ?? "…");
   const line = useMemo(() => oneLine(source), [source]);
   const author =
     parent?.author == null ? null : (

@@ -1,4 +1,5 @@
 // "edited", the time of a post, and the mark of who has it.
+import { deliveryOf } from "../../domain/delivery";
 import { writtenAt } from "../../domain/post";
 import { clock, fullTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -22,6 +23,7 @@ export function Stamp(props: StampProps) {
   const language = useLanguage();
   const at = writtenAt(post);
   const isDeleted = post.deleted_at !== null;
+  const delivery = deliveryOf(post);
   const time = (
     <time
       dateTime={new Date(at).toISOString()}
@@ -44,16 +46,16 @@ export function Stamp(props: StampProps) {
           {t.edited}
         </button>
       )}
-      {props.hasMark && !isDeleted && post.delivery !== undefined ? (
+      {props.hasMark && !isDeleted && delivery !== undefined ? (
         <button
           type="button"
           className="delivery"
-          data-state={post.delivery.reach}
+          data-state={delivery.reach}
           aria-haspopup="dialog"
           aria-expanded={props.areReceiptsShown}
           onClick={props.onReceipts}
         >
-          {time} <DeliveryMark delivery={post.delivery} />
+          {time} <DeliveryMark delivery={delivery} />
         </button>
       ) : (
         time

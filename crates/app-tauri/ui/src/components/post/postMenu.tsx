@@ -19,21 +19,22 @@ import { linkToPost } from "../../domain/link";
 import { shownTextOf } from "../../domain/post";
 import { isolated, nameOf } from "../../domain/names";
 import type { Text } from "../../i18n";
-import type { PostView } from "../../ipc/bindings";
+import type { FileView, PostView } from "../../ipc/bindings";
 import { muteAuthor, showPerson } from "../../stores/actions";
 import { toggleBookmark } from "../../stores/bookmarks";
 import { deleteSoon } from "../../stores/deletions";
 import { useEdits } from "../../stores/edits";
 import { useView } from "../../stores/view";
 import { copyText } from "../clipboard";
+import { fileItemsOf } from "../files/fileMenu";
 import type { MenuItem } from "../Menu";
 
 const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
 
-/** What of the post lies under the pointer: a part that was marked, a web address; or nothing. */
-export type Under = { marked: string; address: string };
+/** What of the post lies under the pointer: a part that was marked, a web address, a file; or nothing. */
+export type Under = { marked: string; address: string; file: FileView | null };
 
-export const NOTHING_UNDER: Under = { marked: "", address: "" };
+export const NOTHING_UNDER: Under = { marked: "", address: "", file: null };
 
 /** The items that write to the topic. */
 const WRITING = ["reply", "edit", "react", "quote", "delete"];
@@ -50,7 +51,7 @@ type Wishes = {
 export function itemsOf(
   { topic, post, isOwn, isReadOnly }: Subject,
   wishes: Wishes,
-  { marked, address }: Under,
+  { marked, address, file }: Under,
   t: Text,
 ): MenuItem[] {
   const { id } = post.event;
@@ -62,6 +63,7 @@ export function itemsOf(
   });
   const copy = (text: string) => () => void copyText(text);
   return [
+    ...(file === null ? [] : fileItemsOf(topic, file, t)),
     ...(address === "" ? [] : [of("address", t.link.copy, <Link {...ICON} />, copy(address))]),
     ...(marked === "" ? [] : [of("marked", t.copyMarked, <Copy {...ICON} />, copy(marked))]),
     of("text", t.copyText, <Copy {...ICON} />, copy(shownTextOf(post))),

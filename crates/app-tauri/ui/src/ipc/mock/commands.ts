@@ -4,6 +4,7 @@ import { isMentioned } from "../../domain/segments";
 import type {
   AppState,
   AuthorView,
+  FileChoice,
   FindQuery,
   FoundView,
   InboxItemView,
@@ -16,6 +17,7 @@ import { completed, confirm, conversationAnswers, listed, titled } from "./conve
 import { deviceAnswers } from "./devices";
 import { page as pageOfEntries, write, writesTo } from "./entries";
 import { aloneAttempts, CHECKS, connectedAttempts, SOURCES } from "./explain";
+import { fileAnswers, takeDrafted, withFiles } from "./files";
 import { leavingAnswers } from "./leaving";
 import { LEA, MINATO, OTHERS, PEERS } from "./people";
 import { generated, generatedIndex, HUGE, made, nextId } from "./posts";
@@ -121,6 +123,23 @@ export function answersOf(world: World): Answers {
     const at = posts.findIndex((one) => one.event.id === post.event.id);
     if (at >= 0) posts[at] = post;
   };
+  const publish = (name: string, text: string, reply_to: string | null, files: FileChoice[]) => {
+    if (world.scene.isDiskFull) throw new MockFailure(DISK_FULL);
+    if (text.trim() === "" && files.length === 0) fail("empty", "a post without text");
+    const parent = reply_to === null ? null : find(name, reply_to);
+    const reply =
+      parent === null
+        ? {}
+        : { reply: { root: parent.reply?.root ?? parent.event.id, parent: parent.event.id } };
+    const sent = topic(name).neighbours;
+    const bare = made(world.own, Date.now(), text, { ...reply, sent, held: 0 });
+    const post = withFiles(bare, takeDrafted(world, files));
+    own(name).push(post);
+    world.emit({ topic: name, type: "post", arrival: "local", ...post });
+    if (post.reply !== null) changed(name, post.reply.root);
+    confirm(world, name, post.event.id, sent);
+    return completed(world, name, post);
+  };
 
   return {
     ...privateAnswers(world),
@@ -129,6 +148,7 @@ export function answersOf(world: World): Answers {
     ...presenceAnswers(world),
     ...deviceAnswers(world),
     ...conversationAnswers(world),
+    ...fileAnswers(world),
     init_p2p: () => state(),
     keep_keys_in_file: () => {
       world.stage = "ready";
@@ -196,22 +216,8 @@ export function answersOf(world: World): Answers {
         .map((post) => shown(name, post)),
     ],
     posts: ({ topic: name, ids }) => ids.map((id) => shown(name, find(name, id))),
-    post: ({ topic: name, text, reply_to }) => {
-      if (world.scene.isDiskFull) throw new MockFailure(DISK_FULL);
-      if (text.trim() === "") fail("empty", "a post without text");
-      const parent = reply_to === null ? null : find(name, reply_to);
-      const reply =
-        parent === null
-          ? {}
-          : { reply: { root: parent.reply?.root ?? parent.event.id, parent: parent.event.id } };
-      const sent = topic(name).neighbours;
-      const post = made(world.own, Date.now(), text, { ...reply, sent, held: 0 });
-      own(name).push(post);
-      world.emit({ topic: name, type: "post", arrival: "local", ...post });
-      if (post.reply !== null) changed(name, post.reply.root);
-      confirm(world, name, post.event.id, sent);
-      return completed(world, name, post);
-    },
+    post: ({ topic: name, text, reply_to }) => publish(name, text, reply_to, []),
+    post_files: ({ topic: name, text, reply_to, files }) => publish(name, text, reply_to, files),
     quote: ({ topic: name, id, text, into }) => {
       const target = into ?? name;
       if (target !== name && topic(name).visibility === "private") {
@@ -388,7 +394,8 @@ export function answersOf(world: World): Answers {
     change_settings: ({ change }) => {
       const restarts = ["network_mode", "dht", "mdns", "known_peers", "bootstrap", "peers"];
       const needs_restart =
-        world.settings.needs_restart || Object.keys(change).some((key) => restarts.includes(key));
+        world.settings.needs_restart ||
+        Object.keys(change).some((key) => restarts.includes(key) || key.startsWith("files_"));
       world.settings = { ...world.settings, ...change, needs_restart };
       return world.settings;
     },

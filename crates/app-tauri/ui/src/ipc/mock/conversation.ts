@@ -9,6 +9,7 @@ import type {
   TopicView,
 } from "../bindings";
 import type { Calls } from "../transport";
+import { currentFiles } from "./files";
 import { OTHERS } from "./people";
 import { fail, type World } from "./world";
 
@@ -66,6 +67,7 @@ export function completed(world: World, key: string, post: PostView): PostView {
   const { delivery } = receiptsOf(world, key, post);
   return {
     ...post,
+    ...currentFiles(world, post),
     ...(post.reply === null ? {} : { parent: parentOf(world, key, post.reply.parent) }),
     ...(delivery === null ? {} : { delivery }),
   };

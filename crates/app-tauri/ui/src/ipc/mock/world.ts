@@ -21,6 +21,7 @@ import type {
 } from "../bindings";
 import { DEVICES } from "./devices";
 import { meshLabWrites } from "./entries";
+import { newFileWorld, type FileWorld } from "./files";
 import { topicId } from "./ids";
 import { AYA, OWN_DEVICE } from "./people";
 import { generated, HUGE, made, meshLab } from "./posts";
@@ -158,6 +159,7 @@ export type World = {
   backup: BackupView | null;
   /** What somebody chooses in the dialog for files; nothing if they close it. */
   chosenFile: string | null;
+  files: FileWorld;
   about: string | null;
   settings: SettingsView;
   stage: Scene["stage"];
@@ -243,6 +245,7 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
       made_at: "2026-04-04T03:20:00.000Z",
       missing_keys: [],
     },
+    files: newFileWorld(),
     about: null,
     stage: scene.stage,
     link: null,
@@ -266,6 +269,9 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
       known_peers: true,
       bootstrap: [`${"5".repeat(64)}@kyoto.example.net:41820`],
       peers: [],
+      files_fetch: "auto",
+      files_carry: true,
+      files_bytes_max: 5 * 2 ** 30,
       fixed: [],
       needs_restart: false,
       has_tray: true,

@@ -14,6 +14,7 @@ import {
   VALUE_BYTES_MAX,
   visibleKey,
 } from "../../domain/entry";
+import { isolated } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import type { AppError, EntryView } from "../../ipc/bindings";
@@ -40,9 +41,10 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
   const language = useLanguage();
   const words = t.entries;
   const before = base !== null && holds(base) ? base : null;
+  const textBefore = before?.file === undefined ? (before?.value ?? "") : "";
   const isNew = base === null;
   const [key, setKey] = useState(entryKey);
-  const [text, setText] = useState(before?.value ?? "");
+  const [text, setText] = useState(textBefore);
   const endsBefore = before?.expires_at == null ? null : Date.parse(before.expires_at);
   const [ends, setEnds] = useState<Ends>(endsBefore === null ? "never" : "keep");
   const [isTouched, setTouched] = useState(false);
@@ -51,7 +53,7 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
   const [changed, setChanged] = useState<{ current: EntryView | null } | null>(null);
   const [isBusy, setBusy] = useState(false);
   const bytes = utf8Length(text);
-  const isBinary = before?.value_base64 !== undefined;
+  const isBinary = before?.value_base64 !== undefined || before?.file !== undefined;
 
   const write = async () => {
     if (isBusy) return;
@@ -178,7 +180,9 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
           {complaint?.of === "value"
             ? complaint.text
             : isBinary && !isTouched && before !== null
-              ? words.binaryReplaced(bytesSaid(bytesOf(before), words.bytes))
+              ? before.file === undefined
+                ? words.binaryReplaced(bytesSaid(bytesOf(before), words.bytes))
+                : t.files.entryReplaced(isolated(before.file.name))
               : words.valueHelp(bytesSaid(bytes, words.bytes))}
         </p>
         <label className="setting-label" htmlFor="entry-ends">

@@ -9,6 +9,7 @@ import { Name } from "../../components/Name";
 import { KnotSign } from "../../components/signs/KnotSign";
 import { Strand } from "../../components/signs/Strand";
 import { bytesOf, bytesSaid, visibleKey } from "../../domain/entry";
+import { sizeOf } from "../../domain/files";
 import { langOf } from "../../domain/language";
 import { shortId, shortNpub } from "../../domain/names";
 import { fullTime } from "../../domain/time";
@@ -48,7 +49,7 @@ export function EntryPanel({ topic, entryKey, own }: PanelProps) {
         <h2 ref={head} className="entry-title grow" tabIndex={-1}>
           <EntryKey name={entryKey} />
         </h2>
-        {isHolding ? (
+        {isHolding && current.file === undefined ? (
           <IconButton
             label={current.value === undefined ? t.entries.copyBase64 : t.entries.copyValue}
             onClick={() => void copyText(current.value ?? current.value_base64 ?? "")}
@@ -133,7 +134,11 @@ function Facts({ write, isOwn, topic }: FactsProps) {
         </>
       )}
       <dt>{words.size}</dt>
-      <dd>{bytesSaid(bytesOf(write), t.entries.bytes)}</dd>
+      <dd>
+        {write.file === undefined
+          ? bytesSaid(bytesOf(write), t.entries.bytes)
+          : sizeOf(write.file.size)}
+      </dd>
       {isOwn ? (
         <>
           <dt>{words.state}</dt>

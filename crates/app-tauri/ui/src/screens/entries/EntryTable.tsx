@@ -2,8 +2,9 @@
 // what is read does not move while keys come in above it.
 import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useVirtualizer } from "@tanstack/react-virtual";
-import { Binary, Hourglass, Trash2 } from "lucide-react";
+import { Binary, Hourglass, Paperclip, Trash2 } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
+import { FileName } from "../../components/files/FileName";
 import { isTyping, moveFocus } from "../../components/focus";
 import { Name } from "../../components/Name";
 import { bytesSaid, isGoneAt, visibleKey, type EntryRow } from "../../domain/entry";
@@ -253,6 +254,11 @@ function Short({ row, isGone, now }: { row: EntryRow; isGone: boolean; now: numb
           <span className="ellipsis">
             {t.entries.binary(bytesSaid(row.bytes, t.entries.bytes))}
           </span>
+        </>
+      ) : row.kind === "file" ? (
+        <>
+          <Paperclip size={14} strokeWidth={2} aria-hidden="true" />
+          <FileName name={row.preview} />
         </>
       ) : row.bytes === 0 ? (
         <span className="ellipsis">{t.entries.emptyValue}</span>

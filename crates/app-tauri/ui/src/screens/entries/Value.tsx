@@ -2,11 +2,13 @@
 import { useState } from "react";
 import { Binary, Trash2 } from "lucide-react";
 import { FoldButton } from "../../components/Button";
+import { FileCard } from "../../components/files/FileCard";
 import { bytesOf, bytesSaid } from "../../domain/entry";
 import { langOf } from "../../domain/language";
 import { cleanText } from "../../domain/names";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { EntryView } from "../../ipc/bindings";
+import { useView } from "../../stores/view";
 
 /** What is drawn of a folded value at all, however long it is. */
 const FOLDED_CHARS = 1200;
@@ -28,6 +30,10 @@ export function Value({ write }: { write: EntryView }) {
   const t = useText();
   const language = useLanguage();
   const [isOpen, setOpen] = useState(false);
+  const topic = useView((store) => store.topic);
+  if (write.file !== undefined) {
+    return topic === null ? null : <FileCard topic={topic} file={write.file} isOwn={false} />;
+  }
   if (write.value_base64 !== undefined) {
     return (
       <p className="entry-none">
@@ -61,6 +67,7 @@ export function Value({ write }: { write: EntryView }) {
 
 /** A value in a few words of one line. */
 export function valueInShort(write: EntryView, t: Text): string {
+  if (write.file !== undefined) return write.file.name;
   if (write.value_base64 !== undefined) {
     return t.entries.binary(bytesSaid(bytesOf(write), t.entries.bytes));
   }

@@ -2,6 +2,8 @@
 import { useTopic } from "../../stores/topics";
 import { useView, type Overlay } from "../../stores/view";
 import { DeleteEntryDialog, EntryDialog } from "../entries/EntryDialog";
+import { ForgetDialog } from "../files/ForgetDialog";
+import { Viewer } from "../files/Viewer";
 import { PersonCard } from "../person/PersonCard";
 import { ChangesDialog } from "../private/ChangesDialog";
 import { CheckInvite } from "../private/CheckInvite";
@@ -75,6 +77,12 @@ export function Overlays() {
           onClose={close}
         />
       );
+    case "picture":
+      return (
+        <Viewer topic={overlay.topic} first={overlay.first} walks={overlay.walks} onClose={close} />
+      );
+    case "forget-file":
+      return <ForgetDialog topic={overlay.topic} file={overlay.file} onClose={close} />;
     case "person":
       return <PersonCard author={overlay.author} onClose={close} />;
     case "rename-person":

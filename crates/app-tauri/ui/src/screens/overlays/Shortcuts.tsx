@@ -32,6 +32,7 @@ export function Shortcuts({ onClose }: { onClose: () => void }) {
     [enterPosts ? "Enter" : "Ctrl Enter", k.post],
     [enterPosts ? "Shift Enter" : "Enter", k.newLine],
     ["Ctrl E", k.emoji],
+    ["Ctrl U", t.files.attach],
     ["↑", k.lastOwn],
     ["Ctrl ,", k.settings],
     ["Ctrl + - 0", k.textSize],

@@ -1,6 +1,13 @@
-// The foot of the panel: the ways to invites, changes, Entries and Connection.
+// The foot of the panel: the ways to pictures, invites, changes, Entries and Connection.
 import { useEffect, type ReactNode } from "react";
-import { ChevronRight, KeyRound, ScrollText, TableProperties, Waypoints } from "lucide-react";
+import {
+  ChevronRight,
+  Images,
+  KeyRound,
+  ScrollText,
+  TableProperties,
+  Waypoints,
+} from "lucide-react";
 import { isOver } from "../../domain/groups";
 import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
@@ -11,7 +18,7 @@ import { useRosterOf } from "../../stores/roster";
 import { useSettings } from "../../stores/settings";
 import { useView } from "../../stores/view";
 
-export function PanelLinks({ topic }: { topic: TopicView }) {
+export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: () => void }) {
   const t = useText();
   const { id, talk } = topic;
   const { setOverlay, openTab } = useView.getState();
@@ -19,6 +26,7 @@ export function PanelLinks({ topic }: { topic: TopicView }) {
   const isGroup = topic.visibility === "private" && talk === undefined;
   return (
     <footer className="panel-links">
+      <Link name="gallery" icon={Images} label={t.files.title} onOpen={onGallery} />
       {talk === undefined ? null : (
         <Link
           name="key"

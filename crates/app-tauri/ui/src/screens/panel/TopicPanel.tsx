@@ -1,14 +1,19 @@
 // The panel of a topic or a talk: who it is, its people, and the ways to the machinery behind it.
+import { useState } from "react";
 import { Pencil, UserPlus, X } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
+import { focusComposer } from "../../components/focus";
 import { TopicPicture } from "../../components/TopicPicture";
-import { takesInvites } from "../../domain/groups";
+import { isMember, takesInvites } from "../../domain/groups";
 import { langOf } from "../../domain/language";
 import { isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
+import { usePhotos } from "../../stores/photos";
 import { useRosterOf } from "../../stores/roster";
 import { useView } from "../../stores/view";
+import { Gallery } from "../files/Gallery";
+import { PhotoButtons } from "../files/PhotoButtons";
 import { askForName } from "../shell/topicMenu";
 import { WhoIsOnline } from "../shell/Whereabouts";
 import { Members } from "./Members";
@@ -25,6 +30,16 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
   const t = useText();
   const language = useLanguage();
   const title = titleOf(topic);
+  const [isGalleryOpen, setGalleryOpen] = useState(false);
+  const isAdmin = useRosterOf(topic.id)?.access === "admin";
+  const hasPhoto = usePhotos((store) => store.topics.has(topic.id));
+  if (isGalleryOpen) {
+    const back = () => {
+      setGalleryOpen(false);
+      focusComposer();
+    };
+    return <Gallery topic={topic.id} own={own.pubkey} onBack={back} />;
+  }
   return (
     <>
       <IconButton className="panel-close" label={t.close} onClick={onClose}>
@@ -60,6 +75,9 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
             {t.frame.rename.do}
           </Button>
         </div>
+        {isAdmin && isMember(topic) && topic.talk === undefined ? (
+          <PhotoButtons topic={topic.id} hasPhoto={hasPhoto} />
+        ) : null}
         {topic.talk !== undefined ? (
           <SharedTopics person={topic.talk.with} />
         ) : topic.visibility === "private" ? (
@@ -68,7 +86,12 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
           <OnlinePeople own={own} />
         )}
       </div>
-      <PanelLinks topic={topic} />
+      <PanelLinks
+        topic={topic}
+        onGallery={() => {
+          setGalleryOpen(true);
+        }}
+      />
     </>
   );
 }

@@ -5,6 +5,7 @@ import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { PersonView } from "../../ipc/bindings";
 import { setMuted } from "../../stores/actions";
+import { forgetFilesOf } from "../../stores/files";
 import { talkTo } from "../../stores/requests";
 
 const ICON = { size: 14, strokeWidth: 2, "aria-hidden": true } as const;
@@ -19,8 +20,13 @@ export function PersonActions({ person, onChanged }: PersonActionsProps) {
   };
   return (
     <>
-      <span className="grow dialog-text" role="status">
-        {isMuted ? t.person.isMuted : ""}
+      <span className="grow dialog-text">
+        <span role="status">{isMuted ? t.person.isMuted : ""}</span>{" "}
+        {isMuted ? (
+          <button type="button" className="link" onClick={() => void forgetFilesOf(author)}>
+            {t.files.forgetTheirs}
+          </button>
+        ) : null}
       </span>
       <Button
         icon={<MessageCircle {...ICON} />}

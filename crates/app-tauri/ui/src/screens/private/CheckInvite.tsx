@@ -2,7 +2,7 @@
 // sent before the button is pressed.
 import { useState } from "react";
 import { Lock } from "lucide-react";
-import { Avatar } from "../../components/Avatar";
+import { KeyCloth } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Name } from "../../components/Name";
@@ -82,7 +82,7 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
           <KnotSign kind="waiting" />
           <dt>{p.from}</dt>
           <dd>
-            <Avatar pubkey={inviter.pubkey} size={24} />
+            <KeyCloth pubkey={inviter.pubkey} size={24} />
             <Name author={inviter} />
             {inviter.name === null ? null : <span className="key">{shortNpub(inviter.npub)}</span>}
           </dd>

@@ -100,8 +100,9 @@ describe.each([
   });
 });
 
-it("says that a dropped file holds no invite", async () => {
-  const { mock } = await openMeshLab();
+it("says in the join dialog that a dropped file holds no invite", async () => {
+  const { mock, user } = await openMeshLab();
+  await user.keyboard("{Control>}n{/Control}");
   drop(mock, "a shopping list");
   await screen.findByText("This file holds no invite.");
 });

@@ -7,6 +7,7 @@ import { Button, IconButton } from "../../components/Button";
 import { isComposing } from "../../components/focus";
 import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
+import { FilesLine } from "../../components/files/PostFiles";
 import { AuthorKey } from "../../components/post/AuthorKey";
 import { TopicIcon } from "../../components/signs/TopicIcon";
 import { TopicName } from "../../components/TopicName";
@@ -225,6 +226,7 @@ const Found = memo(function Found({ found, isChosen }: FoundProps) {
               ),
             )}
           </span>
+          <FilesLine post={found} />
         </span>
       </button>
       {isChosen ? (

@@ -15,6 +15,7 @@ import * as ipc from "../../ipc";
 import type { BackupLacks, BackupsView, KeyKind } from "../../ipc/bindings";
 import { useDevices } from "../../stores/devices";
 import { useToasts } from "../../stores/toasts";
+import { BackupFiles } from "../files/BackupFiles";
 
 /** From this age on a backup is told in ochre. */
 const OLD_DAYS = 30;
@@ -77,7 +78,9 @@ export function Backup() {
               </p>
             );
           })}
+          <BackupFiles files={last?.files} />
           <p className="help">{t.devices.means}</p>
+          <p className="help">{t.files.backup.help}</p>
         </div>
         {isMaking ? null : (
           <Button

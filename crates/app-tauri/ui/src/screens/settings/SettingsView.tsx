@@ -2,7 +2,7 @@
 import { useEffect, useRef } from "react";
 import { KeyRound, X } from "lucide-react";
 import { IconButton } from "../../components/Button";
-import { ErrorNotice, Notice } from "../../components/Notice";
+import { ErrorNotice } from "../../components/Notice";
 import { OtherCopy } from "../../components/OtherCopy";
 import { TopicIcon } from "../../components/signs/TopicIcon";
 import { useAsking } from "../../components/useAsking";
@@ -18,7 +18,8 @@ import { useView, type SettingsGroup } from "../../stores/view";
 import { About } from "./About";
 import { Backup } from "./Backup";
 import { Checklist } from "./Checklist";
-import { Choice, Group, Lines, Switch } from "./fields";
+import { Choice, Group, Lines, Restart, Switch } from "./fields";
+import { Files } from "./Files";
 import { KeyCopy } from "./KeyCopy";
 import { OwnDevices } from "./OwnDevices";
 import { OwnerKeys } from "./OwnerKeys";
@@ -34,6 +35,7 @@ const GROUPS: readonly SettingsGroup[] = [
   "appearance",
   "language",
   "notifications",
+  "files",
   "about",
 ];
 
@@ -128,6 +130,8 @@ function Chosen({
       return <LanguageGroup />;
     case "notifications":
       return <Notifications />;
+    case "files":
+      return <Files />;
     case "about":
       return <About status={status} />;
   }
@@ -152,12 +156,6 @@ function Keyring({ store }: { store: KeyStore }) {
       <KeyCopy />
     </Group>
   );
-}
-
-function Restart() {
-  const t = useText();
-  const isNeeded = useSettings((store) => store.settings.needs_restart);
-  return isNeeded ? <Notice kind="warn">{t.needsRestart}</Notice> : null;
 }
 
 function Network() {

@@ -12,7 +12,10 @@ import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, AuthorView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
+import { forgetFilesOf } from "../../stores/files";
+import { usePhotos } from "../../stores/photos";
 import { useToasts } from "../../stores/toasts";
+import { PhotoButtons } from "../files/PhotoButtons";
 import { Group } from "./fields";
 
 const ABOUT_MAX = 500;
@@ -21,6 +24,7 @@ const ABOUT_NEAR = 100;
 
 export function You({ own }: { own: AuthorView }) {
   const t = useText();
+  const hasPhoto = usePhotos((store) => store.people.has(own.pubkey));
   const [name, setName] = useState(own.name ?? "");
   const [about, setAbout] = useState("");
   const [error, setError] = useState<AppError | null>(null);
@@ -101,6 +105,11 @@ export function You({ own }: { own: AuthorView }) {
         </div>
       </form>
       <div className="setting">
+        <h3 className="setting-label">{t.files.photo.title}</h3>
+        <p className="help">{t.files.photo.help}</p>
+        <PhotoButtons topic={null} hasPhoto={hasPhoto} />
+      </div>
+      <div className="setting">
         <h3 className="setting-label">{t.yourKey}</h3>
         <p className="key-line">
           <code className="selectable">{own.npub}</code>
@@ -151,6 +160,9 @@ function Muted() {
             <Avatar pubkey={author.pubkey} size={24} />
             <Name author={author} />
             <span className="key grow">{shortNpub(author.npub)}</span>
+            <Button size="small" look="quiet" onClick={() => void forgetFilesOf(author)}>
+              {t.files.forgetTheirs}
+            </Button>
             <Button size="small" onClick={() => void unmute(author)}>
               {t.unmute}
             </Button>

@@ -1,6 +1,7 @@
 // The parts that settings are made of: a group, a switch, a choice, a list of lines.
 import { useId, useState, type ReactNode } from "react";
 import { Button } from "../../components/Button";
+import { Notice } from "../../components/Notice";
 import { useText } from "../../i18n";
 import { useSettings } from "../../stores/settings";
 
@@ -13,8 +14,15 @@ export function Group({ title, children }: { title: string; children: ReactNode 
   );
 }
 
+/** Says so if a change acts only at the next start. */
+export function Restart() {
+  const t = useText();
+  const isNeeded = useSettings((store) => store.settings.needs_restart);
+  return isNeeded ? <Notice kind="warn">{t.needsRestart}</Notice> : null;
+}
+
 /** Whether the environment sets this key of the configuration, so that it cannot be changed here. */
-function useIsFixed(configKey: string | undefined): boolean {
+export function useIsFixed(configKey: string | undefined): boolean {
   const fixed = useSettings((store) => store.settings.fixed);
   return configKey !== undefined && fixed.includes(configKey);
 }

@@ -11,6 +11,8 @@ import {
   moveFocus,
 } from "../../components/focus";
 import { takesInvites } from "../../domain/groups";
+import { textOf } from "../../i18n";
+import { activeComposer, attachChosen } from "../../stores/attachments";
 import { useEntry } from "../../stores/entry";
 import { useSearch } from "../../stores/search";
 import { useShelf } from "../../stores/shelf";
@@ -93,6 +95,8 @@ function withControl(event: KeyboardEvent): boolean {
       return true;
     case "i":
       return invite();
+    case "u":
+      return attach();
     case "j":
       return inbox();
     case "b":
@@ -117,6 +121,13 @@ function withControl(event: KeyboardEvent): boolean {
     default:
       return false;
   }
+}
+
+function attach(): boolean {
+  const draft = activeComposer();
+  const { language } = useSettings.getState().settings;
+  if (draft !== undefined) void attachChosen(draft, textOf(language).files.attach);
+  return draft !== undefined;
 }
 
 /** Opens the inbox with its first item chosen; closes it from there. */

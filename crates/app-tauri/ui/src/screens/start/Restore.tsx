@@ -17,6 +17,7 @@ import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { OpenedBackupView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
+import { BackupFiles } from "../files/BackupFiles";
 import { useSetupProgress } from "./useSetupProgress";
 import { isAboutPassphrase, WayForm, type WayHandle } from "./WayForm";
 
@@ -54,6 +55,7 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
             <p className="key-text">
               {t.devices.holds(opened, daysSince(Date.parse(opened.made_at), Date.now()))}
             </p>
+            <BackupFiles files={opened.files} />
           </div>
         </div>
         {devices.length === 0 ? null : (

@@ -6,6 +6,7 @@ import { Notice, ReadFailed } from "../../components/Notice";
 import { OtherCopy } from "../../components/OtherCopy";
 import { changesOf, type Change } from "../../domain/changes";
 import { unansweredIn } from "../../domain/delivery";
+import { filesOf } from "../../domain/files";
 import { isMember } from "../../domain/groups";
 import { isolated, titleOf } from "../../domain/names";
 import { reachesNewest } from "../../domain/window";
@@ -16,6 +17,7 @@ import { useNicknames } from "../../stores/contacts";
 import { useDeletions } from "../../stores/deletions";
 import { useDrafts } from "../../stores/drafts";
 import { useEdits } from "../../stores/edits";
+import { lookAt } from "../../stores/files";
 import { inviterOf } from "../../stores/inviters";
 import { useMembers } from "../../stores/members";
 import { useOnline } from "../../stores/presence";
@@ -43,6 +45,8 @@ type TimelineProps = { topic: TopicView; own: AuthorView };
 
 const NONE: readonly PostView[] = [];
 const NO_CHANGES: readonly Change[] = [];
+/** How many of the newest files of the open topic count as seen. */
+const NEWEST_FILES = 20;
 
 export function TimelineView({ topic, own }: TimelineProps) {
   const t = useText();
@@ -94,6 +98,16 @@ export function TimelineView({ topic, own }: TimelineProps) {
   useMarkRead(id, own.pubkey, posts.at(-1), isAtNewest);
 
   const hasNewest = timeline !== undefined && reachesNewest(timeline.window);
+  const lookedAt = useRef(new Set<string>());
+  useEffect(() => {
+    if (!hasNewest) return;
+    const newest = posts.flatMap(filesOf).slice(-NEWEST_FILES);
+    lookAt(
+      id,
+      newest.filter((file) => !lookedAt.current.has(file.id)),
+    );
+    lookedAt.current = new Set(newest.map((file) => file.id));
+  }, [id, hasNewest, posts]);
   const unanswered = useMemo(
     () => unansweredIn(hasNewest ? posts : NONE, own.pubkey),
     [hasNewest, posts, own.pubkey],

@@ -1,0 +1,89 @@
+// The files of a post: its pictures in one box, then a card for each other file.
+import { Image, Paperclip } from "lucide-react";
+import {
+  boxOf,
+  filesOf,
+  isPicture,
+  PICTURES_SHOWN,
+  rowHeight,
+  rowsOf,
+  summaryOf,
+} from "../../domain/files";
+import { cleanText } from "../../domain/names";
+import { useText } from "../../i18n";
+import type { FileView, PostView } from "../../ipc/bindings";
+import { useView } from "../../stores/view";
+import { FileCard } from "./FileCard";
+import { Picture } from "./Picture";
+
+export function openPicture(topic: string, post: PostView, file: FileView): void {
+  useView.getState().setOverlay({ kind: "picture", topic, first: { post, file }, walks: "post" });
+}
+
+type PostFilesProps = { topic: string; post: PostView; isOwn: boolean };
+
+export function PostFiles({ topic, post, isOwn }: PostFilesProps) {
+  const files = filesOf(post);
+  const pictures = files.filter(isPicture);
+  return (
+    <>
+      {pictures.length === 0 ? null : <Pictures topic={topic} post={post} pictures={pictures} />}
+      {files.map((file) =>
+        isPicture(file) ? null : <FileCard key={file.n} topic={topic} file={file} isOwn={isOwn} />,
+      )}
+    </>
+  );
+}
+
+type PicturesProps = { topic: string; post: PostView; pictures: readonly FileView[] };
+
+function Pictures({ topic, post, pictures }: PicturesProps) {
+  const t = useText().files;
+  const { width, height } = boxOf(pictures);
+  const rows = rowsOf(pictures.length);
+  const rest = pictures.length - PICTURES_SHOWN;
+  const more = (
+    <span className="picture-more" role="img" aria-label={t.morePictures(rest)}>
+      +{rest}
+    </span>
+  );
+  return (
+    <div
+      className="pictures"
+      style={{ width, aspectRatio: `${String(width)} / ${String(height)}` }}
+    >
+      {rows.map((count, row) => {
+        const from = row === 0 ? 0 : (rows[0] ?? 0);
+        return (
+          <div key={row} className="pictures-row" style={{ flexGrow: rowHeight(count) }}>
+            {pictures.slice(from, from + count).map((file, index) => (
+              <Picture
+                key={file.n}
+                topic={topic}
+                file={file}
+                author={post.author}
+                cover={rest > 0 && from + index === PICTURES_SHOWN - 1 ? more : undefined}
+                onOpen={() => {
+                  openPicture(topic, post, file);
+                }}
+              />
+            ))}
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+/** Names the files of a post in one line, where there is no room to show them. */
+export function FilesLine({ post }: { post: PostView }) {
+  const files = filesOf(post);
+  if (files.length === 0) return null;
+  const Icon = files.every(isPicture) ? Image : Paperclip;
+  return (
+    <span className="files-line">
+      <Icon size={14} strokeWidth={2} aria-hidden="true" />
+      <bdi className="ellipsis">{cleanText(summaryOf(post))}</bdi>
+    </span>
+  );
+}

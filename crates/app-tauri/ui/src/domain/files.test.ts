@@ -1,0 +1,94 @@
+import { describe, expect, it } from "vitest";
+import { fileOf, pictureOf, withFiles } from "../ipc/mock/files";
+import { AYA } from "../ipc/mock/people";
+import { made } from "../ipc/mock/posts";
+import { pixelsOf, placeholderOf, SIDE } from "./blurhash";
+import { deliveryOf } from "./delivery";
+import { boxOf, nameParts, rowsOf, sizeOf, sizesOf } from "./files";
+import { firstTextOf, oneLineOf, textOf } from "./post";
+
+describe("the text of a post with files", () => {
+  const files = [pictureOf("lake", { alt: "A lake" }), fileOf("map.pdf")];
+  const post = (text: string) => withFiles(made(AYA, 1, text), files);
+
+  it("has no URL of them, also after an edit", () => {
+    expect(textOf(post("look\n\nat this"))).toBe("look\n\nat this");
+    expect(textOf(post(""))).toBe("");
+    const edited = { id: "", at: "", text: `see\n${files[0]?.url ?? ""}` };
+    expect(textOf({ ...post("look"), edited })).toBe("see");
+    expect(firstTextOf({ ...post("look"), edited })).toBe("look");
+  });
+
+  it("keeps a URL that names none of them", () => {
+    expect(textOf(post("blossom:other"))).toBe("blossom:other");
+  });
+
+  it("is their descriptions in one line, if it has no words", () => {
+    expect(oneLineOf(post(""))).toBe("A lake, map.pdf");
+    expect(oneLineOf(post("look"))).toBe("look");
+  });
+});
+
+it.each([
+  [2048, 1536, 360, 270],
+  [1536, 2048, 240, 320],
+  [16_000, 10, 360, 180],
+  [10, 4_000_000_000, 160, 320],
+  [16, 16, 160, 160],
+  [0, 0, 160, 120],
+  [null, null, 360, 270],
+])("a picture of %s by %s has a box of %s by %s", (width, height, boxWidth, boxHeight) => {
+  const box = boxOf([pictureOf("lake", { width, height })]);
+  expect(box).toEqual({ width: boxWidth, height: boxHeight });
+});
+
+it("pictures share rows", () => {
+  expect([2, 3, 4, 5, 10].map(rowsOf)).toEqual([[2], [3], [2, 2], [2, 3], [2, 3]]);
+});
+
+it("sizes are decimal, and a part has the unit of its whole", () => {
+  const sizes = [999, 2150, 403_999, 999_999, 4 * 2 ** 30].map(sizeOf).join();
+  expect(sizes.replaceAll("\u00a0", " ")).toBe("999 B,2.1 kB,403 kB,999 kB,4.2 GB");
+  expect(sizesOf(310_000, 86_000_000)).toEqual(["0", "86\u00a0MB"]);
+});
+
+it("a name keeps both of two endings in sight", () => {
+  expect(nameParts("my photo.jpg.exe")).toEqual(["my photo", ".jpg.exe"]);
+  expect(nameParts("README")).toEqual(["README", ""]);
+});
+
+it.each([
+  [0, "waiting", 0],
+  [2, "somebody", 2],
+  [5, "everybody", 4],
+])("with a file on %s devices the mark says %s", (held_by, reach, confirmed) => {
+  const files = [9, held_by].map((n) => fileOf("a.zip", { state: "here", held_by: n }));
+  const delivery = { reach: "everybody", confirmed: 4, people: 4 } as const;
+  const post = { ...withFiles(made(AYA, 1, ""), files), delivery };
+  expect(deliveryOf(post)).toEqual({ reach, confirmed, people: 4 });
+});
+
+describe("a BlurHash", () => {
+  // One component: 0xff8000 in base 83.
+  const ORANGE = "00TNoS";
+
+  it("of one component is one colour", () => {
+    const pixels = [...(pixelsOf(ORANGE) ?? [])];
+    expect(pixels).toEqual(Array.from({ length: SIDE * SIDE }, () => [255, 128, 0]).flat());
+  });
+
+  it("has its first wave from left to right", () => {
+    const pixels = pixelsOf("1~0000~q");
+    expect([pixels?.[0], pixels?.[(SIDE - 1) * 3], pixels?.[SIDE * 3]]).toEqual([188, 0, 188]);
+  });
+
+  it("becomes a bitmap with blue first", () => {
+    const bytes = Buffer.from(placeholderOf(ORANGE)?.split(",")[1] ?? "", "base64");
+    expect(bytes.readUInt32LE(2)).toBe(bytes.length);
+    expect([...bytes.subarray(bytes.readUInt32LE(10)).subarray(0, 3)]).toEqual([0, 128, 255]);
+  });
+
+  it.each(["", "0", "00TNoS0", "L0TNoS", '00")x;', "00山と湖と"])("“%s” gives nothing", (hash) => {
+    expect(placeholderOf(hash)).toBeNull();
+  });
+});

@@ -1,0 +1,105 @@
+// Facts about the files of posts: their sizes in words, the boxes of pictures, and what to offer. Pure.
+import type { Availability, FileView, PostView } from "../ipc/bindings";
+
+/** The most files that a post may have. */
+export const POST_FILES_MAX = 10;
+
+const NONE: readonly FileView[] = [];
+
+export const filesOf = (post: PostView): readonly FileView[] =>
+  post.deleted_at === null ? (post.files ?? NONE) : NONE;
+
+export const isPicture = (file: FileView): boolean => file.kind === "picture";
+
+/** A file with the post that names it. */
+export type PostFile = { post: PostView; file: FileView };
+
+export const postFilesOf = (posts: readonly PostView[]): PostFile[] =>
+  posts.flatMap((post) => filesOf(post).map((file) => ({ post, file })));
+
+/** The text without the lines at its end that are the URL of one of the files. */
+export function withoutUrls(text: string, files: readonly FileView[] = NONE): string {
+  let rest = text;
+  while (rest !== "" && files.length > 0) {
+    const at = rest.lastIndexOf("\n");
+    const last = rest.slice(at + 1);
+    if (!files.some(({ url }) => url === last)) break;
+    rest = rest.slice(0, Math.max(at, 0));
+  }
+  return rest;
+}
+
+/** The descriptions of the files, or else their names. */
+export const summaryOf = (post: PostView): string =>
+  filesOf(post)
+    .map(({ alt, name }) => alt ?? name)
+    .join(", ");
+
+const UNITS = [
+  [1e9, "GB"],
+  [1e6, "MB"],
+  [1e3, "kB"],
+] as const;
+
+/** A part and its whole in the unit of the whole: ["240", "403 kB"]. */
+export function sizesOf(part: number, whole: number): [part: string, whole: string] {
+  const [per, unit] = UNITS.find(([least]) => whole >= least) ?? [1, "B"];
+  const steps = whole < 10 * per ? 10 : 1;
+  const number = (bytes: number) => String(Math.floor((bytes * steps) / per) / steps);
+  return [number(part), `${number(whole)}\u00a0${unit}`];
+}
+
+/** "403 kB", "2.1 GB" */
+export const sizeOf = (bytes: number): string => sizesOf(0, bytes)[1];
+
+/** A name split before its ending, which is never cut off on screen. */
+export function nameParts(name: string): [stem: string, ending: string] {
+  const at = name.search(/(?<=.)(?:\.[^.\s]{1,10}){1,2}$/u);
+  return at < 0 ? [name, ""] : [name.slice(0, at), name.slice(at)];
+}
+
+/** The pictures that a post shows; the last of them counts the rest. */
+export const PICTURES_SHOWN = 5;
+
+const BOX = { width: 360, height: 320, leastWidth: 160 };
+const GAP_PX = 2;
+
+/** How many pictures stand in each row. */
+export function rowsOf(count: number): number[] {
+  if (count <= 3) return [count];
+  return count === 4 ? [2, 2] : [2, 3];
+}
+
+/** The height of a row of two or three pictures. */
+export const rowHeight = (count: number): number => (count === 2 ? 160 : 120);
+
+/** Width by height, as the author claims them. */
+export const shapeOf = ({ width, height }: FileView): number =>
+  width && height ? width / height : 4 / 3;
+
+/** The box of a post's pictures. It follows from what the author claims, so it never changes. */
+export function boxOf(pictures: readonly FileView[]): { width: number; height: number } {
+  const [only] = pictures;
+  if (only === undefined) return { width: 0, height: 0 };
+  if (pictures.length > 1) {
+    const height = rowsOf(pictures.length).reduce((sum, row) => sum + rowHeight(row) + GAP_PX, 0);
+    return { width: BOX.width, height: height - GAP_PX };
+  }
+  const ratio = Math.min(Math.max(shapeOf(only), 0.5), 2);
+  const natural = Math.max(only.width ?? BOX.width, BOX.leastWidth);
+  const width = Math.min(BOX.width, BOX.height * ratio, natural);
+  return { width: Math.round(width), height: Math.round(width / ratio) };
+}
+
+/** What the window shows of a file. It is `offered` if it comes only after a click. */
+export type Phase =
+  "here" | "fetching" | "nobody" | "relayed" | "no_room" | "evicted" | "forgotten" | "offered";
+
+export function phaseOf({ state, is_wanted }: Availability): Phase {
+  if (state === "absent" || state === "partly") return is_wanted ? "fetching" : "offered";
+  return state === "evicted" && is_wanted ? "fetching" : state;
+}
+
+/** Whether the file is wanted but cannot come now. */
+export const isWaiting = (phase: Phase): phase is "nobody" | "relayed" | "no_room" =>
+  phase === "nobody" || phase === "relayed" || phase === "no_room";

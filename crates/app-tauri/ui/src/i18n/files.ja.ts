@@ -1,0 +1,141 @@
+// What the window says about pictures and files, in Japanese.
+import { grouped as g } from "../domain/time";
+import type { filesEn } from "./files.en";
+
+export const filesJa: typeof filesEn = {
+  title: "写真とファイル",
+  of: (act, name) => `${act}：${name}`,
+  more: "ファイルの操作",
+
+  attach: "写真やファイルを添付",
+  attachMore: "さらに添付",
+  attached: "添付したファイル",
+  dropHere: "ドロップして添付",
+  reading: "読み込み中…",
+  remove: "取り除く",
+  described: (name) => `${name}（説明あり）`,
+  describePicture: "写真の説明",
+  describeFile: "ファイルの説明",
+  describeHelp: "検索と読み上げに使われます",
+  unchanged: "元のまま送る",
+  sent: {
+    picture: "縮小し、位置とカメラの情報を除いて送ります。",
+    video: "位置とカメラの情報を除いて送ります。",
+    unchanged: (size) => `そのまま送ります（${size}）。`,
+    withPlace: (size) => `撮影場所を含めて、そのまま送ります（${size}）。`,
+  },
+  hasPlace: "この写真には撮影場所が記録されています。",
+  videoHasPlace: "この動画には撮影場所が記録されています。",
+  withPlace: "場所を含めて送る",
+  withoutPlace: "場所を除く",
+  notAttached: "添付できませんでした",
+  refused: (name) => `${name} を添付できませんでした`,
+  leftOut: (n, most) => `添付は ${g(most)} 件までです。残りの ${g(n)} 件は添付していません。`,
+  tooMany: (most) => `添付は ${g(most)} 件までです。超えた分を取り除いてください。`,
+  tooLargeToPaste: "大きすぎて貼り付けられません。ドロップするか、クリップから選んでください。",
+  preparing: (n) => `${g(n)} 件のファイルを準備中…`,
+
+  withoutText: "写真またはファイル",
+  showPicture: "写真を表示",
+  morePictures: (n) => `ほか ${g(n)} 枚`,
+  progress: (have, size) => `${size} 中 ${have}${size.replace(/^[\d.]+/, "")}`,
+  from: (n) => `${g(n)} 人から受信中`,
+  waitsFor: (name) => `${name} さんの接続待ち`,
+  why: {
+    nobody: "持っている人がいまオンラインにいません。",
+    relayed: "リレー経由には大きすぎます。直接つながると届きます。",
+    no_room: "この端末に空きがありません。",
+    evicted: "この端末にはもうありません。",
+    forgotten: "この端末では破棄しました。",
+  },
+  cannotBeShown: "表示できません。",
+  kinds: {
+    picture: "写真",
+    video: "動画",
+    audio: "音声",
+    pdf: "PDF",
+    text: "テキスト",
+    other: "ファイル",
+  },
+  heldBy: (n) => (n === 0 ? "この端末のみ" : `ほか ${g(n)} 台にあります`),
+  textOnly: "本文のみ",
+  lacksFiles: "ファイルがまだ届いていない人がいます。kukuri は起動したままにしてください。",
+  fetch: "受け取る",
+  stop: "中止",
+  open: "開く",
+  saveAs: "名前を付けて保存",
+  keep: "この端末に残す",
+  unkeep: "残すのをやめる",
+  kept: "保持中",
+  saved: (name) => `${name} を保存しました。`,
+  notFetched: "受け取れませんでした",
+  notStopped: "中止できませんでした",
+  notOpened: "開けませんでした",
+  entryReplaced: (name) =>
+    `このエントリにはファイル ${name} が入っています。入力した文字で置き換えます。`,
+
+  forget: "この端末から破棄",
+  forgetDo: "破棄する",
+  forgetMeans:
+    "この端末から削除します。今後は誰が投稿しても、受け取りも表示も転送もしません。ほかの人の端末には残ります。設定から、また受け取れるようにできます。",
+  onlyCopy: "ほかの端末にあるか確認できていません。二度と手に入らないおそれがあります。",
+  forgetTheirs: "この人のファイルを破棄",
+  forgotOf: (n, name) =>
+    n === 0
+      ? `${name} さんのファイルはありません。`
+      : `${name} さんのファイル ${g(n)} 件を破棄しました。`,
+  notForgotten: "破棄できませんでした",
+
+  viewer: "拡大表示",
+  place: (n, all, hasMore) => `${g(all)} 枚${hasMore ? "以上の" : "中 "}${g(n)} 枚目`,
+  previous: "前の写真",
+  next: "次の写真",
+  zoomIn: "拡大",
+  zoomOut: "ウィンドウに合わせる",
+  tabs: { pictures: "写真", files: "ファイル" },
+  none: "まだありません。",
+  older: "さらに表示",
+
+  photo: {
+    title: "あなたの写真",
+    help: "非公開トピックと会話の相手に表示されます。ほかの人には模様が表示されます。",
+    choose: "写真を選ぶ",
+    change: "写真を変更",
+    keepCloth: "模様に戻す",
+    remove: "写真を外す",
+    notChanged: "写真を変更できませんでした",
+  },
+
+  backup: {
+    help: "バックアップには、この端末から投稿したファイルと、残すと決めたファイルが入ります。それ以外のファイルは、まだ持っているメンバーから受け取り直します。",
+    included: (n, size) => `自分のファイルと保持中のファイル：${g(n)} 件（${size}）`,
+    left_out: (n, size) => `バックアップに入っていないほかのファイル：${g(n)} 件（${size}）`,
+    missing: (n, size) =>
+      `見つからないか壊れていたため入っていない、自分のファイルと保持中のファイル：${g(n)} 件（${size}）`,
+  },
+
+  settings: {
+    room: "この端末での使用量",
+    used: (n, size, ceiling) =>
+      `${ceiling === null ? "" : `${ceiling} 中 `}${size}（ファイル ${g(n)} 件）`,
+    parts: (own, kept, previews) => `自分のファイル ${own}、保持中 ${kept}、プレビュー ${previews}`,
+    onlyHere: (n) => `自分のファイルのうち ${g(n)} 件は、ほかの端末にあるか確認できていません。`,
+    ceiling: "上限",
+    noCeiling: "なし",
+    ceilingHelp:
+      "上限に達すると、長く見ていないファイルから削除します。保持中のファイルと、ほかの 2 台に届く前の自分のファイルは残ります。",
+    fetch: "自動で受け取るもの",
+    modes: { auto: "小さいファイル", all: "すべて", asked: "なし" },
+    modeHelp: {
+      auto: "非公開トピックでは 10 MiB まで。公開トピックでは投稿を見たときに 4 MiB まで（来たばかりの人のものを除く）。従量制の回線では控えめにします。",
+      all: "保管用です。ミュートした人のファイルは受け取りません。",
+      asked: "写真もファイルも、クリックしてから受け取ります。",
+    },
+    carry: "小さいファイルを預かる",
+    carryHelp:
+      "投稿した人がオフラインになっても写真が届くようになります。自分が見ていないファイルを、この端末が保存して転送することがあります。",
+    forgotten: "破棄したファイル",
+    forgottenHelp: "この端末では、受け取りも表示も転送もしません。",
+    noneForgotten: "ありません。",
+  },
+};

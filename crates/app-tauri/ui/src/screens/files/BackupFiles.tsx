@@ -1,0 +1,24 @@
+// The files that a backup holds, and those that it leaves out.
+import { Notice } from "../../components/Notice";
+import { storage } from "../../domain/time";
+import { useText } from "../../i18n";
+import type { BackupFilesView } from "../../ipc/bindings";
+
+export function BackupFiles({ files }: { files: BackupFilesView | null | undefined }) {
+  const t = useText().files.backup;
+  if (files == null) return null;
+  return (["included", "left_out", "missing"] as const).map((part) => {
+    const { count, bytes } = files[part];
+    const words = t[part](count, storage(bytes));
+    if (count === 0) return null;
+    return part === "missing" ? (
+      <Notice key={part} kind="warn">
+        {words}
+      </Notice>
+    ) : (
+      <p key={part} className="backup-state">
+        {words}
+      </p>
+    );
+  });
+}

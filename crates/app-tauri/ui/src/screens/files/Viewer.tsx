@@ -1,0 +1,299 @@
+// The large view: one picture at a time, of a post or of the gallery. It is dark in both themes.
+import {
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+} from "react";
+import {
+  ChevronLeft,
+  ChevronRight,
+  Download,
+  Ellipsis,
+  MessageSquare,
+  Reply,
+  X,
+  ZoomIn,
+  ZoomOut,
+} from "lucide-react";
+import { Avatar } from "../../components/Avatar";
+import { IconButton } from "../../components/Button";
+import { fileItemsOf } from "../../components/files/fileMenu";
+import { Picture } from "../../components/files/Picture";
+import { holdFocus, moveFocus, trapTab } from "../../components/focus";
+import { Menu, type MenuItem } from "../../components/Menu";
+import { Name } from "../../components/Name";
+import { AuthorKey } from "../../components/post/AuthorKey";
+import { isPicture, postFilesOf, type PostFile } from "../../domain/files";
+import { cleanText } from "../../domain/names";
+import { writtenAt } from "../../domain/post";
+import { moment } from "../../domain/time";
+import { useLanguage, useText, type Text } from "../../i18n";
+import { capitalised } from "../../i18n/sentence";
+import type { PostView } from "../../ipc/bindings";
+import { useDrafts } from "../../stores/drafts";
+import { saveFile, useAvailability } from "../../stores/files";
+import { useGallery } from "../../stores/gallery";
+import { showInPlace } from "../../stores/places";
+import { useIsReadOnly } from "../../stores/topics";
+
+const ICON = { size: 18, strokeWidth: 1.75 } as const;
+const ZOOM_MAX = 4;
+/** The most thumbnails below the picture. */
+const STRIP = 10;
+/** How far an arrow moves an enlarged picture. */
+const PAN_PX = 80;
+const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+};
+
+export const keyOf = ({ post, file }: PostFile) => `${post.event.id}/${String(file.n)}`;
+
+/** The menu item that leads from a file to its post. */
+export const showPostItem = (topic: string, post: PostView, t: Text): MenuItem => ({
+  key: "post",
+  label: t.showInTimeline,
+  icon: <MessageSquare size={16} strokeWidth={1.75} aria-hidden="true" />,
+  run: () => {
+    showInPlace(topic, post);
+  },
+});
+
+type ViewerProps = {
+  topic: string;
+  first: PostFile;
+  walks: "post" | "gallery";
+  onClose: () => void;
+};
+
+export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
+  const text = useText();
+  const t = text.files;
+  const language = useLanguage();
+  const box = useRef<HTMLDivElement>(null);
+  const stage = useRef<HTMLDivElement>(null);
+  const [current, setCurrent] = useState(first);
+  const [zoom, setZoom] = useState(1);
+  const [isMenuOpen, setMenuOpen] = useState(false);
+  const isReadOnly = useIsReadOnly(topic);
+  const gallery = useGallery((store) => (walks === "gallery" ? store.posts : null));
+  const hasMore = useGallery((store) => walks === "gallery" && store.hasMore);
+  const all = useMemo(
+    () => postFilesOf(gallery ?? [first.post]).filter(({ file }) => isPicture(file)),
+    [gallery, first],
+  );
+  const { post, file } = current;
+  const at = all.findIndex((one) => keyOf(one) === keyOf(current));
+  const isHere = (useAvailability(topic, file.id) ?? file).state === "here";
+
+  useEffect(() => {
+    const giveBack = holdFocus(box.current);
+    moveFocus(box.current);
+    return giveBack;
+  }, []);
+  const isNearEnd = hasMore && at >= all.length - STRIP;
+  useEffect(() => {
+    if (isNearEnd) void useGallery.getState().more();
+  }, [isNearEnd, at]);
+
+  const show = (next: PostFile | undefined) => {
+    if (next === undefined) return;
+    setCurrent(next);
+    setZoom(1);
+  };
+  const zoomBy = (factor: number) => {
+    if (isHere) setZoom(Math.min(Math.max(zoom * factor, 1), ZOOM_MAX));
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (box.current !== null) trapTab(event, box.current);
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const arrow = ARROWS[event.key];
+    if (event.key === "Escape") onClose();
+    else if (event.key === "+" || event.key === "=") zoomBy(2);
+    else if (event.key === "-") zoomBy(1 / 2);
+    else if (arrow === undefined) return;
+    else if (zoom > 1) stage.current?.scrollBy(arrow[0] * PAN_PX, arrow[1] * PAN_PX);
+    else {
+      // The focused thumbnail or button may leave the page.
+      box.current?.focus();
+      show(all[at + arrow[0]]);
+    }
+    event.preventDefault();
+    event.stopPropagation();
+  };
+
+  const when = moment(writtenAt(post), Date.now(), language);
+  const time = when.isToday
+    ? capitalised(text.todayAt(when.clock), language)
+    : `${when.date} ${when.clock}`;
+  const place = at < 0 || all.length < 2 ? "" : text.between + t.place(at + 1, all.length, hasMore);
+  const from = Math.max(0, Math.min(at - STRIP / 2, all.length - STRIP));
+  const step = (by: 1 | -1, label: string, icon: ReactNode) => (
+    <IconButton
+      className="viewer-step"
+      label={label}
+      disabled={all[at + by] === undefined}
+      onClick={() => {
+        // A disabled button takes no keys.
+        if (all[at + 2 * by] === undefined) box.current?.focus();
+        show(all[at + by]);
+      }}
+    >
+      {icon}
+    </IconButton>
+  );
+  return (
+    <div
+      ref={box}
+      className="viewer"
+      role="dialog"
+      aria-modal="true"
+      aria-label={t.viewer}
+      tabIndex={-1}
+      onKeyDown={onKeyDown}
+    >
+      <div className="viewer-head">
+        <Avatar pubkey={post.event.pubkey} size={32} />
+        <div className="grow">
+          <p className="viewer-author">
+            <Name author={post.author} />
+            <AuthorKey author={post.author} topic={topic} />
+          </p>
+          <p className="viewer-when" role="status">
+            {time}
+            {place}
+          </p>
+        </div>
+        {isReadOnly ? null : (
+          <IconButton
+            label={text.replyTo}
+            onClick={() => {
+              useDrafts.getState().setTarget({ topic, root: null }, post);
+              showInPlace(topic, post);
+            }}
+          >
+            <Reply {...ICON} />
+          </IconButton>
+        )}
+        {isHere ? (
+          <>
+            <IconButton
+              label={zoom < ZOOM_MAX ? t.zoomIn : t.zoomOut}
+              onClick={() => {
+                zoomBy(zoom < ZOOM_MAX ? 2 : 1 / ZOOM_MAX);
+              }}
+            >
+              {zoom < ZOOM_MAX ? <ZoomIn {...ICON} /> : <ZoomOut {...ICON} />}
+            </IconButton>
+            <IconButton label={t.saveAs} onClick={() => void saveFile(topic, file, t.saveAs)}>
+              <Download {...ICON} />
+            </IconButton>
+          </>
+        ) : null}
+        <div className="viewer-menu">
+          <IconButton
+            label={t.more}
+            aria-haspopup="menu"
+            aria-expanded={isMenuOpen}
+            onClick={() => {
+              setMenuOpen(!isMenuOpen);
+            }}
+          >
+            <Ellipsis {...ICON} />
+          </IconButton>
+          {isMenuOpen ? (
+            <Menu
+              label={t.more}
+              items={[showPostItem(topic, post, text), ...fileItemsOf(topic, file, text)]}
+              onClose={() => {
+                setMenuOpen(false);
+              }}
+            />
+          ) : null}
+        </div>
+        <IconButton label={text.close} onClick={onClose}>
+          <X {...ICON} />
+        </IconButton>
+      </div>
+      <div className="viewer-middle">
+        {step(-1, t.previous, <ChevronLeft {...ICON} />)}
+        <Stage
+          ref={stage}
+          zoom={zoom}
+          onToggle={() => {
+            zoomBy(zoom > 1 ? 1 / zoom : 2);
+          }}
+        >
+          <Picture key={file.id} topic={topic} file={file} author={post.author} look="large" />
+        </Stage>
+        {step(1, t.next, <ChevronRight {...ICON} />)}
+      </div>
+      <p className="viewer-alt selectable" dir="auto" aria-live="polite">
+        {cleanText(file.alt ?? "")}
+      </p>
+      {all.length < 2 ? null : (
+        <div className="viewer-strip">
+          {all.slice(from, from + STRIP).map((one) => (
+            <Picture
+              key={keyOf(one)}
+              topic={topic}
+              file={one.file}
+              author={one.post.author}
+              look="thumb"
+              isCurrent={one === all[at]}
+              onOpen={() => {
+                show(one);
+              }}
+            />
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}
+
+type StageProps = {
+  ref: RefObject<HTMLDivElement | null>;
+  zoom: number;
+  onToggle: () => void;
+  children: ReactNode;
+};
+
+/** Enlarges its content around the middle of what is in view. The pointer drags it. */
+function Stage({ ref, zoom, onToggle, children }: StageProps) {
+  const middle = useRef({ x: 0.5, y: 0.5 });
+  useLayoutEffect(() => {
+    const stage = ref.current;
+    if (stage === null) return;
+    if (zoom === 1) middle.current = { x: 0.5, y: 0.5 };
+    stage.scrollLeft = middle.current.x * stage.scrollWidth - stage.clientWidth / 2;
+    stage.scrollTop = middle.current.y * stage.scrollHeight - stage.clientHeight / 2;
+  }, [ref, zoom]);
+  const side = `${String(zoom * 100)}%`;
+  return (
+    <div
+      ref={ref}
+      className="viewer-stage"
+      data-zoom={zoom}
+      onDoubleClick={onToggle}
+      onMouseMove={(event) => {
+        if (event.buttons === 1) event.currentTarget.scrollBy(-event.movementX, -event.movementY);
+      }}
+      onScroll={({ currentTarget: stage }) => {
+        middle.current = {
+          x: (stage.scrollLeft + stage.clientWidth / 2) / stage.scrollWidth,
+          y: (stage.scrollTop + stage.clientHeight / 2) / stage.scrollHeight,
+        };
+      }}
+    >
+      <div style={{ width: side, height: side }}>{children}</div>
+    </div>
+  );
+}

@@ -1,0 +1,364 @@
+import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
+import { describe, expect, it } from "vitest";
+import { topicId, type Mock, type World } from "../../ipc/mock";
+import { addAlbum } from "../../ipc/mock/album";
+import { written } from "../../ipc/mock/entries";
+import { FAMILY, familyOf, KEN_TALK } from "../../ipc/mock/family";
+import { advance, fileOf, pictureOf, userFile, withFiles } from "../../ipc/mock/files";
+import { made } from "../../ipc/mock/posts";
+import { DRAG_ENTERED, DRAG_LEFT } from "../../stores/attachments";
+import { GALLERY_PAGE, useGallery } from "../../stores/gallery";
+import { DROPPED } from "../../stores/secrets";
+import { useView } from "../../stores/view";
+import { argsOf, composer, holdBack, openFamily, postWith } from "../../testing/app";
+
+const FILM = "film photography";
+
+const openAlbum = (key = FAMILY, more?: (world: World) => void) =>
+  openFamily(key, {}, (world) => {
+    addAlbum(world);
+    more?.(world);
+  });
+
+const button = (name: string | RegExp, root: HTMLElement = document.body) =>
+  within(root).getByRole("button", { name });
+const tiles = () =>
+  [...document.querySelectorAll(".tile-face")].map((one) => one.getAttribute("title"));
+const tilesAre = (...names: string[]) =>
+  waitFor(() => {
+    expect(tiles()).toEqual(names);
+  });
+const called = (mock: Mock, name: Parameters<typeof argsOf>[1], args: object[]) =>
+  waitFor(() => {
+    expect(argsOf(mock, name)).toMatchObject(args);
+  });
+const fire = (name: string) => {
+  act(() => {
+    window.dispatchEvent(new Event(name));
+  });
+};
+const lastFiles = ({ world }: Mock, key: string) => world.posts.get(key)?.at(-1)?.files ?? [];
+
+const OFFERED = ["IMG_2041.jpg", "IMG_2042.jpg", "Map.pdf"];
+
+async function attach() {
+  const app = await openAlbum();
+  await app.user.keyboard("{Control>}u{/Control}");
+  await tilesAre(...OFFERED);
+  return app;
+}
+
+describe("the composer", () => {
+  it("posts files with their descriptions, and is empty at once", async () => {
+    const { user, mock } = await attach();
+    await user.type(screen.getByLabelText("Describe this picture"), " A kite {Enter}");
+    button(/IMG_2041.jpg.*described/);
+    const release = holdBack(mock, "post_files");
+    await user.keyboard("{Enter}");
+    await screen.findByText("Preparing 3 files…");
+    expect(tiles()).toEqual([]);
+    release();
+    await within(screen.getByRole("feed")).findByRole("button", { name: "A kite" });
+    const plain = { alt: null, original: false, with_location: false };
+    const files = [
+      { ...plain, n: 1, alt: "A kite" },
+      { ...plain, n: 2 },
+      { ...plain, n: 3 },
+    ];
+    expect(argsOf(mock, "post_files")).toEqual([
+      { topic: FAMILY, text: "", reply_to: null, files },
+    ]);
+  });
+
+  it("keeps the files of a refused post, to try again or to edit", async () => {
+    const { user, mock } = await attach();
+    mock.failNext("post_files", "disk_full");
+    await user.keyboard("Look{Enter}");
+    await screen.findByText(/Map.pdf\s+Look/);
+    mock.failNext("post_files", "disk_full");
+    await user.click(button("Try again"));
+    await called(mock, "post_files", [{ text: "Look" }, { text: "Look" }]);
+    await user.click(await screen.findByRole("button", { name: "Edit" }));
+    await tilesAre(...OFFERED);
+    expect(composer()).toHaveValue("Look");
+    expect(argsOf(mock, "detach")).toEqual([]);
+  });
+
+  it("posts no place without asking", async () => {
+    const { user, mock } = await attach();
+    await user.click(screen.getByLabelText("Unchanged"));
+    await user.click(button(/^.?Map.pdf/));
+    await user.type(composer(), "Look{Enter}");
+    expect(screen.getByRole("alert")).toHaveTextContent("This picture says where it was taken.");
+    expect(composer()).toHaveValue("Look");
+    await user.click(button("Send with the place"));
+    await user.keyboard("{Enter}");
+    await called(mock, "post_files", [
+      { files: [{ original: true, with_location: true }, {}, {}] },
+    ]);
+  });
+
+  it("chooses a tile by arrows, and removes it by Delete", async () => {
+    const { user, mock } = await attach();
+    act(() => {
+      button(/^.?IMG_2041/).focus();
+    });
+    await user.keyboard("{ArrowRight}{Delete}");
+    expect(tiles()).toEqual(["IMG_2041.jpg", "Map.pdf"]);
+    expect(button(/^.?Map.pdf/)).toHaveFocus();
+    screen.getByLabelText("Describe this file");
+    expect(argsOf(mock, "detach")).toEqual([{ n: 2 }]);
+  });
+
+  it("takes ten files of a drop, and says what it left out or sends as a file", async () => {
+    const { mock } = await openAlbum();
+    const words = { en: "save it as JPEG first", ja: "" };
+    const names = Array.from({ length: 11 }, (_, n) => `${String(n)}.zip`);
+    mock.world.files.offered = [
+      userFile("empty.txt", { size: 0 }),
+      userFile("a.heic", { no_picture: "heic", no_picture_words: words }),
+      ...names.map((name) => userFile(name)),
+    ];
+    fire(DRAG_ENTERED);
+    screen.getByText("Drop to attach");
+    fire(DRAG_LEFT);
+    fire(DROPPED);
+    await tilesAre("a.heic", ...names.slice(0, 9));
+    screen.getByText("Save it as JPEG first.");
+    screen.getByText(/2 files were left out/);
+    screen.getByText(/empty.txt.* was not attached/);
+    expect(screen.queryByText("Drop to attach")).toBeNull();
+  });
+
+  it("asks Rust for a paste without text, and Enter waits for its picture", async () => {
+    const { user, mock } = await openAlbum();
+    await user.paste("Look");
+    const release = holdBack(mock, "paste_picture");
+    fireEvent.paste(composer(), { clipboardData: { getData: () => "", types: [], files: [] } });
+    await user.keyboard("{Enter}");
+    release();
+    await called(mock, "post_files", [{ text: "Look", files: [{}, {}, {}] }]);
+    expect(argsOf(mock, "paste_picture")).toEqual([{ room: 10, bytes: null }]);
+  });
+
+  it("passes the bytes of a pasted file, and types a pasted link", async () => {
+    const { mock } = await openAlbum();
+    const files = [new File([new Uint8Array([1, 2])], "a.png")];
+    fireEvent.paste(composer(), { clipboardData: { getData: () => "", types: ["Files"], files } });
+    await tilesAre(...OFFERED);
+    const link = { getData: () => "https://a.example", types: ["text/uri-list"], files: [] };
+    fireEvent.paste(composer(), { clipboardData: link });
+    await waitFor(() => {
+      expect(composer()).toHaveValue("https://a.example");
+    });
+    await called(mock, "paste_picture", [{ bytes: [1, 2] }, { room: 7, bytes: null }]);
+  });
+});
+
+describe("a post", () => {
+  it("shows five pictures and counts the rest, and no URL anywhere", async () => {
+    const { user, mock } = await openAlbum();
+    const day = postWith(/Our whole day/);
+    expect(day.querySelectorAll(".picture img")).toHaveLength(5);
+    within(day).getByRole("img", { name: "2 more" });
+    await waitFor(() => {
+      expect(argsOf(mock, "file.look").flatMap((args) => Object.values(args)[1])).toHaveLength(12);
+    });
+    await user.keyboard("{ArrowUp}");
+    expect(screen.getByRole("textbox", { name: "Edit" })).toHaveValue("For Sunday");
+    await user.keyboard("{Escape}");
+    await screen.findByText("For Sunday", { selector: ".row-post", ignore: false });
+    expect(document.body).not.toHaveTextContent("blossom:");
+    await user.keyboard("{Control>}f{/Control}Sunday");
+    await screen.findByText("Train times.pdf", { selector: ".files-line bdi" });
+    expect(document.body).not.toHaveTextContent("blossom:");
+  });
+
+  it("fetches a stranger's picture after a click, and follows its events", async () => {
+    const { user, mock } = await openAlbum(FILM);
+    const id = lastFiles(mock, FILM)[0]?.id ?? "";
+    await user.click(await screen.findByRole("button", { name: /Show picture · 380\skB/ }));
+    expect(argsOf(mock, "file.fetch")).toEqual([{ topic: FILM, file: id }]);
+    advance(mock.world, id, { state: "partly", have: 240_000 });
+    await screen.findByText(/240 of 380\skB/);
+    advance(mock.world, id, { state: "nobody" });
+    await screen.findByText("Nobody who is online has it.");
+    expect(document.querySelector(".picture img")).toBeNull();
+    advance(mock.world, id, { state: "here", is_wanted: false });
+    await waitFor(() => {
+      fireEvent.error(document.querySelector(".picture img") as Element);
+    });
+    screen.getByText("It cannot be shown.");
+  });
+
+  it("asks about the files of an event, which calls them all absent", async () => {
+    const { mock } = await openAlbum(FILM);
+    const file = pictureOf("lake", { alt: "A lake", blurhash: "%%" });
+    advance(mock.world, file.id, { state: "here" });
+    const post = withFiles(made(familyOf(mock.world).mika, Date.now(), ""), [file]);
+    act(() => {
+      mock.tell({ topic: FILM, type: "post", arrival: "live", ...post });
+    });
+    await waitFor(() => {
+      expect(button("A lake").querySelector("img")).not.toBeNull();
+    });
+  });
+
+  it("offers Fetch, Stop, then Open and Save as, and keeps a file", async () => {
+    const { user, mock } = await openAlbum(FILM);
+    const file = lastFiles(mock, FILM)[1]?.id ?? "";
+    await user.click(button(/^Fetch/));
+    await user.click(await screen.findByRole("button", { name: /^Stop.*notes/ }));
+    await screen.findByRole("button", { name: /^Fetch/ });
+    advance(mock.world, file, { state: "here" });
+    await user.click(await screen.findByRole("button", { name: /^Open.*notes/ }));
+    await user.click(button(/^Save as/));
+    await screen.findByText(/notes.txt.* is saved/);
+    await user.click(button(/^More.*notes/));
+    await user.click(screen.getByRole("menuitem", { name: "Keep on this device" }));
+    await screen.findByText(/Text · 2.1\skB · kept/);
+    for (const name of ["file.stop", "open_file", "save_file"] as const) {
+      expect(argsOf(mock, name)).toMatchObject([{ topic: FILM, file }]);
+    }
+  });
+
+  it("of the user has arrived only with its files", async () => {
+    const { user, mock } = await openAlbum();
+    await user.click(button(/2 of 4 have it/, postWith("For Sunday")));
+    expect(await screen.findAllByText("text only")).toHaveLength(2);
+    await user.keyboard("{Escape}");
+    advance(mock.world, lastFiles(mock, FAMILY)[0]?.id ?? "", { held_by: 4 });
+    await within(postWith("For Sunday")).findByRole("button", { name: /Everybody has it/ });
+    screen.getByText(/on 4 other devices/);
+  });
+});
+
+describe("the large view", () => {
+  it("opens by Enter, walks through the post, enlarges and closes", async () => {
+    const { user } = await openAlbum();
+    await user.keyboard("{Escape}{ArrowUp}{Enter}");
+    const view = screen.getByRole("dialog", { name: "Large view" });
+    within(view).getByText("The mountain and the lake");
+    await user.keyboard("{ArrowLeft}{ArrowRight}{ArrowRight}+++-");
+    within(view).getByText(/3 of 7/);
+    expect(view.querySelector(".viewer-stage")).toHaveAttribute("data-zoom", "2");
+    await user.keyboard("{Escape}");
+    expect(composer()).toHaveFocus();
+  });
+
+  it("forgets a file, and the settings undo that", async () => {
+    const { user, mock } = await openAlbum();
+    await user.click(button("The mountain and the lake"));
+    await user.click(button("More", screen.getByRole("dialog")));
+    await user.click(screen.getByRole("menuitem", { name: "Forget this file here" }));
+    await user.click(button("Forget"));
+    await screen.findByText("Forgotten here.");
+    expect(button("The mountain and the lake").querySelector("img")).toBeNull();
+    act(() => {
+      useView.getState().openSettings("files");
+    });
+    await user.click(await screen.findByRole("button", { name: /Undo.*lake.jpg/ }));
+    await screen.findByText("None.");
+    expect(mock.world.files.forgotten.size).toBe(0);
+  });
+});
+
+describe("the gallery", () => {
+  it("sorts by month, follows the topic, and leads to the post", async () => {
+    const { user, mock } = await openAlbum();
+    await user.click(await screen.findByRole("button", { name: "Pictures and files" }));
+    await screen.findByRole("button", { name: "Pictures 11" });
+    const panel = screen.getByRole("complementary");
+    const months = within(panel).getAllByRole("heading", { level: 3 });
+    expect(months.map((one) => one.textContent.split(" ")[0])).toEqual(["December", "November"]);
+    const post = withFiles(made(familyOf(mock.world).ken, 1, ""), [fileOf("new.zip")]);
+    act(() => {
+      mock.tell({ topic: FAMILY, type: "post", arrival: "live", ...post });
+    });
+    button("Files 2");
+    await user.click(button("The mountain and the lake", panel));
+    screen.getByText(/1 of 11/);
+    await user.click(button("More", screen.getByRole("dialog")));
+    await user.click(screen.getByRole("menuitem", { name: "Show in the timeline" }));
+    await waitFor(() => {
+      expect(postWith(/Our whole day/)).toHaveClass("post-found");
+    });
+  });
+
+  it("reads a page at a time", async () => {
+    const { mock } = await openAlbum(FAMILY, (world) => {
+      const posts = Array.from({ length: GALLERY_PAGE + 1 }, (_, n) =>
+        withFiles(made(world.own, n * 1000, ""), [pictureOf("lake")]),
+      );
+      world.posts.set(FILM, posts);
+    });
+    useGallery.getState().open(topicId(FILM));
+    await waitFor(() => {
+      expect(useGallery.getState().posts).toHaveLength(GALLERY_PAGE);
+    });
+    await useGallery.getState().more();
+    expect(useGallery.getState().posts).toHaveLength(GALLERY_PAGE + 1);
+    expect(useGallery.getState().hasMore).toBe(false);
+    expect(argsOf(mock, "file.list")).toHaveLength(2);
+  });
+});
+
+describe("a photo", () => {
+  it("shows for a known person, and a stranger keeps the cloth", async () => {
+    await openAlbum(FILM, (world) => world.files.photos.set(familyOf(world).mika.pubkey, "aya"));
+    await waitFor(() => {
+      expect(postWith(/tried this film/).querySelector("img.avatar")).not.toBeNull();
+    });
+    expect(postWith(/at the shrine/).querySelector("img.avatar")).toBeNull();
+  });
+
+  it("is removed and set, for a private topic and for oneself", async () => {
+    const { user, mock } = await openAlbum();
+    await user.click(await screen.findByRole("button", { name: "Remove the photo" }));
+    await user.click(await screen.findByRole("button", { name: "Choose a photo" }));
+    await screen.findByRole("button", { name: "Change the photo" });
+    expect(mock.world.files.photos.get(FAMILY)).toBe("kite");
+    await user.keyboard("{Control>},{/Control}");
+    await user.click(button("Keep the cloth"));
+    await screen.findByRole("button", { name: "Choose a photo" });
+    expect(argsOf(mock, "photo.remove")).toEqual([{ topic: FAMILY }, { topic: null }]);
+  });
+
+  it("is not offered for a talk", async () => {
+    await openAlbum(KEN_TALK);
+    await screen.findByRole("button", { name: "Pictures and files" });
+    expect(screen.queryByRole("button", { name: /photo$/ })).toBeNull();
+  });
+});
+
+it("muting offers to forget the author's files", async () => {
+  const { user, mock } = await openAlbum(FILM);
+  fireEvent.contextMenu(postWith(/at the shrine/));
+  await user.click(screen.getByRole("menuitem", { name: /^Mute/ }));
+  await user.click(await screen.findByRole("button", { name: "Forget their files" }));
+  await screen.findByText(/Forgot 2 files/);
+  expect(mock.world.files.forgotten.size).toBe(2);
+});
+
+it("the settings show the room, and change what is fetched", async () => {
+  const { user, mock } = await openAlbum();
+  await user.keyboard("{Control>},{/Control}");
+  await user.click(button("Pictures and files"));
+  await screen.findByText(/of 5\sGiB, in 12 files/);
+  await user.selectOptions(screen.getByLabelText("Ceiling"), "None");
+  await user.click(screen.getByRole("radio", { name: /^Nothing/ }));
+  await user.click(screen.getByRole("switch"));
+  const changed = { files_bytes_max: 0, files_fetch: "asked", files_carry: false };
+  expect(mock.world.settings).toMatchObject(changed);
+});
+
+it("an entry that holds a file shows its card, and not its URL", async () => {
+  const file = fileOf("manual.pdf", { kind: "pdf" });
+  const { user } = await openAlbum(FAMILY, (world) => {
+    world.writes.set(FAMILY, [{ ...written("shed", world.own, 1000, file.url), file }]);
+  });
+  await user.keyboard("{Alt>}2{/Alt}");
+  await user.click(await screen.findByTitle("manual.pdf"));
+  await screen.findByRole("button", { name: /^Fetch.*manual.pdf/ });
+  expect(document.body).not.toHaveTextContent("blossom:");
+});

@@ -1,0 +1,169 @@
+// Settings about files: the room that they take, what is fetched without asking, and what was forgotten.
+import { useCallback, useEffect, useId, useState } from "react";
+import { Button } from "../../components/Button";
+import { FileName } from "../../components/files/FileName";
+import { ErrorNotice } from "../../components/Notice";
+import { isolated } from "../../domain/names";
+import { shortDay, storage } from "../../domain/time";
+import { useLanguage, useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { AppError, FileUsage, ForgottenView } from "../../ipc/bindings";
+import { attempt } from "../../stores/files";
+import { useSettings } from "../../stores/settings";
+import { Choice, Group, Restart, Switch, useIsFixed } from "./fields";
+
+const CEILINGS = [1, 2, 5, 10, 20, 50, 100].map((gibibytes) => gibibytes * 2 ** 30);
+/** Forgotten files listed at first, and with each press. */
+const FORGOTTEN_PAGE = 50;
+
+export function Files() {
+  const text = useText();
+  const t = text.files.settings;
+  const { settings, change } = useSettings();
+  const [usage, setUsage] = useState<FileUsage | null>(null);
+  const [forgotten, setForgotten] = useState<readonly ForgottenView[] | null>(null);
+  const [error, setError] = useState<AppError | null>(null);
+  const load = useCallback(async () => {
+    try {
+      setUsage(await ipc.fileUsage());
+      setForgotten(await ipc.forgottenFiles());
+    } catch (thrown) {
+      setError(ipc.errorOf(thrown));
+    }
+  }, []);
+  useEffect(() => void load(), [load]);
+  const modes = (["auto", "all", "asked"] as const).map((value) => ({
+    value,
+    label: t.modes[value],
+    help: t.modeHelp[value],
+  }));
+  return (
+    <Group title={text.groups.files}>
+      <Restart />
+      {error === null ? null : <ErrorNotice error={error} />}
+      {usage === null ? null : <Usage usage={usage} />}
+      <Ceiling />
+      <Choice
+        label={t.fetch}
+        value={settings.files_fetch}
+        options={modes}
+        configKey="files.fetch"
+        onChange={(files_fetch) => void change({ files_fetch })}
+      />
+      <Switch
+        label={t.carry}
+        help={t.carryHelp}
+        isOn={settings.files_carry}
+        configKey="files.carry"
+        onChange={(files_carry) => void change({ files_carry })}
+      />
+      {forgotten === null ? null : <Forgotten files={forgotten} onChanged={load} />}
+    </Group>
+  );
+}
+
+function Usage({ usage }: { usage: FileUsage }) {
+  const t = useText().files.settings;
+  const { bytes, ceiling_bytes: ceiling } = usage;
+  return (
+    <div className="setting">
+      <h3 className="setting-label">{t.room}</h3>
+      <p>{t.used(usage.files, storage(bytes), ceiling === null ? null : storage(ceiling))}</p>
+      {ceiling === null ? null : (
+        <progress className="meter meter-room" aria-label={t.room} value={bytes} max={ceiling} />
+      )}
+      <p className="help">
+        {t.parts(storage(usage.own_bytes), storage(usage.kept_bytes), storage(usage.preview_bytes))}
+      </p>
+      {usage.only_here === 0 ? null : <p className="help">{t.onlyHere(usage.only_here)}</p>}
+    </div>
+  );
+}
+
+function Ceiling() {
+  const text = useText();
+  const t = text.files.settings;
+  const id = useId();
+  const { settings, change } = useSettings();
+  const isFixed = useIsFixed("storage.files_bytes_max");
+  const chosen = settings.files_bytes_max;
+  // The configuration may hold any size.
+  const sizes = [...new Set([...CEILINGS, chosen])].filter((size) => size > 0);
+  return (
+    <div className="setting">
+      <label htmlFor={id} className="setting-label">
+        {t.ceiling}
+      </label>
+      <select
+        id={id}
+        className="input text-size"
+        value={chosen}
+        disabled={isFixed}
+        aria-describedby={`${id}-help`}
+        onChange={(event) => void change({ files_bytes_max: Number(event.target.value) })}
+      >
+        {sizes
+          .sort((a, b) => a - b)
+          .map((size) => (
+            <option key={size} value={size}>
+              {storage(size)}
+            </option>
+          ))}
+        <option value={0}>{t.noCeiling}</option>
+      </select>
+      <p id={`${id}-help`} className="help">
+        {isFixed ? text.fixedByEnvironment : t.ceilingHelp}
+      </p>
+    </div>
+  );
+}
+
+type ForgottenProps = { files: readonly ForgottenView[]; onChanged: () => Promise<void> };
+
+function Forgotten({ files, onChanged }: ForgottenProps) {
+  const text = useText();
+  const t = text.files.settings;
+  const language = useLanguage();
+  const [shown, setShown] = useState(FORGOTTEN_PAGE);
+  const undo = ({ id }: ForgottenView) =>
+    attempt(
+      ({ notSaved }) => notSaved,
+      () => ipc.unforgetFile(id),
+    ).then(onChanged);
+  return (
+    <div className="setting">
+      <h3 className="setting-label">{t.forgotten}</h3>
+      <p className="help">{t.forgottenHelp}</p>
+      {files.length === 0 ? <p className="setting-none">{t.noneForgotten}</p> : null}
+      <ul>
+        {files.slice(0, shown).map((file) => (
+          <li key={file.id} className="person">
+            <span className="grow">
+              <FileName name={file.name} />
+            </span>
+            <time className="help" dateTime={file.at}>
+              {shortDay(Date.parse(file.at), Date.now(), language)}
+            </time>
+            <Button
+              size="small"
+              aria-label={text.files.of(text.undo, isolated(file.name))}
+              onClick={() => void undo(file)}
+            >
+              {text.undo}
+            </Button>
+          </li>
+        ))}
+      </ul>
+      {files.length > shown ? (
+        <Button
+          size="small"
+          onClick={() => {
+            setShown(shown + FORGOTTEN_PAGE);
+          }}
+        >
+          {text.files.older}
+        </Button>
+      ) : null}
+    </div>
+  );
+}
