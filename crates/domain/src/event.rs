@@ -7,6 +7,7 @@
 mod compact;
 mod draft;
 mod entry_tags;
+mod files;
 #[cfg(feature = "typescript")]
 mod form;
 mod invitation;
@@ -16,6 +17,7 @@ mod mention;
 mod quote;
 mod reference;
 mod rules;
+mod searched;
 mod topic_tag;
 mod verifier;
 
@@ -27,6 +29,7 @@ use thiserror::Error;
 
 use crate::{
     entry::{ENTRY_KIND, Entry},
+    file::Attachment,
     limits::{EVENT_BYTES_MAX, EVENT_TAGS_MAX},
     time::UnixMs,
 };
@@ -34,12 +37,14 @@ use crate::{
 pub use crate::id::{AuthorId, DeviceId, EventId, IdError};
 pub use compact::WireEvent;
 pub use draft::Draft;
+pub use files::{PHOTO_KIND, PhotoOf, without_urls};
 pub use invitation::{INVITATION_KIND, Invitation};
 pub use meaning::{Meaning, Profile, ProfileError, Reply};
 pub use mention::is_mentioned;
 pub use quote::{Quote, Quoted, own_words};
 pub use reference::{EventRef, EventRefError};
 pub use rules::{AdmissionError, admit, may_lie_ahead, next_own_at};
+pub use searched::{find_in_post, indexed_text};
 pub(crate) use topic_tag::PROTECTED_TAG;
 pub use topic_tag::TopicTag;
 pub use verifier::Verifier;
@@ -238,6 +243,16 @@ macro_rules! event_fields {
             /// else.
             pub fn quote(&self) -> Option<Quote<'_>> {
                 Quote::of(&self.0)
+            }
+
+            /// The files that it names: those of a post, or the one of an entry or a photo.
+            pub fn files(&self) -> Vec<Attachment> {
+                files::of(&self.0)
+            }
+
+            /// Whose photo it sets or removes.
+            pub fn photo_of(&self) -> Option<PhotoOf> {
+                PhotoOf::of(&self.0)
             }
 
             /// What it says, for those who show it.

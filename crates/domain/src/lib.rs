@@ -1,7 +1,7 @@
 //! The rules of kukuri as pure types and functions.
 //!
 //! Owns topics and their key schedule, events and the rules by which a topic takes them, entries and
-//! their merge, the members of private topics, peers, the bytes of every frame, the encodings of text
+//! their merge, files, the members of private topics, peers, the bytes of every frame, the encodings of text
 //! from outside, and every limit. Must never do I/O, read a clock, draw a random number, or know a
 //! runtime. Time and randomness are arguments, so a test can state each rule as a table, and a
 //! simulator can replay it.
@@ -12,6 +12,7 @@ pub mod directory;
 pub mod encoding;
 pub mod entry;
 pub mod event;
+pub mod file;
 mod id;
 pub mod limits;
 pub mod peer;
@@ -27,6 +28,7 @@ pub mod wire;
 pub use clock::ClockView;
 pub use entry::{EntryKey, EntryValue, Hlc};
 pub use event::{AuthorId, DeviceId, EventId, EventOrder, EventRef, SignedEvent, VerifiedEvent};
+pub use file::{Attachment, FileId};
 pub use peer::{PeerAddress, PeerId};
 pub use time::{Now, UnixMs};
 pub use topic::{Epoch, SwarmId, TopicId, TopicKeys, TopicName, TopicRef};

@@ -226,3 +226,48 @@ pub const INVITATIONS_MAX: usize = 200;
 
 /// How many people one may ask to talk in a day.
 pub const ASKED_PER_DAY_MAX: usize = 10;
+
+/// Greatest size of a file, in bytes (4 GiB).
+pub const FILE_BYTES_MAX: u64 = 4 << 30;
+
+/// Size of each piece of a file but the last, in bytes: a subtree of BLAKE3.
+pub const PIECE_BYTES: usize = 256 * 1024;
+
+/// Greatest size of one frame on a files stream: a piece and its envelope.
+pub const FILES_FRAME_BYTES_MAX: usize = 262_400;
+
+/// Greatest number of files in one post.
+pub const POST_FILES_MAX: usize = 10;
+
+/// Greatest length of a file's name, in characters.
+pub const FILE_NAME_CHARS_MAX: usize = 100;
+
+/// Greatest length of a file's description, in characters.
+pub const FILE_ALT_CHARS_MAX: usize = 1_000;
+
+/// Greatest size of a file that is decoded as a picture, in bytes.
+pub const PICTURE_BYTES_MAX: u64 = 32 << 20;
+
+/// Greatest width and height of a picture, in pixels.
+pub const PICTURE_SIDE_MAX: u32 = 16_384;
+
+/// Greatest size of the photo of a person or a topic, in bytes: 256 by 256 pixels need far less.
+pub const PHOTO_BYTES_MAX: u64 = PIECE_BYTES as u64;
+
+/// Requests that the opener of a files stream may have under way.
+pub const FILE_REQUESTS_MAX: usize = 16;
+
+/// Greatest number of files in one `Ask` or `Got`.
+pub const FILES_PER_ASK_MAX: usize = 64;
+
+/// Greatest number of files in one `Keep`.
+pub const FILES_PER_KEEP_MAX: usize = 16;
+
+/// Greatest number of pieces in one `Get`.
+pub const PIECES_PER_GET_MAX: u32 = 16;
+
+/// Greatest number of values in one `Values`: as many bytes as a piece has.
+pub const VALUES_PER_FRAME_MAX: u32 = 8_192;
+
+/// Greatest number of other holders that a `State` names for one file.
+pub const HOLDERS_NAMED_MAX: usize = 4;

@@ -69,6 +69,16 @@ pub fn hello_proof(
     bound(key.expose(), b"hello", side, opener, accepter)
 }
 
+/// Like [`hello_proof`], for a files stream. Neither proof passes for the other.
+pub fn files_proof(
+    key: &HandshakeKey,
+    side: Side,
+    opener: (&PeerId, &Nonce),
+    accepter: (&PeerId, &Nonce),
+) -> Proof {
+    bound(key.expose(), b"files", side, opener, accepter)
+}
+
 /// The proof that `side` knows a private topic, whatever epoch it is in. Both nonces are known.
 pub fn group_proof(
     key: &RecognitionKey,

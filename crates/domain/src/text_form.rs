@@ -3,6 +3,19 @@
 //! Owns the text of ids, and the rule for formats: those that people read (JSON) have the text, and
 //! binary ones have the bytes.
 
+/// Whether a character could make a name look like another one, or control a terminal.
+pub(crate) fn is_deceptive(c: char) -> bool {
+    let bidi = matches!(c, '\u{061C}' | '\u{200E}' | '\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2066}'..='\u{2069}');
+    let separator = matches!(c, '\u{2028}' | '\u{2029}');
+    // Names that look the same must be the same. The joiners U+200C and U+200D stay: scripts and
+    // emoji need them.
+    let invisible = matches!(
+        c,
+        '\u{00AD}' | '\u{180E}' | '\u{200B}' | '\u{2060}'..='\u{2064}' | '\u{FEFF}'
+    );
+    c.is_control() || bidi || separator || invisible
+}
+
 /// Implements the text of a newtype over 32 bytes: its hexadecimal digits.
 macro_rules! hex_id {
     ($name:ident) => {

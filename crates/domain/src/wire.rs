@@ -4,6 +4,7 @@
 //! trust a length, a count or a version that a peer sent, and never panics on any input. Bodies are
 //! postcard; every frame carries its version in clear before the body.
 
+mod files;
 mod gossip;
 mod group;
 mod meet;
@@ -15,6 +16,9 @@ mod sync;
 use crate::codec::{decode_body, decode_versioned, encode_body};
 
 pub use crate::{codec::FrameError, event::WireEvent};
+pub use files::{
+    FILES_ALPN, FILES_VERSION, FileFrame, FileRefusal, FileState, Holding, PieceBytes,
+};
 pub use gossip::{GOSSIP_MAGIC, GOSSIP_VERSION, GossipFrame};
 pub use group::{GROUP_ALPN, GROUP_VERSION, GroupFrame, GroupRefusal, GroupRequest};
 pub use meet::{MEET_ALPN, MEET_VERSION, MeetFrame, decode_mdns_tags, encode_mdns_tags};

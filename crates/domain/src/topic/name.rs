@@ -6,6 +6,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use thiserror::Error;
 use unicode_normalization::UnicodeNormalization;
 
+use crate::text_form::is_deceptive;
 use crate::{id::AuthorId, limits::TOPIC_NAME_CHARS_MAX, secret_text::SecretKind};
 
 /// The `#` that a Japanese keyboard types.
@@ -146,7 +147,7 @@ pub(super) fn refuse_secret(text: &str) -> Result<(), TopicNameError> {
 fn earlier_form(text: &str) -> Result<String, TopicNameError> {
     let text = text.trim();
     let text = text.strip_prefix('#').unwrap_or(text).trim();
-    if let Some(control) = text.chars().find(|c| is_forbidden(*c)) {
+    if let Some(control) = text.chars().find(|c| is_deceptive(*c)) {
         return Err(TopicNameError::Control(control));
     }
     Ok(normalise(text))
@@ -184,18 +185,6 @@ fn normalise(text: &str) -> String {
         }
         name = next;
     }
-}
-
-fn is_forbidden(c: char) -> bool {
-    let bidi = matches!(c, '\u{061C}' | '\u{200E}' | '\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2066}'..='\u{2069}');
-    let separator = matches!(c, '\u{2028}' | '\u{2029}');
-    // Names that look the same must be the same. The joiners U+200C and U+200D stay: scripts and
-    // emoji need them.
-    let invisible = matches!(
-        c,
-        '\u{00AD}' | '\u{180E}' | '\u{200B}' | '\u{2060}'..='\u{2064}' | '\u{FEFF}'
-    );
-    c.is_control() || bidi || separator || invisible
 }
 
 impl Serialize for TopicName {

@@ -77,6 +77,11 @@ pub struct SetSummary {
     pub fingerprint: [u8; 16],
 }
 
+/// Whether a text may stand as a program's name and version.
+pub(super) fn is_agent(agent: &str) -> bool {
+    agent.len() <= AGENT_BYTES_MAX && !agent.contains(char::is_control)
+}
+
 /// The last cut that everybody has had time for: the last full 10 seconds but one.
 pub fn last_cut(now: UnixMs) -> UnixMs {
     let full = now.0 - now.0 % CUT_PERIOD_MS;
@@ -161,7 +166,7 @@ impl SyncFrame {
     fn is_within_limits(&self) -> bool {
         match self {
             Self::Hello(Hello { agent, .. }) | Self::Welcome(Welcome { agent, .. }) => {
-                agent.len() <= AGENT_BYTES_MAX && !agent.contains(char::is_control)
+                is_agent(agent)
             }
             Self::Receipt(ids) => (1..=IDS_PER_FRAME_MAX).contains(&ids.len()),
             Self::Get(ids) | Self::Offer { ids, .. } => {

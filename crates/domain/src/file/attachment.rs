@@ -1,0 +1,218 @@
+//! How an event names a file: the `imeta` tag of NIP-92, with the fields of NIP-94.
+//!
+//! Must never believe more of a tag than can be checked. Type, dimensions and blurhash are the author's claims.
+
+use std::collections::BTreeMap;
+
+use super::{Digest, FileId, MediaKind, MediaType, Sha256Hash, safe_name};
+use crate::{
+    limits::{FILE_ALT_CHARS_MAX, PICTURE_SIDE_MAX},
+    text_form::is_deceptive,
+};
+
+const TAG: &str = "imeta";
+
+/// The longest URL, MIME type and blurhash that are read, in bytes. A blurhash of 9 by 9 has 166.
+const FIELD_BYTES_MAX: usize = 200;
+
+/// A file as an event names it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Attachment {
+    /// The file.
+    pub id: FileId,
+    /// Its other hash.
+    pub sha256: Sha256Hash,
+    /// What stands for it in the event's text (BUD-10).
+    pub url: String,
+    /// Its MIME type.
+    pub mime: String,
+    /// A [`safe_name`].
+    pub name: String,
+    /// A description for those who cannot see it.
+    pub alt: Option<String>,
+    /// Width and height of a picture.
+    pub dimensions: Option<(u32, u32)>,
+    /// The placeholder of a picture.
+    pub blurhash: Option<String>,
+}
+
+impl Attachment {
+    /// An own file without a description.
+    pub fn new(digest: &Digest, media: MediaType, name: &str) -> Self {
+        let (id, sha256) = (digest.outline.file(), digest.sha256);
+        Self {
+            id,
+            sha256,
+            url: format!("blossom:{sha256}.{}?sz={}", media.ending, id.size()),
+            mime: media.mime.to_owned(),
+            name: safe_name(name),
+            alt: None,
+            dimensions: None,
+            blurhash: None,
+        }
+    }
+
+    /// What it claims to be. A picture without dimensions is one that its author could not decode.
+    pub fn kind(&self) -> MediaKind {
+        match MediaKind::of(&self.mime) {
+            MediaKind::Picture if self.dimensions.is_none() => MediaKind::Other,
+            kind => kind,
+        }
+    }
+
+    /// Whether a tag is an `imeta`, well-formed or not.
+    pub(crate) fn is_tag(tag: &[String]) -> bool {
+        tag.first().is_some_and(|name| name == TAG)
+    }
+
+    /// Reads a tag. Returns `None` if a field stands twice, or if the URL, a hash or the size is missing or
+    /// wrong. A file on a server has no `blake3`, and is never fetched.
+    pub fn from_tag(tag: &[String]) -> Option<Self> {
+        let mut fields = BTreeMap::new();
+        for field in tag.get(1..).filter(|_| Self::is_tag(tag))? {
+            let (key, value) = field.split_once(' ').unwrap_or((field, ""));
+            // NIP-92 lists other sources so.
+            if fields.insert(key, value).is_some() && key != "fallback" {
+                return None;
+            }
+        }
+        let text = |key: &str| fields.get(key).copied();
+        let word = |key: &str| {
+            let is_word = |word: &&str| word.bytes().all(|byte| byte.is_ascii_graphic());
+            text(key)
+                .filter(|word| (1..=FIELD_BYTES_MAX).contains(&word.len()))
+                .filter(is_word)
+        };
+        let mime = word("m").unwrap_or(MediaType::UNKNOWN.mime);
+        Some(Self {
+            id: FileId::new(word("blake3")?.parse().ok()?, word("size")?.parse().ok()?)?,
+            sha256: word("x")?.parse().ok()?,
+            url: word("url").filter(|url| url.contains(':'))?.to_owned(),
+            mime: mime.to_ascii_lowercase(),
+            name: safe_name(text("name").unwrap_or_default()),
+            alt: text("alt").and_then(Self::description),
+            dimensions: word("dim").and_then(dimensions),
+            blurhash: word("blurhash").map(str::to_owned),
+        })
+    }
+
+    /// The tag.
+    pub fn to_tag(&self) -> Vec<String> {
+        let mut tag = vec![
+            TAG.to_owned(),
+            format!("url {}", self.url),
+            format!("m {}", self.mime),
+            format!("x {}", self.sha256),
+            format!("blake3 {}", self.id.hash()),
+            format!("size {}", self.id.size()),
+        ];
+        tag.extend(
+            self.dimensions
+                .map(|(width, height)| format!("dim {width}x{height}")),
+        );
+        tag.extend(
+            self.blurhash
+                .iter()
+                .map(|blurhash| format!("blurhash {blurhash}")),
+        );
+        tag.extend(self.alt.iter().map(|alt| format!("alt {alt}")));
+        tag.push(format!("name {}", self.name));
+        tag
+    }
+
+    /// A text as a description: one line within the limit. `None` if nothing is left.
+    pub fn description(text: &str) -> Option<String> {
+        let spaced = text
+            .trim()
+            .chars()
+            .map(|c| if c.is_whitespace() { ' ' } else { c });
+        let line: String = spaced
+            .filter(|c| !is_deceptive(*c))
+            .take(FILE_ALT_CHARS_MAX)
+            .collect();
+        Some(line.trim().to_owned()).filter(|line| !line.is_empty())
+    }
+}
+
+fn dimensions(text: &str) -> Option<(u32, u32)> {
+    let side = |text: &str| {
+        text.parse()
+            .ok()
+            .filter(|side| (1..=PICTURE_SIDE_MAX).contains(side))
+    };
+    let (width, height) = text.split_once('x')?;
+    side(width).zip(side(height))
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    fn heron() -> Attachment {
+        let bytes = b"\xff\xd8\xff\xe0 a heron";
+        let digest = Digest::of(bytes).expect("a file");
+        Attachment {
+            alt: Some("A heron on the weir".to_owned()),
+            dimensions: Some((2_048, 1_536)),
+            blurhash: Some("LEHV6nWB2yk8pyo0adR*.7kCMdnj".to_owned()),
+            ..Attachment::new(&digest, MediaType::sniff(bytes), "IMG 2041.jpg")
+        }
+    }
+
+    fn with(field: &str) -> Option<Attachment> {
+        let key = field.split(' ').next().expect("a key");
+        let mut tag = heron().to_tag();
+        tag.retain(|old| !old.starts_with(&format!("{key} ")));
+        tag.push(field.to_owned());
+        Attachment::from_tag(&tag)
+    }
+
+    #[test]
+    fn a_tag_is_read_as_it_was_written() {
+        let heron = heron();
+        assert_eq!(heron.url, format!("blossom:{}.jpg?sz=12", heron.sha256));
+        assert_eq!(heron.kind(), MediaKind::Picture);
+        assert_eq!(Attachment::from_tag(&heron.to_tag()), Some(heron));
+    }
+
+    #[test]
+    fn what_cannot_be_checked_is_no_file() {
+        for field in [
+            "size 0",
+            "size 4294967297",
+            "size -1",
+            "blake3",
+            "x 00",
+            "url a",
+            "url a: b",
+        ] {
+            assert_eq!(with(field), None, "{field}");
+        }
+        let twice = [heron().to_tag(), vec!["size 12".to_owned()]].concat();
+        assert_eq!(Attachment::from_tag(&twice), None);
+    }
+
+    #[test]
+    fn wrong_claims_are_dropped() {
+        let read = |field| with(field).expect("a file");
+        assert_eq!(read("dim 0x5").kind(), MediaKind::Other);
+        assert_eq!(read("dim 99999x5").dimensions, None);
+        assert_eq!(read("m \u{1b}[2J").mime, "application/octet-stream");
+        assert_eq!(read("name ../../.profile").name, "profile");
+        assert_eq!(read("alt one\ntwo\u{1b}").alt.as_deref(), Some("one two"));
+    }
+
+    proptest! {
+        #[test]
+        fn parser_a_tag_that_was_read_is_stable(
+            key in prop::sample::select(&["url", "m", "size", "dim", "blurhash", "alt", "x"][..]),
+            value in any::<String>(),
+        ) {
+            if let Some(file) = with(&format!("{key} {value}")) {
+                prop_assert_eq!(Attachment::from_tag(&file.to_tag()), Some(file));
+            }
+        }
+    }
+}
