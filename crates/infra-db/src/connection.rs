@@ -30,7 +30,7 @@ const WRITER_CACHE_KIB: i64 = 16_384;
 
 /// Statements that a connection keeps prepared: all that the writer has, and more than there are for
 /// readers.
-const STATEMENTS: usize = 128;
+const STATEMENTS: usize = 160;
 
 /// Makes the file, or makes sure that it can be written, before SQLite touches it: SQLite would
 /// open a read-only file without a word, and gives its log files the mode of the file.

@@ -86,6 +86,9 @@ pub(crate) fn tags_column<'a>(tags: impl Iterator<Item = &'a [String]>) -> Strin
     serde_json::to_string(&tags).expect("lists of texts have a JSON form")
 }
 
+/// One event, for [`signed_event`].
+pub(crate) const EVENT: &str = "SELECT e.* FROM events e WHERE e.id = ?1";
+
 /// The number of columns in the table `events`, which [`signed_event`] finds first.
 pub(crate) const EVENT_COLUMNS: usize = 9;
 

@@ -17,6 +17,8 @@ mod edits;
 mod entities;
 mod error;
 mod expiry;
+mod files;
+mod first_seen;
 mod groups;
 mod inbox;
 mod migrations;

@@ -18,6 +18,7 @@ mod m0011_tokenizer;
 mod m0012_private_names;
 mod m0013_records;
 mod m0014_receipt_times;
+mod m0015_files;
 
 use kukuri_application::ports::StoreError;
 use rusqlite::Connection;
@@ -28,7 +29,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 14] {
+fn all() -> [M<'static>; 15] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -54,6 +55,9 @@ fn all() -> [M<'static>; 14] {
         M::up(m0012_private_names::SQL),
         M::up(m0013_records::SQL),
         M::up(m0014_receipt_times::SQL),
+        M::up_with_hook(m0015_files::SQL, |conn| {
+            Ok(m0015_files::note_earlier(conn)?)
+        }),
     ]
 }
 
@@ -108,6 +112,7 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     // The newest first: an older file lacks a longer start of the list.
     const ADDED: &[&str] = &[
+        m0015_files::EMPTY,
         m0014_receipt_times::VIEW,
         m0013_records::EMPTY,
         m0012_private_names::TEMPORARY,
@@ -117,14 +122,15 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        14 => 0,
-        13 => 1,
-        12 => 2,
-        10 | 11 => 3,
-        9 => 4,
-        8 => 5,
-        7 => 6,
-        6 => 7,
+        15 => 0,
+        14 => 1,
+        13 => 2,
+        12 => 3,
+        10 | 11 => 4,
+        9 => 5,
+        8 => 6,
+        7 => 7,
+        6 => 8,
         _ => return None,
     };
     Some(&ADDED[..missing])

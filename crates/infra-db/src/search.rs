@@ -13,8 +13,8 @@ use std::{
 
 use kukuri_application::ports::{SearchHit, StoreError, StoredPost};
 use kukuri_domain::{
-    AuthorId, EventId, EventOrder, TopicId,
-    event::{EDIT_KIND, own_words},
+    Attachment, AuthorId, EventId, EventOrder, TopicId,
+    event::{EDIT_KIND, find_in_post},
     search::SearchQuery,
 };
 use rusqlite::{Connection, Row, params};
@@ -23,6 +23,7 @@ use crate::{
     convert::{event_order, ids_column},
     database::Database,
     edits::{latest_edit, stands},
+    files::{self, has_file_tag},
     posts::View,
     sql, terms,
 };
@@ -47,7 +48,9 @@ macro_rules! is_edited {
 
 pub(crate) const TAIL: &str = concat!(
     "
-    SELECT e.created_at, e.ms, e.id, u.topic, e.content, u.seq, e.kind
+    SELECT e.created_at, e.ms, e.id, u.topic, e.content, u.seq, e.kind, ",
+    has_file_tag!(),
+    "
     FROM unindexed u
     CROSS JOIN events e ON e.id = u.id
     CROSS JOIN topic_events p
@@ -65,7 +68,9 @@ pub(crate) const TAIL: &str = concat!(
 
 pub(crate) const INDEXED: &str = concat!(
     "
-    SELECT e.created_at, e.ms, e.id, i.topic, e.content, i.place, e.kind
+    SELECT e.created_at, e.ms, e.id, i.topic, e.content, i.place, e.kind, ",
+    has_file_tag!(),
+    "
     FROM terms t
     CROSS JOIN indexed i ON i.place = t.rowid
     CROSS JOIN events e ON e.id = i.id
@@ -86,7 +91,9 @@ pub(crate) const INDEXED: &str = concat!(
 /// The edited posts among those that these edits are about, with the texts that they have now.
 pub(crate) const EDITED: &str = concat!(
     "
-    SELECT e.created_at, e.ms, e.id, c.topic, x.content, 0, e.kind
+    SELECT e.created_at, e.ms, e.id, c.topic, x.content, 0, e.kind, ",
+    has_file_tag!(),
+    "
     FROM json_each(?2) wanted
     CROSS JOIN edits c INDEXED BY edits_by_id ON c.topic = ?1 AND c.id = unhex(wanted.value)
     CROSS JOIN events e ON e.id = c.target AND e.author = c.author
@@ -99,6 +106,22 @@ pub(crate) const EDITED: &str = concat!(
         AND NOT EXISTS (SELECT 1 FROM deletions d
             WHERE d.topic = c.topic AND d.target = e.id AND d.author = e.author)
         AND (p.until IS NULL OR p.until > ?3)"
+);
+
+/// The edited posts with files in a topic, with the texts that they have now. Deleted posts have no uses.
+pub(crate) const EDITED_WITH_FILES: &str = concat!(
+    "
+    SELECT e.created_at, e.ms, e.id, f.topic, x.content, f.seq, e.kind, 1
+    FROM file_uses f INDEXED BY file_uses_edited
+    CROSS JOIN events e ON e.id = f.id
+    CROSS JOIN events x ON x.id = ",
+    latest_edit!("?1", "e", "?3"),
+    "
+    WHERE f.topic = ?1 AND f.has_edits = 1 AND f.number = 0 AND f.seq > ?2 AND f.used_by = 'post'
+        AND e.author NOT IN (SELECT author FROM muted)
+        AND (f.expires_at IS NULL OR f.expires_at > ?3)
+    ORDER BY f.seq
+    LIMIT ?4"
 );
 
 pub(crate) const WAITING: &str = "
@@ -140,6 +163,7 @@ struct Text {
     order: EventOrder,
     topic: TopicId,
     content: String,
+    files: Vec<Attachment>,
     /// Its place in the queue or the index.
     at: i64,
     kind: u16,
@@ -155,7 +179,9 @@ struct Looked {
 impl Wanted {
     /// Looks through the next texts of the queue.
     fn look_at_waiting(&self, conn: &Connection, after: i64) -> rusqlite::Result<Looked> {
-        let texts = sql::rows(conn, TAIL, params![after, PAGE, self.now], text)?;
+        let texts = sql::rows(conn, TAIL, params![after, PAGE, self.now], |row| {
+            text(conn, row)
+        })?;
         self.look_at(conn, texts, PAGE)
     }
 
@@ -168,8 +194,20 @@ impl Wanted {
         page: u32,
     ) -> rusqlite::Result<Looked> {
         let values = params![question, from, page, self.now];
-        let texts = sql::rows(conn, INDEXED, values, text)?;
+        let texts = sql::rows(conn, INDEXED, values, |row| text(conn, row))?;
         self.look_at(conn, texts, page)
+    }
+
+    /// Looks through the next edited posts with files of a topic.
+    fn look_at_edited_with_files(
+        &self,
+        conn: &Connection,
+        topic: TopicId,
+        after: i64,
+    ) -> rusqlite::Result<Looked> {
+        let values = params![topic.0, after, self.now, PAGE];
+        let texts = sql::rows(conn, EDITED_WITH_FILES, values, |row| text(conn, row))?;
+        self.look_at(conn, texts, PAGE)
     }
 
     /// What matches among a page of texts: posts by themselves, and those that an edit is about, if
@@ -186,7 +224,7 @@ impl Wanted {
         }
         for (topic, ids) in ids {
             let values = params![topic.0, ids_column(&ids), self.now];
-            let edited = sql::rows(conn, EDITED, values, text)?;
+            let edited = sql::rows(conn, EDITED, values, |row| text(conn, row))?;
             found.extend(edited.iter().filter_map(|post| self.ranked(post)));
         }
         Ok(Looked { found, last })
@@ -201,7 +239,8 @@ impl Wanted {
     fn ranked(&self, post: &Text) -> Option<(Rank, Matches)> {
         let is_asked_for = self.topics.contains(&post.topic)
             && self.before.is_none_or(|before| post.order < before);
-        let matches = is_asked_for.then(|| self.query.find(own_words(&post.content)))??;
+        let matches =
+            is_asked_for.then(|| find_in_post(&self.query, &post.content, &post.files))??;
         Some(((Reverse(post.order), post.topic), matches))
     }
 }
@@ -234,6 +273,7 @@ impl Database {
         self.find_waiting(&wanted, &mut best).await?;
         self.find_indexed(&wanted, &mut best).await?;
         self.find_edited(&wanted, &mut best).await?;
+        self.find_edited_with_files(&wanted, &mut best).await?;
         let now = wanted.now;
         self.read(move |conn| load(conn, best, reader, now)).await
     }
@@ -284,6 +324,27 @@ impl Database {
         Ok(())
     }
 
+    /// Goes through all edited posts with files. The index cannot find one if some words of the query
+    /// are in the edit and others in a file's description: these are two documents.
+    async fn find_edited_with_files(
+        &self,
+        wanted: &Arc<Wanted>,
+        best: &mut Best,
+    ) -> Result<(), StoreError> {
+        for &topic in &wanted.topics {
+            let mut next = Some(0);
+            while let Some(after) = next {
+                let asked = wanted.clone();
+                let looked =
+                    self.read(move |conn| asked.look_at_edited_with_files(conn, topic, after));
+                let looked = looked.await?;
+                best.add(looked.found);
+                next = looked.last;
+            }
+        }
+        Ok(())
+    }
+
     /// Number of posts that wait for the search index. Searches find them all the same, only not
     /// as fast.
     ///
@@ -324,9 +385,11 @@ fn load(
     Ok(found.collect())
 }
 
-fn text(row: &Row<'_>) -> rusqlite::Result<Text> {
+fn text(conn: &Connection, row: &Row<'_>) -> rusqlite::Result<Text> {
+    let order = event_order(row)?;
     Ok(Text {
-        order: event_order(row)?,
+        order,
+        files: files::of_event(conn, order.id, row.get(7)?)?,
         topic: TopicId(row.get(3)?),
         content: row.get(4)?,
         at: row.get(5)?,

@@ -1,9 +1,10 @@
-//! The four ports of the store, one file each.
+//! The five ports of the store, one file each.
 //!
 //! A method goes to a reader's thread once, however many statements it runs there: the hop takes
 //! longer than most statements.
 
 mod entries;
+mod files;
 mod log;
 mod preferences;
 mod timeline;
@@ -28,7 +29,8 @@ mod tests {
 
     use super::*;
     use crate::{
-        bookmarks, database::OpenOptions, edits, expiry, inbox, posts, quotes, search, sets, writer,
+        bookmarks, database::OpenOptions, edits, expiry, files, first_seen, inbox, posts, quotes,
+        search, sets, writer,
     };
 
     /// No statement may walk through a table: with a million events that takes a second.
@@ -86,9 +88,18 @@ mod tests {
             search::TAIL,
             search::INDEXED,
             search::EDITED,
+            search::EDITED_WITH_FILES,
             search::WAITING,
         ];
-        for sql in queries.into_iter().chain(writer::queries()) {
+        let more = [
+            files::QUERIES,
+            files::records::QUERIES,
+            files::forgotten::QUERIES,
+            first_seen::QUERIES,
+            &writer::queries(),
+        ]
+        .concat();
+        for sql in queries.into_iter().chain(more) {
             let plan = format!("EXPLAIN QUERY PLAN {sql}");
             let steps = db.read(move |conn| {
                 let mut statement = conn.prepare(&plan)?;
@@ -110,6 +121,8 @@ mod tests {
                     // Answers of one thread, counted up to a limit.
                     && !step.contains("(subquery")
                     && *step != "SCAN CONSTANT ROW"
+                    // The caller asks for all photos, or all records of files.
+                    && !["SCAN photo", "SCAN record"].iter().any(|all| step.split(" USING").next() == Some(all))
                     // What one author wrote, up to a limit, and a page of answers to that.
                     && !["SCAN threads", "SCAN w", "SCAN n"].contains(&step.as_str())
             };

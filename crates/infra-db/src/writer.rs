@@ -13,12 +13,13 @@ pub(crate) mod conversation;
 pub(crate) mod entries;
 mod erasure;
 mod events;
+pub(crate) mod file_uses;
 mod groups;
-mod index;
+pub(crate) mod index;
 pub(crate) mod membership;
 mod peers;
 pub(crate) mod quotes;
-mod reading;
+pub(crate) mod reading;
 mod removal;
 mod retention;
 mod withdrawal;
@@ -38,13 +39,13 @@ use std::{
 use kukuri_application::{
     meters::TimeMeter,
     ports::{
-        BookChange, BookmarkRecord, Clock, Commit, GroupSecretName, JoinedTopic, Origin,
-        PeerContact, PostState, RecordChanges, StoreError,
+        BookChange, BookmarkRecord, Clock, Commit, FileChange, FileKey, ForgottenFile,
+        GroupSecretName, JoinedTopic, Origin, PeerContact, PostState, RecordChanges, StoreError,
     },
 };
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, TopicName, UnixMs, VerifiedEvent,
-    event::Profile, topic::GroupId,
+    event::Profile, file::FileHash, topic::GroupId,
 };
 use rusqlite::Connection;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
@@ -138,6 +139,12 @@ pub(crate) enum Write {
     Mute { author: AuthorId, is_muted: bool },
     /// The reader keeps a post, or no longer does.
     Bookmark(BookmarkRecord),
+    /// Records of files changed.
+    Files(Vec<(FileKey, FileChange)>),
+    /// The user never wants these files again.
+    ForgetFiles(Vec<ForgottenFile>),
+    /// The user took that back.
+    UnforgetFile(FileHash),
     /// This profile's author told something about themselves.
     Profile {
         author: AuthorId,
@@ -176,6 +183,9 @@ impl Write {
             | Write::Leave(_)
             | Write::Mute { .. }
             | Write::Bookmark(_)
+            | Write::Files(_)
+            | Write::ForgetFiles(_)
+            | Write::UnforgetFile(_)
             | Write::Profile { .. }
             | Write::Withdraw { .. } => true,
             Write::Sent { .. }
@@ -196,8 +206,8 @@ pub(crate) enum Written {
     Grown(Vec<(EventId, PostState)>),
     /// Of [`Write::Withdraw`]: what went, and whether it is still wanted.
     Withdrawn(Vec<(SignedEvent, bool)>),
-    /// Of [`Write::Leave`], [`Write::Mute`] and [`Write::Bookmark`]: whether that was not so before. Of [`Write::Group`]:
-    /// whether events left the topic or came back.
+    /// Of [`Write::Leave`], [`Write::Mute`], [`Write::Bookmark`] and [`Write::UnforgetFile`]: whether that
+    /// was not so before. Of [`Write::Group`]: whether events left the topic or came back.
     Changed(bool),
     /// Of all others.
     Done,
@@ -221,6 +231,7 @@ pub(crate) fn queries() -> Vec<&'static str> {
         aside::QUERIES,
         conversation::QUERIES,
         entries::QUERIES,
+        file_uses::QUERIES,
         groups::QUERIES,
         membership::QUERIES,
         removal::QUERIES,

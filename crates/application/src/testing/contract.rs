@@ -6,6 +6,8 @@
 
 mod book;
 mod entries;
+mod file_index;
+mod file_store;
 mod group_calls;
 mod log;
 mod preferences;
@@ -19,6 +21,11 @@ use crate::ports::{EventLog, Origin, StoreError, StoredEvent};
 
 pub use book::topic_book;
 pub use entries::entry_store;
+pub use file_index::{
+    file_index,
+    search::{posts_with_files, what_is_found_of_files},
+};
+pub use file_store::{file_bytes, file_store};
 pub use group_calls::group_calls;
 pub use log::{event_log, retention::event_store_with_ceiling};
 pub use preferences::preference_store;

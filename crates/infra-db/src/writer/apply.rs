@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     convert::{event_id, to_column, visibility_column},
-    records,
+    files, records,
     sets::SyncSets,
     sql,
 };
@@ -128,6 +128,15 @@ pub(super) fn all(
                 Written::Changed(reading::set_muted(conn, author, *is_muted)?)
             }
             Write::Bookmark(note) => Written::Changed(bookmarks::note(conn, note)?),
+            Write::Files(changes) => {
+                files::records::change(conn, changes)?;
+                Written::Done
+            }
+            Write::ForgetFiles(forgotten) => {
+                files::forgotten::add(conn, forgotten)?;
+                Written::Done
+            }
+            Write::UnforgetFile(hash) => Written::Changed(files::forgotten::remove(conn, *hash)?),
             Write::Profile {
                 author,
                 profile,

@@ -17,6 +17,7 @@ use super::{
 };
 use crate::{
     convert::{BEFORE_ALL, Mark, mark_of, signed_event},
+    first_seen,
     sets::SyncSets,
     sql,
 };
@@ -81,6 +82,7 @@ fn move_events(
     sets: &SyncSets,
     changed: &mut Inserted,
 ) -> rusqlite::Result<()> {
+    first_seen::move_to(conn, from, to, author)?;
     let mut after: Mark = BEFORE_ALL;
     loop {
         let (created_at, ms, id) = after;

@@ -16,8 +16,8 @@ const EVENTS: &str = "
     SELECT e.* FROM topic_events t CROSS JOIN events e ON e.id = t.id
     WHERE t.topic = ?1 ORDER BY t.created_at, t.ms, t.id LIMIT ?2";
 
-/// The tables with a column `topic`, except `private_names` and `indexed`, whose rows go with their
-/// terms.
+/// The tables with a column `topic`, except `private_names`, `indexed`, whose rows go with their terms,
+/// and `file_records`, whose rows go with their bytes.
 const TABLES: &[&str] = &[
     "answers",
     "author_posts",
@@ -26,9 +26,12 @@ const TABLES: &[&str] = &[
     "edits",
     "entries",
     "entry_writes",
+    "file_uses",
+    "first_seen",
     "known_peers",
     "missing_roots",
     "own_events",
+    "photos",
     "places",
     "private_topics",
     "profiles",
@@ -83,7 +86,7 @@ mod tests {
         let query = "
             SELECT s.name FROM sqlite_schema s, pragma_table_info(s.name) c
             WHERE s.type = 'table' AND c.name = 'topic'
-                AND s.name NOT IN ('private_names', 'indexed')
+                AND s.name NOT IN ('private_names', 'indexed', 'file_records')
             ORDER BY s.name";
         let tables = sql::rows(&conn, query, [], |row| row.get::<_, String>(0));
         assert_eq!(tables.expect("readable"), TABLES);

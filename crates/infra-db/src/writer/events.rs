@@ -11,13 +11,13 @@ use kukuri_domain::{AuthorId, EventId, TopicId, UnixMs, VerifiedEvent, event::is
 use rusqlite::{Connection, params};
 
 use super::{
-    Write, aside,
+    Write, aside, file_uses,
     membership::{self, Change, Fresh},
     reading::{self, Total},
 };
 use crate::{
     convert::{place_of, tags_column, to_column},
-    migrations,
+    first_seen, migrations,
     sets::SyncSets,
 };
 
@@ -63,6 +63,11 @@ pub(super) fn insert(
     let bytes = insert_events(conn, &fresh)?;
     insert_own(conn, &fresh)?;
     let gains = reading::note_new(conn, &fresh, &bytes)?;
+    file_uses::note(conn, &fresh)?;
+    let arrivals = fresh
+        .iter()
+        .map(|c| (c.topic, c.event.author(), c.received_at));
+    first_seen::note(conn, arrivals)?;
     let members = fresh.iter().map(|c| Fresh::of_verified(c.topic, c.event));
     let changes = membership::note(conn, &members.collect::<Vec<_>>())?;
     let totals = reading::count(conn, gains)?;

@@ -5,13 +5,15 @@
 //! writer calls it when it is idle, and a batch is small.
 
 use std::{
+    borrow::Cow,
     collections::{BTreeMap, HashSet},
     ops::Range,
     panic::resume_unwind,
     thread::{self, JoinHandle},
 };
 
-use rusqlite::{Connection, ToSql, params, params_from_iter};
+use kukuri_domain::{EventId, SignedEvent, TopicId, event::indexed_text};
+use rusqlite::{Connection, Row, ToSql, params, params_from_iter};
 
 use super::reading::{Waiting, waiting};
 use crate::{sql, terms};
@@ -45,7 +47,8 @@ impl Split {
             let topic_term = terms::topic_term(&of_topic[0].topic);
             for post in of_topic {
                 let start = terms.len();
-                terms::push_document(&mut terms, &topic_term, post.kind, &post.content);
+                let text = indexed_text(&post.content, &post.files);
+                terms::push_document(&mut terms, &topic_term, post.kind, &text);
                 ranges.push(start..terms.len());
             }
         }
@@ -111,7 +114,7 @@ const TAKEN: &str = "
     SELECT i.place FROM json_each(?1) wanted CROSS JOIN indexed i ON i.place = wanted.value";
 
 #[cfg(test)]
-pub(super) const QUERIES: &[&str] = &[TAKEN];
+pub(super) const QUERIES: &[&str] = &[TAKEN, PLACES, FORGET_PLACES];
 
 /// Gives each document a place of its own: the next free one if its own is taken. In their
 /// order, since FTS5 writes out what it gathered whenever a place is lower than the last.
@@ -173,6 +176,52 @@ fn chunks<T>(mut list: &[T]) -> impl Iterator<Item = &[T]> {
         list = rest;
         Some(chunk)
     })
+}
+
+const PLACES: &str = "
+    SELECT i.place, i.id FROM json_each(?2) wanted
+    CROSS JOIN indexed i ON i.place BETWEEN wanted.value ->> 0 AND (wanted.value ->> 0) + 16
+    WHERE i.topic = ?1 AND i.id = unhex(wanted.value ->> 1)";
+
+const UNINDEX: &str = "
+    INSERT INTO terms (terms, rowid, words)
+    SELECT 'delete', wanted.value ->> 0, wanted.value ->> 1 FROM json_each(?1) wanted";
+
+const FORGET_PLACES: &str =
+    "DELETE FROM indexed WHERE place IN (SELECT wanted.value FROM json_each(?1) wanted)";
+
+/// Takes events out of the index, which has to be told the `text` that it was given for each. Returns
+/// those that it had.
+pub(crate) fn remove(
+    conn: &Connection,
+    topic: TopicId,
+    events: &[&SignedEvent],
+    text: impl Fn(&SignedEvent) -> Cow<'_, str>,
+) -> rusqlite::Result<Vec<EventId>> {
+    let wanted = events.iter().map(|event| {
+        let (place, id) = (terms::place(&event.order()), event.id());
+        format!("[{place},\"{id}\"]")
+    });
+    let wanted = format!("[{}]", wanted.collect::<Vec<_>>().join(","));
+    let read = |row: &Row<'_>| -> rusqlite::Result<(i64, EventId)> {
+        Ok((row.get(0)?, EventId(row.get(1)?)))
+    };
+    // In the order of places: FTS5 writes out what it gathered whenever one is lower.
+    let mut found = BTreeMap::new();
+    for (place, id) in sql::rows(conn, PLACES, params![topic.0, wanted], read)? {
+        if let Some(event) = events.iter().find(|event| event.id() == id) {
+            found.insert(place, *event);
+        }
+    }
+    let documents = found.iter().map(|(place, event)| {
+        let document = terms::document_to_delete(&topic, event.kind(), &text(event));
+        serde_json::json!([place, document])
+    });
+    let documents: serde_json::Value = documents.collect();
+    let places: serde_json::Value = found.keys().copied().collect();
+    sql::execute(conn, UNINDEX, [documents.to_string()])?;
+    sql::execute(conn, FORGET_PLACES, [places.to_string()])?;
+    Ok(found.values().map(|event| event.id()).collect())
 }
 
 #[cfg(test)]

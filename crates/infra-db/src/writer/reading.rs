@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, btree_map::Entry};
 
 use kukuri_domain::{
-    AuthorId, EventOrder, TopicId,
+    Attachment, AuthorId, EventId, EventOrder, TopicId,
     entry::Hlc,
     event::{Meaning, has_words, is_post},
 };
@@ -21,6 +21,7 @@ use super::{
 };
 use crate::{
     convert::{BEFORE_ALL, Mark, event_order, mark_of, place_of, to_column},
+    files::{self, has_file_tag},
     sql,
 };
 
@@ -203,6 +204,11 @@ fn insert_author_posts(conn: &Connection, posts: &[&&Candidate<'_>]) -> rusqlite
 
 const INSERT_UNINDEXED: &str = "INSERT OR FAIL INTO unindexed (topic, id) VALUES (?1, ?2)";
 
+/// Puts one post into the queue of the search index.
+pub(crate) fn enqueue(conn: &Connection, topic: TopicId, id: EventId) -> rusqlite::Result<()> {
+    sql::execute(conn, INSERT_UNINDEXED, [topic.0, id.0]).map(drop)
+}
+
 fn insert_unindexed(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Result<()> {
     let mut insert = conn.prepare_cached(INSERT_UNINDEXED)?;
     for new in fresh.iter().filter(|c| has_words(c.event.kind())) {
@@ -257,14 +263,19 @@ pub(super) struct Waiting {
     pub(super) order: EventOrder,
     pub(super) kind: u16,
     pub(super) content: String,
+    pub(super) files: Vec<Attachment>,
 }
 
-const WAITING: &str = "
-    SELECT e.created_at, e.ms, e.id, e.kind, e.content, u.topic, u.seq
+const WAITING: &str = concat!(
+    "
+    SELECT e.created_at, e.ms, e.id, e.kind, e.content, u.topic, u.seq, ",
+    has_file_tag!(),
+    "
     FROM unindexed u CROSS JOIN events e ON e.id = u.id
     CROSS JOIN topic_events t
         ON t.topic = u.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
-    WHERE u.seq > ?1 ORDER BY u.seq LIMIT ?2";
+    WHERE u.seq > ?1 ORDER BY u.seq LIMIT ?2"
+);
 
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[TOTAL, MARK, RECOUNT, WAITING];
@@ -276,12 +287,14 @@ pub(super) fn waiting(
     limit: usize,
 ) -> rusqlite::Result<Vec<Waiting>> {
     let read = |row: &Row<'_>| {
+        let order = event_order(row)?;
         Ok(Waiting {
-            order: event_order(row)?,
+            order,
             kind: row.get(3)?,
             content: row.get(4)?,
             topic: TopicId(row.get(5)?),
             seq: row.get(6)?,
+            files: files::of_event(conn, order.id, row.get(7)?)?,
         })
     };
     sql::rows(conn, WAITING, params![after, to_column(limit as u64)], read)

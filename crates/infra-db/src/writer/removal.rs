@@ -7,17 +7,17 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::{
     EventId, SignedEvent, TopicId,
-    event::{Meaning, has_words, is_post},
+    event::{Meaning, has_words, indexed_text, is_post},
 };
-use rusqlite::{Connection, Params, Row, params};
+use rusqlite::{Connection, Params, params};
 
 use super::{
-    entries,
+    entries, index,
     reading::{bytes_of, read_mark},
 };
 use crate::{
     convert::{event_id, ids_column, mark_of, place_of, tags_column, to_column},
-    sql, terms,
+    sql,
 };
 
 /// Removes these events from a topic, with all that hangs on them.
@@ -43,18 +43,6 @@ struct Removal<'a> {
     ids: String,
     events: &'a [SignedEvent],
 }
-
-const PLACES: &str = "
-    SELECT i.place, i.id FROM json_each(?2) wanted
-    CROSS JOIN indexed i ON i.place BETWEEN wanted.value ->> 0 AND (wanted.value ->> 0) + 16
-    WHERE i.topic = ?1 AND i.id = unhex(wanted.value ->> 1)";
-
-const UNINDEX: &str = "
-    INSERT INTO terms (terms, rowid, words)
-    SELECT 'delete', wanted.value ->> 0, wanted.value ->> 1 FROM json_each(?1) wanted";
-
-const FORGET_PLACES: &str =
-    "DELETE FROM indexed WHERE place IN (SELECT wanted.value FROM json_each(?1) wanted)";
 
 const FORGET_ANSWERS: &str = "
     DELETE FROM answers
@@ -89,6 +77,14 @@ const FORGET_EDITS: &str = "
 
 const FORGET_QUOTES: &str = "
     DELETE FROM quotes INDEXED BY quotes_by_id
+    WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)";
+
+const FORGET_FILE_USES: &str = "
+    DELETE FROM file_uses INDEXED BY file_uses_by_id
+    WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)";
+
+const FORGET_PHOTOS: &str = "
+    DELETE FROM photos INDEXED BY photos_by_id
     WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)";
 
 const FORGET_OWN: &str = "
@@ -155,8 +151,6 @@ const LESS: &str = "
 
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[
-    PLACES,
-    FORGET_PLACES,
     FORGET_ANSWERS,
     FORGET_WAITING,
     ORPHANED,
@@ -164,6 +158,8 @@ pub(super) const QUERIES: &[&str] = &[
     FORGET_REACTIONS,
     FORGET_EDITS,
     FORGET_QUOTES,
+    FORGET_FILE_USES,
+    FORGET_PHOTOS,
     FORGET_OWN,
     FORGET_RECEIPTS,
     FORGET_AUTHOR_POSTS,
@@ -183,6 +179,8 @@ impl Removal<'_> {
         self.of_topic(FORGET_REACTIONS, &self.ids)?;
         self.of_topic(FORGET_EDITS, &self.ids)?;
         self.of_topic(FORGET_QUOTES, &self.ids)?;
+        self.of_topic(FORGET_FILE_USES, &self.ids)?;
+        self.of_topic(FORGET_PHOTOS, &self.ids)?;
         self.of_topic(FORGET_OWN, &self.ids)?;
         self.of_topic(FORGET_RECEIPTS, &self.ids)?;
         self.of_topic(FORGET_AUTHOR_POSTS, &self.ids)?;
@@ -206,32 +204,12 @@ impl Removal<'_> {
         self.events.iter().filter(|event| is_post(event.kind()))
     }
 
-    /// Takes texts out of the search index, which has to be told what it was given.
     fn unindex(&self) -> rusqlite::Result<()> {
-        let indexed = self.events.iter().filter(|event| has_words(event.kind()));
-        let wanted = indexed.map(|event| {
-            let (place, id) = (terms::place(&event.order()), event.id());
-            format!("[{place},\"{id}\"]")
+        let indexed = Vec::from_iter(self.events.iter().filter(|event| has_words(event.kind())));
+        let removed = index::remove(self.conn, self.topic, &indexed, |event| {
+            indexed_text(event.content(), &event.files())
         });
-        let wanted = format!("[{}]", wanted.collect::<Vec<_>>().join(","));
-        let read = |row: &Row<'_>| -> rusqlite::Result<(i64, EventId)> {
-            Ok((row.get(0)?, EventId(row.get(1)?)))
-        };
-        let mut places = Vec::new();
-        for (place, id) in sql::rows(self.conn, PLACES, params![self.topic.0, wanted], read)? {
-            if let Some(event) = self.events.iter().find(|event| event.id() == id) {
-                places.push((place, event.kind(), event.content()));
-            }
-        }
-        // In the order of places: FTS5 writes out what it gathered whenever one is lower.
-        places.sort_unstable();
-        let documents = places.iter().map(|(place, kind, text)| {
-            serde_json::json!([place, terms::document_to_delete(&self.topic, *kind, text)])
-        });
-        let documents: serde_json::Value = documents.collect();
-        let places: serde_json::Value = places.iter().map(|(place, ..)| *place).collect();
-        self.run(UNINDEX, [documents.to_string()])?;
-        self.run(FORGET_PLACES, [places.to_string()])
+        removed.map(drop)
     }
 
     fn forget_answers(&self) -> rusqlite::Result<()> {

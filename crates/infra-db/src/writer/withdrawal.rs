@@ -18,7 +18,7 @@ use super::{
     removal,
 };
 use crate::{
-    convert::{EVENT_COLUMNS, signed_event, to_column},
+    convert::{EVENT, EVENT_COLUMNS, signed_event, to_column},
     sql,
 };
 
@@ -34,8 +34,6 @@ const CAME_AFTER: &str = "
     SELECT EXISTS (
         SELECT 1 FROM entry_writes w CROSS JOIN events e ON e.id = w.id
         WHERE w.topic = ?1 AND w.key = ?2 AND e.rowid > ?3)";
-
-const EVENT: &str = "SELECT e.* FROM events e WHERE e.id = ?1";
 
 const SET_CLOCK: &str = "
     UPDATE topic_totals SET

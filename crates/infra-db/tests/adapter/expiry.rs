@@ -11,7 +11,7 @@ use kukuri_domain::{UnixMs, VerifiedEvent, event::Draft};
 use kukuri_infra_db::{Database, OpenOptions};
 use tokio::time::{Instant, sleep};
 
-use crate::{NOW, TOPIC, change, count, home};
+use crate::{NOW, TOPIC, change, count, files::AS_IN_SCHEMA_14, home};
 
 fn said(kind: u16, tags: &[[&str; 2]], content: &str, at: UnixMs) -> VerifiedEvent {
     let mut draft = Draft::post(&"lobby".parse().expect("a name"), content, at);
@@ -89,7 +89,9 @@ async fn what_an_earlier_program_did_not_note_is_noted() {
         ALTER TABLE receipts DROP COLUMN at;
         PRAGMA user_version = 6;
         UPDATE profiles SET name = 'Aya', about = NULL, at = at - 1, id = x'00'";
-    change(&home.path().join("kukuri.db"), as_it_was);
+    for sql in [AS_IN_SCHEMA_14, as_it_was] {
+        change(&home.path().join("kukuri.db"), sql);
+    }
 
     let db = open_at(home.path(), NOW).await;
     let told = db.profile(author).await.expect("profile").expect("told");

@@ -5,6 +5,7 @@ mod crash;
 mod expiry;
 mod faults;
 mod file;
+mod files;
 mod private_topics;
 mod retention;
 mod search;
@@ -133,6 +134,18 @@ async fn store_and_book_keep_the_contract_of_private_topics() {
     contract::private_topics(|| async {
         let store = Shared(Arc::new(fixture().await));
         store.unlock(&SecretBytes::new(private_topics::KEY));
+        (store.clone(), store)
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn the_store_keeps_the_contract_of_the_file_index() {
+    contract::file_index(|ceiling| async move {
+        let home = home();
+        let db = open_with(home.path(), ceiling.unwrap_or(u64::MAX)).await;
+        db.unlock(&SecretBytes::new(private_topics::KEY));
+        let store = Shared(Arc::new(Fixture { db, _home: home }));
         (store.clone(), store)
     })
     .await;

@@ -2,7 +2,7 @@
 //! when that does not work.
 //!
 //! `fixtures/schema-N.db` was made by the program whose schema was N, with the same content in
-//! each; those of schemas 12 and 13 are the one before after that migration. To add a schema, check
+//! each; those of schemas 12 to 14 are the one before after that migration. To add a schema, check
 //! in a file of the one before it.
 
 use std::{
@@ -14,8 +14,8 @@ use std::{
 
 use kukuri_application::{
     ports::{
-        EventLog as _, EventStore as _, Origin, Page, PreferenceStore as _, StoreError,
-        Timeline as _, TopicBook as _,
+        EventLog as _, EventStore as _, FileIndex as _, FileUseQuery, Origin, Page,
+        PreferenceStore as _, StoreError, Timeline as _, TopicBook as _,
     },
     testing::{clock::ManualClock, contract},
 };
@@ -34,7 +34,7 @@ const CONVERSATION: TopicId = TopicId([4; 32]);
 const EDITS: TopicId = TopicId([5; 32]);
 
 /// The newest schema, of which there is no fixture.
-const KNOWN: i64 = 14;
+const KNOWN: i64 = 15;
 
 fn fixture_of(schema: i64) -> PathBuf {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
@@ -68,6 +68,12 @@ async fn every_earlier_schema_is_brought_up_to_date() {
         if schema >= 6 {
             contract::what_is_seen_of_the_edits(&db, EDITS).await;
         }
+        let knew = db.knew_author_at(
+            TOPIC,
+            contract::event(0, "", NOW).author(),
+            UnixMs(u64::MAX),
+        );
+        assert!(knew.await.expect("readable"));
         db.check_integrity().await.expect("sound");
         db.close().await.expect("close");
         let path = home.path().join("kukuri.db");
@@ -202,6 +208,14 @@ async fn schemas_since_the_released_one_are_read_as_they_are() {
             contract::what_is_seen_of_the_edits(&db, EDITS).await;
         }
         assert_eq!(db.groups().await.expect("readable"), []);
+        let uses = FileUseQuery::After {
+            sequence: 0,
+            limit: 9,
+        };
+        assert_eq!(db.file_uses(uses).await.expect("readable"), []);
+        assert_eq!(db.unused_file_records().await.expect("readable"), []);
+        assert_eq!(db.forgotten_files(None).await.expect("readable"), []);
+        assert_eq!(db.photo_events().await.expect("readable"), []);
         assert!(db.records().await.expect("readable").is_empty());
         assert_eq!(db.bookmark_records().await.expect("readable"), []);
         db.close().await.expect("close");

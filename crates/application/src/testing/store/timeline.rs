@@ -9,7 +9,7 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId, UnixMs,
-    event::{Meaning, Profile, Reply, is_post, own_words},
+    event::{Meaning, Profile, Reply, find_in_post, is_post},
     search::SearchQuery,
 };
 
@@ -140,7 +140,8 @@ impl Timeline for MemoryStore {
                     if before.is_none_or(|before| row.event.order() < before)
                         && !state.is_deleted(topic, row)
                         && let stored = state.seen(t, row, reader)
-                        && let Some(matches) = query.find(own_words(stored.text()))
+                        && let files = row.event.files()
+                        && let Some(matches) = find_in_post(&query, stored.text(), &files)
                     {
                         found.push(SearchHit {
                             topic,

@@ -1,0 +1,164 @@
+//! The index of files: queries for uses and photos here, records and forgotten files in submodules.
+//!
+//! Must never return the use of an event that has expired: its row stays as long as the event does.
+
+pub(crate) mod forgotten;
+pub(crate) mod records;
+
+use kukuri_application::ports::{FileKey, FileUse, FileUseQuery, UsedBy};
+use kukuri_domain::{
+    Attachment, AuthorId, EventId, EventOrder, FileId, SignedEvent, TopicId, file::FileHash,
+};
+use rusqlite::{Connection, Row, params};
+
+use crate::{
+    convert::{EVENT, EVENT_COLUMNS, event_order, number, place_of, signed_event, to_column},
+    sql::{self, damaged},
+};
+
+/// Whether `e`, a row of `events`, has an `imeta` tag. Tags are stored as JSON without blanks.
+macro_rules! has_file_tag {
+    () => {
+        r#"instr(e.tags, '["imeta",') > 0"#
+    };
+}
+
+pub(crate) use has_file_tag;
+
+/// The uses that meet a condition and have not expired at `?1`.
+macro_rules! uses {
+    ($condition:literal) => {
+        concat!(
+            "SELECT created_at, ms, id, hash, size, topic, seq, author, used_by FROM file_uses
+            WHERE (expires_at IS NULL OR expires_at > ?1) AND ",
+            $condition
+        )
+    };
+}
+
+const AFTER: &str = uses!("seq > ?2 ORDER BY seq LIMIT ?3");
+
+const OF_FILE: &str =
+    uses!("topic = ?2 AND hash = ?3 AND size = ?4 ORDER BY created_at, ms, id, seq");
+
+const BY_AUTHOR: &str = uses!("author = ?2");
+
+const OF_POSTS: &str = uses!(
+    "used_by = 'post' AND topic = ?2 AND (created_at, ms, id) < (?3, ?4, ?5)
+    ORDER BY created_at DESC, ms DESC, id DESC, seq"
+);
+
+const PHOTOS: &str = "
+    SELECT e.*, photo.topic FROM photos photo CROSS JOIN events e ON e.id = photo.id
+    WHERE photo.id = (
+        SELECT p.id FROM photos p
+        WHERE p.topic = photo.topic AND p.author = photo.author AND p.is_topics = photo.is_topics
+            AND (p.expires_at IS NULL OR p.expires_at > ?1)
+        ORDER BY p.created_at DESC, p.ms DESC, p.id DESC LIMIT 1)";
+
+#[cfg(test)]
+pub(crate) const QUERIES: &[&str] = &[AFTER, OF_FILE, BY_AUTHOR, OF_POSTS, PHOTOS];
+
+/// See `FileIndex::file_uses`.
+pub(crate) fn uses(
+    conn: &Connection,
+    query: FileUseQuery,
+    now: i64,
+) -> rusqlite::Result<Vec<FileUse>> {
+    match query {
+        FileUseQuery::After { sequence, limit } => sql::rows(
+            conn,
+            AFTER,
+            params![now, to_column(sequence), limit],
+            file_use,
+        ),
+        FileUseQuery::Of(FileKey { topic, file }) => {
+            let values = params![now, topic.0, file.hash().0, to_column(file.size())];
+            sql::rows(conn, OF_FILE, values, file_use)
+        }
+        FileUseQuery::By(author) => sql::rows(conn, BY_AUTHOR, params![now, author.0], file_use),
+        FileUseQuery::Posts {
+            topic,
+            before,
+            limit,
+        } => of_posts(conn, topic, before, limit, now),
+    }
+}
+
+fn of_posts(
+    conn: &Connection,
+    topic: TopicId,
+    before: Option<EventOrder>,
+    limit: u32,
+    now: i64,
+) -> rusqlite::Result<Vec<FileUse>> {
+    let (created_at, ms, id) = before.map_or((i64::MAX, u16::MAX, [0; 32]), place_of);
+    let mut statement = conn.prepare_cached(OF_POSTS)?;
+    let (mut uses, mut posts) = (Vec::<FileUse>::new(), 0);
+    for next in statement.query_map(params![now, topic.0, created_at, ms, id], file_use)? {
+        let next = next?;
+        if uses.last().is_none_or(|last| last.event != next.event) {
+            if posts == limit {
+                break;
+            }
+            posts += 1;
+        }
+        uses.push(next);
+    }
+    Ok(uses)
+}
+
+/// See `FileIndex::photo_events`.
+pub(crate) fn photos(conn: &Connection, now: i64) -> rusqlite::Result<Vec<(TopicId, SignedEvent)>> {
+    let read = |row: &Row<'_>| Ok((TopicId(row.get(EVENT_COLUMNS)?), signed_event(row)?));
+    sql::rows(conn, PHOTOS, [now], read)
+}
+
+/// The files of an event. It is read only if [`has_file_tag`] was true of it.
+pub(crate) fn of_event(
+    conn: &Connection,
+    id: EventId,
+    has_file_tag: bool,
+) -> rusqlite::Result<Vec<Attachment>> {
+    if !has_file_tag {
+        return Ok(Vec::new());
+    }
+    let event = sql::first(conn, EVENT, [id.0], signed_event)?;
+    Ok(event.map(|event| event.files()).unwrap_or_default())
+}
+
+pub(crate) fn used_by_column(used_by: UsedBy) -> &'static str {
+    match used_by {
+        UsedBy::Post => "post",
+        UsedBy::Entry => "entry",
+        UsedBy::Photo => "photo",
+    }
+}
+
+fn file_use(row: &Row<'_>) -> rusqlite::Result<FileUse> {
+    let used_by: String = row.get(8)?;
+    let mut kinds = [UsedBy::Post, UsedBy::Entry, UsedBy::Photo].into_iter();
+    let by = kinds.find(|kind| used_by_column(*kind) == used_by);
+    Ok(FileUse {
+        event: event_order(row)?,
+        key: file_key(row, 3)?,
+        sequence: number(row, 6)?,
+        author: AuthorId(row.get(7)?),
+        by: by.ok_or_else(|| damaged(format!("'{used_by}' is no use of a file")))?,
+    })
+}
+
+/// The columns `hash` and `size`, from `column` on.
+fn file_id(row: &Row<'_>, column: usize) -> rusqlite::Result<FileId> {
+    let size = number(row, column + 1)?;
+    FileId::new(FileHash(row.get(column)?), size)
+        .ok_or_else(|| damaged(format!("a file of {size} bytes")))
+}
+
+/// The columns `hash`, `size` and `topic`, from `column` on.
+fn file_key(row: &Row<'_>, column: usize) -> rusqlite::Result<FileKey> {
+    Ok(FileKey {
+        file: file_id(row, column)?,
+        topic: TopicId(row.get(column + 2)?),
+    })
+}

@@ -1,0 +1,119 @@
+//! Which events name which files, and which set photos.
+//!
+//! Owns the rows of `file_uses` and `photos`, in the transaction of the events. Whatever the order of
+//! arrival, the same rows result. Must never run a statement for a post without files.
+
+use kukuri_application::ports::UsedBy;
+use kukuri_domain::{
+    SignedEvent, TopicId,
+    event::{EDIT_KIND, Meaning, PhotoOf, membership::is_deletion},
+};
+use rusqlite::{Connection, params};
+
+use super::{aside, events::Candidate};
+use crate::{
+    convert::{ids_column, place_of, to_column},
+    files::used_by_column,
+    sql,
+};
+
+// No deletion ends a write to an entry.
+const DELETE_USES: &str = "
+    DELETE FROM file_uses INDEXED BY file_uses_by_id
+    WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)
+        AND author = ?3 AND used_by <> 'entry'";
+
+const DELETE_PHOTOS: &str = "
+    DELETE FROM photos INDEXED BY photos_by_id
+    WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)
+        AND author = ?3";
+
+const MARK_EDITED: &str = "
+    UPDATE file_uses INDEXED BY file_uses_by_id SET has_edits = 1
+    WHERE topic = ?1 AND id = ?2 AND author = ?3";
+
+/// Whether an event is set aside, deleted and edited. `?4` is the topic beside its own.
+const HISTORY: &str = "
+    SELECT EXISTS (SELECT 1 FROM shut_out WHERE topic = ?4 AND author = ?3),
+        EXISTS (SELECT 1 FROM deletions WHERE topic = ?1 AND target = ?2 AND author = ?3),
+        EXISTS (SELECT 1 FROM edits WHERE topic = ?1 AND target = ?2 AND author = ?3)";
+
+const INSERT_USE: &str = "
+    INSERT OR FAIL INTO file_uses
+        (topic, hash, size, created_at, ms, id, author, used_by, expires_at, number, has_edits)
+    VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)";
+
+const INSERT_PHOTO: &str = "
+    INSERT OR IGNORE INTO photos (topic, author, is_topics, created_at, ms, id, expires_at)
+    VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)";
+
+#[cfg(test)]
+pub(super) const QUERIES: &[&str] = &[DELETE_USES, DELETE_PHOTOS, MARK_EDITED, HISTORY];
+
+/// Notes new events. The tables `deletions` and `edits` must have them already.
+pub(super) fn note(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Result<()> {
+    for Candidate { topic, event, .. } in fresh {
+        // The kind first: what every other event means would be read for nothing.
+        let has_targets = is_deletion(event.kind()) || event.kind() == EDIT_KIND;
+        match has_targets.then(|| event.meaning()) {
+            Some(Meaning::Deletion { targets }) => {
+                let (targets, author) = (ids_column(&targets), event.author());
+                for statement in [DELETE_USES, DELETE_PHOTOS] {
+                    sql::execute(conn, statement, params![topic.0, targets, author.0])?;
+                }
+            }
+            Some(Meaning::Edit { target, .. }) => {
+                sql::execute(conn, MARK_EDITED, [topic.0, target.0, event.author().0])?;
+            }
+            _ => insert(conn, *topic, &(*event).clone().into_signed())?,
+        }
+    }
+    Ok(())
+}
+
+/// Notes the files and the photo of a stored event, unless it is deleted or set aside.
+pub(crate) fn insert(
+    conn: &Connection,
+    topic: TopicId,
+    event: &SignedEvent,
+) -> rusqlite::Result<()> {
+    let (files, photo_of) = (event.files(), event.photo_of());
+    if files.is_empty() && photo_of.is_none() {
+        return Ok(());
+    }
+    let (created_at, ms, id) = place_of(event.order());
+    let (author, used_by) = (event.author().0, UsedBy::of(event));
+    let values = [topic.0, id, author, aside::beside(topic).0];
+    let (is_aside, is_deleted, has_edits): (bool, bool, bool) = conn
+        .prepare_cached(HISTORY)?
+        .query_row(values, |row| row.try_into())?;
+    if is_aside || (is_deleted && used_by != UsedBy::Entry) {
+        return Ok(());
+    }
+    let expires_at = event
+        .entry()
+        .map_or(event.member().until, |entry| entry.expires_at);
+    let expires_at = expires_at.map(|at| to_column(at.0));
+    for (number, file) in (0_i64..).zip(&files) {
+        let values = params![
+            topic.0,
+            file.id.hash().0,
+            to_column(file.id.size()),
+            created_at,
+            ms,
+            id,
+            author,
+            used_by_column(used_by),
+            expires_at,
+            number,
+            has_edits,
+        ];
+        sql::execute(conn, INSERT_USE, values)?;
+    }
+    if let Some(photo_of) = photo_of {
+        let is_topics = photo_of == PhotoOf::Topic;
+        let values = params![topic.0, author, is_topics, created_at, ms, id, expires_at];
+        sql::execute(conn, INSERT_PHOTO, values)?;
+    }
+    Ok(())
+}
