@@ -1,0 +1,21 @@
+//! Files in the folder of a profile: the adapter of the port `FileStore`.
+//!
+//! Owns the layout of the folders, their modes, and the order of writes that survives a power cut. Must
+//! never keep a file open between two calls, never need memory that grows with a file, and never decide
+//! which files stay.
+
+mod blocking;
+mod disk;
+mod folder;
+mod layout;
+mod mp4;
+mod opened;
+mod parts;
+mod previews;
+mod staging;
+mod user_file;
+mod whole;
+
+pub use folder::Folder;
+pub use layout::FOLDERS;
+pub use user_file::is_open_database;
