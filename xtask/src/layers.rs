@@ -44,6 +44,12 @@ const ADAPTED: &[&str] = &[
     "zbus*",
 ];
 
+/// The decoders of pictures. Only [`PICTURES`] may use them: it holds the guards that they need.
+const DECODERS: &[&str] = &["image", "image-webp", "zune-jpeg"];
+
+/// The package that decodes pictures.
+const PICTURES: &str = "kukuri-infra-pictures";
+
 /// The feature of `kukuri-application` that holds fakes and mocks.
 const TESTING: &str = "testing";
 
@@ -68,6 +74,16 @@ pub const LAYERS: &[Layer] = &[
         package: "kukuri-infra-db",
         may_know: &["kukuri-domain", "kukuri-application"],
         must_not_use: &["iroh*", "n0-mainline", "keyring*"],
+    },
+    Layer {
+        package: "kukuri-infra-files",
+        may_know: &["kukuri-domain", "kukuri-application"],
+        must_not_use: ADAPTED,
+    },
+    Layer {
+        package: "kukuri-infra-pictures",
+        may_know: &["kukuri-domain", "kukuri-application"],
+        must_not_use: ADAPTED,
     },
     Layer {
         package: "kukuri-infra-keyring",
@@ -96,8 +112,10 @@ pub const LAYERS: &[Layer] = &[
             "kukuri-application",
             "kukuri-infra-iroh",
             "kukuri-infra-db",
+            "kukuri-infra-files",
             "kukuri-infra-keyring",
             "kukuri-infra-metrics",
+            "kukuri-infra-pictures",
             "kukuri-node",
         ],
         must_not_use: ADAPTED,
@@ -165,7 +183,9 @@ pub const LAYERS: &[Layer] = &[
             "kukuri-sim",
             "kukuri-infra-iroh",
             "kukuri-infra-db",
+            "kukuri-infra-files",
             "kukuri-infra-keyring",
+            "kukuri-infra-pictures",
             "kukuri-node",
             "kukuri-pkarr-relay",
         ],
@@ -338,6 +358,7 @@ pub fn breaches(layers: &[Layer], packages: &[String], edges: &[Edge]) -> Vec<Br
 
 fn breach_of(layer: &Layer, edge: &Edge) -> Option<Breach> {
     let from = edge.from.clone();
+    let for_tests = edge.kind == Kind::Dev || layer.package == "kukuri-tests";
     if edge.in_workspace {
         if !layer.may_know.contains(&edge.to.as_str()) {
             return Some(Breach::Edge {
@@ -346,13 +367,14 @@ fn breach_of(layer: &Layer, edge: &Edge) -> Option<Breach> {
                 kind: edge.kind,
             });
         }
-        let for_tests = edge.kind == Kind::Dev || layer.package == "kukuri-tests";
         let asks = edge.features.iter().any(|feature| feature == TESTING);
         return (asks && !for_tests).then_some(Breach::TestingFeature { from });
     }
+    let may_decode = for_tests || layer.package == PICTURES;
     let forbidden = layer
         .must_not_use
         .iter()
+        .chain(if may_decode { &[] } else { DECODERS })
         .any(|pattern| matches(pattern, &edge.to));
     (forbidden && edge.kind != Kind::Dev).then(|| Breach::Library {
         from,

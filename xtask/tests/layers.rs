@@ -109,6 +109,17 @@ fn the_domain_stays_without_runtime_and_randomness_except_in_its_tests() {
 }
 
 #[test]
+fn only_the_adapter_and_tests_decode_pictures() {
+    for layer in LAYERS {
+        let from = layer.package;
+        let may = ["kukuri-infra-pictures", "kukuri-tests"].contains(&from);
+        let found = workspace_with(from, outside("image", Value::Null));
+        assert_eq!(found.is_empty(), may, "{from}");
+        assert_eq!(workspace_with(from, outside("image", json!("dev"))), []);
+    }
+}
+
+#[test]
 fn fakes_are_for_tests_only() {
     let mut dependency = inside("kukuri-application");
     dependency["features"] = json!(["testing"]);

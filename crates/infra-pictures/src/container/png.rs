@@ -1,0 +1,113 @@
+//! The chunks of a PNG.
+
+use moxcms::ColorProfile;
+
+use super::{Parts, big_endian};
+use crate::colour;
+
+const SIGNATURE: &[u8] = b"\x89PNG\r\n\x1a\n";
+
+/// A `cICP` chunk that says Display P3 (ITU-T H.273).
+const DISPLAY_P3: [u8; 4] = [12, 13, 0, 1];
+
+/// Greatest number of compressed texts that are inflated.
+const TEXTS_MAX: usize = 16;
+
+/// Greatest size of an inflated text.
+const TEXT_BYTES_MAX: usize = 1 << 20;
+
+struct Chunk<'a> {
+    kind: &'a [u8],
+    data: &'a [u8],
+    /// With length, kind and checksum.
+    whole: &'a [u8],
+}
+
+/// Reads a PNG. Of an animated one only the default image is kept.
+pub(super) fn read(bytes: &[u8], parts: &mut Parts) -> Option<()> {
+    let header = chunks(bytes)
+        .next()
+        .filter(|chunk| chunk.kind == b"IHDR")?
+        .data;
+    parts.size = (big_endian(header.get(..4)?), big_endian(header.get(4..8)?));
+    parts.stripped.extend_from_slice(SIGNATURE);
+    let (mut profile, mut is_p3) = (None, false);
+    for Chunk { kind, data, whole } in chunks(bytes) {
+        match kind {
+            b"IHDR" | b"PLTE" | b"tRNS" | b"IDAT" => parts.stripped.extend_from_slice(whole),
+            b"IEND" => break,
+            b"eXIf" => parts.read_exif(data),
+            b"iCCP" => profile = profile.or(Some(data)),
+            b"cICP" => is_p3 = data == DISPLAY_P3,
+            _ => {}
+        }
+    }
+    parts
+        .stripped
+        .extend_from_slice(b"\0\0\0\0IEND\xae\x42\x60\x82");
+    parts.profile = if is_p3 {
+        Some(ColorProfile::new_display_p3())
+    } else {
+        profile.and_then(read_profile)
+    };
+    Some(())
+}
+
+/// The keywords and texts of a PNG. Empty for any other file.
+pub(crate) fn texts(bytes: &[u8]) -> impl Iterator<Item = (&[u8], Vec<u8>)> {
+    let texts = chunks(bytes).filter_map(|Chunk { kind, data, .. }| {
+        let (keyword, rest) = split_at_nul(data)?;
+        match (kind, rest) {
+            (b"tEXt", text) => Some((keyword, false, text)),
+            (b"zTXt", [_method, text @ ..]) => Some((keyword, true, text)),
+            (b"iTXt", [is_compressed, _method, rest @ ..]) => {
+                // A language and a translated keyword come first.
+                Some((
+                    keyword,
+                    *is_compressed != 0,
+                    split_at_nul(split_at_nul(rest)?.1)?.1,
+                ))
+            }
+            _ => None,
+        }
+    });
+    let mut inflated = 0;
+    texts.filter_map(move |(keyword, is_compressed, text)| {
+        if !is_compressed {
+            return Some((keyword, text.to_vec()));
+        }
+        inflated += 1;
+        Some((
+            keyword,
+            (inflated <= TEXTS_MAX).then(|| inflate(text, TEXT_BYTES_MAX))??,
+        ))
+    })
+}
+
+fn read_profile(chunk: &[u8]) -> Option<ColorProfile> {
+    let (_name, rest) = split_at_nul(chunk)?;
+    colour::parse(&inflate(rest.get(1..)?, colour::PROFILE_BYTES_MAX)?)
+}
+
+/// Returns `None` for data that is damaged or too long: the picture is good without it.
+fn inflate(data: &[u8], bytes_max: usize) -> Option<Vec<u8>> {
+    fdeflate::decompress_to_vec_bounded(data, bytes_max).ok()
+}
+
+fn split_at_nul(data: &[u8]) -> Option<(&[u8], &[u8])> {
+    memchr::memchr(0, data).map(|at| (&data[..at], &data[at + 1..]))
+}
+
+/// The chunks up to the first that is cut off.
+fn chunks(bytes: &[u8]) -> impl Iterator<Item = Chunk<'_>> {
+    let mut rest = bytes.strip_prefix(SIGNATURE).unwrap_or_default();
+    std::iter::from_fn(move || {
+        let length = big_endian(rest.get(..4)?) as usize;
+        let whole = rest.split_off(..length.checked_add(12)?)?;
+        Some(Chunk {
+            kind: &whole[4..8],
+            data: &whole[8..8 + length],
+            whole,
+        })
+    })
+}

@@ -1,0 +1,110 @@
+//! Writes finished pixels as a JPEG or a PNG. Must never write metadata.
+
+use image::{
+    DynamicImage, ImageEncoder as _, RgbImage,
+    codecs::{
+        jpeg::JpegEncoder,
+        png::{CompressionType, FilterType, PngEncoder},
+    },
+};
+use kukuri_application::ports::{NoPicture, Picture};
+use kukuri_domain::limits::PHOTO_BYTES_MAX;
+
+const JPEG_QUALITY: u8 = 85;
+
+/// An opaque PNG stays a PNG below this size.
+const SCREENSHOT_BYTES_MAX: usize = 1 << 20;
+
+/// Side of the thumbnail from which the blurhash is computed, in pixels.
+const BLURHASH_SIDE: u32 = 32;
+
+/// A JPEG, or a PNG if the picture has alpha.
+pub(crate) fn picture(image: &DynamicImage) -> Result<Picture, NoPicture> {
+    Ok(describe(
+        image,
+        if image.has_alpha() {
+            png(image)?
+        } else {
+            jpeg(image)?
+        },
+    ))
+}
+
+/// Like [`picture`], but a PNG also if that is small, so that writing stays sharp.
+pub(crate) fn screenshot(image: &DynamicImage) -> Result<Picture, NoPicture> {
+    let png = png(image)?;
+    let stays = image.has_alpha() || png.len() < SCREENSHOT_BYTES_MAX;
+    Ok(describe(image, if stays { png } else { jpeg(image)? }))
+}
+
+/// Like [`picture`], but without transparency if that would exceed the limit of a photo.
+pub(crate) fn photo(image: &DynamicImage) -> Result<Picture, NoPicture> {
+    let photo = picture(image)?;
+    if (photo.bytes.len() as u64) < PHOTO_BYTES_MAX {
+        Ok(photo)
+    } else {
+        picture(&on_white(image))
+    }
+}
+
+/// The placeholder of 4 by 3 components.
+pub(crate) fn blurhash(image: &DynamicImage) -> String {
+    let (width, height) = (
+        image.width().min(BLURHASH_SIDE),
+        image.height().min(BLURHASH_SIDE),
+    );
+    let thumbnail = on_white(&image.thumbnail_exact(width, height)).into_rgba8();
+    blurhash::encode(4, 3, width, height, &thumbnail).expect("4 by 3 components are allowed")
+}
+
+fn describe(image: &DynamicImage, bytes: Vec<u8>) -> Picture {
+    let (width, height) = (image.width(), image.height());
+    Picture {
+        bytes: bytes.into(),
+        width,
+        height,
+        blurhash: blurhash(image),
+    }
+}
+
+fn jpeg(image: &DynamicImage) -> Result<Vec<u8>, NoPicture> {
+    let mut file = Vec::new();
+    JpegEncoder::new_with_quality(&mut file, JPEG_QUALITY)
+        .write_image(
+            image.as_bytes(),
+            image.width(),
+            image.height(),
+            image.color().into(),
+        )
+        .map_err(failure)?;
+    Ok(file)
+}
+
+fn png(image: &DynamicImage) -> Result<Vec<u8>, NoPicture> {
+    let mut file = Vec::new();
+    PngEncoder::new_with_quality(&mut file, CompressionType::Default, FilterType::Adaptive)
+        .write_image(
+            image.as_bytes(),
+            image.width(),
+            image.height(),
+            image.color().into(),
+        )
+        .map_err(failure)?;
+    Ok(file)
+}
+
+fn failure(error: image::ImageError) -> NoPicture {
+    tracing::warn!(%error, "failed to encode a picture");
+    NoPicture::Damaged
+}
+
+fn on_white(image: &DynamicImage) -> DynamicImage {
+    let rgba = image.to_rgba8();
+    let blend = |x, y| {
+        let [colours @ .., alpha] = rgba.get_pixel(x, y).0.map(u32::from);
+        colours
+            .map(|colour| (255 - (255 - colour) * alpha / 255) as u8)
+            .into()
+    };
+    RgbImage::from_fn(rgba.width(), rgba.height(), blend).into()
+}

@@ -1,0 +1,166 @@
+//! Decodes pictures and encodes them anew: the adapter of [`Pictures`].
+//!
+//! A picture passes four steps. `container` separates its pixels from its metadata, `decode` checks the
+//! limits and decodes, `raster` scales and converts, and `encode` writes a file that holds only pixels.
+//!
+//! Tests optimise only `image` and `zune-jpeg`, and not what this crate instantiates of them. So whatever
+//! touches every pixel of a large picture calls their non-generic functions where there are any.
+
+mod colour;
+mod container;
+mod decode;
+mod encode;
+mod location;
+mod raster;
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use bytes::Bytes;
+use image::ImageFormat;
+use kukuri_application::ports::{NoPicture, Picture, Pictures, PreviewSize, Treatment};
+use tokio::sync::Semaphore;
+
+use crate::{container::Parts, decode::decode};
+
+/// Each decode may take some 300 MiB.
+const DECODES_MAX: usize = 2;
+
+/// Longest side of a picture that is sent, in pixels.
+const SENT_SIDE_MAX: u32 = 2_048;
+
+/// Side of the photo of a person or a topic, in pixels.
+const PHOTO_SIDE: u32 = 256;
+
+/// Greatest size of an animation that is sent with all its frames.
+const ANIMATION_BYTES_MAX: usize = 4 << 20;
+
+/// Side to which a picture is scaled when only its blurhash is needed, in pixels.
+const THUMBNAIL_SIDE: u32 = 64;
+
+/// Decodes JPEG, PNG, GIF and WebP on the blocking pool. Clones share the limit of two pictures at once.
+#[derive(Debug, Clone)]
+pub struct Codec {
+    slots: Arc<Semaphore>,
+}
+
+impl Codec {
+    /// Creates a codec.
+    pub fn new() -> Self {
+        Self {
+            slots: Arc::new(Semaphore::new(DECODES_MAX)),
+        }
+    }
+
+    /// Runs a job when a slot is free. Returns `None` if it panics.
+    async fn run<T: Send + 'static>(&self, job: impl FnOnce() -> T + Send + 'static) -> Option<T> {
+        let slot = self
+            .slots
+            .clone()
+            .acquire_owned()
+            .await
+            .expect("the semaphore is never closed");
+        // The job holds the slot: it runs on when its caller gives up.
+        let task = tokio::task::spawn_blocking(move || {
+            let _slot = slot;
+            job()
+        });
+        task.await
+            .inspect_err(|error| tracing::debug!(%error, "a picture job did not finish"))
+            .ok()
+    }
+}
+
+impl Default for Codec {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
+#[async_trait]
+impl Pictures for Codec {
+    async fn preview(&self, bytes: Bytes, size: PreviewSize) -> Result<Picture, NoPicture> {
+        let format = container::format_of(&bytes)?;
+        let job = move || encode::picture(&decode(Parts::read(&bytes, format)?)?.fit(size.side()));
+        self.run(job).await.ok_or(NoPicture::Damaged)?
+    }
+
+    async fn prepare(&self, bytes: Bytes, treatment: Treatment) -> Result<Picture, NoPicture> {
+        let format = container::format_of(&bytes)?;
+        self.run(move || prepare(bytes, format, treatment))
+            .await
+            .ok_or(NoPicture::Damaged)?
+    }
+
+    async fn has_location(&self, bytes: Bytes) -> bool {
+        // A needless question harms less than a place that is sent unasked.
+        self.run(move || location::is_in(&bytes))
+            .await
+            .unwrap_or(true)
+    }
+}
+
+fn prepare(bytes: Bytes, format: ImageFormat, treatment: Treatment) -> Result<Picture, NoPicture> {
+    let parts = Parts::read(&bytes, format)?;
+    match treatment {
+        Treatment::Original => describe(bytes, parts),
+        Treatment::Photo => encode::photo(&decode(parts)?.square(PHOTO_SIDE)),
+        Treatment::Encode if parts.is_animated && parts.stripped.len() <= ANIMATION_BYTES_MAX => {
+            describe(
+                Bytes::copy_from_slice(&parts.stripped),
+                Parts::read(&parts.stripped, format)?,
+            )
+        }
+        Treatment::Encode if format == ImageFormat::Png => {
+            encode::screenshot(&decode(parts)?.fit(SENT_SIDE_MAX))
+        }
+        Treatment::Encode => encode::picture(&decode(parts)?.fit(SENT_SIDE_MAX)),
+    }
+}
+
+/// Adds size and blurhash to a file that is not encoded anew.
+fn describe(bytes: Bytes, parts: Parts) -> Result<Picture, NoPicture> {
+    let raster = decode(parts)?;
+    let (width, height) = raster.upright_size();
+    Ok(Picture {
+        bytes,
+        width,
+        height,
+        blurhash: encode::blurhash(&raster.fit(THUMBNAIL_SIDE)),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::mpsc;
+
+    use tokio::{sync::oneshot, task::JoinSet};
+
+    use super::*;
+
+    #[tokio::test]
+    async fn a_panic_is_caught_and_frees_its_slot() {
+        let codec = Codec::default();
+        for _ in 0..=DECODES_MAX {
+            assert_eq!(codec.run::<()>(|| panic!("a decoder's defect")).await, None);
+        }
+        assert_eq!(codec.run(|| 7).await, Some(7));
+    }
+
+    #[tokio::test]
+    async fn two_jobs_take_all_slots_even_after_their_callers_gave_up() {
+        let codec = Codec::new();
+        let (mut callers, mut gates) = (JoinSet::new(), Vec::new());
+        for _ in 0..2 {
+            let ((gate, wait), (start, started)) = (mpsc::channel::<()>(), oneshot::channel());
+            let codec = codec.clone();
+            callers.spawn(async move { codec.run(move || (start.send(()), wait.recv())).await });
+            started.await.expect("the job starts");
+            gates.push(gate);
+        }
+        callers.shutdown().await;
+        assert_eq!(codec.slots.available_permits(), 0);
+        gates.pop();
+        assert_eq!(codec.run(|| 7).await, Some(7));
+    }
+}

@@ -1,0 +1,140 @@
+//! Scales, turns and converts decoded pixels. Scaling comes first, so that the rest has few pixels to visit.
+
+use image::{ColorType, DynamicImage, imageops::FilterType, metadata::Orientation};
+
+use crate::colour::Conversion;
+
+/// A decoded picture, not yet upright or in sRGB.
+pub(crate) struct Raster {
+    /// Grey, RGB or RGBA, with 8 bits a channel.
+    image: DynamicImage,
+    orientation: Orientation,
+    conversion: Option<Conversion>,
+    /// Whether the fourth channel is alpha, and below 255 somewhere.
+    is_transparent: bool,
+}
+
+impl Raster {
+    pub fn new(
+        image: DynamicImage,
+        orientation: Option<Orientation>,
+        conversion: Option<Conversion>,
+    ) -> Self {
+        let has_colour = image.color().has_color();
+        let conversion = conversion.filter(|conversion| conversion.takes_colour() == has_colour);
+        let image: DynamicImage = match image.color() {
+            ColorType::L8 | ColorType::L16 => image.into_luma8().into(),
+            colour if colour.has_alpha() => image.into_rgba8().into(),
+            _ => image.into_rgb8().into(),
+        };
+        let is_transparent = !conversion.as_ref().is_some_and(Conversion::takes_inks)
+            && image.has_alpha()
+            && image
+                .as_bytes()
+                .as_chunks::<4>()
+                .0
+                .iter()
+                .any(|pixel| pixel[3] < u8::MAX);
+        let orientation = orientation.unwrap_or(Orientation::NoTransforms);
+        Self {
+            image,
+            orientation,
+            conversion,
+            is_transparent,
+        }
+    }
+
+    /// Width and height after turning.
+    pub fn upright_size(&self) -> (u32, u32) {
+        use Orientation::{Rotate90, Rotate90FlipH, Rotate270, Rotate270FlipH};
+        let (width, height) = self.size();
+        match self.orientation {
+            Rotate90 | Rotate270 | Rotate90FlipH | Rotate270FlipH => (height, width),
+            _ => (width, height),
+        }
+    }
+
+    /// The finished picture, with no side longer than `side`. It has alpha only if it is transparent.
+    pub fn fit(self, side: u32) -> DynamicImage {
+        let (width, height) = self.size();
+        self.shrink(width.max(height), side).finish()
+    }
+
+    /// The middle of the finished picture, as a square with this side.
+    pub fn square(self, side: u32) -> DynamicImage {
+        let (width, height) = self.size();
+        let mut raster = self.shrink(width.min(height), side);
+        let (width, height) = raster.size();
+        let short = width.min(height);
+        raster.image =
+            raster
+                .image
+                .crop_imm((width - short) / 2, (height - short) / 2, short, short);
+        raster.scale(side, side).finish()
+    }
+
+    fn size(&self) -> (u32, u32) {
+        (self.image.width(), self.image.height())
+    }
+
+    /// Scales so that a length of `from` becomes `to`, unless that would enlarge.
+    fn shrink(self, from: u32, to: u32) -> Self {
+        let (width, height) = self.size();
+        let scaled = |side: u32| ((side * to.min(from) + from / 2) / from).max(1);
+        self.scale(scaled(width), scaled(height))
+    }
+
+    fn scale(mut self, width: u32, height: u32) -> Self {
+        if self.size() == (width, height) {
+            return self;
+        }
+        // Premultiplied alpha keeps the colour of invisible pixels out of their neighbours.
+        self.map_translucent(|colour, alpha| (colour * alpha + 127) / 255);
+        // The filter needs 16 bytes for each pixel of the old width and the new height. Averaging blocks
+        // first saves most of that, and of the time.
+        let averaged = |from: u32, to: u32| match from / to {
+            0 | 1 => from,
+            ratio => from / (ratio / 2).max(2),
+        };
+        let coarse = (
+            averaged(self.image.width(), width),
+            averaged(self.image.height(), height),
+        );
+        if coarse != self.size() {
+            self.image = self.image.thumbnail_exact(coarse.0, coarse.1);
+        }
+        self.image = self
+            .image
+            .resize_exact(width, height, FilterType::CatmullRom);
+        self.map_translucent(|colour, alpha| {
+            (colour * 255 + alpha / 2).checked_div(alpha).unwrap_or(0)
+        });
+        self
+    }
+
+    fn finish(mut self) -> DynamicImage {
+        // An editor that erases often only clears alpha, and leaves the colours for anybody to recover.
+        self.map_translucent(|colour, alpha| if alpha == 0 { 0 } else { colour });
+        let mut image = match self.conversion {
+            Some(conversion) => conversion.apply(self.image),
+            None => self.image,
+        };
+        if image.has_alpha() && !self.is_transparent {
+            image = image.into_rgb8().into();
+        }
+        image.apply_orientation(self.orientation);
+        image
+    }
+
+    /// Replaces each colour sample of the pixels that are not opaque with a function of it and their alpha.
+    fn map_translucent(&mut self, map: impl Fn(u32, u32) -> u32) {
+        let Some(image) = self.image.as_mut_rgba8().filter(|_| self.is_transparent) else {
+            return;
+        };
+        for [colours @ .., alpha] in image.as_chunks_mut::<4>().0 {
+            if *alpha < u8::MAX {
+                *colours = colours.map(|colour| map(colour.into(), (*alpha).into()).min(255) as u8);
+            }
+        }
+    }
+}

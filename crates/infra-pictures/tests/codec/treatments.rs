@@ -1,0 +1,172 @@
+//! Size, format and placeholder of what the codec makes.
+
+use image::{AnimationDecoder as _, GenericImageView as _, ImageFormat, RgbaImage, codecs};
+use kukuri_application::ports::{Pictures as _, PreviewSize, Treatment};
+use kukuri_domain::limits::PHOTO_BYTES_MAX;
+use kukuri_infra_pictures::Codec;
+
+use crate::{files::*, support::*};
+
+#[test]
+fn a_large_picture_is_scaled_into_its_box() {
+    let file = encode(&quarters(4_500, 72, CARD), ImageFormat::Png);
+    let large = block_on(Codec::new().preview(file.clone().into(), PreviewSize::Large));
+    for (picture, size) in [
+        (preview(&file), (640, 10)),
+        (large, (2_048, 33)),
+        (Ok(send(&file)), (2_048, 33)),
+    ] {
+        let picture = picture.expect("a picture");
+        assert_eq!((picture.width, picture.height), size);
+        assert_quarters(&picture, CARD, "scaled");
+    }
+}
+
+#[test]
+fn the_thinnest_pictures_keep_a_pixel() {
+    for (size, expected) in [
+        ((1, 1), (1, 1)),
+        ((16_384, 1), (640, 1)),
+        ((1, 16_384), (1, 640)),
+    ] {
+        let file = encode(&quarters(size.0, size.1, CARD), ImageFormat::Png);
+        assert_eq!(
+            pixels(&preview(&file).expect("a picture")).dimensions(),
+            expected
+        );
+    }
+}
+
+#[test]
+fn only_transparency_and_small_pngs_give_a_png() {
+    use ImageFormat::{Jpeg, Png};
+    let formats = |file: &[u8]| {
+        (
+            format(&preview(file).expect("a picture")),
+            format(&send(file)),
+        )
+    };
+    assert_eq!(formats(&fixture("translucent.webp")), (Png, Png));
+    assert_eq!(formats(&fixture("lossy.webp")), (Jpeg, Jpeg));
+    assert_eq!(
+        formats(&encode(&quarters(48, 32, CARD).into_rgba8().into(), Png)),
+        (Jpeg, Png)
+    );
+    assert_eq!(
+        format(&send(&encode(&noise(600, 600).into_rgb8().into(), Png))),
+        Jpeg
+    );
+}
+
+#[test]
+fn a_screenshot_keeps_every_pixel() {
+    let screenshot = noise(40, 30).into_rgb8().into();
+    assert_eq!(
+        pixels(&send(&encode(&screenshot, ImageFormat::Png))),
+        screenshot
+    );
+}
+
+#[test]
+fn erased_pixels_leave_no_colour() {
+    for width in [64, 1_400] {
+        let pixel = |x, _| {
+            if x % 32 < 16 {
+                [255, 0, 0, 255]
+            } else {
+                [0, 255, 0, 0]
+            }
+            .into()
+        };
+        let file = encode(
+            &RgbaImage::from_fn(width, 8, pixel).into(),
+            ImageFormat::Png,
+        );
+        let shown = pixels(&preview(&file).expect("a picture")).into_rgba8();
+        assert!(
+            shown
+                .pixels()
+                .all(|pixel| matches!(pixel.0, [255, 0, 0, 1..=255] | [0, 0, 0, 0])),
+            "{width}"
+        );
+    }
+}
+
+#[test]
+fn an_original_keeps_its_bytes() {
+    let file = fixture("located.jpg");
+    let original = prepare(&file, Treatment::Original).expect("a picture");
+    assert_eq!(original.bytes, file);
+    assert_eq!(original.blurhash, send(&file).blurhash);
+}
+
+#[test]
+fn the_blurhash_shows_where_the_colours_are() {
+    let hash = send(&card(ImageFormat::Png)).blurhash;
+    assert_eq!(hash.len(), 28);
+    let blurred = RgbaImage::from_raw(
+        8,
+        8,
+        blurhash::decode(&hash, 8, 8, 1.0).expect("a blurhash"),
+    );
+    let blurred = blurred.expect("8 by 8");
+    let strongest = |x, y| (0..3).max_by_key(|channel| blurred.get_pixel(x, y)[*channel]);
+    assert_eq!(
+        [strongest(1, 1), strongest(6, 1), strongest(1, 6)],
+        [Some(0), Some(1), Some(2)]
+    );
+}
+
+#[test]
+fn a_photo_is_the_square_in_the_middle() {
+    for side in [32, 300] {
+        let mut wide = quarters(side * 3, side, [[0; 3]; 4]);
+        image::imageops::replace(&mut wide, &quarters(side, side, CARD), side.into(), 0);
+        let photo = prepare(&encode(&wide, ImageFormat::Png), Treatment::Photo).expect("a photo");
+        assert_eq!((photo.width, photo.height), (256, 256));
+        assert_quarters(&photo, CARD, "the middle");
+    }
+}
+
+#[test]
+fn a_photo_gives_up_transparency_rather_than_its_limit() {
+    let photo = |file: &[u8]| prepare(file, Treatment::Photo).expect("a photo");
+    assert_eq!(
+        format(&photo(&fixture("translucent.webp"))),
+        ImageFormat::Png
+    );
+    let noisy = photo(&encode(&noise(256, 256), ImageFormat::Png));
+    assert_eq!(format(&noisy), ImageFormat::Jpeg);
+    assert!((noisy.bytes.len() as u64) < PHOTO_BYTES_MAX);
+}
+
+#[test]
+fn a_small_animation_keeps_its_frames_and_their_times() {
+    let frames = |file: &[u8]| {
+        let reader = std::io::Cursor::new(file.to_vec());
+        let frames = match image::guess_format(file).expect("a format") {
+            ImageFormat::Gif => codecs::gif::GifDecoder::new(reader)
+                .expect("a GIF")
+                .into_frames(),
+            _ => codecs::webp::WebPDecoder::new(reader)
+                .expect("a WebP")
+                .into_frames(),
+        };
+        let frames = frames.collect_frames().expect("frames").into_iter();
+        frames
+            .map(|frame| (frame.delay(), frame.into_buffer()))
+            .collect::<Vec<_>>()
+    };
+    for file in [fixture("animated.gif"), fixture("animated.webp")] {
+        assert_eq!(frames(&file).len(), 2);
+        assert_eq!(frames(&send(&file).bytes), frames(&file));
+        assert_eq!(
+            format(&preview(&file).expect("a picture")),
+            ImageFormat::Jpeg
+        );
+    }
+    assert!(contains(
+        &send(&fixture("animated.gif")).bytes,
+        b"NETSCAPE2.0\x03\x01\0\0\0"
+    ));
+}
