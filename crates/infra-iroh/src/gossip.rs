@@ -14,7 +14,7 @@ use iroh::{EndpointAddr, EndpointId, endpoint::Connection};
 use iroh_gossip::{Gossip, net::GOSSIP_ALPN};
 use kukuri_application::ports::{NetworkError, TopicLink};
 use kukuri_domain::TopicKeys;
-use tokio::sync::mpsc;
+use tokio::{sync::mpsc, time::Instant};
 use tracing::debug;
 
 use crate::{
@@ -22,6 +22,7 @@ use crate::{
     by_address::ByAddress,
     connect::Dialler,
     connections::Connections,
+    meetings::Meetings,
     tasks::Tasks,
     topics::{Topic, Topics},
 };
@@ -38,7 +39,14 @@ const SUPERSEDED_GRACE: Duration = Duration::from_secs(5);
 const ASKED_IN_VAIN_MAX: usize = 2;
 
 /// What the peer is given to notice that, before a new connection comes.
-const BEGIN_ANEW_PAUSE: Duration = Duration::from_millis(100);
+const RESET_PAUSE: Duration = Duration::from_millis(100);
+
+/// Least time between two resets that end a neighbourship in other topics. A peer that is only slow
+/// must not lose them again and again.
+const RESET_INTERVAL: Duration = Duration::from_secs(60);
+
+/// How long a peer that is known to be in the topic may stay silent before such a reset.
+const REPLY_PATIENCE: Duration = Duration::from_secs(2);
 
 /// What it takes to join topics.
 #[derive(Debug, Clone)]
@@ -46,8 +54,10 @@ pub(crate) struct Links {
     pub(crate) dialler: Dialler,
     pub(crate) gossip: Gossip,
     pub(crate) connections: Connections,
-    /// Held while a connection is opened: all topics use the same.
-    pub(crate) opening: ByAddress<()>,
+    pub(crate) meetings: Meetings,
+    /// Held while a connection is opened: all topics use the same. It has the time of the last reset that
+    /// ended a neighbourship.
+    pub(crate) opening: ByAddress<Option<Instant>>,
     pub(crate) topics: Topics,
     pub(crate) tasks: Tasks,
 }
@@ -92,11 +102,13 @@ impl Links {
         let connection = match usable() {
             Some(connection) => connection,
             None => {
-                let _one_at_a_time = self.opening.lock(&addr).await;
+                let mut reset_at = self.opening.lock(&addr).await;
                 match usable() {
                     Some(connection) => connection,
                     None => {
-                        self.begin_anew_if_in_vain(topic, id).await;
+                        if self.needs_reset(topic, &addr, &mut reset_at).await {
+                            self.reset(id).await;
+                        }
                         self.open(addr).await?
                     }
                 }
@@ -108,14 +120,37 @@ impl Links {
         Ok(connection_addresses(&connection))
     }
 
-    /// A peer that answers, and does not become a neighbour over a second connection either, may
-    /// still take us for its neighbour of before: over a connection that broke on our side only
-    /// (our address changed, we were killed), and gossip there does not reply twice. It lets go of
-    /// us when the connection that it sends over is closed.
-    async fn begin_anew_if_in_vain(&self, topic: &Topic, peer: EndpointId) {
-        if topic.asked_in_vain(peer) < ASKED_IN_VAIN_MAX || self.topics.have_neighbour(peer) {
-            return;
+    /// Whether the peer's gossip may still take us for its neighbour of before, over a connection that
+    /// broke on our side only (our address changed, we were killed). It does not reply to a neighbour
+    /// that it had dialled itself, so this may hit one topic and spare the others.
+    async fn needs_reset(
+        &self,
+        topic: &Topic,
+        addr: &EndpointAddr,
+        reset_at: &mut Option<Instant>,
+    ) -> bool {
+        if topic.asked_in_vain(addr.id) < ASKED_IN_VAIN_MAX {
+            return false;
         }
+        if !self.topics.have_neighbour(addr.id) {
+            return true;
+        }
+        if reset_at.is_some_and(|at| at.elapsed() < RESET_INTERVAL) {
+            return false;
+        }
+        // A peer that is not in the topic is silent, too.
+        let is_member = self.meetings.is_member(&topic.keys, addr.clone()).await;
+        // It may have joined since the last request, so it gets another one first.
+        let member_since = topic.note_member(addr.id, matches!(is_member, Ok(true)));
+        let is_due = member_since.is_some_and(|at| at.elapsed() >= REPLY_PATIENCE);
+        if is_due {
+            *reset_at = Some(Instant::now());
+        }
+        is_due
+    }
+
+    /// Closes all gossip connections with the peer, whose gossip then forgets us in every topic.
+    async fn reset(&self, peer: EndpointId) {
         let mut was_open = false;
         while let Some(connection) = self.connections.gossip(peer) {
             connection.close(0_u32.into(), b"begins anew");
@@ -123,7 +158,7 @@ impl Links {
         }
         if was_open {
             debug!(peer = %peer.fmt_short(), "asked in vain; begins anew");
-            tokio::time::sleep(BEGIN_ANEW_PAUSE).await;
+            tokio::time::sleep(RESET_PAUSE).await;
         }
     }
 

@@ -1,0 +1,83 @@
+//! A node that ended without a goodbye, and starts again before its neighbour has noticed.
+
+use std::{sync::Arc, time::Duration};
+
+use bytes::Bytes;
+use futures_util::FutureExt as _;
+use kukuri_application::{
+    ports::{TopicLink, TopicNetwork as _},
+    testing::within,
+};
+use kukuri_domain::TopicKeys;
+use kukuri_infra_iroh::{Network, NetworkConfig};
+use tokio::time::timeout;
+
+use crate::support::{dial, fresh_secret, message, neighbour_up, node, start_as, topic};
+
+/// How long a dial may take to make a neighbour before the next one follows.
+const REDIAL_AFTER: Duration = Duration::from_millis(600);
+
+async fn join(node: &Network, keys: &Arc<TopicKeys>) -> TopicLink {
+    node.join(keys.clone()).await.expect("it joins")
+}
+
+/// Dials until the two are neighbours, as discovery does.
+async fn connect(from: &Network, link: &mut TopicLink, keys: &TopicKeys, to: &Network) {
+    within(async {
+        loop {
+            // A dial that fails is repeated like one that gets no reply.
+            let _ = dial(from, keys, to).await;
+            if timeout(REDIAL_AFTER, neighbour_up(link, to)).await.is_ok() {
+                return;
+            }
+        }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_killed_node_gets_its_neighbour_back_whoever_had_dialled() {
+    let (dialled, accepted) = (topic("dialled"), topic("accepted"));
+    let (secret, peer) = (fresh_secret(), node().await);
+    let (mut peer_dialled, mut peer_accepted) =
+        (join(&peer, &dialled).await, join(&peer, &accepted).await);
+
+    let process = tokio::runtime::Runtime::new().expect("a runtime");
+    let (keys, other) = ((dialled.clone(), accepted.clone()), peer.clone());
+    let first = process.spawn(async move {
+        let first = start_as(secret, NetworkConfig::loopback()).await;
+        let mut links = (join(&first, &keys.0).await, join(&first, &keys.1).await);
+        connect(&first, &mut links.0, &keys.0, &other).await;
+        let sent = first.broadcast(keys.0.swarm, Bytes::from_static(b"hi"));
+        sent.await.expect("it is sent");
+        (first, links)
+    });
+    let (first, _links) = first.await.expect("it connects");
+    // The message follows the last frame of the handshake.
+    message(&mut peer_dialled).await;
+    connect(&peer, &mut peer_accepted, &accepted, &first).await;
+    process.shutdown_background();
+
+    let second = start_as(secret, NetworkConfig::loopback()).await;
+    let mut links = (
+        join(&second, &dialled).await,
+        join(&second, &accepted).await,
+    );
+    connect(&second, &mut links.0, &dialled, &peer).await;
+    connect(&second, &mut links.1, &accepted, &peer).await;
+}
+
+#[tokio::test]
+async fn asking_in_vain_in_a_topic_that_the_peer_lacks_costs_no_other_neighbour() {
+    let (shared, ours) = (topic("shared"), topic("ours"));
+    let (a, b) = (node().await, node().await);
+    let (mut at_a, mut at_b) = (join(&a, &shared).await, join(&b, &shared).await);
+    let _ours = join(&a, &ours).await;
+    connect(&a, &mut at_a, &shared, &b).await;
+    neighbour_up(&mut at_b, &a).await;
+    for _ in 0..4 {
+        dial(&a, &ours, &b).await.expect("it answers");
+    }
+    let lost = at_a.events.recv().now_or_never();
+    assert!(lost.is_none(), "{lost:?}");
+}
