@@ -1,9 +1,11 @@
 //! Backup and restore: a profile goes into one sealed file, and comes out of it on another machine.
 //!
-//! Owns the steps of a backup: copy the database, seal it with the secrets, read the archive back, and
-//! only then give it its name. Must never put a ticket into a backup.
+//! Owns the steps of a backup: copy the database, seal it with the secrets and the files, read the
+//! archive back, and only then give it its name. Must never put a ticket into a backup.
 
+mod files;
 mod lacks;
+mod packing;
 mod restore;
 #[cfg(test)]
 mod tests;
@@ -23,6 +25,7 @@ use crate::{
 };
 
 pub(crate) use lacks::lacks;
+use packing::{Packer, Unpacker};
 pub use restore::{Replace, Restore, check_restorable};
 
 /// Makes a backup of a profile, whether its node runs or not.
@@ -92,15 +95,19 @@ fn write(
         groups: snapshot.groups,
     };
     let file = archive.name();
+    let mut packer = Packer::new(profile, files::to_back_up(&snapshot.files));
+    let packed_bytes = packer.bytes();
     let file_bytes = archive.write(
         &contents,
         (&mut snapshot.database, snapshot.bytes),
+        (&mut packer, packed_bytes),
         progress,
     )?;
     // Free the room of the copy before the slow check.
     drop(snapshot.database);
-    let read = archive.read_back(progress)?;
-    if read.is_some_and(|read| read != contents) {
+    let (included, mut unpacker) = (packer.finish(), Unpacker::checking());
+    let read = archive.read_back(&mut unpacker, progress)?;
+    if read.is_some_and(|read| read != contents || unpacker.finish().as_ref() != Some(&included)) {
         return Err(BackupProblem::BackupNotKept { file }.into());
     }
     archive.publish()?;
@@ -109,5 +116,6 @@ fn write(
         file_bytes,
         made_at,
         missing_keys: Vec::new(),
+        files: files::summary(&snapshot.files, &included),
     })
 }

@@ -14,6 +14,7 @@ mod devices;
 mod doctor;
 mod entries;
 mod events;
+mod files;
 mod front_end;
 mod leaving;
 mod local;
@@ -41,7 +42,7 @@ mod unread;
 
 use std::sync::Arc;
 
-pub use crate::{engine::EntryWrite, preferences::INBOX_MARKS_MAX};
+pub use crate::{engine::EntryWrite, files::FileForm, preferences::INBOX_MARKS_MAX};
 use kukuri_domain::{AuthorId, EventId, PeerId, TopicName, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
@@ -51,6 +52,7 @@ use crate::Code;
 use crate::{
     Failure,
     engine::{Engine, Ports},
+    files::{FileServices, Library},
     ports::{Clock, EventStore, KeyStore, TopicBook},
     views::{InviteView, PeerView, PostView, TicketView, TopicView},
 };
@@ -195,7 +197,7 @@ impl Client {
     }
 
     /// The client of a node in this process. It spawns the tasks that sync a person's devices,
-    /// keep their talks and collect receipts into `tasks`.
+    /// keep their talks, collect receipts and move files into `tasks`.
     pub fn start(
         engine: Engine,
         ports: &Ports,
@@ -216,8 +218,10 @@ impl Client {
         book: Arc<dyn TopicBook>,
         clock: Arc<dyn Clock>,
         profile: Profile,
+        files: Option<FileServices>,
     ) -> Self {
         let stored = Stored {
+            library: files.map(|files| Arc::new(Library::new(store.clone(), clock.clone(), files))),
             store,
             book,
             clock,
@@ -298,7 +302,7 @@ impl Client {
     /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::TooLong`], [`Code::Empty`],
     /// [`Code::Refused`], [`Code::DiskFull`] and its kin; then the post is not stored.
     pub async fn post(&self, topic: impl Into<TopicRef>, text: &str) -> Result<PostView, Failure> {
-        self.publish(topic, text, None).await
+        self.publish(topic, text, None, Vec::new()).await
     }
 
     /// Answers a post of the topic; otherwise as [`post`](Self::post).
@@ -311,7 +315,7 @@ impl Client {
         to: EventId,
         text: &str,
     ) -> Result<PostView, Failure> {
-        self.publish(topic, text, Some(to)).await
+        self.publish(topic, text, Some(to), Vec::new()).await
     }
 
     /// What happens in the topic from now on.

@@ -86,6 +86,12 @@ impl Doctor {
         let node = node.as_ref();
         run.check(CheckName::Database, profile::database(&*self.probe))
             .await?;
+        // The check of the database reports one that fails or hangs.
+        if let Ok(Ok(Some(room))) = timeout(CHECK_MAX, self.probe.files()).await
+            && let Some(outcome) = judge::files(&room)
+        {
+            run.check(CheckName::Files, async { outcome }).await?;
+        }
         run.check(CheckName::Keyring, profile::vault(&*self.probe))
             .await?;
         self.check_network(&mut run, node).await?;

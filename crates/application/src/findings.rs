@@ -83,6 +83,30 @@ pub enum Finding {
         secs: u64,
     },
 
+    /// Files have room.
+    FilesFit {
+        /// What they take.
+        size: String,
+        /// Their ceiling, if they have one.
+        most: Option<String>,
+    },
+    /// The files that are never removed leave too little room below the ceiling.
+    FilesAtCeiling {
+        /// What files take.
+        size: String,
+        /// Their ceiling.
+        most: String,
+    },
+    /// The disk has too little room to fetch files.
+    FilesDiskLow {
+        /// What files take.
+        size: String,
+        /// The free room.
+        free: String,
+        /// The room that files leave free.
+        least: String,
+    },
+
     /// The system's keyring works.
     KeyringWorks {
         /// How long its self-test took.

@@ -19,6 +19,7 @@ pub mod doctor;
 pub mod engine;
 pub mod erase;
 pub mod failure;
+pub mod files;
 pub mod findings;
 pub mod invitations;
 pub mod keys;

@@ -7,10 +7,13 @@
 
 mod archive;
 mod book;
+mod file_network;
+mod file_store;
 mod group_calls;
 mod groups;
 mod network;
 mod pairing;
+mod pictures;
 mod probe;
 mod profile;
 mod source;
@@ -23,6 +26,8 @@ use kukuri_domain::Now;
 
 pub use archive::{ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup};
 pub use book::{JoinedTopic, KnownPeer, PeerContact, TopicBook};
+pub use file_network::{AcceptedFileStream, FileNetwork, FileStream, FrameSender, Metering};
+pub use file_store::{FileError, FileSource, FileStore, StagedFile, StoredFiles, UserFile};
 pub use group_calls::{
     GroupAnswer, GroupAsked, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply,
 };
@@ -35,10 +40,12 @@ pub use network::{
     SyncAnswer, SyncCall, SyncRequest, TopicLink, TopicNetwork,
 };
 pub use pairing::{PairingGuest, PairingHost, PairingLink, PairingListener};
+pub use pictures::{NoPicture, Picture, Pictures, PreviewSize, Treatment};
 pub use probe::{
-    DatabaseFile, NodeState, Probe, RelayError, RelayKind, TopicUsage, UdpTarget, VaultState,
+    DatabaseFile, FileRoom, NodeState, Probe, RelayError, RelayKind, TopicUsage, UdpTarget,
+    VaultState,
 };
-pub use profile::{ProfileFiles, ProfileState, Snapshot, StagedDatabase};
+pub use profile::{ProfileFiles, ProfileState, Snapshot, StagedDatabase, StagedFiles};
 #[cfg(test)]
 pub use source::MockPeerSource;
 pub use source::{
@@ -52,6 +59,10 @@ pub use store::{
     ReactionCount, Receipt, ReconcileError, ReplySummary, SearchHit, StoreError, StoreTrouble,
     StoredBookmark, StoredEntry, StoredEvent, StoredPost, StoredProfile, StoredQuote, Timeline,
     TopicSummary, horizon_max, kept_bytes,
+};
+pub use store::{
+    FileChange, FileIndex, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, ForgottenFile,
+    HOLDERS_MAX, UsedBy,
 };
 #[cfg(any(test, feature = "testing"))]
 pub use vault::MockSecretVault;

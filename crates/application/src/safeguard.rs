@@ -40,6 +40,8 @@ pub enum Safeguard {
     MeetingPlaces,
     /// A plain member's device saves its last epochs for removals.
     SaveEpochs,
+    /// Only a device with a place in a private topic is given its files, or asked for them.
+    GiveFilesToMembersOnly,
 }
 
 impl Safeguard {
@@ -62,7 +64,7 @@ mod switches {
 
     impl Safeguard {
         /// Every safeguard.
-        pub const ALL: [Self; 17] = [
+        pub const ALL: [Self; 18] = [
             Self::KeepKeysOnAccept,
             Self::KeepKeysOnLeave,
             Self::RefuseLeftKeys,
@@ -80,6 +82,7 @@ mod switches {
             Self::KeepTelling,
             Self::MeetingPlaces,
             Self::SaveEpochs,
+            Self::GiveFilesToMembersOnly,
         ];
 
         /// Turns one safeguard off, or none, for all nodes that run on this thread.

@@ -9,6 +9,7 @@ pub mod contract;
 pub mod contract_probe;
 pub mod contract_profile;
 pub mod contract_vault;
+pub mod files;
 pub mod network;
 pub mod pairing;
 pub mod probe;

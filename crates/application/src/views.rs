@@ -15,6 +15,7 @@ mod delivery;
 mod devices;
 mod discovery;
 mod entries;
+mod files;
 mod flow;
 mod inbox;
 mod json;
@@ -30,7 +31,7 @@ use std::{collections::BTreeMap, net::SocketAddr, ops::Range};
 use kukuri_domain::{
     AuthorId, ClockView, Epoch, EventId, PeerAddress, PeerId, SignedEvent, TopicId, TopicName,
     UnixMs,
-    event::{Meaning, Reply, is_mentioned},
+    event::{Meaning, Reply, is_mentioned, without_urls},
     peer::{ConnectionState, FoundBy, PathKind},
     topic::Visibility,
 };
@@ -42,8 +43,8 @@ use crate::ports::{
 
 pub use alerts::{Alert, Notice, NoticeKind, UnreadView};
 pub use backups::{
-    BackupLacks, BackupView, EarlierDeviceView, KeyKind, MissingKeyView, OpenedBackupView,
-    RestoredView,
+    BackupFilesView, BackupLacks, BackupView, EarlierDeviceView, FileTotal, KeyKind,
+    MissingKeyView, OpenedBackupView, RestoredView,
 };
 pub use bookmarks::BookmarkView;
 pub use checklist::{ChecklistLine, ChecklistView, Cure, RemovedDeviceView};
@@ -56,6 +57,10 @@ pub use discovery::{
     SourceReasons, SourceView,
 };
 pub use entries::{EntryView, Outcome};
+pub use files::{
+    Availability, FileDetails, FileProgress, FileState, FileUsage, FileView, ForgottenView,
+    InspectedFile, PersonPhoto, PhotosView, TopicFile, TopicPhoto,
+};
 pub use flow::{FlowView, ProcessView, TrafficView};
 pub use inbox::{FoundedView, InboxItemView, InvitedView, RequestView, TalkView};
 pub(crate) use json::known;
@@ -195,6 +200,11 @@ pub enum TopicEvent {
         /// What is so now.
         standing: Standing,
     },
+    /// More of a file is here, or something else about it has changed. At most five a second for each file.
+    File {
+        /// Its state now.
+        file: FileProgress,
+    },
     /// A long operation has advanced or finished. It belongs to no topic.
     Operation {
         /// Its state.
@@ -332,6 +342,10 @@ pub struct PostView {
     /// The post that it quotes.
     #[serde(default)]
     pub quote: Option<QuoteView>,
+    /// Its files; none if it was deleted.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FileView>>", optional))]
+    pub files: Vec<FileView>,
     /// The post that it replies to. A `post` event does not have it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
@@ -427,6 +441,7 @@ impl PostView {
         });
         Self {
             author: event.author().into(),
+            files: FileView::all_of(&event),
             event,
             received_at,
             state,
@@ -442,22 +457,31 @@ impl PostView {
         }
     }
 
-    /// What it says now, without what it quotes; [`deleted_at`](Self::deleted_at) says whether anybody is
+    /// What it says now, without what it quotes and the URLs of its files; [`deleted_at`](Self::deleted_at) says whether anybody is
     /// to see it.
     pub fn text(&self) -> &str {
-        match (&self.edited, &self.quote) {
+        let text = match (&self.edited, &self.quote) {
             (Some(edited), _) => &edited.text,
             (None, Some(quote)) => &quote.words,
             (None, None) => self.event.content(),
-        }
+        };
+        without_urls(text, self.files.iter().map(|file| file.url.as_str()))
     }
 
     /// The start of its text on one line; for a repost, that of the quoted post.
     pub fn line(&self) -> String {
         let quoted = self.quote.as_ref().and_then(|quote| quote.post.as_deref());
         match quoted.filter(|quoted| self.text().is_empty() && quoted.deleted_at.is_none()) {
-            Some(quoted) => one_line(quoted.text()),
-            None => one_line(self.text()),
+            Some(quoted) => one_line(quoted.words()),
+            None => one_line(self.words()),
+        }
+    }
+
+    /// Its text; without one, the description or the name of its first file.
+    pub fn words(&self) -> &str {
+        match (self.text(), self.files.first()) {
+            ("", Some(file)) => file.alt.as_deref().unwrap_or(&file.name),
+            (text, _) => text,
         }
     }
 
@@ -506,6 +530,11 @@ impl From<StoredPost> for PostView {
             },
             reactions: post.reactions.into_iter().map(ReactionView::from).collect(),
             deleted_at: post.deleted_at,
+            files: if post.deleted_at.is_some() {
+                Vec::new()
+            } else {
+                bare.files
+            },
             bookmarked_at: post.bookmarked_at,
             quote,
             edited: post

@@ -13,14 +13,14 @@ use std::{
     time::Duration,
 };
 
-use kukuri_application::ports::{GroupSecret, SecretBytes, StoreError};
+use kukuri_application::ports::{FileRecord, GroupSecret, SecretBytes, StoreError};
 use kukuri_domain::topic::GroupId;
 use rusqlite::Connection;
 
 use crate::{
     connection::{self, beside},
     error::{file_error, sqlite_error},
-    groups, migrations,
+    files, groups, migrations,
     sealing::Sealer,
 };
 
@@ -29,6 +29,9 @@ const LOOK_EVERY: Duration = Duration::from_millis(100);
 
 /// The first schema that has secrets.
 const SCHEMA_WITH_SECRETS: i64 = 8;
+
+/// The first schema that has files.
+const SCHEMA_WITH_FILES: i64 = 15;
 
 /// The secrets of a private topic that were in a copy.
 pub type CopiedSecrets = (GroupId, Vec<GroupSecret>);
@@ -129,6 +132,19 @@ impl DatabaseCopy {
         );
         emptied.map_err(sqlite_error)?;
         Ok(opened)
+    }
+
+    /// The records of files in the copy. Blocks.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    pub fn file_records(&self) -> Result<Vec<FileRecord>, StoreError> {
+        let conn = connection::reader(&self.path, true).map_err(sqlite_error)?;
+        let schema = migrations::check(migrations::header(&conn).map_err(sqlite_error)?)?;
+        match schema < SCHEMA_WITH_FILES {
+            true => Ok(Vec::new()),
+            false => files::records::all(&conn, None).map_err(sqlite_error),
+        }
     }
 
     /// The copy, from its start, and its length.

@@ -9,8 +9,8 @@ use std::{sync::Arc, time::Duration};
 use iroh::{
     Endpoint, EndpointAddr, RelayUrl, TransportAddr,
     endpoint::{
-        ConnectError, ConnectWithOptsError, ConnectingError, Connection, ConnectionError,
-        TransportErrorCode,
+        ConnectError, ConnectOptions, ConnectWithOptsError, ConnectingError, Connection,
+        ConnectionError, QuicTransportConfig, TransportErrorCode,
     },
 };
 use kukuri_application::{ports::NetworkError, reasons::Reason};
@@ -78,6 +78,7 @@ pub(crate) struct Dialler {
     known: KnownAddresses,
     /// Tried for a peer whose relay is not known: a group with its own relay shares it.
     own_relays: Arc<[RelayUrl]>,
+    options: ConnectOptions,
 }
 
 impl Dialler {
@@ -90,6 +91,16 @@ impl Dialler {
             endpoint,
             known,
             own_relays: own_relays.into(),
+            options: ConnectOptions::new(),
+        }
+    }
+
+    /// A dialler whose connections have these parameters in place of the endpoint's.
+    pub(crate) fn with_transport(&self, config: QuicTransportConfig) -> Self {
+        let options = ConnectOptions::new().with_transport_config(config);
+        Self {
+            options,
+            ..self.clone()
         }
     }
 
@@ -122,7 +133,7 @@ impl Dialler {
         for _ in 0..REDIALS_MAX {
             let seen = updates.borrow_and_update().clone();
             addr.addrs.extend(seen.addresses);
-            let attempt = self.endpoint.connect(self.with_relays(&addr), alpn);
+            let attempt = self.attempt(&addr, alpn);
             tokio::select! {
                 biased;
                 connected = attempt => return connected,
@@ -134,7 +145,16 @@ impl Dialler {
             self.known.dials().mark_redial(addr.id);
         }
         addr.addrs.extend(updates.borrow().addresses.clone());
-        self.endpoint.connect(self.with_relays(&addr), alpn).await
+        self.attempt(&addr, alpn).await
+    }
+
+    async fn attempt(&self, addr: &EndpointAddr, alpn: &[u8]) -> Result<Connection, ConnectError> {
+        let (addr, options) = (self.with_relays(addr), self.options.clone());
+        Ok(self
+            .endpoint
+            .connect_with_opts(addr, alpn, options)
+            .await?
+            .await?)
     }
 
     fn with_relays(&self, addr: &EndpointAddr) -> EndpointAddr {

@@ -121,6 +121,11 @@ impl Exchange {
         Ok(())
     }
 
+    /// Both directions, for a protocol that goes on without these limits.
+    pub(crate) fn into_streams(self) -> (SendStream, RecvStream) {
+        (self.send, self.recv)
+    }
+
     /// Says that nothing more comes from this side.
     pub(crate) fn finish(&mut self) {
         // It fails only when the stream is closed already, which is what is wanted.

@@ -6,7 +6,7 @@
 use std::{
     collections::HashMap,
     pin::pin,
-    sync::{Arc, Mutex},
+    sync::{Arc, Mutex, MutexGuard},
     time::Duration,
 };
 
@@ -28,7 +28,7 @@ use crate::{
 };
 
 /// How long a connection that nobody uses is kept.
-const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
+pub(crate) const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A handshake without an answer for so long may go to an old address. QUIC repeats it after 1 and 3 s.
 const STALE_PATH_AFTER: Duration = Duration::from_secs(2);
@@ -53,7 +53,60 @@ struct Kept {
     /// with a thousand common topics those would come back for minutes.
     places: Semaphore,
     connection: tokio::sync::Mutex<Option<Connection>>,
-    used_at: Mutex<Instant>,
+    usage: Mutex<Usage>,
+}
+
+#[derive(Debug)]
+struct Usage {
+    last_at: Instant,
+    leases: usize,
+}
+
+impl Kept {
+    fn new(at_once: usize) -> Self {
+        Self {
+            places: Semaphore::new(at_once),
+            connection: tokio::sync::Mutex::new(None),
+            usage: Mutex::new(Usage {
+                last_at: Instant::now(),
+                leases: 0,
+            }),
+        }
+    }
+
+    fn usage(&self) -> MutexGuard<'_, Usage> {
+        self.usage
+            .lock()
+            .expect("no code panics while it holds the usage")
+    }
+
+    /// When it will have been idle for too long, unless it is used before.
+    fn idle_at(&self) -> Instant {
+        let usage = self.usage();
+        match usage.leases {
+            0 => usage.last_at + IDLE_TIMEOUT,
+            _ => Instant::now() + IDLE_TIMEOUT,
+        }
+    }
+}
+
+/// Marks the connection with a peer as used until it is dropped.
+#[derive(Debug)]
+pub(crate) struct Lease(Arc<Kept>);
+
+impl Lease {
+    fn new(kept: Arc<Kept>) -> Self {
+        kept.usage().leases += 1;
+        Self(kept)
+    }
+}
+
+impl Drop for Lease {
+    fn drop(&mut self) {
+        let mut usage = self.0.usage();
+        usage.leases -= 1;
+        usage.last_at = Instant::now();
+    }
 }
 
 impl KeptConnections {
@@ -77,6 +130,11 @@ impl KeptConnections {
     /// This node.
     pub(crate) fn local(&self) -> PeerId {
         self.dialler.local()
+    }
+
+    /// Keeps the connection with a peer for a stream that outlasts its exchange.
+    pub(crate) fn lease(&self, peer: EndpointId) -> Lease {
+        Lease::new(self.used(peer))
     }
 
     /// Runs an exchange with a peer. A connection that was kept may have died unnoticed (the peer
@@ -137,10 +195,7 @@ impl KeptConnections {
             self.tasks
                 .spawn(close_when_idle(self.table.clone(), peer, kept.clone()));
         }
-        *kept
-            .used_at
-            .lock()
-            .expect("no code panics while it holds the time") = Instant::now();
+        kept.usage().last_at = Instant::now();
         kept
     }
 
@@ -152,12 +207,7 @@ impl KeptConnections {
         let mut is_new = false;
         let kept = table.entry(peer).or_insert_with(|| {
             is_new = true;
-            let used_at = Mutex::new(Instant::now());
-            Arc::new(Kept {
-                places: Semaphore::new(self.at_once),
-                connection: tokio::sync::Mutex::new(None),
-                used_at,
-            })
+            Arc::new(Kept::new(self.at_once))
         });
         (kept.clone(), is_new)
     }
@@ -189,23 +239,36 @@ async fn close_when_idle(
     kept: Arc<Kept>,
 ) {
     loop {
-        let used_at = *kept
-            .used_at
-            .lock()
-            .expect("no code panics while it holds the time");
-        tokio::time::sleep_until(used_at + IDLE_TIMEOUT).await;
+        tokio::time::sleep_until(kept.idle_at()).await;
         let mut table = table
             .lock()
             .expect("no code panics while it holds the table");
-        let unused = kept
-            .used_at
-            .lock()
-            .expect("no code panics while it holds the time")
-            .elapsed();
-        if unused >= IDLE_TIMEOUT {
+        if kept.idle_at() <= Instant::now() {
             // Dropping the last handle closes it; a call under way holds one of its own.
             table.remove(&peer);
             return;
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_connection_is_idle_only_from_the_end_of_its_last_lease() {
+        let (peer, kept) = (
+            iroh::SecretKey::from_bytes(&[7; 32]).public(),
+            Arc::new(Kept::new(1)),
+        );
+        let table = Arc::new(Mutex::new(HashMap::from([(peer, kept.clone())])));
+        let lease = Lease::new(kept.clone());
+        let mut closing = pin!(close_when_idle(table.clone(), peer, kept));
+        assert!(timeout(IDLE_TIMEOUT * 7 / 2, &mut closing).await.is_err());
+        drop(lease);
+        let released_at = Instant::now();
+        closing.await;
+        assert!(released_at.elapsed() >= IDLE_TIMEOUT);
+        assert!(table.lock().expect("nobody panics").is_empty());
     }
 }

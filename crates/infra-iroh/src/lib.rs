@@ -1,9 +1,10 @@
 //! The adapter for iroh: everything that touches the network.
 //!
 //! Owns the one endpoint of a node ([`Network`]) with gossip, `/kukuri/meet/1`,
-//! `/kukuri/sync/1` and `/kukuri/group/1` on it, and those that live as long as a [`pairing`]. Owns
-//! discovery on the local network ([`MdnsSource`]) and on the BitTorrent Mainline DHT ([`dht`]). Must
-//! never decide whom to dial or what to believe, and never show a type of iroh to the application.
+//! `/kukuri/sync/1`, `/kukuri/group/1` and `/kukuri/files/1` on it, and those that live as long as a
+//! [`pairing`]. Owns discovery on the local network ([`MdnsSource`]) and on the BitTorrent Mainline DHT
+//! ([`dht`]). Must never decide whom to dial or what to believe, and never show a type of iroh to the
+//! application.
 
 pub mod dht;
 pub mod https;
@@ -21,14 +22,17 @@ mod connections;
 mod copies;
 mod endpoint;
 mod exchange;
+mod files;
 mod gossip;
 mod group;
+mod handshake;
 mod kept;
 mod known;
 mod machine;
 mod mdns;
 mod meet;
 mod meetings;
+mod metering;
 mod network;
 mod pending_dials;
 mod ranking;
@@ -44,4 +48,5 @@ pub use address::peer_id_of;
 pub use copies::Copies;
 pub use endpoint::{NetworkConfig, NetworkMode};
 pub use mdns::MdnsSource;
+pub use metering::SystemMetering;
 pub use network::Network;

@@ -1,6 +1,6 @@
 //! The network of a process: one endpoint, and every protocol that kukuri speaks over it.
 //!
-//! Owns the wiring and the order of start and shutdown, and implements the application's port.
+//! Owns the wiring and the order of start and shutdown, and implements the application's ports.
 //! Must never decide whom to dial or what to believe: it reports, and the application decides.
 
 use std::{
@@ -24,8 +24,9 @@ use iroh::{
 use iroh_gossip::{Gossip, net::GOSSIP_ALPN};
 use kukuri_application::{
     ports::{
-        Clock, DialReport, GroupAnswer, GroupCall, GroupError, GroupQuestion, NetworkChanges,
-        NetworkError, NetworkStatus, PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
+        AcceptedFileStream, Clock, DialReport, FileNetwork, FileStream, GroupAnswer, GroupCall,
+        GroupError, GroupQuestion, NetworkChanges, NetworkError, NetworkStatus, PeerPath,
+        SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
     },
     reasons::Reason,
     views::RelayView,
@@ -35,7 +36,7 @@ use kukuri_domain::{
     limits::{GOSSIP_MESSAGE_BYTES_MAX, GOSSIP_PAYLOAD_BYTES_MAX},
     peer::PathKind,
     topic::{GroupId, Visibility},
-    wire::{GROUP_ALPN, MEET_ALPN, SYNC_ALPN},
+    wire::{FILES_ALPN, GROUP_ALPN, MEET_ALPN, SYNC_ALPN},
 };
 use tokio::{
     sync::mpsc,
@@ -54,8 +55,10 @@ use crate::{
     copies::Copies,
     dht::DhtClient,
     endpoint::{NetworkConfig, NetworkMode, bind},
+    files::{self, FilesClient, FilesServer},
     gossip::Links,
     group::{GroupClient, GroupServer, ServedGroups},
+    handshake::Handshake,
     kept::KeptConnections,
     known::KnownAddresses,
     machine::{self, Machine},
@@ -100,6 +103,8 @@ struct Inner {
     sync_meter: Arc<SyncMeter>,
     groups: ServedGroups,
     group_client: GroupClient,
+    files_client: FilesClient,
+    files_server: FilesServer,
     mdns: Result<Mdns, Reason>,
     machine: Arc<Machine>,
     copies: Copies,
@@ -142,42 +147,56 @@ impl Network {
             .spawn(endpoint.clone());
         let (clocks, groups) = (PeerClocks::default(), ServedGroups::default());
         let sync_meter = Arc::new(SyncMeter::default());
+        let sync_handshake = Handshake::sync(local, agent.clone());
+        let files_handshake = Handshake::files(local, agent);
+        let files_server = FilesServer::new(files_handshake.clone(), clock.clone(), topics.clone());
         let router = Router::builder(endpoint.clone())
             .accept(GOSSIP_ALPN, gossip.clone())
             .accept(MEET_ALPN, MeetServer::new(local, topics.clone()))
             .accept(GROUP_ALPN, GroupServer::new(local, groups.clone()))
+            .accept(FILES_ALPN, files_server.clone())
             .accept(
                 SYNC_ALPN,
                 SyncServer::new(
-                    local,
-                    agent.clone(),
-                    clock,
+                    sync_handshake.clone(),
+                    clock.clone(),
                     clocks.clone(),
                     topics.clone(),
                     sync_meter.clone(),
                 ),
             )
             .spawn();
+        let meetings = Meetings::new(dialler.clone(), topics.clone(), tasks.clone());
         let links = Links {
             dialler: dialler.clone(),
             gossip,
             connections: connections.clone(),
+            meetings: meetings.clone(),
             opening: ByAddress::new(),
             topics: topics.clone(),
             tasks: tasks.clone(),
         };
-        let meetings = Meetings::new(dialler.clone(), topics.clone(), tasks.clone());
-        let kept = |alpn, at_once| {
-            let (dialler, connections) = (dialler.clone(), connections.clone());
-            KeptConnections::new(dialler, alpn, at_once, connections, tasks.clone())
+        let kept = |dialler, alpn, at_once| {
+            KeptConnections::new(dialler, alpn, at_once, connections.clone(), tasks.clone())
         };
         let sync = SyncClient::new(
-            agent,
+            sync_handshake,
             clocks.clone(),
-            kept(SYNC_ALPN, EXCHANGES_PER_PEER_MAX),
+            kept(dialler.clone(), SYNC_ALPN, EXCHANGES_PER_PEER_MAX),
             sync_meter.clone(),
         );
-        let group_client = GroupClient::new(kept(GROUP_ALPN, STREAMS_PER_CONNECTION_MAX as usize));
+        let files_dialler = dialler.with_transport(files::transport_config());
+        let files_client = FilesClient {
+            handshake: files_handshake,
+            clock,
+            kept: kept(files_dialler, FILES_ALPN, EXCHANGES_PER_PEER_MAX),
+            tasks: tasks.clone(),
+        };
+        let group_client = GroupClient::new(kept(
+            dialler,
+            GROUP_ALPN,
+            STREAMS_PER_CONNECTION_MAX as usize,
+        ));
         let machine = Arc::new(Machine::new(
             endpoint.clone(),
             connections.clone(),
@@ -200,6 +219,8 @@ impl Network {
             sync_meter,
             groups,
             group_client,
+            files_client,
+            files_server,
             mdns,
             machine,
             copies: config.copies,
@@ -380,6 +401,25 @@ fn add_lookups(
 }
 
 #[async_trait]
+impl FileNetwork for Network {
+    async fn open_files(&self, topic: SwarmId, peer: PeerId) -> Result<FileStream, NetworkError> {
+        let topic = self.topic(topic)?;
+        let id = endpoint_id(peer)?;
+        let addr = endpoint_addr(id, &self.0.known.of(id));
+        self.0.files_client.open(&topic, addr).await
+    }
+
+    fn accept_files(&self) -> mpsc::Receiver<AcceptedFileStream> {
+        let streams = self.0.files_server.subscribe();
+        // Closing comes first or sees this one.
+        if self.check_open().is_err() {
+            self.0.files_server.close();
+        }
+        streams
+    }
+}
+
+#[async_trait]
 impl TopicNetwork for Network {
     fn local_peer(&self) -> PeerId {
         peer_id(self.0.endpoint.id())
@@ -550,6 +590,7 @@ impl TopicNetwork for Network {
         let closing = tokio::spawn(async move {
             inner.topics.clear();
             inner.groups.clear();
+            inner.files_server.close();
             // Gossip says goodbye in every topic, then the endpoint closes its connections.
             if let Err(error) = inner.router.shutdown().await {
                 warn!(%error, "the router ended badly");

@@ -17,7 +17,7 @@ use crate::{
 };
 
 /// Closes a connection of a peer that has too many.
-const TOO_MANY: VarInt = VarInt::from_u32(1);
+pub(crate) const TOO_MANY: VarInt = VarInt::from_u32(1);
 
 /// Streams that one connection may open at once. They are more than the exchanges that one peer may
 /// have, so that the node can tell the others to come later.
@@ -50,10 +50,15 @@ pub(crate) trait Service: Send + Sync + 'static {
     ) -> impl Future<Output = Result<(), ExchangeError>> + Send;
 }
 
-/// Serves a connection until it ends.
-pub(crate) async fn serve_connection<S: Service>(service: &Arc<S>, connection: Connection) {
+/// Limits the streams that the peer may open on an accepted connection.
+pub(crate) fn limit_streams(connection: &Connection) {
     connection.set_max_concurrent_bi_streams(STREAMS_PER_CONNECTION_MAX.into());
     connection.set_max_concurrent_uni_streams(0_u32.into());
+}
+
+/// Serves a connection until it ends.
+pub(crate) async fn serve_connection<S: Service>(service: &Arc<S>, connection: Connection) {
+    limit_streams(&connection);
     let peer = connection.remote_id();
     let Some((account, _connected)) = service.shares().connected(peer) else {
         connection.close(TOO_MANY, b"too many connections");

@@ -5,6 +5,8 @@
 
 use std::io;
 
+use bytes::Bytes;
+use iroh::endpoint::SendStream;
 use kukuri_application::reasons::Reason;
 use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
@@ -47,13 +49,30 @@ pub(crate) async fn write_frame(
     stream: &mut (impl AsyncWrite + Unpin),
     frame: &[u8],
 ) -> Result<(), StreamError> {
-    let length =
-        u32::try_from(frame.len()).map_err(|_| StreamError::TooLarge(frame.len() as u64))?;
     let mut bytes = Vec::with_capacity(4 + frame.len());
-    bytes.extend_from_slice(&length.to_be_bytes());
+    bytes.extend_from_slice(&length_prefix(frame)?);
     bytes.extend_from_slice(frame);
     stream.write_all(&bytes).await?;
     Ok(())
+}
+
+/// Like [`write_frame`], but hands the frame to QUIC without a copy.
+pub(crate) async fn write_owned_frame(
+    stream: &mut SendStream,
+    frame: Vec<u8>,
+) -> Result<(), StreamError> {
+    let mut chunks = [
+        Bytes::copy_from_slice(&length_prefix(&frame)?),
+        frame.into(),
+    ];
+    let written = stream.write_all_chunks(&mut chunks).await;
+    written.map_err(|error| StreamError::Io(error.into()))
+}
+
+fn length_prefix(frame: &[u8]) -> Result<[u8; 4], StreamError> {
+    let length =
+        u32::try_from(frame.len()).map_err(|_| StreamError::TooLarge(frame.len() as u64))?;
+    Ok(length.to_be_bytes())
 }
 
 /// Reads one frame of at most `bytes_max` bytes.

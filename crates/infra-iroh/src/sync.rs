@@ -23,9 +23,6 @@ pub(crate) use server::SyncServer;
 /// Limit of one exchange, connection aside.
 const EXCHANGE_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The opener has not seen the accepter's nonce yet when it proves its key.
-const NO_NONCE: kukuri_domain::presence::Nonce = [0; 32];
-
 async fn write(stream: &mut Exchange, frame: &SyncFrame) -> Result<(), ExchangeError> {
     stream.write(&frame.encode()).await
 }

@@ -75,6 +75,15 @@ impl Topic {
         links.asked.get(&peer).map_or(0, |asked| asked.connections)
     }
 
+    /// Notes what a meeting said of a peer that was asked in vain. Returns since when it is known to be in
+    /// the topic.
+    pub(crate) fn note_member(&self, peer: EndpointId, is_member: bool) -> Option<Instant> {
+        let mut links = self.links();
+        let asked = links.asked.get_mut(&peer)?;
+        asked.member_since = is_member.then(|| asked.member_since.unwrap_or_else(Instant::now));
+        asked.member_since
+    }
+
     /// Notes that the peer became a neighbour.
     pub(crate) fn note_neighbour(&self, peer: EndpointId) {
         let mut links = self.links();
@@ -113,6 +122,8 @@ struct Asked {
     /// The connection over which it was asked last, and when.
     last: Option<(usize, Instant)>,
     connections: usize,
+    /// Since when every meeting has shown the peer to be in the topic.
+    member_since: Option<Instant>,
 }
 
 /// Every joined topic. Cheap to clone.

@@ -1,5 +1,7 @@
 //! Several real endpoints in one process, over QUIC on the loopback address.
 
+#[path = "network/files.rs"]
+mod files;
 #[path = "network/group.rs"]
 mod group;
 #[path = "network/group_liars.rs"]
@@ -20,6 +22,8 @@ mod pkarr;
 mod redial;
 #[path = "network/relay.rs"]
 mod relay;
+#[path = "network/restart.rs"]
+mod restart;
 #[path = "network/support.rs"]
 mod support;
 #[path = "network/sync.rs"]

@@ -1,14 +1,14 @@
-//! A profile in one sealed file: its secrets, and its database as a stream.
+//! A profile in one sealed file: its secrets, and its database and its files as streams.
 //!
 //! Owns the layout and the sealing. A passphrase seals the secrets, and a key among them seals the
-//! database piece by piece, so that a database of any size takes little memory. Must never give out a
+//! streams piece by piece, so that a profile of any size takes little memory. Must never give out a
 //! piece that was not checked, and never hold the root secret of a profile: who opens the file is
 //! another device. Layout, all integers big-endian:
 //!
 //! | offset | bytes | content |
 //! |---|---|---|
 //! | 0 | 8 | magic `kukbakup` |
-//! | 8 | 1 | version, 1 |
+//! | 8 | 1 | version: 1 without files, 2 with files |
 //! | 9 | 4 | Argon2id memory in KiB |
 //! | 13 | 4 | Argon2id passes |
 //! | 17 | 4 | Argon2id lanes |
@@ -20,6 +20,7 @@
 //! | 89 | 16 | start of the BLAKE3 hash of all bytes before |
 //! | 105 | n | sealed secrets and their tag; associated data: bytes 0 to 73 |
 //! | 105 + n | | the database in pieces of 65,536 bytes, the last one shorter, each with its tag |
+//! | | | version 2: the files, in such pieces |
 //!
 //! The hashes protect against accidents, not against people: they tell a damaged file from a wrong
 //! passphrase. The length tells a file that was cut short from both.
@@ -36,10 +37,12 @@ use crate::{
     kdf::{KdfCost, NONCE_BYTES, PassphraseKey, SALT_BYTES, TAG_BYTES, random, salt},
     passphrase::{Passphrase, PassphraseSource},
 };
-use pieces::{Pieces, sealed_bytes};
+use pieces::{Pieces, Section, sealed_bytes};
 
 const MAGIC: [u8; 8] = *b"kukbakup";
-const VERSION: u8 = 1;
+/// The newest version. Only a backup with files needs it.
+const VERSION: u8 = 2;
+const VERSION_WITHOUT_FILES: u8 = 1;
 const HASH_BYTES: usize = 16;
 
 /// The part of the header that the sealing of the secrets covers.
@@ -73,15 +76,16 @@ pub enum BackupError {
     /// A file cannot be read or written.
     #[error("{0}")]
     Access(#[from] io::Error),
-    /// The database that comes out of the backup cannot be written.
+    /// What comes out of the backup cannot be written.
     #[error("{0}")]
     Output(io::Error),
 }
 
-/// Called with the number of bytes of the database that are done. An error ends the work.
+/// Called with the number of bytes of the database and the files that are done. An error ends the work.
 pub type Step<'a> = &'a mut dyn FnMut(u64) -> io::Result<()>;
 
 /// Writes a backup and returns its length. `database` has exactly `database_bytes`, and at least one.
+/// `files` has exactly `files_bytes`; with none, the backup has the first version.
 ///
 /// # Errors
 /// [`BackupError::Access`]; what was written then is worthless.
@@ -90,33 +94,38 @@ pub fn write_backup(
     (passphrase, cost): (&Passphrase, KdfCost),
     contents: &BackupContents,
     (database, database_bytes): (&mut impl Read, u64),
+    (files, files_bytes): (&mut impl Read, u64),
     step: Step<'_>,
 ) -> Result<u64, BackupError> {
     let key = PassphraseKey::derive(passphrase.expose(), cost, salt(random()?))?;
     let (nonce, data_key) = (random()?, random()?.into());
-    let head = head(
-        &key,
-        nonce,
-        &contents::encode(contents, &data_key),
-        database_bytes,
-    );
+    let (version, noted_bytes) = match files_bytes {
+        0 => (VERSION_WITHOUT_FILES, None),
+        _ => (VERSION, Some(files_bytes)),
+    };
+    let secrets = contents::encode(contents, &data_key, noted_bytes);
+    let rest_bytes = sealed_bytes(database_bytes) + sealed_bytes(files_bytes);
+    let head = head(version, &key, nonce, &secrets, rest_bytes);
     out.write_all(&head)?;
-    Pieces::new(&data_key, database_bytes).seal(database, out, step)?;
-    Ok(head.len() as u64 + sealed_bytes(database_bytes))
+    Pieces::new(&data_key, Section::Database, database_bytes).seal(database, out, step)?;
+    let step = &mut |done| step(database_bytes + done);
+    Pieces::new(&data_key, Section::Files, files_bytes).seal(files, out, step)?;
+    Ok(head.len() as u64 + rest_bytes)
 }
 
 /// Everything before the database.
 fn head(
+    version: u8,
     key: &PassphraseKey,
     nonce: [u8; NONCE_BYTES],
     secrets: &[u8],
-    database_bytes: u64,
+    rest_bytes: u64,
 ) -> Vec<u8> {
     let secrets_bytes = secrets.len() + TAG_BYTES;
-    let whole = (HEADER_BYTES + secrets_bytes) as u64 + sealed_bytes(database_bytes);
+    let whole = (HEADER_BYTES + secrets_bytes) as u64 + rest_bytes;
     let mut head = Vec::with_capacity(HEADER_BYTES + secrets_bytes);
     head.extend_from_slice(&MAGIC);
-    head.push(VERSION);
+    head.push(version);
     for number in [key.cost.memory_kib, key.cost.passes, key.cost.lanes] {
         head.extend_from_slice(&number.to_be_bytes());
     }
@@ -140,7 +149,7 @@ pub struct SealedBackup<R> {
     nonce: [u8; NONCE_BYTES],
     bound: [u8; BOUND_BYTES],
     secrets: Vec<u8>,
-    /// Of the database with its tags.
+    /// Of the database and the files with their tags.
     sealed_bytes: u64,
     rest: Rest<R>,
 }
@@ -245,11 +254,15 @@ impl<R: Read> SealedBackup<R> {
             let opened = key.decrypt(&self.nonce, &self.bound, &self.secrets);
             opened.ok_or(VaultError::WrongPassphrase)
         })?;
-        let (contents, data_key) = contents::decode(&secrets).ok_or(BackupError::Damaged)?;
-        let pieces = Pieces::of_sealed(&data_key, self.sealed_bytes);
+        let has_files = self.bound[MAGIC.len()] != VERSION_WITHOUT_FILES;
+        let decoded = contents::decode(&secrets, has_files);
+        let (contents, data_key, files_bytes) = decoded.ok_or(BackupError::Damaged)?;
+        let database = self.sealed_bytes.checked_sub(sealed_bytes(files_bytes));
+        let database = database.and_then(|sealed| Pieces::of_sealed_database(&data_key, sealed));
         Ok(OpenBackup {
             contents,
-            pieces: pieces.ok_or(BackupError::Damaged)?,
+            database: database.ok_or(BackupError::Damaged)?,
+            files: Pieces::new(&data_key, Section::Files, files_bytes),
             rest: self.rest,
         })
     }
@@ -259,28 +272,33 @@ impl<R: Read> SealedBackup<R> {
 pub struct OpenBackup<R> {
     /// The secrets.
     pub contents: BackupContents,
-    pieces: Pieces,
+    database: Pieces,
+    files: Pieces,
     rest: Rest<R>,
 }
 
 impl<R: Read> OpenBackup<R> {
-    /// How large the database is.
-    pub fn database_bytes(&self) -> u64 {
-        self.pieces.bytes()
+    /// How large the database and the files are together.
+    pub fn data_bytes(&self) -> u64 {
+        self.database.bytes() + self.files.bytes()
     }
 
-    /// Writes the database. Each piece was checked before it goes out, but only `Ok` says that all of
-    /// them came.
+    /// Writes the database, and then the files. Each piece was checked before it goes out, but only `Ok`
+    /// says that all of them came.
     ///
     /// # Errors
     /// [`BackupError::Damaged`], [`BackupError::CutShort`], [`BackupError::Access`],
     /// [`BackupError::Output`].
-    pub fn copy_database(
+    pub fn copy_data(
         mut self,
-        out: &mut impl Write,
+        database: &mut impl Write,
+        files: &mut impl Write,
         step: Step<'_>,
     ) -> Result<(), BackupError> {
-        self.pieces.open(&mut self.rest, out, step)
+        self.database.open(&mut self.rest, database, step)?;
+        let before = self.database.bytes();
+        let step = &mut |done| step(before + done);
+        self.files.open(&mut self.rest, files, step)
     }
 }
 

@@ -164,7 +164,14 @@ impl Access {
         let clock: Arc<dyn Clock> = Arc::new(SystemClock::start());
         let database = start::open_database(place, read_only, clock.clone()).await?;
         let profile = offline_profile(place)?;
-        let client = Client::offline(database.clone(), database.clone(), clock, profile);
+        let files = start::file_services(&place.home.database(), &place.settings);
+        let client = Client::offline(
+            database.clone(),
+            database.clone(),
+            clock,
+            profile,
+            Some(files),
+        );
         Ok(Self {
             client,
             held: Held::Database(database, lock),

@@ -2,6 +2,7 @@
 
 mod files;
 mod staged;
+mod stored_files;
 #[cfg(test)]
 mod tests;
 
@@ -23,6 +24,7 @@ use kukuri_application::{
     },
     views::{BackupView, Step},
 };
+use kukuri_domain::FileId;
 use kukuri_infra_db::DatabaseCopy;
 use kukuri_infra_keyring::{FileVault, PassphraseSource};
 use kukuri_node::{Failure, IdentityFile, config::KeyringStore, home, platform::SystemClock};
@@ -99,12 +101,14 @@ impl ProfileFiles for Place {
         let copy = || {
             let go_on = |done, total| progress.report(Step::Copying, done, total).is_ok();
             let (copy, secrets) = DatabaseCopy::make(&self.home.database(), key, &go_on)?;
+            let files = copy.file_records()?;
             let (file, bytes) = copy.open().map_err(store_error)?;
             let group = |(group, secrets)| BackupGroup { group, secrets };
             Ok(Snapshot {
                 database: Box::new(OpenCopy { file, _copy: copy }),
                 bytes,
                 groups: secrets.into_iter().map(group).collect(),
+                files,
             })
         };
         copy().map_err(|error| match error {
@@ -113,8 +117,18 @@ impl ProfileFiles for Place {
         })
     }
 
+    fn open_file(&self, file: FileId) -> Option<Box<dyn Read + Send>> {
+        match stored_files::open(self.home.folder(), file) {
+            Ok(file) => Some(Box::new(file)),
+            Err(error) => {
+                tracing::warn!(%error, "failed to open a file for the backup");
+                None
+            }
+        }
+    }
+
     fn stage_database(&self) -> Box<dyn StagedDatabase> {
-        Box::new(staged::Staged::beside(self.home.database()))
+        Box::new(staged::Staged::begin(&self.home))
     }
 
     async fn open_database(

@@ -4,19 +4,26 @@
 //! Owns the order in which a node comes up: database, keys, network, discovery, engine. Must
 //! never decide anything that a setting decides, and leaves nothing half-made when it fails.
 
-use std::{net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
+use std::{
+    net::SocketAddr,
+    path::{Path, PathBuf},
+    sync::Arc,
+    time::Duration,
+};
 
 use kukuri_application::{
     client::Services,
     discovery::{self, ConfiguredPeersSource, KnownPeersSource},
     engine::{self, Ports},
+    files::FileServices,
     keys::ProfileKeys,
     ports::{Clock, NetworkError, PeerSource, TopicBook},
     views::OtherCopyView,
 };
 use kukuri_infra_db::{Database, OpenOptions};
+use kukuri_infra_files::Folder;
 use kukuri_infra_iroh::{
-    Copies, Network, NetworkConfig,
+    Copies, Network, NetworkConfig, SystemMetering,
     dht::{
         AddressLookupConfig, DhtAddressLookup, DhtClient, DhtConfig, DhtSource, PublishedAddresses,
         PutRate, SlotTracker, TrackerPolicy,
@@ -24,6 +31,7 @@ use kukuri_infra_iroh::{
     pairing::QuicPairing,
 };
 use kukuri_infra_metrics::MetricsServer;
+use kukuri_infra_pictures::Codec;
 use kukuri_node::{
     Client, Failure, Node, Parts, ProfileLock, Settings,
     config::{NetworkMode, PublishAddresses},
@@ -48,7 +56,7 @@ pub struct Plan {
     pub settings: Settings,
     /// Name of the profile.
     pub profile: String,
-    /// File of the database.
+    /// File of the database. The folders of files and previews lie beside it.
     pub database: PathBuf,
     /// The profile's place, for people.
     pub home_text: String,
@@ -118,6 +126,15 @@ pub async fn open_database(
     Ok(Arc::new(Database::open(&path, options, clock).await?))
 }
 
+/// The files of the profile with this database. Touches nothing on the disk.
+pub(crate) fn file_services(database: &Path, settings: &Settings) -> FileServices {
+    FileServices {
+        store: Arc::new(Folder::new(database.parent().unwrap_or(Path::new(".")))),
+        pictures: Arc::new(Codec::new()),
+        settings: settings.files,
+    }
+}
+
 /// The machine's name. Where the system keeps it elsewhere, the user names the device.
 fn host_name() -> Option<String> {
     let name = std::fs::read_to_string("/proc/sys/kernel/hostname").ok();
@@ -159,12 +176,16 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     } = plan;
     let https = https::config(&settings).await?;
     let clock: Arc<dyn Clock> = Arc::new(SystemClock::start());
+    let mut services = Services {
+        files: Some(file_services(&database, &settings)),
+        ..Services::default()
+    };
     let database = Database::open(&database, options(&settings), clock.clone()).await?;
     let database = Arc::new(database);
-    let mut services = Services::default();
     if let KeySource::Profile(place) = &keys {
         services.doctor = Some(checks::doctor(place));
         services.host_name = host_name();
+        services.metering = Some(Arc::new(SystemMetering::default()));
         services.profile = Some(Arc::new(place.unattended()));
         services.archives = Some(Arc::new(BackupFiles(place.home.clone())));
         services.pairing = Some(Arc::new(QuicPairing(NetworkConfig {
@@ -191,6 +212,7 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     if let Some(dht) = &dht {
         network.follow(dht.client.clone());
     }
+    services.file_network = Some(Arc::new(network.clone()));
     let sources = sources(&settings, &network, &database, dht.as_ref());
     let ports = Ports {
         store: database.clone(),

@@ -4,16 +4,19 @@
 
 use std::{
     fs::{self, File},
-    io::{self, Write as _},
+    io::{self, Read as _, Write as _},
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
 use kukuri_application::catalogue::problems::{UserFileProblem, UserFileRemedy};
+pub(crate) use kukuri_infra_files::is_open_database;
 use kukuri_node::{
     Failure,
     home::{is_full, private_options, sync_folder},
 };
 use tempfile::NamedTempFile;
+use tokio::task::spawn_blocking;
 
 /// The name of standard output. It works also where the system has no such file.
 pub const STANDARD_OUTPUT: &str = "/dev/stdout";
@@ -91,6 +94,50 @@ pub fn write(path: &Path, text: &str, may_replace: bool) -> io::Result<()> {
     }
 }
 
+/// Copies `source` to `path`, and reports the bytes that are done. A file appears only when it is whole.
+/// Dropping the future removes what was written.
+///
+/// # Errors
+/// [`io::ErrorKind::AlreadyExists`] if the path [is occupied](is_occupied) and not `may_replace`, or the
+/// system's error.
+pub async fn copy(
+    source: &Path,
+    path: &Path,
+    may_replace: bool,
+    mut on_progress: impl FnMut(u64),
+) -> io::Result<()> {
+    /// Bytes between two reports.
+    const STEP_BYTES: u64 = 8 << 20;
+    if is_occupied(path) && !may_replace {
+        return Err(io::ErrorKind::AlreadyExists.into());
+    }
+    let source = File::open(source)?;
+    let (staged, target) = if is_stream(path) && !is_occupied(path) {
+        let path = path.to_owned();
+        (None, spawn_blocking(move || open_stream(&path)).await??)
+    } else {
+        let staged = StagedFile::create(path)?;
+        let target = staged.file().try_clone()?;
+        (Some(staged), target)
+    };
+    let (files, mut done) = (Arc::new((source, target)), 0);
+    loop {
+        let ends = files.clone();
+        let step = move || io::copy(&mut (&ends.0).take(STEP_BYTES), &mut &ends.1);
+        match spawn_blocking(step).await?? {
+            0 => break,
+            bytes => done += bytes,
+        }
+        on_progress(done);
+    }
+    let Some(staged) = staged else {
+        return Ok(());
+    };
+    spawn_blocking(move || if_supported(files.1.sync_all())).await??;
+    // Renaming would replace the node of a disk.
+    staged.publish(may_replace && !is_stream(path))
+}
+
 /// The failure for a file that could not be written.
 pub fn not_written(path: &Path, error: &io::Error) -> Failure {
     let (file, cause) = (path.display().to_string(), error.to_string());
@@ -143,17 +190,6 @@ pub(crate) fn is_same_file(one: &Path, other: &Path) -> bool {
 #[cfg(not(unix))]
 pub(crate) fn is_same_file(one: &Path, other: &Path) -> bool {
     matches!((one.canonicalize(), other.canonicalize()), (Ok(one), Ok(other)) if one == other)
-}
-
-/// Whether `path` is an open SQLite database or its `-shm` file. Reading one by mistake would drop
-/// the locks that SQLite holds on it in this process.
-pub(crate) fn is_open_database(path: &Path) -> bool {
-    path.canonicalize().is_ok_and(|path| {
-        let mut index = path.into_os_string();
-        let is_index = index.as_encoded_bytes().ends_with(b".db-shm");
-        index.push("-shm");
-        is_index || Path::new(&index).exists()
-    })
 }
 
 /// A temporary file beside its destination. Dropping it removes it.

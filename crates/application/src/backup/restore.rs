@@ -1,6 +1,6 @@
 //! Restoring a profile from a backup.
 //!
-//! Owns the order: the database is staged, and published last. Until then the profile is empty for
+//! Owns the order: the database and the files are staged, and published last. Until then the profile is empty for
 //! everybody else, and the restore can be repeated. Must never touch a profile that was used, and never
 //! give a device the keys of another one.
 
@@ -14,6 +14,7 @@ use kukuri_domain::{
     topic::{GroupId, Visibility},
 };
 
+use super::{files, packing::Unpacker};
 use crate::{
     catalogue::problems::BackupProblem,
     devices::{device_names, record_lost},
@@ -81,7 +82,7 @@ pub struct Restore {
 }
 
 impl Restore {
-    /// Opens a backup and stages its database. The caller holds the profile's lock.
+    /// Opens a backup and stages its database and its files. The caller holds the profile's lock.
     ///
     /// # Errors
     /// [`Failure`]; then nothing has changed.
@@ -95,12 +96,15 @@ impl Restore {
         check_restorable(profile.as_ref(), replace).await?;
         let (file, file_bytes) = (archive.name(), archive.file_bytes());
         let mut database = profile.stage_database();
+        let damaged = BackupProblem::BackupDamaged { file: file.clone() };
         let extracting = progress.blocking(move |progress| {
-            let contents = archive.extract(&mut database, progress)?;
+            let mut unpacker = Unpacker::staging(database.files());
+            let contents = archive.extract(&mut database, &mut unpacker, progress)?;
+            let included = unpacker.finish().ok_or(damaged)?;
             database.finish_snapshot()?;
-            Ok((contents, database))
+            Ok((contents, included, database))
         });
-        let (contents, mut database) = extracting.await?;
+        let (contents, included, mut database) = extracting.await?;
         let author = AuthorId(profile.public_key(&contents.identity)?);
         // An interrupted restore leaves keys behind. Only a backup of the same author continues it.
         let is_other = profile.state()?.author.is_some_and(|known| known != author);
@@ -108,6 +112,9 @@ impl Restore {
             return Err(exists(profile.as_ref()));
         }
         let (store, book) = database.open().await?;
+        let records = store.all_file_records(None).await?;
+        let changes = files::changes_after_restore(&records, &included);
+        store.change_files(changes).await?;
         let joined = book.joined().await?;
         let names = joined.into_iter().map(|topic| (topic.id, topic.name));
         let names: BTreeMap<TopicId, TopicName> = names.collect();
@@ -121,6 +128,7 @@ impl Restore {
                 file_bytes,
                 made_at: contents.made_at,
                 missing_keys: Vec::new(),
+                files: files::summary(&records, &included),
             },
             contents,
             author,
@@ -143,6 +151,7 @@ impl Restore {
             private_topics: 0,
             posts: 0,
             devices: self.devices().await?,
+            files: self.backup.files,
         };
         let joined = self.book.joined().await?;
         for topic in joined.iter().filter(|topic| !topic.name.is_of_devices()) {
@@ -219,6 +228,7 @@ impl Restore {
             topics: Vec::new(),
             closed: Vec::new(),
             lost: lost.iter().map(|device| device.peer_id).collect(),
+            files: self.backup.files,
         };
         for group in &self.contents.groups {
             let learned = GroupChange {

@@ -1,13 +1,15 @@
 //! Backup and restore on fake ports.
 
-use kukuri_domain::TopicName;
+use kukuri_domain::{FileId, TopicId, TopicName, file::PieceSet};
 use rstest::rstest;
 
 use super::*;
 use crate::{
     Code,
     client::ReadQuery,
-    ports::{Archives as _, SecretName},
+    ports::{
+        Archives as _, FileChange, FileIndex as _, FileKey, FileStatus, FileStore as _, SecretName,
+    },
     testing::{
         contract_profile::{check_archives, check_profiles},
         network::Hub,
@@ -16,7 +18,10 @@ use crate::{
         vault::VaultFault,
         within,
     },
-    views::{Cure, KeyKind, Loss, OperationResult, RestoredView, Standing, Step, TopicEvent},
+    views::{
+        BackupFilesView, Cure, FileTotal, KeyKind, Loss, OperationResult, RestoredView, Standing,
+        Step, TopicEvent,
+    },
 };
 
 const FILE: &str = "kukuri.backup";
@@ -60,12 +65,38 @@ async fn restore(
     restore.finish(&lost, Loss::default()).await
 }
 
-/// The archives with a backup of a laptop.
-async fn backup() -> FakeArchives {
+/// A laptop whose node has stopped.
+async fn stopped_laptop() -> FakeProfile {
     let (profile, node) = laptop().await;
-    let made = back_up(&profile, &node.archives, &Progress::default()).await;
+    node.stop().await;
+    profile
+}
+
+const fn complete(is_own: bool) -> FileChange {
+    let at = UnixMs(1);
+    FileChange::Complete { at, is_own }
+}
+
+/// Stores a file of this size, and changes its record in a topic.
+async fn add_file(profile: &FakeProfile, topic: u8, size: usize, changes: &[FileChange]) -> FileId {
+    let file = profile.files().insert(vec![7; size].into());
+    let topic = TopicId([topic; 32]);
+    let changes = changes
+        .iter()
+        .map(|one| (FileKey { topic, file }, one.clone()));
+    let changed = profile.store().change_files(changes.collect()).await;
+    changed.expect("written");
+    file
+}
+
+/// The archives with a backup of a laptop that has an own file.
+async fn backup() -> FakeArchives {
+    let profile = stopped_laptop().await;
+    add_file(&profile, 1, 10, &[complete(true)]).await;
+    let archives = profile.archives();
+    let made = back_up(&profile, &archives, &Progress::default()).await;
     made.expect("made");
-    node.archives
+    archives
 }
 
 fn code<T>(result: Result<T, Failure>) -> Option<Code> {
@@ -139,6 +170,77 @@ async fn a_request_makes_a_backup_from_which_a_new_device_replaces_the_lost_one(
     // The lost laptop had the owner key.
     assert_eq!(own.checklist.removed[0].peer_id, client.peer_id());
     assert_eq!(own.checklist.lines[0].cure, Cure::FoundAnew);
+}
+
+#[tokio::test]
+async fn own_and_kept_files_come_back_and_the_others_are_counted() {
+    let profile = stopped_laptop().await;
+    let own = add_file(&profile, 1, 1, &[complete(true)]).await;
+    add_file(&profile, 2, 1, &[complete(false)]).await;
+    let kept = add_file(&profile, 1, 2, &[complete(false), FileChange::Keep(true)]).await;
+    let other = add_file(&profile, 1, 4, &[complete(false)]).await;
+    let gone = add_file(&profile, 1, 8, &[complete(true)]).await;
+    profile.files().remove(gone).await.expect("removed");
+    let damaged = add_file(&profile, 1, 64, &[complete(true)]).await;
+    profile.files().damage(damaged);
+    let begun = profile.files().insert(vec![7; 16].into());
+    let pieces = FileChange::Progress(PieceSet::full(begun));
+    add_file(&profile, 1, 16, &[FileChange::Want(UnixMs(1)), pieces]).await;
+
+    let total = |count, bytes| FileTotal { count, bytes };
+    let expected = Some(BackupFilesView {
+        included: total(2, 3),
+        left_out: total(1, 4),
+        missing: total(2, 72),
+    });
+    let archives = profile.archives();
+    let made = back_up(&profile, &archives, &Progress::default()).await;
+    assert_eq!(made.expect("made").files, expected);
+
+    let new = FakeProfile::default();
+    let stale = new.files().insert(vec![7; 32].into());
+    let restored = restore(&new, &archives, Replace::Never).await;
+    assert_eq!(restored.expect("restored").files, expected);
+    let has_bytes = |file| new.files().bytes_of(file).is_some();
+    assert!([own, kept].into_iter().all(has_bytes));
+    assert!(
+        ![other, gone, damaged, begun, stale]
+            .into_iter()
+            .any(has_bytes)
+    );
+    let mut records = new.store().all_file_records(None).await.expect("read");
+    records.sort_by_key(|one| one.key.file.size());
+    let found = records.iter().map(|one| (one.key.file, one.status));
+    let (whole, wanted) = (FileStatus::Whole, FileStatus::Wanted);
+    assert_eq!(
+        Vec::from_iter(found),
+        [
+            (own, whole),
+            (own, whole),
+            (kept, whole),
+            (gone, wanted),
+            (begun, wanted),
+            (damaged, wanted)
+        ]
+    );
+    assert_eq!(records[4].pieces, PieceSet::empty(begun));
+}
+
+#[tokio::test]
+async fn a_file_without_its_hash_fails_a_backup_and_a_restore() {
+    let profile = stopped_laptop().await;
+    add_file(&profile, 1, 10, &[complete(true)]).await;
+    profile.set_fault(Some(Fault::GarbleFiles));
+    let archives = profile.archives();
+    let made = back_up(&profile, &archives, &Progress::default()).await;
+    assert_eq!(code(made), Some(Code::Database));
+    assert_eq!(archives.contents(FILE), None);
+
+    let new = FakeProfile::default();
+    new.set_fault(Some(Fault::GarbleFiles));
+    let restored = restore(&new, &backup().await, Replace::Never).await;
+    assert_eq!(code(restored), Some(Code::Corrupt));
+    assert_eq!(new.exists().await, Ok(false));
 }
 
 #[tokio::test]

@@ -87,6 +87,21 @@ impl Finding {
                 "{size}, opens; looking through all of it takes more than {secs} s",
                 "{size}、開けます。全体を調べるには {secs} 秒以上かかります"
             ),
+            Finding::FilesFit { size, most: None } => {
+                words!("{size}, without a ceiling", "{size}（上限なし）")
+            }
+            Finding::FilesFit {
+                size,
+                most: Some(most),
+            } => words!("{size} of at most {most}", "{size}（上限 {most}）"),
+            Finding::FilesAtCeiling { size, most } => words!(
+                "{size} of at most {most}, and no room to fetch more: keep fewer files, or raise storage.files_bytes_max",
+                "{size}（上限 {most}）。これ以上は取得できません。残すファイルを減らすか、storage.files_bytes_max を増やしてください"
+            ),
+            Finding::FilesDiskLow { size, free, least } => words!(
+                "{size}; fetching waits, as the disk has {free} free and {least} must stay free: make room, or lower storage.disk_free_min",
+                "{size}。ディスクの空きが {free} で、{least} は残す設定のため、取得を止めています。空きを作るか、storage.disk_free_min を減らしてください"
+            ),
             Finding::KeyringWorks { took_ms } => words!(
                 "the system's keyring, self-test {took_ms} ms",
                 "システムのキーリング、自己テスト {took_ms} ms"

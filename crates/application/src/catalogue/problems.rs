@@ -25,6 +25,7 @@
 #[macro_use]
 mod table;
 
+mod attachments;
 mod backups;
 mod codes;
 mod devices;
@@ -43,6 +44,7 @@ mod tests;
 mod topics;
 mod user_files;
 
+pub use attachments::{AttachmentProblem, AttachmentRemedy};
 pub use backups::{BackupProblem, BackupRemedy};
 pub use devices::DeviceProblem;
 pub use fields::Secret;
@@ -59,6 +61,7 @@ pub use topics::{TopicProblem, TopicRemedy};
 pub use user_files::{UserFileProblem, UserFileRemedy};
 
 problem_areas! {
+    Attachment(AttachmentProblem),
     Backup(BackupProblem),
     Device(DeviceProblem),
     File(FileProblem),
@@ -75,6 +78,7 @@ problem_areas! {
 }
 
 remedy_areas! {
+    Attachment(AttachmentRemedy),
     Backup(BackupRemedy),
     File(FileRemedy),
     Key(KeyRemedy),

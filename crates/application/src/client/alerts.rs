@@ -199,6 +199,7 @@ impl Watcher {
                 topic: one_line(view.title.as_deref().unwrap_or(view.topic.as_str())),
                 post: Some(view.post.event.id()),
                 text: Some(view.post.line()).filter(|line| !line.is_empty()),
+                files: view.post.files.iter().map(|file| file.kind).collect(),
                 more,
             }));
         }
@@ -233,6 +234,7 @@ impl Watcher {
                 .to_string(),
             post: None,
             text: None,
+            files: Vec::new(),
             more: requests.len() - 1,
         }));
         Ok(())

@@ -5,7 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, TopicRef, UnixMs, topic::Visibility};
+use kukuri_domain::{
+    AuthorId, EventId, PeerId, SignedEvent, TopicId, TopicRef, UnixMs, topic::Visibility,
+};
 use tokio::sync::OnceCell;
 
 use super::{Running, Stored};
@@ -14,7 +16,7 @@ use crate::{
     engine::Roster,
     invitations::{Talk, all_talks},
     members,
-    ports::{Receipt, StoredGroup},
+    ports::{FileKey, Receipt, StoredGroup},
     views::{DeliveryView, ReceiptsView, RecipientView},
 };
 
@@ -44,14 +46,14 @@ impl<'a> Deliveries<'a> {
         }
     }
 
-    /// The delivery of those of `ids` that were written on this device.
+    /// The delivery of those of the events that were written on this device.
     pub(super) async fn of(
         &self,
         topic: TopicId,
-        ids: Vec<EventId>,
+        events: Vec<SignedEvent>,
     ) -> Result<BTreeMap<EventId, DeliveryView>, Failure> {
         let mut deliveries = BTreeMap::new();
-        if ids.is_empty() {
+        if events.is_empty() {
             return Ok(deliveries);
         }
         let recipients = self.recipients(topic).await?;
@@ -59,7 +61,7 @@ impl<'a> Deliveries<'a> {
             Some(_) => u32::MAX,
             None => PUBLIC_RECEIPTS_MAX,
         };
-        for (id, receipts) in self.stored.store.receipts(topic, ids, limit).await? {
+        for (id, receipts) in self.receipts_of(topic, &events, limit).await? {
             deliveries.insert(id, self.count(recipients.as_ref(), &receipts).await?);
         }
         Ok(deliveries)
@@ -78,11 +80,9 @@ impl<'a> Deliveries<'a> {
         id: EventId,
     ) -> Result<ReceiptsView, Failure> {
         let (topic, _) = self.stored.position_of(topic, id).await?;
-        let mut receipts = self
-            .stored
-            .store
-            .receipts(topic, vec![id], u32::MAX)
-            .await?;
+        let stored = self.stored.store.get(topic, vec![id]).await?;
+        let events = Vec::from_iter(stored.into_iter().map(|stored| stored.event));
+        let mut receipts = self.receipts_of(topic, &events, u32::MAX).await?;
         let Some(receipts) = receipts.remove(&id) else {
             return Ok(ReceiptsView {
                 delivery: None,
@@ -105,6 +105,50 @@ impl<'a> Deliveries<'a> {
             delivery,
             recipients,
         })
+    }
+
+    /// The receipts of own events. One with files counts only at a device that has all of those too.
+    async fn receipts_of(
+        &self,
+        topic: TopicId,
+        events: &[SignedEvent],
+        limit: u32,
+    ) -> Result<BTreeMap<EventId, Vec<Receipt>>, Failure> {
+        let store = &self.stored.store;
+        let mut all = store
+            .receipts(topic, events.iter().map(SignedEvent::id).collect(), limit)
+            .await?;
+        for event in events {
+            let keys = Vec::from_iter(event.files().iter().map(|file| FileKey {
+                topic,
+                file: file.id,
+            }));
+            let Some(receipts) = all.get_mut(&event.id()).filter(|_| !keys.is_empty()) else {
+                continue;
+            };
+            let records = store.file_records(keys).await?;
+            let Some(first) = records.first() else {
+                continue;
+            };
+            // Whoever has a file has its event.
+            let holders = first
+                .holders
+                .iter()
+                .filter(|peer| records.iter().all(|it| it.holders.contains(peer)));
+            let at = |peer| {
+                receipts
+                    .iter()
+                    .find(|receipt| receipt.peer == peer)
+                    .and_then(|receipt| receipt.at)
+            };
+            *receipts = holders
+                .map(|peer| Receipt {
+                    peer: *peer,
+                    at: at(*peer),
+                })
+                .collect();
+        }
+        Ok(all)
     }
 
     async fn count(

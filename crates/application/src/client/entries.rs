@@ -3,16 +3,16 @@
 //! Owns the requests as plain data and their limits. Must never decide which write wins.
 
 use data_encoding::BASE64;
-use kukuri_domain::{EntryKey, EntryValue, TopicRef};
+use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicRef};
 use serde::{Deserialize, Serialize};
 
-use super::{Client, Running, Stored};
+use super::{Client, Local, Running, Stored};
 #[cfg(doc)]
 use crate::Code;
 use crate::{
     Failure,
     catalogue::problems::{FrontEndProblem, PostProblem},
-    engine::{Condition, EntryWrite},
+    engine::{Condition, EntryWrite, Posted, TopicHandle},
     ports::{EntryPage, StoredEntry},
     preferences,
     topic_names::SPELLING_KEY,
@@ -171,6 +171,42 @@ impl Running {
             return Err(FrontEndProblem::DevicesTopic.into());
         }
         let posted = handle.write_entries(writes).await?;
+        Ok(self.written(&handle, posted))
+    }
+
+    pub(super) async fn write_file_entry(
+        &self,
+        topic: &TopicRef,
+        key: EntryKey,
+        path: &str,
+        ttl_ms: Option<u64>,
+        only_if: Option<Condition>,
+    ) -> Result<EntryView, Failure> {
+        let handle = &self.handle(topic).await?;
+        if handle.keys().is_of_devices() {
+            return Err(FrontEndProblem::DevicesTopic.into());
+        }
+        let write = |files: Vec<Attachment>| async move {
+            let value = files
+                .first()
+                .map(|file| EntryValue::Text(file.url.clone().into()));
+            let write = EntryWrite {
+                key,
+                value,
+                ttl_ms,
+                only_if,
+            };
+            Ok(handle.write_holding(vec![write], files.first()).await?)
+        };
+        let posted = Box::pin(self.files()?.attach_value(handle.keys().id, path, write)).await?;
+        let mut views = self.written(handle, posted);
+        self.stored
+            .add_entry_files(Some(self), handle.keys().id, &mut views)
+            .await?;
+        views.pop().ok_or_else(Failure::closed)
+    }
+
+    fn written(&self, handle: &TopicHandle, posted: Vec<Posted>) -> Vec<EntryView> {
         let (name, now) = (handle.own_author().name, self.stored.now());
         let views = posted.into_iter().filter_map(|posted| {
             let stored = StoredEntry {
@@ -181,7 +217,51 @@ impl Running {
             };
             EntryView::counting(stored, now)
         });
-        Ok(views.collect())
+        views.collect()
+    }
+}
+
+impl Local {
+    pub(super) async fn entry(
+        &self,
+        topic: &TopicRef,
+        key: EntryKey,
+    ) -> Result<Option<EntryView>, Failure> {
+        let mut entry = self.stored().entry(topic, key).await?;
+        self.complete_entries(topic, entry.as_mut_slice()).await?;
+        Ok(entry)
+    }
+
+    pub(super) async fn entries(&self, query: &EntryQuery) -> Result<Entries, Failure> {
+        let mut page = self.stored().entries(query).await?;
+        self.complete_entries(&query.topic, &mut page.entries)
+            .await?;
+        Ok(page)
+    }
+
+    pub(super) async fn entry_history(
+        &self,
+        topic: &TopicRef,
+        key: EntryKey,
+        limit: u32,
+    ) -> Result<Vec<EntryView>, Failure> {
+        let mut writes = self.stored().entry_history(topic, key, limit).await?;
+        self.complete_entries(topic, &mut writes).await?;
+        Ok(writes)
+    }
+
+    async fn complete_entries(
+        &self,
+        topic: &TopicRef,
+        entries: &mut [EntryView],
+    ) -> Result<(), Failure> {
+        if entries.iter().all(|entry| entry.file.is_none()) {
+            return Ok(());
+        }
+        let topic = self.stored().find_readable(topic).await?.id;
+        self.stored()
+            .add_entry_files(self.running(), topic, entries)
+            .await
     }
 }
 

@@ -1,6 +1,6 @@
 //! What a front end that shows the posts of strangers may ask.
 //!
-//! Such a front end may be taken over. It must never get a key, let a device in, or reach the devices'
+//! Such a front end may be taken over. It must never get a key, name a path, let a device in, or reach the devices'
 //! topic: the entries there make all devices of a person join and leave topics.
 
 use kukuri_domain::{TopicRef, topic::Visibility};
@@ -9,7 +9,10 @@ use serde_json::Value;
 use super::{
     BookmarkQuery, Client, EntryQuery, FindQuery, InboxQuery, Local, ReadQuery, Request, Way,
 };
-use crate::{Code, Failure, catalogue::problems::FrontEndProblem};
+use crate::{
+    Code, Failure,
+    catalogue::problems::{AttachmentProblem, FrontEndProblem},
+};
 
 /// A front end that may call only the methods whose rows name it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -70,6 +73,9 @@ impl Client {
         if !front_end.may_call(method) {
             let method = method.to_owned();
             return Err(FrontEndProblem::MethodNotForWindow { method }.into());
+        }
+        if matches!(&request, Request::Post { files, .. } if !files.is_empty()) {
+            return Err(AttachmentProblem::PathFromWindow.into());
         }
         for topic in request.topics() {
             self.refuse_devices_topic(&topic).await?;

@@ -53,11 +53,20 @@ impl Local {
     }
 
     pub(super) async fn erase_topic(&self, topic: &TopicRef) -> Result<(), Failure> {
+        let id = self.erase_events(topic).await?;
+        if let Some(library) = &self.stored().library {
+            Box::pin(library.release(id)).await?;
+        }
+        Ok(())
+    }
+
+    async fn erase_events(&self, topic: &TopicRef) -> Result<TopicId, Failure> {
         if let Some(id) = self.stored().left_public(topic).await? {
-            return match self.running().map(|node| node.engine.clone()) {
-                Some(engine) => apart(async move { Ok(engine.erase(id).await?) }).await,
-                None => Ok(self.stored().book.erase(id).await?),
-            };
+            match self.running().map(|node| node.engine.clone()) {
+                Some(engine) => apart(async move { Ok(engine.erase(id).await?) }).await?,
+                None => self.stored().book.erase(id).await?,
+            }
+            return Ok(id);
         }
         let kept = self.stored().find_erasable(topic).await?;
         let Some(node) = self.running() else {
@@ -65,7 +74,8 @@ impl Local {
             if kept.is_joined && !roster.is_some_and(|roster| roster.is_out()) {
                 return Err(kept.not_left());
             }
-            return Ok(self.stored().book.erase(kept.id).await?);
+            self.stored().book.erase(kept.id).await?;
+            return Ok(kept.id);
         };
         let engine = node.engine.clone();
         apart(async move {
@@ -73,7 +83,7 @@ impl Local {
                 Err(PrivateError::Group(GroupError::Refused(Refused::AlreadyIn))) => {
                     Err(kept.not_left())
                 }
-                erased => Ok(erased?),
+                erased => Ok(erased.map(|()| kept.id)?),
             }
         })
         .await
@@ -108,7 +118,7 @@ impl Local {
     }
 
     /// The roster of a private topic, joined or left. `None` for a public one, and for a damaged log.
-    async fn roster(&self, id: TopicId) -> Result<Option<Roster>, Failure> {
+    pub(super) async fn roster(&self, id: TopicId) -> Result<Option<Roster>, Failure> {
         if let Some(node) = self.running()
             && let Some(roster) = node.engine.running_roster(id).await
         {

@@ -183,7 +183,7 @@ mod tests {
             key_store: KeyStore::Memory,
         };
         let book = Arc::new(MemoryBook::default());
-        let client = Client::offline(store, book, clock.clone(), profile);
+        let client = Client::offline(store, book, clock.clone(), profile, None);
         client.set_profile("Mika", None).await.expect("stored");
         clock.set(UnixMs(1_000));
         let stored = client.set_profile("Mika K", None).await.expect("stored");

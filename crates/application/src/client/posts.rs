@@ -1,4 +1,4 @@
-//! Posts as requests return them: with the post that each replies to, and the delivery of own ones.
+//! Posts as requests return them: with the post that each replies to, the state of its files, and the delivery of own ones.
 //!
 //! Must never show the text of a parent that was deleted, or whose author is muted.
 
@@ -103,12 +103,21 @@ impl Local {
         let (deliveries, me) = (self.deliveries(), self.stored().profile.author);
         for (topic, mut posts) in by_topic {
             self.stored().add_parents(topic, &mut posts).await?;
-            let own = Vec::from_iter(
-                posts
-                    .iter()
-                    .filter(|post| post.author.pubkey == me)
-                    .map(|post| post.event.id()),
-            );
+            let files = posts.iter_mut().flat_map(|post| {
+                let quoted = post
+                    .quote
+                    .as_mut()
+                    .and_then(|quote| quote.post.as_deref_mut());
+                post.files
+                    .iter_mut()
+                    .chain(quoted.into_iter().flat_map(|quoted| &mut quoted.files))
+            });
+            let files = Vec::from_iter(files);
+            self.stored()
+                .add_availability(self.running(), topic, files)
+                .await?;
+            let own = posts.iter().filter(|post| post.author.pubkey == me);
+            let own = Vec::from_iter(own.map(|post| post.event.clone()));
             let delivered = deliveries.of(topic, own).await?;
             for post in posts {
                 post.delivery = delivered.get(&post.event.id()).copied();

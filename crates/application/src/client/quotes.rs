@@ -38,10 +38,11 @@ impl Running {
             return Err(PostProblem::PostDeleted { id }.into());
         }
         let key = post.event.author().short();
+        let view = PostView::from(post.clone());
         let quoted = Quoted {
             event: &post.event,
             name: post.name.as_deref().unwrap_or(&key),
-            text: post.text(),
+            text: view.words(),
             is_foreign,
         };
         let posted = target.quote(quoted, text).await?;

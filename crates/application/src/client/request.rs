@@ -8,13 +8,14 @@
 //! works with the node of an earlier release.
 
 use kukuri_domain::{
-    AuthorId, DeviceId, EntryKey, EventId, EventRef, PeerId, TopicName, TopicRef, UnixMs,
+    AuthorId, DeviceId, EntryKey, EventId, EventRef, FileId, PeerId, TopicId, TopicName, TopicRef,
+    UnixMs,
 };
 use zeroize::Zeroizing;
 
 use super::{
-    BookmarkQuery, Client, DeviceAdmission, Entries, EntryForm, EntryQuery, FindQuery, FrontEnd,
-    InboxQuery, Posts, ReadQuery, Way, composed,
+    BookmarkQuery, Client, DeviceAdmission, Entries, EntryForm, EntryQuery, FileForm, FindQuery,
+    FrontEnd, InboxQuery, Posts, ReadQuery, Way, composed,
     front_end::Query as _,
     table::{Method, Params, argument, owned, requests, topics},
 };
@@ -23,15 +24,18 @@ use crate::Code;
 use crate::{
     Failure, backup,
     causes::{Cause, Conclusion},
+    engine::Condition,
     membership::Command,
+    ports::PreviewSize,
     views::{
         AuthorView, BackupLacks, BackupView, BookmarkView, ChecksView, ContactView, DeviceKind,
-        DeviceRemovedView, EntryView, ExplainView, FoundView, FoundedView, HeardView,
-        InboxItemView, InviteView, InvitedView, LeavePreview, LeftTopicView, LogView, Loss,
-        MembersView, NotificationView, NotifyLevel, OperationResult, OperationView, OwnDevicesView,
-        OwnedTopicView, PairingOffer, PeerView, PersonView, PostView, PresenceView, ProfileView,
-        ReceiptsView, RemovalView, RequestView, SentView, StatusView, SyncView, TicketPreview,
-        TicketView, TopicPreferences, TopicView, UnreadView,
+        DeviceRemovedView, EntryView, ExplainView, FileDetails, FileProgress, FileUsage,
+        ForgottenView, FoundView, FoundedView, HeardView, InboxItemView, InspectedFile, InviteView,
+        InvitedView, LeavePreview, LeftTopicView, LogView, Loss, MembersView, NotificationView,
+        NotifyLevel, OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer,
+        PeerView, PersonView, PhotosView, PostView, PresenceView, ProfileView, ReceiptsView,
+        RemovalView, RequestView, SentView, StatusView, SyncView, TicketPreview, TicketView,
+        TopicPreferences, TopicView, UnreadView,
     },
 };
 
@@ -403,16 +407,19 @@ requests! {
 
     // Writing
 
-    /// Posts, or answers the post `reply_to`.
+    /// Posts, or answers the post `reply_to`. The node copies the `files` before it answers; with files the
+    /// text may be empty. The window may name none.
     ///
     /// # Errors
-    /// Those of [`post`](Self::post) and [`reply`](Self::reply).
+    /// Those of [`post`](Self::post), [`reply`](Self::reply) and [`inspect_file`](Self::inspect_file);
+    /// [`Code::Refused`] for unchanged bytes with a location, unless `with_location` allows it.
     "post" [Window] Post {
         topic: TopicRef,
         text: String,
         #[serde(default)] reply_to: Option<EventId>,
+        #[serde(default, skip_serializing_if = "Vec::is_empty")] files: Vec<FileForm>,
     } -> PostView,
-    pub fn publish = local.node()?.publish(&topic, &text, reply_to);
+    pub fn publish = local.node()?.publish(&topic, &text, reply_to, files);
 
     /// Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any.
     ///
@@ -593,20 +600,33 @@ requests! {
     "kv.write" [Window] KvWrite { topic: TopicRef, writes: Vec<EntryForm> } -> Vec<EntryView>,
     pub(super) fn write_forms = local.node()?.write_entries(&topic, writes);
 
+    /// Writes an entry that holds a file of the user, byte for byte. `path` is absolute.
+    ///
+    /// # Errors
+    /// Those of [`write_entries`](Self::write_entries) and [`inspect_file`](Self::inspect_file).
+    "kv.write_file" [] KvWriteFile {
+        topic: TopicRef,
+        key: EntryKey,
+        path: String,
+        #[serde(default)] ttl_ms: Option<u64>,
+        #[serde(default)] only_if: Option<Condition>,
+    } -> EntryView,
+    pub fn write_file_entry = local.node()?.write_file_entry(&topic, key, &path, ttl_ms, only_if);
+
     /// The write that counts of a key, also where it deletes or has expired; `None` if the key was
     /// never written.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "kv.get" [Window] KvGet { topic: TopicRef, key: EntryKey } -> Option<EntryView>,
-    pub fn entry = local.stored().entry(&topic, key);
+    pub fn entry = local.entry(&topic, key);
 
     /// Entries that hold something, by key.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "kv.list" [Window] KvList(query: EntryQuery) -> Entries,
-    pub fn entries = local.stored().entries(&query);
+    pub fn entries = local.entries(&query);
 
     /// The writes to a key: that which counts first, then those that lost, greatest first. At
     /// least those of the last 30 days; at most `PAGE_ENTRIES_MAX`.
@@ -614,7 +634,146 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "kv.history" [Window] KvHistory { topic: TopicRef, key: EntryKey, limit: u32 } -> Vec<EntryView>,
-    pub fn entry_history = local.stored().entry_history(&topic, key, limit);
+    pub fn entry_history = local.entry_history(&topic, key, limit);
+
+    // Files
+
+    /// What a file of the user is, and how it would be sent. `path` is absolute.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`], [`Code::Empty`], [`Code::FileTooLarge`].
+    "file.inspect" [] FileInspect { path: String, #[serde(default)] with_preview: bool } -> InspectedFile,
+    pub fn inspect_file = local.stored().inspect_file(&path, with_preview);
+
+    /// The posts of a topic that have files, newest first, without those of muted authors.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoEvent`], [`Code::Database`].
+    "file.list" [Window] FileList {
+        topic: TopicRef,
+        limit: u32,
+        #[serde(default)] before: Option<EventId>,
+    } -> Vec<PostView>,
+    pub fn posts_with_files = local.posts_with_files(&topic, limit, before);
+
+    /// A file that an event of the topic names, and who has it.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "file.show" [Window] FileShow { topic: TopicRef, file: FileId } -> FileDetails,
+    pub fn file = local.file(&topic, file);
+
+    /// Says that up to 256 files are in view. Those that may be fetched without asking are, and `file`
+    /// events follow. Files that no event names are left out.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "file.look" [Window] FileLook { topic: TopicRef, files: Vec<FileId> } -> Vec<FileProgress>,
+    pub fn look_at_files = local.look_at_files(&topic, files);
+
+    /// Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a
+    /// restart, until the file is here or `file.stop` is called.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if it was forgotten; [`Code::NotFound`], [`Code::NotJoined`], [`Code::NoNode`].
+    "file.fetch" [Window] FileFetch { topic: TopicRef, file: FileId } -> FileProgress,
+    pub fn fetch_file = local.fetch_file(&topic, file);
+
+    /// Stops fetching a file. Its pieces stay.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and its kin.
+    "file.stop" [Window] FileStop { topic: TopicRef, file: FileId } -> FileProgress,
+    pub fn stop_file = local.stop_file(&topic, file);
+
+    /// Sets whether a file stays when room is made, and is in backups. A file that is to be kept is fetched.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if it was forgotten; [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and
+    /// its kin.
+    "file.keep" [Window] FileKeep { topic: TopicRef, file: FileId, is_kept: bool } -> FileProgress,
+    pub fn keep_file = local.keep_file(&topic, file, is_kept);
+
+    /// Removes a file from this device, which never fetches, shows or serves it again, whoever posts it.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and its kin.
+    "file.forget" [Window] FileForget { topic: TopicRef, file: FileId } -> FileProgress,
+    pub fn forget_file = local.forget_file(&topic, file);
+
+    /// Forgets all files that an author has posted so far. Returns how many they are.
+    ///
+    /// # Errors
+    /// [`Code::DiskFull`] and its kin.
+    "file.forget_author" [Window] FileForgetAuthor { author: AuthorId } -> usize,
+    pub fn forget_files_of = local.forget_files_of(author);
+
+    /// The forgotten files, the last forgotten first.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    "file.forgotten" [Window] FileForgotten -> Vec<ForgottenView>,
+    pub fn forgotten_files = local.stored().forgotten_files();
+
+    /// Lets a forgotten file be fetched again. Returns whether it was forgotten.
+    ///
+    /// # Errors
+    /// [`Code::DiskFull`] and its kin.
+    "file.unforget" [Window] FileUnforget { file: FileId } -> bool,
+    pub fn unforget_file = local.unforget_file(file);
+
+    /// Checks a file against its hash, and returns the path from which to copy it.
+    ///
+    /// # Errors
+    /// [`Code::FileNotHere`], also if it is damaged, and then it can be fetched again; [`Code::NotFound`],
+    /// [`Code::NotJoined`].
+    "file.locate" [] FileLocate { topic: TopicRef, file: FileId } -> String,
+    pub fn locate_file = local.locate_file(&topic, file);
+
+    /// The path of a read-only copy that another program may open. Its bytes decide its ending.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] unless it is a picture, a video, sound, a PDF or plain text; those of
+    /// [`locate_file`](Self::locate_file).
+    "file.open" [] FileOpen { topic: TopicRef, file: FileId } -> String,
+    pub fn copy_for_opening = local.copy_for_opening(&topic, file);
+
+    /// The path of a JPEG or PNG that the node has made of a picture that is here for this topic.
+    ///
+    /// # Errors
+    /// [`Code::NoPicture`], [`Code::FileNotHere`], [`Code::DiskFull`].
+    "file.preview" [] FilePreview { topic_id: TopicId, file: FileId, size: PreviewSize } -> String,
+    pub fn preview = local.preview(topic_id, file, size);
+
+    /// The room that files take.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    "file.usage" [Window] FileUsage -> FileUsage,
+    pub fn file_usage = local.stored().file_usage();
+
+    /// The photos of people and private topics that are here. A `read` event with `changed: "photos"` says
+    /// when to ask again.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::Database`].
+    "photo.list" [Window] PhotoList -> PhotosView,
+    pub fn photos = local.node()?.photos();
+
+    /// Sets the photo of a private topic, or without a topic the user's own. `path` is absolute.
+    ///
+    /// # Errors
+    /// [`Code::NoPicture`]; [`Code::Refused`] for who is no admin, and for a talk; [`Code::NotPrivate`],
+    /// [`Code::NotFound`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    "photo.set" [] PhotoSet { #[serde(default)] topic: Option<TopicRef>, path: String } -> (),
+    pub fn set_photo = local.node()?.set_photo(topic.as_ref(), Some(&path));
+
+    /// Removes the photo of a private topic, or without a topic the user's own.
+    ///
+    /// # Errors
+    /// Those of [`set_photo`](Self::set_photo).
+    "photo.remove" [Window] PhotoRemove { #[serde(default)] topic: Option<TopicRef> } -> (),
+    pub fn remove_photo = local.node()?.set_photo(topic.as_ref(), None);
 
     // People
 

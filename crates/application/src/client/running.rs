@@ -14,8 +14,9 @@ use crate::{
     devices::Devices,
     doctor::Doctor,
     engine::{Engine, Ports, Posted, TopicHandle},
+    files::{FileForm, FileServices, Files, Library},
     operations::Operations,
-    ports::{Archives, PairingLink, PeerSource, ProfileFiles, TopicNetwork},
+    ports::{Archives, FileNetwork, Metering, PairingLink, PeerSource, ProfileFiles, TopicNetwork},
     talks::Talks,
     views::{
         DiscoveryView, ExplainView, PeerView, PostView, ProcessView, SentView, StatusView,
@@ -39,6 +40,12 @@ pub struct Services {
     pub archives: Option<Arc<dyn Archives>>,
     /// How a new device reaches this one.
     pub pairing: Option<Arc<dyn PairingLink>>,
+    /// Where files are kept.
+    pub files: Option<FileServices>,
+    /// How files reach other members.
+    pub file_network: Option<Arc<dyn FileNetwork>>,
+    /// Whether traffic costs money.
+    pub metering: Option<Arc<dyn Metering>>,
     /// The machine's name, which is the device's name until the user chooses one.
     pub host_name: Option<String>,
 }
@@ -54,6 +61,7 @@ pub(crate) struct Running {
     pub(crate) talks: Talks,
     pub(crate) confirmations: Confirmations,
     pub(crate) operations: Operations,
+    pub(crate) files: Option<Arc<Files>>,
     pub(crate) services: Services,
 }
 
@@ -71,8 +79,29 @@ impl Running {
         tasks.spawn(talks.clone().run());
         let confirmations = Confirmations::new(engine.clone(), ports.clone());
         tasks.spawn(confirmations.clone().run());
+        let library = services
+            .files
+            .clone()
+            .map(|files| Library::new(ports.store.clone(), ports.clock.clone(), files));
+        let library = library.map(Arc::new);
+        let files = library
+            .clone()
+            .zip(services.file_network.clone())
+            .map(|(library, network)| {
+                let files = Arc::new(Files::new(
+                    library,
+                    engine.clone(),
+                    ports.clone(),
+                    network,
+                    services.metering.clone(),
+                ));
+                tasks.spawn(files.clone().run());
+                files
+            });
         Self {
+            files,
             stored: Stored {
+                library,
                 store: ports.store.clone(),
                 book: ports.book.clone(),
                 clock: ports.clock.clone(),
@@ -117,11 +146,16 @@ impl Running {
         topic: &TopicRef,
         text: &str,
         reply_to: Option<EventId>,
+        files: Vec<FileForm>,
     ) -> Result<PostView, Failure> {
         let handle = self.handle(topic).await?;
-        let posted = match reply_to {
-            None => handle.post(text).await?,
-            Some(to) => handle.reply(to, text).await?,
+        let posted = if files.is_empty() {
+            handle.post_with(text, reply_to, &[]).await?
+        } else {
+            let topic = &handle;
+            let publish =
+                |files: Vec<_>| async move { Ok(topic.post_with(text, reply_to, &files).await?) };
+            Box::pin(self.files()?.attach(handle.keys().id, files, publish)).await?
         };
         let author = handle.own_author();
         let post = PostView::bare(posted.event, self.stored.now(), posted.state);
@@ -135,6 +169,9 @@ impl Running {
         let completing = async {
             let deliveries = Deliveries::new(&self.stored, Some(self));
             post.delivery = Some(deliveries.unconfirmed(topic).await?);
+            self.stored
+                .add_availability(Some(self), topic, post.files.iter_mut().collect())
+                .await?;
             self.stored.add_parents(topic, &mut [&mut post]).await
         };
         // An error would make the caller post it again.
@@ -171,7 +208,11 @@ impl Running {
     }
 
     pub(super) async fn delete(&self, topic: &TopicRef, id: EventId) -> Result<SentView, Failure> {
-        let Posted { id, state, .. } = self.handle(topic).await?.delete(id).await?;
+        let topic = self.handle(topic).await?;
+        let Posted { id, state, .. } = topic.delete(id).await?;
+        if let Some(files) = &self.files {
+            Box::pin(files.release(topic.keys().id)).await;
+        }
         Ok(SentView { id, state })
     }
 

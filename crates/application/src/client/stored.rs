@@ -17,6 +17,7 @@ use super::{
 use crate::{
     Code, Failure,
     engine::Roster,
+    files::Library,
     ports::{Clock, EventStore, InboxItem, InboxReason, JoinedTopic, Page, SearchHit, TopicBook},
     views::{
         AuthorView, Counters, DiscoveryView, FlowView, FoundView, InboxItemView, PostView,
@@ -40,6 +41,7 @@ pub(crate) struct Stored {
     pub(crate) book: Arc<dyn TopicBook>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) profile: Profile,
+    pub(crate) library: Option<Arc<Library>>,
     pub(crate) safety_words: SafetyWordsCache,
     pub(crate) founded_names: FoundedNames,
 }

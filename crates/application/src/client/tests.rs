@@ -250,6 +250,7 @@ async fn delivery_counts_people_who_confirmed_and_no_own_device() {
         book,
         aya.profile.clock.clone(),
         aya.client.profile().clone(),
+        None,
     );
     let post = offline
         .find_post(name(FAMILY), id.into())
@@ -427,6 +428,7 @@ async fn private_posts_requests_and_mentions_notify_and_count() {
         topic: FAMILY.to_owned(),
         post: Some(id),
         text: Some("<b>come</b> home".to_owned()),
+        files: Vec::new(),
         more: 1,
     };
     assert_eq!(heard(&mut alerts).await, (vec![notice], Some(2)));

@@ -19,6 +19,8 @@ use crate::{
     causes::{Cause, Diagnosis},
     diagnosis,
     findings::Finding,
+    ports::FileRoom,
+    size::size_text,
     views::{CheckName, CheckResult, Standing},
 };
 
@@ -40,14 +42,14 @@ pub(super) fn finding_of(failure: &Failure) -> Finding {
 /// A check that did not end within `limit`.
 pub(super) fn unfinished(name: CheckName, limit: Duration) -> Outcome {
     use CheckName::{
-        Clock, Database, Dht, Keyring, Lan, Members, Node, PkarrRelay, Port, PrivateTopics, Relay,
-        Udp,
+        Clock, Database, Dht, Files, Keyring, Lan, Members, Node, PkarrRelay, Port, PrivateTopics,
+        Relay, Udp,
     };
     let cause = match name {
         // These wait for nothing but the node.
         Node | Clock | Members | PrivateTopics => Cause::Node,
         Keyring => Cause::KeyringSlow,
-        Database | Port | Dht | Lan | Udp | Relay | PkarrRelay => Cause::CheckHangs,
+        Database | Files | Port | Dht | Lan | Udp | Relay | PkarrRelay => Cause::CheckHangs,
     };
     let secs = limit.as_secs();
     Outcome::fails(Finding::Unfinished { secs }).with_cause(cause)
@@ -65,6 +67,24 @@ pub(super) fn cause_of(code: Code) -> Option<Cause> {
         Code::NoKeyring => Cause::NoKeyring,
         _ => return None,
     })
+}
+
+/// Whether files can be fetched; `None` if they can and there are none. Posts do not depend on it, so it
+/// names no cause.
+pub(super) fn files(room: &FileRoom) -> Option<Outcome> {
+    let (size, ceiling) = (size_text(room.usage.bytes), room.usage.ceiling_bytes);
+    let wanted = room.wanted_bytes.max(1);
+    let is_low = |free: &u64| *free < room.free_bytes_min.saturating_add(wanted);
+    if let Some(free) = room.free_bytes.filter(is_low) {
+        let (free, least) = (size_text(free), size_text(room.free_bytes_min));
+        return Some(Outcome::warn(Finding::FilesDiskLow { size, free, least }));
+    }
+    if let Some(most) = ceiling.filter(|most| room.pinned_bytes + wanted > *most) {
+        let most = size_text(most);
+        return Some(Outcome::warn(Finding::FilesAtCeiling { size, most }));
+    }
+    let most = ceiling.map(size_text);
+    (room.usage.bytes > 0).then(|| Outcome::ok(Finding::FilesFit { size, most }))
 }
 
 /// Whether others can reach a node that listens there. `usual` is the address by which this machine

@@ -13,7 +13,9 @@ use crate::{
     client::{Profile, RemoteEvents, RemoteNode, Request, Services},
     diagnosis::tests::alone,
     engine::{Engine, Ports, Settings},
-    ports::{DatabaseFile, KeyStore, NodeState, RelayError, StoreError, TopicUsage, VaultError},
+    ports::{
+        DatabaseFile, FileRoom, KeyStore, NodeState, RelayError, StoreError, TopicUsage, VaultError,
+    },
     reasons::Reason,
     testing::{
         book::MemoryBook,
@@ -23,7 +25,7 @@ use crate::{
         store::MemoryStore,
         vault::FakeIdentity,
     },
-    views::{ExplainView, Standing},
+    views::{ExplainView, FileUsage, Standing},
 };
 
 const DHT: &str = "dht.test:6881";
@@ -269,6 +271,52 @@ async fn a_hang_at_each_step_ends_that_check_alone() {
         );
         assert_eq!(cause(&found.conclusion), Some(expected), "{method}");
         assert_eq!(found.checks.len(), 10, "{method}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn files_show_their_room_and_what_stops_fetching() {
+    use CheckResult::{Ok as Fine, Warn};
+    type Change = fn(&mut FileRoom);
+    type Expected = Option<(CheckResult, &'static str)>;
+    #[rustfmt::skip]
+    let table: [(Change, Expected); 8] = [
+        (|r| r.usage.bytes = 0, None),
+        (|_| {}, Some((Fine, "3 MiB of at most 4 MiB"))),
+        (|r| r.usage.ceiling_bytes = None, Some((Fine, "3 MiB, without a ceiling"))),
+        // The node removes others to make room.
+        (|r| r.wanted_bytes = 2 << 20, Some((Fine, "3 MiB of at most 4 MiB"))),
+        (|r| r.wanted_bytes = 3 << 20, Some((Warn, "storage.files_bytes_max"))),
+        (|r| r.pinned_bytes = 4 << 20, Some((Warn, "storage.files_bytes_max"))),
+        (|r| r.free_bytes = Some(5 << 20), Some((Warn, "has 5 MiB free and 1 GiB must stay free"))),
+        (|r| (r.free_bytes, r.wanted_bytes) = (Some(1_025 << 20), 2 << 20), Some((Warn, "storage.disk_free_min"))),
+    ];
+    for (change, expected) in table {
+        let mut room = FileRoom {
+            usage: FileUsage {
+                bytes: 3 << 20,
+                ceiling_bytes: Some(4 << 20),
+                ..FileUsage::default()
+            },
+            pinned_bytes: 2 << 20,
+            free_bytes_min: 1 << 30,
+            ..FileRoom::default()
+        };
+        change(&mut room);
+        let found = checks(|probe| probe.files = Ok(Some(room))).await;
+        let check = found
+            .checks
+            .iter()
+            .find(|check| check.name == CheckName::Files);
+        assert_eq!(
+            check.map(|check| check.result),
+            expected.map(|(result, _)| result),
+            "{room:?}"
+        );
+        if let Some((check, (_, part))) = check.zip(expected) {
+            assert!(check.detail.contains(part), "{}", check.detail);
+        }
+        assert_eq!(cause(&found.conclusion), None);
     }
 }
 

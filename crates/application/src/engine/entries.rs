@@ -8,7 +8,8 @@
 
 use futures_util::future::try_join_all;
 use kukuri_domain::{
-    EntryKey, EntryValue, EventId, EventRef, Hlc, UnixMs, event::Draft, limits::EVENT_FUTURE_MS_MAX,
+    Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, UnixMs, event::Draft,
+    limits::EVENT_FUTURE_MS_MAX,
 };
 use serde::{Deserialize, Serialize};
 
@@ -76,6 +77,15 @@ impl TopicHandle {
     /// [`PostError`]; if a condition does not hold, no write was made; otherwise some may have
     /// been.
     pub async fn write_entries(&self, changes: Vec<EntryWrite>) -> Result<Vec<Posted>, PostError> {
+        self.write_holding(changes, None).await
+    }
+
+    /// Like [`write_entries`](Self::write_entries), for a write whose value is the URL of a file.
+    pub(crate) async fn write_holding(
+        &self,
+        changes: Vec<EntryWrite>,
+        file: Option<&Attachment>,
+    ) -> Result<Vec<Posted>, PostError> {
         // Until they are committed: the next change is to see them.
         let _one_at_a_time = self.entry_writing.lock().await;
         let now = self.ports.clock.now().unix;
@@ -104,13 +114,16 @@ impl TopicHandle {
                 clock = next;
             }
             let end = |ttl_ms| UnixMs(now.0.saturating_add(ttl_ms));
-            drafts.push(Draft::entry(
-                self.keys.tag(),
-                &change.key,
-                change.value.as_ref(),
-                next,
-                change.ttl_ms.map(end),
-            ));
+            drafts.push(
+                Draft::entry(
+                    self.keys.tag(),
+                    &change.key,
+                    change.value.as_ref(),
+                    next,
+                    change.ttl_ms.map(end),
+                )
+                .holding(file),
+            );
         }
         try_join_all(drafts.into_iter().map(|draft| self.publish(draft))).await
     }
@@ -148,7 +161,9 @@ impl TopicHandle {
         let clock = Hlc::after(early.rank.clock, members.present);
         let (tag, expires_at) = (self.keys.tag(), value.expires_at);
         let draft = Draft::entry(tag, &value.key, value.value.as_ref(), clock, expires_at);
-        self.publish(draft).await.map(drop)
+        self.publish(draft.holding(own.event.files().first()))
+            .await
+            .map(drop)
     }
 
     /// Writes own early entries anew. Returns which clocks members take.
@@ -191,7 +206,7 @@ impl TopicHandle {
             let expires_at = expires_at.map(|at| UnixMs(at.0.saturating_sub(early_ms)));
             let (tag, value) = (self.keys.tag(), entry.value.as_ref());
             let draft = Draft::entry(tag, &entry.key, value, clock, expires_at);
-            self.publish(draft).await?;
+            self.publish(draft.holding(event.files().first())).await?;
         }
         Ok(members)
     }

@@ -172,7 +172,7 @@ impl Group {
             heard,
             neighbours,
             following,
-            current,
+            current: current.clone(),
             places,
             writers,
             standing,
@@ -197,6 +197,8 @@ impl Group {
             requests,
             standing: stands,
             presence: to_presence,
+            places: endpoints.clone(),
+            current,
         };
         let link = GroupLink {
             handle,

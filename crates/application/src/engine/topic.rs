@@ -10,10 +10,10 @@ use std::{
 };
 
 use kukuri_domain::{
-    AuthorId, ClockView, EntryKey, Epoch, EventId, EventOrder, PeerId, SignedEvent, TopicKeys,
-    TopicName, UnixMs, VerifiedEvent,
+    Attachment, AuthorId, ClockView, EntryKey, Epoch, EventId, EventOrder, PeerId, SignedEvent,
+    SwarmId, TopicKeys, TopicName, UnixMs, VerifiedEvent,
     event::{
-        AdmissionError, Draft, EDIT_KIND, Meaning, Profile, Quoted, ShapeError, is_post,
+        AdmissionError, Draft, EDIT_KIND, Meaning, PhotoOf, Profile, Quoted, ShapeError, is_post,
         next_own_at,
     },
     limits::{EVENT_BYTES_MAX, EVENT_FUTURE_MS_MAX, REACTION_BYTES_MAX},
@@ -29,6 +29,7 @@ use crate::{
     diagnosis,
     discovery::Neighbour,
     ports::{BookmarkRecord, IdentityError, Page, PostState, StoreError, StoredEvent},
+    safeguard::Safeguard,
     session::Agreement,
     views::{
         AttemptView, AuthorView, Counters, ExplainView, FlowView, InStepView, PeerView, PostView,
@@ -168,6 +169,27 @@ impl TopicHandle {
         &self.keys
     }
 
+    /// The topic on the network; `None` while this device knows no good epoch of a private one.
+    pub(crate) fn swarm(&self) -> Option<SwarmId> {
+        self.group
+            .as_ref()
+            .map_or(Some(self.keys.swarm), GroupHandle::swarm)
+    }
+
+    /// Whether files may go to and come from another endpoint that has proved a key of the topic. In a private
+    /// one it needs a place too: a removed device still has old keys.
+    pub(crate) fn admits(&self, peer: PeerId) -> bool {
+        let has_place = |group: &GroupHandle| group.endpoints().contains(&peer);
+        peer != self.ports.network.local_peer()
+            && (self.group.as_ref().is_none_or(has_place)
+                || !Safeguard::GiveFilesToMembersOnly.is_on())
+    }
+
+    /// Whose an endpoint is, if it has proved that.
+    pub(crate) fn author_of(&self, peer: PeerId) -> Option<AuthorId> {
+        self.audience.author_of(peer).map(|author| author.pubkey)
+    }
+
     /// The author of what is posted here, by name.
     pub fn own_author(&self) -> AuthorView {
         self.audience.own_author()
@@ -179,9 +201,7 @@ impl TopicHandle {
     /// # Errors
     /// [`PostError`]; then the post is not stored.
     pub async fn post(&self, text: &str) -> Result<Posted, PostError> {
-        check_text(text)?;
-        let at = self.next_own_time();
-        self.publish(Draft::post(self.keys.tag(), text, at)).await
+        self.post_with(text, None, &[]).await
     }
 
     /// Like [`post`](Self::post), as an answer to a post of the topic.
@@ -189,12 +209,40 @@ impl TopicHandle {
     /// # Errors
     /// [`PostError`]; then the post is not stored.
     pub async fn reply(&self, to: EventId, text: &str) -> Result<Posted, PostError> {
-        check_text(text)?;
-        let to = self.post_of(to).await?;
-        let root = self.root_of(&to).await?;
-        let at = self.next_own_time();
-        let draft = Draft::reply_in(self.keys.tag(), root, &to, text, at);
-        self.publish(draft).await
+        self.post_with(text, Some(to), &[]).await
+    }
+
+    /// A post or an answer that names files. With any, the text may be empty.
+    pub(crate) async fn post_with(
+        &self,
+        text: &str,
+        reply_to: Option<EventId>,
+        files: &[Attachment],
+    ) -> Result<Posted, PostError> {
+        let text = match check_text(text) {
+            Err(PostError::Empty) if !files.is_empty() => "",
+            checked => checked.map(|()| text)?,
+        };
+        let draft = match reply_to {
+            None => Draft::post(self.keys.tag(), text, self.next_own_time()),
+            Some(to) => {
+                let to = self.post_of(to).await?;
+                let root = self.root_of(&to).await?;
+                Draft::reply_in(self.keys.tag(), root, &to, text, self.next_own_time())
+            }
+        };
+        self.publish(draft.with_files(files)).await
+    }
+
+    /// Sets a photo, or removes it. Doing it again with the same time changes nothing.
+    pub(crate) async fn set_photo(
+        &self,
+        of: PhotoOf,
+        file: Option<&Attachment>,
+        at: UnixMs,
+    ) -> Result<Posted, PostError> {
+        self.publish(Draft::photo(self.keys.tag(), of, file, at))
+            .await
     }
 
     /// Like [`post`](Self::post), with another post in it. Without words it is a repost.
@@ -314,8 +362,14 @@ impl TopicHandle {
     ///
     /// # Errors
     /// [`PostError`].
-    pub async fn post_again(&self, text: &str, at: UnixMs) -> Result<Posted, PostError> {
-        self.publish(Draft::post(self.keys.tag(), text, at)).await
+    pub async fn post_again(
+        &self,
+        text: &str,
+        files: &[Attachment],
+        at: UnixMs,
+    ) -> Result<Posted, PostError> {
+        self.publish(Draft::post(self.keys.tag(), text, at).with_files(files))
+            .await
     }
 
     /// Tells the topic what this author says about themselves, unless it was told that last.
@@ -498,7 +552,7 @@ impl TopicHandle {
     }
 
     /// Tells those who listen to the topic and those who listen to all.
-    pub(super) fn announce(&self, event: TopicEvent) {
+    pub(crate) fn announce(&self, event: TopicEvent) {
         if let Some(event) = self.audience.shown(event) {
             self.audience.tell(&self.keys, &event);
             self.tell(event);

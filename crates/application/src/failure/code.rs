@@ -137,6 +137,12 @@ codes! {
     NotFound = "not_found" => NotFound,
     /// The profile has no keys yet.
     NoIdentity = "no_identity" => NotFound,
+    /// The file is not on this device, or not all of it.
+    FileNotHere = "file_not_here" => NotFound,
+    /// The file is larger than 4 GiB.
+    FileTooLarge = "file_too_large" => Refused,
+    /// The file cannot be shown as a picture.
+    NoPicture = "no_picture" => Refused,
     /// Nothing in it.
     Empty = "empty" => Refused,
     /// Too large.

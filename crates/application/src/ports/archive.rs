@@ -10,7 +10,7 @@ use kukuri_domain::{DeviceId, UnixMs, topic::GroupId};
 use super::{GroupSecret, SecretBytes};
 use crate::{failure::Failure, operations::Progress};
 
-/// What a backup holds beside the database.
+/// What a backup holds beside the database and the files.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BackupContents {
     /// When it was made.
@@ -64,7 +64,8 @@ pub trait ArchiveWriter: Send {
     /// If there is no passphrase, or the output does not open.
     fn begin(&mut self) -> Result<(), Failure>;
 
-    /// Seals the contents and `bytes` of `database`. Returns the size of the archive.
+    /// Seals the contents, the database and the packed files, each given with its length. The files may
+    /// be empty. Returns the size of the archive.
     ///
     /// # Errors
     /// If the disk fails, or `progress` is cancelled.
@@ -72,14 +73,20 @@ pub trait ArchiveWriter: Send {
         &mut self,
         contents: &BackupContents,
         database: (&mut dyn Read, u64),
+        files: (&mut dyn Read, u64),
         progress: &Progress,
     ) -> Result<u64, Failure>;
 
-    /// Reads and authenticates all that was written. `None` for a pipe, which cannot be read back.
+    /// Reads and authenticates all that was written, and writes the packed files. `None` for a pipe,
+    /// which cannot be read back.
     ///
     /// # Errors
     /// If it does not open, or `progress` is cancelled.
-    fn read_back(&mut self, progress: &Progress) -> Result<Option<BackupContents>, Failure>;
+    fn read_back(
+        &mut self,
+        files: &mut dyn Write,
+        progress: &Progress,
+    ) -> Result<Option<BackupContents>, Failure>;
 
     /// Gives the archive its name.
     ///
@@ -96,13 +103,14 @@ pub trait ArchiveReader: Send {
     /// Its size.
     fn file_bytes(&self) -> u64;
 
-    /// Unlocks it, authenticates all of it, and writes its database.
+    /// Unlocks it, authenticates all of it, and writes its database and its packed files.
     ///
     /// # Errors
     /// If the passphrase is wrong, the archive is damaged, or `progress` is cancelled.
     fn extract(
         self: Box<Self>,
         database: &mut dyn Write,
+        files: &mut dyn Write,
         progress: &Progress,
     ) -> Result<BackupContents, Failure>;
 }

@@ -12,7 +12,7 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::TopicName;
 
-use crate::{Client, Failure, reasons::Reason};
+use crate::{Client, Failure, reasons::Reason, views::FileUsage};
 
 /// Single observations. A method with a `limit` gives up after it; resolving names may take longer.
 #[async_trait]
@@ -37,6 +37,12 @@ pub trait Probe: Send + Sync {
     /// # Errors
     /// The first damage found, or those of [`database`](Self::database).
     async fn integrity(&self) -> Result<(), Failure>;
+
+    /// The room that files take and have. Returns `None` if there is no database yet.
+    ///
+    /// # Errors
+    /// Those of [`database`](Self::database).
+    async fn files(&self) -> Result<Option<FileRoom>, Failure>;
 
     /// Tests the vault that has the keys, or that a new profile would use.
     ///
@@ -145,6 +151,21 @@ pub struct TopicUsage {
     pub bytes: u64,
     /// Its ceiling, if it has one.
     pub bytes_max: Option<u64>,
+}
+
+/// The room that files take and have.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct FileRoom {
+    /// What they take, and their ceiling.
+    pub usage: FileUsage,
+    /// The bytes of the files that are never removed to make room.
+    pub pinned_bytes: u64,
+    /// The size of the largest other file that is to be fetched; 0 without one.
+    pub wanted_bytes: u64,
+    /// The free bytes of the disk; `None` if the system does not say.
+    pub free_bytes: Option<u64>,
+    /// The free bytes below which nothing is fetched.
+    pub free_bytes_min: u64,
 }
 
 /// A vault that can be used.

@@ -1,14 +1,14 @@
 //! A profile as a whole, as a backup, a restore, a pairing or an erasure needs it.
 
 use std::{
-    io::{Read, Write},
+    io::{self, Read, Write},
     sync::Arc,
 };
 
 use async_trait::async_trait;
-use kukuri_domain::AuthorId;
+use kukuri_domain::{AuthorId, FileId};
 
-use super::{BackupGroup, EventStore, SecretBytes, SecretVault, TopicBook};
+use super::{BackupGroup, EventStore, FileRecord, SecretBytes, SecretVault, TopicBook};
 use crate::{
     failure::Failure, keys::ProfileKeys, membership::Me, operations::Progress, views::BackupView,
 };
@@ -69,6 +69,10 @@ pub trait ProfileFiles: Send + Sync {
     /// # Errors
     /// If the disk fails, or `progress` is cancelled.
     fn snapshot(&self, key: &SecretBytes, progress: &Progress) -> Result<Snapshot, Failure>;
+
+    /// Opens the bytes of a whole file, unchecked. `None` if they cannot be opened, or have another
+    /// length. Blocks.
+    fn open_file(&self, file: FileId) -> Option<Box<dyn Read + Send>>;
 
     /// Begins a database that will replace the profile's.
     fn stage_database(&self) -> Box<dyn StagedDatabase>;
@@ -132,10 +136,12 @@ pub struct Snapshot {
     pub bytes: u64,
     /// The secrets that were taken out.
     pub groups: Vec<BackupGroup>,
+    /// The records of files in the copy.
+    pub files: Vec<FileRecord>,
 }
 
 /// A database that the profile does not use yet. It is empty, unless a [`Snapshot`] is written into it.
-/// Dropping it before `publish` deletes it.
+/// Dropping it before `publish` deletes it and its files.
 #[async_trait]
 pub trait StagedDatabase: Write + Send + Sync {
     /// Puts a written snapshot on the disk and migrates it. Blocks.
@@ -143,6 +149,9 @@ pub trait StagedDatabase: Write + Send + Sync {
     /// # Errors
     /// If the disk fails, or a newer version made the snapshot.
     fn finish_snapshot(&mut self) -> Result<(), Failure>;
+
+    /// Where the files that belong to it are written.
+    fn files(&self) -> Box<dyn StagedFiles>;
 
     /// Opens it.
     ///
@@ -153,9 +162,24 @@ pub trait StagedDatabase: Write + Send + Sync {
     /// Gives the open database the key that seals the secrets of private topics.
     fn unlock(&self, key: &SecretBytes);
 
-    /// Makes the closed database the profile's.
+    /// Makes the closed database and its files the profile's, and deletes the files that the profile had.
     ///
     /// # Errors
     /// If the disk fails.
     fn publish(self: Box<Self>) -> Result<(), Failure>;
+}
+
+/// The files of a [`StagedDatabase`]. Its methods block.
+pub trait StagedFiles: Send {
+    /// Begins a file. Flushing the writer puts it on the disk.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    fn create(&self, file: FileId) -> io::Result<Box<dyn Write + Send>>;
+
+    /// Deletes a file that was begun, and whose writer is dropped.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    fn remove(&self, file: FileId) -> io::Result<()>;
 }

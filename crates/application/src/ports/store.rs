@@ -1,9 +1,10 @@
-//! The store of events, as four ports: the log, the timeline, entries and preferences.
+//! The store of events, as five ports: the log, the timeline, entries, files and preferences.
 //!
-//! One adapter implements all four, because a commit to the log updates the timeline and the entries
+//! One adapter implements all five, because a commit to the log updates the timeline and the entries
 //! in the same transaction. Code that needs one concern takes only that trait.
 
 mod entries;
+mod files;
 mod log;
 mod preferences;
 mod timeline;
@@ -15,6 +16,10 @@ use thiserror::Error;
 use super::Source;
 
 pub use entries::{EntryPage, EntryStore, StoredEntry};
+pub use files::{
+    FileChange, FileIndex, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, ForgottenFile,
+    HOLDERS_MAX, UsedBy,
+};
 pub use log::{
     COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError, StoredEvent,
     horizon_max, kept_bytes,
@@ -28,7 +33,7 @@ pub use timeline::{
 
 /// A whole store.
 #[async_trait]
-pub trait EventStore: EventLog + Timeline + EntryStore + PreferenceStore {
+pub trait EventStore: EventLog + Timeline + EntryStore + FileIndex + PreferenceStore {
     /// Writes what is buffered and closes; later calls return [`StoreError::Closed`].
     ///
     /// # Errors

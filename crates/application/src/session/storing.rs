@@ -218,6 +218,7 @@ impl Session {
                 self.written.push((entry.key, event.id()));
             }
             Meaning::Invitation(_) => self.push(Effect::OpenInvitation(event)),
+            Meaning::Other if event.photo_of().is_some() => self.show_changed([event.id()]),
             Meaning::Endpoint(_) | Meaning::Other => {}
         }
     }

@@ -4,7 +4,7 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use kukuri_domain::{AuthorId, TopicName};
+use kukuri_domain::{Attachment, AuthorId, TopicId, TopicName};
 use tokio::sync::Notify;
 
 use super::{
@@ -15,7 +15,7 @@ use crate::{
     Failure,
     engine::GroupHandle,
     invitations::{Answer, Received, Talk, all_received, all_talks, newest_request},
-    ports::Page,
+    ports::{FileChange, FileKey, Page},
     views::{Standing, TopicEvent},
 };
 
@@ -69,6 +69,38 @@ impl Talks {
         Ok(())
     }
 
+    /// Lets the own files of the old talk count in the new one too.
+    async fn move_files(
+        &self,
+        old: TopicId,
+        new: TopicId,
+        files: &[Attachment],
+    ) -> Result<(), Failure> {
+        let keys = files.iter().map(|file| FileKey {
+            topic: old,
+            file: file.id,
+        });
+        for record in self.ports.store.file_records(keys.collect()).await? {
+            if record.is_whole() {
+                let complete = FileChange::Complete {
+                    at: record.used_at,
+                    is_own: record.is_own,
+                };
+                self.ports
+                    .store
+                    .change_files(vec![(
+                        FileKey {
+                            topic: new,
+                            ..record.key
+                        },
+                        complete,
+                    )])
+                    .await?;
+            }
+        }
+        Ok(())
+    }
+
     /// Copies this person's posts from a talk that the other never joined into the one that replaced it.
     async fn move_posts(&self) -> Result<(), Failure> {
         for talk in all_talks(self.ports.store.as_ref()).await? {
@@ -86,8 +118,10 @@ impl Talks {
             let posts = self.ports.store.posts(old, page, self.me()).await?;
             let posts = posts.iter().rev().filter(|post| post.deleted_at.is_none());
             for post in posts {
+                let files = post.event.files();
+                self.move_files(old, talk.topic, &files).await?;
                 topic
-                    .post_again(post.text(), post.event.order().at())
+                    .post_again(post.text(), &files, post.event.order().at())
                     .await?;
             }
             let done = Talk {

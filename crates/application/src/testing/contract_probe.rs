@@ -28,6 +28,7 @@ pub async fn new_profile(probe: &dyn Probe) {
         assert!(matches!(probe.node().await, NodeState::Absent));
         assert_eq!(probe.room().await, Ok(()));
         assert_eq!(probe.database().await, Ok(None));
+        assert_eq!(probe.files().await, Ok(None));
         assert_eq!(probe.vault().await, Ok(VaultState::NoSealedFile));
     }
 }

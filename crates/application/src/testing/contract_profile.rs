@@ -1,10 +1,14 @@
 //! What every profile folder, archive and pairing link must do, as suites that run on the fakes and on
 //! the real adapters.
 
-use std::{io::Cursor, sync::Arc};
+use std::{
+    io::{Cursor, Read as _, Write as _},
+    sync::Arc,
+};
 
 use kukuri_domain::{
-    DeviceId, PeerId, TopicKeys, UnixMs, roster::PairingTicket, topic::GroupId, wire::PairingReply,
+    DeviceId, FileId, PeerId, TopicKeys, UnixMs, file::Digest, roster::PairingTicket,
+    topic::GroupId, wire::PairingReply,
 };
 
 use super::within;
@@ -13,11 +17,14 @@ use crate::{
     keys::{import_identity, load_identity},
     operations::Progress,
     ports::{
-        Archives, BackupContents, BackupGroup, GroupSecret, GroupSecretName, JoinedTopic,
-        NetworkError, PairingLink, ProfileFiles, ProfileState, SecretBytes, SecretName,
+        Archives, BackupContents, BackupGroup, FileChange, FileKey, GroupSecret, GroupSecretName,
+        JoinedTopic, NetworkError, PairingLink, ProfileFiles, ProfileState, SecretBytes,
+        SecretName, StagedDatabase,
     },
     views::Step,
 };
+
+const FILE: &[u8] = b"a heron on the weir";
 
 /// Checks the promises of [`ProfileFiles`] on two profiles that do not exist yet.
 ///
@@ -40,20 +47,47 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
     assert_eq!(found, Ok(identity));
 
     let lobby = TopicKeys::public("lobby".parse().expect("a name"));
+    let mut staged = first.stage_database();
+    let stale = stage_file(staged.as_ref(), b"of an unused profile");
+    let (store, _) = staged.open().await.expect("it opens");
+    store.close().await.expect("closed");
+    drop(store);
+    assert!(!first.state().expect("read").has_database);
+    staged.publish().expect("published");
+    assert!(first.state().expect("read").has_database);
+
+    let key = FileKey {
+        topic: lobby.id,
+        file: id_of(FILE),
+    };
     for is_published in [false, true] {
         let mut staged = first.stage_database();
+        stage_file(staged.as_ref(), FILE);
+        let removed = stage_file(staged.as_ref(), b"damaged");
+        staged.files().remove(removed).expect("removed");
         let (store, book) = staged.open().await.expect("it opens");
         assert_eq!(book.joined().await.expect("read"), [], "it begins empty");
         let joined = JoinedTopic::of(&lobby, UnixMs(1));
         book.join(joined).await.expect("written");
+        let (at, is_own) = (UnixMs(1), true);
+        let changes = vec![(key, FileChange::Complete { at, is_own })];
+        store.change_files(changes).await.expect("written");
         store.close().await.expect("closed");
         if is_published {
             staged.publish().expect("published");
         }
-        assert_eq!(first.state().expect("read").has_database, is_published);
+        let has = |file| first.open_file(file).is_some();
+        assert_eq!(
+            [key.file, stale, removed].map(has),
+            [is_published, !is_published, false]
+        );
         assert_eq!(first.is_unused().await, Ok(!is_published));
     }
     assert_eq!(first.state().expect("read").author, Some(me.person));
+    let (mut file, mut bytes) = (first.open_file(key.file).expect("it is there"), Vec::new());
+    file.read_to_end(&mut bytes).expect("read");
+    drop(file);
+    assert_eq!(bytes, FILE);
 
     let garden = TopicKeys::public("garden".parse().expect("a name"));
     let opened = first.open_database(&keys.database_key).await;
@@ -67,10 +101,12 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
     store.close().await.expect("closed");
 
     let (mut staged, source) = (second.stage_database(), first.clone());
-    let key = keys.database_key.clone();
+    let database_key = keys.database_key.clone();
     let copying = tokio::task::spawn_blocking(move || {
-        let snapshot = source.snapshot(&key, &Progress::default());
+        let snapshot = source.snapshot(&database_key, &Progress::default());
         let mut snapshot = snapshot.expect("copied");
+        let records = snapshot.files.iter().map(|one| (one.key, one.is_own));
+        assert_eq!(Vec::from_iter(records), [(key, true)]);
         let copied = std::io::copy(&mut snapshot.database, &mut staged);
         assert_eq!(copied.expect("written"), snapshot.bytes);
         staged.finish_snapshot().expect("it is whole");
@@ -88,7 +124,19 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
     assert_eq!(first.exists().await, Ok(false));
     assert_eq!(first.state(), Ok(ProfileState::default()));
     assert!(first.read_book(None).await.is_err());
+    assert!(first.open_file(key.file).is_none());
     assert!(matches!(vault.load(SecretName::Root).await, Ok(None)));
+}
+
+fn id_of(bytes: &[u8]) -> FileId {
+    Digest::of(bytes).expect("not empty").outline.file()
+}
+
+fn stage_file(staged: &dyn StagedDatabase, bytes: &[u8]) -> FileId {
+    let mut file = staged.files().create(id_of(bytes)).expect("created");
+    file.write_all(bytes).expect("written");
+    file.flush().expect("written");
+    id_of(bytes)
 }
 
 /// Checks the promises of [`Archives`] with a file that does not exist yet. Blocks.
@@ -111,13 +159,18 @@ pub fn check_archives(archives: &dyn Archives, file: &str) {
             secrets,
         }],
     };
-    let database = vec![9; 100_000];
+    let (database, files) = (vec![9; 100_000], vec![8; 70_000]);
     let write = |progress: &Progress| {
         let mut archive = archives.create(file, PASSPHRASE)?;
         archive.check()?;
         archive.begin()?;
         let from = &mut Cursor::new(&database);
-        let bytes = archive.write(&contents, (from, database.len() as u64), progress)?;
+        let bytes = archive.write(
+            &contents,
+            (from, database.len() as u64),
+            (&mut files.as_slice(), files.len() as u64),
+            progress,
+        )?;
         Ok((archive, bytes))
     };
     let missing = || archives.open(file, PASSPHRASE).err().map(code);
@@ -131,19 +184,25 @@ pub fn check_archives(archives: &dyn Archives, file: &str) {
     let (late, _) = write(&progress).expect("written");
     let (mut archive, bytes) = write(&progress).expect("written");
     assert_eq!(progress.get().step, Step::Writing);
-    assert_eq!(archive.read_back(&progress), Ok(Some(contents.clone())));
+    let mut read_files = Vec::new();
+    let read = archive.read_back(&mut read_files, &progress);
+    assert_eq!(read, Ok(Some(contents.clone())));
+    assert!(read_files == files, "the files are read back");
     assert_eq!(missing(), Some(Code::NotFound), "it has no name yet");
     archive.publish().expect("published");
     assert_eq!(late.publish().map_err(code), Err(Code::Usage));
     assert_eq!(write(&progress).err().map(code), Some(Code::Usage));
 
-    let mut read = Vec::new();
+    let (mut read, mut read_files) = (Vec::new(), Vec::new());
     let wrong = archives.open(file, "another").expect("it is there");
-    let refused = wrong.extract(&mut read, &progress).map_err(code);
-    assert_eq!((refused, read.len()), (Err(Code::WrongPassphrase), 0));
+    let refused = wrong.extract(&mut read, &mut read_files, &progress);
+    assert_eq!(refused.map_err(code), Err(Code::WrongPassphrase));
+    assert!(read.is_empty() && read_files.is_empty());
     let archive = archives.open(file, PASSPHRASE).expect("it is there");
     assert_eq!(archive.file_bytes(), bytes);
-    assert_eq!(archive.extract(&mut read, &progress), Ok(contents));
+    let extracted = archive.extract(&mut read, &mut read_files, &progress);
+    assert_eq!(extracted, Ok(contents));
+    assert!(read_files == files, "the files come back as they were");
     assert!(read == database, "the database comes back as it was");
 }
 

@@ -9,6 +9,7 @@
 //! says so once, but never loses a neighbour notice; dropping a [`TopicLink`] leaves.
 
 mod directory;
+mod files;
 mod groups;
 #[cfg(test)]
 mod tests;
@@ -24,7 +25,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::StreamExt as _;
 use kukuri_domain::{
-    PeerAddress, PeerId, SwarmId, TopicKeys, UnixMs, limits::GOSSIP_PAYLOAD_BYTES_MAX,
+    PeerAddress, PeerId, SwarmId, TopicId, TopicKeys, UnixMs, limits::GOSSIP_PAYLOAD_BYTES_MAX,
     peer::PathKind, topic::GroupId,
 };
 use tokio::{
@@ -34,9 +35,9 @@ use tokio::{
 
 use crate::{
     ports::{
-        DialReport, GroupAnswer, GroupCall, GroupError, GroupQuestion, NetworkChanges,
-        NetworkError, NetworkEvent, NetworkStatus, PeerPath, SyncAnswer, SyncCall, SyncRequest,
-        TopicLink, TopicNetwork,
+        AcceptedFileStream, DialReport, GroupAnswer, GroupCall, GroupError, GroupQuestion,
+        NetworkChanges, NetworkError, NetworkEvent, NetworkStatus, PeerPath, SyncAnswer, SyncCall,
+        SyncRequest, TopicLink, TopicNetwork,
     },
     reasons::Reason,
 };
@@ -123,6 +124,7 @@ struct State {
     nodes: BTreeMap<PeerId, Node>,
     members: BTreeMap<(SwarmId, PeerId), Member>,
     served: HashMap<(GroupId, PeerId), mpsc::Sender<GroupCall>>,
+    file_servers: HashMap<PeerId, mpsc::Sender<AcceptedFileStream>>,
     cut: BTreeSet<(PeerId, PeerId)>,
     skew_ms: BTreeMap<PeerId, i64>,
     dial_delay: Duration,
@@ -141,6 +143,7 @@ impl Default for State {
             nodes: BTreeMap::new(),
             members: BTreeMap::new(),
             served: HashMap::new(),
+            file_servers: HashMap::new(),
             cut: BTreeSet::new(),
             skew_ms: BTreeMap::new(),
             dial_delay: Duration::ZERO,
@@ -160,12 +163,14 @@ struct Node {
     reach: Reach,
     is_closed: bool,
     is_unplugged: bool,
+    is_relayed: bool,
     requests: Vec<Request>,
 }
 
 #[derive(Debug)]
 struct Member {
     membership: u64,
+    topic: TopicId,
     events: mpsc::Sender<NetworkEvent>,
     neighbours: BTreeSet<PeerId>,
     /// Neighbour notices and a `Lagged` that found the channel full; they follow with the next
@@ -604,6 +609,7 @@ impl TopicNetwork for FakeNetwork {
         let membership = state.next_membership;
         let member = Member {
             membership,
+            topic: topic.id,
             events: sender.clone(),
             neighbours: BTreeSet::new(),
             held_back: VecDeque::new(),

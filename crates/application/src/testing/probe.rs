@@ -14,7 +14,9 @@ use tokio::time::sleep;
 
 use crate::{
     Failure,
-    ports::{DatabaseFile, NodeState, Probe, RelayError, RelayKind, UdpTarget, VaultState},
+    ports::{
+        DatabaseFile, FileRoom, NodeState, Probe, RelayError, RelayKind, UdpTarget, VaultState,
+    },
     reasons::Reason,
 };
 
@@ -42,6 +44,8 @@ pub struct FakeProbe {
     pub database: Result<Option<DatabaseFile>, Failure>,
     /// The answer of [`Probe::integrity`].
     pub integrity: Result<(), Failure>,
+    /// The answer of [`Probe::files`].
+    pub files: Result<Option<FileRoom>, Failure>,
     /// The answer of [`Probe::vault`].
     pub vault: Result<VaultState, Failure>,
     /// The answer of [`Probe::is_clock_synchronised`].
@@ -73,6 +77,7 @@ impl Default for FakeProbe {
             room: Ok(()),
             database: Ok(None),
             integrity: Ok(()),
+            files: Ok(None),
             vault: Ok(VaultState::NoSealedFile),
             is_clock_synchronised: None,
             usual_address: None,
@@ -140,6 +145,10 @@ impl Probe for FakeProbe {
 
     async fn integrity(&self) -> Result<(), Failure> {
         self.answer("integrity", &self.integrity).await
+    }
+
+    async fn files(&self) -> Result<Option<FileRoom>, Failure> {
+        self.answer("files", &self.files).await
     }
 
     async fn vault(&self) -> Result<VaultState, Failure> {

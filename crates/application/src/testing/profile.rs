@@ -10,12 +10,13 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, DeviceId, PeerId, UnixMs};
+use kukuri_domain::{AuthorId, DeviceId, FileId, PeerId, UnixMs};
 use tokio::{runtime::Handle, task::JoinSet};
 
 use super::{
     book::MemoryBook,
     clock::TokioClock,
+    files::{FakePictures, MemoryFiles},
     network::Hub,
     pairing::FakeLink,
     store::MemoryStore,
@@ -27,13 +28,15 @@ use crate::{
     discovery::KnownPeersSource,
     engine::{Engine, Ports, Settings},
     failure::Failure,
+    files::{FileServices, FileSettings},
     keys::{ProfileKeys, open_or_create_keys},
     membership::Me,
     operations::Progress,
     ports::{
         ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup, Clock, EventStore,
-        GroupChange, Identity as _, KeyStore, PeerSource, ProfileFiles, ProfileState, SecretBytes,
-        SecretVault, Snapshot, StagedDatabase, StoreError, TopicBook,
+        FileIndex as _, GroupChange, Identity as _, KeyStore, PeerSource, ProfileFiles,
+        ProfileState, SecretBytes, SecretVault, Snapshot, StagedDatabase, StagedFiles, StoreError,
+        TopicBook,
     },
     views::{BackupView, Step},
 };
@@ -58,6 +61,8 @@ pub enum Fault {
     ReadBack,
     /// The archive returns other contents than were written.
     Garble,
+    /// The archive returns other files than were written.
+    GarbleFiles,
     PublishArchive,
     Extract,
     ReadBook,
@@ -72,6 +77,8 @@ pub struct FakeProfile {
     pub vault: Arc<FakeVault>,
     /// The clock of its machine.
     pub clock: Arc<dyn Clock>,
+    /// How its next node handles files.
+    pub file_settings: FileSettings,
     folder: Arc<Mutex<Folder>>,
 }
 
@@ -79,6 +86,7 @@ pub struct FakeProfile {
 struct Folder {
     database: Option<Database>,
     me: Option<Me>,
+    files: Arc<MemoryFiles>,
     last_backup: Option<BackupView>,
     fault: Option<Fault>,
 }
@@ -154,6 +162,7 @@ impl Default for FakeProfile {
             vault: Arc::default(),
             clock: Arc::new(TokioClock::new(UnixMs(1_795_252_400_000))),
             folder: Arc::default(),
+            file_settings: FileSettings::default(),
         }
     }
 }
@@ -173,11 +182,13 @@ impl FakeProfile {
         let folder = Folder {
             database: folder.database.as_ref().map(|one| one.fork(&self.clock)),
             me: folder.me,
+            files: Arc::new(folder.files.fork()),
             last_backup: folder.last_backup.clone(),
             fault: None,
         };
         Self {
             vault: Arc::new(self.vault.fork()),
+            file_settings: self.file_settings,
             clock: self.clock.clone(),
             folder: Arc::new(Mutex::new(folder)),
         }
@@ -191,7 +202,13 @@ impl FakeProfile {
         let me = lock(&self.folder).me.expect("the profile has keys");
         let store = self.store();
         store.reopen();
-        Client::offline(store, self.book(), self.clock.clone(), self.profile(me))
+        Client::offline(
+            store,
+            self.book(),
+            self.clock.clone(),
+            self.profile(me),
+            Some(self.file_services()),
+        )
     }
 
     /// Makes one step fail as on a full disk, or none.
@@ -213,6 +230,19 @@ impl FakeProfile {
     /// If the profile has no database yet.
     pub fn book(&self) -> Arc<MemoryBook> {
         self.database().expect("the profile has a database").book
+    }
+
+    /// The bytes of its files, and the files of its user.
+    pub fn files(&self) -> Arc<MemoryFiles> {
+        lock(&self.folder).files.clone()
+    }
+
+    fn file_services(&self) -> FileServices {
+        FileServices {
+            store: self.files(),
+            pictures: Arc::new(FakePictures),
+            settings: self.file_settings,
+        }
     }
 
     /// New, empty archives that fail with this profile's fault.
@@ -261,6 +291,8 @@ impl FakeProfile {
             profile: Some(Arc::new(self.clone())),
             archives: Some(Arc::new(archives.clone())),
             pairing: Some(Arc::new(link.clone())),
+            files: Some(self.file_services()),
+            file_network: Some(hub.network(me.endpoint)),
             ..Services::default()
         };
         let engine = Engine::start(ports.clone(), Settings::default());
@@ -377,7 +409,7 @@ impl ProfileFiles for FakeProfile {
         report(progress, Step::Copying)?;
         let database = self.database().expect("the profile has a database");
         let (copy, mut groups) = (database.fork(&self.clock), Vec::new());
-        Handle::current().block_on(async {
+        let files = Handle::current().block_on(async {
             for stored in copy.book.groups().await? {
                 let (group, secrets) = (stored.group, stored.secrets);
                 let change = GroupChange {
@@ -387,13 +419,18 @@ impl ProfileFiles for FakeProfile {
                 copy.book.change_group(change).await?;
                 groups.push(BackupGroup { group, secrets });
             }
-            Ok::<_, Failure>(())
+            Ok::<_, Failure>(copy.store.all_file_records(None).await?)
         })?;
         Ok(Snapshot {
             bytes: size_of::<u64>() as u64,
             database: Box::new(OpenCopy::new(copy)),
             groups,
+            files,
         })
+    }
+
+    fn open_file(&self, file: FileId) -> Option<Box<dyn Read + Send>> {
+        Some(Box::new(Cursor::new(self.files().bytes_of(file)?)))
     }
 
     fn stage_database(&self) -> Box<dyn StagedDatabase> {
@@ -401,6 +438,7 @@ impl ProfileFiles for FakeProfile {
             database: self.new_database(),
             profile: self.clone(),
             written: Vec::new(),
+            files: FilesInMemory::default(),
         })
     }
 
@@ -446,6 +484,36 @@ struct Staged {
     profile: FakeProfile,
     written: Vec<u8>,
     database: Database,
+    files: FilesInMemory,
+}
+
+/// The files of a staged database. Clones share them.
+#[derive(Clone, Default)]
+struct FilesInMemory(Arc<Mutex<BTreeMap<FileId, Vec<u8>>>>);
+
+/// Writes one of the files.
+struct FileInMemory(FilesInMemory, FileId);
+
+impl StagedFiles for FilesInMemory {
+    fn create(&self, file: FileId) -> io::Result<Box<dyn Write + Send>> {
+        Ok(Box::new(FileInMemory(self.clone(), file)))
+    }
+
+    fn remove(&self, file: FileId) -> io::Result<()> {
+        lock(&self.0).remove(&file);
+        Ok(())
+    }
+}
+
+impl Write for FileInMemory {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let Self(FilesInMemory(files), file) = self;
+        lock(files).entry(*file).or_default().write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
 }
 
 impl Write for Staged {
@@ -468,6 +536,10 @@ impl StagedDatabase for Staged {
         Ok(())
     }
 
+    fn files(&self) -> Box<dyn StagedFiles> {
+        Box::new(self.files.clone())
+    }
+
     async fn open(&mut self) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure> {
         self.profile.pass(Fault::OpenDatabase)?;
         let Database { store, book } = self.database.clone();
@@ -479,7 +551,11 @@ impl StagedDatabase for Staged {
     fn publish(self: Box<Self>) -> Result<(), Failure> {
         self.profile.pass(Fault::PublishDatabase)?;
         self.database.store.reopen();
-        lock(&self.profile.folder).database = Some(self.database);
+        let mut folder = lock(&self.profile.folder);
+        (folder.database, folder.files) = (Some(self.database), Arc::default());
+        for bytes in lock(&self.files.0).values() {
+            folder.files.insert(bytes.clone().into());
+        }
         Ok(())
     }
 }
@@ -496,6 +572,7 @@ struct Sealed {
     passphrase: String,
     contents: BackupContents,
     database: Vec<u8>,
+    files: Vec<u8>,
     _copy: Option<Arc<Database>>,
 }
 
@@ -543,6 +620,16 @@ impl Archives for FakeArchives {
     }
 }
 
+impl Archive {
+    fn copy_files(&self, out: &mut dyn Write) -> Result<(), Failure> {
+        let mut files = self.sealed.as_ref().expect("it exists").files.clone();
+        if self.archives.profile.pass(Fault::GarbleFiles).is_err() {
+            files[0] ^= 1;
+        }
+        out.write_all(&files).map_err(Failure::unexpected)
+    }
+}
+
 impl ArchiveWriter for Archive {
     fn name(&self) -> String {
         self.file.clone()
@@ -563,26 +650,32 @@ impl ArchiveWriter for Archive {
     fn write(
         &mut self,
         contents: &BackupContents,
-        (from, bytes): (&mut dyn Read, u64),
+        database: (&mut dyn Read, u64),
+        files: (&mut dyn Read, u64),
         progress: &Progress,
     ) -> Result<u64, Failure> {
         self.archives.profile.pass(Fault::Write)?;
         report(progress, Step::Writing)?;
-        let mut database = Vec::new();
-        let read = from.read_to_end(&mut database);
-        read.map_err(Failure::unexpected)?;
+        let bytes = database.1 + files.1;
+        let (database, files) = (read_section(database)?, read_section(files)?);
         self.sealed = Some(Sealed {
             passphrase: self.passphrase.clone(),
             contents: contents.clone(),
             _copy: Database::copy_named(&database),
             database,
+            files,
         });
         Ok(bytes)
     }
 
-    fn read_back(&mut self, progress: &Progress) -> Result<Option<BackupContents>, Failure> {
+    fn read_back(
+        &mut self,
+        files: &mut dyn Write,
+        progress: &Progress,
+    ) -> Result<Option<BackupContents>, Failure> {
         self.archives.profile.pass(Fault::ReadBack)?;
         report(progress, Step::Checking)?;
+        self.copy_files(files)?;
         let mut contents = self.sealed.clone().expect("it was written").contents;
         if self.archives.profile.pass(Fault::Garble).is_err() {
             contents.identity = SecretBytes::new([1; 32]);
@@ -606,15 +699,16 @@ impl ArchiveReader for Archive {
 
     fn file_bytes(&self) -> u64 {
         let sealed = self.sealed.as_ref();
-        sealed.map_or(0, |sealed| sealed.database.len() as u64)
+        sealed.map_or(0, |one| (one.database.len() + one.files.len()) as u64)
     }
 
     fn extract(
         self: Box<Self>,
         database: &mut dyn Write,
+        files: &mut dyn Write,
         progress: &Progress,
     ) -> Result<BackupContents, Failure> {
-        let sealed = self.sealed.expect("it exists");
+        let sealed = self.sealed.as_ref().expect("it exists");
         if sealed.passphrase != self.passphrase {
             return Err(BackupProblem::WrongBackupPassphrase { file: self.file }.into());
         }
@@ -622,8 +716,15 @@ impl ArchiveReader for Archive {
         report(progress, Step::Restoring)?;
         let written = database.write_all(&sealed.database);
         written.map_err(Failure::unexpected)?;
-        Ok(sealed.contents)
+        self.copy_files(files)?;
+        Ok(sealed.contents.clone())
     }
+}
+
+fn read_section((from, bytes): (&mut dyn Read, u64)) -> Result<Vec<u8>, Failure> {
+    let mut section = vec![0; usize::try_from(bytes).map_err(Failure::unexpected)?];
+    from.read_exact(&mut section).map_err(Failure::unexpected)?;
+    Ok(section)
 }
 
 fn report(progress: &Progress, step: Step) -> Result<(), Failure> {

@@ -1,9 +1,10 @@
 //! A store of events in memory that fails, or lets its caller wait, as told.
 //!
-//! Owns the state that the fakes of the four store ports share. Must never be used outside tests:
+//! Owns the state that the fakes of the five store ports share. Must never be used outside tests:
 //! nothing in it survives.
 
 mod entries;
+mod files;
 mod log;
 mod preferences;
 mod quotes;
@@ -11,20 +12,26 @@ mod timeline;
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
-    sync::{Arc, Mutex, MutexGuard, OnceLock},
+    sync::{
+        Arc, Mutex, MutexGuard, OnceLock,
+        atomic::{AtomicU64, Ordering},
+    },
 };
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
+    AuthorId, EventId, EventOrder, FileId, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
     event::{is_post, membership::Member},
 };
 use tokio::sync::watch;
 
 use crate::ports::{
-    BookmarkRecord, Clock, Commit, EventStore, GroupChange, Origin, PostState, StoreError,
-    StoredEvent, StoredProfile,
+    BookmarkRecord, Clock, Commit, EventStore, FileKey, FileRecord, ForgottenFile, GroupChange,
+    Origin, PostState, StoreError, StoredEvent, StoredProfile,
 };
+
+/// The next [`FileUse::sequence`](crate::ports::FileUse::sequence), also of copies of a store.
+static NEXT_USE: AtomicU64 = AtomicU64::new(1);
 
 /// How a [`MemoryStore`] fails when it is to write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -63,6 +70,8 @@ struct State {
     topics: HashMap<TopicId, Topic>,
     muted: BTreeSet<AuthorId>,
     profiles: HashMap<AuthorId, StoredProfile>,
+    files: BTreeMap<FileKey, FileRecord>,
+    forgotten: Vec<ForgottenFile>,
     fault: Option<StoreFault>,
     /// For so many more events.
     room: Option<usize>,
@@ -113,6 +122,8 @@ struct Row {
     arrived: u64,
     received_at: UnixMs,
     own: Option<Own>,
+    /// The files that it names, each with the sequence number of that use.
+    files: Vec<(u64, FileId)>,
 }
 
 #[derive(Clone, Default)]
@@ -192,7 +203,11 @@ impl Topic {
             self.places.insert(id, event.order());
             let event = event.into_signed();
             self.arrived += 1;
+            let files = event.files().into_iter();
             let row = Row {
+                files: files
+                    .map(|file| (NEXT_USE.fetch_add(1, Ordering::Relaxed), file.id))
+                    .collect(),
                 arrived: self.arrived,
                 received_at,
                 own,
@@ -257,6 +272,8 @@ impl MemoryStore {
                 topics: topics.collect(),
                 muted: state.muted.clone(),
                 profiles: state.profiles.clone(),
+                files: state.files.clone(),
+                forgotten: state.forgotten.clone(),
                 ..State::default()
             }),
             ..Self::new(clock)

@@ -21,6 +21,33 @@ pub struct BackupView {
     /// The keys of this person that the file lacks.
     #[serde(default)]
     pub missing_keys: Vec<MissingKeyView>,
+    /// The files that it holds and lacks; absent if the profile has no file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub files: Option<BackupFilesView>,
+}
+
+/// The files of a profile, as a backup treats them. A file counts once, whichever topics have it.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct BackupFilesView {
+    /// The own and kept files in the backup.
+    pub included: FileTotal,
+    /// The other files that were on the device. No backup holds them.
+    pub left_out: FileTotal,
+    /// The own and kept files that the backup lacks, because they were not on the device, or damaged.
+    pub missing: FileTotal,
+}
+
+/// A number of files, and their size.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FileTotal {
+    /// How many.
+    pub count: usize,
+    /// The sum of their sizes.
+    #[cfg_attr(feature = "typescript", ts(type = "number"))]
+    pub bytes: u64,
 }
 
 /// A key that is not on the device that made a backup.
@@ -96,6 +123,10 @@ pub struct OpenedBackupView {
     pub posts: u64,
     /// The earlier devices that can read private topics.
     pub devices: Vec<EarlierDeviceView>,
+    /// The files that it holds and lacks; absent if the profile has no file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub files: Option<BackupFilesView>,
 }
 
 /// A profile that came out of a backup.
@@ -114,4 +145,8 @@ pub struct RestoredView {
     pub closed: Vec<TopicName>,
     /// The devices that are shut out as soon as a member hears of it.
     pub lost: Vec<PeerId>,
+    /// The files that came back, and those that did not; absent if the profile has no file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub files: Option<BackupFilesView>,
 }

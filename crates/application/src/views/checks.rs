@@ -29,6 +29,8 @@ pub enum CheckName {
     Node,
     /// The database.
     Database,
+    /// The room for files, if there are any or no room is left.
+    Files,
     /// Where the keys are.
     Keyring,
     /// The clock.

@@ -6,7 +6,7 @@ use data_encoding::BASE64;
 use kukuri_domain::{EntryKey, EntryValue, EventId, Hlc, UnixMs, entry::EntryRank};
 use serde::{Deserialize, Serialize};
 
-use super::{AuthorView, json};
+use super::{AuthorView, FileView, json};
 use crate::ports::{PostState, StoredEntry};
 
 /// What became of a write.
@@ -36,6 +36,10 @@ pub struct EntryView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub value_base64: Option<String>,
+    /// The file that it holds; the value is then its URL.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub file: Option<Box<FileView>>,
     /// Names this write: the event's id.
     pub revision: EventId,
     /// By whom.
@@ -89,6 +93,7 @@ impl EntryView {
         Some(Self {
             value,
             value_base64,
+            file: FileView::all_of(&stored.event).pop().map(Box::new),
             revision: id,
             author: AuthorView {
                 pubkey: author,

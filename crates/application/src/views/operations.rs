@@ -66,7 +66,7 @@ pub enum Step {
     Writing,
     /// Reading the backup back.
     Checking,
-    /// Extracting the database from a backup.
+    /// Extracting the database and the files from a backup.
     Restoring,
     /// Adding a device to the private topics. This step cannot be cancelled.
     Adding,

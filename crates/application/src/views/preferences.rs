@@ -82,4 +82,6 @@ pub enum Changed {
     Names,
     /// Who is online or typing.
     Presence,
+    /// The photo of a person or a topic.
+    Photos,
 }

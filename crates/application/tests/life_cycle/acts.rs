@@ -1,7 +1,7 @@
 //! What people, thieves and the world can do, and its text form.
 //!
-//! A run is a script with one act on each line. Tickets and backups have numbers, so a script stays valid
-//! when the shrinker deletes lines. An act whose device, ticket or backup does not exist is skipped.
+//! A run is a script with one act on each line. Tickets, backups and files have numbers, so a script stays
+//! valid when the shrinker deletes lines. An act that names something that does not exist is skipped.
 
 use std::{fmt, str::SplitWhitespace};
 
@@ -109,6 +109,12 @@ pub enum Command {
     Accept(u32),
     /// `post TOPIC`
     Post(Topic),
+    /// `attach TOPIC FILE small|large`: posts a new file.
+    Attach(Topic, u32, Size),
+    /// `fetch FILE`
+    Fetch(u32),
+    /// `keep FILE`
+    Keep(u32),
     /// `talk PERSON`
     Talk(Person),
     /// `leave-talk PERSON`
@@ -135,6 +141,13 @@ pub enum Command {
     RemoveDevice(Device),
 }
 
+/// Whether members fetch a file without being asked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Size {
+    Small,
+    Large,
+}
+
 /// What a story asserts beyond the invariants.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Expectation {
@@ -142,6 +155,8 @@ pub enum Expectation {
     Ok,
     /// `expect DEVICE reads TOPIC`, or `misses`: it has the latest post of the topic, or lacks it.
     Reads(Device, Topic, bool),
+    /// `expect DEVICE has FILE`, or `lacks`: whether the whole file is on its disk.
+    Has(Device, u32, bool),
     /// `expect DEVICE in TOPIC`, or `out`: what it says of itself.
     IsIn(Device, Topic, bool),
     /// `expect DEVICE lists PERSON TOPIC`, or `omits`: whether that person has a device in its list.
@@ -247,6 +262,16 @@ impl<'a> Words<'a> {
             },
             "accept" => Command::Accept(self.number()?),
             "post" => Command::Post(self.topic()?),
+            "attach" => {
+                let (topic, file) = (self.topic()?, self.number()?);
+                match self.next()? {
+                    "small" => Command::Attach(topic, file, Size::Small),
+                    "large" => Command::Attach(topic, file, Size::Large),
+                    _ => return None,
+                }
+            }
+            "fetch" => Command::Fetch(self.number()?),
+            "keep" => Command::Keep(self.number()?),
             "talk" => Command::Talk(self.person()?),
             "leave-talk" => Command::LeaveTalk(self.person()?),
             "admin" => Command::Admin(self.topic()?, self.person()?),
@@ -279,6 +304,7 @@ impl<'a> Words<'a> {
         let verb = self.next()?;
         Some(match verb {
             "reads" | "misses" => Expectation::Reads(device, self.topic()?, verb == "reads"),
+            "has" | "lacks" => Expectation::Has(device, self.number()?, verb == "has"),
             "in" | "out" => Expectation::IsIn(device, self.topic()?, verb == "in"),
             "lists" | "omits" => {
                 Expectation::Lists(device, self.person()?, self.topic()?, verb == "lists")

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_application::{
-    ports::{EventLog as _, GroupSecretName, TopicBook as _},
+    ports::{EventLog as _, FileIndex as _, GroupSecretName, TopicBook as _},
     testing::profile::FakeProfile,
 };
 use kukuri_domain::{
-    AuthorId, EventId, TopicId,
+    AuthorId, EventId, FileId, TopicId,
     event::is_post,
     roster::{Act, Log, MemberKey, State, Statement},
     topic::Visibility,
@@ -28,6 +28,8 @@ pub struct Disk {
     /// Nobody in a run writes a post to a public topic on purpose.
     pub public_posts: usize,
     pub joined: BTreeSet<TopicId>,
+    /// Those that are whole, by their records.
+    pub own_and_kept_files: BTreeSet<FileId>,
 }
 
 impl Disk {
@@ -64,6 +66,11 @@ impl Disk {
             disk.joined.insert(topic.id);
             if topic.visibility == Visibility::Public {
                 disk.public_posts += posts_of(topic.id).await.len();
+            }
+        }
+        for record in store.all_file_records(None).await.expect("read") {
+            if record.is_whole() && (record.is_own || record.is_kept) {
+                disk.own_and_kept_files.insert(record.key.file);
             }
         }
         disk

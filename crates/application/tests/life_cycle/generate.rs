@@ -13,11 +13,12 @@ const DEVICES_MAX: usize = 3;
 type Choice = fn(&mut Generator, &Model) -> Option<String>;
 
 /// Each kind of act with its weight.
-const CHOICES: [(u32, Choice); 14] = [
+const CHOICES: [(u32, Choice); 15] = [
     (4, Generator::create),
     (14, Generator::invite),
     (5, Generator::accept),
-    (3, Generator::post),
+    (4, Generator::post),
+    (3, Generator::fetch),
     (4, Generator::talk),
     (9, Generator::administer),
     (5, Generator::leave),
@@ -32,8 +33,9 @@ const CHOICES: [(u32, Choice); 14] = [
 
 pub struct Generator {
     rng: StdRng,
-    /// The last number of a ticket or a backup.
+    /// The last number of a ticket, a backup or a file.
     number: u32,
+    files: Vec<(u32, Topic)>,
     /// A ticket that somebody is likely to accept next.
     fresh_ticket: Option<u32>,
     since_settle: usize,
@@ -46,6 +48,7 @@ impl Generator {
         Self {
             rng: StdRng::seed_from_u64(seed),
             number: 0,
+            files: Vec::new(),
             fresh_ticket: None,
             since_settle: 0,
             planned: Vec::new(),
@@ -133,7 +136,18 @@ impl Generator {
     fn post(&mut self, model: &Model) -> Option<String> {
         let topic = self.topic(model)?;
         let device = self.device(model, |one, _| model.has_come(one.person, topic))?;
-        Some(format!("{device} post {topic}"))
+        if self.chance(40) {
+            return Some(format!("{device} post {topic}"));
+        }
+        self.number += 1;
+        self.files.push((self.number, topic));
+        Some(format!("{device} attach {topic} {} small", self.number))
+    }
+
+    fn fetch(&mut self, model: &Model) -> Option<String> {
+        let (file, topic) = self.pick(self.files.clone())?;
+        let device = self.device(model, |one, _| model.has_come(one.person, topic))?;
+        Some(format!("{device} {} {file}", self.pick(["fetch", "keep"])?))
     }
 
     fn talk(&mut self, model: &Model) -> Option<String> {

@@ -1,6 +1,7 @@
 //! One run: each act goes to the machines and to the model, and then the invariants are checked.
 
 mod commands;
+mod files;
 mod invariants;
 mod recovery;
 mod talks;
@@ -85,7 +86,7 @@ enum Outcome {
     Done,
     Refused(Failure),
     Crashed,
-    /// Its device, ticket or backup does not exist.
+    /// Its device, ticket, backup or file does not exist.
     Skipped,
 }
 
@@ -113,6 +114,10 @@ pub struct Simulation {
     named: BTreeSet<(Device, TopicId)>,
     latest_posts: BTreeMap<Topic, EventId>,
     talks: BTreeMap<TopicId, talks::Talk>,
+    /// All files, also those that a settle posts.
+    files: Vec<files::PostedFile>,
+    /// The files that the script has named.
+    numbered_files: BTreeMap<u32, files::PostedFile>,
     /// Whether the last act succeeded.
     is_done: bool,
 }
@@ -136,6 +141,8 @@ impl Simulation {
             named: BTreeSet::new(),
             latest_posts: BTreeMap::new(),
             talks: BTreeMap::new(),
+            files: Vec::new(),
+            numbered_files: BTreeMap::new(),
             is_done: true,
         }
     }
@@ -276,6 +283,7 @@ impl Simulation {
         let disk = self.read_disk(device).await;
         let lacks: Vec<_> = self.backups[&id].keys.difference(&disk.keys).collect();
         ensure!(5, lacks.is_empty(), "backup {id} did not restore {lacks:?}");
+        self.check_files_stay(device, &self.backups[&id], &disk)?;
         Ok(Outcome::Done)
     }
 
@@ -298,6 +306,10 @@ impl Simulation {
                     expected,
                 )
             }
+            Expectation::Has(device, file, expected) => (
+                self.has_file(device, self.numbered_files[&file].id),
+                expected,
+            ),
             Expectation::IsIn(device, topic, expected) => {
                 let standing = self.standing(device, self.ids[topic]).await;
                 (standing == Some(Standing::In), expected)

@@ -56,6 +56,12 @@ stories! {
     KeepTelling: a_member_leaves_while_nobody_is_online,
     MeetingPlaces: the_ticket_names_no_running_member,
     SaveEpochs: plain_members_rotate_for_a_year,
+    GiveFilesToMembersOnly: a_removed_member_asks_for_a_file,
+}
+
+#[test]
+fn files_outlive_their_devices() {
+    play(include_str!("stories/files_outlive_their_devices.txt"));
 }
 
 /// Shrunk runs that once failed.

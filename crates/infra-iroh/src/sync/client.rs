@@ -11,18 +11,17 @@ use kukuri_application::{
     reasons::Reason,
 };
 use kukuri_domain::{
-    EventId, PeerId, SignedEvent, TopicKeys, UnixMs,
+    EventId, SignedEvent, TopicKeys, UnixMs,
     limits::{SYNC_ANSWER_BYTES_MAX, SYNC_FRAME_BYTES_MAX},
-    presence::{Side, hello_proof},
-    wire::{Hello, RefuseReason, SyncFrame, WireEvent},
+    wire::{RefuseReason, SyncFrame, WireEvent},
 };
-use rand::Rng as _;
 use tokio::time::timeout;
 
-use super::{EXCHANGE_TIMEOUT, NO_NONCE, PeerClocks, write};
+use super::{EXCHANGE_TIMEOUT, PeerClocks, write};
 use crate::{
     address::peer_id,
     exchange::{Exchange, ExchangeError},
+    handshake::Handshake,
     kept::KeptConnections,
     meters::SyncMeter,
 };
@@ -30,7 +29,7 @@ use crate::{
 /// The asking side. Cheap to clone.
 #[derive(Debug, Clone)]
 pub(crate) struct SyncClient {
-    agent: String,
+    handshake: Handshake,
     clocks: PeerClocks,
     kept: KeptConnections,
     meter: Arc<SyncMeter>,
@@ -44,13 +43,13 @@ enum Outcome {
 
 impl SyncClient {
     pub(crate) fn new(
-        agent: String,
+        handshake: Handshake,
         clocks: PeerClocks,
         kept: KeptConnections,
         meter: Arc<SyncMeter>,
     ) -> Self {
         Self {
-            agent,
+            handshake,
             clocks,
             kept,
             meter,
@@ -101,17 +100,13 @@ impl SyncClient {
     ) -> Result<Outcome, ExchangeError> {
         let mut stream = Exchange::open(&connection).await?;
         stream.count_in(self.meter.bytes.clone());
-        let (local, peer) = (self.kept.local(), peer_id(connection.remote_id()));
-        let greeting = Greeting {
-            keys,
-            local,
-            peer,
-            nonce: rand::rng().random(),
-        };
-        let hello = SyncFrame::Hello(greeting.hello(self.agent.clone(), now));
-        write(&mut stream, &hello).await?;
+        let peer = peer_id(connection.remote_id());
+        let hello = self.handshake.hello(keys, peer, now);
+        write(&mut stream, &SyncFrame::Hello(hello.clone())).await?;
         match SyncFrame::decode(&read(&mut stream).await?)? {
-            SyncFrame::Welcome(welcome) if greeting.is_proved_by(&welcome) => {
+            SyncFrame::Welcome(welcome)
+                if self.handshake.is_proved(keys, peer, &hello, &welcome) =>
+            {
                 self.clocks.note(peer, welcome.clock, now);
             }
             SyncFrame::Welcome(_) => {
@@ -152,33 +147,6 @@ impl SyncClient {
 async fn read(stream: &mut Exchange) -> Result<Vec<u8>, ExchangeError> {
     let frame = stream.read_within(SYNC_FRAME_BYTES_MAX, EXCHANGE_TIMEOUT);
     frame.await
-}
-
-/// The opener's side of a greeting.
-struct Greeting<'a> {
-    keys: &'a TopicKeys,
-    local: PeerId,
-    peer: PeerId,
-    nonce: kukuri_domain::presence::Nonce,
-}
-
-impl Greeting<'_> {
-    fn hello(&self, agent: String, clock: UnixMs) -> Hello {
-        let (opener, accepter) = ((&self.local, &self.nonce), (&self.peer, &NO_NONCE));
-        let proof = hello_proof(&self.keys.handshake_key, Side::Opener, opener, accepter);
-        Hello {
-            agent,
-            clock,
-            nonce: self.nonce,
-            proof,
-        }
-    }
-
-    fn is_proved_by(&self, welcome: &kukuri_domain::wire::Welcome) -> bool {
-        let (opener, accepter) = ((&self.local, &self.nonce), (&self.peer, &welcome.nonce));
-        let key = &self.keys.handshake_key;
-        hello_proof(key, Side::Accepter, opener, accepter) == welcome.proof
-    }
 }
 
 fn request_frame(request: &SyncRequest) -> SyncFrame {

@@ -13,19 +13,18 @@ use kukuri_application::ports::{Clock, NetworkEvent, SyncAnswer, SyncCall, SyncR
 use kukuri_domain::{
     PeerId,
     limits::{SYNC_ANSWER_BYTES_MAX, SYNC_FRAME_BYTES_MAX},
-    presence::{Side, hello_proof},
-    wire::{Hello, RefuseReason, SyncFrame, Welcome},
+    wire::{RefuseReason, SyncFrame},
 };
-use rand::Rng as _;
 use tokio::sync::oneshot;
 
-use super::{EXCHANGE_TIMEOUT, NO_NONCE, PeerClocks, write};
+use super::{EXCHANGE_TIMEOUT, PeerClocks, write};
 use crate::{
     exchange::{Exchange, ExchangeError},
+    handshake::Handshake,
     meters::SyncMeter,
     serving::{Service, serve_connection},
     shares::{SET_COST, Shares},
-    topics::{Topic, Topics},
+    topics::Topics,
 };
 
 /// The answering side. Cheap to clone.
@@ -33,8 +32,7 @@ use crate::{
 pub(crate) struct SyncServer(Arc<Inner>);
 
 struct Inner {
-    local: PeerId,
-    agent: String,
+    handshake: Handshake,
     clock: Arc<dyn Clock>,
     clocks: PeerClocks,
     topics: Topics,
@@ -45,23 +43,21 @@ struct Inner {
 impl std::fmt::Debug for Inner {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("SyncServer")
-            .field("local", &self.local)
+            .field("handshake", &self.handshake)
             .finish_non_exhaustive()
     }
 }
 
 impl SyncServer {
     pub(crate) fn new(
-        local: PeerId,
-        agent: String,
+        handshake: Handshake,
         clock: Arc<dyn Clock>,
         clocks: PeerClocks,
         topics: Topics,
         meter: Arc<SyncMeter>,
     ) -> Self {
         Self(Arc::new(Inner {
-            local,
-            agent,
+            handshake,
             clock,
             clocks,
             topics,
@@ -97,12 +93,12 @@ impl Service for Inner {
             return Err(ExchangeError::Broken("it did not say hello"));
         };
         let now = self.clock.now().unix;
-        let Some(topic) = self.topic_of(peer, &hello) else {
+        let Some(topic) = self.handshake.topic_of(&self.topics, peer, &hello) else {
             let refused = SyncFrame::Refuse(RefuseReason::UnknownTopic);
             return write(stream, &refused).await;
         };
         let clock_skew_ms = self.clocks.note(peer, hello.clock, now);
-        let welcome = SyncFrame::Welcome(self.welcome(peer, &hello, &topic, now));
+        let welcome = SyncFrame::Welcome(self.handshake.welcome(&topic.keys, peer, &hello, now));
         write(stream, &welcome).await?;
         let request = match read(stream).await? {
             SyncFrame::Get(ids) => SyncRequest::Get(ids),
@@ -140,35 +136,6 @@ impl Service for Inner {
                 let refused = SyncFrame::Refuse(RefuseReason::Unavailable);
                 write(stream, &refused).await
             }
-        }
-    }
-}
-
-impl Inner {
-    /// The topic whose handshake key the peer has proved.
-    fn topic_of(&self, peer: PeerId, hello: &Hello) -> Option<Arc<Topic>> {
-        self.topics.find(|keys| {
-            let opener = (&peer, &hello.nonce);
-            let accepter = (&self.local, &NO_NONCE);
-            hello_proof(&keys.handshake_key, Side::Opener, opener, accepter) == hello.proof
-        })
-    }
-
-    fn welcome(
-        &self,
-        peer: PeerId,
-        hello: &Hello,
-        topic: &Topic,
-        clock: kukuri_domain::UnixMs,
-    ) -> Welcome {
-        let nonce = rand::rng().random();
-        let (opener, accepter) = ((&peer, &hello.nonce), (&self.local, &nonce));
-        let proof = hello_proof(&topic.keys.handshake_key, Side::Accepter, opener, accepter);
-        Welcome {
-            agent: self.agent.clone(),
-            clock,
-            nonce,
-            proof,
         }
     }
 }

@@ -58,7 +58,11 @@ pub fn fresh_secret() -> [u8; 32] {
 }
 
 pub async fn start(config: NetworkConfig) -> Network {
-    let started = Network::start(&fresh_secret(), config, Vec::new(), Arc::new(MachineClock)).await;
+    start_as(fresh_secret(), config).await
+}
+
+pub async fn start_as(secret: [u8; 32], config: NetworkConfig) -> Network {
+    let started = Network::start(&secret, config, Vec::new(), Arc::new(MachineClock)).await;
     started.expect("loopback is there")
 }
 

@@ -39,10 +39,12 @@ enum NameForm {
     Member([u8; 32]),
 }
 
-/// The secrets as they are sealed, with the key of the database.
+/// The secrets as they are sealed, with the key of the data. The length of the files follows them, if
+/// there are any.
 pub(super) fn encode(
     contents: &BackupContents,
     data_key: &Zeroizing<[u8; 32]>,
+    files_bytes: Option<u64>,
 ) -> Zeroizing<Vec<u8>> {
     let form = Form {
         made_at_ms: contents.made_at.0,
@@ -55,19 +57,29 @@ pub(super) fn encode(
     let secrets: usize = form.groups.iter().map(|group| group.secrets.len()).sum();
     let room = 256 + 64 * form.groups.len() + 72 * secrets;
     let plain = postcard::to_extend(&form, Vec::with_capacity(room));
-    Zeroizing::new(plain.expect("numbers and bytes are what postcard encodes, and a Vec grows"))
+    let mut plain = plain.expect("numbers and bytes are what postcard encodes, and a Vec grows");
+    plain.extend(files_bytes.into_iter().flat_map(u64::to_be_bytes));
+    Zeroizing::new(plain)
 }
 
-pub(super) fn decode(plain: &[u8]) -> Option<(BackupContents, Zeroizing<[u8; 32]>)> {
+/// The secrets, the key of the data, and the length of the files.
+pub(super) fn decode(
+    plain: &[u8],
+    has_files: bool,
+) -> Option<(BackupContents, Zeroizing<[u8; 32]>, u64)> {
     // There is nothing to say about why: the sealing was right, and the content is not.
-    let form: Form = postcard::from_bytes(plain).ok()?;
+    let (form, rest) = postcard::take_from_bytes::<Form>(plain).ok()?;
+    let files_bytes = match has_files {
+        true => u64::from_be_bytes(rest.try_into().ok()?),
+        false => 0,
+    };
     let contents = BackupContents {
         made_at: UnixMs(form.made_at_ms),
         device: DeviceId(form.device),
         identity: SecretBytes::new(form.identity),
         groups: form.groups.iter().map(GroupForm::group).collect(),
     };
-    Some((contents, form.data_key.into()))
+    Some((contents, form.data_key.into(), files_bytes))
 }
 
 impl GroupForm {

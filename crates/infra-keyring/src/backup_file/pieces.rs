@@ -1,8 +1,9 @@
-//! The database as it lies in a backup: pieces, each sealed by itself.
+//! The database and the files as they lie in a backup: pieces, each sealed by itself.
 //!
 //! Owns the nonces. They are those of the STREAM construction with a counter of 32 bits
-//! (<https://eprint.iacr.org/2015/189>): 19 zeros, since each key seals one database, then the number of
-//! the piece and whether it is the last. So no piece can be left out, moved or taken for the last one.
+//! (<https://eprint.iacr.org/2015/189>): the section and 18 zeros, since each key seals one backup, then
+//! the number of the piece and whether it is the last. So no piece can be left out, moved or taken for
+//! the last one.
 
 use std::io::{self, Read, Write};
 
@@ -12,37 +13,46 @@ use zeroize::Zeroizing;
 use super::{BackupError, Rest, Step};
 use crate::kdf::{NONCE_BYTES, TAG_BYTES};
 
-/// Bytes of the database in a piece.
+/// Bytes of a section in a piece.
 const PIECE_BYTES: usize = 64 * 1024;
 
 const SEALED_PIECE_BYTES: u64 = (PIECE_BYTES + TAG_BYTES) as u64;
 
-/// Seals or opens one database.
+/// A stream of a backup, with the first byte of its nonces.
+#[derive(Clone, Copy)]
+pub(super) enum Section {
+    Database = 0,
+    Files = 1,
+}
+
+/// Seals or opens one section.
 pub(super) struct Pieces {
     cipher: XChaCha20Poly1305,
+    section: Section,
     bytes: u64,
     number: u32,
 }
 
-/// How long a database is with its tags.
+/// How long a section is with its tags.
 pub(super) fn sealed_bytes(bytes: u64) -> u64 {
-    bytes + bytes.div_ceil(PIECE_BYTES as u64) * TAG_BYTES as u64
+    bytes.saturating_add(bytes.div_ceil(PIECE_BYTES as u64) * TAG_BYTES as u64)
 }
 
 impl Pieces {
-    pub(super) fn new(key: &Zeroizing<[u8; 32]>, bytes: u64) -> Self {
+    pub(super) fn new(key: &Zeroizing<[u8; 32]>, section: Section, bytes: u64) -> Self {
         Self {
             cipher: XChaCha20Poly1305::new(key.as_ref().into()),
+            section,
             bytes,
             number: 0,
         }
     }
 
     /// For a database that has this length with its tags; `None` if none has.
-    pub(super) fn of_sealed(key: &Zeroizing<[u8; 32]>, sealed: u64) -> Option<Self> {
+    pub(super) fn of_sealed_database(key: &Zeroizing<[u8; 32]>, sealed: u64) -> Option<Self> {
         let tags = sealed.div_ceil(SEALED_PIECE_BYTES) * TAG_BYTES as u64;
         let bytes = sealed.checked_sub(tags).filter(|bytes| *bytes > 0)?;
-        (sealed_bytes(bytes) == sealed).then(|| Self::new(key, bytes))
+        (sealed_bytes(bytes) == sealed).then(|| Self::new(key, Section::Database, bytes))
     }
 
     pub(super) fn bytes(&self) -> u64 {
@@ -105,6 +115,7 @@ impl Pieces {
     /// The nonce of the next piece.
     fn nonce(&mut self, is_last: bool) -> io::Result<[u8; NONCE_BYTES]> {
         let mut nonce = [0; NONCE_BYTES];
+        nonce[0] = self.section as u8;
         nonce[NONCE_BYTES - 5..NONCE_BYTES - 1].copy_from_slice(&self.number.to_be_bytes());
         nonce[NONCE_BYTES - 1] = u8::from(is_last);
         // After 256 TiB.

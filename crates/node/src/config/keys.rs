@@ -171,6 +171,42 @@ pub const KEYS: &[Key] = &[
         "about how many bytes each topic may take; beyond it kukuri removes the oldest events; 0 for no ceiling",
     ),
     key(
+        "storage.files_bytes_max",
+        Kind::Number,
+        "5368709120",
+        "how many bytes files and previews may take in all topics together; beyond it kukuri removes those of others that you looked at longest ago; 0 for no ceiling",
+    ),
+    key(
+        "storage.disk_free_min",
+        Kind::Number,
+        "1073741824",
+        "free bytes on the disk below which kukuri fetches no files",
+    ),
+    key(
+        "files.fetch",
+        Kind::Text,
+        "\"auto\"",
+        "which files kukuri fetches without being asked: `auto` (small ones), `all` or `asked` (none)",
+    ),
+    key(
+        "files.metered",
+        Kind::Text,
+        "\"auto\"",
+        "whether traffic costs money: `auto` (as the system says), `yes` or `no`",
+    ),
+    key(
+        "files.carry",
+        Kind::Switch,
+        "true",
+        "keep small files for their authors, so that they stay available while the author is offline",
+    ),
+    key(
+        "files.upload_max",
+        Kind::Number,
+        "0",
+        "bytes of files sent per second, at most; 0 for no limit",
+    ),
+    key(
         "keyring.store",
         Kind::Text,
         "\"os\"",

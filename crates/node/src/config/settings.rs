@@ -4,7 +4,10 @@ use std::{collections::BTreeMap, fmt::Display, net::SocketAddr, path::PathBuf, s
 
 use ::config::{Value, ValueKind};
 use kukuri_application::{
-    catalogue::problems::FileRemedy, membership::ROTATE_DAYS, ports::KeyStore,
+    catalogue::problems::FileRemedy,
+    files::{Fetch, FileSettings},
+    membership::ROTATE_DAYS,
+    ports::KeyStore,
 };
 use kukuri_domain::{TopicName, peer::PeerSpec};
 use serde::{Deserialize, Serialize};
@@ -24,6 +27,8 @@ pub struct Settings {
     pub topics: TopicSettings,
     /// `storage.*`
     pub storage: StorageSettings,
+    /// `files.*`, `storage.files_bytes_max` and `storage.disk_free_min`
+    pub files: FileSettings,
     /// `keyring.*`
     pub keyring: KeyringSettings,
     /// `metrics.*`
@@ -207,11 +212,17 @@ impl Default for StorageSettings {
     }
 }
 
-/// The greatest ceiling, a pebibyte: what is meant beyond it is none.
-const TOPIC_BYTES_MOST: u64 = 1 << 50;
+/// The greatest number of bytes in any key, a pebibyte: what is meant beyond it is no limit.
+const BYTES_MOST: u64 = 1 << 50;
 
 /// The least ceiling: some thousand posts, which is what a screen and its first pages need.
 const TOPIC_BYTES_LEAST: u64 = 1 << 20;
+
+/// The least ceiling of files: a few pictures.
+const FILES_BYTES_LEAST: u64 = 1 << 20;
+
+/// The least upload rate. A peer gives up on a piece that takes more than 8 s.
+const UPLOAD_LEAST: u64 = 64 << 10;
 
 /// Where the keys are kept.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -299,6 +310,7 @@ impl Settings {
             },
             topics: read_topics(&mut r)?,
             storage: read_storage(&mut r)?,
+            files: read_files(&mut r)?,
             keyring: KeyringSettings {
                 store: r.chosen_store()?,
                 passphrase_file: r.path("keyring.passphrase_file")?,
@@ -439,40 +451,36 @@ fn read_topics(r: &mut Reader) -> Result<TopicSettings, ConfigError> {
     Ok(settings)
 }
 
-/// Zero is a wish, too: no ceiling.
 fn read_storage(r: &mut Reader) -> Result<StorageSettings, ConfigError> {
-    const KEY: &str = "storage.topic_bytes_max";
-    let is_zero = |value: &Value| match &value.kind {
-        ValueKind::I64(number) => *number == 0,
-        ValueKind::U64(number) => *number == 0,
-        ValueKind::String(text) => text.trim() == "0",
-        _ => false,
-    };
-    if r.values.get(KEY).is_some_and(is_zero) {
-        r.take(KEY);
-        return Ok(StorageSettings {
-            topic_bytes_max: None,
-        });
-    }
-    let read = r.number(
-        KEY,
-        TOPIC_BYTES_DEFAULT,
-        TOPIC_BYTES_LEAST..=TOPIC_BYTES_MOST,
-    );
-    let ceiling = read.map_err(|error| match error {
-        ConfigError::Value {
-            key,
-            origin,
-            problem,
-        } => ConfigError::Value {
-            key,
-            origin,
-            problem: format!("{problem} (or 0 for no ceiling)"),
-        },
-        other => other,
-    })?;
+    let default = StorageSettings::default().topic_bytes_max;
     Ok(StorageSettings {
-        topic_bytes_max: Some(ceiling),
+        topic_bytes_max: r.ceiling("storage.topic_bytes_max", default, TOPIC_BYTES_LEAST)?,
+    })
+}
+
+fn read_files(r: &mut Reader) -> Result<FileSettings, ConfigError> {
+    let default = FileSettings::default();
+    let fetch = [
+        ("auto", Fetch::Auto),
+        ("all", Fetch::All),
+        ("asked", Fetch::Asked),
+    ];
+    let metered = [("auto", None), ("yes", Some(true)), ("no", Some(false))];
+    Ok(FileSettings {
+        fetch: r.word_or("files.fetch", default.fetch, &fetch)?,
+        is_metered: r.word_or("files.metered", default.is_metered, &metered)?,
+        carry: r.switch("files.carry", default.carry)?,
+        upload_max: r.ceiling("files.upload_max", default.upload_max, UPLOAD_LEAST)?,
+        bytes_max: r.ceiling(
+            "storage.files_bytes_max",
+            default.bytes_max,
+            FILES_BYTES_LEAST,
+        )?,
+        disk_free_min: r.number(
+            "storage.disk_free_min",
+            default.disk_free_min,
+            0..=BYTES_MOST,
+        )?,
     })
 }
 
@@ -560,8 +568,17 @@ impl Reader {
         key: &'static str,
         words: &[(&str, T)],
     ) -> Result<T, ConfigError> {
+        self.word_or(key, T::default(), words)
+    }
+
+    fn word_or<T: Copy>(
+        &mut self,
+        key: &'static str,
+        default: T,
+        words: &[(&str, T)],
+    ) -> Result<T, ConfigError> {
         let Some(value) = self.take(key) else {
-            return Ok(T::default());
+            return Ok(default);
         };
         let found = match &value.kind {
             ValueKind::String(text) => words.iter().find(|(word, _)| word == text),
@@ -638,6 +655,38 @@ impl Reader {
                     ),
                 )
             })
+    }
+
+    /// A number of bytes from `least` on, or zero for no ceiling.
+    fn ceiling(
+        &mut self,
+        key: &'static str,
+        default: Option<u64>,
+        least: u64,
+    ) -> Result<Option<u64>, ConfigError> {
+        let is_zero = match self.values.get(key).map(|value| &value.kind) {
+            None => return Ok(default),
+            Some(ValueKind::I64(number)) => *number == 0,
+            Some(ValueKind::U64(number)) => *number == 0,
+            Some(ValueKind::String(text)) => text.trim() == "0",
+            Some(_) => false,
+        };
+        if is_zero {
+            self.take(key);
+            return Ok(None);
+        }
+        match self.number(key, least, least..=BYTES_MOST) {
+            Err(ConfigError::Value {
+                key,
+                origin,
+                problem,
+            }) => Err(ConfigError::Value {
+                key,
+                origin,
+                problem: format!("{problem} (or 0 for no ceiling)"),
+            }),
+            read => read.map(Some),
+        }
     }
 
     fn list<T>(&mut self, key: &'static str, form: &str) -> Result<Vec<T>, ConfigError>

@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use kukuri_application::files::{Fetch, FileSettings};
+
 use super::*;
 
 /// Loads from a file of this content (none when empty), variables and flags.
@@ -61,6 +63,31 @@ fn a_ceiling_is_none_or_large_enough_to_be_of_use() {
                 && error.contains("(or 0 for no ceiling)"),
             "{error}"
         );
+    }
+}
+
+#[test]
+fn the_keys_of_files_have_their_words_and_limits() {
+    let file = "[files]\nfetch = 'asked'\nmetered = 'no'\ncarry = false\nupload_max = 65536\n\
+                [storage]\nfiles_bytes_max = 0\ndisk_free_min = 0\n";
+    let expected = FileSettings {
+        fetch: Fetch::Asked,
+        is_metered: Some(false),
+        carry: false,
+        upload_max: Some(65_536),
+        bytes_max: None,
+        disk_free_min: 0,
+    };
+    assert_eq!(load_from(file, &[], &[]).expect("valid").files, expected);
+    for (flag, part) in [
+        ("files.fetch=never", "auto or all or asked"),
+        ("files.metered=true", "auto or yes or no"),
+        ("files.upload_max=100", "from 65536"),
+        ("storage.files_bytes_max=5GB", "or 0 for no ceiling"),
+        ("storage.disk_free_min=-1", "from 0"),
+    ] {
+        let message = refused("", &[], &[flag]);
+        assert!(message.contains(part), "{message}");
     }
 }
 

@@ -33,6 +33,9 @@ pub(crate) enum ConnectionRequest {
         /// Whether the client knows events of long operations. Released clients fail on them.
         #[serde(default)]
         operations: bool,
+        /// Whether it knows events of files. Released clients fail on them too.
+        #[serde(default)]
+        files: bool,
     },
     Unsubscribe {
         subscription: u64,
@@ -212,6 +215,7 @@ mod tests {
             topic: "lobby".parse().expect("a name"),
             text: "a\nb".to_owned(),
             reply_to: None,
+            files: Vec::new(),
         };
         let line = request_line(Some(7), &post);
         assert!(!line.contains('\n'), "one message is one line");

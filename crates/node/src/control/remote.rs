@@ -161,6 +161,7 @@ impl RemoteNode for Remote {
         let request = ConnectionRequest::Subscribe {
             topic,
             operations: true,
+            files: true,
         };
         let answer = self.shared.ask(&request, Some(subscriber)).await?;
         let Subscribed { subscription } = parse_answer(answer)?;

@@ -246,8 +246,12 @@ impl Connection {
         } else {
             match parse_request(&method, params)? {
                 ConnectionRequest::Hello(hello) => Ok(json!(self.greet(&hello))),
-                ConnectionRequest::Subscribe { topic, operations } => {
-                    let subscribed = self.subscribe(topic, operations).await;
+                ConnectionRequest::Subscribe {
+                    topic,
+                    operations,
+                    files,
+                } => {
+                    let subscribed = self.subscribe(topic, Known { operations, files }).await;
                     subscribed.map(|named| json!(named))
                 }
                 ConnectionRequest::Unsubscribe { subscription } => {
@@ -272,7 +276,7 @@ impl Connection {
     async fn subscribe(
         &mut self,
         topic: Option<TopicRef>,
-        has_operations: bool,
+        known: Known,
     ) -> Result<Subscribed, Failure> {
         while self.subscriptions.try_join_next().is_some() {}
         if self.subscriptions.len() >= SUBSCRIPTIONS_MAX {
@@ -289,12 +293,9 @@ impl Connection {
                 Feed::One(topic, events)
             }
         };
-        let task = self.subscriptions.spawn(forward(
-            feed,
-            has_operations,
-            subscription,
-            self.lines.clone(),
-        ));
+        let task = self
+            .subscriptions
+            .spawn(forward(feed, known, subscription, self.lines.clone()));
         self.named.push((subscription, task));
         Ok(Subscribed { subscription })
     }
@@ -306,6 +307,23 @@ impl Connection {
         let (_, task) = self.named.swap_remove(index);
         task.abort();
         true
+    }
+}
+
+/// Which of the later kinds of events a client knows.
+#[derive(Clone, Copy)]
+struct Known {
+    operations: bool,
+    files: bool,
+}
+
+impl Known {
+    fn has(self, event: &TopicEvent) -> bool {
+        match event {
+            TopicEvent::Operation { .. } => self.operations,
+            TopicEvent::File { .. } => self.files,
+            _ => true,
+        }
     }
 }
 
@@ -329,14 +347,9 @@ impl Feed {
 
 /// Hands events to the client at its own pace: while it does not read, the feed overflows and
 /// tells it to read again.
-async fn forward(
-    mut feed: Feed,
-    has_operations: bool,
-    subscription: u64,
-    lines: mpsc::Sender<String>,
-) {
+async fn forward(mut feed: Feed, known: Known, subscription: u64, lines: mpsc::Sender<String>) {
     while let Some(event) = feed.next().await {
-        if !has_operations && matches!(event.event, TopicEvent::Operation { .. }) {
+        if !known.has(&event.event) {
             continue;
         }
         let notice = notice(&NoticeParams {

@@ -179,6 +179,7 @@ mod tests {
                 file_bytes: 7,
                 made_at: kukuri_domain::UnixMs(made_at),
                 missing_keys: Vec::new(),
+                files: None,
             };
             home.note_backup(&made).expect("noted");
             assert_eq!(home.last_backup(), Some(made));

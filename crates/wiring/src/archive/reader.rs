@@ -88,14 +88,16 @@ impl ArchiveReader for Reader {
     fn extract(
         self: Box<Self>,
         mut database: &mut dyn Write,
+        mut files: &mut dyn Write,
         progress: &Progress,
     ) -> Result<BackupContents, Failure> {
         let BackupInput { name, sealed } = self.input;
         let failed = |error: BackupError| not_opened(&name, &error);
         let open = sealed.unlock(&self.source).map_err(failed)?;
-        let (contents, total) = (open.contents.clone(), open.database_bytes());
+        let (contents, total) = (open.contents.clone(), open.data_bytes());
         let report = &mut |done| progress.report(Step::Restoring, done, total);
-        open.copy_database(&mut database, report).map_err(failed)?;
+        let copied = open.copy_data(&mut database, &mut files, report);
+        copied.map_err(failed)?;
         Ok(contents)
     }
 }

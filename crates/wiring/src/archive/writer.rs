@@ -4,7 +4,7 @@
 
 use std::{
     fs::File,
-    io::{self, BufReader, BufWriter, IsTerminal as _, Read, Seek as _, Write as _},
+    io::{self, BufReader, BufWriter, IsTerminal as _, Read, Seek as _, Write},
     path::PathBuf,
 };
 
@@ -101,7 +101,8 @@ impl ArchiveWriter for BackupOutput {
     fn write(
         &mut self,
         contents: &BackupContents,
-        (mut database, bytes): (&mut dyn Read, u64),
+        (mut database, database_bytes): (&mut dyn Read, u64),
+        (mut files, files_bytes): (&mut dyn Read, u64),
         progress: &Progress,
     ) -> Result<u64, Failure> {
         let (output, passphrase) = self.open.as_ref().expect("`begin` comes before `write`");
@@ -114,8 +115,9 @@ impl ArchiveWriter for BackupOutput {
             &mut out,
             (passphrase, KdfCost::PRODUCTION),
             contents,
-            (&mut database, bytes),
-            &mut |done| progress.report(Step::Writing, done, bytes),
+            (&mut database, database_bytes),
+            (&mut files, files_bytes),
+            &mut |done| progress.report(Step::Writing, done, database_bytes + files_bytes),
         );
         let written = written.and_then(|file_bytes| {
             out.flush()?;
@@ -129,7 +131,11 @@ impl ArchiveWriter for BackupOutput {
         })
     }
 
-    fn read_back(&mut self, progress: &Progress) -> Result<Option<BackupContents>, Failure> {
+    fn read_back(
+        &mut self,
+        mut files: &mut dyn Write,
+        progress: &Progress,
+    ) -> Result<Option<BackupContents>, Failure> {
         let Some((Output::File(staged), passphrase)) = &self.open else {
             return Ok(None);
         };
@@ -139,9 +145,9 @@ impl ArchiveWriter for BackupOutput {
             let bytes = file.metadata()?.len();
             let sealed = SealedBackup::read(BufReader::new(file), Some(bytes))?;
             let open = sealed.unlock(&PassphraseSource::Given(passphrase.clone()))?;
-            let (contents, total) = (open.contents.clone(), open.database_bytes());
+            let (contents, total) = (open.contents.clone(), open.data_bytes());
             let report = &mut |done| progress.report(Step::Checking, done, total);
-            open.copy_database(&mut io::sink(), report)?;
+            open.copy_data(&mut io::sink(), &mut files, report)?;
             Ok(Some(contents))
         };
         read().map_err(|error: BackupError| {

@@ -12,10 +12,12 @@ use async_trait::async_trait;
 use kukuri_application::{
     catalogue::problems::FileProblem,
     ports::{
-        Clock as _, DatabaseFile, KeyStore, NodeState, Probe, RelayError, RelayKind, StoreError,
-        Timeline as _, TopicBook as _, TopicUsage, UdpTarget, VaultError, VaultState,
+        Clock as _, DatabaseFile, FileIndex as _, FileRecord, FileRoom, FileStatus, KeyStore,
+        NodeState, Probe, RelayError, RelayKind, StoreError, Timeline as _, TopicBook as _,
+        TopicUsage, UdpTarget, VaultError, VaultState,
     },
     reasons::Reason,
+    views::FileUsage,
 };
 use kukuri_domain::AuthorId;
 use kukuri_infra_db::{Database, check_room};
@@ -93,6 +95,34 @@ impl Probe for SystemProbe {
 
     async fn integrity(&self) -> Result<(), Failure> {
         Ok(self.open_database().await?.check_integrity().await?)
+    }
+
+    async fn files(&self) -> Result<Option<FileRoom>, Failure> {
+        let path = self.0.home.database();
+        if !path.exists() {
+            return Ok(None);
+        }
+        let files = start::file_services(&path, &self.0.settings);
+        let records = self.open_database().await?.all_file_records(None).await?;
+        // Previews that cannot be listed only make the sum smaller.
+        let preview_bytes = files.store.preview_bytes().await.unwrap_or(0);
+        let usage = FileUsage::of(&records, preview_bytes, files.settings.bytes_max);
+        let wanted = records
+            .iter()
+            .filter(|record| record.status == FileStatus::Wanted);
+        let wanted_bytes = wanted
+            .map(|record| record.key.file.size())
+            .max()
+            .unwrap_or(0);
+        let is_pinned = |record: &FileRecord| record.is_whole() && record.is_pinned();
+        let pinned: Vec<FileRecord> = records.into_iter().filter(is_pinned).collect();
+        Ok(Some(FileRoom {
+            usage,
+            pinned_bytes: FileUsage::of(&pinned, 0, None).bytes,
+            wanted_bytes,
+            free_bytes: files.store.free_bytes().await,
+            free_bytes_min: files.settings.disk_free_min,
+        }))
     }
 
     async fn vault(&self) -> Result<VaultState, Failure> {
@@ -209,7 +239,11 @@ async fn usage(database: &Database) -> Result<Vec<TopicUsage>, StoreError> {
 mod tests {
     use std::path::Path;
 
-    use kukuri_application::testing::contract_probe::{self, Hosts};
+    use kukuri_application::{
+        ports::{FileChange, FileKey},
+        testing::contract_probe::{self, Hosts},
+    };
+    use kukuri_domain::{FileId, TopicId, UnixMs, file::FileHash};
     use kukuri_infra_keyring::PassphraseSource;
     use kukuri_node::{
         Home,
@@ -272,6 +306,37 @@ mod tests {
             closed: listen().local_addr().expect("bound"),
         };
         contract_probe::network(&probe, hosts).await;
+    }
+
+    #[tokio::test]
+    async fn sees_the_room_that_files_take() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let probe = probe_in(folder.path());
+        let database = start::open_database(&probe.0, false, Arc::new(SystemClock::start())).await;
+        let database = database.expect("it opens");
+        let key = |n: u8, size| FileKey {
+            topic: TopicId([1; 32]),
+            file: FileId::new(FileHash([n; 32]), size).expect("a file"),
+        };
+        let complete = |is_own| FileChange::Complete {
+            at: UnixMs(1),
+            is_own,
+        };
+        let changes = vec![
+            (key(1, 1_000), complete(true)),
+            (key(2, 200), complete(false)),
+            (key(3, 30), FileChange::Want(UnixMs(1))),
+        ];
+        database.change_files(changes).await.expect("stored");
+        let room = probe.files().await.expect("it reads").expect("a database");
+        assert_eq!(
+            (room.usage.bytes, room.pinned_bytes, room.wanted_bytes),
+            (1_200, 1_000, 30)
+        );
+        assert_eq!(
+            (room.usage.ceiling_bytes, room.free_bytes_min),
+            (Some(5 << 30), 1 << 30)
+        );
     }
 
     #[tokio::test]

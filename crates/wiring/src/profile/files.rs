@@ -12,6 +12,8 @@ use std::{
 use kukuri_application::catalogue::problems::BackupProblem;
 use kukuri_node::{Failure, Home, IdentityFile};
 
+use super::stored_files;
+
 /// What SQLite and the check for room put beside a database.
 const DATABASE_ENDINGS: [&str; 4] = ["-wal", "-shm", "-journal", "-room"];
 
@@ -27,6 +29,7 @@ pub(super) fn delete(home: &Home, has_vault: bool) -> Result<Vec<String>, Failur
         remove_file(&data.join("vault.new"))?;
         remove_file(&home.vault())?;
     }
+    stored_files::delete(data)?;
     delete_window_data(data)?;
     delete_notes(home, state)?;
     // Earlier versions kept these beside the database.
@@ -112,7 +115,7 @@ fn is_beside_database(name: &str) -> bool {
 }
 
 /// The paths in a folder. A folder that is absent or cannot be listed has none.
-fn entries(folder: &Path) -> Vec<PathBuf> {
+pub(super) fn entries(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     entries.map(|entry| entry.path()).collect()
 }
@@ -132,12 +135,12 @@ fn remove_file(path: &Path) -> Result<(), Failure> {
     }
 }
 
-fn remove_if_empty(folder: &Path) {
+pub(super) fn remove_if_empty(folder: &Path) {
     // This fails for a folder with files, which the caller names.
     let _ = fs::remove_dir(folder);
 }
 
-fn not_erased(path: &Path, error: &io::Error) -> Failure {
+pub(super) fn not_erased(path: &Path, error: &io::Error) -> Failure {
     let (file, cause) = (path.display().to_string(), error.to_string());
     BackupProblem::NotErased { file, cause }.into()
 }

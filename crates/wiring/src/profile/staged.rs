@@ -1,4 +1,4 @@
-//! The file `kukuri.db.part`, which becomes the database of a new profile.
+//! The file `kukuri.db.part`, which becomes the database of a new profile, and its files.
 //!
 //! Must never leave half a database behind.
 
@@ -12,12 +12,12 @@ use std::{
 use async_trait::async_trait;
 use kukuri_application::{
     catalogue::problems::BackupProblem,
-    ports::{EventStore, SecretBytes, StagedDatabase, TopicBook},
+    ports::{EventStore, SecretBytes, StagedDatabase, StagedFiles, TopicBook},
 };
 use kukuri_infra_db::{Database, OpenOptions, bring_up_to_date};
-use kukuri_node::{Failure, home, platform::SystemClock};
+use kukuri_node::{Failure, Home, home, platform::SystemClock};
 
-use super::store_error;
+use super::{store_error, stored_files::Staging};
 
 /// The endings of a database's files: the database, its log and its shared memory.
 const ENDINGS: [&str; 3] = ["", "-wal", "-shm"];
@@ -28,11 +28,14 @@ pub(super) struct Staged {
     /// Created by the first write, so that an interrupted prompt for the passphrase leaves no file.
     file: Option<File>,
     database: Option<Arc<Database>>,
+    files: Staging,
 }
 
 impl Staged {
-    /// Deletes what a crash may have left beside `target`. The caller holds the profile's lock.
-    pub(super) fn beside(target: PathBuf) -> Self {
+    /// Deletes what a crash may have left. The caller holds the profile's lock.
+    pub(super) fn begin(home: &Home) -> Self {
+        let (target, files) = (home.database(), Staging(home.folder().to_owned()));
+        files.clear();
         let mut path = target.as_os_str().to_owned();
         path.push(".part");
         remove(path.as_ref(), &ENDINGS);
@@ -41,6 +44,7 @@ impl Staged {
             target,
             file: None,
             database: None,
+            files,
         }
     }
 
@@ -74,6 +78,10 @@ impl StagedDatabase for Staged {
         Ok(bring_up_to_date(&self.path)?)
     }
 
+    fn files(&self) -> Box<dyn StagedFiles> {
+        Box::new(self.files.clone())
+    }
+
     async fn open(&mut self) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure> {
         let clock = Arc::new(SystemClock::start());
         let database = Database::open(&self.path, OpenOptions::default(), clock).await?;
@@ -90,7 +98,11 @@ impl StagedDatabase for Staged {
     fn publish(self: Box<Self>) -> Result<(), Failure> {
         // The log of an unused database must not be applied to this one.
         remove(&self.target, &ENDINGS[1..]);
-        let renamed = fs::rename(&self.path, &self.target);
+        let renamed = self
+            .files
+            .publish()
+            .and_then(|()| fs::rename(&self.path, &self.target));
+        let renamed = renamed.inspect_err(|_| self.files.withdraw());
         let synced = renamed.and_then(|()| home::sync_folder(&self.target));
         Ok(synced.map_err(store_error)?)
     }
@@ -100,10 +112,11 @@ impl Drop for Staged {
     fn drop(&mut self) {
         (self.file, self.database) = (None, None);
         remove(&self.path, &ENDINGS);
+        self.files.clear();
     }
 }
 
-/// The failure when the disk of the new profile does not take the database.
+/// The failure when the disk of the new profile does not take the database or a file.
 pub(crate) fn not_restored(error: &io::Error) -> Failure {
     let cause = error.to_string();
     match home::is_full(error) {

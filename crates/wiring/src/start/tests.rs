@@ -32,7 +32,24 @@ fn effects() -> Vec<Effect> {
     let storage: Look = |settings: &Settings| format!("{:?}", options(settings));
     let lookup: Look =
         |settings: &Settings| format!("{:?}", address_lookup_config(settings, &Copies::default()));
+    let files: Look = |settings: &Settings| {
+        format!(
+            "{:?}",
+            file_services(Path::new("kukuri.db"), settings).settings
+        )
+    };
     vec![
+        ("files.fetch", "all", files, "fetch: All"),
+        ("files.metered", "yes", files, "is_metered: Some(true)"),
+        ("files.carry", "false", files, "carry: false"),
+        (
+            "files.upload_max",
+            "77777",
+            files,
+            "upload_max: Some(77777)",
+        ),
+        ("storage.files_bytes_max", "0", files, "bytes_max: None"),
+        ("storage.disk_free_min", "77", files, "disk_free_min: 77"),
         ("network.mode", "serverless", network, "mode: Serverless"),
         ("network.mode", "lan", network, "mode: Lan"),
         ("network.mode", "serverless", lookup, "Direct"),

@@ -73,12 +73,12 @@ problems! {
             remedy = BackupRemedy::RestoreIntoNewProfile,
             note = ("it is not replaced", "上書きはしません");
         NoRoomToRestore { cause: String } => DiskFull,
-            "failed to write the database of the profile: {cause}",
-            "ディスクに空きがないため、プロファイルのデータベースを書き込めません: {cause}",
+            "failed to write the profile: {cause}",
+            "ディスクに空きがないため、プロファイルを書き込めません: {cause}",
             remedy = BackupRemedy::MakeRoomAndRestore;
         RestoreNotWritten { cause: String } => ReadOnly,
-            "failed to write the database of the profile: {cause}",
-            "プロファイルのデータベースを書き込めません: {cause}",
+            "failed to write the profile: {cause}",
+            "プロファイルを書き込めません: {cause}",
             remedy = FileRemedy::MakeProfileWritable;
         NoOpenBackup => Usage, "no backup is open", "開いているバックアップがありません";
 

@@ -47,6 +47,9 @@ meanings! {
     NewerSchema => "a newer version made the file", "データベースは新しいバージョンで作られています";
     NotJoined => "you are not in this topic", "このトピックには参加していません";
     NoEvent => "that post is not here", "その投稿はここにありません";
+    FileNotHere => "the file is not here", "そのファイルはここにありません";
+    FileTooLarge => "the file is too large", "ファイルが大きすぎます";
+    NoPicture => "the file cannot be shown as a picture", "画像として表示できません";
     NoEntry => "the key holds nothing here", "そのキーには値がありません";
     NotFound => "not found", "見つかりません";
     NoIdentity => "this profile has no keys yet", "このプロファイルにはまだ鍵がありません";

@@ -29,5 +29,17 @@ problems! {
         TicketNotSaved { folder: String, cause: String } => Unexpected,
             "the ticket cannot be saved in {folder}: {cause}",
             "招待券を {folder} に保存できません: {cause}";
+        DraftsFull { limit: usize } => Refused,
+            "your drafts hold {limit} files; post or remove some first",
+            "下書きのファイルが {limit} 件に達しました。先に投稿するか、いくつか外してください";
+        DraftFileGone => NotFound,
+            "a file is no longer in the draft; add it again",
+            "下書きに残っていないファイルがあります。もう一度追加してください";
+        PasteTooLarge { mebibytes: u64 } => Refused,
+            "the pasted picture is larger than {mebibytes} MiB; save it, and add the file",
+            "貼り付けた画像が {mebibytes} MiB を超えています。保存してから、ファイルとして追加してください";
+        FileNotOpened { cause: String } => Unexpected,
+            "no program opened the file: {cause}",
+            "ファイルを開くプログラムを起動できません: {cause}";
     }
 }

@@ -2,11 +2,13 @@
 //!
 //! Owns the requests and the errors. Must never say that something is done before it is on the disk.
 
-use kukuri_domain::topic::GroupId;
+use std::{collections::BTreeSet, sync::Arc};
+
+use kukuri_domain::{PeerId, SwarmId, topic::GroupId};
 use thiserror::Error;
 use tokio::sync::{mpsc, oneshot, watch};
 
-use super::{Roster, presence};
+use super::{Roster, network::Current, presence};
 use crate::{
     engine::topic::TopicClosed,
     membership::{Command, Done, Refused},
@@ -44,6 +46,8 @@ pub struct GroupHandle {
     pub(super) requests: mpsc::Sender<Request>,
     pub(super) standing: watch::Receiver<Stands>,
     pub(super) presence: mpsc::Sender<presence::Input>,
+    pub(super) places: watch::Receiver<Arc<BTreeSet<PeerId>>>,
+    pub(super) current: Current,
 }
 
 /// Whether this device is in, and what keeps the first change from the disk.
@@ -87,6 +91,16 @@ impl GroupHandle {
     pub fn set_typing(&self, is_typing: bool) {
         // If it is lost, the next key or the end of the 6 s corrects that.
         let _ = self.presence.try_send(presence::Input::Typing(is_typing));
+    }
+
+    /// The endpoints that have a place.
+    pub(crate) fn endpoints(&self) -> Arc<BTreeSet<PeerId>> {
+        self.places.borrow().clone()
+    }
+
+    /// The topic on the network; `None` while this device knows no good epoch.
+    pub(in crate::engine) fn swarm(&self) -> Option<SwarmId> {
+        self.current.get().ok().map(|keys| keys.topic.swarm)
     }
 
     /// Whether this device is in.

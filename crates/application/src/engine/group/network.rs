@@ -25,6 +25,12 @@ use crate::ports::{
 #[derive(Clone, Default)]
 pub(super) struct Current(Arc<Mutex<State>>);
 
+impl std::fmt::Debug for Current {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Current(..)")
+    }
+}
+
 #[derive(Default)]
 struct State {
     joined: Option<(EventId, Arc<EpochKeys>)>,
@@ -43,7 +49,7 @@ impl Current {
         self.lock().good = good;
     }
 
-    fn get(&self) -> Result<Arc<EpochKeys>, NetworkError> {
+    pub(super) fn get(&self) -> Result<Arc<EpochKeys>, NetworkError> {
         let state = self.lock();
         match &state.joined {
             Some((id, keys)) if state.good.contains(id) => Ok(keys.clone()),

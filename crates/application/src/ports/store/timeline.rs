@@ -189,13 +189,15 @@ pub struct StoredPost {
 }
 
 impl StoredPost {
-    /// The current text, without the quoted post.
+    /// The current text, without the quoted post and the URLs of its files.
     pub fn text(&self) -> &str {
-        match (&self.edited, self.event.quote()) {
+        let text = match (&self.edited, self.event.quote()) {
             (Some(edited), _) => &edited.text,
             (None, Some(quote)) => quote.words,
             (None, None) => self.event.content(),
-        }
+        };
+        let files = self.event.files();
+        kukuri_domain::event::without_urls(text, files.iter().map(|file| file.url.as_str()))
     }
 }
 
@@ -303,7 +305,8 @@ pub struct SearchHit {
     pub topic: TopicId,
     /// The post.
     pub stored: StoredPost,
-    /// The parts of its text that match, in characters, in order and not overlapping.
+    /// The parts of its text that match, in characters, in order and not overlapping. Empty if only the
+    /// descriptions and names of its files match.
     pub matches: Vec<Range<usize>>,
 }
 

@@ -58,6 +58,8 @@ impl Simulation {
             Command::Create(topic) => !self.ids.contains_key(topic) && !state.is_stolen,
             Command::Invite { ticket, .. } => !self.tickets.contains_key(&ticket),
             Command::Accept(ticket) => self.tickets.contains_key(&ticket),
+            Command::Attach(_, file, _) => !self.numbered_files.contains_key(&file),
+            Command::Fetch(file) | Command::Keep(file) => self.numbered_files.contains_key(&file),
             Command::Talk(person) | Command::Remove(_, person) => person != device.person,
             Command::ImportOwner(topic) => {
                 self.owner_files.contains_key(&(topic, state.is_stolen))
@@ -187,6 +189,19 @@ impl Simulation {
                 let post = client.post(by_id(topic), "a private post").await?;
                 return Ok(Answer::Post(post.event.id()));
             }
+            Command::Attach(topic, number, size) => {
+                let (post, file) = self.attach(device, client, topic, size).await?;
+                self.numbered_files.insert(number, file);
+                return Ok(Answer::Post(post.event.id()));
+            }
+            Command::Fetch(number) => {
+                let file = self.numbered_files[&number];
+                client.fetch_file(id(file.topic), file.id).await?;
+            }
+            Command::Keep(number) => {
+                let file = self.numbered_files[&number];
+                client.keep_file(id(file.topic), file.id, true).await?;
+            }
             Command::Talk(person) => {
                 return Ok(Answer::Topic(
                     client.talk(self.world.authors[person]).await?.id,
@@ -260,7 +275,9 @@ impl Simulation {
                 let said = self.standing(by, id).await.filter(|_| is_complete);
                 self.model.accept(by, ticket, now, said);
             }
-            (Command::Post(topic), Some(Answer::Post(id))) => self.record_post(by, topic, id),
+            (Command::Post(topic) | Command::Attach(topic, ..), Some(Answer::Post(id))) => {
+                self.record_post(by, topic, id)
+            }
             (Command::Talk(person), Some(Answer::Topic(id))) => {
                 self.record_talk(by, person, id, before).await
             }
@@ -365,6 +382,7 @@ fn topic_of(command: Command) -> Option<Topic> {
     match command {
         Command::Invite { topic, .. }
         | Command::Post(topic)
+        | Command::Attach(topic, ..)
         | Command::Admin(topic, _)
         | Command::Remove(topic, _)
         | Command::Leave(topic)

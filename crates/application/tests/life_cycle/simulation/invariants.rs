@@ -3,19 +3,23 @@
 use kukuri_application::views::{BackupView, Cure, KeyKind};
 
 use super::*;
-use crate::model::{Names, Verdict};
+use crate::{
+    acts::Size,
+    model::{Names, Verdict},
+};
 
 /// After a settle, devices post. The posts have at least one step to leak, and all steps to arrive.
 const PROBE_STEP: Duration = Duration::from_secs(15);
 const PROBE_STEPS: u32 = 8;
 
 impl Simulation {
-    /// Invariants 1, 2, 3 and 8, which hold after every act.
+    /// Invariants 1, 2, 3 and 8 to 10, which hold after every act.
     pub(super) async fn check_disks(&mut self) -> Checked {
         for device in self.world.devices() {
             let disk = self.read_disk(device).await;
             let before = self.disks.insert(device, disk.clone()).unwrap_or_default();
             self.check_nothing_lost(device, &before, &disk)?;
+            self.check_files_stay(device, &before, &disk)?;
             ensure!(
                 8,
                 disk.public_posts == 0,
@@ -45,6 +49,7 @@ impl Simulation {
                     "{topic} has reached the removed {device}"
                 );
             }
+            self.check_no_file_leaked(device)?;
         }
         self.check_talks_are_private()
     }
@@ -63,9 +68,10 @@ impl Simulation {
         Ok(())
     }
 
-    /// Invariants 2, 4 and 5 after a settle.
+    /// Invariants 2, 4, 5, 9 and 11 after a settle. The first post to each topic has a file.
     pub(super) async fn check_settled(&mut self) -> Checked {
         for (topic, id) in self.ids.clone() {
+            let mut file = Some(Size::Small);
             for device in self.world.devices() {
                 let verdict = self.model.verdict(device, topic);
                 let has_come = u64::from(self.model.has_come(device.person, topic));
@@ -77,7 +83,14 @@ impl Simulation {
                 self.check_standing(device, topic, verdict).await?;
                 if verdict == Verdict::Must {
                     let client = self.world.start(device).await;
-                    match client.post(by_id(id), "a private post").await {
+                    let post = match file.take() {
+                        Some(size) => {
+                            let attached = self.attach(device, &client, topic, size).await;
+                            attached.map(|(post, _)| post)
+                        }
+                        None => client.post(by_id(id), "a private post").await,
+                    };
+                    match post {
                         Ok(post) => self.record_post(device, topic, post.event.id()),
                         Err(failure) => ensure!(
                             4,
@@ -96,6 +109,7 @@ impl Simulation {
             match self
                 .check_equal()
                 .and_then(|()| self.check_talks_are_equal())
+                .and_then(|()| self.check_files_are_shared())
             {
                 Ok(()) => break,
                 Err(violation) if step == PROBE_STEPS => return Err(violation),

@@ -1,0 +1,143 @@
+//! Files of posts and entries, pictures and photos.
+
+use crate::{
+    Failure,
+    catalogue::{Language, Words},
+    ports::{FileError, NoPicture},
+};
+
+problems! {
+    /// A problem with a file of a post or an entry.
+    AttachmentProblem {
+        NoFilesHere => Refused, "this node holds no files", "このノードはファイルを扱いません";
+        EmptyFile { name: String } => Empty, "{name} is empty", "{name} は空です";
+        FileTooLarge { name: String, limit: String } => FileTooLarge,
+            "{name} is larger than {limit}",
+            "{name} は {limit} を超えています";
+        TooManyFiles { files: usize, limit: usize } => TooLong,
+            "a post has at most {limit} files, this one has {files}",
+            "1 つの投稿に添付できるファイルは {limit} 個までです（{files} 個あります）";
+        LongDescription { chars: usize, limit: usize } => TooLong,
+            "a description has at most {limit} characters, this one has {chars}",
+            "説明は {limit} 文字までです（{chars} 文字あります）";
+        LocationInFile { name: String } => Refused,
+            "{name} says where it was taken, and would be sent unchanged",
+            "{name} には撮影場所が記録されていて、そのまま送られます",
+            note = ("nothing was posted", "何も投稿していません");
+        NoSuchFile => NotFound,
+            "no post or entry of this topic has that file",
+            "このトピックの投稿にもエントリーにも、そのファイルはありません";
+        FileNotHere => FileNotHere,
+            "the file is not on this device",
+            "そのファイルはこの端末にありません",
+            remedy = AttachmentRemedy::FetchFile;
+        StoredFileDamaged => FileNotHere,
+            "the copy of the file on this device is missing or damaged",
+            "この端末にあったファイルが、なくなったか壊れています",
+            remedy = AttachmentRemedy::FetchFile;
+        FileForgotten => Refused,
+            "you have forgotten this file here",
+            "このファイルは、この端末で破棄されています",
+            remedy = AttachmentRemedy::UnforgetFile;
+        NotOpened { name: String } => Refused,
+            "{name} is no picture, video, sound, PDF or plain text, so it can only be saved",
+            "{name} は画像、動画、音声、PDF、テキストのどれでもないため、保存だけができます";
+        NotAPicture { why: NoPicture } => NoPicture,
+            "this picture cannot be shown: {why}",
+            "この画像は表示できません: {why}";
+        FileCeilingReached { ceiling: String } => DiskFull,
+            "files may take {ceiling} on this device, and no more room can be made",
+            "この端末でファイルに使える容量は {ceiling} で、これ以上は空けられません",
+            remedy = AttachmentRemedy::RaiseFileCeiling;
+        DiskNearlyFull { free: String, reserve: String } => DiskFull,
+            "the disk has {free} free, and files must leave {reserve} for posts",
+            "ディスクの空きは {free} で、そのうち {reserve} は投稿のために残します",
+            remedy = AttachmentRemedy::MakeRoomForFiles;
+        DiskFullOfFiles => DiskFull,
+            "the disk has no room for the file",
+            "ディスクにファイルを置く空きがありません",
+            remedy = AttachmentRemedy::MakeRoomForFiles;
+        FileStoreFailed { cause: String } => Database,
+            "the folder of files cannot be used: {cause}",
+            "ファイルのフォルダーを使えません: {cause}";
+        PhotoOnlyByAdmin => Refused,
+            "only an admin can choose the picture of a topic",
+            "トピックの画像を選べるのは管理者だけです";
+        PhotoOfTalk => Refused,
+            "a talk shows the photo of the other person",
+            "トークには相手の写真が表示されます";
+        PathFromWindow => Refused,
+            "the window may not name a file",
+            "ウィンドウからはファイルの場所を指定できません";
+    }
+}
+
+remedies! {
+    /// A remedy that concerns a file of a post or an entry.
+    AttachmentRemedy {
+        FetchFile => "fetch it from the other members", "ほかのメンバーから取得してください";
+        UnforgetFile => "take that back first", "先に破棄を取り消してください";
+        RaiseFileCeiling =>
+            "forget files, or raise storage.files_bytes_max",
+            "ファイルを破棄するか、storage.files_bytes_max を大きくしてください";
+        MakeRoomForFiles =>
+            "make room on the disk, or lower storage.disk_free_min",
+            "ディスクに空きを作るか、storage.disk_free_min を小さくしてください";
+    }
+}
+
+impl NoPicture {
+    /// The sentence that says why a picture is sent as a file.
+    pub fn words(self) -> Words {
+        let Words { en, ja } = self.reason();
+        Words::new(
+            format!("It is sent as a file: {en}."),
+            format!("ファイルとして送ります。{ja}。"),
+        )
+    }
+
+    fn reason(self) -> Words {
+        match self {
+            Self::Format => Words::new(
+                "kukuri shows only JPEG, PNG, GIF and WebP",
+                "表示できるのは JPEG、PNG、GIF、WebP だけです",
+            ),
+            Self::Heic => Words::new(
+                "kukuri cannot show HEIC, so save it as JPEG first",
+                "HEIC は表示できないため、先に JPEG で保存してください",
+            ),
+            Self::TooLarge => Words::new(
+                "kukuri shows pictures of up to 32 MiB and 50 megapixels",
+                "表示できるのは 32 MiB、5,000 万画素までです",
+            ),
+            Self::Damaged => Words::new("the picture is damaged", "画像が壊れています"),
+        }
+    }
+}
+
+impl super::fields::Field for NoPicture {
+    fn text(&self, language: Language) -> String {
+        self.reason().get(language).to_owned()
+    }
+}
+
+impl From<NoPicture> for Failure {
+    fn from(why: NoPicture) -> Self {
+        AttachmentProblem::NotAPicture { why }.into()
+    }
+}
+
+impl From<FileError> for Failure {
+    fn from(error: FileError) -> Self {
+        match error {
+            FileError::Missing => AttachmentProblem::StoredFileDamaged,
+            FileError::DiskFull(_) => AttachmentProblem::DiskFullOfFiles,
+            FileError::Unreadable(cause) | FileError::Other(cause) => {
+                AttachmentProblem::FileStoreFailed {
+                    cause: cause.to_string(),
+                }
+            }
+        }
+        .into()
+    }
+}

@@ -1,0 +1,510 @@
+//! The requests for files and photos.
+//!
+//! What only changes records works without a node; the next one takes it up.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::ControlFlow,
+    path::PathBuf,
+};
+
+use kukuri_domain::{AuthorId, EventId, FileId, TopicId, TopicRef};
+
+use super::{Client, Local, PAGE_POSTS_MAX, Running, Stored};
+#[cfg(doc)]
+use crate::Code;
+use crate::{
+    Failure,
+    catalogue::problems::{AttachmentProblem, UserFileProblem},
+    files::{Files, Library},
+    members,
+    ports::{FileChange, FileKey, FileUse, FileUseQuery, PreviewSize},
+    views::{
+        Availability, EntryView, FileDetails, FileProgress, FileUsage, FileView, ForgottenView,
+        InspectedFile, PhotosView, PostView, TopicEvent,
+    },
+};
+
+/// Most files that one `file.look` considers.
+const LOOKED_AT_MAX: usize = 256;
+
+impl Client {
+    /// Fetches a file, and reports each change. Returns when the file is here or no longer wanted, or when `report`
+    /// breaks; the node goes on fetching then.
+    ///
+    /// # Errors
+    /// Those of [`fetch_file`](Self::fetch_file); [`Code::Closed`].
+    pub async fn wait_for_file(
+        &self,
+        topic: impl Into<TopicRef>,
+        file: FileId,
+        mut report: impl FnMut(Availability) -> ControlFlow<()>,
+    ) -> Result<Availability, Failure> {
+        let topic = topic.into();
+        let mut events = self.subscribe(&topic).await?;
+        let mut latest = self.fetch_file(&topic, file).await?.availability;
+        while report(latest).is_continue() && latest.is_wanted {
+            loop {
+                match events.next().await.ok_or_else(Failure::closed)? {
+                    TopicEvent::File { file: changed } if changed.id == file => break,
+                    TopicEvent::Resync => break,
+                    _ => {}
+                }
+            }
+            // The event may be older than the request.
+            latest = self.file(&topic, file).await?.file.availability;
+        }
+        Ok(latest)
+    }
+}
+
+impl Local {
+    pub(super) async fn posts_with_files(
+        &self,
+        topic: &TopicRef,
+        limit: u32,
+        before: Option<EventId>,
+    ) -> Result<Vec<PostView>, Failure> {
+        let stored = self.stored();
+        let (id, limit) = (
+            stored.find_readable(topic).await?.id,
+            limit.clamp(1, PAGE_POSTS_MAX),
+        );
+        let mut before = match before {
+            Some(event) => Some(stored.position_of(topic, event).await?.1),
+            None => None,
+        };
+        let (muted, mut ids) = (stored.store.muted().await?, Vec::new());
+        while ids.len() < limit as usize {
+            let uses = stored
+                .store
+                .file_uses(FileUseQuery::Posts {
+                    topic: id,
+                    before,
+                    limit,
+                })
+                .await?;
+            let Some(last) = uses.last() else { break };
+            before = Some(last.event);
+            ids.extend(
+                uses.iter()
+                    .filter(|named| !muted.contains(&named.author))
+                    .map(|named| named.event.id),
+            );
+            ids.dedup();
+        }
+        ids.truncate(limit as usize);
+        let mut posts = stored.posts(id, ids).await?;
+        posts.sort_by_key(|post| std::cmp::Reverse(post.event.order()));
+        self.completed(id, posts).await
+    }
+
+    pub(super) async fn file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<FileDetails, Failure> {
+        let (stored, (key, mut file)) =
+            (self.stored(), self.stored().find_file(topic, file).await?);
+        stored
+            .add_availability(self.running(), key.topic, vec![&mut file])
+            .await?;
+        let record = stored.store.file_records(vec![key]).await?.pop();
+        let (endpoints, mut holders) = (
+            record.map(|record| record.holders).unwrap_or_default(),
+            Vec::new(),
+        );
+        if !endpoints.is_empty() {
+            let people = match self.roster(key.topic).await? {
+                Some(roster) => {
+                    let people = members::endpoints(&roster).into_iter();
+                    let people = people
+                        .filter(|(_, theirs)| endpoints.iter().any(|peer| theirs.contains(peer)));
+                    people.map(|(person, _)| person).collect()
+                }
+                None => {
+                    let topic = self
+                        .running()
+                        .and_then(|node| node.engine.topic(&key.topic));
+                    BTreeSet::from_iter(
+                        endpoints
+                            .iter()
+                            .filter_map(|peer| topic.as_ref()?.author_of(*peer)),
+                    )
+                }
+            };
+            for person in people {
+                holders.push(stored.profile_of(person).await?.author);
+            }
+        }
+        Ok(FileDetails { file, holders })
+    }
+
+    pub(super) async fn look_at_files(
+        &self,
+        topic: &TopicRef,
+        files: Vec<FileId>,
+    ) -> Result<Vec<FileProgress>, Failure> {
+        let (stored, mut keys) = (self.stored(), Vec::new());
+        let topic = stored.find_readable(topic).await?.id;
+        for key in files
+            .into_iter()
+            .take(LOOKED_AT_MAX)
+            .map(|file| FileKey { topic, file })
+        {
+            if !stored
+                .store
+                .file_uses(FileUseQuery::Of(key))
+                .await?
+                .is_empty()
+            {
+                keys.push(key);
+            }
+        }
+        if let Some(files) = self.files()
+            && let Err(failure) = Box::pin(files.look_at(&keys)).await
+        {
+            // What is here can be shown all the same.
+            tracing::debug!(why = %failure.in_one_line(), "failed to want the files in view");
+        }
+        let all = keys
+            .iter()
+            .zip(stored.availability(self.running(), &keys).await?);
+        Ok(all
+            .map(|(key, availability)| FileProgress {
+                id: key.file,
+                availability,
+            })
+            .collect())
+    }
+
+    pub(super) async fn fetch_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<FileProgress, Failure> {
+        let node = self.node()?;
+        node.handle(topic).await?;
+        let (key, _) = self.stored().find_file(topic, file).await?;
+        self.stored().library()?.want(key, false).await?;
+        node.files()?.fetch(key).await;
+        self.progress(key).await
+    }
+
+    pub(super) async fn stop_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<FileProgress, Failure> {
+        let (key, _) = self.stored().find_file(topic, file).await?;
+        self.stored()
+            .library()?
+            .change(vec![(key, FileChange::Stop)])
+            .await?;
+        self.cancel(&[key]).await;
+        self.progress(key).await
+    }
+
+    pub(super) async fn keep_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+        is_kept: bool,
+    ) -> Result<FileProgress, Failure> {
+        let (key, _) = self.stored().find_file(topic, file).await?;
+        let library = self.stored().library()?;
+        match is_kept {
+            true => library.want(key, true).await?,
+            false => library.change(vec![(key, FileChange::Keep(false))]).await?,
+        }
+        match self.files() {
+            Some(files) if is_kept => files.fetch(key).await,
+            Some(files) => files.announce(&[key]).await,
+            None => {}
+        }
+        self.progress(key).await
+    }
+
+    pub(super) async fn forget_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<FileProgress, Failure> {
+        let (key, view) = self.stored().find_file(topic, file).await?;
+        self.forget(vec![(file, view.name)], vec![key]).await?;
+        self.progress(key).await
+    }
+
+    pub(super) async fn forget_files_of(&self, author: AuthorId) -> Result<usize, Failure> {
+        let (stored, mut files) = (self.stored(), BTreeMap::new());
+        let mut uses = stored.store.file_uses(FileUseQuery::By(author)).await?;
+        // Otherwise somebody could repost the user's files to have them removed.
+        let records = stored.store.all_file_records(None).await?;
+        let precious = records.iter().filter(|record| record.is_own);
+        let precious = BTreeSet::from_iter(precious.map(|record| record.key.file.hash()));
+        uses.retain(|named| !precious.contains(&named.key.file.hash()));
+        for named in &uses {
+            files.extend(
+                stored
+                    .view_of(named)
+                    .await?
+                    .map(|view| (view.id, view.name)),
+            );
+        }
+        let count = files.len();
+        self.forget(
+            Vec::from_iter(files),
+            uses.iter().map(|named| named.key).collect(),
+        )
+        .await?;
+        Ok(count)
+    }
+
+    pub(super) async fn unforget_file(&self, file: FileId) -> Result<bool, Failure> {
+        let was_forgotten = self.stored().store.unforget_file(file.hash()).await?;
+        if let Some(node) = self.running().filter(|_| was_forgotten) {
+            let mut keys = Vec::new();
+            for key in node.engine.topics().iter().map(|topic| FileKey {
+                topic: topic.keys().id,
+                file,
+            }) {
+                if !self
+                    .stored()
+                    .store
+                    .file_uses(FileUseQuery::Of(key))
+                    .await?
+                    .is_empty()
+                {
+                    keys.push(key);
+                }
+            }
+            node.files()?.announce(&keys).await;
+        }
+        Ok(was_forgotten)
+    }
+
+    pub(super) async fn locate_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<String, Failure> {
+        let (key, _) = self.stored().find_file(topic, file).await?;
+        self.path(key, Box::pin(self.stored().library()?.locate(key)).await)
+            .await
+    }
+
+    pub(super) async fn copy_for_opening(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<String, Failure> {
+        let (key, view) = self.stored().find_file(topic, file).await?;
+        self.path(
+            key,
+            Box::pin(self.stored().library()?.copy_for_opening(key, &view.name)).await,
+        )
+        .await
+    }
+
+    pub(super) async fn preview(
+        &self,
+        topic: TopicId,
+        file: FileId,
+        size: PreviewSize,
+    ) -> Result<String, Failure> {
+        let key = FileKey { topic, file };
+        self.path(
+            key,
+            Box::pin(self.stored().library()?.preview(key, size)).await,
+        )
+        .await
+    }
+
+    /// A path as text. If the file has turned out to be damaged, the node and the listeners learn of it.
+    async fn path(&self, key: FileKey, found: Result<PathBuf, Failure>) -> Result<String, Failure> {
+        let damaged = AttachmentProblem::StoredFileDamaged.into();
+        if let Some(files) = self.files()
+            && found
+                .as_ref()
+                .is_err_and(|failure| failure.problem.as_deref() == Some(&damaged))
+        {
+            files.requeue(key.file).await?;
+            files.announce(&[key]).await;
+        }
+        let not_text = |path: std::ffi::OsString| UserFileProblem::FileNameNotText {
+            file: path.display().to_string(),
+        };
+        Ok(found?.into_os_string().into_string().map_err(not_text)?)
+    }
+
+    async fn forget(
+        &self,
+        files: Vec<(FileId, String)>,
+        mut keys: Vec<FileKey>,
+    ) -> Result<(), Failure> {
+        keys.extend(Box::pin(self.stored().library()?.forget(files)).await?);
+        keys.sort();
+        keys.dedup();
+        self.cancel(&keys).await;
+        Ok(())
+    }
+
+    async fn cancel(&self, keys: &[FileKey]) {
+        if let Some(files) = self.files() {
+            files.cancel(keys).await;
+        }
+    }
+
+    async fn progress(&self, key: FileKey) -> Result<FileProgress, Failure> {
+        let availability = self
+            .stored()
+            .availability(self.running(), &[key])
+            .await?
+            .pop()
+            .unwrap_or_default();
+        Ok(FileProgress {
+            id: key.file,
+            availability,
+        })
+    }
+
+    fn files(&self) -> Option<&Files> {
+        self.running()?.files.as_deref()
+    }
+}
+
+impl Running {
+    pub(super) fn files(&self) -> Result<&Files, Failure> {
+        self.files
+            .as_deref()
+            .ok_or_else(|| AttachmentProblem::NoFilesHere.into())
+    }
+
+    pub(super) async fn photos(&self) -> Result<PhotosView, Failure> {
+        Box::pin(self.files()?.photos()).await
+    }
+
+    pub(super) async fn set_photo(
+        &self,
+        topic: Option<&TopicRef>,
+        path: Option<&str>,
+    ) -> Result<(), Failure> {
+        let Some(topic) = topic else {
+            // A node that has just started may not have come to all topics.
+            self.engine.all_topics().await;
+            return Box::pin(self.files()?.set_own_photo(path)).await;
+        };
+        let topic = self.handle(topic).await?;
+        if topic.group().is_none() {
+            return Err(Failure::not_private(&topic.name()));
+        }
+        if self.view(&topic).await?.talk.is_some() {
+            return Err(AttachmentProblem::PhotoOfTalk.into());
+        }
+        Box::pin(self.files()?.set_topic_photo(&topic, path)).await
+    }
+}
+
+impl Stored {
+    pub(super) async fn inspect_file(
+        &self,
+        path: &str,
+        with_preview: bool,
+    ) -> Result<InspectedFile, Failure> {
+        Box::pin(self.library()?.inspect(path, with_preview)).await
+    }
+
+    pub(super) async fn file_usage(&self) -> Result<FileUsage, Failure> {
+        self.library()?.usage().await
+    }
+
+    pub(super) async fn forgotten_files(&self) -> Result<Vec<ForgottenView>, Failure> {
+        let forgotten = self.store.forgotten_files(None).await?.into_iter();
+        Ok(forgotten
+            .map(|one| ForgottenView {
+                id: one.file,
+                name: one.name,
+                at: one.at,
+            })
+            .collect())
+    }
+
+    /// Fills in what this device has of files of one topic.
+    pub(super) async fn add_availability(
+        &self,
+        node: Option<&Running>,
+        topic: TopicId,
+        files: Vec<&mut FileView>,
+    ) -> Result<(), Failure> {
+        let keys = Vec::from_iter(files.iter().map(|file| FileKey {
+            topic,
+            file: file.id,
+        }));
+        let all = Box::pin(self.availability(node, &keys)).await?;
+        for (file, availability) in files.into_iter().zip(all) {
+            file.availability = availability;
+        }
+        Ok(())
+    }
+
+    /// The same for the files of entries.
+    pub(super) async fn add_entry_files(
+        &self,
+        node: Option<&Running>,
+        topic: TopicId,
+        entries: &mut [EntryView],
+    ) -> Result<(), Failure> {
+        let files = Vec::from_iter(
+            entries
+                .iter_mut()
+                .filter_map(|entry| entry.file.as_deref_mut()),
+        );
+        self.add_availability(node, topic, files).await
+    }
+
+    async fn availability(
+        &self,
+        node: Option<&Running>,
+        keys: &[FileKey],
+    ) -> Result<Vec<Availability>, Failure> {
+        match (node.and_then(|node| node.files.as_deref()), &self.library) {
+            (Some(files), _) => files.availability(keys).await,
+            (None, Some(library)) => library.availability(keys).await,
+            (None, None) => Ok(vec![Availability::default(); keys.len()]),
+        }
+    }
+
+    /// A file of a topic, as the first event that names it describes it.
+    async fn find_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<(FileKey, FileView), Failure> {
+        let key = FileKey {
+            topic: self.find_readable(topic).await?.id,
+            file,
+        };
+        let uses = self.store.file_uses(FileUseQuery::Of(key)).await?;
+        let view = self
+            .view_of(uses.first().ok_or(AttachmentProblem::NoSuchFile)?)
+            .await?;
+        Ok((key, view.ok_or(AttachmentProblem::NoSuchFile)?))
+    }
+
+    async fn view_of(&self, named: &FileUse) -> Result<Option<FileView>, Failure> {
+        let events = self
+            .store
+            .get(named.key.topic, vec![named.event.id])
+            .await?;
+        let mut files = events
+            .iter()
+            .flat_map(|stored| FileView::all_of(&stored.event));
+        Ok(files.find(|file| file.id == named.key.file))
+    }
+
+    fn library(&self) -> Result<&Library, Failure> {
+        self.library
+            .as_deref()
+            .ok_or_else(|| AttachmentProblem::NoFilesHere.into())
+    }
+}

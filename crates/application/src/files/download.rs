@@ -1,0 +1,432 @@
+//! One attempt to fetch one file: whom to ask, and which piece of whom.
+//!
+//! [`Download::handle`] takes an input and returns requests. It knows no network, store or clock. Must never
+//! let one slow or silent provider hold up a piece that another one has.
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::{BTreeMap, VecDeque};
+
+use kukuri_domain::{FileId, PeerId, file::PieceSet};
+
+/// Providers at once: one for each MiB that is missing, up to this many.
+const PROVIDERS_MAX: usize = 16;
+
+/// Pieces under way from all providers together (8 MiB).
+const UNDER_WAY_MAX: usize = 32;
+
+/// Pieces under way from one provider, at first and at most.
+const WINDOW_MIN: usize = 2;
+const WINDOW_MAX: usize = 8;
+
+/// A piece that comes within this time doubles its provider's window.
+const QUICK_MS: u64 = 500;
+
+/// After this time without an answer, a provider's requests go to others as well.
+const STALL_MS: u64 = 8_000;
+
+/// When every piece is under way, one that has been so for this long is asked of an idle provider too.
+const OVERDUE_MS: u64 = 1_000;
+
+/// Members that are asked at once what they have.
+const ASKS_MAX: usize = 4;
+
+/// After this time the next member is asked: this one may be offline.
+const ASK_PATIENCE_MS: u64 = 500;
+
+/// How often a member who is busy, or fetches the file too, is asked again.
+const ASK_AGAIN_MS: u64 = 500;
+
+/// How long such members are waited for without a new piece.
+const PATIENCE_MS: u64 = 15_000;
+
+/// Members that one attempt knows of.
+const PEERS_MAX: usize = 64;
+
+/// What is asked of a member.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Request {
+    State,
+    Outline,
+    Piece(u32),
+}
+
+/// What has happened.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Input {
+    /// Time has passed.
+    Tick,
+    /// A member has become a neighbour. Earlier requests to it will not be answered.
+    Met(PeerId),
+    /// A member has these pieces, and knows others who have all.
+    State {
+        peer: PeerId,
+        pieces: PieceSet,
+        holders: Vec<PeerId>,
+    },
+    /// The outline has come, and is right.
+    Outline(PeerId),
+    /// A piece has come, is right, and is written.
+    Piece { peer: PeerId, index: u32 },
+    /// A member cannot serve this request now.
+    Busy { peer: PeerId, request: Request },
+    /// A member cannot be reached, refuses, or has lied.
+    Failed(PeerId),
+}
+
+/// An attempt to fetch a file.
+#[derive(Debug)]
+pub(super) struct Download {
+    file: FileId,
+    have: PieceSet,
+    has_outline: bool,
+    /// The missing pieces, the rarest first.
+    order: VecDeque<u32>,
+    /// Where the order begins among equally rare pieces, so that those who fetch at once get different ones.
+    start: u32,
+    providers_max: usize,
+    /// Members that were not asked yet, the most promising first.
+    candidates: VecDeque<PeerId>,
+    peers: BTreeMap<PeerId, Peer>,
+    progressed_ms: u64,
+}
+
+#[derive(Debug)]
+struct Peer {
+    /// What it has; `None` until it has said so, and while it is busy.
+    pieces: Option<PieceSet>,
+    /// When it was last asked what it has, or answered.
+    asked_ms: u64,
+    is_asked: bool,
+    has_answered: bool,
+    has_failed: bool,
+    /// The requests for the outline and for pieces, each with its time.
+    under_way: Vec<(Request, u64)>,
+    window: usize,
+    /// Since when its next answer is waited for.
+    waiting_ms: u64,
+}
+
+impl Peer {
+    fn asked(now_ms: u64) -> Self {
+        Self {
+            pieces: None,
+            asked_ms: now_ms,
+            is_asked: true,
+            has_answered: false,
+            has_failed: false,
+            under_way: Vec::new(),
+            window: WINDOW_MIN,
+            waiting_ms: now_ms,
+        }
+    }
+
+    fn is_stalled(&self, now_ms: u64) -> bool {
+        !self.under_way.is_empty() && now_ms - self.waiting_ms >= STALL_MS
+    }
+
+    fn is_active(&self, now_ms: u64) -> bool {
+        !self.under_way.is_empty() && !self.is_stalled(now_ms)
+    }
+
+    /// Whether it has something, and may be asked for it.
+    fn is_provider(&self, now_ms: u64) -> bool {
+        !self.is_stalled(now_ms)
+            && self
+                .pieces
+                .as_ref()
+                .is_some_and(|pieces| !pieces.is_empty())
+    }
+
+    fn has(&self, index: u32) -> bool {
+        self.pieces
+            .as_ref()
+            .is_some_and(|pieces| pieces.contains(index))
+    }
+
+    fn has_all(&self) -> bool {
+        self.pieces.as_ref().is_some_and(PieceSet::is_full)
+    }
+
+    /// Whether it is busy or fetches the file too, and so may have something to give later.
+    fn is_promising(&self) -> bool {
+        !self.has_failed && self.pieces.as_ref().is_none_or(|pieces| !pieces.is_empty())
+    }
+
+    fn send(&mut self, request: Request, now_ms: u64) {
+        if self.under_way.is_empty() {
+            self.waiting_ms = now_ms;
+        }
+        self.under_way.push((request, now_ms));
+    }
+
+    fn answered(&mut self, request: Request, now_ms: u64) {
+        self.under_way.retain(|(sent, _)| *sent != request);
+        self.waiting_ms = now_ms;
+        if request == Request::State {
+            (self.is_asked, self.has_answered, self.asked_ms) = (false, true, now_ms);
+        }
+    }
+}
+
+impl Download {
+    /// `have` is what an earlier attempt left, and `seed` any number.
+    pub(super) fn new(
+        file: FileId,
+        have: PieceSet,
+        candidates: Vec<PeerId>,
+        seed: u32,
+        now_ms: u64,
+    ) -> Self {
+        let missing_mib = (file.size() - have.bytes()).div_ceil(1 << 20) as usize;
+        let mut download = Self {
+            file,
+            has_outline: file.pieces() == 1,
+            order: have.missing().collect(),
+            have,
+            start: seed % file.pieces(),
+            providers_max: missing_mib.clamp(1, PROVIDERS_MAX),
+            candidates: VecDeque::new(),
+            peers: BTreeMap::new(),
+            progressed_ms: now_ms,
+        };
+        download.add_candidates(candidates);
+        download
+    }
+
+    /// Takes an input, and returns the requests to send.
+    pub(super) fn handle(&mut self, input: Input, now_ms: u64) -> Vec<(PeerId, Request)> {
+        self.apply(input, now_ms);
+        let mut requests = Vec::new();
+        if !self.is_complete() {
+            match self.has_outline {
+                true => self.request_pieces(&mut requests, now_ms),
+                false => self.request_outline(&mut requests, now_ms),
+            }
+            self.request_states(&mut requests, now_ms);
+        }
+        requests
+    }
+
+    /// The pieces that are written.
+    pub(super) fn have(&self) -> &PieceSet {
+        &self.have
+    }
+
+    pub(super) fn is_complete(&self) -> bool {
+        self.has_outline && self.have.is_full()
+    }
+
+    /// Whether nobody is left to ask or to wait for.
+    pub(super) fn is_exhausted(&self, now_ms: u64) -> bool {
+        let is_patient = now_ms - self.progressed_ms < PATIENCE_MS;
+        let is_awaited = |peer: &Peer| {
+            !peer.has_failed && (!peer.has_answered || !peer.under_way.is_empty())
+                || is_patient && peer.is_promising()
+        };
+        self.candidates.is_empty() && !self.peers.values().any(is_awaited)
+    }
+
+    /// From how many members pieces come.
+    pub(super) fn providers(&self, now_ms: u64) -> usize {
+        self.peers
+            .values()
+            .filter(|peer| peer.is_active(now_ms))
+            .count()
+    }
+
+    /// The members who have said that they have all of it.
+    pub(super) fn holders(&self) -> impl Iterator<Item = PeerId> {
+        self.peers
+            .iter()
+            .filter(|(_, peer)| peer.has_all())
+            .map(|(id, _)| *id)
+    }
+
+    fn apply(&mut self, input: Input, now_ms: u64) {
+        match input {
+            Input::Tick => {}
+            Input::Met(id) => {
+                self.peers.remove(&id);
+                self.candidates.retain(|candidate| *candidate != id);
+                self.candidates.push_front(id);
+            }
+            Input::State {
+                peer,
+                pieces,
+                holders,
+            } => {
+                if let Some(peer) = self.peer(peer) {
+                    // Only a piece shows that a provider is alive.
+                    let waiting_ms = peer.waiting_ms;
+                    peer.answered(Request::State, now_ms);
+                    peer.waiting_ms = waiting_ms;
+                    let has_changed = peer.pieces.as_ref() != Some(&pieces);
+                    peer.pieces = Some(pieces);
+                    if has_changed {
+                        self.sort_by_rarity();
+                    }
+                }
+                self.add_candidates(holders);
+            }
+            Input::Outline(id) => {
+                self.has_outline = true;
+                if let Some(peer) = self.peer(id) {
+                    peer.answered(Request::Outline, now_ms);
+                }
+            }
+            Input::Piece { peer, index } => {
+                if self.have.insert(index) {
+                    self.progressed_ms = now_ms;
+                }
+                if let Some(peer) = self.peer(peer) {
+                    peer.window = match now_ms - peer.waiting_ms < QUICK_MS {
+                        true => WINDOW_MAX.min(peer.window * 2),
+                        false => WINDOW_MIN.max(peer.window / 2),
+                    };
+                    peer.answered(Request::Piece(index), now_ms);
+                }
+            }
+            Input::Busy { peer, request } => {
+                if let Some(peer) = self.peer(peer) {
+                    peer.answered(request, now_ms);
+                    (peer.pieces, peer.asked_ms) = (None, now_ms);
+                }
+            }
+            Input::Failed(id) => {
+                if let Some(peer) = self.peer(id) {
+                    (peer.has_failed, peer.pieces) = (true, None);
+                    peer.under_way.clear();
+                }
+            }
+        }
+    }
+
+    fn peer(&mut self, id: PeerId) -> Option<&mut Peer> {
+        self.peers.get_mut(&id).filter(|peer| !peer.has_failed)
+    }
+
+    fn add_candidates(&mut self, peers: Vec<PeerId>) {
+        for id in peers {
+            let is_known = self.peers.contains_key(&id) || self.candidates.contains(&id);
+            if !is_known && self.peers.len() + self.candidates.len() < PEERS_MAX {
+                self.candidates.push_back(id);
+            }
+        }
+    }
+
+    fn sort_by_rarity(&mut self) {
+        let (pieces, start) = (self.file.pieces(), self.start);
+        let partial = Vec::from_iter(self.peers.values().filter(|peer| !peer.has_all()));
+        self.order = self.have.missing().collect();
+        self.order.make_contiguous().sort_by_cached_key(|index| {
+            let copies = partial.iter().filter(|peer| peer.has(*index)).count();
+            (copies, (index + pieces - start) % pieces)
+        });
+    }
+
+    fn request_outline(&mut self, requests: &mut Vec<(PeerId, Request)>, now_ms: u64) {
+        let is_due =
+            |peer: &Peer| !peer.under_way.is_empty() && now_ms - peer.waiting_ms < OVERDUE_MS;
+        if self.peers.values().any(is_due) {
+            return;
+        }
+        let is_idle = |peer: &Peer| peer.is_provider(now_ms) && peer.under_way.is_empty();
+        if let Some((id, peer)) = self.peers.iter_mut().find(|(_, peer)| is_idle(peer)) {
+            peer.send(Request::Outline, now_ms);
+            requests.push((*id, Request::Outline));
+        }
+    }
+
+    fn request_pieces(&mut self, requests: &mut Vec<(PeerId, Request)>, now_ms: u64) {
+        while self
+            .order
+            .front()
+            .is_some_and(|index| self.have.contains(*index))
+        {
+            self.order.pop_front();
+        }
+        // When each piece was last asked of a provider that still answers.
+        let mut claims = BTreeMap::new();
+        for peer in self.peers.values().filter(|peer| peer.is_active(now_ms)) {
+            for (request, sent_ms) in &peer.under_way {
+                if let Request::Piece(index) = *request
+                    && !self.have.contains(index)
+                {
+                    let claim = claims.entry(index).or_insert(*sent_ms);
+                    *claim = *sent_ms.max(claim);
+                }
+            }
+        }
+        let missing = (self.file.pieces() - self.have.len()) as usize;
+        let providers = self
+            .peers
+            .values()
+            .filter(|peer| peer.is_provider(now_ms))
+            .count();
+        let share = UNDER_WAY_MAX / providers.clamp(1, self.providers_max);
+        let mut active = self.providers(now_ms);
+        for (id, peer) in self
+            .peers
+            .iter_mut()
+            .filter(|(_, peer)| peer.is_provider(now_ms))
+        {
+            let was_idle = peer.under_way.is_empty();
+            let may_take = !was_idle || active < self.providers_max;
+            while may_take
+                && peer.under_way.len() < peer.window.min(share)
+                && claims.len() < UNDER_WAY_MAX
+            {
+                let is_free =
+                    |index: &u32| !self.have.contains(*index) && !claims.contains_key(index);
+                let Some(index) = self
+                    .order
+                    .iter()
+                    .copied()
+                    .filter(is_free)
+                    .find(|index| peer.has(*index))
+                else {
+                    break;
+                };
+                claims.insert(index, now_ms);
+                peer.send(Request::Piece(index), now_ms);
+                requests.push((*id, Request::Piece(index)));
+            }
+            if peer.under_way.is_empty() && claims.len() >= missing {
+                let mut overdue = claims
+                    .iter_mut()
+                    .filter(|(_, sent_ms)| now_ms - **sent_ms >= OVERDUE_MS);
+                if let Some((index, sent_ms)) = overdue.find(|(index, _)| peer.has(**index)) {
+                    *sent_ms = now_ms;
+                    peer.send(Request::Piece(*index), now_ms);
+                    requests.push((*id, Request::Piece(*index)));
+                }
+            }
+            active += usize::from(was_idle && !peer.under_way.is_empty());
+        }
+    }
+
+    fn request_states(&mut self, requests: &mut Vec<(PeerId, Request)>, now_ms: u64) {
+        let (mut sources, mut asks) = (0, 0);
+        for (id, peer) in self.peers.iter_mut().filter(|(_, peer)| !peer.has_failed) {
+            let waited_ms = now_ms - peer.asked_ms;
+            sources += usize::from(peer.has_all() && peer.is_provider(now_ms));
+            asks += usize::from(!peer.has_answered && waited_ms < ASK_PATIENCE_MS);
+            // Somebody who has nothing of a large file may begin to fetch it.
+            let may_change = !peer.has_all() && (peer.is_promising() || self.providers_max > 1);
+            if may_change && !peer.is_asked && waited_ms >= ASK_AGAIN_MS {
+                (peer.is_asked, peer.asked_ms) = (true, now_ms);
+                requests.push((*id, Request::State));
+            }
+        }
+        while asks < ASKS_MAX
+            && sources + asks < self.providers_max
+            && let Some(id) = self.candidates.pop_front()
+        {
+            self.peers.insert(id, Peer::asked(now_ms));
+            requests.push((id, Request::State));
+            asks += 1;
+        }
+    }
+}

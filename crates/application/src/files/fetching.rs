@@ -1,0 +1,400 @@
+//! Runs the attempts of the queue: sends the requests of a [`Download`], and checks and stores what comes.
+//!
+//! Must never write a byte that was not checked, nor record a piece before it is on the disk.
+
+use std::{collections::HashMap, sync::Arc, time::Duration};
+
+use futures_util::{StreamExt as _, future::BoxFuture, stream::FuturesUnordered};
+use kukuri_domain::{
+    FileId, PeerId,
+    file::{Outline, PieceSet},
+    limits::VALUES_PER_FRAME_MAX,
+    wire::{FileFrame, FileRefusal, Holding},
+};
+use tokio::{
+    task::JoinSet,
+    time::{Instant, MissedTickBehavior, interval_at},
+};
+
+use super::{
+    Files,
+    download::{Download, Input, Request},
+    links::Answer,
+    policy::RELAYED_BYTES_MAX,
+    queue::{Outcome, Priority, Turn},
+    room::Reservation,
+};
+use crate::{
+    Code, Failure,
+    engine::TopicHandle,
+    ports::{FileKey, FileStatus, FileUseQuery, UsedBy},
+    views::FileState,
+};
+
+/// How often an attempt looks at its clocks, and tells its progress.
+const TICK: Duration = Duration::from_millis(250);
+
+/// A checkpoint begins after this time, or with half of these bytes, and ends before more are written. A crash
+/// loses no more than that.
+const CHECKPOINT_PERIOD: Duration = Duration::from_secs(2);
+const UNSAVED_BYTES_MAX: u64 = 16 << 20;
+
+/// What a member has answered.
+enum Reply {
+    State(PieceSet, Vec<PeerId>),
+    Outline(Outline),
+    Piece(u32, Vec<u8>),
+    Busy,
+    /// It has the file, but only a relay leads there.
+    Relayed,
+    /// It refuses, or was not reached.
+    Nothing,
+    /// It has broken the protocol, or sent a wrong outline.
+    Lie,
+}
+
+impl Files {
+    /// Runs attempts as their turns come.
+    pub(super) async fn run_queue(self: &Arc<Self>) {
+        let mut attempts = JoinSet::new();
+        loop {
+            let (turn, files) = (self.queue.next().await, self.clone());
+            while let Some(ended) = attempts.try_join_next() {
+                if let Err(error) = ended {
+                    tracing::error!(%error, "fetching a file failed");
+                }
+            }
+            attempts.spawn(async move {
+                let outcome = files.attempt(&turn).await.unwrap_or_else(|failure| {
+                    tracing::debug!(why = %failure.in_one_line(), "failed to store a file");
+                    Outcome::Later(FileState::NoRoom)
+                });
+                if files.queue.finish(turn.key, outcome) {
+                    files.announce(&[turn.key]).await;
+                }
+            });
+        }
+    }
+
+    async fn attempt(&self, turn: &Turn) -> Result<Outcome, Failure> {
+        let (key, index) = (turn.key, &self.ports.store);
+        let record = self.library.record(key).await?;
+        let Some(record) = record.filter(|record| record.status == FileStatus::Wanted) else {
+            return Ok(Outcome::Over);
+        };
+        let mut uses = index.file_uses(FileUseQuery::Of(key)).await?;
+        if turn.priority != Priority::Asked {
+            let muted = index.muted().await?;
+            uses.retain(|named| !muted.contains(&named.author));
+        }
+        let Some(named) = uses.first() else {
+            return Ok(Outcome::Over);
+        };
+        let Some(topic) = self.engine.topic(&key.topic) else {
+            // A node that has just started comes to its topics one by one.
+            let is_joined = self.ports.book.joined_topic(key.topic).await?.is_some();
+            return Ok(if is_joined {
+                Outcome::Later(FileState::Nobody)
+            } else {
+                Outcome::Over
+            });
+        };
+        self.library
+            .check_room(key.file.size(), record.pieces.bytes())
+            .await?;
+
+        let members = self.directory.members(&topic).await;
+        let candidates = members.candidates(named.author, &record.holders);
+        let local = self.ports.network.local_peer();
+        // Members must begin at different pieces, and a test must be able to repeat that.
+        let seed = u32::from_le_bytes([local.0[0], local.0[1], local.0[2], local.0[3]]);
+        let mut attempt = Attempt {
+            files: self,
+            topic: &topic,
+            key,
+            download: Download::new(key.file, record.pieces.clone(), candidates, seed, 0),
+            outline: Outline::verify(key.file, Vec::new()),
+            requests: FuturesUnordered::new(),
+            generations: HashMap::new(),
+            checkpoint: JoinSet::new(),
+            saved: (record.pieces.bytes(), Instant::now()),
+            reservation: None,
+            began: Instant::now(),
+            is_relayed: false,
+        };
+        let ended = attempt.run(turn).await;
+        let outcome = match (ended, attempt.outline.clone()) {
+            (Ok(()), Some(outline)) if attempt.download.is_complete() => {
+                let holders = Vec::from_iter(attempt.download.holders());
+                if !self
+                    .library
+                    .complete(key, &outline, &record.pieces, &holders)
+                    .await?
+                {
+                    return Ok(Outcome::Later(FileState::Absent));
+                }
+                let mut interested = Vec::from_iter(members.of(named.author).chain(holders));
+                interested.sort();
+                interested.dedup();
+                for peer in interested {
+                    self.links
+                        .notify(&topic, peer, FileFrame::Got(vec![key.file]));
+                }
+                if named.by == UsedBy::Photo {
+                    self.photos_changed.notify_one();
+                }
+                return Ok(Outcome::Over);
+            }
+            (Ok(()), _) if turn.cancel.is_cancelled() => Ok(Outcome::Over),
+            (Ok(()), _) if attempt.is_relayed => Ok(Outcome::Later(FileState::Relayed)),
+            (Ok(()), _) => Ok(Outcome::Later(FileState::Nobody)),
+            (Err(failure), _) => Err(failure),
+        };
+        attempt.save().await?;
+        outcome
+    }
+
+    /// Sends one request of a download, and reads the answer.
+    async fn request(
+        &self,
+        topic: &TopicHandle,
+        file: FileId,
+        peer: PeerId,
+        request: Request,
+    ) -> Reply {
+        if !self.links.trusts(peer, file) {
+            return Reply::Nothing;
+        }
+        let call = async |frame| match self.links.call(topic, peer, frame).await {
+            Some(answer) if answer.is_busy() => Err(Reply::Busy),
+            None
+            | Some(Answer {
+                frame: FileFrame::Refuse(FileRefusal::NotHere | FileRefusal::UnknownTopic),
+                ..
+            }) => Err(Reply::Nothing),
+            Some(answer) => Ok(answer),
+        };
+        let reply = async {
+            Ok(match request {
+                Request::State => state_of(file, call(FileFrame::Ask(vec![file])).await?),
+                Request::Piece(first) => match call(FileFrame::Get {
+                    file,
+                    first,
+                    count: 1,
+                })
+                .await?
+                .frame
+                {
+                    FileFrame::Piece(bytes) => Reply::Piece(first, bytes.0),
+                    _ => Reply::Lie,
+                },
+                Request::Outline => {
+                    let mut values = Vec::new();
+                    for first in (0..file.pieces()).step_by(VALUES_PER_FRAME_MAX as usize) {
+                        let count = VALUES_PER_FRAME_MAX.min(file.pieces() - first);
+                        match call(FileFrame::Outline { file, first, count }).await?.frame {
+                            FileFrame::Values(more) => values.extend(more),
+                            _ => return Ok(Reply::Lie),
+                        }
+                    }
+                    Outline::verify(file, values).map_or(Reply::Lie, Reply::Outline)
+                }
+            })
+        };
+        reply.await.unwrap_or_else(|reply| reply)
+    }
+}
+
+fn state_of(file: FileId, answer: Answer) -> Reply {
+    let FileFrame::State(mut states) = answer.frame else {
+        return Reply::Lie;
+    };
+    let (Some(state), true) = (states.pop(), states.is_empty()) else {
+        return Reply::Lie;
+    };
+    let pieces = match state.holding {
+        Holding::Nothing => PieceSet::empty(file),
+        _ if answer.is_relayed && file.size() > RELAYED_BYTES_MAX => return Reply::Relayed,
+        Holding::All => PieceSet::full(file),
+        Holding::Some(bitmap) => PieceSet::from_bitmap(file, &bitmap),
+    };
+    Reply::State(pieces, state.holders)
+}
+
+struct Attempt<'a> {
+    files: &'a Files,
+    topic: &'a TopicHandle,
+    key: FileKey,
+    download: Download,
+    outline: Option<Outline>,
+    /// Each with its member, and that member's generation.
+    requests: FuturesUnordered<BoxFuture<'a, (PeerId, u32, Request, Reply)>>,
+    /// How often each member has come anew. What it was asked before that no longer counts.
+    generations: HashMap<PeerId, u32>,
+    /// At most one task, which returns the bytes that it has saved. A future that is not polled while the attempt
+    /// reads the database could hold the reader that it waits for.
+    checkpoint: JoinSet<Result<u64, Failure>>,
+    /// The bytes of the last checkpoint, and when it ended.
+    saved: (u64, Instant),
+    /// Made with the first piece, so that a file that nobody has evicts nothing.
+    reservation: Option<Reservation<'a>>,
+    began: Instant,
+    is_relayed: bool,
+}
+
+impl Attempt<'_> {
+    /// Runs until the download is complete, exhausted or cancelled.
+    async fn run(&mut self, turn: &Turn) -> Result<(), Failure> {
+        let mut ticks = interval_at(Instant::now() + TICK, TICK);
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut told = self.download.have().len();
+        self.handle(Input::Tick);
+        while !self.download.is_complete() && !self.download.is_exhausted(self.now_ms()) {
+            tokio::select! {
+                biased;
+                () = turn.cancel.cancelled() => break,
+                Some(saved) = self.checkpoint.join_next() => self.saved = (saved.map_err(Failure::unexpected)??, Instant::now()),
+                _ = ticks.tick() => {
+                    for peer in self.files.queue.take_met(&self.key) {
+                        *self.generations.entry(peer).or_default() += 1;
+                        self.handle(Input::Met(peer));
+                    }
+                    self.handle(Input::Tick);
+                    let providers = self.download.providers(self.now_ms());
+                    let have = self.download.have().len();
+                    if self.files.queue.set_providers(&self.key, providers) | (have != told) {
+                        told = have;
+                        self.files.announce(&[self.key]).await;
+                    }
+                }
+                Some((peer, generation, request, reply)) = self.requests.next() => {
+                    if generation == self.generation(peer) {
+                        self.take(peer, request, reply).await?;
+                    }
+                }
+            }
+            self.keep_up().await?;
+        }
+        Ok(())
+    }
+
+    fn handle(&mut self, input: Input) {
+        let (files, topic, file) = (self.files, self.topic, self.key.file);
+        for (peer, request) in self.download.handle(input, self.now_ms()) {
+            let generation = self.generation(peer);
+            self.requests.push(Box::pin(async move {
+                (
+                    peer,
+                    generation,
+                    request,
+                    files.request(topic, file, peer, request).await,
+                )
+            }));
+        }
+    }
+
+    async fn take(&mut self, peer: PeerId, request: Request, reply: Reply) -> Result<(), Failure> {
+        let input = match (reply, self.outline.clone()) {
+            (Reply::State(pieces, holders), _) => Input::State {
+                peer,
+                pieces,
+                holders,
+            },
+            (Reply::Outline(outline), _) => {
+                self.outline = Some(outline);
+                Input::Outline(peer)
+            }
+            (Reply::Piece(index, bytes), Some(outline)) if outline.is_piece(index, &bytes) => {
+                if !self.download.have().contains(index) {
+                    self.write(index, bytes).await?;
+                }
+                self.handle(Input::Piece { peer, index });
+                let (pieces, providers) = (
+                    self.download.have().clone(),
+                    self.download.providers(self.now_ms()),
+                );
+                self.files
+                    .queue
+                    .progress(&self.key, (outline, pieces), providers);
+                return Ok(());
+            }
+            (Reply::Piece(..) | Reply::Lie, _) => {
+                tracing::debug!(peer = %peer.short(), "a member sent wrong bytes of a file");
+                self.files
+                    .links
+                    .distrust(self.key.topic, peer, self.key.file);
+                Input::Failed(peer)
+            }
+            // A direct path often follows a moment later.
+            (Reply::Relayed, _) => {
+                self.is_relayed = true;
+                Input::Busy { peer, request }
+            }
+            (Reply::Busy, _) => Input::Busy { peer, request },
+            (Reply::Nothing, _) => Input::Failed(peer),
+        };
+        self.handle(input);
+        Ok(())
+    }
+
+    async fn write(&mut self, index: u32, bytes: Vec<u8>) -> Result<(), Failure> {
+        let library = &self.files.library;
+        if self.reservation.is_none() {
+            self.reservation = Some(
+                library
+                    .reserve(Some(self.key), self.key.file.size())
+                    .await?,
+            );
+        }
+        Ok(library.store.write_piece(self.key, index, bytes).await?)
+    }
+
+    /// Begins a checkpoint when one is due, and waits for it when too much is unsaved.
+    async fn keep_up(&mut self) -> Result<(), Failure> {
+        let have = self.download.have();
+        let unsaved = have.bytes() - self.saved.0;
+        let is_due = unsaved >= UNSAVED_BYTES_MAX / 2
+            || unsaved > 0 && self.saved.1.elapsed() >= CHECKPOINT_PERIOD;
+        if is_due && self.checkpoint.is_empty() && !have.is_full() {
+            let (library, key, pieces) = (self.files.library.clone(), self.key, have.clone());
+            self.checkpoint.spawn(async move {
+                let bytes = pieces.bytes();
+                library.checkpoint(key, pieces).await?;
+                library.check_disk(key.file.size() - bytes).await?;
+                Ok(bytes)
+            });
+        }
+        if unsaved >= UNSAVED_BYTES_MAX
+            && let Some(saved) = self.checkpoint.join_next().await
+        {
+            self.saved = (saved.map_err(Failure::unexpected)??, Instant::now());
+        }
+        Ok(())
+    }
+
+    /// Saves the pieces of an attempt that has ended early.
+    async fn save(&mut self) -> Result<(), Failure> {
+        if let Some(Ok(Err(failure))) = self.checkpoint.join_next().await
+            && failure.code != Code::DiskFull
+        {
+            return Err(failure);
+        }
+        match self.reservation {
+            Some(_) => {
+                self.files
+                    .library
+                    .checkpoint(self.key, self.download.have().clone())
+                    .await
+            }
+            None => Ok(()),
+        }
+    }
+
+    fn generation(&self, peer: PeerId) -> u32 {
+        self.generations.get(&peer).copied().unwrap_or(0)
+    }
+
+    fn now_ms(&self) -> u64 {
+        self.began.elapsed().as_millis() as u64
+    }
+}

@@ -1,0 +1,208 @@
+//! The streams that this node opens: one for each topic and member, shared by all files.
+//!
+//! Must never wait for an answer without a limit, nor ask a member who has lied about a file for it again.
+
+use std::{
+    collections::{HashMap, HashSet, VecDeque},
+    sync::{Arc, Mutex},
+    time::Duration,
+};
+
+use futures_util::StreamExt as _;
+use kukuri_domain::{
+    FileId, PeerId, SwarmId, TopicId,
+    limits::FILE_REQUESTS_MAX,
+    wire::{FileFrame, FileRefusal},
+};
+use tokio::{
+    sync::{mpsc, oneshot},
+    task::{AbortHandle, JoinSet},
+    time::{Instant, sleep_until, timeout, timeout_at},
+};
+
+use super::lock;
+use crate::{
+    engine::TopicHandle,
+    ports::{FileNetwork, FileStream},
+};
+
+/// Requests that may wait for their turn on one stream: those of all transfers together.
+const CALLS_CAPACITY: usize = 128;
+
+/// How long a stream stays open without a request.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// How long one frame may take. At 5 kB/s a piece still comes in time.
+pub(super) const FRAME_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// How long requests fail at once after a member was not reached.
+const UNREACHABLE_PAUSE: Duration = Duration::from_secs(5);
+
+/// A member who has lied about this many files is not asked at all for [`DISTRUST_PERIOD`].
+const LIES_MAX: usize = 3;
+const DISTRUST_PERIOD: Duration = Duration::from_secs(60 * 60);
+
+/// The answer of a member.
+pub(super) struct Answer {
+    pub(super) frame: FileFrame,
+    pub(super) is_relayed: bool,
+}
+
+/// A request whose answer is one frame. Dropping `reply` says that the member was not reached.
+struct Call {
+    request: FileFrame,
+    reply: oneshot::Sender<Answer>,
+}
+
+pub(super) struct Links {
+    network: Arc<dyn FileNetwork>,
+    state: Mutex<State>,
+}
+
+#[derive(Default)]
+struct State {
+    open: HashMap<(TopicId, PeerId), (mpsc::Sender<Call>, AbortHandle)>,
+    tasks: JoinSet<()>,
+    /// The files about which each member has lied, and when it last did.
+    lies: HashMap<PeerId, (HashSet<FileId>, Instant)>,
+}
+
+impl Links {
+    pub(super) fn new(network: Arc<dyn FileNetwork>) -> Self {
+        Self {
+            network,
+            state: Mutex::default(),
+        }
+    }
+
+    /// Sends a request, and waits for its answer. `None` if there is none.
+    pub(super) async fn call(
+        &self,
+        topic: &TopicHandle,
+        peer: PeerId,
+        request: FileFrame,
+    ) -> Option<Answer> {
+        let (reply, answer) = oneshot::channel();
+        let call = Call { request, reply };
+        // The stream may go idle while this waits for its turn.
+        if let Err(closed) = self.link(topic, peer)?.send(call).await {
+            self.link(topic, peer)?.send(closed.0).await.ok()?;
+        }
+        answer.await.ok()
+    }
+
+    /// Sends a request whose answer does not matter, unless too many wait already.
+    pub(super) fn notify(&self, topic: &TopicHandle, peer: PeerId, request: FileFrame) {
+        if let Some(link) = self.link(topic, peer) {
+            // The member can ask later.
+            let _ = link.try_send(Call {
+                request,
+                reply: oneshot::channel().0,
+            });
+        }
+    }
+
+    /// Sends later requests over a new stream: the member may have restarted.
+    pub(super) fn reset(&self, topic: TopicId, peer: PeerId) {
+        lock(&self.state).open.remove(&(topic, peer));
+    }
+
+    /// Ends the stream of a member who has sent wrong bytes of a file.
+    pub(super) fn distrust(&self, topic: TopicId, peer: PeerId, file: FileId) {
+        let (mut state, now) = (lock(&self.state), Instant::now());
+        state.lies.retain(|_, (_, at)| now < *at + DISTRUST_PERIOD);
+        let (files, at) = state.lies.entry(peer).or_insert((HashSet::new(), now));
+        files.insert(file);
+        *at = now;
+        if let Some((_, task)) = state.open.remove(&(topic, peer)) {
+            task.abort();
+        }
+    }
+
+    /// Whether a member may be asked for a file.
+    pub(super) fn trusts(&self, peer: PeerId, file: FileId) -> bool {
+        lock(&self.state).lies.get(&peer).is_none_or(|(files, at)| {
+            at.elapsed() >= DISTRUST_PERIOD || files.len() < LIES_MAX && !files.contains(&file)
+        })
+    }
+
+    /// `None` for who is not in the topic: even a request tells a hash.
+    fn link(&self, topic: &TopicHandle, peer: PeerId) -> Option<mpsc::Sender<Call>> {
+        let swarm = topic.swarm().filter(|_| topic.admits(peer))?;
+        let (key, mut state) = ((topic.keys().id, peer), lock(&self.state));
+        if let Some((calls, _)) = state.open.get(&key).filter(|(calls, _)| !calls.is_closed()) {
+            return Some(calls.clone());
+        }
+        while state.tasks.try_join_next().is_some() {}
+        state.open.retain(|_, (calls, _)| !calls.is_closed());
+        let (calls, receiver) = mpsc::channel(CALLS_CAPACITY);
+        let task = state
+            .tasks
+            .spawn(run(self.network.clone(), swarm, peer, receiver));
+        state.open.insert(key, (calls.clone(), task));
+        Some(calls)
+    }
+}
+
+async fn run(
+    network: Arc<dyn FileNetwork>,
+    swarm: SwarmId,
+    peer: PeerId,
+    mut calls: mpsc::Receiver<Call>,
+) {
+    match timeout(FRAME_TIMEOUT, network.open_files(swarm, peer)).await {
+        Ok(Ok(stream)) => return exchange(stream, calls).await,
+        Ok(Err(error)) => tracing::debug!(%error, "failed to open a stream for files"),
+        Err(_) => tracing::debug!(peer = %peer.short(), "opening a stream for files took too long"),
+    }
+    let end = Instant::now() + UNREACHABLE_PAUSE;
+    while let Ok(Some(_unanswered)) = timeout_at(end, calls.recv()).await {}
+}
+
+/// Sends requests and hands out their answers, until the stream is idle or fails.
+async fn exchange(mut stream: FileStream, mut calls: mpsc::Receiver<Call>) {
+    let mut replies = VecDeque::<oneshot::Sender<Answer>>::new();
+    let (mut since, mut is_open) = (Instant::now(), true);
+    while is_open || !replies.is_empty() {
+        let limit = if replies.is_empty() {
+            IDLE_TIMEOUT
+        } else {
+            FRAME_TIMEOUT
+        };
+        tokio::select! {
+            biased;
+            call = calls.recv(), if is_open && replies.len() < FILE_REQUESTS_MAX => {
+                let Some(Call { request, reply }) = call else {
+                    is_open = false;
+                    continue;
+                };
+                if replies.is_empty() {
+                    since = Instant::now();
+                }
+                replies.push_back(reply);
+                if !matches!(timeout(FRAME_TIMEOUT, stream.outgoing.send(request)).await, Ok(Ok(()))) {
+                    return;
+                }
+            }
+            frame = stream.incoming.next() => {
+                let (Some(frame), Some(reply)) = (frame, replies.pop_front()) else {
+                    return;
+                };
+                since = Instant::now();
+                // The caller may have been cancelled.
+                let _ = reply.send(Answer { frame, is_relayed: stream.outgoing.is_relayed() });
+            }
+            () = sleep_until(since + limit) => match replies.is_empty() {
+                // Requests that have just come are still served.
+                true => calls.close(),
+                false => return,
+            },
+        }
+    }
+}
+
+impl Answer {
+    pub(super) fn is_busy(&self) -> bool {
+        self.frame == FileFrame::Refuse(FileRefusal::Busy)
+    }
+}

@@ -1,0 +1,330 @@
+//! The files that are wanted: which run now, which wait, and until when.
+//!
+//! It mirrors the records that are wanted, and adds what need not survive a restart. Must never let large
+//! files or a long history keep a picture in view waiting.
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+    mem,
+    sync::Mutex,
+    time::Duration,
+};
+
+use kukuri_domain::{
+    PeerId, TopicId,
+    file::{Outline, PieceSet},
+};
+use tokio::{
+    sync::Notify,
+    time::{Instant, timeout_at},
+};
+use tokio_util::sync::CancellationToken;
+
+use super::{RETRY_DELAY, lock};
+use crate::{
+    ports::{FileKey, FileRecord, FileStatus},
+    views::{Availability, FileState},
+};
+
+/// Files that are fetched at once, and how many of those nobody may be waiting for.
+const RUNNING_MAX: usize = 8;
+const BACKGROUND_MAX: usize = 6;
+
+/// How many of them may be larger than [`LARGE_BYTES`].
+const LARGE_MAX: usize = 3;
+const LARGE_BYTES: u64 = 10 << 20;
+
+/// Seconds until members are asked again after each attempt in vain. The last one repeats.
+const BACKOFF_SECONDS: [u64; 5] = [2, 10, 30, 120, 600];
+
+/// Who waits for a file, the most urgent first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Priority {
+    Asked,
+    Viewed,
+    Background,
+}
+
+/// How an attempt ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Outcome {
+    /// The file is here, or no longer wanted.
+    Over,
+    /// It is tried again later. Until then it has this state.
+    Later(FileState),
+}
+
+/// What a transfer has that its record may not.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Transfer {
+    /// The pieces that are written, once the outline is known.
+    pub(super) pieces: Option<(Outline, PieceSet)>,
+    pub(super) providers: usize,
+    /// Why the last attempt ended early, until the next piece comes.
+    pub(super) trouble: Option<FileState>,
+}
+
+impl Transfer {
+    pub(super) fn add_to(&self, availability: &mut Availability) {
+        if !availability.is_wanted {
+            return;
+        }
+        availability.providers = self.providers;
+        if let Some((_, pieces)) = self
+            .pieces
+            .as_ref()
+            .filter(|(_, pieces)| !pieces.is_empty())
+        {
+            (availability.state, availability.have) = (FileState::Partly, pieces.bytes());
+        }
+        availability.state = self.trouble.unwrap_or(availability.state);
+    }
+}
+
+/// An attempt that may begin.
+pub(super) struct Turn {
+    pub(super) key: FileKey,
+    pub(super) priority: Priority,
+    pub(super) cancel: CancellationToken,
+}
+
+#[derive(Default)]
+pub(super) struct Queue {
+    state: Mutex<State>,
+    changed: Notify,
+}
+
+#[derive(Default)]
+struct State {
+    jobs: BTreeMap<FileKey, Job>,
+    /// Of equally urgent jobs the latest comes first.
+    ready: BTreeSet<(Priority, Reverse<u64>, FileKey)>,
+    waiting: BTreeSet<(Instant, FileKey)>,
+    running: BTreeMap<FileKey, Running>,
+    added: u64,
+}
+
+struct Job {
+    priority: Priority,
+    added: u64,
+    /// When it is tried again, while it waits.
+    due: Option<Instant>,
+    failures: usize,
+    transfer: Transfer,
+}
+
+struct Running {
+    cancel: CancellationToken,
+    /// Neighbours that have come since the attempt last looked.
+    met: Vec<PeerId>,
+    /// Whether it was wanted anew during the attempt.
+    is_renewed: bool,
+}
+
+impl Queue {
+    /// Queues a file, or moves it ahead. Only the user's request cuts a wait short.
+    pub(super) fn push(&self, key: FileKey, priority: Priority) {
+        let mut state = lock(&self.state);
+        state.added += 1;
+        let mut job = state.take(&key).unwrap_or(Job {
+            priority,
+            added: 0,
+            due: None,
+            failures: 0,
+            transfer: Transfer::default(),
+        });
+        (job.priority, job.added) = (job.priority.min(priority), state.added);
+        if priority == Priority::Asked {
+            (job.due, job.failures, job.transfer.trouble) = (None, 0, None);
+        }
+        if let Some(running) = state.running.get_mut(&key) {
+            running.is_renewed |= priority == Priority::Asked || running.cancel.is_cancelled();
+        }
+        state.put(key, job);
+        self.changed.notify_one();
+    }
+
+    /// Queues a file that an earlier process wanted.
+    pub(super) fn resume(&self, record: &FileRecord) {
+        if record.status == FileStatus::Wanted {
+            self.push(record.key, Priority::Background);
+        }
+    }
+
+    /// Removes a file, and ends its attempt.
+    pub(super) fn cancel(&self, key: &FileKey) {
+        let mut state = lock(&self.state);
+        state.take(key);
+        if let Some(running) = state.running.get(key) {
+            running.cancel.cancel();
+        }
+    }
+
+    /// Lets every file of a topic ask a new neighbour.
+    pub(super) fn met(&self, topic: TopicId, peer: PeerId) {
+        let mut state = lock(&self.state);
+        for (_, running) in state
+            .running
+            .iter_mut()
+            .filter(|(key, _)| key.topic == topic)
+        {
+            running.met.push(peer);
+        }
+        let waiting = state.waiting.iter().map(|(_, key)| *key);
+        for key in Vec::from_iter(waiting.filter(|key| key.topic == topic)) {
+            state.make_ready(key);
+        }
+        self.changed.notify_one();
+    }
+
+    /// The neighbours that have come during an attempt, each once.
+    pub(super) fn take_met(&self, key: &FileKey) -> Vec<PeerId> {
+        let mut state = lock(&self.state);
+        state
+            .running
+            .get_mut(key)
+            .map(|running| mem::take(&mut running.met))
+            .unwrap_or_default()
+    }
+
+    /// Waits until an attempt may begin. Cancel-safe.
+    pub(super) async fn next(&self) -> Turn {
+        loop {
+            let due = {
+                let mut state = lock(&self.state);
+                if let Some(turn) = state.start(Instant::now()) {
+                    return turn;
+                }
+                state.waiting.first().map(|(due, _)| *due)
+            };
+            match due {
+                Some(due) => drop(timeout_at(due, self.changed.notified()).await),
+                None => self.changed.notified().await,
+            }
+        }
+    }
+
+    /// Records how an attempt ended. Returns whether that changes what is shown.
+    pub(super) fn finish(&self, key: FileKey, outcome: Outcome) -> bool {
+        let mut state = lock(&self.state);
+        self.changed.notify_one();
+        let (Some(running), Some(mut job)) = (state.running.remove(&key), state.take(&key)) else {
+            return false;
+        };
+        let before = mem::take(&mut job.transfer);
+        match outcome {
+            _ if running.is_renewed && running.cancel.is_cancelled() => {}
+            Outcome::Over if running.is_renewed => {}
+            Outcome::Over => return true,
+            Outcome::Later(_) if !running.met.is_empty() => job.transfer.trouble = before.trouble,
+            Outcome::Later(trouble) => {
+                let backoff = BACKOFF_SECONDS[job.failures.min(BACKOFF_SECONDS.len() - 1)];
+                let delay = match trouble {
+                    FileState::NoRoom => RETRY_DELAY,
+                    _ => Duration::from_secs(backoff),
+                };
+                (job.due, job.failures) = (Some(Instant::now() + delay), job.failures + 1);
+                job.transfer.trouble = Some(trouble);
+            }
+        }
+        let has_changed = outcome == Outcome::Over || job.transfer.trouble != before.trouble;
+        state.put(key, job);
+        has_changed
+    }
+
+    /// Records how far an attempt has come. A new piece ends its trouble.
+    pub(super) fn progress(&self, key: &FileKey, pieces: (Outline, PieceSet), providers: usize) {
+        if let Some(job) = lock(&self.state).jobs.get_mut(key) {
+            job.failures = 0;
+            job.transfer = Transfer {
+                pieces: Some(pieces),
+                providers,
+                trouble: None,
+            };
+        }
+    }
+
+    /// Records from how many members pieces come. Returns whether that has changed.
+    pub(super) fn set_providers(&self, key: &FileKey, providers: usize) -> bool {
+        let mut state = lock(&self.state);
+        let job = state.jobs.get_mut(key);
+        job.is_some_and(|job| mem::replace(&mut job.transfer.providers, providers) != providers)
+    }
+
+    pub(super) fn transfer(&self, key: &FileKey) -> Option<Transfer> {
+        lock(&self.state)
+            .jobs
+            .get(key)
+            .map(|job| job.transfer.clone())
+    }
+
+    /// The topics in which something is wanted.
+    pub(super) fn topics(&self) -> BTreeSet<TopicId> {
+        lock(&self.state).jobs.keys().map(|key| key.topic).collect()
+    }
+}
+
+impl State {
+    fn take(&mut self, key: &FileKey) -> Option<Job> {
+        let job = self.jobs.remove(key)?;
+        match job.due {
+            Some(due) => self.waiting.remove(&(due, *key)),
+            None => self.ready.remove(&(job.priority, Reverse(job.added), *key)),
+        };
+        Some(job)
+    }
+
+    fn put(&mut self, key: FileKey, job: Job) {
+        if !self.running.contains_key(&key) {
+            match job.due {
+                Some(due) => self.waiting.insert((due, key)),
+                None => self.ready.insert((job.priority, Reverse(job.added), key)),
+            };
+        }
+        self.jobs.insert(key, job);
+    }
+
+    fn make_ready(&mut self, key: FileKey) {
+        if let Some(job) = self.take(&key) {
+            self.put(key, Job { due: None, ..job });
+        }
+    }
+
+    fn start(&mut self, now: Instant) -> Option<Turn> {
+        while let Some((_, key)) = self.waiting.first().copied().filter(|(due, _)| *due <= now) {
+            self.make_ready(key);
+        }
+        let is_large = |key: &FileKey| key.file.size() > LARGE_BYTES;
+        let has_room_for_large =
+            self.running.keys().filter(|key| is_large(key)).count() < LARGE_MAX;
+        let next = *self
+            .ready
+            .iter()
+            .find(|(.., key)| has_room_for_large || !is_large(key))?;
+        let (priority, _, key) = next;
+        let running_max = if priority == Priority::Background {
+            BACKGROUND_MAX
+        } else {
+            RUNNING_MAX
+        };
+        if self.running.len() >= running_max {
+            return None;
+        }
+        self.ready.remove(&next);
+        let cancel = CancellationToken::new();
+        self.running.insert(
+            key,
+            Running {
+                cancel: cancel.clone(),
+                met: Vec::new(),
+                is_renewed: false,
+            },
+        );
+        Some(Turn {
+            key,
+            priority,
+            cancel,
+        })
+    }
+}

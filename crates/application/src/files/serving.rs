@@ -1,0 +1,428 @@
+//! Answers the streams that members open.
+//!
+//! Must never tell a file that may not be given from one that is not here, and never let the strangers of a
+//! public topic take every slot.
+
+use std::{
+    collections::HashMap,
+    sync::{Arc, Mutex},
+    time::Duration,
+};
+
+use futures_util::{StreamExt as _, stream::BoxStream};
+use kukuri_domain::{
+    FileId, PeerId,
+    file::{Outline, PieceSet},
+    limits::HOLDERS_NAMED_MAX,
+    wire::{FileFrame, FileRefusal, FileState, Holding, PieceBytes},
+};
+use tokio::{
+    sync::mpsc,
+    task::JoinSet,
+    time::{Instant, sleep_until, timeout},
+};
+
+use super::{
+    Files,
+    links::FRAME_TIMEOUT,
+    lock,
+    policy::{RELAYED_BYTES_MAX, Trigger},
+};
+use crate::{
+    Failure,
+    engine::TopicHandle,
+    ports::{AcceptedFileStream, FileError, FileKey, FileUse, FileUseQuery, FrameSender},
+};
+
+/// Open streams, and those of them on which pieces are sent.
+const STREAMS: Limits = Limits {
+    per_peer: 16,
+    public: 96,
+    total: 128,
+};
+const UPLOADS: Limits = Limits {
+    per_peer: 4,
+    public: 12,
+    total: 16,
+};
+
+/// How long a stream stays open without a request: longer than its opener keeps it.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// How long the permission for a file holds on one stream, and its slot after the last piece.
+const GRANT_PERIOD: Duration = Duration::from_secs(1);
+
+const NOT_HERE: FileFrame = FileFrame::Refuse(FileRefusal::NotHere);
+const BUSY: FileFrame = FileFrame::Refuse(FileRefusal::Busy);
+
+/// What the streams share.
+struct Server {
+    streams: Slots,
+    uploads: Slots,
+    /// When the next piece may leave under `upload_max`.
+    next_piece: Mutex<Instant>,
+}
+
+/// What may be given of a file.
+#[derive(Clone)]
+enum Grant {
+    Whole,
+    Part(Outline, PieceSet),
+}
+
+/// A stream that is served.
+struct Session<'a> {
+    files: &'a Files,
+    server: &'a Server,
+    topic: TopicHandle,
+    peer: PeerId,
+    outgoing: Box<dyn FrameSender>,
+    /// The file that was last found whole and allowed, and when.
+    granted: Option<(FileId, Instant)>,
+    /// The slot, and when it was last used.
+    upload: Option<(Slot<'a>, Instant)>,
+}
+
+/// The stream has failed, or the peer has broken the protocol.
+struct Ended;
+
+impl Files {
+    pub(super) async fn serve(self: &Arc<Self>, mut streams: mpsc::Receiver<AcceptedFileStream>) {
+        let server = Arc::new(Server {
+            streams: Slots::new(STREAMS),
+            uploads: Slots::new(UPLOADS),
+            next_piece: Mutex::new(Instant::now()),
+        });
+        let mut sessions = JoinSet::new();
+        while let Some(AcceptedFileStream {
+            topic,
+            peer,
+            stream,
+        }) = streams.recv().await
+        {
+            while sessions.try_join_next().is_some() {}
+            let Some(topic) = self.engine.topic(&topic) else {
+                continue;
+            };
+            let (files, server) = (self.clone(), server.clone());
+            sessions.spawn(async move {
+                let (files, server) = (&*files, &*server);
+                let session = Session {
+                    files,
+                    server,
+                    topic,
+                    peer,
+                    outgoing: stream.outgoing,
+                    granted: None,
+                    upload: None,
+                };
+                if let Some(_slot) = server.streams.take(peer, session.is_public()) {
+                    Box::pin(session.run(stream.incoming)).await;
+                }
+            });
+        }
+    }
+
+    /// The uses of these files by authors who are not muted, the first of each.
+    pub(super) async fn unmuted_uses(&self, keys: &[FileKey]) -> Result<Vec<FileUse>, Failure> {
+        let (muted, mut found) = (self.ports.store.muted().await?, Vec::new());
+        for key in keys {
+            let uses = self.ports.store.file_uses(FileUseQuery::Of(*key)).await?;
+            found.extend(
+                uses.into_iter()
+                    .find(|named| !muted.contains(&named.author)),
+            );
+        }
+        Ok(found)
+    }
+}
+
+impl<'a> Session<'a> {
+    async fn run(mut self, mut requests: BoxStream<'static, FileFrame>) {
+        while let Ok(Some(request)) = timeout(IDLE_TIMEOUT, requests.next()).await {
+            self.upload
+                .take_if(|(_, used)| used.elapsed() >= GRANT_PERIOD);
+            if self.answer(request).await.is_err() {
+                break;
+            }
+        }
+    }
+
+    async fn answer(&mut self, request: FileFrame) -> Result<(), Ended> {
+        let answer = match request {
+            _ if !self.topic.admits(self.peer) => Ok(NOT_HERE),
+            FileFrame::Get { file, first, count } => {
+                for index in first..first + count {
+                    let answer = self.piece(file, index).await.unwrap_or_else(failed);
+                    let is_refused = matches!(answer, FileFrame::Refuse(_));
+                    self.send(answer).await?;
+                    if is_refused {
+                        break;
+                    }
+                }
+                return Ok(());
+            }
+            FileFrame::Ask(files) => self.states(&files).await,
+            FileFrame::Outline { file, first, count } => {
+                self.values(file, first as usize, count as usize).await
+            }
+            FileFrame::Keep(files) => self.carry(&files).await,
+            FileFrame::Got(files) => {
+                let recorded = self.files.record_holder(self.peer, self.keys(&files)).await;
+                recorded.map(|()| FileFrame::Done)
+            }
+            _ => return Err(Ended),
+        };
+        self.send(answer.unwrap_or_else(failed)).await
+    }
+
+    async fn send(&mut self, frame: FileFrame) -> Result<(), Ended> {
+        let is_piece = matches!(frame, FileFrame::Piece(_));
+        let sent = timeout(FRAME_TIMEOUT, self.outgoing.send(frame)).await;
+        if let Some((_, used)) = self.upload.as_mut().filter(|_| is_piece) {
+            *used = Instant::now();
+        }
+        sent.map_err(|_| Ended)?.map_err(|_| Ended)
+    }
+
+    async fn states(&self, files: &[FileId]) -> Result<FileFrame, Failure> {
+        let keys = self.keys(files);
+        let uses = self.files.unmuted_uses(&keys).await?;
+        let records = self.files.ports.store.file_records(keys.clone()).await?;
+        let members = self.files.directory.members(&self.topic).await;
+        // They may have it, or fetch it too. Each asker hears of others first.
+        let neighbours = members
+            .neighbours
+            .range(self.peer..)
+            .chain(members.neighbours.range(..self.peer));
+        let neighbours = Vec::from_iter(neighbours.map(|(peer, _)| *peer));
+        let state = |key: &FileKey| {
+            let named = uses.iter().find(|named| named.key == *key)?;
+            let record = records.iter().find(|record| record.key == *key);
+            let holding = match record.and_then(|record| self.grant(record.key, record.is_whole()))
+            {
+                Some(Grant::Whole) => Holding::All,
+                Some(Grant::Part(_, pieces)) => Holding::Some(pieces.bitmap().to_vec()),
+                None => Holding::Nothing,
+            };
+            let holders = record
+                .into_iter()
+                .flat_map(|record| record.holders.iter().rev().copied());
+            let holders = holders
+                .chain(members.of(named.author))
+                .chain(neighbours.iter().copied());
+            let holders =
+                holders.filter(|holder| *holder != self.peer && self.topic.admits(*holder));
+            Some(FileState {
+                holding,
+                holders: holders.take(HOLDERS_NAMED_MAX).collect(),
+            })
+        };
+        Ok(FileFrame::State(
+            keys.iter()
+                .map(|key| state(key).unwrap_or_default())
+                .collect(),
+        ))
+    }
+
+    async fn values(
+        &mut self,
+        file: FileId,
+        first: usize,
+        count: usize,
+    ) -> Result<FileFrame, Failure> {
+        let outline = match self.authorise(file).await? {
+            Some(Grant::Whole) => {
+                self.checked(file, self.files.library.store.outline(file).await)
+                    .await?
+            }
+            Some(Grant::Part(outline, _)) => outline,
+            None => return Ok(NOT_HERE),
+        };
+        let values = outline.values().get(first..first + count);
+        Ok(values.map_or(NOT_HERE, |values| FileFrame::Values(values.to_vec())))
+    }
+
+    async fn piece(&mut self, file: FileId, index: u32) -> Result<FileFrame, Failure> {
+        let is_too_large = file.size() > RELAYED_BYTES_MAX && self.outgoing.is_relayed();
+        let Some(grant) = self.authorise(file).await?.filter(|_| !is_too_large) else {
+            return Ok(NOT_HERE);
+        };
+        if self.upload.is_none() {
+            let slot = self.server.uploads.take(self.peer, self.is_public());
+            let Some(slot) = slot else {
+                return Ok(BUSY);
+            };
+            self.upload = Some((slot, Instant::now()));
+        }
+        self.pace(file.piece_len(index)).await;
+        let store = &self.files.library.store;
+        let bytes = match grant {
+            // A removal may have come during the wait.
+            _ if !self.topic.admits(self.peer) => return Ok(NOT_HERE),
+            Grant::Whole => {
+                self.checked(file, store.read_piece(file, index).await)
+                    .await?
+            }
+            Grant::Part(_, pieces) if !pieces.contains(index) => return Ok(NOT_HERE),
+            Grant::Part(..) => match store.read_part(self.key(file), index).await {
+                Ok(bytes) => bytes,
+                // It has just become whole, or was removed.
+                Err(_) => return Ok(BUSY),
+            },
+        };
+        Ok(FileFrame::Piece(PieceBytes(bytes)))
+    }
+
+    /// Refuses unless it will have all of them, so that the author asks somebody else.
+    async fn carry(&self, files: &[FileId]) -> Result<FileFrame, Failure> {
+        let uses = self.files.unmuted_uses(&self.keys(files)).await?;
+        let heeded = self.files.consider(uses, Trigger::Keep).await?;
+        Ok(if heeded == files.len() {
+            FileFrame::Done
+        } else {
+            NOT_HERE
+        })
+    }
+
+    async fn authorise(&mut self, file: FileId) -> Result<Option<Grant>, Failure> {
+        if self
+            .granted
+            .is_some_and(|(granted, at)| granted == file && at.elapsed() < GRANT_PERIOD)
+        {
+            return Ok(Some(Grant::Whole));
+        }
+        let key = self.key(file);
+        let Some(record) = self.files.library.record(key).await? else {
+            return Ok(None);
+        };
+        if self.files.unmuted_uses(&[key]).await?.is_empty() {
+            return Ok(None);
+        }
+        self.granted = record.is_whole().then(|| (file, Instant::now()));
+        Ok(self.grant(key, record.is_whole()))
+    }
+
+    fn grant(&self, key: FileKey, is_whole: bool) -> Option<Grant> {
+        if is_whole {
+            return Some(Grant::Whole);
+        }
+        let (outline, pieces) = self.files.queue.transfer(&key)?.pieces?;
+        Some(Grant::Part(outline, pieces))
+    }
+
+    /// Passes on what was read of a whole file. One that turns out to be missing is offered no longer.
+    async fn checked<T>(&self, file: FileId, read: Result<T, FileError>) -> Result<T, Failure> {
+        if matches!(read, Err(FileError::Missing)) {
+            // Only the side effect matters.
+            let _ = self.files.library.verify(file).await;
+            self.files.requeue(file).await?;
+        }
+        Ok(read?)
+    }
+
+    /// Waits for the turn of so many bytes. Streams take turns piece by piece.
+    async fn pace(&self, bytes: usize) {
+        let Some(rate) = self.files.library.settings.upload_max else {
+            return;
+        };
+        let turn = {
+            let mut next = lock(&self.server.next_piece);
+            let turn = Instant::now().max(*next);
+            *next = turn + Duration::from_secs_f64(bytes as f64 / rate.max(1) as f64);
+            turn
+        };
+        sleep_until(turn).await;
+    }
+
+    fn is_public(&self) -> bool {
+        self.topic.group().is_none() || !self.topic.admits(self.peer)
+    }
+
+    fn key(&self, file: FileId) -> FileKey {
+        FileKey {
+            topic: self.topic.keys().id,
+            file,
+        }
+    }
+
+    fn keys(&self, files: &[FileId]) -> Vec<FileKey> {
+        files.iter().map(|file| self.key(*file)).collect()
+    }
+}
+
+fn failed(failure: Failure) -> FileFrame {
+    tracing::debug!(why = %failure.in_one_line(), "failed to serve a file");
+    NOT_HERE
+}
+
+#[derive(Clone, Copy)]
+struct Limits {
+    per_peer: usize,
+    /// For all who have no place in a private topic.
+    public: usize,
+    total: usize,
+}
+
+/// Counts the slots that each peer holds, in public and in private topics.
+struct Slots {
+    limits: Limits,
+    taken: Mutex<HashMap<(PeerId, bool), usize>>,
+}
+
+/// Dropping it frees the slot.
+struct Slot<'a>(&'a Slots, (PeerId, bool));
+
+impl Slots {
+    fn new(limits: Limits) -> Self {
+        Self {
+            limits,
+            taken: Mutex::default(),
+        }
+    }
+
+    fn take(&self, peer: PeerId, is_public: bool) -> Option<Slot<'_>> {
+        let mut taken = lock(&self.taken);
+        let count = |counts: &dyn Fn(&(PeerId, bool)) -> bool| -> usize {
+            taken
+                .iter()
+                .filter(|(holder, _)| counts(holder))
+                .map(|(_, slots)| slots)
+                .sum()
+        };
+        let is_free = count(&|_| true) < self.limits.total
+            && count(&|(holder, _)| *holder == peer) < self.limits.per_peer
+            && (!is_public || count(&|(_, is_public)| *is_public) < self.limits.public);
+        is_free.then(|| {
+            *taken.entry((peer, is_public)).or_default() += 1;
+            Slot(self, (peer, is_public))
+        })
+    }
+}
+
+impl Drop for Slot<'_> {
+    fn drop(&mut self) {
+        let mut taken = lock(&self.0.taken);
+        taken.entry(self.1).and_modify(|slots| *slots -= 1);
+        taken.retain(|_, slots| *slots > 0);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn strangers_leave_slots_to_private_topics() {
+        let slots = Slots::new(UPLOADS);
+        let take = |peers: std::ops::Range<u8>, is_public| {
+            let wanted = peers.flat_map(|peer| [PeerId([peer; 32]); 5]);
+            Vec::from_iter(wanted.filter_map(|peer| slots.take(peer, is_public)))
+        };
+        let one = take(0..1, true);
+        let (strangers, family) = (take(1..9, true), take(9..19, false));
+        assert_eq!([one.len(), strangers.len(), family.len()], [4, 8, 4]);
+        drop(one);
+        assert_eq!(take(20..29, true).len(), 4);
+    }
+}

@@ -1,0 +1,42 @@
+//! What a user may change about files.
+
+/// The settings.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct FileSettings {
+    /// What is fetched without being asked.
+    pub fetch: Fetch,
+    /// Whether traffic costs money; `None` asks the system.
+    pub is_metered: Option<bool>,
+    /// Whether small files are fetched because their author asks for it.
+    pub carry: bool,
+    /// The bytes of files that are sent in a second; `None` for no limit.
+    pub upload_max: Option<u64>,
+    /// The room that files and previews may take; `None` for no ceiling.
+    pub bytes_max: Option<u64>,
+    /// The room on the disk that files leave to the database.
+    pub disk_free_min: u64,
+}
+
+/// What is fetched without being asked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Fetch {
+    /// Small files, depending on the topic, the author and the connection.
+    Auto,
+    /// Everything but the files of muted authors.
+    All,
+    /// Nothing.
+    Asked,
+}
+
+impl Default for FileSettings {
+    fn default() -> Self {
+        Self {
+            fetch: Fetch::Auto,
+            is_metered: None,
+            carry: true,
+            upload_max: None,
+            bytes_max: Some(5 << 30),
+            disk_free_min: 1 << 30,
+        }
+    }
+}

@@ -1,0 +1,188 @@
+//! The bytes of files in the profile's folder, and the files that a user names.
+
+use std::path::{Path, PathBuf};
+
+use async_trait::async_trait;
+use bytes::Bytes;
+use kukuri_domain::{
+    FileId,
+    file::{Digest, Outline},
+};
+use thiserror::Error;
+
+use super::{FileKey, PreviewSize, Source};
+
+/// Whole files, parts of files that are being fetched, and previews. A whole file is stored once for all
+/// topics, and never changes. No method needs memory that grows with a file, unless it returns its bytes.
+#[async_trait]
+pub trait FileStore: Send + Sync {
+    /// The size of a regular file of the user, and up to `head_max` of its first bytes.
+    ///
+    /// # Errors
+    /// [`FileError::Unreadable`], also at once for a folder, a pipe, a device and a relative path.
+    async fn peek(&self, path: &Path, head_max: u64) -> Result<UserFile, FileError>;
+
+    /// Copies and hashes an own file, so that it survives a power cut once it is committed. Dropping the
+    /// future or the result removes the copy.
+    ///
+    /// # Errors
+    /// [`FileError::Unreadable`], also if the file is empty or too large; [`FileError::DiskFull`].
+    async fn stage(&self, source: FileSource) -> Result<Box<dyn StagedFile>, FileError>;
+
+    /// Writes a piece into the part of `key`, which the first write makes.
+    ///
+    /// # Errors
+    /// [`FileError::DiskFull`].
+    async fn write_piece(&self, key: FileKey, index: u32, bytes: Vec<u8>) -> Result<(), FileError>;
+
+    /// Makes the pieces that were written so far survive a power cut.
+    ///
+    /// # Errors
+    /// [`FileError::Missing`], [`FileError::DiskFull`].
+    async fn sync_part(&self, key: FileKey) -> Result<(), FileError>;
+
+    /// Makes a part with all its pieces the whole file, so that it survives a power cut.
+    ///
+    /// # Errors
+    /// [`FileError::Missing`], [`FileError::DiskFull`].
+    async fn complete(&self, key: FileKey, outline: &Outline) -> Result<(), FileError>;
+
+    /// A piece of the part of `key`. The caller knows that it was written.
+    ///
+    /// # Errors
+    /// [`FileError::Missing`], also if the part is too short.
+    async fn read_part(&self, key: FileKey, index: u32) -> Result<Vec<u8>, FileError>;
+
+    /// A piece of a whole file, unchecked.
+    ///
+    /// # Errors
+    /// [`FileError::Missing`], also if the file is too short.
+    async fn read_piece(&self, file: FileId, index: u32) -> Result<Vec<u8>, FileError>;
+
+    /// The outline of a whole file. One that was lost or damaged is computed anew.
+    ///
+    /// # Errors
+    /// [`FileError::Missing`], also if the file then turns out to be damaged.
+    async fn outline(&self, file: FileId) -> Result<Outline, FileError>;
+
+    /// Checks all bytes of a whole file against its hash, and returns where it lies.
+    ///
+    /// # Errors
+    /// [`FileError::Missing`], also if it is damaged.
+    async fn verify(&self, file: FileId) -> Result<PathBuf, FileError>;
+
+    /// Copies a whole file under a safe name to where another program may open it: read-only and not
+    /// executable. The copy lasts until the next [`clean_up`](Self::clean_up), or until the file is removed.
+    ///
+    /// # Errors
+    /// [`FileError::Missing`], [`FileError::DiskFull`].
+    async fn copy_for_opening(&self, file: FileId, name: &str) -> Result<PathBuf, FileError>;
+
+    /// Removes a whole file with its outline, previews and copies, if it is there.
+    ///
+    /// # Errors
+    /// [`FileError::Other`].
+    async fn remove(&self, file: FileId) -> Result<(), FileError>;
+
+    /// Removes a part, if it is there.
+    ///
+    /// # Errors
+    /// [`FileError::Other`].
+    async fn remove_part(&self, key: FileKey) -> Result<(), FileError>;
+
+    /// Where a preview lies, if it is there.
+    async fn preview(&self, file: FileId, size: PreviewSize) -> Option<PathBuf>;
+
+    /// Stores a preview, whole or not at all, and returns where it lies.
+    ///
+    /// # Errors
+    /// [`FileError::DiskFull`].
+    async fn put_preview(
+        &self,
+        file: FileId,
+        size: PreviewSize,
+        bytes: Bytes,
+    ) -> Result<PathBuf, FileError>;
+
+    /// Removes all previews.
+    ///
+    /// # Errors
+    /// [`FileError::Other`].
+    async fn clear_previews(&self) -> Result<(), FileError>;
+
+    /// The bytes of all previews.
+    ///
+    /// # Errors
+    /// [`FileError::Other`].
+    async fn preview_bytes(&self) -> Result<u64, FileError>;
+
+    /// Removes what an earlier process staged, or copied for opening, and lists what is stored. Nothing may
+    /// be staged meanwhile.
+    ///
+    /// # Errors
+    /// [`FileError::Other`].
+    async fn clean_up(&self) -> Result<StoredFiles, FileError>;
+
+    /// The free bytes of the disk; `None` if the system does not say.
+    async fn free_bytes(&self) -> Option<u64>;
+}
+
+/// An own file that is copied and hashed, but not stored yet.
+#[async_trait]
+pub trait StagedFile: Send + Sync {
+    /// Its hashes.
+    fn digest(&self) -> &Digest;
+
+    /// Makes it a whole file.
+    ///
+    /// # Errors
+    /// [`FileError::DiskFull`].
+    async fn commit(self: Box<Self>) -> Result<(), FileError>;
+}
+
+/// Where the bytes of an own file come from.
+#[derive(Debug, Clone)]
+pub enum FileSource {
+    /// A file of the user, byte for byte.
+    Path(PathBuf),
+    /// An MP4 or MOV of the user. Its boxes with metadata are renamed `free` and zeroed, which moves nothing.
+    /// Any other file is copied byte for byte.
+    Video(PathBuf),
+    /// Bytes in memory.
+    Bytes(Bytes),
+}
+
+/// A file of the user.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct UserFile {
+    /// Its size.
+    pub size: u64,
+    /// Its first bytes.
+    pub head: Bytes,
+}
+
+/// What a store holds, in any order.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct StoredFiles {
+    /// The whole files.
+    pub whole: Vec<FileId>,
+    /// The parts.
+    pub parts: Vec<FileKey>,
+}
+
+/// Why a store did not do what was asked.
+#[derive(Debug, Error)]
+pub enum FileError {
+    /// The user's file cannot be read.
+    #[error(transparent)]
+    Unreadable(Source),
+    /// The stored bytes are not there, or damaged.
+    #[error("the file is missing or damaged")]
+    Missing,
+    /// The disk is full or a quota is reached.
+    #[error("the disk is full")]
+    DiskFull(#[source] Source),
+    /// Anything else.
+    #[error(transparent)]
+    Other(Source),
+}

@@ -1,0 +1,89 @@
+//! Decoding pictures and encoding them anew.
+
+use async_trait::async_trait;
+use bytes::Bytes;
+use serde::{Deserialize, Serialize};
+
+/// Turns any bytes into pictures of our own making. No input makes it panic, or take more than some hundred
+/// megabytes. It decodes at most two pictures at once.
+#[async_trait]
+pub trait Pictures: Send + Sync {
+    /// A JPEG, or a PNG where the picture is transparent, with nothing but its pixels: upright, in sRGB, and
+    /// within the size. Of an animation the first frame.
+    ///
+    /// # Errors
+    /// [`NoPicture`].
+    async fn preview(&self, bytes: Bytes, size: PreviewSize) -> Result<Picture, NoPicture>;
+
+    /// A user's picture as it is to be sent.
+    ///
+    /// # Errors
+    /// [`NoPicture`].
+    async fn prepare(&self, bytes: Bytes, treatment: Treatment) -> Result<Picture, NoPicture>;
+
+    /// Whether the metadata of a picture, also of one that cannot be decoded, say where it was taken.
+    async fn has_location(&self, bytes: Bytes) -> bool;
+}
+
+/// The longest side of a preview.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PreviewSize {
+    /// For the timeline, the gallery and photos.
+    Small,
+    /// For the large view.
+    Large,
+}
+
+impl PreviewSize {
+    /// All sizes.
+    pub const ALL: [Self; 2] = [Self::Small, Self::Large];
+
+    /// In pixels.
+    pub fn side(self) -> u32 {
+        match self {
+            Self::Small => 640,
+            Self::Large => 2_048,
+        }
+    }
+}
+
+/// What happens to a picture before it is sent.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Treatment {
+    /// Turn it, convert it to sRGB, scale it to at most 2,048 pixels and encode it anew. A small animation
+    /// loses only its metadata.
+    Encode,
+    /// Leave its bytes as they are.
+    Original,
+    /// Make a square of 256 pixels of its middle.
+    Photo,
+}
+
+/// A picture.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Picture {
+    /// Its file.
+    pub bytes: Bytes,
+    /// Its width when upright.
+    pub width: u32,
+    /// Its height when upright.
+    pub height: u32,
+    /// Its placeholder, of 4 by 3 components.
+    pub blurhash: String,
+}
+
+/// Why a file cannot be shown as a picture.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum NoPicture {
+    /// It is no JPEG, PNG, GIF or WebP.
+    Format,
+    /// It is a HEIC, for which no decoder is shipped.
+    Heic,
+    /// It has too many bytes or pixels.
+    TooLarge,
+    /// It does not decode.
+    Damaged,
+}

@@ -1,0 +1,302 @@
+//! The index of files: which events name them, and what this device has of each.
+
+use async_trait::async_trait;
+use kukuri_domain::{
+    AuthorId, EventOrder, FileId, PeerId, SignedEvent, TopicId, UnixMs,
+    file::{FileHash, PieceSet},
+};
+
+use super::StoreError;
+
+/// The holders that are remembered for one file.
+pub const HOLDERS_MAX: usize = 128;
+
+/// The index. The uses follow from the events: [`EventLog::commit`](super::EventLog::commit) and whatever
+/// removes an event change them in the same transaction. An event that was deleted, has expired or was
+/// set aside names no file. Muting changes nothing here.
+#[async_trait]
+pub trait FileIndex: Send + Sync {
+    /// The uses that match a query.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn file_uses(&self, query: FileUseQuery) -> Result<Vec<FileUse>, StoreError>;
+
+    /// The events that set or remove a photo ([`SignedEvent::photo_of`]) and are not deleted, in all
+    /// topics. Of each author, topic and kind of photo only the latest.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn photo_events(&self) -> Result<Vec<(TopicId, SignedEvent)>, StoreError>;
+
+    /// Whether an event of this author in this topic was stored here at or before `at`.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn knew_author_at(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+        at: UnixMs,
+    ) -> Result<bool, StoreError>;
+
+    /// The records of those keys that have one, in any order.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn file_records(&self, keys: Vec<FileKey>) -> Result<Vec<FileRecord>, StoreError>;
+
+    /// The records of the files with this hash in all topics, or with `None` all records, in any order.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn all_file_records(&self, hash: Option<FileHash>)
+    -> Result<Vec<FileRecord>, StoreError>;
+
+    /// The records whose file no event of their topic names, in any order.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn unused_file_records(&self) -> Result<Vec<FileRecord>, StoreError>;
+
+    /// Applies the changes in order ([`FileRecord::changed`]), in one transaction that survives a power cut.
+    ///
+    /// # Errors
+    /// [`StoreError`]; then nothing has changed.
+    async fn change_files(&self, changes: Vec<(FileKey, FileChange)>) -> Result<(), StoreError>;
+
+    /// The forgotten files among these, or with `None` all; the last forgotten first.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn forgotten_files(
+        &self,
+        among: Option<Vec<FileHash>>,
+    ) -> Result<Vec<ForgottenFile>, StoreError>;
+
+    /// Adds files to the forgotten ones. One that is among them stays as it is.
+    ///
+    /// # Errors
+    /// [`StoreError`]; then nothing has changed.
+    async fn forget_files(&self, files: Vec<ForgottenFile>) -> Result<(), StoreError>;
+
+    /// Removes a file from the forgotten ones. Returns whether it was among them.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn unforget_file(&self, hash: FileHash) -> Result<bool, StoreError>;
+}
+
+/// A file in a topic. One that came for one topic counts as absent in every other.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct FileKey {
+    /// The topic.
+    pub topic: TopicId,
+    /// The file.
+    pub file: FileId,
+}
+
+/// One of the [`SignedEvent::files`] of a stored event.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct FileUse {
+    /// Greater than 0, and than that of every use that was stored before.
+    pub sequence: u64,
+    /// The file, and the event's topic.
+    pub key: FileKey,
+    /// The event.
+    pub event: EventOrder,
+    /// Its author.
+    pub author: AuthorId,
+    /// What kind of event it is.
+    pub by: UsedBy,
+}
+
+/// What kind of event names a file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum UsedBy {
+    /// A post.
+    Post,
+    /// A write to an entry, whether it counts or has lost.
+    Entry,
+    /// The photo of a person or a topic.
+    Photo,
+}
+
+impl UsedBy {
+    /// The kind of an event that names files.
+    pub fn of(event: &SignedEvent) -> Self {
+        match event.photo_of() {
+            Some(_) => Self::Photo,
+            None if kukuri_domain::event::is_post(event.kind()) => Self::Post,
+            None => Self::Entry,
+        }
+    }
+}
+
+/// Which uses are read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FileUseQuery {
+    /// Up to `limit` uses with a greater sequence number, in all topics, by that number.
+    After {
+        /// The last number that is not wanted.
+        sequence: u64,
+        /// How many at most.
+        limit: u32,
+    },
+    /// The uses of one file in one topic, oldest event first.
+    Of(FileKey),
+    /// The uses by one author in all topics, in any order.
+    By(AuthorId),
+    /// All uses of the newest `limit` posts with files before a place, newest first.
+    Posts {
+        /// In which topic.
+        topic: TopicId,
+        /// Only posts before this place.
+        before: Option<EventOrder>,
+        /// How many posts at most.
+        limit: u32,
+    },
+}
+
+/// What this device has of a file in a topic.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FileRecord {
+    /// Which.
+    pub key: FileKey,
+    /// How far it has come.
+    pub status: FileStatus,
+    /// The pieces that are on the disk: all if it is whole.
+    pub pieces: PieceSet,
+    /// Whether it was posted from this device.
+    pub is_own: bool,
+    /// Whether the user wants it to stay when room is made.
+    pub is_kept: bool,
+    /// When it was last wanted, stored or looked at.
+    pub used_at: UnixMs,
+    /// When it was first noticed that no event names it.
+    pub unused_since: Option<UnixMs>,
+    /// Other endpoints that have said that they have all of it, in the order in which they did.
+    pub holders: Vec<PeerId>,
+}
+
+/// How far a file has come.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FileStatus {
+    /// It is to be fetched, also after a restart.
+    Wanted,
+    /// The user stopped the fetch. Its pieces stay.
+    Stopped,
+    /// It is here.
+    Whole,
+    /// It was removed to make room, and is fetched again only on demand.
+    Evicted,
+}
+
+/// A change of a [`FileRecord`]. Only `Want` and `Complete` make one.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum FileChange {
+    /// Fetch it, unless it is whole.
+    Want(UnixMs),
+    /// These pieces are on the disk. Changes only a record that is wanted or stopped.
+    Progress(PieceSet),
+    /// It is whole.
+    Complete {
+        /// When.
+        at: UnixMs,
+        /// Whether it is posted from this device.
+        is_own: bool,
+    },
+    /// Stop fetching it.
+    Stop,
+    /// Its bytes were removed to make room.
+    Evict,
+    /// Its bytes are missing or damaged. An own or kept file is wanted again, any other has no record.
+    Lose,
+    /// Remove the record.
+    Remove,
+    /// Set whether it is kept.
+    Keep(bool),
+    /// Somebody looked at it.
+    Use(UnixMs),
+    /// Set since when no event names it.
+    Unused(Option<UnixMs>),
+    /// This endpoint has all of it. Beyond [`HOLDERS_MAX`] it changes nothing.
+    Holder(PeerId),
+}
+
+impl FileRecord {
+    /// The record of `key` after a change.
+    pub fn changed(record: Option<Self>, key: FileKey, change: &FileChange) -> Option<Self> {
+        use FileStatus::{Evicted, Stopped, Wanted, Whole};
+
+        let mut record = match (record, change) {
+            (Some(record), _) => record,
+            (None, FileChange::Want(at) | FileChange::Complete { at, .. }) => {
+                Self::wanted(key, *at)
+            }
+            (None, _) => return None,
+        };
+        match (change, record.status) {
+            (FileChange::Want(_), Whole) => {}
+            (FileChange::Want(at), _) => (record.status, record.used_at) = (Wanted, *at),
+            (FileChange::Progress(pieces), Wanted | Stopped) => record.pieces = pieces.clone(),
+            (FileChange::Complete { at, is_own }, _) => {
+                (record.status, record.pieces) = (Whole, PieceSet::full(key.file));
+                (record.used_at, record.unused_since) = (*at, None);
+                record.is_own |= is_own;
+            }
+            (FileChange::Stop, Wanted) => record.status = Stopped,
+            (FileChange::Progress(_) | FileChange::Stop, _) => {}
+            (FileChange::Evict, _) => {
+                (record.status, record.pieces) = (Evicted, PieceSet::empty(key.file))
+            }
+            (FileChange::Lose, _) if record.is_own || record.is_kept => {
+                (record.status, record.pieces) = (Wanted, PieceSet::empty(key.file));
+            }
+            (FileChange::Lose | FileChange::Remove, _) => return None,
+            (FileChange::Keep(is_kept), _) => record.is_kept = *is_kept,
+            (FileChange::Use(at), _) => record.used_at = *at,
+            (FileChange::Unused(since), _) => record.unused_since = *since,
+            (FileChange::Holder(peer), _) => {
+                if record.holders.len() < HOLDERS_MAX && !record.holders.contains(peer) {
+                    record.holders.push(*peer);
+                }
+            }
+        }
+        Some(record)
+    }
+
+    /// Whether it is here.
+    pub fn is_whole(&self) -> bool {
+        self.status == FileStatus::Whole
+    }
+
+    /// Whether it stays when room is made: it is kept, or it is an own file that fewer than two others have.
+    pub fn is_pinned(&self) -> bool {
+        self.is_kept || (self.is_own && self.holders.len() < 2)
+    }
+
+    fn wanted(key: FileKey, at: UnixMs) -> Self {
+        Self {
+            key,
+            status: FileStatus::Wanted,
+            pieces: PieceSet::empty(key.file),
+            is_own: false,
+            is_kept: false,
+            used_at: at,
+            unused_since: None,
+            holders: Vec::new(),
+        }
+    }
+}
+
+/// A file that is never fetched, shown or served, whoever posts it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ForgottenFile {
+    /// Which. Only its hash counts.
+    pub file: FileId,
+    /// What it was called.
+    pub name: String,
+    /// When it was forgotten.
+    pub at: UnixMs,
+}

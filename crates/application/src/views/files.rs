@@ -1,0 +1,285 @@
+//! Files as they are shown.
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{Attachment, AuthorId, FileId, SignedEvent, TopicId, UnixMs, file::MediaKind};
+use serde::{Deserialize, Serialize};
+
+use super::{AuthorView, json};
+use crate::ports::{FileKey, FileRecord, FileStatus, NoPicture};
+
+/// A file of a post or of an entry.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FileView {
+    /// Its number in the post, from 1.
+    pub n: usize,
+    /// Its hash and size.
+    pub id: FileId,
+    /// The line that stands for it in the event's text, and is not to be shown.
+    pub url: String,
+    /// A name that is safe to show and to save under.
+    pub name: String,
+    /// The MIME type that its author claims.
+    #[serde(rename = "type")]
+    pub mime: String,
+    /// What it claims to be.
+    pub kind: MediaKind,
+    /// In bytes.
+    pub size: u64,
+    /// The width that the author claims for a picture.
+    pub width: Option<u32>,
+    /// The height that the author claims for a picture.
+    pub height: Option<u32>,
+    /// The placeholder of a picture. It may be malformed.
+    pub blurhash: Option<String>,
+    /// The author's description.
+    pub alt: Option<String>,
+    /// What this device has of it. In a `post` or `entry` event it is always absent.
+    #[serde(flatten)]
+    pub availability: Availability,
+}
+
+impl FileView {
+    /// The files of an event, as absent.
+    pub fn all_of(event: &SignedEvent) -> Vec<Self> {
+        (1..)
+            .zip(event.files())
+            .map(|(n, file)| Self::absent(n, file))
+            .collect()
+    }
+
+    fn absent(n: usize, file: Attachment) -> Self {
+        let (width, height) = file.dimensions.unzip();
+        Self {
+            n,
+            id: file.id,
+            kind: file.kind(),
+            size: file.id.size(),
+            url: file.url,
+            name: file.name,
+            mime: file.mime,
+            width,
+            height,
+            blurhash: file.blurhash,
+            alt: file.alt,
+            availability: Availability::default(),
+        }
+    }
+}
+
+/// What this device has of a file.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Availability {
+    /// Whether it is here, and if not, why.
+    pub state: FileState,
+    /// The bytes that are here.
+    pub have: u64,
+    /// Whether it is being fetched, or will be by itself.
+    pub is_wanted: bool,
+    /// From how many members pieces come at the moment.
+    pub providers: usize,
+    /// How many other devices have said that they have it.
+    pub held_by: usize,
+    /// Whether it stays when room is made.
+    pub is_kept: bool,
+}
+
+impl From<&FileRecord> for Availability {
+    fn from(record: &FileRecord) -> Self {
+        Self {
+            state: match record.status {
+                FileStatus::Whole => FileState::Here,
+                FileStatus::Evicted => FileState::Evicted,
+                FileStatus::Wanted | FileStatus::Stopped if record.pieces.is_empty() => {
+                    FileState::Absent
+                }
+                FileStatus::Wanted | FileStatus::Stopped => FileState::Partly,
+            },
+            have: record.pieces.bytes(),
+            is_wanted: record.status == FileStatus::Wanted,
+            providers: 0,
+            held_by: record.holders.len(),
+            is_kept: record.is_kept,
+        }
+    }
+}
+
+/// Whether a file is here, and if not, why.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum FileState {
+    /// All of it is here.
+    Here,
+    /// Some of it is here.
+    Partly,
+    /// Nobody who is online has the rest. It comes by itself.
+    Nobody,
+    /// It is too large for a relay, and there is no direct path to those who have it. It comes by itself.
+    Relayed,
+    /// The ceiling is reached, or the disk is full. It comes by itself when there is room.
+    NoRoom,
+    /// It was removed to make room, and can be fetched again.
+    Evicted,
+    /// The user forgot it.
+    Forgotten,
+    /// Nothing of it is here.
+    #[default]
+    #[serde(other)]
+    Absent,
+}
+
+/// A file and what this device has of it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FileProgress {
+    /// Which.
+    pub id: FileId,
+    /// What is here.
+    #[serde(flatten)]
+    pub availability: Availability,
+}
+
+/// A file, and who has it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FileDetails {
+    /// The file, as the first event that names it describes it.
+    pub file: FileView,
+    /// The people whose devices have it, as far as they are known. One's own other devices count as oneself.
+    pub holders: Vec<AuthorView>,
+}
+
+/// A file of the user, as it would be sent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct InspectedFile {
+    /// Its safe name.
+    pub name: String,
+    /// Its size on the disk.
+    pub size: u64,
+    /// What it is.
+    pub kind: MediaKind,
+    /// Why it is sent as a file, if it is some sort of picture that cannot be shown.
+    pub no_picture: Option<NoPicture>,
+    /// Whether its bytes say where it was taken. That matters if they are sent unchanged.
+    pub has_location: bool,
+    /// A small picture of our own making, as a `data:` URL.
+    pub preview: Option<String>,
+}
+
+/// The room that files take.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FileUsage {
+    /// The whole files.
+    pub files: u64,
+    /// All bytes: of files, parts and previews.
+    pub bytes: u64,
+    /// Of those, the files that were posted from this device.
+    pub own_bytes: u64,
+    /// Of those, the other files that are kept.
+    pub kept_bytes: u64,
+    /// Of those, the previews.
+    pub preview_bytes: u64,
+    /// The most that they may take; `None` for no ceiling.
+    pub ceiling_bytes: Option<u64>,
+    /// Own files that no other device is known to have.
+    pub only_here: u64,
+}
+
+impl FileUsage {
+    /// Adds up the records. A whole file counts once, in however many topics it is.
+    pub fn of(records: &[FileRecord], preview_bytes: u64, ceiling_bytes: Option<u64>) -> Self {
+        let mut usage = Self {
+            bytes: preview_bytes,
+            preview_bytes,
+            ceiling_bytes,
+            ..Self::default()
+        };
+        let mut whole = BTreeMap::<FileId, Vec<&FileRecord>>::new();
+        for record in records {
+            match record.is_whole() {
+                true => whole.entry(record.key.file).or_default().push(record),
+                false => usage.bytes += record.pieces.bytes(),
+            }
+        }
+        for (file, records) in whole {
+            usage.files += 1;
+            usage.bytes += file.size();
+            if records.iter().any(|record| record.is_own) {
+                usage.own_bytes += file.size();
+                usage.only_here +=
+                    u64::from(records.iter().all(|record| record.holders.is_empty()));
+            } else if records.iter().any(|record| record.is_kept) {
+                usage.kept_bytes += file.size();
+            }
+        }
+        usage
+    }
+}
+
+/// A file that was forgotten.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct ForgottenView {
+    /// Which.
+    pub id: FileId,
+    /// What it was called.
+    pub name: String,
+    /// When it was forgotten.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub at: UnixMs,
+}
+
+/// A file, and a topic for which it is here.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct TopicFile {
+    /// The topic.
+    pub topic_id: TopicId,
+    /// The file.
+    pub file: FileId,
+}
+
+impl From<FileKey> for TopicFile {
+    fn from(key: FileKey) -> Self {
+        Self {
+            topic_id: key.topic,
+            file: key.file,
+        }
+    }
+}
+
+/// The photos that are here.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct PhotosView {
+    /// Those of the user and of the people in their private topics.
+    pub people: Vec<PersonPhoto>,
+    /// Those of private topics.
+    pub topics: Vec<TopicPhoto>,
+}
+
+/// The photo of a person.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct PersonPhoto {
+    /// Whose.
+    pub author: AuthorId,
+    /// The picture.
+    pub photo: TopicFile,
+}
+
+/// The photo of a private topic.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct TopicPhoto {
+    /// Of which topic.
+    pub topic_id: TopicId,
+    /// The picture.
+    pub photo: TopicFile,
+}

@@ -1,0 +1,11 @@
+//! Files between whole nodes on fake ports. The clock is paused, so times are those of the rules alone.
+
+#![cfg(feature = "testing")]
+
+mod access;
+mod photos;
+mod posting;
+mod room;
+mod support;
+mod transfer;
+mod unasked;

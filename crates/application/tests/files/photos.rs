@@ -1,0 +1,117 @@
+//! The photos of people and of private topics.
+
+use kukuri_application::{
+    Code,
+    files::FileSettings,
+    ports::{FileIndex as _, PreviewSize},
+};
+use kukuri_domain::{FileId, TopicKeys};
+
+use crate::support::*;
+
+async fn photo_of(viewer: &Device, person: &Device) -> Option<FileId> {
+    let people = viewer.client.photos().await.expect("listed").people;
+    let photo = people
+        .into_iter()
+        .find(|one| one.author == person.client.author())?
+        .photo;
+    viewer
+        .client
+        .preview(photo.topic_id, photo.file, PreviewSize::Small)
+        .await
+        .expect("it can be shown");
+    Some(photo.file)
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_photo_reaches_private_topics_to_come_and_other_devices_but_no_stranger() {
+    let world = World::default();
+    let all = world.crowd(3, FileSettings::default()).await;
+    let (ann, bob, stranger) = (&all[0], &all[1], &all[2]);
+    let (first, second) = (picture(1, KIB), picture(2, KIB));
+    ann.client
+        .set_photo(None, &ann.form("me.jpg", &first).path)
+        .await
+        .expect("set");
+    assert_eq!(photo_of(ann, ann).await, Some(id_of(&first)));
+
+    ann.client.create_private(home()).await.expect("founded");
+    ann.invite(bob).await;
+    let laptop = world.pair(ann).await;
+    settle().await;
+    assert_eq!(
+        [photo_of(bob, ann).await, photo_of(&laptop, ann).await],
+        [Some(id_of(&first)); 2]
+    );
+    assert_eq!(photo_of(stranger, ann).await, None);
+    let events = ann.profile.store().photo_events().await.expect("read");
+    assert!(
+        events
+            .iter()
+            .all(|(topic, _)| *topic != TopicKeys::public(lobby()).id)
+    );
+
+    laptop
+        .client
+        .set_photo(None, &laptop.form("new.jpg", &second).path)
+        .await
+        .expect("set");
+    settle().await;
+    assert_eq!(
+        [photo_of(bob, ann).await, photo_of(ann, ann).await],
+        [Some(id_of(&second)); 2]
+    );
+    assert!(!bob.has(id_of(&first)), "the old one is deleted");
+
+    ann.client.remove_photo(None).await.expect("removed");
+    settle().await;
+    for device in [ann, bob, &laptop] {
+        assert_eq!(
+            (photo_of(device, ann).await, device.files().stored_bytes()),
+            (None, 0)
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_an_admin_chooses_the_picture_of_a_private_topic() {
+    let world = World::default();
+    let [ann, bob] = world.family(FileSettings::default()).await;
+    let set = async |device: &Device, topic: kukuri_domain::TopicName, bytes: &[u8]| {
+        let path = device.form("house.jpg", bytes).path;
+        device
+            .client
+            .set_photo(Some(topic.into()), &path)
+            .await
+            .map_err(|failure| failure.code)
+    };
+    let shown = async || {
+        Vec::from_iter(
+            bob.client
+                .photos()
+                .await
+                .expect("listed")
+                .topics
+                .iter()
+                .map(|it| it.photo.file),
+        )
+    };
+    let house = picture(1, KIB);
+    assert_eq!(set(&bob, home(), &house).await, Err(Code::Refused));
+    assert_eq!(set(&ann, lobby(), &house).await, Err(Code::NotPrivate));
+    assert_eq!(set(&ann, home(), b"words").await, Err(Code::NoPicture));
+    assert_eq!(set(&ann, home(), &house).await, Ok(()));
+    settle().await;
+    assert_eq!(shown().await, [id_of(&house)]);
+
+    ann.client
+        .name_admin(home(), bob.client.author())
+        .await
+        .expect("named");
+    settle().await;
+    bob.client
+        .remove_photo(Some(home().into()))
+        .await
+        .expect("removed");
+    assert_eq!(shown().await, []);
+}

@@ -1,0 +1,223 @@
+//! From a file of the user to a post or an entry.
+
+use kukuri_application::{
+    Code,
+    client::{FileForm, ReadQuery},
+    engine::Condition,
+    ports::{NoPicture, PreviewSize},
+    testing::files::FakePictures,
+    views::FileState,
+};
+use kukuri_domain::{EntryKey, EventId, file::MediaKind};
+
+use crate::support::*;
+
+#[tokio::test(start_paused = true)]
+async fn a_picture_loses_its_location_and_a_post_hides_its_urls() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let located = [&picture(1, KIB), FakePictures::LOCATION].concat();
+    let heron = FileForm {
+        alt: Some("A heron\non the weir".to_owned()),
+        ..ann.form("heron.png", &located)
+    };
+    let files = vec![heron.clone(), ann.form("notes", b"milk")];
+    let posted = ann
+        .client
+        .publish(lobby(), "look", None, files)
+        .await
+        .expect("posted");
+
+    let read = ann
+        .client
+        .read(ReadQuery::newest(lobby(), 9))
+        .await
+        .expect("read");
+    assert_eq!(
+        (read.posts[0].text(), &read.posts[0].files),
+        ("look", &posted.files)
+    );
+    let [first, second] = &posted.files[..] else {
+        panic!("two files")
+    };
+    assert_eq!(
+        (first.name.as_str(), first.kind, first.id),
+        ("heron.jpg", MediaKind::Picture, id_of(&picture(1, KIB)))
+    );
+    assert_eq!(
+        (first.alt.as_deref(), first.availability.state),
+        (Some("A heron on the weir"), FileState::Here)
+    );
+    assert_eq!((second.n, second.kind), (2, MediaKind::Text));
+
+    let preview = async |file| {
+        ann.client
+            .preview(read.topic.id, file, PreviewSize::Small)
+            .await
+    };
+    assert_eq!(
+        preview(first.id).await.expect("made"),
+        preview(first.id).await.expect("found")
+    );
+    assert_eq!(
+        preview(second.id).await.expect_err("text").code,
+        Code::NoPicture
+    );
+    assert!(
+        ann.client
+            .copy_for_opening(lobby(), second.id)
+            .await
+            .expect("copied")
+            .ends_with("/notes.txt")
+    );
+
+    let original = FileForm {
+        original: true,
+        ..heron
+    };
+    let refused = ann
+        .client
+        .publish(lobby(), "", None, vec![original.clone()])
+        .await;
+    assert_eq!(refused.expect_err("it tells the place").code, Code::Refused);
+    let allowed = FileForm {
+        with_location: true,
+        ..original
+    };
+    let reply = ann
+        .client
+        .publish(lobby(), " ", Some(posted.event.id()), vec![allowed])
+        .await
+        .expect("posted");
+    assert_eq!(
+        (reply.files[0].id, reply.text(), reply.line().as_str()),
+        (id_of(&located), "", "A heron on the weir")
+    );
+
+    let page = async |before| {
+        ann.client
+            .posts_with_files(lobby(), 1, before)
+            .await
+            .expect("listed")[0]
+            .event
+            .id()
+    };
+    assert_eq!(
+        [page(None).await, page(Some(reply.event.id())).await],
+        [reply.event.id(), posted.event.id()]
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_no_picture_goes_as_a_file_and_is_not_opened() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let form = ann.form("cat.PNG", b"<svg onload='steal()'/>");
+    let inspected = ann
+        .client
+        .inspect_file(&form.path, true)
+        .await
+        .expect("inspected");
+    assert_eq!(
+        (inspected.no_picture, inspected.preview),
+        (Some(NoPicture::Format), None)
+    );
+    let file = ann
+        .client
+        .publish(lobby(), "", None, vec![form])
+        .await
+        .expect("posted")
+        .files
+        .remove(0);
+    assert_eq!(file.kind, MediaKind::Other);
+    assert_eq!(
+        ann.client
+            .copy_for_opening(lobby(), file.id)
+            .await
+            .expect_err("markup")
+            .code,
+        Code::Refused
+    );
+
+    let inspected = ann
+        .client
+        .inspect_file(&ann.form("a.jpg", &picture(1, 9)).path, true)
+        .await
+        .expect("inspected");
+    assert!(
+        inspected
+            .preview
+            .expect("a picture")
+            .starts_with("data:image/jpeg;base64,")
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_refused_post_leaves_no_file() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let good = ann.form("good", b"fine");
+    for (files, reply_to, code) in [
+        (vec![good.clone(); 11], None, Code::TooLong),
+        (
+            vec![FileForm {
+                alt: Some("x".repeat(1_001)),
+                ..good.clone()
+            }],
+            None,
+            Code::TooLong,
+        ),
+        (
+            vec![good.clone(), FileForm::new("/missing")],
+            None,
+            Code::NotFound,
+        ),
+        (
+            vec![good.clone(), ann.form("empty", b"")],
+            None,
+            Code::Empty,
+        ),
+        (vec![good.clone()], Some(EventId([1; 32])), Code::NoEvent),
+    ] {
+        let refused = ann.client.publish(lobby(), "hi", reply_to, files).await;
+        assert_eq!(
+            (
+                refused.expect_err("refused").code,
+                ann.files().stored_bytes()
+            ),
+            (code, 0)
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_entry_holds_a_file_byte_for_byte() {
+    let world = World::default();
+    let all = world.crowd(2, asked()).await;
+    let (ann, bob, key) = (&all[0], &all[1], EntryKey::new("scan.jpg").expect("a key"));
+    let content = [&picture(1, MIB), FakePictures::LOCATION].concat();
+    let path = ann.form("scan.jpg", &content).path;
+    let write = async || {
+        ann.client
+            .write_file_entry(lobby(), key.clone(), &path, None, Some(Condition::Absent))
+            .await
+    };
+    let written = write().await.expect("written");
+    assert_eq!(write().await.expect_err("it is there").code, Code::Conflict);
+    let file = written.file.expect("a file");
+    assert_eq!((file.id, written.value), (id_of(&content), Some(file.url)));
+    settle().await;
+
+    let state = async || {
+        let entry = bob
+            .client
+            .entry(lobby(), key.clone())
+            .await
+            .expect("read")
+            .expect("written");
+        entry.file.expect("a file").availability.state
+    };
+    assert_eq!(state().await, FileState::Absent);
+    bob.fetch(lobby(), file.id).await;
+    assert_eq!(state().await, FileState::Here);
+}

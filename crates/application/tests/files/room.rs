@@ -1,0 +1,206 @@
+//! Ceilings, full disks and forgetting.
+
+use kukuri_application::{
+    Code,
+    files::{Fetch, FileSettings},
+    testing::store::StoreFault,
+    views::FileState,
+};
+use tokio::time::sleep;
+
+use crate::support::*;
+
+fn with_ceiling(mib: usize) -> FileSettings {
+    FileSettings {
+        bytes_max: Some((mib * MIB) as u64),
+        fetch: Fetch::All,
+        ..asked()
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn three_times_the_ceiling_evicts_the_oldest_but_no_kept_or_lonely_file() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let bob = world.person(with_ceiling(6), &[&ann]).await;
+    let own = bob.post(lobby(), &bytes(0, MIB)).await.files[0].id;
+    let mut files = Vec::new();
+    for seed in 1..=18 {
+        files.push(ann.post(lobby(), &bytes(seed, MIB)).await.files[0].id);
+        settle().await;
+        bob.client
+            .keep_file(lobby(), files[0], true)
+            .await
+            .expect("kept");
+        assert!(bob.files().stored_bytes() <= 6 * MIB as u64);
+    }
+    assert!(bob.has(own) && bob.has(files[0]) && bob.has(files[17]) && bob.has(files[16]));
+    assert_eq!(bob.state(lobby(), files[1]).await, FileState::Evicted);
+    let usage = bob.client.file_usage().await.expect("counted");
+    assert_eq!(
+        (usage.bytes, usage.only_here),
+        (bob.files().stored_bytes(), 1)
+    );
+    assert_eq!(
+        (usage.own_bytes, usage.kept_bytes),
+        (MIB as u64, MIB as u64)
+    );
+
+    let bob = world.start(bob.stop().await).await;
+    settle().await;
+    assert!(
+        !bob.has(files[1]),
+        "not even an archive fetches it again by itself"
+    );
+    bob.fetch(lobby(), files[1]).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_cannot_fit_evicts_nothing() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let bob = world.person(with_ceiling(4), &[&ann]).await;
+    bob.post(lobby(), &bytes(0, 2 * MIB)).await;
+    let small = ann.post(lobby(), &bytes(1, MIB)).await.files[0].id;
+    settle().await;
+    let large = ann.post(lobby(), &bytes(2, 3 * MIB)).await.files[0].id;
+    settle().await;
+    assert_eq!(bob.state(lobby(), large).await, FileState::NoRoom);
+    let own = bob
+        .client
+        .publish(
+            lobby(),
+            "",
+            None,
+            vec![bob.form("more", &bytes(3, 3 * MIB))],
+        )
+        .await;
+    assert_eq!(own.expect_err("no room").code, Code::DiskFull);
+    assert!(bob.has(small));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_full_disk_stops_files_but_no_posts_until_there_is_room() {
+    let world = World::default();
+    let ann = world
+        .person(
+            FileSettings {
+                upload_max: Some(MIB as u64),
+                ..asked()
+            },
+            &[],
+        )
+        .await;
+    let bob = world
+        .person(
+            FileSettings {
+                disk_free_min: MIB as u64,
+                ..asked()
+            },
+            &[&ann],
+        )
+        .await;
+    let file = ann.post(lobby(), &bytes(1, 9 * MIB)).await.files[0].id;
+    settle().await;
+
+    bob.files().set_room(Some(10 * MIB as u64 - 1));
+    bob.fetch_until(lobby(), file, FileState::NoRoom).await;
+    assert_eq!(
+        bob.files().stored_bytes(),
+        0,
+        "the reserve is left to the database"
+    );
+
+    bob.files().set_room(None);
+    bob.fetch_until(lobby(), file, FileState::Partly).await;
+    bob.files().set_room(Some(MIB as u64));
+    bob.fetch_until(lobby(), file, FileState::NoRoom).await;
+    bob.client
+        .post(lobby(), "still here")
+        .await
+        .expect("posted");
+
+    bob.files().set_room(None);
+    bob.profile.store().set_fault(Some(StoreFault::DiskFull));
+    settle().await;
+    assert_eq!(bob.state(lobby(), file).await, FileState::NoRoom);
+    bob.profile.store().set_fault(None);
+    sleep(30 * SECOND).await;
+    bob.client
+        .locate_file(lobby(), file)
+        .await
+        .expect("it has come by itself");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_forgotten_file_stays_away_whoever_posts_it() {
+    let world = World::default();
+    let all = world
+        .crowd(
+            2,
+            FileSettings {
+                upload_max: Some(MIB as u64),
+                ..asked()
+            },
+        )
+        .await;
+    let (bob, content) = (
+        world.person(with_ceiling(99), &[&all[0], &all[1]]).await,
+        bytes(1, 9 * MIB),
+    );
+    let file = all[0].post(lobby(), &content).await.files[0].id;
+    settle().await;
+    let other = all[0].post(lobby(), &bytes(2, 9 * MIB)).await.files[0].id;
+    sleep(3 * SECOND).await;
+    assert_eq!(bob.state(lobby(), other).await, FileState::Partly);
+    for file in [file, other, other] {
+        let forgotten = bob
+            .client
+            .forget_file(lobby(), file)
+            .await
+            .expect("forgotten");
+        assert_eq!(forgotten.availability.state, FileState::Forgotten);
+    }
+    all[1].post(lobby(), &content).await;
+    settle().await;
+    assert_eq!(bob.files().stored_bytes(), 0);
+    assert_eq!(
+        bob.client
+            .fetch_file(lobby(), file)
+            .await
+            .expect_err("forgotten")
+            .code,
+        Code::Refused
+    );
+    let listed = bob.client.forgotten_files().await.expect("listed");
+    assert_eq!(
+        Vec::from_iter(listed.iter().map(|one| (one.id, one.name.as_str()))),
+        [(other, "file"), (file, "file")]
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_start_removes_stray_bytes_and_erasing_a_topic_its_files() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let file = ann.post(lobby(), &bytes(1, KIB)).await.files[0].id;
+    let profile = ann.stop().await;
+    let stray = profile.files().insert(bytes(2, KIB).into());
+    let ann = world.start(profile).await;
+    settle().await;
+    assert!(ann.has(file) && !ann.has(stray));
+
+    ann.client.leave(lobby()).await.expect("left");
+    let profile = ann.stop().await;
+    profile
+        .offline()
+        .locate_file(lobby(), file)
+        .await
+        .expect("it can be read without a node");
+    profile
+        .offline()
+        .erase_topic(lobby())
+        .await
+        .expect("erased");
+    assert_eq!(profile.files().stored_bytes(), 0);
+}
