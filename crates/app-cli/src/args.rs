@@ -81,20 +81,9 @@ pub enum Command {
         #[arg(long, value_name = "ADDR")]
         metrics: Option<SocketAddr>,
     },
-    /// Post a text in a joined topic
+    /// Post a text, pictures or files in a joined topic
     #[command(after_help = POST_EXAMPLES)]
-    Post {
-        /// Name of the topic, or id: and the beginning of its id
-        topic: String,
-        /// The text; leave it out or write - to read standard input
-        text: Option<String>,
-        /// Answer this post: at least the first 8 digits of its id, note1..., nevent1... or 'last'
-        #[arg(long, value_name = "ID")]
-        reply_to: Option<String>,
-        /// Seconds to wait for a member to receive the post, if no node is running
-        #[arg(long, value_name = "SECS", default_value_t = 10)]
-        wait: u64,
-    },
+    Post(PostArgs),
     /// Print the posts of a topic, oldest first; with --json newest first
     #[command(after_help = READ_EXAMPLES)]
     Read {
@@ -177,6 +166,9 @@ pub enum Command {
         #[arg(long, value_name = "SECS", default_value_t = 10)]
         wait: u64,
     },
+    /// The pictures and files of a topic: list, save, keep and forget them
+    #[command(subcommand, after_help = files::FILE_EXAMPLES)]
+    File(FileCommand),
     /// Values under keys, which the members of a topic share
     #[command(subcommand, after_help = entries::KV_EXAMPLES)]
     Kv(KvCommand),
@@ -238,6 +230,9 @@ pub enum Command {
     Mute {
         /// A name that only one author has, at least the first 8 digits of the key, or npub1...
         author: Option<String>,
+        /// Also remove the files that they have posted from this device, as 'kukuri file forget' does
+        #[arg(long, requires = "author")]
+        forget_files: bool,
     },
     /// Show the posts of a muted author again
     #[command(after_help = MUTE_EXAMPLES)]
@@ -339,6 +334,27 @@ pub enum Command {
     },
 }
 
+/// What `kukuri post` takes.
+#[derive(Debug, Args)]
+pub struct PostArgs {
+    /// Name of the topic, or id: and the beginning of its id
+    pub topic: String,
+    /// The text; write - to read standard input, or leave it out if you attach no file
+    pub text: Option<String>,
+    /// Answer this post: at least the first 8 digits of its id, note1..., nevent1... or 'last'
+    #[arg(long, value_name = "ID")]
+    pub reply_to: Option<String>,
+    /// Its files.
+    #[command(flatten)]
+    pub attach: AttachArgs,
+    /// Do not ask whether to send a file that says where it was taken
+    #[arg(long, requires = "attach")]
+    pub with_location: bool,
+    /// Seconds to wait for a member to receive it, if no node is running: by default 10, with files 30
+    #[arg(long, value_name = "SECS")]
+    pub wait: Option<u64>,
+}
+
 /// `kukuri config`
 #[derive(Debug, Subcommand)]
 pub enum ConfigCommand {
@@ -365,11 +381,17 @@ const POST_EXAMPLES: &str = "\
 When the command ends, the post is on the disk. If no member has received it yet, kukuri will send
 it when your node runs and another member is online.
 
+kukuri scales a picture to at most 2048 pixels, and takes out where, when and with which camera it was
+taken. Members fetch files from your node, so keep it running until somebody has them. A file has up
+to 4 GiB.
+
 Examples:
   kukuri topic join lobby
   kukuri post lobby 'hello both'
   kukuri post lobby 'so do I' --reply-to last
   uptime | kukuri post lobby -
+  kukuri post lobby look --attach heron.jpg --alt 'A heron on the weir'
+  kukuri post lobby --attach heron.jpg --original --attach manual.pdf
   kukuri post --json lobby hi";
 
 const READ_EXAMPLES: &str = "\
@@ -472,6 +494,7 @@ Your node still stores the posts of a muted author and passes them on. It tells 
 Examples:
   kukuri mute npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg
   kukuri mute
+  kukuri mute 7e7e9c42 --forget-files
   kukuri unmute 7e7e9c42";
 
 const SYNC_EXAMPLES: &str = "\
@@ -558,6 +581,7 @@ mod bookmarks;
 mod devices;
 mod entries;
 mod erase;
+mod files;
 mod help;
 mod identity;
 mod quotes;
@@ -569,6 +593,9 @@ pub use bookmarks::BookmarkCommand;
 pub use devices::DeviceCommand;
 pub use entries::{DeletionArgs, GetArgs, HistoryArgs, KvCommand, PageArgs, PutArgs, WatchArgs};
 pub use erase::EraseArgs;
+pub use files::{
+    AttachArgs, AttachOption, FILE_WAIT_SECS, FileCommand, FileGetArgs, PhotoArgs, WhichFiles,
+};
 pub use help::{help_text, in_users_language, wrong_usage_text};
 pub use identity::{ExportArgs, IdentityArgs, IdentityCommand, ImportArgs, NameArgs};
 pub use quotes::QuoteArgs;

@@ -12,6 +12,7 @@ pub mod devices;
 pub mod doctor;
 pub mod entries;
 pub mod erase;
+pub mod files;
 pub mod inbox;
 pub mod man;
 pub mod members;
@@ -48,12 +49,20 @@ where
         return access.close().await.and(done);
     }
     with_guard(args, need, async |access, console, guard| {
-        tokio::select! {
-            done = work(access, console) => done,
-            () = guard.asked() => Err(Failure::interrupted()),
-        }
+        unless_interrupted(guard, work(access, console)).await
     })
     .await
+}
+
+/// Runs `work` until the user asks for the end.
+pub async fn unless_interrupted<T>(
+    guard: &StopGuard,
+    work: impl Future<Output = Result<T, Failure>>,
+) -> Result<T, Failure> {
+    tokio::select! {
+        done = Box::pin(work) => done,
+        () = guard.asked() => Err(Failure::interrupted()),
+    }
 }
 
 /// Runs one command with a node that has joined its topics.

@@ -22,6 +22,7 @@ use serde::Serialize;
 use crate::{
     access::{hold, place_of},
     args::{IdentityArgs, IdentityCommand, ProfileArgs},
+    commands::files::photos,
 };
 
 /// Runs the command.
@@ -33,6 +34,7 @@ pub async fn run(args: &ProfileArgs, options: &IdentityArgs) -> Result<(), Failu
     match &options.command {
         IdentityCommand::Show => show(args, console).await,
         IdentityCommand::Name(options) => naming::run(args, options).await,
+        IdentityCommand::Photo(options) => photos::run(args, None, options).await,
         IdentityCommand::Export(options) => exporting::run(args, options, console).await,
         IdentityCommand::Import(options) => importing::run(args, options, console).await,
         IdentityCommand::Move { to } => moving::run(args, to.kind(), console).await,

@@ -14,7 +14,7 @@ use kukuri_terminal::{
 use kukuri_wiring::{Access, Need};
 use tokio::sync::mpsc;
 
-use crate::{access, args::ProfileArgs};
+use crate::{access, args::ProfileArgs, commands::files::download::copy_for_chat};
 
 /// Runs the command until the user leaves.
 ///
@@ -35,7 +35,7 @@ pub async fn run(args: &ProfileArgs, topic: &str, is_public: bool) -> Result<(),
         Err(failure) => return access.close().await.and(Err(failure)),
     };
     let (client, topic) = (access.client().clone(), joined.named());
-    let mut chat = Chat::new(client, topic, output.clone(), has_commands);
+    let mut chat = Chat::new(client, topic, output.clone(), has_commands, copy_for_chat);
     let ended = chat.run(&joined, &mut typed, &guard).await;
     log.show_on(None);
     output.print(&say!("stopping"));

@@ -30,7 +30,7 @@ use commands::{
     devices,
     doctor::{self, Bundle},
     erase, inbox, people,
-    posts::{self, PostOptions, ReadOptions},
+    posts::{self, ReadOptions},
     quotes, state, top, topics, up,
 };
 
@@ -85,20 +85,7 @@ async fn run(cli: Cli) -> Result<(), Failure> {
     match cli.command {
         Command::Join { topic, public } => join::run(args, &topic, public).await,
         Command::Up { port, metrics } => up::run(args, port, metrics).await,
-        Command::Post {
-            topic,
-            text,
-            reply_to,
-            wait,
-        } => {
-            let options = PostOptions {
-                topic: &topic,
-                text: text.as_deref(),
-                reply_to: reply_to.as_deref(),
-                wait: Duration::from_secs(wait),
-            };
-            posts::post(args, options).await
-        }
+        Command::Post(options) => posts::post(args, &options).await,
         Command::Thread { topic, id } => conversation::thread(args, &topic, &id).await,
         Command::Edit {
             topic,
@@ -143,6 +130,7 @@ async fn run(cli: Cli) -> Result<(), Failure> {
             };
             posts::read(args, options).await
         }
+        Command::File(command) => commands::files::run(args, &command).await,
         Command::Kv(command) => commands::entries::run(args, command).await,
         Command::Shell { topic, wait } => {
             shell::run(args, topic.as_deref(), Duration::from_secs(wait)).await
@@ -162,7 +150,10 @@ async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Talk { person, yes } => commands::talks::talk(args, &person, yes).await,
         Command::Bookmark(command) => bookmarks::run(args, &command).await,
         Command::Profile { author } => people::profile(args, author.as_deref()).await,
-        Command::Mute { author } => authors::mute(args, author.as_deref()).await,
+        Command::Mute {
+            author,
+            forget_files,
+        } => authors::mute(args, author.as_deref(), forget_files).await,
         Command::Unmute { author } => authors::unmute(args, &author).await,
         Command::Topic(command) => topics::run(args, &command).await,
         Command::Topics => topics::list(args).await,

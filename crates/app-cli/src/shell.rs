@@ -24,9 +24,9 @@ use crate::{
     access::home_of,
     args::{ProfileArgs, PutArgs, ShellCommand},
     commands::{
-        entries::{KvTopic, deletion_of, is_conditional, key_of, no_value, write_of},
+        entries::{KvTopic, Write, deletion_of, is_conditional, key_of, no_value, write_of},
         posts,
-        sending::{Sending, Sent},
+        sending::{self, Sending, Sent},
         state, sync, topics, with_guard,
     },
 };
@@ -158,10 +158,16 @@ impl<'a> Shell<'a> {
             ShellCommand::Get { get } => {
                 let (kv, key) = (self.kv()?, key_of(&get.key)?);
                 kv.refresh(&get).await?;
-                kv.get(key, true).await
+                match kv.get(key, &get, true).await? {
+                    Some(mut download) => {
+                        download.finish(client, console).await?;
+                        console.text("")
+                    }
+                    None => Ok(()),
+                }
             }
             ShellCommand::List { page } => self.kv()?.list(page).await,
-            ShellCommand::Delete { deletion } => self.write(deletion_of(&deletion)?).await,
+            ShellCommand::Delete { deletion } => self.write(deletion_of(&deletion)?.into()).await,
             ShellCommand::Watch { watch } => self.kv()?.watch(watch).await,
             ShellCommand::History { history } => self.kv()?.history(&history).await,
             ShellCommand::Why { key } => self.kv()?.why(key_of(&key)?).await,
@@ -201,17 +207,19 @@ impl<'a> Shell<'a> {
         if !has_value && !has_file {
             return Err(no_value("there is no value"));
         }
-        self.write(write_of(put, self.console.is_json)?).await
+        self.write(write_of(self.args, put).await?).await
     }
 
-    async fn write(&mut self, write: kukuri_node::client::EntryWrite) -> Result<(), Failure> {
+    async fn write(&mut self, write: Write) -> Result<(), Failure> {
         let kv = self.kv()?;
-        if is_conditional(&write) {
+        if is_conditional(&write.entry) {
             sync::before_write(kv.client, kv.console, &(&kv.topic).into(), self.wait).await?;
         }
         let entry = kv.write(write).await?;
         let sent = Sent::Entry(entry.key.clone(), entry.revision);
         self.last = Some((kv.topic.clone(), sent));
+        let file = entry.file.as_ref().map(|file| file.id);
+        sending::warn_of_only_here(self.access, self.console, &kv.topic, file).await;
         kv.answer_written(&entry).await?;
         kv.warn_of_alike(&entry).await
     }

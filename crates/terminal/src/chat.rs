@@ -6,6 +6,7 @@
 mod arrivals;
 mod clock;
 mod commands;
+mod files;
 mod members;
 mod output;
 mod own_posts;
@@ -39,10 +40,12 @@ use crate::{
 };
 use arrivals::Arrivals;
 use clock::ClockWatch;
+use files::{Finished, Transfers};
 use members::{Arrival as MemberArrival, Members, News};
 use own_posts::OwnPosts;
 use shown::Shown;
 
+pub use files::CopyFile;
 pub use output::{Output, open_terminal};
 
 /// Posts that are worth a bar while they are fetched: fewer come within a second.
@@ -83,6 +86,7 @@ pub struct Chat {
     changed: BTreeSet<EventId>,
     changed_at: Option<Instant>,
     own: OwnPosts,
+    transfers: Transfers,
     members: Members,
     /// The topic was left for good.
     has_left: bool,
@@ -101,13 +105,20 @@ pub struct Chat {
 enum Step {
     Typed(Option<Typed>),
     Event(Box<Option<TopicEvent>>),
+    Transfer(Box<Result<Finished, Failure>>),
     Signal,
     Due,
 }
 
 impl Chat {
     /// A conversation in a topic. `has_commands` says that a person types, who can name posts.
-    pub fn new(client: Client, topic: NamedTopic, output: Output, has_commands: bool) -> Self {
+    pub fn new(
+        client: Client,
+        topic: NamedTopic,
+        output: Output,
+        has_commands: bool,
+        copy: CopyFile,
+    ) -> Self {
         let render = Render {
             zone: Local,
             own: client.author(),
@@ -138,6 +149,7 @@ impl Chat {
             changed: BTreeSet::new(),
             changed_at: None,
             own: OwnPosts::default(),
+            transfers: Transfers::new(copy),
             members: Members::default(),
             has_left: false,
             alone_at: Some(Instant::now() + ALONE_AFTER),
@@ -162,6 +174,7 @@ impl Chat {
             let step = tokio::select! {
                 line = typed.recv(), if self.leaving_by.is_none() => Step::Typed(line),
                 event = events.next() => Step::Event(Box::new(event)),
+                ended = self.transfers.next() => Step::Transfer(Box::new(ended)),
                 () = guard.asked() => Step::Signal,
                 () = sleep_until(due.unwrap_or_else(Instant::now)), if due.is_some() => Step::Due,
             };
@@ -236,6 +249,7 @@ impl Chat {
                 Some(event) => self.take_event(event).await?,
                 None => return Err(Failure::closed()),
             },
+            Step::Transfer(ended) => self.finish_transfer(*ended),
             Step::Due => self.take_due().await?,
         }
         let has_time_left = self.leaving_by.is_none_or(|by| Instant::now() < by);
@@ -247,6 +261,7 @@ impl Chat {
         for news in self.members.take_all() {
             self.tell(news);
         }
+        self.end_transfers().await;
         self.show_arrivals().await?;
         self.mark_read().await?;
         for (event, people) in self.own.take_all() {
@@ -419,7 +434,10 @@ impl Chat {
             }
             TopicEvent::Invited { author } => self.remark(&render::invited(&author)),
             TopicEvent::Standing { standing } => self.remark(&language::standing(standing)),
-            TopicEvent::Progress { .. } | TopicEvent::Operation { .. } | TopicEvent::Read => {}
+            TopicEvent::Progress { .. }
+            | TopicEvent::File { .. }
+            | TopicEvent::Operation { .. }
+            | TopicEvent::Read => {}
             // It was renamed.
             TopicEvent::TopicJoined => self.topic = self.client.topic(&self.topic).await?.named(),
             TopicEvent::TopicLeft => self.has_left = true,

@@ -11,6 +11,7 @@ pub mod console;
 pub mod delivery;
 pub mod editor;
 pub mod failure;
+pub mod files;
 pub mod heard;
 pub mod input;
 pub mod language;

@@ -4,8 +4,8 @@ use kukuri_application::{
     catalogue::{
         Remedy, Words,
         problems::{
-            BackupRemedy, FileRemedy, KeyRemedy, MemberRemedy, NodeRemedy, PairingRemedy,
-            PostRemedy, Secret, TalkRemedy, TopicRemedy, UserFileRemedy,
+            AttachmentRemedy, BackupRemedy, FileRemedy, KeyRemedy, MemberRemedy, NodeRemedy,
+            PairingRemedy, PostRemedy, Secret, TalkRemedy, TopicRemedy, UserFileRemedy,
         },
     },
     ports::KeyStore,
@@ -49,6 +49,7 @@ fn run(arguments: &str) -> Spelling {
 
 fn spelling(remedy: &Remedy) -> Spelling {
     match remedy {
+        Remedy::Attachment(remedy) => attachment(remedy),
         Remedy::Backup(remedy) => backup(remedy),
         Remedy::File(remedy) => file(remedy),
         Remedy::Key(remedy) => key(remedy),
@@ -59,6 +60,15 @@ fn spelling(remedy: &Remedy) -> Spelling {
         Remedy::Talk(remedy) => talk(remedy),
         Remedy::Topic(remedy) => topic(remedy),
         Remedy::UserFile(remedy) => user_file(remedy),
+    }
+}
+
+fn attachment(remedy: &AttachmentRemedy) -> Spelling {
+    use AttachmentRemedy::*;
+    match remedy {
+        FetchFile => run("file get TOPIC POST"),
+        UnforgetFile => run("file forget TOPIC POST --undo"),
+        RaiseFileCeiling | MakeRoomForFiles => Plain,
     }
 }
 

@@ -11,6 +11,7 @@ mod conversation;
 mod devices;
 mod entries;
 mod figures;
+mod files;
 mod inbox;
 mod layout;
 pub mod leaving;
@@ -28,7 +29,10 @@ mod talks;
 mod words;
 
 use chrono::{DateTime, Days, NaiveDate, TimeZone};
-use kukuri_application::views::{AuthorView, DeliveryView, FoundView, PostView};
+use kukuri_application::{
+    ports::PostState,
+    views::{AuthorView, DeliveryView, FoundView, PostView},
+};
 use kukuri_domain::{AuthorId, SignedEvent, TopicName, UnixMs};
 use kukuri_node::config::KeyView;
 
@@ -36,8 +40,8 @@ use crate::{delivery::mark, language::say, screen, text};
 use figures::table;
 
 pub use backups::{
-    backup, backup_after_pairing, backup_progress, earlier_devices, erase_warning, erased,
-    missing_keys, still_reading,
+    backup, backup_after_pairing, backup_files, backup_progress, earlier_devices, erase_warning,
+    erased, missing_keys, still_reading,
 };
 pub use checks::{check, conclusion};
 pub use clock::clock;
@@ -48,6 +52,7 @@ pub use devices::{
 pub use entries::{bytes_of, entries_counted, entry_written, imported};
 pub use figures::{counted, grouped, seconds};
 pub(crate) use figures::{duration, milliseconds};
+pub use files::{copying, fetching, file_line, forgotten_files, only_here, saved, saving};
 pub use layout::{Layout, Rest};
 pub use lost::LostBy;
 pub use members::{
@@ -112,8 +117,10 @@ impl<Tz: TimeZone> Render<Tz> {
     ) -> String {
         let deleted = say!("(deleted by its author)");
         let reposted = say!("reposted:");
+        let attached = say!("attached:");
         let content = match post.deleted_at {
             Some(_) => &deleted,
+            None if !post.files.is_empty() && post.text().is_empty() => &attached,
             None if post.quote.is_some() && post.text().is_empty() => &reposted,
             None => post.text(),
         };
@@ -219,6 +226,9 @@ impl<Tz: TimeZone> Render<Tz> {
                 .layout
                 .rest_of(&self.seen.id_of(post.event.id()), left_out));
         }
+        for file in &post.files {
+            add(file_line(file));
+        }
         if self.seen.removals.is_late(post) {
             add(say!("arrived after the removal"));
         }
@@ -239,7 +249,8 @@ impl<Tz: TimeZone> Render<Tz> {
         let room = columns
             .min(COLUMNS_MAX)
             .saturating_sub(text::width(&states) + 10);
-        let first = text::lines(event.content())
+        let post = PostView::bare(event.clone(), UnixMs(0), PostState::default());
+        let first = text::lines(gist(&post))
             .into_iter()
             .next()
             .unwrap_or_default();
@@ -285,7 +296,7 @@ impl<Tz: TimeZone> Render<Tz> {
 
     /// A post that a search found, the matches emphasised where that can be shown.
     pub fn found(&self, found: &FoundView, columns: usize) -> String {
-        if !self.has_colours {
+        if !self.has_colours || found.post.text().is_empty() {
             return self.post(&found.post, None, columns);
         }
         let is_match = |index| found.matches.iter().any(|range| range.contains(&index));
@@ -341,6 +352,14 @@ impl<Tz: TimeZone> Render<Tz> {
     }
 }
 
+/// The text of a post, or the name of its first file if it has no text.
+fn gist(post: &PostView) -> &str {
+    match post.files.first() {
+        Some(file) if post.text().is_empty() => &file.name,
+        _ => post.text(),
+    }
+}
+
 /// The state at the right of the last line, or below it where there is no room.
 fn with_state(post: &str, state: &str, columns: usize) -> String {
     let columns = columns.min(COLUMNS_MAX);
@@ -379,6 +398,8 @@ pub fn help() -> String {
      /react ID SIGN   react to a post with a sign or a short word\n\
      /edit ID TEXT    edit one of your posts\n\
      /delete ID       delete one of your posts\n\
+     /attach PATH     post a picture or a file; a description may follow the path\n\
+     /save ID[/N]     save the files of a post, or one of them; a path may follow\n\
      /show ID         show all of a long post\n\
      /older           show older posts\n\
      /search WORDS    find posts of this topic\n\

@@ -45,7 +45,8 @@ pub fn columns() -> Option<usize> {
         return None;
     }
     // A terminal that does not tell its size is taken as it comes, like no terminal.
-    terminal::size().ok().map(|(columns, _)| columns.into())
+    let columns = terminal::size().ok().map(|(columns, _)| columns.into());
+    columns.filter(|columns| *columns > 0)
 }
 
 /// What the keyboard or a pipe gave.

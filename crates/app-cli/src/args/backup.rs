@@ -7,9 +7,10 @@ use std::path::PathBuf;
 use clap::Args;
 
 pub(super) const BACKUP_EXAMPLES: &str = "\
-The file holds your identity, the keys of your private topics and the whole database. A passphrase
-seals it. You can make a backup while your node runs. kukuri reads the file back before it says that
-it is done, and names each key that the file lacks. The file does not hold config.toml.
+The file holds your identity, the keys of your private topics, the whole database, and the files that
+you posted from this device or keep. A passphrase seals it. You can make a backup while your node
+runs. kukuri reads the file back before it says that it is done, names each key that the file lacks,
+and counts the files that it leaves out. The file does not hold config.toml.
 
 Examples:
   kukuri backup /media/usb/kukuri.backup

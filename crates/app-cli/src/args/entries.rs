@@ -23,9 +23,9 @@ pub enum KvCommand {
         /// What is stored, and when.
         #[command(flatten)]
         put: PutArgs,
-        /// Seconds to wait for a member to receive it, if no node is running
-        #[arg(long, value_name = "SECS", default_value_t = 10)]
-        wait: u64,
+        /// Seconds to wait for a member to receive it, if no node is running: by default 10, with files 30
+        #[arg(long, value_name = "SECS")]
+        wait: Option<u64>,
     },
     /// Print the value of a key, byte for byte
     #[command(after_help = GET_EXAMPLES)]
@@ -90,6 +90,9 @@ pub enum KvCommand {
         topic: String,
         /// The file; leave it out or write - to read standard input
         file: Option<PathBuf>,
+        /// Take the files of entries from this folder, which 'kv export --files' has filled
+        #[arg(long, value_name = "DIR")]
+        files: Option<PathBuf>,
         /// Seconds to wait for a member to receive them, if no node is running
         #[arg(long, value_name = "SECS", default_value_t = 10)]
         wait: u64,
@@ -102,6 +105,9 @@ pub enum KvCommand {
         /// Only keys that begin with this text
         #[arg(default_value = "", hide_default_value = true)]
         prefix: String,
+        /// Save the files that entries hold in this folder; fetch them first if they are not here
+        #[arg(long, value_name = "DIR")]
+        files: Option<PathBuf>,
     },
 }
 
@@ -113,8 +119,11 @@ pub struct GetArgs {
     /// Sync with a member first; fail with the exit code 5 if none answers
     #[arg(long)]
     pub fresh: bool,
-    /// Seconds to look for members and to exchange, at most
-    #[arg(long, value_name = "SECS", requires = "fresh", default_value_t = super::SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
+    /// If the key holds a file, print its URL and not its bytes
+    #[arg(long)]
+    pub reference: bool,
+    /// Seconds to wait for a member with --fresh, and for the next piece of a file
+    #[arg(long, value_name = "SECS", default_value_t = super::SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
     pub wait: u64,
 }
 
@@ -239,16 +248,23 @@ const PUT_EXAMPLES: &str = "\
 When the command ends, the value is on the disk. If no member has received it yet, kukuri will send
 it when your node runs and another member is online.
 
+More than 64 KiB from a file or from standard input become a file of up to 4 GiB. Members fetch it from
+your node, so keep that running until somebody has it.
+
 Examples:
   kukuri topic join lobby
   kukuri kv put lobby config/colour indigo
   kukuri kv put lobby logo --file logo.png
+  kukuri kv put lobby manual.pdf --file manual.pdf
   hostname | kukuri kv put lobby machines/desk -
   kukuri kv put lobby lock/printer mika --if-revision none --ttl 15m";
 
 const GET_EXAMPLES: &str = "\
 On a terminal, kukuri shows control characters by their numbers, and ends the line. A file or a pipe
 gets the exact bytes. The exit code is 8 if the key holds nothing.
+
+If the key holds a file that is not here, kukuri fetches it first; the exit code is 5 if no member who
+has it can be reached. --json only describes the file.
 
 Examples:
   kukuri topic join lobby
@@ -324,7 +340,9 @@ If somebody changes an entry during the export, you get either the old or the ne
 Examples:
   kukuri topic join lobby
   kukuri kv export lobby > entries.jsonl
-  kukuri kv export lobby config/";
+  kukuri kv export lobby config/
+  kukuri kv export lobby --files exported > entries.jsonl
+  kukuri kv import lobby entries.jsonl --files exported";
 
 #[cfg(test)]
 mod tests {

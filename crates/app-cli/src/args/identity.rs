@@ -7,6 +7,8 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand, ValueEnum};
 use kukuri_node::config::KeyringStore;
 
+use super::files::{OWN_PHOTO_EXAMPLES, PhotoArgs};
+
 const EXAMPLES: &str = "\
 kukuri takes no secret key as an argument. It asks for the key and does not show it, or reads it
 from standard input.
@@ -77,6 +79,9 @@ pub enum IdentityCommand {
     /// Show or set your name
     #[command(after_help = NAME_EXAMPLES)]
     Name(NameArgs),
+    /// Set or remove your photo
+    #[command(after_help = OWN_PHOTO_EXAMPLES)]
+    Photo(PhotoArgs),
     /// Print the secret key of the author, sealed with a passphrase
     #[command(after_help = EXPORT_EXAMPLES)]
     Export(ExportArgs),

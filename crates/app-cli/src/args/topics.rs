@@ -6,7 +6,10 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 
-use super::entries::ttl_ms;
+use super::{
+    entries::ttl_ms,
+    files::{PhotoArgs, TOPIC_PHOTO_EXAMPLES},
+};
 
 /// `kukuri topic`
 #[derive(Debug, Subcommand)]
@@ -61,6 +64,15 @@ pub enum TopicCommand {
         topic: String,
         /// Its new name
         name: String,
+    },
+    /// Set or remove the photo of a private topic
+    #[command(after_help = TOPIC_PHOTO_EXAMPLES)]
+    Photo {
+        /// Name of the topic, or id: and the beginning of its id
+        topic: String,
+        /// Which picture.
+        #[command(flatten)]
+        photo: PhotoArgs,
     },
     /// Make a private topic: only people with a ticket of yours can find it, read it and post in it
     #[command(after_help = CREATE_EXAMPLES)]

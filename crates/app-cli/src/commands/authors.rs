@@ -10,20 +10,41 @@ use super::with_client;
 use crate::args::ProfileArgs;
 
 /// `kukuri mute`
-pub async fn mute(args: &ProfileArgs, who: Option<&str>) -> Result<(), Failure> {
+pub async fn mute(
+    args: &ProfileArgs,
+    who: Option<&str>,
+    forgets_files: bool,
+) -> Result<(), Failure> {
     let Some(who) = who else {
         return list(args).await;
     };
     with_client(args, Need::Note, async |access, console| {
-        let author = author_of(access.client(), who).await?;
-        let changed = access.client().mute(author.pubkey).await?;
-        console.answer(
-            &json!({ "muted": true, "changed": changed }),
-            |_| match changed {
-                true => say!("{author} is muted", author = named(&author)),
-                false => say!("{author} was muted already", author = named(&author)),
-            },
-        )
+        let client = access.client();
+        let author = author_of(client, who).await?;
+        let changed = client.mute(author.pubkey).await?;
+        let mut answer = json!({ "muted": true, "changed": changed });
+        let mut lines = vec![match changed {
+            true => say!("{author} is muted", author = named(&author)),
+            false => say!("{author} was muted already", author = named(&author)),
+        }];
+        if forgets_files {
+            let files = client.forget_files_of(author.pubkey).await?;
+            answer["forgotten_files"] = json!(files);
+            lines.push(say!(
+                "files of theirs that are forgotten now: {n}",
+                n = files
+            ));
+        }
+        console.answer(&answer, |_| lines.join("\n"))?;
+        // The node of an earlier release has no files.
+        let usage = client.file_usage().await.unwrap_or_default();
+        if !forgets_files && usage.bytes > usage.own_bytes {
+            console.remark(&say!(
+                "to remove their files from this device too: kukuri mute {key} --forget-files",
+                key = author.pubkey.short()
+            ));
+        }
+        Ok(())
     })
     .await
 }

@@ -52,12 +52,16 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
         backup::make(profile, archive, clock, progress).await
     })
     .await?;
-    let words = |made: &BackupView| match is_stream {
-        true => say!(
-            "the backup went to {file}; kukuri cannot read it back from there",
-            file = text::one_line(&made.file)
-        ),
-        false => render::backup(made),
+    let words = |made: &BackupView| {
+        let mut lines = vec![match is_stream {
+            true => say!(
+                "the backup went to {file}; kukuri cannot read it back from there",
+                file = text::one_line(&made.file)
+            ),
+            false => render::backup(made),
+        }];
+        lines.extend(render::backup_files(made.files.as_ref()));
+        lines.join("\n")
     };
     // Standard output may hold the backup, and then nothing else.
     match (is_output, console.is_json) {

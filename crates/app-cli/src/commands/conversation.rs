@@ -121,7 +121,7 @@ impl Target<'_> {
 
     /// Follows what was sent until somebody holds it.
     async fn follow(
-        self,
+        mut self,
         console: Console,
         sent: Option<SentView>,
     ) -> (Option<SentView>, Option<Delivery>) {

@@ -5,6 +5,7 @@
 //! others on a terminal as it is.
 
 mod alike;
+mod exporting;
 mod importing;
 mod reading;
 mod value;
@@ -30,12 +31,14 @@ use kukuri_wiring::Need;
 use serde_json::{Value, json};
 
 use super::{
-    sending::{Sending, Sent},
+    files::download,
+    progress,
+    sending::{self, Sending},
     sync, with_client, with_node,
 };
 use crate::args::{DeletionArgs, GetArgs, KvCommand, ProfileArgs, PutArgs};
 
-pub use value::{no_value, write_of};
+pub use value::{Write, no_value, write_of};
 
 /// Runs the command.
 pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> {
@@ -49,7 +52,7 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
             topic,
             deletion,
             wait,
-        } => written(args, &topic, deletion_of(&deletion)?, wait).await,
+        } => written(args, &topic, deletion_of(&deletion)?.into(), Some(wait)).await,
         KvCommand::Watch { topic, watch } => watching::run(args, &topic, watch).await,
         KvCommand::History { topic, history } => {
             with_kv(args, &topic, async |kv| kv.history(&history).await).await
@@ -58,60 +61,84 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
             let key = key_of(&key)?;
             with_kv(args, &topic, async |kv| kv.why(key).await).await
         }
-        KvCommand::Import { topic, file, wait } => {
-            importing::import(args, &topic, file.as_deref(), Duration::from_secs(wait)).await
+        KvCommand::Import {
+            topic,
+            file,
+            files,
+            wait,
+        } => {
+            importing::import(
+                args,
+                &topic,
+                file.as_deref(),
+                files.as_deref(),
+                Duration::from_secs(wait),
+            )
+            .await
         }
-        KvCommand::Export { topic, prefix } => {
-            with_kv(args, &topic, async |kv| kv.export(prefix).await).await
-        }
+        KvCommand::Export {
+            topic,
+            prefix,
+            files,
+        } => exporting::export(args, &topic, &prefix, files.as_deref()).await,
     }
 }
 
 async fn get(args: &ProfileArgs, topic: &str, get: &GetArgs) -> Result<(), Failure> {
     let key = key_of(&get.key)?;
-    if !get.fresh {
-        return with_kv(args, topic, async |kv| kv.get(key, false).await).await;
-    }
     let topic: TopicRef = topic.parse()?;
-    with_node(args, async |access, console| {
-        let kv = KvTopic::open(access.client(), console, &topic).await?;
+    let need = if get.fresh { Need::Node } else { Need::Read };
+    let got = download::run(args, need, async |client, console| {
+        let kv = KvTopic::open(client, console, &topic).await?;
         kv.refresh(get).await?;
-        kv.get(key, false).await
-    })
-    .await
+        kv.get(key, get, false).await
+    });
+    got.await.map(drop)
 }
 
-async fn put(args: &ProfileArgs, topic: &str, put: &PutArgs, wait: u64) -> Result<(), Failure> {
+async fn put(
+    args: &ProfileArgs,
+    topic: &str,
+    put: &PutArgs,
+    wait: Option<u64>,
+) -> Result<(), Failure> {
     // What is wrong with the topic is said before anybody is asked for a value.
     topic.parse::<TopicRef>()?;
-    written(args, topic, write_of(put, args.json)?, wait).await
+    written(args, topic, write_of(args, put).await?, wait).await
 }
 
 /// Makes one write and says what became of it.
 async fn written(
     args: &ProfileArgs,
     topic: &str,
-    write: EntryWrite,
-    wait: u64,
+    write: Write,
+    wait: Option<u64>,
 ) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
     with_node(args, async |access, console| {
         let kv = KvTopic::open(access.client(), console, &topic).await?;
-        let (began, mut wait) = (Instant::now(), Duration::from_secs(wait));
-        if is_conditional(&write) && !sync::before_write(kv.client, console, &topic, wait).await? {
+        let (began, mut wait) = (Instant::now(), sending::wait_of(wait, write.file.is_some()));
+        if is_conditional(&write.entry)
+            && !sync::before_write(kv.client, console, &topic, wait).await?
+        {
             // Both waits are for a member, so they share `--wait`.
             wait = wait.saturating_sub(began.elapsed());
         }
         let sending = Sending::begin(access, &topic, wait).await?;
         let mut entry = kv.write(write).await?;
-        let sent = Sent::Entry(entry.key.clone(), entry.revision);
-        let held = sending.wait_for_holder(console, sent, &mut entry.state);
-        if held.await != entry.revision
+        if sending.follow_entry(console, &mut entry).await != entry.revision
             && let Some(again) = kv.client.entry(&topic, entry.key.clone()).await?
         {
             entry = again;
         }
         kv.answer_written(&entry).await?;
+        sending::warn_of_only_here(
+            access,
+            console,
+            &topic,
+            entry.file.as_ref().map(|file| file.id),
+        )
+        .await;
         kv.warn_of_alike(&entry).await
     })
     .await
@@ -188,7 +215,20 @@ impl<'a> KvTopic<'a> {
     }
 
     /// Makes one write.
-    pub async fn write(&self, write: EntryWrite) -> Result<EntryView, Failure> {
+    pub async fn write(&self, write: Write) -> Result<EntryView, Failure> {
+        let Write { entry: write, file } = write;
+        if let Some(file) = file {
+            let EntryWrite {
+                key,
+                ttl_ms,
+                only_if,
+                ..
+            } = write;
+            let writing =
+                self.client
+                    .write_file_entry(&self.topic, key, &file.path, ttl_ms, only_if);
+            return progress::copying(self.console, file.bytes, writing).await;
+        }
         let written = self.client.write_entries(&self.topic, vec![write]).await?;
         let only = written.into_iter().next();
         only.ok_or_else(Failure::closed)

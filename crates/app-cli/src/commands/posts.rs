@@ -3,7 +3,6 @@
 use std::{
     collections::HashSet,
     io::{self, IsTerminal as _, Read as _},
-    time::Duration,
 };
 
 use chrono::Local;
@@ -31,40 +30,44 @@ use kukuri_terminal::{
 use kukuri_wiring::{Access, Need};
 use serde_json::json;
 
-use super::{sending::Sending, with_client};
-use crate::args::ProfileArgs;
-
-/// What `kukuri post` was asked for.
-#[derive(Debug)]
-pub struct PostOptions<'a> {
-    /// In which topic.
-    pub topic: &'a str,
-    /// What; otherwise standard input says it.
-    pub text: Option<&'a str>,
-    /// The post that it answers.
-    pub reply_to: Option<&'a str>,
-    /// How long to wait for a member to receive it.
-    pub wait: Duration,
-}
+use super::{
+    files::attaching,
+    progress,
+    sending::{self, Sending},
+    with_client,
+};
+use crate::args::{PostArgs, ProfileArgs};
 
 /// `kukuri post`
-pub async fn post(args: &ProfileArgs, options: PostOptions<'_>) -> Result<(), Failure> {
+pub async fn post(args: &ProfileArgs, options: &PostArgs) -> Result<(), Failure> {
     let topic: TopicRef = options.topic.parse()?;
-    let reply_to = options.reply_to.map(post_ref).transpose()?;
-    let text = text_given(args, options.text)?;
+    let reply_to = options.reply_to.as_deref().map(post_ref).transpose()?;
+    let mut files = attaching::forms_of(&options.attach, options.with_location)?;
+    let wait = sending::wait_of(options.wait, !files.is_empty());
+    let text = match options.text.as_deref() {
+        None if !files.is_empty() => String::new(),
+        text => text_given(args, text)?,
+    };
     with_client(args, Need::Node, async |access, console| {
         let client = access.client();
-        let sending = Sending::begin(access, &topic, options.wait).await?;
-        let mut posted = match reply_to {
-            None => client.post(&topic, &text).await?,
-            Some(answered) => {
-                let answered = answered.found(client, &topic, None).await?;
-                let id = answered.event.id();
-                client.reply(&topic, id, &text).await?
-            }
+        let sending = Sending::begin(access, &topic, wait).await?;
+        let reply_to = match reply_to {
+            Some(answered) => Some(answered.found(client, &topic, None).await?.event.id()),
+            None => None,
         };
+        let bytes = attaching::inspect(client, console, &mut files).await?;
+        let posting = client.publish(&topic, &text, reply_to, files);
+        let mut posted = progress::copying(console, bytes, posting).await?;
         sending.follow_post(console, &mut posted).await;
-        answer_posted(console, &posted)
+        answer_posted(console, &posted)?;
+        sending::warn_of_only_here(
+            access,
+            console,
+            &topic,
+            posted.files.iter().map(|file| file.id),
+        )
+        .await;
+        Ok(())
     })
     .await
 }
@@ -86,7 +89,11 @@ pub fn text_given(args: &ProfileArgs, text: Option<&str>) -> Result<String, Fail
 /// Says what was posted, and how far it has come.
 pub fn answer_posted(console: Console, posted: &PostView) -> Result<(), Failure> {
     let (state, people) = (posted.state, posted.delivery.unwrap_or_default());
-    console.answer(posted, |_| Delivery { state, people }.sentence())
+    console.answer(posted, |_| {
+        let files = posted.files.iter().map(render::file_line);
+        let lines = files.chain([Delivery { state, people }.sentence()]);
+        lines.collect::<Vec<_>>().join("\n")
+    })
 }
 
 /// Bytes of standard input that are counted: input may have no end.
@@ -277,6 +284,7 @@ async fn follow(access: &Access, console: Console, query: &ReadQuery) -> Result<
     while let Some(event) = events.next().await {
         match event {
             TopicEvent::Post { ref post, .. } if !is_wanted(post) => {}
+            TopicEvent::File { .. } => {}
             event if console.is_json => console.json(&NodeEvent::of(topic.clone(), event))?,
             TopicEvent::Post { post, .. } => {
                 let post = with_quote(client, &topic, post).await;

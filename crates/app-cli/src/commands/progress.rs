@@ -1,4 +1,4 @@
-//! Shows the progress of a backup, a restore or a pairing, and cancels it on Ctrl-C.
+//! Shows the progress of long work. Ctrl-C cancels a backup, a restore or a pairing.
 
 use std::{
     io::{self, IsTerminal as _},
@@ -16,6 +16,7 @@ use kukuri_terminal::{
     language::say,
     render, screen,
     stopping::StopGuard,
+    text,
 };
 use tokio::time::{Instant, sleep};
 
@@ -62,6 +63,51 @@ pub(super) async fn watched<T>(
     done
 }
 
+/// Runs `work`, and keeps `line` on the terminal if it lasts.
+pub(super) async fn drawn<T>(
+    console: Console,
+    line: impl Fn() -> String,
+    work: impl Future<Output = T>,
+) -> T {
+    /// Clears the line, also when the work is dropped.
+    struct Drawn;
+    impl Drop for Drawn {
+        fn drop(&mut self) {
+            in_place("");
+        }
+    }
+    let drawing = async {
+        sleep(SHOWN_AFTER).await;
+        let _drawn = Drawn;
+        loop {
+            // A line that wraps cannot be replaced.
+            in_place(&text::shortened(
+                &line(),
+                console.columns().saturating_sub(1),
+            ));
+            sleep(DRAWN_EVERY).await;
+        }
+    };
+    tokio::select! {
+        done = Box::pin(work) => done,
+        never = drawing, if io::stderr().is_terminal() && !console.is_json => never,
+    }
+}
+
+/// Runs a request for which the node copies this many bytes of the user's files.
+pub(super) async fn copying<T>(
+    console: Console,
+    bytes: u64,
+    request: impl Future<Output = T>,
+) -> T {
+    let began = Instant::now();
+    let line = || render::copying(bytes, began.elapsed().as_secs() * 1_000);
+    match bytes {
+        0 => request.await,
+        _ => drawn(console, line, request).await,
+    }
+}
+
 fn line(progress: ProgressView) -> Option<String> {
     let ProgressView { step, done, total } = progress;
     let doing = match step {
@@ -70,7 +116,7 @@ fn line(progress: ProgressView) -> Option<String> {
         Step::Copying => say!("copying the database"),
         Step::Writing => say!("writing the backup"),
         Step::Checking => say!("reading the backup"),
-        Step::Restoring => say!("restoring the database"),
+        Step::Restoring => say!("restoring the profile"),
     };
     Some(render::backup_progress(doing, progress.percent()))
 }

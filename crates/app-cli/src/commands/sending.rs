@@ -7,18 +7,45 @@ use std::time::Duration;
 
 use kukuri_application::{
     ports::PostState,
-    views::{PostView, TopicEvent},
+    views::{EntryView, FileView, PostView, TopicEvent},
 };
-use kukuri_domain::{EntryKey, EventId, TopicRef};
+use kukuri_domain::{EntryKey, EventId, FileId, TopicRef};
 use kukuri_node::{Client, Failure, TopicEvents};
-use kukuri_terminal::{console::Console, delivery::Delivery, render};
+use kukuri_terminal::{console::Console, delivery::Delivery, files, language::say, render};
 use kukuri_wiring::Access;
 use tokio::time::{Instant, timeout_at};
 
-use super::waiting::stored_here;
+use super::waiting::{announced, stored_here};
+use crate::args::FILE_WAIT_SECS;
+
+/// How long a command waits by default for a member to receive an event.
+const EVENT_WAIT_SECS: u64 = 10;
 
 /// How often to check whether members refuse the event because of its time.
 const CLOCK_EVERY: Duration = Duration::from_secs(1);
+
+/// The time of `--wait`, or its default.
+pub fn wait_of(secs: Option<u64>, has_files: bool) -> Duration {
+    Duration::from_secs(secs.unwrap_or(match has_files {
+        true => FILE_WAIT_SECS,
+        false => EVENT_WAIT_SECS,
+    }))
+}
+
+/// Warns if the node ends with this command, and nobody else has some of these own files.
+pub async fn warn_of_only_here(
+    access: &Access,
+    console: Console,
+    topic: impl Into<TopicRef>,
+    ids: impl IntoIterator<Item = FileId>,
+) {
+    let client = access.client();
+    if (client.is_brief() || access.own_node().is_some())
+        && let Some(warning) = files::only_here(client, topic.into(), ids).await
+    {
+        console.remark(&warning);
+    }
+}
 
 /// Something that was said or written.
 #[derive(Debug, Clone)]
@@ -68,7 +95,7 @@ impl<'a> Sending<'a> {
     /// so if members refuse it for its time. Returns its id, which is another one if an entry was
     /// written anew meanwhile, because the first member to come showed that this clock is ahead.
     pub async fn wait_for_holder(
-        mut self,
+        &mut self,
         console: Console,
         sent: Sent,
         state: &mut PostState,
@@ -109,11 +136,55 @@ impl<'a> Sending<'a> {
         sent
     }
 
-    /// Waits like [`wait_for_holder`](Self::wait_for_holder), and then counts the people who have the post.
-    pub async fn follow_post(self, console: Console, post: &mut PostView) {
+    /// Waits until another device has each of the files, and updates them. It shares the time with the wait for
+    /// their event, which began at `began`.
+    async fn wait_for_copies(&mut self, console: Console, began: Instant, files: &mut [FileView]) {
+        let copied = async {
+            loop {
+                for file in files.iter_mut() {
+                    let details = self.client.file(&self.topic, file.id).await.ok()?;
+                    file.availability = details.file.availability;
+                }
+                if files.iter().all(|file| file.availability.held_by > 0) {
+                    return Some(());
+                }
+                while !matches!(
+                    self.events.next().await?,
+                    TopicEvent::File { .. } | TopicEvent::Resync
+                ) {}
+            }
+        };
+        let until = began + self.wait;
+        if Instant::now() < until {
+            let line =
+                say!("waiting for a member to fetch the files (Ctrl-C leaves, nothing is lost)");
+            // They are stored all the same, and the caller says who has them.
+            let _ = timeout_at(until, announced(console, line, copied)).await;
+        }
+    }
+
+    /// Waits until somebody holds a write and its file. Returns the id of the write, as
+    /// [`wait_for_holder`](Self::wait_for_holder) does.
+    pub async fn follow_entry(mut self, console: Console, entry: &mut EntryView) -> EventId {
+        let (began, sent) = (
+            Instant::now(),
+            Sent::Entry(entry.key.clone(), entry.revision),
+        );
+        let id = self.wait_for_holder(console, sent, &mut entry.state).await;
+        if let Some(file) = entry.file.as_deref_mut() {
+            self.wait_for_copies(console, began, std::slice::from_mut(file))
+                .await;
+        }
+        id
+    }
+
+    /// Waits until somebody holds a post and its files, and then counts the people who have it.
+    pub async fn follow_post(mut self, console: Console, post: &mut PostView) {
         let (client, topic, id) = (self.client, self.topic.clone(), post.event.id());
+        let began = Instant::now();
         self.wait_for_holder(console, Sent::Post(id), &mut post.state)
             .await;
+        self.wait_for_copies(console, began, &mut post.files).await;
         if post.state.held_by > 0 {
             post.delivery = Some(Delivery::of(client, topic, id, post.state).await.people);
         }
@@ -145,20 +216,19 @@ impl<'a> Sending<'a> {
         let topic = topic.into();
         let sending = Self::begin(access, &topic, wait).await?;
         let client = access.client();
-        let state = match &sent {
+        // What is not shown any more, or was written over, needs nobody.
+        match sent {
             Sent::Post(id) => {
-                let found = client.posts(&topic, vec![*id]).await?;
-                found.first().map(|post| post.state)
+                if let Some(mut post) = client.posts(&topic, vec![id]).await?.pop() {
+                    sending.follow_post(console, &mut post).await;
+                }
             }
             Sent::Entry(key, id) => {
-                let found = client.entry(&topic, key.clone()).await?;
-                let same = found.filter(|entry| entry.revision == *id);
-                same.map(|entry| entry.state)
+                let found = client.entry(&topic, key).await?;
+                if let Some(mut entry) = found.filter(|entry| entry.revision == id) {
+                    sending.follow_entry(console, &mut entry).await;
+                }
             }
-        };
-        // What is not shown any more, or was written over, needs nobody.
-        if let Some(mut state) = state {
-            sending.wait_for_holder(console, sent, &mut state).await;
         }
         Ok(())
     }

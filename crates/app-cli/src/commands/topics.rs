@@ -9,7 +9,7 @@ use kukuri_terminal::{console::Console, language::say, render};
 use kukuri_wiring::Need;
 use serde_json::json;
 
-use super::{members, talks, with_client};
+use super::{files::photos, members, talks, with_client};
 use crate::args::{AcceptArgs, AdminCommand, InvitesCommand, ProfileArgs, TopicCommand};
 
 /// Runs the command.
@@ -26,6 +26,7 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
         TopicCommand::Join { topic, public } => join(args, topic, *public).await,
         TopicCommand::Leave { topic, yes } => leaving::leave(args, topic, *yes).await,
         TopicCommand::Erase { topic, yes } => erasing::erase(args, topic, *yes).await,
+        TopicCommand::Photo { topic, photo } => photos::run(args, Some(topic), photo).await,
         TopicCommand::Rename { topic, name } => rename(args, topic, name).await,
         TopicCommand::Create {
             name,

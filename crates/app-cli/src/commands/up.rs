@@ -92,6 +92,9 @@ async fn tell(access: &Access, console: Console) -> Result<(), Failure> {
             }
         };
         let Some(event) = event else { break };
+        if matches!(event.event, TopicEvent::File { .. }) {
+            continue;
+        }
         if console.is_json {
             console.json(&event)?;
         } else if let Some(line) = line_of(&event, &authors) {
@@ -160,6 +163,7 @@ fn line_of(event: &NodeEvent, authors: &HashMap<PeerId, AuthorView>) -> Option<S
         TopicEvent::Post { .. }
         | TopicEvent::Operation { .. }
         | TopicEvent::Entry { .. }
+        | TopicEvent::File { .. }
         | TopicEvent::Read
         | TopicEvent::PostState { .. }
         | TopicEvent::PostChanged { .. }

@@ -1,6 +1,9 @@
 //! A backup and the way back: three people, a lost machine, and what the others see of it.
 
-use std::{fs, path::Path};
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
 
 use serde_json::{Value, json};
 
@@ -12,7 +15,7 @@ fn path(path: &Path) -> &str {
 
 /// Makes a backup beside the home, with the passphrase of its vault.
 #[track_caller]
-fn back_up(home: &Home, args: &[&str]) -> std::path::PathBuf {
+fn back_up(home: &Home, args: &[&str]) -> PathBuf {
     let file = home.beside("kukuri.backup");
     let (passphrase, backup) = (home.passphrase(), path(&file));
     let backup = ["backup", backup, "--passphrase-file", path(&passphrase)];
@@ -135,6 +138,99 @@ fn a_lost_machine_comes_back_and_its_keys_are_shut_out() {
         (&stolen["posts"], &stolen["neighbours"]),
         (&json!(1), &json!(0))
     );
+}
+
+/// The bytes of the test's file of this size.
+fn bytes(size: usize) -> Vec<u8> {
+    (0..size).map(|n| (n % 251) as u8).collect()
+}
+
+/// The files in the store of a home, smallest first, without their outlines.
+fn stored_files(home: &Home) -> Vec<PathBuf> {
+    let entries = |folder: PathBuf| {
+        let entries = fs::read_dir(folder).into_iter().flatten();
+        entries.map(|entry| entry.expect("readable").path())
+    };
+    let files = entries(home.path().join("files")).flat_map(entries);
+    let mut files = Vec::from_iter(files.filter(|file| file.extension().is_none()));
+    files.sort_by_key(|file| file.metadata().expect("it is there").len());
+    files
+}
+
+#[test]
+fn own_and_kept_files_come_back_and_go_with_the_profile() {
+    const DAMAGED: usize = 100;
+    const KEPT: usize = 2_000;
+    const OTHER: usize = 30_000;
+    const OWN: usize = 300_000;
+    let attach = |home: &Home, sizes: [usize; 2]| {
+        let mut post = home.kukuri(&["post", "family", "--wait", "0"]);
+        for size in sizes {
+            let file = home.beside(&format!("{size}.bin"));
+            fs::write(&file, bytes(size)).expect("written");
+            post.arg("--attach").arg(file);
+        }
+        run(&mut post, "").check(0, &[]);
+    };
+    let (mika, ken) = (Home::new(), Home::new());
+    says(&ken, &["topic", "create", "family", "--private"]).check(0, &[]);
+    let kens_node = up(&ken);
+    let ticket = says(&ken, &["topic", "invite", "family"]).out;
+    let mut accept = mika.kukuri(&["topic", "accept", "--yes", "-"]);
+    run(&mut accept, &ticket).check(0, &[]);
+    let node = up(&mika);
+    attach(&ken, [KEPT, OTHER]);
+    until("mika has the post", || {
+        json_of(&mika, &["topic", "show", "family"])["posts"] == 1
+    });
+    let saved = mika.beside("saved");
+    fs::create_dir(&saved).expect("made");
+    says(
+        &mika,
+        &["file", "get", "family", "last", "-o", path(&saved)],
+    )
+    .check(0, &[]);
+    says(&mika, &["file", "keep", "family", "last/1"]).check(0, &[]);
+    drop(kens_node);
+    attach(&mika, [OWN, DAMAGED]);
+    fs::write(&stored_files(&mika)[0], [0; DAMAGED]).expect("written");
+    let file = back_up(&mika, &[]);
+    drop(node);
+
+    // The files are at the end, so the others are staged when the damage shows.
+    let (back, mut changed) = (Home::new(), fs::read(&file).expect("read"));
+    *changed.last_mut().expect("not empty") ^= 1;
+    fs::write(back.beside("changed"), changed).expect("written");
+    restore(&back, &back.beside("changed"), &[]).check(7, &["have changed"]);
+    assert!(!back.path().join("files").exists());
+
+    let stale = back.path().join(format!("files/00/{}-1", "0".repeat(64)));
+    fs::create_dir_all(back.path().join("files/00")).expect("made");
+    fs::write(stale, "x").expect("written");
+    let restored = restore(&back, &file, &["--json"]);
+    restored.check(0, &[]);
+    let restored: Value = serde_json::from_str(&restored.out).expect("one document");
+    let expected = json!({
+        "included": { "count": 2, "bytes": OWN + KEPT },
+        "left_out": { "count": 1, "bytes": OTHER },
+        "missing": { "count": 1, "bytes": DAMAGED },
+    });
+    assert_eq!(restored["files"], expected);
+    let stored = stored_files(&back).into_iter();
+    let stored = Vec::from_iter(stored.map(|file| fs::read(file).expect("read")));
+    assert!(stored == [bytes(KEPT), bytes(OWN)], "only these came back");
+    let own = back.beside("own");
+    says(
+        &back,
+        &["file", "get", "family", "last/1", "-o", path(&own)],
+    )
+    .check(0, &[]);
+    assert!(fs::read(own).expect("read") == bytes(OWN));
+
+    for home in [&mika, &back] {
+        assert_eq!(json_of(home, &["erase", "--yes"])["kept"], json!([]));
+        assert_eq!(fs::read_dir(home.path()).expect("a folder").count(), 0);
+    }
 }
 
 #[test]

@@ -159,6 +159,30 @@ const PROVOKED: &[Provoked] = &[
     ("not_private", || {
         fails(&joined(), &["topic", "members", "lobby"])
     }),
+    ("file_too_large", || {
+        let home = joined();
+        let path = home.beside("huge");
+        let huge = fs::File::create(&path).expect("made");
+        huge.set_len((4 << 30) + 1).expect("a sparse file");
+        fails(
+            &home,
+            &[
+                "post",
+                "lobby",
+                "--attach",
+                path.to_str().expect("a plain path"),
+            ],
+        )
+    }),
+    ("no_picture", || {
+        let home = joined();
+        let path = home.beside("notes");
+        write_private(&path, "words");
+        fails(
+            &home,
+            &["identity", "photo", path.to_str().expect("a plain path")],
+        )
+    }),
     ("busy", busy),
     ("closed", || {
         let home = joined();
@@ -173,6 +197,11 @@ const ELSEWHERE: &[(&str, &str, &str)] = &[
         "disk_full",
         "crates/app-cli/tests/cli/storage.rs",
         "netns_a_disk_that_is_full_from_the_start_is_7_and_leaves_no_half_profile",
+    ),
+    (
+        "file_not_here",
+        "crates/app-cli/tests/cli/attachments/members.rs",
+        "a_removed_member_gets_no_byte",
     ),
     (
         "no_node",

@@ -127,8 +127,16 @@ fn keys_and_values_have_their_limits() {
             let args = ["--json", "kv", "put", "lobby", "big", "-", "--wait", "0"];
             run(&mut scene.home.kukuri(&args), &"x".repeat(bytes))
         };
-        put(64 * 1024).check(0, &[]);
-        put(64 * 1024 + 1).check(9, &["\"code\":\"too_long\"", "65536"]);
+        for (bytes, is_file) in [(64 * 1024, false), (64 * 1024 + 1, true)] {
+            let said = put(bytes);
+            said.check(0, &[]);
+            assert_eq!(said.out.contains("\"file\":{"), is_file, "{bytes}");
+        }
+        let error = scene.error(
+            &["kv", "put", "lobby", "big", &"x".repeat(64 * 1024 + 1)],
+            9,
+        );
+        assert_eq!(error["code"], "too_long");
         let file = scene.home.beside("big");
         fs::write(&file, vec![0xff; 64 * 1024 + 1]).expect("written");
         let args = [
@@ -139,12 +147,8 @@ fn keys_and_values_have_their_limits() {
             "--file",
             &file.display().to_string(),
         ];
-        let error = scene.error(&args, 9);
-        let message = error["message"].as_str().expect("words");
-        assert!(
-            message.ends_with(&format!("{} has more", file.display())),
-            "{error}"
-        );
+        let written = scene.json(&[&args[..], &["--wait", "0"]].concat());
+        assert_eq!(written["file"]["size"], 64 * 1024 + 1);
         fs::write(&file, vec![0xff; 64 * 1024]).expect("written");
         scene
             .run(&[&args[..], &["--wait", "0"]].concat())

@@ -20,7 +20,10 @@ use std::{
 use kukuri_application::testing::deadline;
 use rustix::process::{Pid, Signal, kill_process_group};
 
-use crate::program::{Home, write_private};
+use crate::{
+    program::{Home, write_private},
+    samples::{noise, picture},
+};
 
 /// Commands that are not run here, by a part of them, and why.
 const NOT_HERE: [(&str, &str); 26] = [
@@ -181,6 +184,13 @@ impl Reader {
         for (name, text) in FILES {
             write_private(&home.beside(name), text);
         }
+        for (name, bytes) in [
+            ("heron.jpg", picture(false)),
+            ("me.jpg", picture(false)),
+            ("manual.pdf", noise(100_000)),
+        ] {
+            fs::write(home.beside(name), bytes).expect("written");
+        }
         write_private(&home.beside(".kukuri-passphrase"), "correct horse\n");
         let programs = home.beside("bin");
         fs::create_dir(&programs).expect("made");
@@ -235,6 +245,13 @@ impl Reader {
     /// Runs an example; an error says how it ended otherwise than the page tells.
     fn run(&mut self, example: &Example) -> Result<(), String> {
         let mut command = example.command.clone();
+        // No member will come to fetch a file, for which the command would wait half a minute.
+        let sends_file = command.contains("--attach") || command.contains("--file manual.pdf");
+        if sends_file && !command.contains("--wait") {
+            command = command
+                .replacen("kukuri post", "kukuri post --wait 0", 1)
+                .replacen("kukuri kv put", "kukuri kv put --wait 0", 1);
+        }
         for (shown, came) in &self.ids {
             command = command.replace(shown, came);
         }

@@ -3,6 +3,8 @@
 //! Every program that is started here has a home of its own and listens on the loopback address
 //! only, without LAN discovery and port mapping.
 
+#[cfg(unix)]
+mod attachments;
 mod backup;
 #[cfg(unix)]
 mod codes;
@@ -40,6 +42,7 @@ mod released;
 #[cfg(unix)]
 mod report;
 mod retention;
+mod samples;
 #[cfg(target_os = "linux")]
 mod secrets;
 #[cfg(unix)]

@@ -80,6 +80,7 @@ impl Home {
             .env("HOME", self.folder.path())
             // No test reaches the keyring of its user.
             .env("DBUS_SESSION_BUS_ADDRESS", self.no_bus())
+            .env("DBUS_SYSTEM_BUS_ADDRESS", self.no_bus())
             .env("TZ", "UTC")
             .env_remove("LC_ALL")
             .env_remove("LC_MESSAGES")

@@ -13,6 +13,7 @@ use kukuri_node::platform::SystemClock;
 use crate::{
     family::{Node, accept, create, named, ok, pair},
     program::{Home, Running, json_of, run, until, up, write_private},
+    samples::picture,
 };
 
 /// How the first run of a command must end.
@@ -72,6 +73,15 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "bookmark list"),
     (Keeps, "bookmark remove POST"),
     (Keeps, "delete family POST --wait 0"),
+    (Keeps, "post family --attach heron.png --wait 0"),
+    (Keeps, "file list family"),
+    (Keeps, "file show family last"),
+    (Keeps, "file get family last -o saved.png"),
+    (Keeps, "file keep family last"),
+    (Keeps, "file forget family last --yes"),
+    (Keeps, "file forgotten --undo all"),
+    (Keeps, "identity photo heron.png"),
+    (Keeps, "topic photo family heron.png"),
     (Keeps, "kv put family door 1234 --wait 0"),
     (Keeps, "kv get family door"),
     (Keeps, "kv get family door --fresh"),
@@ -133,7 +143,14 @@ const NOT_HERE: [(&str, &str); 6] = [
 ];
 
 /// The files that commands write.
-const WRITTEN: [&str; 5] = ["new.ticket", "copy.key", "owner.key", "left.key", "backup"];
+const WRITTEN: [&str; 6] = [
+    "saved.png",
+    "new.ticket",
+    "copy.key",
+    "owner.key",
+    "left.key",
+    "backup",
+];
 
 /// One line for each key, topic, post, statement and written file of a profile.
 fn inventory(home: &Home) -> BTreeSet<String> {
@@ -216,6 +233,7 @@ fn set_up(mika: &Home, ken: &Home) -> [(&'static str, String); 2] {
     let nsec = ok(&named("aoi"), &["identity", "export", "--nsec", "--yes"]).out;
     write_private(&mika.beside("other.nsec"), &nsec);
     write_private(&mika.beside("entries.jsonl"), r#"{"key":"a","value":"b"}"#);
+    fs::write(mika.beside("heron.png"), picture(false)).expect("written");
     let text = |value: &serde_json::Value| value.as_str().expect("an id").to_owned();
     ok(mika, &["post", "family", "hello"]);
     let post = &json_of(mika, &["read", "family"])["posts"][0]["event"];

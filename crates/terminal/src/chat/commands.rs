@@ -28,11 +28,13 @@ use crate::{
 const PAGE_SHOWN: u32 = 50;
 
 /// The commands that Tab completes.
-pub(super) const NAMES: [&str; 17] = [
+pub(super) const NAMES: [&str; 19] = [
     "/reply",
     "/react",
     "/edit",
     "/delete",
+    "/attach",
+    "/save",
     "/show",
     "/older",
     "/search",
@@ -118,6 +120,11 @@ impl Chat {
                     self.output.print(&first);
                 }
             }
+            "/attach" => self.attach(needed(name, rest)?).await?,
+            "/save" => {
+                let (named, path) = with_id(name, rest)?;
+                self.save(named, path).await?;
+            }
             "/bookmark" => self.bookmark(needed(name, rest)?).await?,
             "/older" => self.older().await?,
             "/search" => self.search(needed(name, rest)?).await?,
@@ -159,7 +166,7 @@ impl Chat {
         let is_command = typed.trim_start() == command;
         let all: Vec<String> = match command {
             _ if is_command => NAMES.iter().copied().map(str::to_owned).collect(),
-            "/reply" | "/react" | "/edit" | "/delete" | "/show" | "/bookmark" => {
+            "/reply" | "/react" | "/edit" | "/delete" | "/show" | "/save" | "/bookmark" => {
                 self.render.seen.labels()
             }
             "/mute" | "/unmute" => self.render.seen.names(),
@@ -297,7 +304,7 @@ impl Chat {
 
     /// The post that stands behind these digits, or any other of the topic.
     /// The newest is `last`, and that of `author`, if one is given.
-    async fn post_called(
+    pub(super) async fn post_called(
         &self,
         digits: &str,
         author: Option<AuthorId>,

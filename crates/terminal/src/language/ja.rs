@@ -10,6 +10,7 @@ mod chat;
 mod demo;
 mod entries;
 mod failures;
+mod files;
 mod identity;
 mod members;
 mod node;
@@ -33,6 +34,7 @@ pub const COMMANDS: &[(Pairs, Pairs)] = &[
     (chat::HELP, chat::SAID),
     (demo::HELP, demo::SAID),
     (entries::HELP, entries::SAID),
+    (files::HELP, files::SAID),
     (identity::HELP, identity::SAID),
     (members::HELP, members::SAID),
     (node::HELP, node::SAID),

@@ -3,7 +3,10 @@
 use chrono::TimeZone;
 use kukuri_application::{
     erase::{ErasePreview, ErasedView},
-    views::{BackupView, EarlierDeviceView, KeyKind, MissingKeyView, OwnDevicesView, RestoredView},
+    views::{
+        BackupFilesView, BackupView, EarlierDeviceView, FileTotal, KeyKind, MissingKeyView,
+        OwnDevicesView, RestoredView,
+    },
 };
 use kukuri_domain::{PeerId, TopicName};
 use kukuri_node::size::size_text;
@@ -21,6 +24,39 @@ pub fn backup(made: &BackupView) -> String {
         file = text::one_line(&made.file),
         size = size_text(made.file_bytes)
     )
+}
+
+/// The lines about the files that a backup holds and lacks, if there are any.
+pub fn backup_files(files: Option<&BackupFilesView>) -> Option<String> {
+    let files = files?;
+    let included = figures(files.included).map(|(count, size)| {
+        say!(
+            "your own and kept files: {count} ({size})",
+            count = count,
+            size = size
+        )
+    });
+    let left_out = figures(files.left_out).map(|(count, size)| {
+        say!(
+            "other files, not in the backup: {count} ({size}); members who still have them can give them again",
+            count = count,
+            size = size
+        )
+    });
+    let missing = figures(files.missing).map(|(count, size)| {
+        say!(
+            "own or kept files that were missing or damaged, not in the backup: {count} ({size})",
+            count = count,
+            size = size
+        )
+    });
+    let lines = Vec::from_iter([included, left_out, missing].into_iter().flatten());
+    (!lines.is_empty()).then(|| lines.join("\n"))
+}
+
+/// The number and the size of some files; `None` for no file.
+fn figures(total: FileTotal) -> Option<(usize, String)> {
+    (total.count > 0).then(|| (total.count, size_text(total.bytes)))
 }
 
 /// The warning about keys that a backup lacks, if it lacks any.
@@ -57,7 +93,7 @@ pub fn backup_after_pairing(own: &OwnDevicesView, last: Option<&BackupView>) -> 
 /// What `kukuri erase` is about to delete.
 pub fn erase_warning(profile: &str, folder: &str, preview: &ErasePreview) -> String {
     let mut lines = vec![say!(
-        "This deletes the profile \"{profile}\" in {folder}: its identity key, the keys of its private topics and all posts. Only a backup brings them back.",
+        "This deletes the profile \"{profile}\" in {folder}: its identity key, the keys of its private topics, all posts and their files. Only a backup brings them back.",
         profile = profile,
         folder = text::one_line(folder)
     )];
@@ -154,6 +190,7 @@ impl<Tz: TimeZone> Render<Tz> {
             who = who,
             time = at
         )];
+        lines.extend(backup_files(restored.files.as_ref()));
         if !restored.topics.is_empty() {
             let topics = named(&restored.topics);
             lines.push(say!("this device belongs to {topics}", topics = topics));
@@ -173,5 +210,28 @@ impl<Tz: TimeZone> Render<Tz> {
         }
         lines.push(say!("start your node: kukuri up"));
         lines.join("\n")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_kind_of_files_has_a_line_only_if_there_are_some() {
+        let total = |count, bytes| FileTotal { count, bytes };
+        let files = BackupFilesView {
+            included: total(2, 300),
+            left_out: total(0, 0),
+            missing: total(1, 40),
+        };
+        let expected = format!(
+            "your own and kept files: 2 ({})\n\
+             own or kept files that were missing or damaged, not in the backup: 1 ({})",
+            size_text(300),
+            size_text(40)
+        );
+        assert_eq!(backup_files(Some(&files)), Some(expected));
+        assert_eq!(backup_files(None), None);
     }
 }

@@ -9,9 +9,9 @@ use kukuri_application::{
     ports::REPLIES_COUNTED_MAX,
     views::{DeliveryView, PostView, ReactionView},
 };
-use kukuri_domain::EventId;
+use kukuri_domain::{EventId, event::without_urls};
 
-use super::{Render, counted};
+use super::{Render, counted, gist};
 use crate::{delivery::Delivery, language::say, text};
 
 /// Kinds of reactions that are named, the most frequent ones.
@@ -82,7 +82,10 @@ impl<Tz: TimeZone> Render<Tz> {
         let room = columns.saturating_sub(2 * ANSWER_INDENT.len());
         let first = match &post.quote {
             Some(quote) => &quote.words,
-            None => post.event.content(),
+            None => without_urls(
+                post.event.content(),
+                post.files.iter().map(|file| file.url.as_str()),
+            ),
         };
         let lines = text::lines(first).into_iter();
         let rows = lines.flat_map(|line| self.layout.rows(&line, room));
@@ -113,7 +116,7 @@ impl<Tz: TimeZone> Render<Tz> {
         };
         let head = format!("{}  {said}", self.seen.id_of(post.event.id()));
         let name = self.name_of(&post.author);
-        let begin = text::one_line(post.text().trim_start());
+        let begin = text::one_line(gist(post).trim_start());
         let line = format!("{head}  ← {name}: {begin}");
         self.dim(&text::shortened(&line, columns.max(text::width(&head))))
     }

@@ -12,7 +12,7 @@ use kukuri_domain::{Hlc, UnixMs};
 use super::{
     LostBy, Render,
     figures::{duration, milliseconds, table},
-    grouped,
+    files, grouped,
 };
 use crate::{
     delivery::Delivery,
@@ -209,6 +209,9 @@ fn is_over(entry: &EntryView) -> bool {
 
 /// What was written, on one line.
 fn value(entry: &EntryView) -> String {
+    if let Some(file) = &entry.file {
+        return files::as_value(file);
+    }
     match (&entry.value, bytes_of(entry)) {
         (Some(text), _) => in_quotes(text),
         (None, Some(bytes)) => say!("({n} bytes)", n = grouped(bytes.len() as u64)),
@@ -295,6 +298,7 @@ mod tests {
             key: EntryKey::new("config/colour").expect("a key"),
             value: text.map(str::to_owned),
             value_base64: None,
+            file: None,
             revision: EventId([who; 32]),
             author: AuthorView {
                 pubkey: AuthorId([who; 32]),

@@ -49,6 +49,15 @@ fn cards<const N: usize>(rows: &[[String; N]]) -> String {
     rows.iter().map(card).collect::<Vec<_>>().join("\n\n")
 }
 
+/// A bar of progress, without its brackets.
+pub(super) fn bar(done: u64, all: u64) -> String {
+    const COLUMNS: u64 = 20;
+    let full = COLUMNS * done.min(all) / all.max(1);
+    (0..COLUMNS)
+        .map(|column| if column < full { '#' } else { '.' })
+        .collect()
+}
+
 /// "1 post", "1,204 posts".
 pub fn counted(n: u64, thing: &str) -> String {
     if let Some(text) = language::japanese(&format!("{{n}} {thing}")) {

@@ -21,9 +21,6 @@ use crate::{
     text,
 };
 
-/// Width of the bar that shows how far fetching has come.
-const PROGRESS_COLUMNS: u64 = 20;
-
 /// The third line: what is being asked for members.
 pub fn looking(sources: &[SourceView]) -> String {
     let asked: Vec<String> = sources
@@ -186,14 +183,10 @@ pub fn fetched(who: &str, new: u64) -> String {
 
 /// How far fetching has come, with a bar.
 pub fn progress(who: &str, fetched: u64, of: u64) -> String {
-    let full = PROGRESS_COLUMNS * fetched.min(of) / of.max(1);
-    let bar: String = (0..PROGRESS_COLUMNS)
-        .map(|column| if column < full { '#' } else { '.' })
-        .collect();
     say!(
         "fetching missed posts from {peer}  [{bar}] {fetched}/{of}",
         peer = who,
-        bar = bar,
+        bar = super::figures::bar(fetched, of),
         fetched = grouped(fetched),
         of = grouped(of)
     )

@@ -3,7 +3,7 @@
 use chrono::TimeZone;
 use kukuri_application::views::{PostView, QuoteView};
 
-use super::Render;
+use super::{Render, file_line};
 use crate::{language::say, text};
 
 /// Lines of a quoted post that are shown.
@@ -39,6 +39,10 @@ impl<Tz: TimeZone> Render<Tz> {
             return vec![format!("{head}: {}", say!("(deleted by its author)"))];
         }
         let mut lines = text::lines(inner.text());
+        if inner.text().is_empty() {
+            lines.clear();
+        }
+        lines.extend(inner.files.iter().map(file_line));
         let is_cut = lines.len() > LINES_MAX;
         lines.truncate(LINES_MAX);
         match lines.first_mut() {

@@ -7,11 +7,15 @@ use chrono::FixedOffset;
 use kukuri_application::{
     ports::PostState,
     reasons::{Reason, SourceState},
-    views::{Counters, EditedView, FlowView, ReactionView, SourceReasons, SourceView, TopicView},
+    views::{
+        Availability, Counters, EditedView, FileView, FlowView, ReactionView, SourceReasons,
+        SourceView, TopicView,
+    },
 };
 use kukuri_domain::{
-    ClockView, Epoch, EventId, PeerId, TopicKeys,
+    ClockView, Epoch, EventId, FileId, PeerId, TopicKeys,
     event::Reply,
+    file::{FileHash, MediaKind},
     peer::{ConnectionState, FoundBy, PathKind, SourceKind},
 };
 
@@ -35,6 +39,25 @@ fn event(author: u8, content: &str, at: UnixMs) -> SignedEvent {
 
 fn post(author: u8, text: &str, at: UnixMs) -> PostView {
     PostView::bare(event(author, text, at), at, PostState::default())
+}
+
+/// A file of 403 KiB, of which nothing is here.
+pub(crate) fn file(n: usize, name: &str) -> FileView {
+    let id = FileId::new(FileHash([7; 32]), 412_345).expect("a size");
+    FileView {
+        n,
+        id,
+        url: "blossom:07.bin".to_owned(),
+        name: name.to_owned(),
+        mime: "application/octet-stream".to_owned(),
+        kind: MediaKind::Other,
+        size: id.size(),
+        width: None,
+        height: None,
+        blurhash: None,
+        alt: None,
+        availability: Availability::default(),
+    }
 }
 
 /// As in JSON, everything beyond letters by its number.

@@ -58,6 +58,7 @@ pub fn check_name(name: CheckName) -> String {
     match name {
         CheckName::Node => say!("node"),
         CheckName::Database => say!("database"),
+        CheckName::Files => say!("files"),
         CheckName::Keyring => say!("keyring"),
         CheckName::Clock => say!("clock"),
         CheckName::Dht => "DHT".to_owned(),

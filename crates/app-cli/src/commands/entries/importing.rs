@@ -13,7 +13,7 @@ use std::{
 };
 
 use kukuri_application::views::EntryView;
-use kukuri_domain::{EntryKey, TopicRef, UnixMs};
+use kukuri_domain::{EntryKey, FileId, TopicRef, UnixMs};
 use kukuri_node::{
     Code, Failure,
     client::{EntryForm, EntryWrite, WRITES_MAX},
@@ -26,8 +26,8 @@ use super::{KvTopic, alike::Looks, value::not_read};
 use crate::{
     args::ProfileArgs,
     commands::{
-        sending::{Sending, Sent},
-        waiting, with_guard,
+        sending::{self, Sending, Sent},
+        unless_interrupted, waiting, with_guard,
     },
 };
 use lines::Line;
@@ -40,6 +40,7 @@ pub(super) async fn import(
     args: &ProfileArgs,
     topic: &str,
     file: Option<&Path>,
+    folder: Option<&Path>,
     wait: Duration,
 ) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
@@ -61,7 +62,10 @@ pub(super) async fn import(
             // Members are looked for while it is written.
             Sending::begin(access, &topic, Duration::ZERO).await?;
             let kv = KvTopic::open(access.client(), console, &topic).await?;
-            let changes = kv.changes(lines).await?;
+            let mut changes = kv.changes(lines).await?;
+            for line in &mut changes.lines {
+                line.find_file(folder)?;
+            }
             Ok::<_, Failure>((kv, changes))
         };
         let (kv, changes) = tokio::select! {
@@ -131,6 +135,8 @@ struct Import<'a> {
     written: u64,
     expired: u64,
     last: Option<EntryView>,
+    /// The files that were written.
+    files: Vec<FileId>,
     began: Instant,
 }
 
@@ -144,6 +150,7 @@ impl<'a> Import<'a> {
             written: 0,
             expired: 0,
             last: None,
+            files: Vec::new(),
             began: Instant::now(),
         }
     }
@@ -157,7 +164,10 @@ impl<'a> Import<'a> {
             }
             let batch = self.batch(client.now())?;
             if batch.is_empty() {
-                return Ok(());
+                match unless_interrupted(guard, self.write_file()).await? {
+                    true => continue,
+                    false => return Ok(()),
+                }
             }
             let count = batch.len() as u64;
             let written = client.write_entries(&self.kv.topic, batch).await?;
@@ -167,11 +177,35 @@ impl<'a> Import<'a> {
         }
     }
 
-    /// The next writes; none after the last.
+    /// Writes the next line if it holds a file, and returns whether it does.
+    async fn write_file(&mut self) -> Result<bool, Failure> {
+        let (client, line) = (self.kv.client, self.lines.as_slice().first());
+        let Some((line, path)) = line.and_then(|line| Some((line, line.path.as_ref()?))) else {
+            return Ok(false);
+        };
+        match line.write_at(client.now()) {
+            Some(EntryWrite { key, ttl_ms, .. }) => {
+                let written = client
+                    .write_file_entry(&self.kv.topic, key, path, ttl_ms, None)
+                    .await?;
+                self.files
+                    .extend(written.file.as_deref().map(|file| file.id));
+                self.last = Some(written);
+                self.written += 1;
+            }
+            None => self.expired += 1,
+        }
+        self.lines.next();
+        self.show_progress();
+        Ok(true)
+    }
+
+    /// The next writes, up to the next line with a file.
     fn batch(&mut self, now: UnixMs) -> Result<Vec<EntryWrite>, Failure> {
         let (mut batch, mut bytes) = (Vec::new(), 0);
         while batch.len() < WRITES_MAX
             && let Some(line) = self.lines.as_slice().first()
+            && line.path.is_none()
         {
             if let Some(write) = line.write_at(now) {
                 let json = serde_json::to_vec(&EntryForm::from(write.clone()))
@@ -241,6 +275,7 @@ impl<'a> Import<'a> {
                 () = guard.asked() => {}
             }
         }
+        sending::warn_of_only_here(access, *console, topic, self.files).await;
         let form = json!({
             "topic": topic.name,
             "written": self.written,

@@ -1,12 +1,15 @@
-//! `kukuri kv get`, `list`, `history`, `why`, `export`
+//! `kukuri kv get`, `list`, `history`, `why`
 //!
 //! Must never print bytes of others on a terminal as they are.
+
+use std::time::Duration;
 
 use kukuri_application::views::{EntryView, Outcome};
 use kukuri_domain::EntryKey;
 use kukuri_node::{
     Failure,
     client::{Entries, EntryQuery, PAGE_ENTRIES_MAX},
+    size::size_text,
 };
 use kukuri_terminal::{
     language::say,
@@ -17,23 +20,51 @@ use kukuri_terminal::{
 use serde_json::{Value, json};
 
 use super::{KvTopic, alike::Looks, key_of};
-use crate::args::{HistoryArgs, PageArgs};
+use crate::{
+    args::{GetArgs, HistoryArgs, PageArgs},
+    commands::files::download::Download,
+};
 
 /// Entries that a terminal shows at once.
 const TERMINAL_ENTRIES: u32 = 100;
 
 impl KvTopic<'_> {
-    /// Prints what a key holds. `is_line` ends it like a line also where no terminal is.
-    pub async fn get(&self, key: EntryKey, is_line: bool) -> Result<(), Failure> {
+    /// The write that gives a key its value.
+    pub async fn value(&self, key: EntryKey) -> Result<EntryView, Failure> {
         let found = self.client.entry(&self.topic, key.clone()).await?;
-        let Some(entry) = found.filter(|entry| entry.outcome == Outcome::Won) else {
-            return Err(Failure::no_entry(&key));
-        };
-        let console = self.console;
-        if console.is_json {
-            return console.json(&self.with_topic(&entry));
+        let won = found.filter(|entry| entry.outcome == Outcome::Won);
+        won.ok_or_else(|| Failure::no_entry(&key))
+    }
+
+    /// Prints what a key holds, or returns the download that prints its file. `is_line` ends a value like a
+    /// line also where no terminal is.
+    pub async fn get(
+        &self,
+        key: EntryKey,
+        get: &GetArgs,
+        is_line: bool,
+    ) -> Result<Option<Download>, Failure> {
+        let (entry, console) = (self.value(key).await?, self.console);
+        match entry.file.as_deref().filter(|_| !get.reference) {
+            _ if console.is_json => console.json(&self.with_topic(&entry))?,
+            None => self.print_value(&entry, is_line)?,
+            Some(file) if console.is_terminal => console.text(&say!(
+                "a file of {size}; to save it: kukuri kv get {topic} {key} > FILE",
+                size = size_text(file.size),
+                topic = argument(&self.topic.name),
+                key = quoted(entry.key.as_str())
+            ))?,
+            Some(file) => {
+                let patience = Duration::from_secs(get.wait);
+                return Download::to_output(self.topic.clone(), file.clone(), patience).map(Some);
+            }
         }
-        let mut bytes = bytes_of(&entry).unwrap_or_default();
+        Ok(None)
+    }
+
+    fn print_value(&self, entry: &EntryView, is_line: bool) -> Result<(), Failure> {
+        let (key, console) = (&entry.key, self.console);
+        let mut bytes = bytes_of(entry).unwrap_or_default();
         if !console.is_terminal {
             if is_line {
                 bytes.push(b'\n');
@@ -147,17 +178,6 @@ impl KvTopic<'_> {
         let (render, now) = (self.render(&writes), self.client.now());
         self.console
             .text(&render.entry_why(won, &lost, now, self.console.columns()))
-    }
-
-    /// Prints every entry whose key begins so, one object on each line.
-    pub async fn export(&self, prefix: String) -> Result<(), Failure> {
-        self.each_page(&prefix, async |page| {
-            for entry in &page {
-                self.console.json(&self.with_topic(entry))?;
-            }
-            Ok(())
-        })
-        .await
     }
 
     /// The writes to a key, the one that counts first.

@@ -1,53 +1,80 @@
-//! Where the value of a write comes from: an argument, a file, or standard input.
+//! Where the value of a write comes from: an argument, a file, or standard input. One that is too large for
+//! an entry becomes a file.
 //!
 //! Must never change a byte of it, and never read without a bound.
 
 use std::{
     fs::File,
     io::{self, IsTerminal as _, Read},
+    path::Path,
 };
 
-use kukuri_application::catalogue::problems::PostRemedy;
-use kukuri_domain::{EntryValue, limits::ENTRY_VALUE_BYTES_MAX};
+use kukuri_domain::{
+    EntryKey, EntryValue,
+    file::safe_name,
+    limits::{ENTRY_VALUE_BYTES_MAX, FILE_BYTES_MAX},
+};
 use kukuri_node::{Code, Failure, client::EntryWrite};
-use kukuri_terminal::{console, input, language::say};
+use kukuri_terminal::{console, files, input, language::say, stopping::StopGuard};
+use kukuri_wiring::user_file;
+use tempfile::TempDir;
 
 use super::key_of;
-use crate::args::PutArgs;
+use crate::{
+    access::home_of,
+    args::{ProfileArgs, PutArgs},
+    commands::unless_interrupted,
+};
 
-/// The write that a command line asks for. `is_json` says for whom standard error is.
+/// A write, and the file that it is to hold.
+#[derive(Debug)]
+pub struct Write {
+    /// With a file it has no value.
+    pub entry: EntryWrite,
+    /// The file, if the value is too large for an entry.
+    pub file: Option<LargeValue>,
+}
+
+impl From<EntryWrite> for Write {
+    fn from(entry: EntryWrite) -> Self {
+        Self { entry, file: None }
+    }
+}
+
+/// A value in a file that the node can read.
+#[derive(Debug)]
+pub struct LargeValue {
+    /// Absolute.
+    pub path: String,
+    /// Its size.
+    pub bytes: u64,
+    /// Holds what came through a pipe, until this is dropped.
+    _spool: Option<TempDir>,
+}
+
+/// The write that a command line asks for.
 ///
 /// # Errors
 /// [`Failure`] if key or value are not possible, or the file cannot be read.
-pub fn write_of(put: &PutArgs, is_json: bool) -> Result<EntryWrite, Failure> {
-    let key = key_of(&put.key)?;
-    let bytes = match (&put.file, put.value.as_deref()) {
-        (Some(path), _) if path.as_os_str() != "-" => {
-            let name = path.display().to_string();
-            let file = File::open(path).map_err(|error| not_read(&name, &error))?;
-            read(file, &name)?
-        }
-        (None, Some(value)) if value != "-" => value.as_bytes().to_vec(),
-        asked => {
-            if io::stdin().is_terminal() {
-                console::aside(&say!("type the value, then press Ctrl-D:"));
-            }
-            let bytes = read(io::stdin().lock(), input::STANDARD_INPUT)?;
-            if asked == (&None, None) {
-                // A variable that is empty, or a job without input, does not ask for an empty value.
-                if bytes.is_empty() {
-                    return Err(no_value("a value is missing"));
-                }
-                input::tell_of_unasked(bytes.len(), is_json);
-            }
-            bytes
-        }
+pub async fn write_of(args: &ProfileArgs, put: &PutArgs) -> Result<Write, Failure> {
+    let mut entry = EntryWrite::new(key_of(&put.key)?, None);
+    entry.only_if.clone_from(&put.if_revision);
+    entry.ttl_ms = put.ttl;
+    let source = match (&put.file, put.value.as_deref()) {
+        (Some(path), _) if path.as_os_str() != "-" => of_file(args, &entry.key, path).await?,
+        (None, Some(value)) if value != "-" => Source::Bytes(value.as_bytes().to_vec()),
+        asked => of_input(args, &entry.key, asked != (&None, None)).await?,
     };
-    let value = EntryValue::new(bytes).map_err(Failure::from)?;
-    let mut write = EntryWrite::new(key, Some(value));
-    write.only_if.clone_from(&put.if_revision);
-    write.ttl_ms = put.ttl;
-    Ok(write)
+    match source {
+        Source::File(file) => Ok(Write {
+            entry,
+            file: Some(file),
+        }),
+        Source::Bytes(bytes) => {
+            entry.value = Some(EntryValue::new(bytes).map_err(Failure::from)?);
+            Ok(entry.into())
+        }
+    }
 }
 
 /// There is a key and nothing for it.
@@ -56,18 +83,92 @@ pub fn no_value(message: &str) -> Failure {
         .hint("write the value after the key ('' is an empty one), or name a file: --file FILE")
 }
 
-fn read(from: impl Read, name: &str) -> Result<Vec<u8>, Failure> {
-    let mut bytes = Vec::new();
-    let most = ENTRY_VALUE_BYTES_MAX as u64;
-    from.take(most + 1)
-        .read_to_end(&mut bytes)
-        .map_err(|error| not_read(name, &error))?;
-    if bytes.len() as u64 > most {
-        let message = format!("a value has at most {most} bytes (64 KiB), {name} has more");
-        let error = Failure::new(Code::TooLong, message);
-        return Err(error.remedy(PostRemedy::StoreValueElsewhere));
+enum Source {
+    Bytes(Vec<u8>),
+    File(LargeValue),
+}
+
+async fn of_file(args: &ProfileArgs, key: &EntryKey, path: &Path) -> Result<Source, Failure> {
+    let name = path.display().to_string();
+    let file = File::open(path).map_err(|error| not_read(&name, &error))?;
+    let found = file.metadata().map_err(|error| not_read(&name, &error))?;
+    if found.is_file() && found.len() > ENTRY_VALUE_BYTES_MAX as u64 {
+        return Ok(Source::File(LargeValue {
+            path: files::path_for_node(path)?,
+            bytes: found.len(),
+            _spool: None,
+        }));
     }
-    Ok(bytes)
+    read(args, key, file, &name).await
+}
+
+/// `is_named` says that the command line has a `-` for standard input.
+async fn of_input(args: &ProfileArgs, key: &EntryKey, is_named: bool) -> Result<Source, Failure> {
+    if io::stdin().is_terminal() {
+        console::aside(&say!("type the value, then press Ctrl-D:"));
+    }
+    let source = read(args, key, io::stdin(), input::STANDARD_INPUT).await?;
+    let bytes = match &source {
+        Source::Bytes(bytes) => bytes.len(),
+        Source::File(file) => usize::try_from(file.bytes).unwrap_or(usize::MAX),
+    };
+    match bytes {
+        _ if is_named => {}
+        // A variable that is empty, or a job without input, does not ask for an empty value.
+        0 => return Err(no_value("a value is missing")),
+        bytes => input::tell_of_unasked(bytes, args.json),
+    }
+    Ok(source)
+}
+
+async fn read(
+    args: &ProfileArgs,
+    key: &EntryKey,
+    mut from: impl Read + Send + 'static,
+    name: &str,
+) -> Result<Source, Failure> {
+    let mut head = Vec::new();
+    let read = (&mut from)
+        .take(ENTRY_VALUE_BYTES_MAX as u64 + 1)
+        .read_to_end(&mut head);
+    if read.map_err(|error| not_read(name, &error))? <= ENTRY_VALUE_BYTES_MAX {
+        return Ok(Source::Bytes(head));
+    }
+    let all = io::Cursor::new(head).chain(from);
+    let spooled = unless_interrupted(&StopGuard::watch()?, spool(args, key, all, name)).await;
+    spooled.map(Source::File)
+}
+
+/// Copies a stream into the profile's folder. The system's temporary folder may lie in memory, and a node that
+/// runs as a service may not see it.
+async fn spool(
+    args: &ProfileArgs,
+    key: &EntryKey,
+    from: impl Read + Send + 'static,
+    name: &str,
+) -> Result<LargeValue, Failure> {
+    let home = home_of(args)?;
+    home.create()?;
+    let unwritten = |error| user_file::not_written(home.folder(), &error);
+    let folder = TempDir::with_prefix_in(".value-", home.folder()).map_err(unwritten)?;
+    let path = folder.path().join(safe_name(key.as_str()));
+    let mut file = File::create_new(&path).map_err(unwritten)?;
+    let copying = tokio::task::spawn_blocking(move || {
+        io::copy(&mut from.take(FILE_BYTES_MAX + 1), &mut file)
+    });
+    let bytes = copying
+        .await
+        .map_err(Failure::unexpected)?
+        .map_err(unwritten)?;
+    if bytes > FILE_BYTES_MAX {
+        let message = format!("a file has at most 4 GiB, {name} has more");
+        return Err(Failure::new(Code::FileTooLarge, message));
+    }
+    Ok(LargeValue {
+        path: files::path_for_node(&path)?,
+        bytes,
+        _spool: Some(folder),
+    })
 }
 
 /// Why a file that was named cannot be read.

@@ -298,6 +298,7 @@ mod tests {
             key: key(name),
             value: Some(ms.to_string()),
             value_base64: None,
+            file: None,
             revision: EventId([1; 32]),
             author: AuthorId([1; 32]).into(),
             clock: Hlc { ms, counter: 0 },

@@ -48,12 +48,13 @@ pub const HELP: Pairs = &[
         "バックアップのファイル。- は標準入力",
     ),
     (
-        "The file holds your identity, the keys of your private topics and the whole database. A passphrase\n\
-         seals it. You can make a backup while your node runs. kukuri reads the file back before it says that\n\
-         it is done, and names each key that the file lacks. The file does not hold config.toml.",
-        "ファイルには、あなたの身元、非公開のトピックの鍵、データベース全体が入り、パスフレーズで封じられます。\n\
-         ノードが動いている間も作れます。kukuri はファイルを読み返してから、できたと伝えます。入っていない鍵が\n\
-         あれば知らせます。config.toml は入りません。",
+        "The file holds your identity, the keys of your private topics, the whole database, and the files that\n\
+         you posted from this device or keep. A passphrase seals it. You can make a backup while your node\n\
+         runs. kukuri reads the file back before it says that it is done, names each key that the file lacks,\n\
+         and counts the files that it leaves out. The file does not hold config.toml.",
+        "バックアップには、あなたの身元、非公開のトピックの鍵、データベース全体と、この端末から投稿したファイル、\n\
+         残すと決めたファイルが入り、パスフレーズで封じられます。ノードが動いている間も作れます。kukuri は読み返して\n\
+         から、できたと伝えます。入っていない鍵と、入れなかったファイルの数も知らせます。config.toml は入りません。",
     ),
     (
         "kukuri never replaces a profile: the profile that you name must be a new one. It gets the identity, the\n\
@@ -186,7 +187,19 @@ pub const SAID: Pairs = &[
     ("copying the database", "データベースを写しています"),
     ("writing the backup", "バックアップを書いています"),
     ("reading the backup", "バックアップを読み返しています"),
-    ("restoring the database", "データベースを戻しています"),
+    ("restoring the profile", "プロファイルを戻しています"),
+    (
+        "your own and kept files: {count} ({size})",
+        "自分のファイルと残すファイル: {count} 件（{size}）",
+    ),
+    (
+        "other files, not in the backup: {count} ({size}); members who still have them can give them again",
+        "バックアップに入っていないほかのファイル: {count} 件（{size}）。まだ持っているメンバーから取得し直せます",
+    ),
+    (
+        "own or kept files that were missing or damaged, not in the backup: {count} ({size})",
+        "見つからないか壊れていたため入っていない、自分のファイルと残すファイル: {count} 件（{size}）",
+    ),
     ("device", "端末"),
     ("made this backup", "このバックアップを作った端末"),
     (
@@ -280,8 +293,8 @@ pub const SAID: Pairs = &[
         "両方の端末が記録されるよう、バックアップを作り直してください: kukuri backup FILE",
     ),
     (
-        "This deletes the profile \"{profile}\" in {folder}: its identity key, the keys of its private topics and all posts. Only a backup brings them back.",
-        "{folder} のプロファイル「{profile}」を消します。身元の鍵、非公開のトピックの鍵、すべての投稿がなくなり、バックアップがなければ戻せません。",
+        "This deletes the profile \"{profile}\" in {folder}: its identity key, the keys of its private topics, all posts and their files. Only a backup brings them back.",
+        "{folder} のプロファイル「{profile}」を消します。身元の鍵、非公開のトピックの鍵、すべての投稿とそのファイルがなくなり、バックアップがなければ戻せません。",
     ),
     (
         "The owner keys of {topics} go with it. Your other devices do not have them, unless you copied them.",

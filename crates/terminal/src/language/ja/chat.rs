@@ -35,6 +35,8 @@ pub const SAID: Pairs = &[
          /react ID SIGN   react to a post with a sign or a short word\n\
          /edit ID TEXT    edit one of your posts\n\
          /delete ID       delete one of your posts\n\
+         /attach PATH     post a picture or a file; a description may follow the path\n\
+         /save ID[/N]     save the files of a post, or one of them; a path may follow\n\
          /show ID         show all of a long post\n\
          /older           show older posts\n\
          /search WORDS    find posts of this topic\n\
@@ -53,6 +55,8 @@ pub const SAID: Pairs = &[
          /react ID 記号   記号か短い言葉で投稿に反応する\n\
          /edit ID 本文    自分の投稿を編集する\n\
          /delete ID       自分の投稿を削除する\n\
+         /attach パス     画像やファイルを投稿する。パスの後に説明を書ける\n\
+         /save ID[/N]     投稿のファイルを保存する。後に保存先を書ける\n\
          /show ID         長い投稿をすべて表示する\n\
          /older           前の投稿を表示する\n\
          /search 言葉     このトピックの投稿を探す\n\

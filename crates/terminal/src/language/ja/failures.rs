@@ -5,6 +5,62 @@
 pub const FAILURES: &[(&str, &str)] = &[
     ("see kukuri --help", "kukuri --help をご覧ください"),
     (
+        "name a file by its post and its number, such as 3fa2bb01/2",
+        "3fa2bb01/2 のように、投稿と番号でファイルを指定してください",
+    ),
+    (
+        "see the files of a topic: kukuri file list TOPIC",
+        "トピックのファイルの一覧: kukuri file list TOPIC",
+    ),
+    (
+        "name a folder, or one file by its number, such as 3fa2bb01/2",
+        "フォルダーを指定するか、3fa2bb01/2 のように番号でファイルを一つ選んでください",
+    ),
+    (
+        "make room on the disk, or raise storage.files_bytes_max; then try again",
+        "ディスクに空きを作るか storage.files_bytes_max を大きくして、もう一度実行してください",
+    ),
+    (
+        "try again on another network, or when another member who has the file is online",
+        "別のネットワークから、またはファイルを持っている別の参加者がオンラインのときに、もう一度実行してください",
+    ),
+    (
+        "try again when a member who has the file is online",
+        "ファイルを持っている参加者がオンラインのときに、もう一度実行してください",
+    ),
+    (
+        "print its value: kukuri kv get TOPIC KEY",
+        "値を表示するには: kukuri kv get TOPIC KEY",
+    ),
+    (
+        "name a file with -o FILE, or send the output to a file or a program",
+        "-o FILE でファイルを指定するか、出力をファイルやプログラムに渡してください",
+    ),
+    (
+        "add --yes to forget it all the same",
+        "ほかに誰も持っていないファイルです。それでも破棄するには --yes を付けてください",
+    ),
+    (
+        "give the digits that `kukuri file forgotten` shows",
+        "`kukuri file forgotten` に出る桁を指定してください",
+    ),
+    (
+        "name another file with -o FILE, or replace it with -o FILE --overwrite",
+        "-o FILE で別のファイルを指定するか、-o FILE --overwrite で上書きしてください",
+    ),
+    (
+        "write the options after their file: --attach FILE --alt TEXT --original",
+        "オプションはファイルの後に書いてください: --attach FILE --alt TEXT --original",
+    ),
+    (
+        "send a JPEG or PNG without --original, or add --with-location to send the place too",
+        "JPEG か PNG を --original なしで送るか、撮影場所ごと送るなら --with-location を付けてください",
+    ),
+    (
+        "give --files DIR to both kv export and kv import",
+        "kv export と kv import の両方に --files DIR を付けてください",
+    ),
+    (
         "add --yes to remove the device",
         "端末を外すには --yes を付けてください",
     ),

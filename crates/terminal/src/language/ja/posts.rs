@@ -4,8 +4,8 @@ use super::Pairs;
 
 pub const HELP: Pairs = &[
     (
-        "Post a text in a joined topic",
-        "参加しているトピックに投稿する",
+        "Post a text, pictures or files in a joined topic",
+        "参加しているトピックに文章、画像、ファイルを投稿する",
     ),
     (
         "When the command ends, the post is on the disk. If no member has received it yet, kukuri will send\n\
@@ -83,10 +83,6 @@ pub const HELP: Pairs = &[
          force them to, and others may have read the post already. 'last' is your newest post in the topic.",
         "kukuri はここで本文を隠し、投稿を持っている人全員に、隠すように頼む（NIP-09）。強制はできず、\n\
          すでに読んだ人もいるかもしれない。'last' はこのトピックの自分の最新の投稿を指す。",
-    ),
-    (
-        "Seconds to wait for a member to receive the post, if no node is running",
-        "ノードが動いていないとき、受け取る相手を待つ秒数",
     ),
     (
         "Print the posts of a topic, oldest first; with --json newest first",

@@ -32,6 +32,7 @@ pub const WORDS: &[(&str, &str)] = &[
     // The checks of `kukuri doctor`.
     ("node", "ノード"),
     ("database", "データベース"),
+    ("files", "ファイル"),
     ("keyring", "キーリング"),
     ("clock", "時計"),
     ("port", "ポート"),

@@ -5,17 +5,18 @@
 use std::{
     collections::{BTreeMap, HashMap},
     io::BufRead,
+    path::Path,
 };
 
 use data_encoding::BASE64;
 use kukuri_application::views::EntryView;
-use kukuri_domain::{EntryKey, EntryValue, UnixMs, encoding::text_of};
+use kukuri_domain::{EntryKey, EntryValue, FileId, UnixMs, encoding::text_of};
 use kukuri_node::{Code, Failure, client::EntryWrite};
-use kukuri_terminal::{input, render::bytes_of};
+use kukuri_terminal::{files, input, render::bytes_of};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::commands::entries::value::not_read;
+use crate::commands::entries::{exporting, value::not_read};
 
 /// Longest line: a value in which every character is escaped, with room for other fields.
 const LINE_BYTES_MAX: usize = 1024 * 1024;
@@ -33,13 +34,54 @@ pub(super) struct Line {
     pub(super) write: EntryWrite,
     /// In full seconds.
     expires_at: Option<UnixMs>,
+    /// The file whose URL the value is.
+    file: Option<NamedFile>,
+    /// Where that file lies, once it is found.
+    pub(super) path: Option<String>,
+}
+
+/// A file as an exported line names it.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+struct NamedFile {
+    id: FileId,
+    url: String,
+    name: String,
 }
 
 impl Line {
+    /// Looks for the line's file in the folder of an export. Its URL alone would lead nowhere.
+    pub(super) fn find_file(&mut self, folder: Option<&Path>) -> Result<(), Failure> {
+        let Some(file) = &self.file else {
+            return Ok(());
+        };
+        let key = self.write.key.as_str().escape_debug();
+        let failure = match folder.map(|folder| exporting::path_in(folder, file.id, &file.name)) {
+            Some(path) if path.is_file() => {
+                self.path = Some(files::path_for_node(&path)?);
+                return Ok(());
+            }
+            Some(path) => Failure::new(
+                Code::NotFound,
+                format!("the file of '{key}' is not at {}", path.display()),
+            ),
+            None => Failure::new(
+                Code::Usage,
+                format!("'{key}' holds a file, and its line only names it"),
+            ),
+        };
+        Err(failure
+            .detail("nothing was written")
+            .hint("give --files DIR to both kv export and kv import"))
+    }
+
     /// Whether an entry holds the same, as long.
     pub(super) fn is_held_by(&self, entry: &EntryView) -> bool {
         let value = self.write.value.as_ref().map(EntryValue::as_bytes);
-        value == bytes_of(entry).as_deref() && self.expires_at == entry.expires_at
+        let is_same_file = self
+            .file
+            .as_ref()
+            .is_none_or(|file| entry.file.as_ref().is_some_and(|held| held.id == file.id));
+        value == bytes_of(entry).as_deref() && is_same_file && self.expires_at == entry.expires_at
     }
 
     /// The write, made now; `None` if its time is over.
@@ -63,6 +105,9 @@ struct Form {
     value_base64: Option<String>,
     #[serde(default)]
     expires_at: Option<String>,
+    /// Anything: a user's own lines may have a field of this name.
+    #[serde(default)]
+    file: Value,
 }
 
 /// Reads and checks all lines, or the items of a JSON array.
@@ -169,6 +214,8 @@ fn parsed(line: &str) -> Result<Form, String> {
 }
 
 fn line_of(form: Form) -> Result<Line, String> {
+    let file = NamedFile::deserialize(form.file).ok();
+    let file = file.filter(|file| form.value.as_ref() == Some(&file.url));
     let bytes = match (form.value, form.value_base64) {
         (Some(_), Some(_)) => return Err("both 'value' and 'value_base64'".to_owned()),
         (None, None) => return Err("neither 'value' nor 'value_base64'".to_owned()),
@@ -192,6 +239,8 @@ fn line_of(form: Form) -> Result<Line, String> {
     Ok(Line {
         write: EntryWrite::new(form.key, Some(value)),
         expires_at,
+        file,
+        path: None,
     })
 }
 
@@ -337,6 +386,8 @@ mod tests {
         let line = Line {
             write: EntryWrite::new(EntryKey::new("a").expect("a key"), None),
             expires_at: Some(UnixMs(10_000)),
+            file: None,
+            path: None,
         };
         let ttl = |now| line.write_at(UnixMs(now)).map(|write| write.ttl_ms);
         assert_eq!(ttl(1_000), Some(Some(8_001)));

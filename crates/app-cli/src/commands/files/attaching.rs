@@ -1,0 +1,80 @@
+//! The files of `kukuri post`, before they are posted.
+//!
+//! Must never let the place where a file was taken leave without the user's consent.
+
+use kukuri_application::catalogue::problems::AttachmentProblem;
+use kukuri_node::{Client, Code, Failure, client::FileForm};
+use kukuri_terminal::{
+    asking::{ask, has_terminal, is_yes},
+    console::Console,
+    files,
+    language::say,
+    text,
+};
+
+use crate::args::{AttachArgs, AttachOption};
+
+/// Gives each `--alt` and `--original` to the `--attach` before it.
+pub fn forms_of(options: &AttachArgs, with_location: bool) -> Result<Vec<FileForm>, Failure> {
+    let misplaced = |message: &str| {
+        Failure::new(Code::Usage, message)
+            .hint("write the options after their file: --attach FILE --alt TEXT --original")
+    };
+    let mut forms: Vec<FileForm> = Vec::new();
+    for option in &options.0 {
+        match (option, forms.last_mut()) {
+            (AttachOption::File(path), _) => forms.push(FileForm {
+                with_location,
+                ..FileForm::new(files::path_for_node(path)?)
+            }),
+            (_, None) => {
+                return Err(misplaced(
+                    "--alt or --original stands before the first --attach",
+                ));
+            }
+            (AttachOption::Original, Some(form)) => form.original = true,
+            (AttachOption::Alt(_), Some(FileForm { alt: Some(_), .. })) => {
+                return Err(misplaced("a file has --alt twice"));
+            }
+            (AttachOption::Alt(alt), Some(form)) => form.alt = Some(alt.clone()),
+        }
+    }
+    Ok(forms)
+}
+
+/// Says which pictures go as files, and asks before a location leaves. Returns the size of all files.
+pub async fn inspect(
+    client: &Client,
+    console: Console,
+    forms: &mut [FileForm],
+) -> Result<u64, Failure> {
+    let mut bytes = 0;
+    for form in forms {
+        let file = client.inspect_file(&form.path, false).await?;
+        bytes += file.size;
+        if let Some(why) = files::why_as_file(&file) {
+            console.remark(&why);
+        }
+        if files::reveals_location(form, &file) && !form.with_location {
+            confirm_location(&text::one_line(&file.name)).await?;
+            form.with_location = true;
+        }
+    }
+    Ok(bytes)
+}
+
+async fn confirm_location(name: &str) -> Result<(), Failure> {
+    let question = say!(
+        "{name} says where it was taken, and would be sent unchanged. Send it with the place? [y/N] ",
+        name = name
+    );
+    if has_terminal() && is_yes(&ask(question).await?) {
+        return Ok(());
+    }
+    let name = name.to_owned();
+    Err(
+        Failure::from(AttachmentProblem::LocationInFile { name }).hint(
+            "send a JPEG or PNG without --original, or add --with-location to send the place too",
+        ),
+    )
+}

@@ -1,0 +1,271 @@
+//! What the commands and the chat share about files: naming, attaching and fetching them.
+//!
+//! Owns how long a fetch may stand still. Must never hand the node a path that means another file in its
+//! process.
+
+use std::{
+    collections::HashSet,
+    ops::ControlFlow,
+    path::{Path, PathBuf},
+    pin::pin,
+    time::Duration,
+};
+
+use kukuri_application::{
+    catalogue::problems::{AttachmentProblem, UserFileProblem},
+    views::{Availability, FileState, FileView, InspectedFile, NamedTopic, PostView},
+};
+use kukuri_domain::{FileId, TopicRef, file::MediaKind};
+use kukuri_node::{Client, Code, Failure, client::FileForm, home::in_home_folder};
+use tokio::{
+    sync::watch,
+    time::{Instant, sleep_until},
+};
+
+use crate::{language, render, text};
+
+/// The path of a user's file, as the node needs it.
+///
+/// # Errors
+/// [`Code::NotFound`]; [`Code::Usage`] for a name that is no text.
+pub fn path_for_node(path: &Path) -> Result<String, Failure> {
+    let file = text::one_line(&path.display().to_string());
+    let absolute = std::path::absolute(in_home_folder(path)).and_then(|path| {
+        // In the node's process, /dev/stdin is the node's own.
+        match path.starts_with("/dev") || path.starts_with("/proc") {
+            true => path.canonicalize(),
+            false => Ok(path),
+        }
+    });
+    let absolute = match absolute {
+        Ok(absolute) => absolute.into_os_string().into_string(),
+        Err(error) => {
+            let cause = error.to_string();
+            return Err(UserFileProblem::FileUnreadable { file, cause }.into());
+        }
+    };
+    absolute.map_err(|_| UserFileProblem::FileNameNotText { file }.into())
+}
+
+/// The sentence that says why a picture is sent as a file.
+pub fn why_as_file(file: &InspectedFile) -> Option<String> {
+    let words = file.no_picture?.words();
+    let why = match language::is_japanese() {
+        true => words.ja,
+        false => words.en,
+    };
+    Some(format!("{}: {why}", text::one_line(&file.name)))
+}
+
+/// Whether the members would learn where the file was taken.
+pub fn reveals_location(form: &FileForm, file: &InspectedFile) -> bool {
+    let is_cleaned = matches!(file.kind, MediaKind::Picture | MediaKind::Video)
+        && file.no_picture.is_none()
+        && !form.original;
+    file.has_location && !is_cleaned
+}
+
+/// The warning about those of these own files that no other device has.
+pub async fn only_here(
+    client: &Client,
+    topic: TopicRef,
+    ids: impl IntoIterator<Item = FileId>,
+) -> Option<String> {
+    let mut files = Vec::new();
+    for id in ids {
+        // Its post may have been deleted, or the topic left.
+        let details = client.file(&topic, id).await.ok();
+        files.extend(details.map(|details| details.file));
+    }
+    render::only_here(&files)
+}
+
+/// Splits `POST/N` into the post and the number of one of its files.
+///
+/// # Errors
+/// [`Code::Usage`].
+pub fn split_number(named: &str) -> Result<(&str, Option<usize>), Failure> {
+    let Some((post, number)) = named.split_once('/') else {
+        return Ok((named, None));
+    };
+    let number = number.parse().map_err(|_| {
+        let message = format!("'{}' is not the number of a file", text::one_line(number));
+        Failure::new(Code::Usage, message)
+            .hint("name a file by its post and its number, such as 3fa2bb01/2")
+    })?;
+    Ok((post, Some(number)))
+}
+
+/// The file of a post with this number, or all of its files.
+///
+/// # Errors
+/// [`Code::NotFound`] if there is none.
+pub fn of_post(post: &PostView, number: Option<usize>) -> Result<Vec<FileView>, Failure> {
+    let mut files = post.files.clone();
+    files.retain(|file| number.is_none_or(|n| n == file.n));
+    if !files.is_empty() {
+        return Ok(files);
+    }
+    let id = post.event.id().short();
+    let message = match number {
+        Some(n) if !post.files.is_empty() => format!("the post {id} has no file {n}"),
+        _ => format!("the post {id} has no files"),
+    };
+    Err(Failure::new(Code::NotFound, message)
+        .hint("see the files of a topic: kukuri file list TOPIC"))
+}
+
+/// Where files are saved: at `output`, or under their own names if that is a folder or is not given.
+///
+/// # Errors
+/// [`Code::Usage`] if several files would get one path.
+pub fn destinations(files: &[FileView], output: Option<&Path>) -> Result<Vec<PathBuf>, Failure> {
+    let output = output.map(in_home_folder);
+    let is_folder =
+        |path: &Path| path.is_dir() || path.to_string_lossy().ends_with(std::path::is_separator);
+    let folder = match output {
+        None => PathBuf::new(),
+        Some(folder) if is_folder(&folder) => folder,
+        Some(path) if files.len() == 1 => return Ok(vec![path]),
+        Some(_) => {
+            let message = format!("the post has {} files", files.len());
+            return Err(Failure::new(Code::Usage, message)
+                .hint("name a folder, or one file by its number, such as 3fa2bb01/2"));
+        }
+    };
+    let mut taken = HashSet::new();
+    let path = |file: &FileView| {
+        let mut name = file.name.clone();
+        // Some file systems ignore the case.
+        while !taken.insert(name.to_lowercase()) {
+            name = format!("{}-{name}", file.n);
+        }
+        folder.join(name)
+    };
+    Ok(files.iter().map(path).collect())
+}
+
+/// The path from which to copy a file; `None` if it has to be fetched first.
+///
+/// # Errors
+/// [`Code::Refused`] if the user forgot it; those of [`Client::locate_file`].
+pub async fn locate(
+    client: &Client,
+    topic: &NamedTopic,
+    file: &FileView,
+) -> Result<Option<PathBuf>, Failure> {
+    if file.availability.state == FileState::Forgotten {
+        return Err(not_fetched(file, FileState::Forgotten));
+    }
+    match client.locate_file(topic, file.id).await {
+        Ok(path) => Ok(Some(path.into())),
+        Err(failure) if failure.code == Code::FileNotHere => Ok(None),
+        Err(failure) => Err(failure),
+    }
+}
+
+/// Fetches a file, and returns the path from which to copy it. Gives up if no piece comes for `patience`; the
+/// node then goes on trying.
+///
+/// # Errors
+/// [`Code::Network`], [`Code::DiskFull`], [`Code::Refused`]; those of [`Client::fetch_file`].
+pub async fn fetch(
+    client: &Client,
+    topic: &NamedTopic,
+    file: &FileView,
+    patience: Duration,
+    mut on_change: impl FnMut(Availability),
+) -> Result<PathBuf, Failure> {
+    let (sender, mut changes) = watch::channel(file.availability);
+    let mut fetching = pin!(client.wait_for_file(topic, file.id, |now: Availability| {
+        sender.send_replace(now);
+        match now.state {
+            FileState::NoRoom | FileState::Forgotten => ControlFlow::Break(()),
+            _ => ControlFlow::Continue(()),
+        }
+    }));
+    let (mut last, mut until) = (file.availability, Instant::now() + patience);
+    let end = loop {
+        tokio::select! {
+            biased;
+            end = &mut fetching => break end?,
+            Ok(()) = changes.changed() => {
+                let now = *changes.borrow_and_update();
+                if now.have != last.have {
+                    until = Instant::now() + patience;
+                }
+                last = now;
+                on_change(now);
+            }
+            // After the last piece the node reads the whole file, which may take longer.
+            () = sleep_until(until), if last.have < file.size => break last,
+        }
+    };
+    match end.state {
+        FileState::Here => Ok(client.locate_file(topic, file.id).await?.into()),
+        state => Err(not_fetched(file, state)),
+    }
+}
+
+fn not_fetched(file: &FileView, state: FileState) -> Failure {
+    let name = text::one_line(&file.name);
+    match state {
+        FileState::Forgotten => Failure::from(AttachmentProblem::FileForgotten).detail(name),
+        FileState::NoRoom => Failure::new(Code::DiskFull, format!("there is no room for {name}"))
+            .hint("make room on the disk, or raise storage.files_bytes_max; then try again"),
+        FileState::Relayed => {
+            let message = format!(
+                "{name} is too large for a relay, and no member who has it is in direct reach"
+            );
+            Failure::new(Code::Network, message).hint(
+                "try again on another network, or when another member who has the file is online",
+            )
+        }
+        _ => Failure::new(Code::Network, format!("nobody who is online has {name}"))
+            .detail("what has come stays here, and your node goes on trying whenever it runs")
+            .hint("try again when a member who has the file is online"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::render::tests::file;
+
+    #[test]
+    fn a_number_follows_the_post() {
+        assert_eq!(split_number("last").ok(), Some(("last", None)));
+        assert_eq!(split_number("3fa2/10").ok(), Some(("3fa2", Some(10))));
+        for wrong in ["3fa2/", "3fa2/x", "3fa2/-1", "3fa2/1/2"] {
+            assert!(split_number(wrong).is_err(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn files_of_one_name_get_different_paths() {
+        let files = [file(1, "a.png"), file(2, "3-a.png"), file(3, "A.png")];
+        let paths = destinations(&files, Some(Path::new("new/"))).expect("a folder");
+        let expected = ["new/a.png", "new/3-a.png", "new/3-3-A.png"].map(PathBuf::from);
+        assert_eq!(paths, expected);
+        let one = Some(Path::new("no-folder"));
+        assert!(destinations(&files, one).is_err());
+        assert_eq!(
+            destinations(&files[..1], one).ok(),
+            Some(vec!["no-folder".into()])
+        );
+    }
+
+    #[test]
+    fn each_reason_for_a_missing_file_has_its_code() {
+        for (state, code, words) in [
+            (FileState::Nobody, Code::Network, "nobody who is online"),
+            (FileState::Relayed, Code::Network, "too large for a relay"),
+            (FileState::NoRoom, Code::DiskFull, "no room"),
+            (FileState::Forgotten, Code::Refused, "forgotten"),
+        ] {
+            let failure = not_fetched(&file(1, "a.png"), state);
+            assert_eq!(failure.code, code);
+            assert!(failure.message.contains(words), "{failure:?}");
+        }
+    }
+}

@@ -1,0 +1,301 @@
+//! Files: their line below a post, who has them, and the progress of a transfer.
+//!
+//! Must never put a name or a description inside the brackets, where the program speaks.
+
+use std::path::Path;
+
+use chrono::TimeZone;
+use kukuri_application::views::{
+    Availability, FileDetails, FileState, FileView, ForgottenView, PostView,
+};
+use kukuri_domain::{UnixMs, file::MediaKind};
+use kukuri_node::size::size_text;
+
+use super::{
+    PERSON_COLUMNS, Render,
+    figures::{bar, duration, table},
+};
+use crate::{language::say, text};
+
+/// Columns of a file's name in a line of progress.
+const NAME_COLUMNS: usize = 20;
+
+/// `[1: picture, 2048x1536, 403 KiB, here] A heron on the weir`. A post that has just arrived does not know
+/// the state of its files, so a file of which nothing is known shows none.
+pub fn file_line(file: &FileView) -> String {
+    let mut facts = facts(file);
+    facts.extend(state(file));
+    let words = match (&file.alt, file.kind) {
+        (Some(alt), MediaKind::Picture) => alt.clone(),
+        (Some(alt), _) => format!("{}: {alt}", file.name),
+        (None, _) => file.name.clone(),
+    };
+    format!(
+        "[{}: {}] {}",
+        file.n,
+        facts.join(", "),
+        text::one_line(&words)
+    )
+}
+
+/// The value of an entry that holds a file.
+pub(super) fn as_value(file: &FileView) -> String {
+    let mut facts = vec![say!("file"), size_text(file.size)];
+    facts.extend(state(file));
+    format!("({})", facts.join(", "))
+}
+
+fn facts(file: &FileView) -> Vec<String> {
+    let mut facts = vec![match file.kind {
+        MediaKind::Picture => say!("picture"),
+        MediaKind::Video => say!("video"),
+        MediaKind::Audio => say!("sound"),
+        MediaKind::Pdf => "PDF".to_owned(),
+        MediaKind::Text => say!("plain text"),
+        MediaKind::Other => say!("file"),
+    }];
+    let sides = file.width.zip(file.height);
+    facts.extend(sides.map(|(width, height)| format!("{width}x{height}")));
+    facts.push(size_text(file.size));
+    facts
+}
+
+/// What this device has of a file; `None` if it has nothing and wants nothing.
+fn state(file: &FileView) -> Option<String> {
+    let now = file.availability;
+    Some(match now.state {
+        FileState::Here if now.is_kept => say!("here, kept"),
+        FileState::Here => say!("here"),
+        FileState::Partly => say!("{n} % here", n = percent(now.have, file.size)),
+        FileState::Nobody => say!("nobody online has it"),
+        FileState::Relayed => say!("too large for a relay"),
+        FileState::NoRoom => say!("no room for it"),
+        FileState::Evicted => say!("not here any more"),
+        FileState::Forgotten => say!("forgotten"),
+        FileState::Absent if now.is_wanted || now.is_kept => say!("to be fetched"),
+        FileState::Absent => return None,
+    })
+}
+
+fn state_or_absent(file: &FileView) -> String {
+    state(file).unwrap_or_else(|| say!("not here"))
+}
+
+fn percent(done: u64, all: u64) -> u64 {
+    done.min(all) * 100 / all.max(1)
+}
+
+/// The progress of a file that is being fetched.
+pub fn fetching(file: &FileView, now: Availability) -> String {
+    let name = text::shortened(&text::one_line(&file.name), NAME_COLUMNS);
+    match now.state {
+        _ if now.providers > 0 => say!(
+            "fetching {name}  {progress}",
+            name = name,
+            progress = progress(now.have, file.size)
+        ),
+        _ if now.have == file.size => say!("checking {name}", name = name),
+        FileState::Relayed => say!(
+            "looking for a direct path to a member who has {name}",
+            name = name
+        ),
+        _ => say!("looking for a member who has {name}", name = name),
+    }
+}
+
+/// The progress of a file that is being copied out of the profile.
+pub fn saving(file: &FileView, done: u64) -> String {
+    say!(
+        "saving {name}  {progress}",
+        name = text::shortened(&text::one_line(&file.name), NAME_COLUMNS),
+        progress = progress(done, file.size)
+    )
+}
+
+fn progress(done: u64, all: u64) -> String {
+    format!(
+        "[{}] {}/{}",
+        bar(done, all),
+        size_text(done),
+        size_text(all)
+    )
+}
+
+/// The line while the node copies a user's files into the profile.
+pub fn copying(bytes: u64, for_ms: u64) -> String {
+    say!(
+        "copying {size} into the profile, for {time} now",
+        size = size_text(bytes),
+        time = duration(for_ms)
+    )
+}
+
+/// A file has reached its destination.
+pub fn saved(file: &FileView, path: &Path) -> String {
+    say!(
+        "saved {path} ({size})",
+        path = text::one_line(&path.display().to_string()),
+        size = size_text(file.size)
+    )
+}
+
+/// The warning about own files that no other device has; `None` if others have all.
+pub fn only_here(files: &[FileView]) -> Option<String> {
+    let mut lone = files.iter().filter(|file| file.availability.held_by == 0);
+    let name = text::one_line(&lone.next()?.name);
+    Some(match lone.count() {
+        0 => say!(
+            "Nobody has {name} yet. Keep `kukuri up` running until others have it.",
+            name = name
+        ),
+        more => say!(
+            "Nobody has {n} of the files yet. Keep `kukuri up` running until others have them.",
+            n = more + 1
+        ),
+    })
+}
+
+/// `kukuri file forgotten`
+pub fn forgotten_files(files: &[ForgottenView], now: UnixMs) -> String {
+    let mut rows = vec![[
+        "ID".to_owned(),
+        say!("name"),
+        say!("size"),
+        say!("forgotten"),
+    ]];
+    rows.extend(files.iter().map(|file| {
+        [
+            file.id.hash().short(),
+            text::one_line(&file.name),
+            size_text(file.id.size()),
+            say!(
+                "{time} ago",
+                time = duration(now.0.saturating_sub(file.at.0))
+            ),
+        ]
+    }));
+    table(&rows)
+}
+
+impl<Tz: TimeZone> Render<Tz> {
+    /// `kukuri file list`: the files of posts that stand newest first, the oldest first.
+    pub fn files(&self, posts: &[PostView]) -> String {
+        let mut rows = vec![[
+            say!("file"),
+            say!("name"),
+            say!("size"),
+            say!("by"),
+            say!("state"),
+            say!("copies"),
+        ]];
+        for post in posts.iter().rev() {
+            rows.extend(post.files.iter().map(|file| {
+                [
+                    format!("{}/{}", self.seen.id_of(post.event.id()), file.n),
+                    text::one_line(&file.name),
+                    size_text(file.size),
+                    self.name_of(&post.author),
+                    state_or_absent(file),
+                    file.availability.held_by.to_string(),
+                ]
+            }));
+        }
+        table(&rows)
+    }
+
+    /// `kukuri file show`
+    pub fn file_details(&self, details: &FileDetails) -> String {
+        let file = &details.file;
+        let mut facts = facts(file);
+        facts.push(state_or_absent(file));
+        let mut lines = vec![format!(
+            "[{}: {}] {}",
+            file.n,
+            facts.join(", "),
+            text::one_line(&file.name)
+        )];
+        lines.extend(
+            file.alt
+                .as_deref()
+                .map(|alt| say!("description: {alt}", alt = text::one_line(alt))),
+        );
+        let mut holders = match file.availability.held_by {
+            0 => say!("no other device is known to have it"),
+            1 => say!("1 other device has it"),
+            n => say!("{n} other devices have it", n = n),
+        };
+        let names = details.holders.iter();
+        let names: Vec<String> = names
+            .map(|who| self.name_within(who, PERSON_COLUMNS))
+            .collect();
+        if !names.is_empty() {
+            holders = format!("{holders}: {}", names.join(", "));
+        }
+        lines.push(holders);
+        lines.join("\n  ")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::render::tests::file;
+
+    #[test]
+    fn a_line_says_what_a_file_is_and_what_is_here_of_it() {
+        let mut heron = FileView {
+            kind: MediaKind::Picture,
+            width: Some(2_048),
+            height: Some(1_536),
+            alt: Some("A heron on the weir".to_owned()),
+            ..file(1, "heron.jpg")
+        };
+        for (state, words) in [
+            (FileState::Absent, ""),
+            (FileState::Here, ", here"),
+            (FileState::Partly, ", 63 % here"),
+            (FileState::Nobody, ", nobody online has it"),
+            (FileState::Forgotten, ", forgotten"),
+        ] {
+            (heron.availability.state, heron.availability.have) = (state, 1 << 18);
+            let expected = format!("[1: picture, 2048x1536, 403 KiB{words}] A heron on the weir");
+            assert_eq!(file_line(&heron), expected);
+        }
+    }
+
+    #[test]
+    fn a_name_and_a_description_stay_text_on_one_line() {
+        let odd = FileView {
+            alt: Some("two\nlines\x1b[2J".to_owned()),
+            ..file(2, "a\u{202e}gpj.exe")
+        };
+        let line = file_line(&odd);
+        assert!(line.starts_with("[2: file, 403 KiB] a"), "{line}");
+        assert!(!line.contains(['\n', '\x1b', '\u{202e}']), "{line:?}");
+    }
+
+    #[test]
+    fn only_files_that_nobody_has_are_warned_of() {
+        let mut files = [file(1, "a.bin"), file(2, "b.bin")];
+        let begins = |files: &[FileView], begin| {
+            only_here(files).is_some_and(|said| said.starts_with(begin))
+        };
+        assert!(begins(&files, "Nobody has 2 of the files yet."));
+        files[0].availability.held_by = 1;
+        assert!(begins(&files, "Nobody has b.bin yet."));
+        files[1].availability.held_by = 3;
+        assert_eq!(only_here(&files), None);
+    }
+
+    #[test]
+    fn progress_names_what_is_waited_for() {
+        let file = file(1, "a.bin");
+        let mut now = Availability::default();
+        assert_eq!(fetching(&file, now), "looking for a member who has a.bin");
+        (now.providers, now.have) = (1, 1 << 18);
+        assert_eq!(
+            fetching(&file, now),
+            "fetching a.bin  [############........] 256 KiB/403 KiB"
+        );
+    }
+}
