@@ -9,12 +9,9 @@ mod keys;
 mod owner_keys;
 mod setup;
 
-use std::{
-    path::PathBuf,
-    sync::{
-        Arc,
-        atomic::{AtomicBool, Ordering},
-    },
+use std::sync::{
+    Arc,
+    atomic::{AtomicBool, Ordering},
 };
 
 use kukuri_application::{
@@ -36,6 +33,8 @@ use tokio::sync::{Mutex, MutexGuard, broadcast, watch};
 
 use crate::{
     activation::Activation,
+    draft_files::DraftFiles,
+    dropping::Dropped,
     error::AppError,
     link::{Link, Named},
     login::AtLogin,
@@ -122,8 +121,10 @@ pub struct App {
     pub tray: Tray,
     /// The posts to delete when the program ends.
     pub deletions: PendingDeletions,
-    /// The file that was dropped on the window last, until the page has asked for it.
-    pub dropped: Mutex<Option<PathBuf>>,
+    /// The files that were dropped on the window last.
+    pub dropped: Mutex<Dropped>,
+    /// The files of the drafts.
+    pub draft_files: DraftFiles,
     at_login: AtLogin,
     flags: Vec<String>,
     log: Option<String>,
@@ -175,6 +176,7 @@ impl App {
             None => (None, None),
         };
         Self {
+            draft_files: DraftFiles::new(&home),
             home,
             activation: Activation::default(),
             tray: Tray::default(),
@@ -559,6 +561,7 @@ impl App {
     pub async fn close(&self) {
         self.is_closing.store(true, Ordering::Release);
         self.setup().cancel();
+        self.draft_files.clear();
         // The lock stays taken, so that a second call does not end the program meanwhile.
         let mut guard = self.opened.lock().await;
         let Some(opened) = guard.take() else {
@@ -593,13 +596,13 @@ fn closed() -> AppError {
 }
 
 #[cfg(test)]
-mod tests {
+pub mod tests {
     use kukuri_application::views::{CheckName, CheckResult, Loss};
 
     use super::*;
 
     /// An app on a new profile that reaches nobody and keeps its keys in a file.
-    pub(super) fn app(folder: &tempfile::TempDir, settings: &[&str]) -> App {
+    pub fn app(folder: &tempfile::TempDir, settings: &[&str]) -> App {
         write_passphrase(folder);
         let home = Home::locate(Some(&folder.path().join("home")), "default");
         let passphrase = folder.path().join("passphrase");

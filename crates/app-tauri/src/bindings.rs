@@ -20,14 +20,15 @@ use kukuri_application::{
     causes::Conclusion,
     views::{
         AuthorView, BackupLacks, BookmarkView, ChecksView, ContactView, DeviceRemovedView,
-        DiscoveryView, EntryView, ExplainView, FoundView, HeardView, InboxItemView, InviteView,
-        InvitedView, LeavePreview, LeftTopicView, LogView, Loss, MembersView, OpenedBackupView,
-        OperationResult, OperationView, OwnDevicesView, PairingOffer, PeerView, PersonView,
-        PostView, PresenceView, ProfileView, ReceiptsView, RequestView, SentView, StatusView,
-        TicketPreview, TicketView, TopicPreferences, TopicView,
+        DiscoveryView, EntryView, ExplainView, FileDetails, FileProgress, FileUsage, ForgottenView,
+        FoundView, HeardView, InboxItemView, InviteView, InvitedView, LeavePreview, LeftTopicView,
+        LogView, Loss, MembersView, OpenedBackupView, OperationResult, OperationView,
+        OwnDevicesView, PairingOffer, PeerView, PersonView, PhotosView, PostView, PresenceView,
+        ProfileView, ReceiptsView, RequestView, SentView, StatusView, TicketPreview, TicketView,
+        TopicPreferences, TopicView,
     },
 };
-use kukuri_domain::{AuthorId, EntryKey, EventId, PeerId, TopicRef};
+use kukuri_domain::{AuthorId, EntryKey, EventId, FileId, PeerId, TopicRef};
 use kukuri_node::client::{
     BookmarkQuery, Entries, EntryForm, EntryQuery, FindQuery, FrontEnd, InboxQuery, Params, Posts,
     ReadQuery, Request,
@@ -39,6 +40,7 @@ use crate::{
     app::{AppState, CloseChoice, OwnerAct, OwnerKeyView},
     chooser::FilePurpose,
     commands::devices::BackupsView,
+    draft_files::{Attached, FileChoice},
     error::AppError,
     news::NewsBatch,
     secret::DroppedFile,
@@ -53,9 +55,10 @@ const HEADER: &str =
     "// Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:";
 
 /// The commands, as Rust reads them, by their modules.
-const COMMANDS: [(&str, &str); 4] = [
+const COMMANDS: [(&str, &str); 5] = [
     ("commands", include_str!("commands.rs")),
     ("commands::devices", include_str!("commands/devices.rs")),
+    ("commands::files", include_str!("commands/files.rs")),
     ("commands::members", include_str!("commands/members.rs")),
     ("commands::requests", include_str!("commands/requests.rs")),
 ];
@@ -76,6 +79,7 @@ impl Types {
         };
         types.visit::<AppError>();
         types.visit::<AppState>();
+        types.visit::<Attached>();
         types.visit::<AuthorId>();
         types.visit::<AuthorView>();
         types.visit::<BackupLacks>();
@@ -97,8 +101,14 @@ impl Types {
         types.visit::<EntryView>();
         types.visit::<EventId>();
         types.visit::<ExplainView>();
+        types.visit::<FileChoice>();
+        types.visit::<FileDetails>();
+        types.visit::<FileId>();
+        types.visit::<FileProgress>();
         types.visit::<FilePurpose>();
+        types.visit::<FileUsage>();
         types.visit::<FindQuery>();
+        types.visit::<ForgottenView>();
         types.visit::<FoundView>();
         types.visit::<HeardView>();
         types.visit::<InboxItemView>();
@@ -120,6 +130,7 @@ impl Types {
         types.visit::<PeerId>();
         types.visit::<PeerView>();
         types.visit::<PersonView>();
+        types.visit::<PhotosView>();
         types.visit::<PostView>();
         types.visit::<Posts>();
         types.visit::<PresenceView>();
@@ -147,7 +158,7 @@ impl Types {
             ("String" | "EventRef", []) => "string".to_owned(),
             ("Value", []) => "unknown".to_owned(),
             ("bool", []) => "boolean".to_owned(),
-            ("u16" | "u32" | "u64" | "usize" | "i32" | "i64", []) => "number".to_owned(),
+            ("u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64", []) => "number".to_owned(),
             ("Option", [inner]) => format!("{} | null", self.typescript(inner)),
             ("Vec", [inner]) => format!("Array<{}>", self.typescript(inner)),
             (name, []) if self.found.contains_key(name) => name.to_owned(),
@@ -266,6 +277,8 @@ fn requests(types: &Types) -> String {
             Params::Fields(fields) => {
                 let fields = fields
                     .iter()
+                    // The node refuses paths from the window, which has `post_files`.
+                    .filter(|(_, ty)| !ty.contains("FileForm"))
                     .map(|(name, ty)| ((*name).to_owned(), typescript(ty)));
                 object(&fields.collect::<Vec<_>>())
             }

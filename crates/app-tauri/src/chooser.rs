@@ -53,6 +53,24 @@ pub async fn choose(
     Ok(path.map_err(Failure::unexpected)?)
 }
 
+/// As [`choose`], for any number of files that are read.
+///
+/// # Errors
+/// When the window ends meanwhile.
+pub async fn choose_several(
+    window: WebviewWindow,
+    title: String,
+) -> Result<Vec<PathBuf>, AppError> {
+    let dialog = window.dialog().file().set_parent(&window).set_title(title);
+    let (answer, chosen) = oneshot::channel();
+    // Nobody waits any more if the window has ended.
+    dialog.pick_files(move |files| drop(answer.send(files)));
+    let chosen = chosen.await.map_err(|_| Failure::interrupted())?;
+    let paths = chosen.into_iter().flatten().map(FilePath::into_path);
+    let paths: Result<_, _> = paths.collect();
+    Ok(paths.map_err(Failure::unexpected)?)
+}
+
 /// The folder in which the dialog begins, if it is there.
 fn folder_of(file: &Path) -> Option<&Path> {
     let folder = if file.is_dir() {

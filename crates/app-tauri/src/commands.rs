@@ -4,6 +4,7 @@
 //! the clear.
 
 pub mod devices;
+pub mod files;
 pub mod members;
 pub mod requests;
 
@@ -190,6 +191,13 @@ pub fn open_log_folder(app: State<'_, App>, handle: AppHandle) -> Answer<()> {
 #[tauri::command]
 pub fn open_data_folder(app: State<'_, App>, handle: AppHandle) -> Answer<()> {
     open(&handle, app.home.folder().to_owned())
+}
+
+/// The folder for downloads, or else the home folder.
+fn download_folder(handle: &AppHandle) -> Answer<std::path::PathBuf> {
+    let paths = handle.path();
+    let folder = paths.download_dir().or_else(|_| paths.home_dir());
+    Ok(folder.map_err(Failure::unexpected)?)
 }
 
 fn open(handle: &AppHandle, folder: std::path::PathBuf) -> Answer<()> {

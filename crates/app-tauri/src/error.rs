@@ -1,10 +1,13 @@
 //! The one form of an error in the window: the catalogue's words in both languages, and the kinds on
 //! which the page acts.
 
+use std::path::Path;
+
 use kukuri_application::catalogue::{
     Problem, Remedy, Words,
     problems::{KeyProblem, PostRemedy, TopicRemedy},
 };
+use kukuri_domain::file::safe_name;
 use kukuri_node::Failure;
 use serde::Serialize;
 
@@ -40,6 +43,20 @@ impl AppError {
     /// The error of a problem.
     pub fn of(problem: impl Into<Problem>) -> Self {
         Failure::from(problem.into()).into()
+    }
+
+    /// Replaces a path by the safe name of its file, in all texts.
+    pub fn without_path(mut self, path: &Path) -> Self {
+        let path = path.to_string_lossy();
+        let name = safe_name(&path);
+        let mut words = vec![&mut self.problem.words];
+        words.extend(self.note.as_deref_mut());
+        words.extend(self.remedy.as_mut().map(|remedy| &mut remedy.words));
+        let texts = words.into_iter().flat_map(|Words { en, ja }| [en, ja]);
+        for text in texts.chain(&mut self.details).chain([&mut self.message]) {
+            *text = text.replace(&*path, &name);
+        }
+        self
     }
 }
 

@@ -11,7 +11,11 @@ mod app;
 #[cfg(test)]
 mod bindings;
 mod chooser;
+#[cfg_attr(not(target_os = "linux"), path = "clipboard/none.rs")]
+mod clipboard;
 mod commands;
+mod draft_files;
+mod dropping;
 mod error;
 mod frame;
 mod link;
@@ -24,6 +28,7 @@ mod painting;
 mod person;
 #[cfg(target_os = "linux")]
 mod portal;
+mod previews;
 mod screen;
 mod secret;
 mod settings;
@@ -37,7 +42,9 @@ use kukuri_node::{
     Home,
     platform::{self, StopSignals},
 };
-use tauri::{DragDropEvent, Manager as _, RunEvent, WebviewUrl, WebviewWindowBuilder, WindowEvent};
+use tauri::{
+    Manager as _, RunEvent, WebviewUrl, WebviewWindowBuilder, WindowEvent, webview::PageLoadEvent,
+};
 use tauri_plugin_window_state::StateFlags;
 
 use app::App;
@@ -211,16 +218,23 @@ fn run(app: App, launch: &Launch) -> ExitCode {
         .plugin(tauri_plugin_dialog::init())
         .plugin(tauri_plugin_opener::init())
         .manage(app)
+        .register_asynchronous_uri_scheme_protocol(previews::SCHEME, |context, request, responder| {
+            previews::serve(context.app_handle().clone(), request, responder);
+        })
         .invoke_handler(tauri::generate_handler![
             commands::devices::accept_pairing,
+            commands::files::attach_chosen,
+            commands::files::attach_dropped,
             commands::devices::backups,
             commands::devices::cancel_setup,
             commands::change_settings,
             commands::check_cause,
             commands::check_device,
             commands::devices::choose_file,
+            commands::files::choose_photo,
             commands::close_window,
             commands::delete_at_close,
+            commands::files::detach,
             commands::devices::erase_profile,
             commands::export_key,
             commands::members::find_secret,
@@ -233,13 +247,17 @@ fn run(app: App, launch: &Launch) -> ExitCode {
             commands::devices::move_owner_key,
             commands::devices::open_backup,
             commands::open_data_folder,
+            commands::files::open_file,
             commands::open_link,
             commands::open_log_folder,
             commands::devices::owner_keys,
             commands::devices::pair_again,
+            commands::files::paste_picture,
+            commands::files::post_files,
             commands::requests::request,
             commands::devices::restore_backup,
             commands::members::rotate_topic_secret,
+            commands::files::save_file,
             commands::members::save_invite,
             commands::settings,
             commands::devices::setup_progress,
@@ -263,6 +281,12 @@ fn run(app: App, launch: &Launch) -> ExitCode {
                 // The page says which topic is open, and who was named.
                 .on_document_title_changed(frame::name)
                 .data_directory(webview_data)
+                // A new page knows no numbers of files.
+                .on_page_load(|window, load| {
+                    if load.event() == PageLoadEvent::Started {
+                        window.state::<App>().draft_files.clear();
+                    }
+                })
                 // Nothing but the app itself is ever shown in the window.
                 .on_navigation(|url| url.scheme() == "tauri" || url.host_str() == Some("tauri.localhost"))
                 .build()?;
@@ -380,12 +404,11 @@ fn on_event(handle: &tauri::AppHandle, event: RunEvent) {
         tauri::async_runtime::spawn(screen::request_close(handle.clone()));
     }
     if let RunEvent::WindowEvent {
-        event: WindowEvent::DragDrop(DragDropEvent::Drop { ref paths, .. }),
+        event: WindowEvent::DragDrop(ref drag),
         ..
     } = event
-        && let Some(path) = paths.first()
     {
-        tauri::async_runtime::spawn(secret::announce_drop(handle.clone(), path.clone()));
+        dropping::on_event(handle, drag);
     }
     if let RunEvent::ExitRequested { api, code, .. } = event
         && code.is_none()

@@ -5,21 +5,15 @@
 use std::{
     fs::File,
     io::{self, Read as _},
-    path::{Path, PathBuf},
+    path::Path,
 };
 
 use kukuri_domain::roster::SecretKind;
 use serde::Serialize;
-use tauri::{AppHandle, Manager as _};
 use zeroize::Zeroizing;
-
-use crate::{WINDOW, app::App};
 
 /// More than any message with an invite has.
 const FILE_BYTES_MAX: u64 = 1024 * 1024;
-
-/// Tells the page to call `take_dropped`. A channel would not do: there is none at the first start.
-const ANNOUNCE_DROP: &str = "window.dispatchEvent(new Event('kukuri:dropped'))";
 
 /// The kind of a secret.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -73,17 +67,6 @@ impl DroppedFile {
         let secret = Secret::in_text(&text);
         let ticket = (secret == Some(Secret::Ticket)).then(|| text.to_string());
         Ok(Self { secret, ticket })
-    }
-}
-
-/// Keeps the path of a dropped file for the page, and tells the page. WebKitGTK gives a page no
-/// access to dropped files.
-pub async fn announce_drop(handle: AppHandle, path: PathBuf) {
-    *handle.state::<App>().dropped.lock().await = Some(path);
-    if let Some(window) = handle.get_webview_window(WINDOW)
-        && let Err(error) = window.eval(ANNOUNCE_DROP)
-    {
-        tracing::warn!(%error, "failed to tell the page of a dropped file");
     }
 }
 

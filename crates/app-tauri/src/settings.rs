@@ -9,7 +9,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::catalogue::problems::FileProblem;
+use kukuri_application::{catalogue::problems::FileProblem, files::Fetch};
 use kukuri_node::{
     Failure, Home,
     config::{self, ConfigSources, NetworkMode},
@@ -59,6 +59,38 @@ impl Language {
         match chosen {
             Some(value) if value.to_string_lossy().starts_with("ja") => Self::Japanese,
             _ => Self::English,
+        }
+    }
+}
+
+/// Which files are fetched without being asked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum FetchSetting {
+    /// Small files, depending on the topic, the author and the connection.
+    Auto,
+    /// Everything but the files of muted authors.
+    All,
+    /// Nothing.
+    Asked,
+}
+
+impl FetchSetting {
+    fn of(fetch: Fetch) -> Self {
+        match fetch {
+            Fetch::Auto => Self::Auto,
+            Fetch::All => Self::All,
+            Fetch::Asked => Self::Asked,
+        }
+    }
+
+    /// Its value in the configuration.
+    fn code(self) -> &'static str {
+        match self {
+            Self::Auto => "auto",
+            Self::All => "all",
+            Self::Asked => "asked",
         }
     }
 }
@@ -143,7 +175,7 @@ pub struct SettingsView {
     /// What concerns the window alone.
     #[serde(flatten)]
     pub window: WindowSettings,
-    /// Which help from strangers the node uses. This and the next five are kept in the
+    /// Which help from strangers the node uses. This and the next eight are kept in the
     /// configuration, and act at the next start of the node.
     pub network_mode: NetworkMode,
     /// Whether members are looked for on the Mainline DHT.
@@ -156,6 +188,12 @@ pub struct SettingsView {
     pub bootstrap: Vec<String>,
     /// Peers that are dialled at once: `<endpoint id>@ADDR`.
     pub peers: Vec<String>,
+    /// Which files are fetched without being asked.
+    pub files_fetch: FetchSetting,
+    /// Whether small files are fetched because their author asks for it.
+    pub files_carry: bool,
+    /// The bytes that files may take; 0 for no ceiling.
+    pub files_bytes_max: u64,
     /// Keys that the environment or the command line sets, above the file.
     pub fixed: Vec<String>,
     /// Whether a changed setting waits for the next start of the node.
@@ -195,6 +233,9 @@ pub struct SettingsChange {
     known_peers: Option<bool>,
     bootstrap: Option<Vec<String>>,
     peers: Option<Vec<String>>,
+    files_fetch: Option<FetchSetting>,
+    files_carry: Option<bool>,
+    files_bytes_max: Option<u64>,
 }
 
 /// What the desktop does for the program.
@@ -228,6 +269,9 @@ pub fn view(
         known_peers: settings.discovery.known_peers_enabled,
         bootstrap: shown(&settings.network.bootstrap),
         peers: shown(&settings.network.peers),
+        files_fetch: FetchSetting::of(settings.files.fetch),
+        files_carry: settings.files.carry,
+        files_bytes_max: settings.files.bytes_max.unwrap_or(0),
         fixed: fixed_keys(flags),
         needs_restart: running.is_some_and(|running| *running != settings),
         has_tray: desktop.has_tray,
@@ -279,7 +323,10 @@ pub fn change(
     changed.show_entries = change.show_entries.unwrap_or(changed.show_entries);
     changed.single_keys = change.single_keys.unwrap_or(changed.single_keys);
     let mode = change.network_mode.map(NetworkMode::code);
-    let keys: [(&str, Option<Item>); 6] = [
+    let fetch = change.files_fetch.map(FetchSetting::code);
+    // TOML has no greater number.
+    let bytes = |bytes| value(i64::try_from(bytes).unwrap_or(i64::MAX));
+    let keys: [(&str, Option<Item>); 9] = [
         ("network.mode", mode.map(value)),
         ("discovery.dht.enabled", change.dht.map(value)),
         ("discovery.mdns.enabled", change.mdns.map(value)),
@@ -289,6 +336,9 @@ pub fn change(
         ),
         ("network.bootstrap", change.bootstrap.map(list)),
         ("network.peers", change.peers.map(list)),
+        ("files.fetch", fetch.map(value)),
+        ("files.carry", change.files_carry.map(value)),
+        ("storage.files_bytes_max", change.files_bytes_max.map(bytes)),
     ];
     let keys = keys
         .into_iter()

@@ -3,6 +3,7 @@
 //! Must never show a post's text unless the user asked for it: a locked screen may show it too.
 
 use kukuri_application::views::{Notice, NoticeKind};
+use kukuri_domain::file::MediaKind;
 
 use crate::{
     app::{PageRequest, PostLocation},
@@ -17,12 +18,14 @@ const NAME_CHARS_MAX: usize = 40;
 pub fn notification(notice: &Notice, settings: &WindowSettings) -> Notification {
     let language = settings.language;
     let (author, topic) = (name(&notice.author), name(&notice.topic));
-    let text = notice.text.as_ref().filter(|_| settings.notification_text);
+    let text = notice
+        .text
+        .clone()
+        .or_else(|| files(&notice.files, language));
+    let text = text.filter(|_| settings.notification_text);
     let (summary, mut body) = match (text, notice.kind) {
-        (Some(text), NoticeKind::Talk) => (author, text.clone()),
-        (Some(text), NoticeKind::Post | NoticeKind::ForMe) => {
-            (format!("{author} · {topic}"), text.clone())
-        }
+        (Some(text), NoticeKind::Talk) => (author, text),
+        (Some(text), NoticeKind::Post | NoticeKind::ForMe) => (format!("{author} · {topic}"), text),
         (_, kind) => (author, deed(kind, &topic, language)),
     };
     match (notice.more, language) {
@@ -43,6 +46,21 @@ pub fn notification(notice: &Notice, settings: &WindowSettings) -> Notification 
             None => PageRequest::Inbox,
         },
     }
+}
+
+/// What a post without a text holds; `None` if it has no files.
+fn files(kinds: &[MediaKind], language: Language) -> Option<String> {
+    use Language::*;
+    let are_pictures = kinds.iter().all(|kind| *kind == MediaKind::Picture);
+    Some(match (language, are_pictures, kinds.len()) {
+        (_, _, 0) => return None,
+        (English, true, 1) => "A picture".to_owned(),
+        (English, true, count) => format!("{count} pictures"),
+        (English, false, 1) => "A file".to_owned(),
+        (English, false, count) => format!("{count} files"),
+        (Japanese, true, count) => format!("画像 {count} 枚"),
+        (Japanese, false, count) => format!("ファイル {count} 件"),
+    })
 }
 
 /// What the author did.
@@ -84,6 +102,7 @@ pub(super) mod tests {
             topic: "Kitamura Family".to_owned(),
             post: is_post.then_some(EventId([2; 32])),
             text: is_post.then(|| text.to_owned()),
+            files: Vec::new(),
             more: 0,
         }
     }
@@ -118,6 +137,19 @@ pub(super) mod tests {
             assert_eq!(words(&notice, Language::English, false), without);
             assert_eq!(words(&notice, Language::English, true), with);
         }
+    }
+
+    #[test]
+    fn files_stand_in_for_a_missing_text() {
+        use {Language::*, MediaKind::*};
+        let mut notice = notice(NoticeKind::Talk, "at six");
+        notice.files = vec![Picture];
+        assert_eq!(words(&notice, English, true), "Ken | at six");
+        notice.text = None;
+        assert_eq!(words(&notice, English, true), "Ken | A picture");
+        assert_eq!(words(&notice, English, false), "Ken | wrote to you");
+        notice.files = vec![Picture, Pdf];
+        assert_eq!(words(&notice, Japanese, true), "Ken | ファイル 2 件");
     }
 
     #[test]

@@ -4,6 +4,8 @@
 //!
 //! Owns the values, which mean nothing. Must never be read by the window.
 
+mod files;
+
 use std::fmt::Write as _;
 
 use kukuri_application::{
@@ -45,7 +47,7 @@ use crate::{
     commands::devices::BackupsView,
     error::AppError,
     news::NewsBatch,
-    settings::{Language, SettingsView, Theme, WindowSettings},
+    settings::{FetchSetting, Language, SettingsView, Theme, WindowSettings},
 };
 
 const AT: UnixMs = UnixMs(1_795_253_201_114);
@@ -55,6 +57,7 @@ pub(super) fn rendered(header: &str) -> String {
     let mut file = Examples::default();
     file.add("AppError", error(true));
     file.add("AppState[]", states());
+    file.add("Attached", files::attached(error(true)));
     file.add("BackupsView[]", backups());
     file.add("ChecksView", checks());
     file.add("ClockView[]", clocks());
@@ -70,6 +73,7 @@ pub(super) fn rendered(header: &str) -> String {
     file.add("Entries[]", entries());
     file.add("EntryView[]", writes());
     file.add("ExplainView", explain());
+    file.add("ForgottenView", files::forgotten());
     file.add("FoundView[]", vec![found()]);
     file.add("InboxItemView[]", inbox());
     file.add("BookmarkView[]", bookmarks());
@@ -168,6 +172,7 @@ fn backups() -> Vec<BackupsView> {
             topic: "lobby".parse().expect("a name"),
             key: KeyKind::Owner,
         }],
+        files: None,
     };
     let view = |last| BackupsView {
         last,
@@ -201,6 +206,7 @@ fn opened_backup() -> OpenedBackupView {
         private_topics: 2,
         posts: 18_204,
         devices: vec![device],
+        files: None,
     }
 }
 
@@ -526,6 +532,7 @@ fn full_post() -> PostView {
             line: "words".to_owned(),
         }),
         delivery: Some(DeliveryView::public(true)),
+        files: vec![files::picture()],
         ..bare_post()
     }
 }
@@ -688,6 +695,7 @@ fn writes() -> Vec<EntryView> {
         key: "config/colour".parse().expect("a key"),
         value: value.map(str::to_owned),
         value_base64: value_base64.map(str::to_owned),
+        file: value.map(|_| Box::new(files::picture())),
         revision: EventId([4; 32]),
         author: author(Some("a name")),
         clock: Hlc {
@@ -772,6 +780,9 @@ fn events() -> Vec<NodeEvent> {
         },
         TopicEvent::Storage { stalled: None },
         TopicEvent::Read,
+        TopicEvent::File {
+            file: files::progress(),
+        },
         TopicEvent::Member {
             author: author(Some("a name")),
             change: MemberChange::Came,
@@ -841,6 +852,9 @@ fn settings() -> Vec<SettingsView> {
         known_peers: true,
         bootstrap: vec!["a peer".to_owned()],
         peers: Vec::new(),
+        files_fetch: FetchSetting::Auto,
+        files_carry: true,
+        files_bytes_max: 5 << 30,
         fixed: vec!["a key".to_owned()],
         needs_restart: true,
         has_tray: true,

@@ -12,7 +12,7 @@ use kukuri_application::catalogue::problems::FrontEndProblem;
 use kukuri_domain::{TopicName, TopicRef, roster::Ticket};
 use kukuri_node::Failure;
 use kukuri_wiring::user_file;
-use tauri::{AppHandle, Manager as _, State};
+use tauri::{AppHandle, State};
 use zeroize::Zeroizing;
 
 use super::Answer;
@@ -31,9 +31,7 @@ const SAME_NAME_MAX: u32 = 1_000;
 pub fn save_invite(handle: AppHandle, ticket: String) -> Answer<String> {
     // A page that was taken over writes nothing else.
     let name = Ticket::parse(&ticket, true).map_err(Failure::from)?.name;
-    let paths = handle.path();
-    let folder = paths.download_dir().or_else(|_| paths.home_dir());
-    let folder = folder.map_err(Failure::unexpected)?;
+    let folder = super::download_folder(&handle)?;
     let written = write_new(&folder, &file_name(&name), &ticket);
     let path = written.map_err(|error| {
         let (folder, cause) = (folder.display().to_string(), error.to_string());
@@ -73,17 +71,10 @@ pub fn find_secret(text: String) -> Answer<Option<Secret>> {
     Ok(Secret::in_text(&Zeroizing::new(text)))
 }
 
-/// The file that was dropped on the window, once.
+/// The secret in the files that were dropped on the window, once.
 #[tauri::command]
 pub async fn take_dropped(app: State<'_, App>) -> Answer<Option<DroppedFile>> {
-    let Some(path) = app.dropped.lock().await.take() else {
-        return Ok(None);
-    };
-    let read = tokio::task::spawn_blocking(move || {
-        DroppedFile::read(&path).map_err(|error| user_file::not_read(&path, &error).into())
-    });
-    let read = read.await;
-    read.map_err(Failure::unexpected)?.map(Some)
+    Ok(app.dropped.lock().await.content.take())
 }
 
 /// The link by which the program was opened, once. Its text may be an invite, which is a secret.

@@ -278,3 +278,26 @@ fn the_view_says_what_is_set_and_what_waits_for_a_restart() {
     let after = shown(&profile);
     assert!(!after.known_peers && after.needs_restart);
 }
+
+#[test]
+fn the_settings_of_files_are_read_back() {
+    use FetchSetting::{All, Asked, Auto};
+    let mut profile = Profile::with("");
+    for wanted in [
+        (Asked, false, 20 << 30),
+        (All, true, 0),
+        (Auto, true, 1 << 30),
+    ] {
+        let change = SettingsChange {
+            files_fetch: Some(wanted.0),
+            files_carry: Some(wanted.1),
+            files_bytes_max: Some(wanted.2),
+            ..SettingsChange::default()
+        };
+        profile.change(change).expect("it is changed");
+        let desktop = OfDesktop::default();
+        let shown = view(&profile.home, &[], &profile.window, None, desktop).expect("it is read");
+        let shown = (shown.files_fetch, shown.files_carry, shown.files_bytes_max);
+        assert_eq!(shown, wanted);
+    }
+}

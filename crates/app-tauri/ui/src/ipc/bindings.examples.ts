@@ -1,7 +1,7 @@
 // Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:
 // KUKURI_TEST_WRITE=1 cargo test -p kukuri-desktop bindings
 // What Rust gives, held against the types by the compiler; nothing reads it.
-import type { AppError, AppState, BackupsView, ChecksView, ClockView, ContactView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, FoundView, InboxItemView, BookmarkView, TicketPreview, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, OperationView, PairingOffer, PeerView, Posts, ProfileView, PersonView, ReceiptsView, RequestView, SettingsView, TicketView } from "./bindings";
+import type { AppError, AppState, Attached, BackupsView, ChecksView, ClockView, ContactView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, ForgottenView, FoundView, InboxItemView, BookmarkView, TicketPreview, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, OperationView, PairingOffer, PeerView, Posts, ProfileView, PersonView, ReceiptsView, RequestView, SettingsView, TicketView } from "./bindings";
 
 export const appError: AppError = {
   "code": "corrupt",
@@ -583,6 +583,55 @@ export const appState: AppState[] = [
   }
 ];
 
+export const attached: Attached = {
+  "added": [
+    {
+      "n": 1,
+      "name": "a name",
+      "size": 1,
+      "kind": "other",
+      "no_picture": "heic",
+      "has_location": true,
+      "preview": null,
+      "no_picture_words": {
+        "en": "It is sent as a file: kukuri cannot show HEIC, so save it as JPEG first.",
+        "ja": "ファイルとして送ります。HEIC は表示できないため、先に JPEG で保存してください。"
+      }
+    }
+  ],
+  "refused": [
+    {
+      "name": "a name",
+      "error": {
+        "code": "corrupt",
+        "message": "the database is damaged; a cause; kukuri has not changed the file",
+        "problem": {
+          "kind": "database_damaged",
+          "words": {
+            "en": "the database is damaged",
+            "ja": "データベースが壊れています"
+          }
+        },
+        "note": {
+          "en": "kukuri has not changed the file",
+          "ja": "ファイルは変更していません"
+        },
+        "details": [
+          "a cause"
+        ],
+        "remedy": {
+          "kind": "replace_database",
+          "words": {
+            "en": "put a backup in its place, or move it away: members send back the posts that they hold",
+            "ja": "バックアップから戻すか、別の場所に移してください。メンバーが持っている投稿は送り直されます"
+          }
+        }
+      }
+    }
+  ],
+  "left_out": 1
+};
+
 export const backupsView: BackupsView[] = [
   {
     "last": null,
@@ -768,6 +817,25 @@ export const entries: Entries[] = [
       {
         "key": "config/colour",
         "value": "indigo",
+        "file": {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        },
         "revision": "0404040404040404040404040404040404040404040404040404040404040404",
         "author": {
           "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
@@ -841,6 +909,25 @@ export const entries: Entries[] = [
       {
         "key": "config/colour",
         "value": "indigo",
+        "file": {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        },
         "revision": "0404040404040404040404040404040404040404040404040404040404040404",
         "author": {
           "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
@@ -915,6 +1002,25 @@ export const entryView: EntryView[] = [
   {
     "key": "config/colour",
     "value": "indigo",
+    "file": {
+      "n": 1,
+      "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+      "url": "a url",
+      "name": "a name",
+      "type": "image/jpeg",
+      "kind": "picture",
+      "size": 1,
+      "width": 1,
+      "height": 1,
+      "blurhash": null,
+      "alt": "words",
+      "state": "absent",
+      "have": 0,
+      "is_wanted": false,
+      "providers": 0,
+      "held_by": 0,
+      "is_kept": false
+    },
     "revision": "0404040404040404040404040404040404040404040404040404040404040404",
     "author": {
       "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
@@ -1459,6 +1565,12 @@ export const explainView: ExplainView = {
   "remedy": null
 };
 
+export const forgottenView: ForgottenView = {
+  "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+  "name": "a name",
+  "at": "2026-11-21T09:26:41.114Z"
+};
+
 export const foundView: FoundView[] = [
   {
     "topic": "lobby",
@@ -1586,6 +1698,27 @@ export const foundView: FoundView[] = [
       },
       "is_muted": false
     },
+    "files": [
+      {
+        "n": 1,
+        "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+        "url": "a url",
+        "name": "a name",
+        "type": "image/jpeg",
+        "kind": "picture",
+        "size": 1,
+        "width": 1,
+        "height": 1,
+        "blurhash": null,
+        "alt": "words",
+        "state": "absent",
+        "have": 0,
+        "is_wanted": false,
+        "providers": 0,
+        "held_by": 0,
+        "is_kept": false
+      }
+    ],
     "parent": {
       "state": "here",
       "author": {
@@ -1749,6 +1882,27 @@ export const inboxItemView: InboxItemView[] = [
         },
         "is_muted": false
       },
+      "files": [
+        {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        }
+      ],
       "parent": {
         "state": "here",
         "author": {
@@ -1902,6 +2056,27 @@ export const inboxItemView: InboxItemView[] = [
         },
         "is_muted": false
       },
+      "files": [
+        {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        }
+      ],
       "parent": {
         "state": "here",
         "author": {
@@ -2055,6 +2230,27 @@ export const inboxItemView: InboxItemView[] = [
         },
         "is_muted": false
       },
+      "files": [
+        {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        }
+      ],
       "parent": {
         "state": "here",
         "author": {
@@ -2208,6 +2404,27 @@ export const inboxItemView: InboxItemView[] = [
         },
         "is_muted": false
       },
+      "files": [
+        {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        }
+      ],
       "parent": {
         "state": "here",
         "author": {
@@ -2362,6 +2579,27 @@ export const inboxItemView: InboxItemView[] = [
         },
         "is_muted": false
       },
+      "files": [
+        {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        }
+      ],
       "parent": {
         "state": "here",
         "author": {
@@ -2519,6 +2757,27 @@ export const bookmarkView: BookmarkView[] = [
         },
         "is_muted": false
       },
+      "files": [
+        {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        }
+      ],
       "parent": {
         "state": "here",
         "author": {
@@ -2951,6 +3210,27 @@ export const newsBatch: NewsBatch = {
         },
         "is_muted": false
       },
+      "files": [
+        {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        }
+      ],
       "parent": {
         "state": "here",
         "author": {
@@ -3094,6 +3374,27 @@ export const newsBatch: NewsBatch = {
         },
         "is_muted": false
       },
+      "files": [
+        {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        }
+      ],
       "parent": {
         "state": "here",
         "author": {
@@ -3237,6 +3538,27 @@ export const newsBatch: NewsBatch = {
         },
         "is_muted": false
       },
+      "files": [
+        {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        }
+      ],
       "parent": {
         "state": "here",
         "author": {
@@ -3334,6 +3656,20 @@ export const newsBatch: NewsBatch = {
     {
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
+      "type": "file",
+      "file": {
+        "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+        "state": "no_room",
+        "have": 0,
+        "is_wanted": false,
+        "providers": 0,
+        "held_by": 0,
+        "is_kept": false
+      }
+    },
+    {
+      "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "member",
       "author": {
         "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
@@ -3379,6 +3715,25 @@ export const newsBatch: NewsBatch = {
       "type": "entry",
       "key": "config/colour",
       "value": "indigo",
+      "file": {
+        "n": 1,
+        "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+        "url": "a url",
+        "name": "a name",
+        "type": "image/jpeg",
+        "kind": "picture",
+        "size": 1,
+        "width": 1,
+        "height": 1,
+        "blurhash": null,
+        "alt": "words",
+        "state": "absent",
+        "have": 0,
+        "is_wanted": false,
+        "providers": 0,
+        "held_by": 0,
+        "is_kept": false
+      },
       "revision": "0404040404040404040404040404040404040404040404040404040404040404",
       "author": {
         "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
@@ -3992,6 +4347,27 @@ export const posts: Posts = {
         },
         "is_muted": false
       },
+      "files": [
+        {
+          "n": 1,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "url": "a url",
+          "name": "a name",
+          "type": "image/jpeg",
+          "kind": "picture",
+          "size": 1,
+          "width": 1,
+          "height": 1,
+          "blurhash": null,
+          "alt": "words",
+          "state": "absent",
+          "have": 0,
+          "is_wanted": false,
+          "providers": 0,
+          "held_by": 0,
+          "is_kept": false
+        }
+      ],
       "parent": {
         "state": "here",
         "author": {
@@ -4136,7 +4512,6 @@ export const settingsView: SettingsView[] = [
     "keep_running": true,
     "was_asked_before_closing": false,
     "is_started": true,
-    "files_fetch": "auto", "files_carry": true, "files_bytes_max": 0,
     "network_mode": "internet",
     "dht": true,
     "mdns": true,
@@ -4145,6 +4520,9 @@ export const settingsView: SettingsView[] = [
       "a peer"
     ],
     "peers": [],
+    "files_fetch": "auto",
+    "files_carry": true,
+    "files_bytes_max": 5368709120,
     "fixed": [
       "a key"
     ],
@@ -4168,7 +4546,6 @@ export const settingsView: SettingsView[] = [
     "keep_running": true,
     "was_asked_before_closing": false,
     "is_started": true,
-    "files_fetch": "auto", "files_carry": true, "files_bytes_max": 0,
     "network_mode": "serverless",
     "dht": true,
     "mdns": true,
@@ -4177,6 +4554,9 @@ export const settingsView: SettingsView[] = [
       "a peer"
     ],
     "peers": [],
+    "files_fetch": "auto",
+    "files_carry": true,
+    "files_bytes_max": 5368709120,
     "fixed": [
       "a key"
     ],
@@ -4200,7 +4580,6 @@ export const settingsView: SettingsView[] = [
     "keep_running": true,
     "was_asked_before_closing": false,
     "is_started": true,
-    "files_fetch": "auto", "files_carry": true, "files_bytes_max": 0,
     "network_mode": "lan",
     "dht": true,
     "mdns": true,
@@ -4209,6 +4588,9 @@ export const settingsView: SettingsView[] = [
       "a peer"
     ],
     "peers": [],
+    "files_fetch": "auto",
+    "files_carry": true,
+    "files_bytes_max": 5368709120,
     "fixed": [
       "a key"
     ],

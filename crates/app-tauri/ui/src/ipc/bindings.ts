@@ -51,6 +51,16 @@ export type AppState =
 /** How an event reached this node. */
 export type Arrival = "local" | "live" | "fetched";
 
+/** The result of a drop, a paste or a choice. */
+export type Attached = {
+  /** The new files of the draft. */
+  added: Array<DraftFile>;
+  /** The files that cannot be sent. */
+  refused: Array<RefusedFile>;
+  /** The number of files for which the post has no room. */
+  left_out: number;
+};
+
 /** How an attempt of discovery ended. */
 export type AttemptResult = "running" | "found" | "nothing" | "failed" | "timed_out" | "published" | "skipped";
 
@@ -89,6 +99,16 @@ export type AuthorView = {
   name: string | null;
 };
 
+/** The files of a profile, as a backup treats them. A file counts once, whichever topics have it. */
+export type BackupFilesView = {
+  /** The own and kept files in the backup. */
+  included: FileTotal;
+  /** The other files that were on the device. No backup holds them. */
+  left_out: FileTotal;
+  /** The own and kept files that the backup lacks, because they were not on the device, or damaged. */
+  missing: FileTotal;
+};
+
 /** What came after a backup. */
 export type BackupLacks = {
   /** The private topics that this person has entered since. */
@@ -103,7 +123,6 @@ export type BackupLacks = {
 
 /** A backup that was made and read back. */
 export type BackupView = {
-  files?: BackupFilesView;
   /** Where it is. */
   file: string;
   /** How large it is. */
@@ -112,6 +131,8 @@ export type BackupView = {
   made_at: string;
   /** The keys of this person that the file lacks. */
   missing_keys: Array<MissingKeyView>;
+  /** The files that it holds and lacks; absent if the profile has no file. */
+  files?: BackupFilesView;
 };
 
 /** What is known about backups of this profile. */
@@ -163,7 +184,7 @@ export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_progra
 export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence" | "photos";
 
 /** Something that a node needs. */
-export type CheckName = "node" | "database" | "keyring" | "clock" | "DHT" | "LAN" | "UDP" | "port" | "relay" | "pkarr_relay" | "members" | "private_topics";
+export type CheckName = "node" | "database" | "files" | "keyring" | "clock" | "DHT" | "LAN" | "UDP" | "port" | "relay" | "pkarr_relay" | "members" | "private_topics";
 
 /** How the check of something that a node needs ended. */
 export type CheckResult = "ok" | "warn" | "fails" | "skipped";
@@ -424,6 +445,26 @@ export type DiscoveryView = {
   relay: RelayView;
 };
 
+/** A file of a draft. */
+export type DraftFile = {
+  /** Its number, which no other file gets. */
+  n: number;
+  /** The sentence for `no_picture`. */
+  no_picture_words: Words | null;
+  /** Its safe name. */
+  name: string;
+  /** Its size on the disk. */
+  size: number;
+  /** What it is. */
+  kind: MediaKind;
+  /** Why it is sent as a file, if it is some sort of picture that cannot be shown. */
+  no_picture: NoPicture | null;
+  /** Whether its bytes say where it was taken. That matters if they are sent unchanged. */
+  has_location: boolean;
+  /** A small picture of our own making, as a `data:` URL. */
+  preview: string | null;
+};
+
 /** The content of a file that was dropped on the window. */
 export type DroppedFile = {
   /** The secret in it, if any. */
@@ -495,13 +536,14 @@ export type EntryQuery = {
 
 /** A write to an entry. */
 export type EntryView = {
-  file?: FileView;
   /** The key. */
   key: EntryKey;
   /** What was written, if that is a text; neither this nor the next for a deletion. */
   value?: string;
   /** What was written, in base64, if it is no text. */
   value_base64?: string;
+  /** The file that it holds; the value is then its URL. */
+  file?: FileView;
   /** Names this write: the event's id. */
   revision: EventId;
   /** By whom. */
@@ -555,8 +597,119 @@ export type ExplainView = {
   remedy_words?: Words;
 };
 
+/** Which files are fetched without being asked. */
+export type FetchSetting = "auto" | "all" | "asked";
+
+/** A file of a draft, and how the user wants it sent. */
+export type FileChoice = {
+  /** Its number. */
+  n: number;
+  /** Its description. */
+  alt: string | null;
+  /** Whether its bytes are sent unchanged. */
+  original: boolean;
+  /** Whether unchanged bytes may say where they were taken. */
+  with_location: boolean;
+};
+
+/** A file, and who has it. */
+export type FileDetails = {
+  /** The file, as the first event that names it describes it. */
+  file: FileView;
+  /** The people whose devices have it, as far as they are known. One's own other devices count as oneself. */
+  holders: Array<AuthorView>;
+};
+
+/** A file of 1 to `FILE_BYTES_MAX` bytes. Its text is `<hash>-<size>`. */
+export type FileId = string;
+
+/** A file and what this device has of it. */
+export type FileProgress = {
+  /** Which. */
+  id: FileId;
+  /** Whether it is here, and if not, why. */
+  state: FileState;
+  /** The bytes that are here. */
+  have: number;
+  /** Whether it is being fetched, or will be by itself. */
+  is_wanted: boolean;
+  /** From how many members pieces come at the moment. */
+  providers: number;
+  /** How many other devices have said that they have it. */
+  held_by: number;
+  /** Whether it stays when room is made. */
+  is_kept: boolean;
+};
+
 /** What the file is for. */
 export type FilePurpose = "read" | "make";
+
+/** Whether a file is here, and if not, why. */
+export type FileState = "here" | "partly" | "nobody" | "relayed" | "no_room" | "evicted" | "forgotten" | "absent";
+
+/** A number of files, and their size. */
+export type FileTotal = {
+  /** How many. */
+  count: number;
+  /** The sum of their sizes. */
+  bytes: number;
+};
+
+/** The room that files take. */
+export type FileUsage = {
+  /** The whole files. */
+  files: number;
+  /** All bytes: of files, parts and previews. */
+  bytes: number;
+  /** Of those, the files that were posted from this device. */
+  own_bytes: number;
+  /** Of those, the other files that are kept. */
+  kept_bytes: number;
+  /** Of those, the previews. */
+  preview_bytes: number;
+  /** The most that they may take; `None` for no ceiling. */
+  ceiling_bytes: number | null;
+  /** Own files that no other device is known to have. */
+  only_here: number;
+};
+
+/** A file of a post or of an entry. */
+export type FileView = {
+  /** Its number in the post, from 1. */
+  n: number;
+  /** Its hash and size. */
+  id: FileId;
+  /** The line that stands for it in the event's text, and is not to be shown. */
+  url: string;
+  /** A name that is safe to show and to save under. */
+  name: string;
+  /** The MIME type that its author claims. */
+  type: string;
+  /** What it claims to be. */
+  kind: MediaKind;
+  /** In bytes. */
+  size: number;
+  /** The width that the author claims for a picture. */
+  width: number | null;
+  /** The height that the author claims for a picture. */
+  height: number | null;
+  /** The placeholder of a picture. It may be malformed. */
+  blurhash: string | null;
+  /** The author's description. */
+  alt: string | null;
+  /** Whether it is here, and if not, why. */
+  state: FileState;
+  /** The bytes that are here. */
+  have: number;
+  /** Whether it is being fetched, or will be by itself. */
+  is_wanted: boolean;
+  /** From how many members pieces come at the moment. */
+  providers: number;
+  /** How many other devices have said that they have it. */
+  held_by: number;
+  /** Whether it stays when room is made. */
+  is_kept: boolean;
+};
 
 /** What is searched for. */
 export type FindQuery = {
@@ -646,6 +799,29 @@ export type Finding =
     size: string;
     /** How long it was looked through. */
     secs: number;
+  }
+  | {
+    "kind": "files_fit";
+    /** What they take. */
+    size: string;
+    /** Their ceiling, if they have one. */
+    most: string | null;
+  }
+  | {
+    "kind": "files_at_ceiling";
+    /** What files take. */
+    size: string;
+    /** Their ceiling. */
+    most: string;
+  }
+  | {
+    "kind": "files_disk_low";
+    /** What files take. */
+    size: string;
+    /** The free room. */
+    free: string;
+    /** The room that files leave free. */
+    least: string;
   }
   | {
     "kind": "keyring_works";
@@ -837,12 +1013,21 @@ export type FlowView = {
   missing: number;
 };
 
+/** A file that was forgotten. */
+export type ForgottenView = {
+  /** Which. */
+  id: FileId;
+  /** What it was called. */
+  name: string;
+  /** When it was forgotten. */
+  at: string;
+};
+
 /** How a connected peer came to be known. */
 export type FoundBy = "ticket" | "known" | "mdns" | "dht" | "manual" | "bootstrap" | "neighbour" | "inbound";
 
 /** A post that a search found. */
 export type FoundView = {
-  files?: Array<FileView>;
   /** In which topic. */
   topic: TopicName;
   /** The id of that topic. */
@@ -871,6 +1056,8 @@ export type FoundView = {
   bookmarked_at: string | null;
   /** The post that it quotes. */
   quote: QuoteView | null;
+  /** Its files; none if it was deleted. */
+  files?: Array<FileView>;
   /** The post that it replies to. A `post` event does not have it. */
   parent?: ParentView;
   /** How many people have it, if it was written on this device. A `post` event does not have it. */
@@ -1110,6 +1297,9 @@ export type MdnsView = {
   enabled: boolean;
 };
 
+/** What a user can do with a file of some type. */
+export type MediaKind = "picture" | "video" | "audio" | "pdf" | "text" | "other";
+
 /** What happened to somebody in a private topic. */
 export type MemberChange = "came" | "went" | "admin";
 
@@ -1184,6 +1374,9 @@ export type NewsBatch = {
   is_over?: boolean;
 };
 
+/** Why a file cannot be shown as a picture. */
+export type NoPicture = "format" | "heic" | "too_large" | "damaged";
+
 /** Something that happened in one of the node's topics. */
 export type NodeEvent = {
   /**
@@ -1222,6 +1415,8 @@ export type NodeEvent = {
     bookmarked_at: string | null;
     /** The post that it quotes. */
     quote: QuoteView | null;
+    /** Its files; none if it was deleted. */
+    files?: Array<FileView>;
     /** The post that it replies to. A `post` event does not have it. */
     parent?: ParentView;
     /** How many people have it, if it was written on this device. A `post` event does not have it. */
@@ -1245,6 +1440,8 @@ export type NodeEvent = {
     value?: string;
     /** What was written, in base64, if it is no text. */
     value_base64?: string;
+    /** The file that it holds; the value is then its URL. */
+    file?: FileView;
     /** Names this write: the event's id. */
     revision: EventId;
     /** By whom. */
@@ -1338,6 +1535,7 @@ export type NodeEvent = {
   }
   | {
     "type": "file";
+    /** Its state now. */
     file: FileProgress;
   }
   | {
@@ -1361,7 +1559,6 @@ export type NotifyLevel = "all" | "mine" | "none";
 
 /** What an opened backup holds. */
 export type OpenedBackupView = {
-  files?: BackupFilesView;
   /** Whose profile it is. */
   author: AuthorView;
   /** When the backup was made. */
@@ -1374,6 +1571,8 @@ export type OpenedBackupView = {
   posts: number;
   /** The earlier devices that can read private topics. */
   devices: Array<EarlierDeviceView>;
+  /** The files that it holds and lacks; absent if the profile has no file. */
+  files?: BackupFilesView;
 };
 
 /** What an operation does. */
@@ -1533,6 +1732,14 @@ export type PeerView = {
   connected_at: string;
 };
 
+/** The photo of a person. */
+export type PersonPhoto = {
+  /** Whose. */
+  author: AuthorId;
+  /** The picture. */
+  photo: TopicFile;
+};
+
 /** Whether a person is online. */
 export type PersonPresence = {
   /** Who. */
@@ -1559,6 +1766,14 @@ export type PersonView = {
   is_muted: boolean;
 };
 
+/** The photos that are here. */
+export type PhotosView = {
+  /** Those of the user and of the people in their private topics. */
+  people: Array<PersonPhoto>;
+  /** Those of private topics. */
+  topics: Array<TopicPhoto>;
+};
+
 /** A post and its topic. */
 export type PostLocation = {
   /** The topic. */
@@ -1579,7 +1794,6 @@ export type PostState = {
 
 /** A post as a reader sees it. */
 export type PostView = {
-  files?: Array<FileView>;
   /** The event. */
   event: SignedEvent;
   /** Author. */
@@ -1602,6 +1816,8 @@ export type PostView = {
   bookmarked_at: string | null;
   /** The post that it quotes. */
   quote: QuoteView | null;
+  /** Its files; none if it was deleted. */
+  files?: Array<FileView>;
   /** The post that it replies to. A `post` event does not have it. */
   parent?: ParentView;
   /** How many people have it, if it was written on this device. A `post` event does not have it. */
@@ -1896,6 +2112,14 @@ export type RecipientView = {
   at: string | null;
 };
 
+/** A file that cannot be sent. */
+export type RefusedFile = {
+  /** Its safe name. */
+  name: string;
+  /** Why. */
+  error: AppError;
+};
+
 /** Where the connection to a relay stands, by which members behind NATs are reached. */
 export type RelayView = {
   /** Whether relays are used. */
@@ -1970,9 +2194,6 @@ export type SentView = {
 
 /** Only what is to be changed. */
 export type SettingsChange = {
-  files_fetch?: FetchSetting;
-  files_carry?: boolean;
-  files_bytes_max?: number;
   theme?: Theme;
   language?: Language;
   notifications?: boolean;
@@ -1990,15 +2211,15 @@ export type SettingsChange = {
   known_peers?: boolean;
   bootstrap?: Array<string>;
   peers?: Array<string>;
+  files_fetch?: FetchSetting;
+  files_carry?: boolean;
+  files_bytes_max?: number;
 };
 
 /** What the window shows of all settings. */
 export type SettingsView = {
-  files_fetch: FetchSetting;
-  files_carry: boolean;
-  files_bytes_max: number;
   /**
-   * Which help from strangers the node uses. This and the next five are kept in the
+   * Which help from strangers the node uses. This and the next eight are kept in the
    * configuration, and act at the next start of the node.
    */
   network_mode: NetworkMode;
@@ -2012,6 +2233,12 @@ export type SettingsView = {
   bootstrap: Array<string>;
   /** Peers that are dialled at once: `<endpoint id>@ADDR`. */
   peers: Array<string>;
+  /** Which files are fetched without being asked. */
+  files_fetch: FetchSetting;
+  /** Whether small files are fetched because their author asks for it. */
+  files_carry: boolean;
+  /** The bytes that files may take; 0 for no ceiling. */
+  files_bytes_max: number;
   /** Keys that the environment or the command line sets, above the file. */
   fixed: Array<string>;
   /** Whether a changed setting waits for the next start of the node. */
@@ -2240,6 +2467,14 @@ export type TicketView = {
   has_meeting_place: boolean;
 };
 
+/** A file, and a topic for which it is here. */
+export type TopicFile = {
+  /** The topic. */
+  topic_id: TopicId;
+  /** The file. */
+  file: FileId;
+};
+
 /**
  * Identifies a topic on this node for as long as it exists: in the database, and in what people and
  * programs see. The network knows the topic by its `SwarmId`.
@@ -2257,6 +2492,14 @@ export type TopicId = string;
  * topic's keys derive from it.
  */
 export type TopicName = string;
+
+/** The photo of a private topic. */
+export type TopicPhoto = {
+  /** Of which topic. */
+  topic_id: TopicId;
+  /** The picture. */
+  photo: TopicFile;
+};
 
 /** A person's choices for one topic. */
 export type TopicPreferences = {
@@ -2384,36 +2627,13 @@ export type Words = {
 };
 
 /** What the window may ask; every one may fail with an `AppError`. */
-export type FileId = string;
-export type MediaKind = "picture" | "video" | "audio" | "pdf" | "text" | "other";
-export type NoPicture = "format" | "heic" | "too_large" | "damaged";
-export type FileState = "here" | "partly" | "nobody" | "relayed" | "no_room" | "evicted" | "forgotten" | "absent";
-export type Availability = { state: FileState; have: number; is_wanted: boolean; providers: number; held_by: number; is_kept: boolean };
-export type FileProgress = { id: FileId; state: FileState; have: number; is_wanted: boolean; providers: number; held_by: number; is_kept: boolean };
-export type FileView = { n: number; id: FileId; url: string; name: string; type: string; kind: MediaKind; size: number; width: number | null; height: number | null; blurhash: string | null; alt: string | null; state: FileState; have: number; is_wanted: boolean; providers: number; held_by: number; is_kept: boolean };
-export type FileDetails = { file: FileView; holders: Array<AuthorView> };
-export type FileUsage = { files: number; bytes: number; own_bytes: number; kept_bytes: number; preview_bytes: number; ceiling_bytes: number | null; only_here: number };
-export type ForgottenView = { id: FileId; name: string; at: string };
-export type TopicFile = { topic_id: TopicId; file: FileId };
-export type PhotosView = { people: Array<{ author: AuthorId; photo: TopicFile }>; topics: Array<{ topic_id: TopicId; photo: TopicFile }> };
-export type DraftFile = { n: number; name: string; size: number; kind: MediaKind; no_picture: NoPicture | null; has_location: boolean; preview: string | null; no_picture_words: Words | null };
-export type Attached = { added: Array<DraftFile>; refused: Array<{ name: string; error: AppError }>; left_out: number };
-export type FileChoice = { n: number; alt: string | null; original: boolean; with_location: boolean };
-export type FetchSetting = "auto" | "all" | "asked";
-export type FileTotal = { count: number; bytes: number };
-export type BackupFilesView = { included: FileTotal; left_out: FileTotal; missing: FileTotal };
-
 export type Commands = {
-  attach_chosen: { args: { title: string; room: number }; result: Attached };
-  attach_dropped: { args: { room: number }; result: Attached };
-  paste_picture: { args: { room: number; bytes: Array<number> | null }; result: Attached };
-  detach: { args: { n: number }; result: null };
-  post_files: { args: { topic: TopicRef; text: string; reply_to: EventId | null; files: Array<FileChoice> }; result: PostView };
-  open_file: { args: { topic: TopicRef; file: FileId }; result: null };
-  save_file: { args: { topic: TopicRef; file: FileId; title: string }; result: boolean };
-  choose_photo: { args: { topic: TopicRef | null; title: string }; result: boolean };
   /** Becomes the person on another device, by its ticket, at the first start. */
   accept_pairing: { args: { ticket: string }; result: AppState };
+  /** Adds up to `room` files that the user chooses in the system's dialog. */
+  attach_chosen: { args: { title: string; room: number }; result: Attached };
+  /** Adds up to `room` files of the last drop, once. It adds none if one of them holds a secret. */
+  attach_dropped: { args: { room: number }; result: Attached };
   /** The last backup, and a place for the next one. */
   backups: { args: Record<string, never>; result: BackupsView };
   /** Cancels either. */
@@ -2426,10 +2646,17 @@ export type Commands = {
   check_device: { args: Record<string, never>; result: ChecksView };
   /** Shows the system's dialog for a file. Returns its path, or nothing if somebody closes it. */
   choose_file: { args: { title: string; purpose: FilePurpose; suggested: string }; result: string | null };
+  /**
+   * Sets the photo of a private topic, or the user's own, to a picture that the user chooses in the system's
+   * dialog. Returns false if they close it.
+   */
+  choose_photo: { args: { topic: TopicRef | null; title: string }; result: boolean };
   /** Answers the question whether kukuri should keep running. Without a choice the window stays. */
   close_window: { args: { choice: CloseChoice | null }; result: null };
   /** Has Rust delete an own post if the program ends before the page does that, or cancels this. */
   delete_at_close: { args: { topic: TopicRef; id: EventId; is_pending: boolean }; result: null };
+  /** Removes a file from its draft. */
+  detach: { args: { n: number }; result: null };
   /** Deletes the profile and its secrets from this device. Returns the paths that stay. */
   erase_profile: { args: Record<string, never>; result: Array<string> };
   /** The author's key, sealed with this passphrase (ncryptsec). */
@@ -2460,6 +2687,8 @@ export type Commands = {
   open_backup: { args: { file: string; passphrase: string }; result: OpenedBackupView };
   /** Opens the folder of the profile in the file manager. */
   open_data_folder: { args: Record<string, never>; result: null };
+  /** Opens a read-only copy of a picture, a video, sound, a PDF or plain text in the user's program for it. */
+  open_file: { args: { topic: TopicRef; file: FileId }; result: null };
   /** Opens a web address in the system's browser. Anything else is refused. */
   open_link: { args: { address: string }; result: null };
   /** Opens the folder of the logs in the file manager. */
@@ -2468,12 +2697,21 @@ export type Commands = {
   owner_keys: { args: Record<string, never>; result: Array<OwnerKeyView> };
   /** Pairs this used profile again, by the ticket of another device of the same person. */
   pair_again: { args: { ticket: string }; result: null };
+  /**
+   * Adds the bytes that were pasted into the page. Without any it adds up to `room` copied files of the
+   * clipboard, or else its picture.
+   */
+  paste_picture: { args: { room: number; bytes: Array<number> | null }; result: Attached };
+  /** Posts with files of a draft. Success frees their numbers, and a failure keeps them. */
+  post_files: { args: { topic: TopicRef; text: string; reply_to: EventId | null; files: Array<FileChoice> }; result: PostView };
   /** Makes a request with the method and parameters of the control socket. */
   request: { args: { method: string; params: unknown }; result: unknown };
   /** Brings back the profile of the opened backup. The lost devices are removed. */
   restore_backup: { args: { lost: Array<PeerId>; loss: Loss }; result: AppState };
   /** Gives a private topic a new secret, which all members get. */
   rotate_topic_secret: { args: { topic: TopicRef }; result: null };
+  /** Saves a file where the user says in the system's dialog. Returns false if they close it. */
+  save_file: { args: { topic: TopicRef; file: FileId; title: string }; result: boolean };
   /**
    * Writes an invite into a new file in the folder for downloads, which only its user can read.
    * Returns the path.
@@ -2485,7 +2723,7 @@ export type Commands = {
   setup_progress: { args: Record<string, never>; result: ProgressView };
   /** Erases a profile whose passphrase is forgotten, and starts the program again. */
   start_over: { args: Record<string, never>; result: null };
-  /** The file that was dropped on the window, once. */
+  /** The secret in the files that were dropped on the window, once. */
   take_dropped: { args: Record<string, never>; result: DroppedFile | null };
   /** The link by which the program was opened, once. Its text may be an invite, which is a secret. */
   take_link: { args: Record<string, never>; result: string | null };
@@ -2503,19 +2741,6 @@ export type Channels = {
 
 /** The methods that the command `request` takes. */
 export type Requests = {
-  "file.list": { args: { topic: TopicRef; limit: number; before: EventId | null }; result: Array<PostView> };
-  "file.show": { args: { topic: TopicRef; file: FileId }; result: FileDetails };
-  "file.look": { args: { topic: TopicRef; files: Array<FileId> }; result: Array<FileProgress> };
-  "file.fetch": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
-  "file.stop": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
-  "file.keep": { args: { topic: TopicRef; file: FileId; is_kept: boolean }; result: FileProgress };
-  "file.forget": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
-  "file.forget_author": { args: { author: AuthorId }; result: number };
-  "file.forgotten": { args: Record<string, never>; result: Array<ForgottenView> };
-  "file.unforget": { args: { file: FileId }; result: boolean };
-  "file.usage": { args: Record<string, never>; result: FileUsage };
-  "photo.list": { args: Record<string, never>; result: PhotosView };
-  "photo.remove": { args: { topic: TopicRef | null }; result: null };
   /** What a backup that was made at this time lacks. */
   "backup.lacks": { args: { since: UnixMs }; result: BackupLacks };
   /** Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters. */
@@ -2549,6 +2774,34 @@ export type Requests = {
   "edit": { args: { topic: TopicRef; id: EventId; text: string }; result: SentView };
   /** Why the topic is connected the way it is. */
   "explain": { args: { topic: TopicRef }; result: ExplainView };
+  /**
+   * Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a
+   * restart, until the file is here or `file.stop` is called.
+   */
+  "file.fetch": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
+  /** Removes a file from this device, which never fetches, shows or serves it again, whoever posts it. */
+  "file.forget": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
+  /** Forgets all files that an author has posted so far. Returns how many they are. */
+  "file.forget_author": { args: { author: AuthorId }; result: number };
+  /** The forgotten files, the last forgotten first. */
+  "file.forgotten": { args: Record<string, never>; result: Array<ForgottenView> };
+  /** Sets whether a file stays when room is made, and is in backups. A file that is to be kept is fetched. */
+  "file.keep": { args: { topic: TopicRef; file: FileId; is_kept: boolean }; result: FileProgress };
+  /** The posts of a topic that have files, newest first, without those of muted authors. */
+  "file.list": { args: { topic: TopicRef; limit: number; before: EventId | null }; result: Array<PostView> };
+  /**
+   * Says that up to 256 files are in view. Those that may be fetched without asking are, and `file`
+   * events follow. Files that no event names are left out.
+   */
+  "file.look": { args: { topic: TopicRef; files: Array<FileId> }; result: Array<FileProgress> };
+  /** A file that an event of the topic names, and who has it. */
+  "file.show": { args: { topic: TopicRef; file: FileId }; result: FileDetails };
+  /** Stops fetching a file. Its pieces stay. */
+  "file.stop": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
+  /** Lets a forgotten file be fetched again. Returns whether it was forgotten. */
+  "file.unforget": { args: { file: FileId }; result: boolean };
+  /** The room that files take. */
+  "file.usage": { args: Record<string, never>; result: FileUsage };
   /**
    * What others wrote for this author in all joined topics, newest first: mentions, answers and
    * reactions.
@@ -2594,7 +2847,17 @@ export type Requests = {
   "peers": { args: { topic: TopicRef | null }; result: Array<PeerView> };
   /** What a person says about themselves, and which topics the reader shares with them. */
   "person": { args: { author: AuthorId }; result: PersonView };
-  /** Posts, or answers the post `reply_to`. */
+  /**
+   * The photos of people and private topics that are here. A `read` event with `changed: "photos"` says
+   * when to ask again.
+   */
+  "photo.list": { args: Record<string, never>; result: PhotosView };
+  /** Removes the photo of a private topic, or without a topic the user's own. */
+  "photo.remove": { args: { topic: TopicRef | null }; result: null };
+  /**
+   * Posts, or answers the post `reply_to`. The node copies the `files` before it answers; with files the
+   * text may be empty. The window may name none.
+   */
   "post": { args: { topic: TopicRef; text: string; reply_to: EventId | null }; result: PostView };
   /**
    * Those of the ids that are posts which the topic holds, in any order; at most
@@ -2716,19 +2979,6 @@ export type Requests = {
 };
 
 export const METHODS: readonly string[] = [
-  "file.list",
-  "file.show",
-  "file.look",
-  "file.fetch",
-  "file.stop",
-  "file.keep",
-  "file.forget",
-  "file.forget_author",
-  "file.forgotten",
-  "file.unforget",
-  "file.usage",
-  "photo.list",
-  "photo.remove",
   "backup.lacks",
   "backup.start",
   "bookmark.add",
@@ -2744,6 +2994,17 @@ export const METHODS: readonly string[] = [
   "draft.set",
   "edit",
   "explain",
+  "file.fetch",
+  "file.forget",
+  "file.forget_author",
+  "file.forgotten",
+  "file.keep",
+  "file.list",
+  "file.look",
+  "file.show",
+  "file.stop",
+  "file.unforget",
+  "file.usage",
   "inbox",
   "inbox.mark_read",
   "kv.get",
@@ -2759,6 +3020,8 @@ export const METHODS: readonly string[] = [
   "pairing.start",
   "peers",
   "person",
+  "photo.list",
+  "photo.remove",
   "post",
   "posts",
   "presence",

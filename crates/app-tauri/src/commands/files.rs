@@ -1,0 +1,181 @@
+//! What the window may ask about files beyond the requests: attaching, opening and saving.
+//!
+//! Must never take a path from the page or give it one, in an error neither.
+
+use std::path::{Path, PathBuf};
+
+use kukuri_application::{catalogue::problems::FrontEndProblem, views::PostView};
+use kukuri_domain::{EventId, FileId, TopicRef};
+use kukuri_node::Client;
+use kukuri_wiring::user_file;
+use tauri::{AppHandle, Manager as _, State, WebviewWindow};
+use tauri_plugin_opener::OpenerExt as _;
+
+use super::Answer;
+use crate::{
+    app::App,
+    chooser::{self, FilePurpose},
+    clipboard,
+    draft_files::{Attached, FileChoice, path_text},
+    error::AppError,
+};
+
+/// Adds up to `room` files that the user chooses in the system's dialog.
+#[tauri::command]
+pub async fn attach_chosen(
+    app: State<'_, App>,
+    window: WebviewWindow,
+    title: String,
+    room: usize,
+) -> Answer<Attached> {
+    let paths = chooser::choose_several(window, title).await?;
+    let client = app.client().await?;
+    Ok(app.draft_files.attach(&client, paths, room).await)
+}
+
+/// Adds up to `room` files of the last drop, once. It adds none if one of them holds a secret.
+#[tauri::command]
+pub async fn attach_dropped(app: State<'_, App>, room: usize) -> Answer<Attached> {
+    let paths = app.dropped.lock().await.take_paths();
+    let client = app.client().await?;
+    Ok(app.draft_files.attach(&client, paths, room).await)
+}
+
+/// Adds the bytes that were pasted into the page. Without any it adds up to `room` copied files of the
+/// clipboard, or else its picture.
+#[tauri::command]
+pub async fn paste_picture(
+    app: State<'_, App>,
+    handle: AppHandle,
+    room: usize,
+    bytes: Option<Vec<u8>>,
+) -> Answer<Attached> {
+    let (client, files) = (app.client().await?, &app.draft_files);
+    if let Some(bytes) = bytes {
+        return files.attach_bytes(&client, bytes, room).await;
+    }
+    let paths = clipboard::files(&handle).await?;
+    if paths.is_empty()
+        && let Some(bytes) = clipboard::picture(&handle).await?
+    {
+        return files.attach_bytes(&client, bytes, room).await;
+    }
+    Ok(files.attach(&client, paths, room).await)
+}
+
+/// Removes a file from its draft.
+#[tauri::command(async)]
+pub fn detach(app: State<'_, App>, n: u64) -> Answer<()> {
+    app.draft_files.detach(n);
+    Ok(())
+}
+
+/// Posts with files of a draft. Success frees their numbers, and a failure keeps them.
+#[tauri::command]
+pub async fn post_files(
+    app: State<'_, App>,
+    topic: TopicRef,
+    text: String,
+    reply_to: Option<EventId>,
+    files: Vec<FileChoice>,
+) -> Answer<PostView> {
+    let client = app.client_for(&topic).await?;
+    let posted = app.draft_files.post(&client, topic, &text, reply_to, files);
+    posted.await
+}
+
+/// Opens a read-only copy of a picture, a video, sound, a PDF or plain text in the user's program for it.
+#[tauri::command]
+pub async fn open_file(
+    app: State<'_, App>,
+    handle: AppHandle,
+    topic: TopicRef,
+    file: FileId,
+) -> Answer<()> {
+    let client = app.client_for(&topic).await?;
+    let path = client.copy_for_opening(topic, file).await?;
+    let opened = handle.opener().open_path(path.as_str(), None::<&str>);
+    opened.map_err(|error| {
+        let cause = error.to_string();
+        AppError::of(FrontEndProblem::FileNotOpened { cause }).without_path(Path::new(&path))
+    })
+}
+
+/// Saves a file where the user says in the system's dialog. Returns false if they close it.
+#[tauri::command]
+pub async fn save_file(
+    app: State<'_, App>,
+    window: WebviewWindow,
+    topic: TopicRef,
+    file: FileId,
+    title: String,
+) -> Answer<bool> {
+    let client = app.client_for(&topic).await?;
+    let name = client.file(topic.clone(), file).await?.file.name;
+    let suggested = super::download_folder(window.app_handle())?.join(name);
+    let Some(path) = chooser::choose(window, title, FilePurpose::Make, suggested).await? else {
+        return Ok(false);
+    };
+    save(&client, topic, file, path).await?;
+    Ok(true)
+}
+
+/// The dialog has asked before a file is replaced.
+async fn save(client: &Client, topic: TopicRef, file: FileId, path: PathBuf) -> Answer<()> {
+    let stored = PathBuf::from(client.locate_file(topic, file).await?);
+    let copied = user_file::copy(&stored, &path, true, drop).await;
+    copied
+        .map_err(|error| AppError::from(user_file::not_written(&path, &error)).without_path(&path))
+}
+
+/// Sets the photo of a private topic, or the user's own, to a picture that the user chooses in the system's
+/// dialog. Returns false if they close it.
+#[tauri::command]
+pub async fn choose_photo(
+    app: State<'_, App>,
+    window: WebviewWindow,
+    topic: Option<TopicRef>,
+    title: String,
+) -> Answer<bool> {
+    let client = match &topic {
+        Some(topic) => app.client_for(topic).await?,
+        None => app.client().await?,
+    };
+    // Without a folder for pictures the dialog chooses where it begins.
+    let folder = window.path().picture_dir().unwrap_or_default();
+    let Some(path) = chooser::choose(window, title, FilePurpose::Read, folder).await? else {
+        return Ok(false);
+    };
+    let set = client.set_photo(topic, path_text(&path)?).await;
+    set.map_err(|failure| AppError::from(failure).without_path(&path))?;
+    Ok(true)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::draft_files::tests::{in_lobby, lobby, post};
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn saving_replaces_a_file_and_its_error_names_no_folder() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let (app, client) = in_lobby(&folder).await;
+        let path = folder.path().join("notes.txt");
+        std::fs::write(&path, "at six").expect("written");
+        let attached = app.draft_files.attach(&client, vec![path.clone()], 1).await;
+        let posted = post(&app, &client, &[attached.added[0].n]).await;
+        let file = posted.expect("posted").files[0].id;
+
+        std::fs::write(&path, "changed since then").expect("written");
+        let saved = save(&client, lobby(), file, path.clone()).await;
+        saved.expect("saved");
+        assert_eq!(std::fs::read(&path).expect("read"), b"at six");
+
+        let nowhere = folder.path().join("no such folder").join("copy.txt");
+        let error = save(&client, lobby(), file, nowhere).await;
+        let error = format!("{:?}", error.expect_err("no folder"));
+        assert!(error.contains("copy.txt"), "{error}");
+        assert!(!error.contains("no such folder"), "{error}");
+        app.close().await;
+    }
+}

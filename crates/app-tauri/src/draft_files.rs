@@ -1,0 +1,263 @@
+//! The files of the drafts. The page knows each by a number.
+//!
+//! Must never give the page a path or take one from it: a page that was taken over then reaches only the
+//! files that the user dropped, pasted or chose.
+
+use std::{
+    collections::BTreeMap,
+    fs,
+    io::{self, Write as _},
+    path::{Path, PathBuf},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+};
+
+use kukuri_application::{
+    catalogue::{
+        Words,
+        problems::{FrontEndProblem, UserFileProblem},
+    },
+    client::FileForm,
+    views::{InspectedFile, PostView},
+};
+use kukuri_domain::{
+    EventId, TopicRef,
+    file::{MediaType, safe_name},
+    limits::{PICTURE_BYTES_MAX, POST_FILES_MAX},
+};
+use kukuri_node::{Client, Failure, Home, home::private_options};
+use kukuri_wiring::user_file;
+use serde::{Deserialize, Serialize};
+use tempfile::TempDir;
+
+use crate::error::AppError;
+
+/// Files of all drafts together: ten full posts.
+const FILES_MAX: usize = 10 * POST_FILES_MAX;
+
+/// A file of a draft.
+#[derive(Debug, Clone, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct DraftFile {
+    /// Its number, which no other file gets.
+    pub n: u64,
+    /// What it is.
+    #[serde(flatten)]
+    pub file: InspectedFile,
+    /// The sentence for `no_picture`.
+    pub no_picture_words: Option<Words>,
+}
+
+/// A file that cannot be sent.
+#[derive(Debug, Clone, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RefusedFile {
+    /// Its safe name.
+    pub name: String,
+    /// Why.
+    pub error: AppError,
+}
+
+/// The result of a drop, a paste or a choice.
+#[derive(Debug, Clone, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Attached {
+    /// The new files of the draft.
+    pub added: Vec<DraftFile>,
+    /// The files that cannot be sent.
+    pub refused: Vec<RefusedFile>,
+    /// The number of files for which the post has no room.
+    pub left_out: usize,
+}
+
+/// A file of a draft, and how the user wants it sent.
+#[derive(Debug, Clone, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct FileChoice {
+    /// Its number.
+    pub n: u64,
+    /// Its description.
+    pub alt: Option<String>,
+    /// Whether its bytes are sent unchanged.
+    pub original: bool,
+    /// Whether unchanged bytes may say where they were taken.
+    pub with_location: bool,
+}
+
+/// The files of all drafts of the window.
+pub struct DraftFiles {
+    pasted_folder: PathBuf,
+    list: Mutex<List>,
+}
+
+#[derive(Default)]
+struct List {
+    last_number: u64,
+    /// A post that is under way keeps its files alive.
+    files: BTreeMap<u64, Arc<Source>>,
+}
+
+struct Source {
+    path: PathBuf,
+    /// The folder of a pasted picture. Dropping it deletes the picture.
+    _folder: Option<TempDir>,
+}
+
+impl DraftFiles {
+    /// An empty list.
+    pub fn new(home: &Home) -> Self {
+        Self {
+            // Erasing a profile deletes the web view's folder, and backups leave it out.
+            pasted_folder: home.folder().join("webview").join("pasted"),
+            list: Mutex::default(),
+        }
+    }
+
+    /// Adds the first `room` of these files.
+    pub async fn attach(&self, client: &Client, paths: Vec<PathBuf>, room: usize) -> Attached {
+        let sources = paths.into_iter().map(|path| Source {
+            path,
+            _folder: None,
+        });
+        self.add_all(client, sources.collect(), room).await
+    }
+
+    /// Adds a pasted picture, if there is room.
+    ///
+    /// # Errors
+    /// When it is too large, or cannot be written.
+    pub async fn attach_bytes(
+        &self,
+        client: &Client,
+        bytes: Vec<u8>,
+        room: usize,
+    ) -> Result<Attached, AppError> {
+        if bytes.len() as u64 > PICTURE_BYTES_MAX {
+            let mebibytes = PICTURE_BYTES_MAX >> 20;
+            return Err(AppError::of(FrontEndProblem::PasteTooLarge { mebibytes }));
+        }
+        let folder = self.pasted_folder.clone();
+        let name = format!("picture.{}", MediaType::sniff(&bytes).ending);
+        let written = tokio::task::spawn_blocking(move || {
+            write_pasted(&folder, &name, &bytes)
+                .map_err(|error| user_file::not_written(Path::new(&name), &error.kind().into()))
+        });
+        let source = written.await.map_err(Failure::unexpected)??;
+        Ok(self.add_all(client, vec![source], room).await)
+    }
+
+    /// Removes a file from the list, if it is there.
+    pub fn detach(&self, n: u64) {
+        self.list().files.remove(&n);
+    }
+
+    /// Empties the list, and deletes the pasted pictures, also those that a killed process left.
+    pub fn clear(&self) {
+        self.list().files.clear();
+        if let Err(error) = fs::remove_dir_all(&self.pasted_folder)
+            && error.kind() != io::ErrorKind::NotFound
+        {
+            tracing::warn!(%error, "failed to delete pasted pictures");
+        }
+    }
+
+    /// Posts with files of the list, and then removes them from it.
+    ///
+    /// # Errors
+    /// `not_found` for an unknown number; those of [`Client::publish`]. The files then stay in the list.
+    pub async fn post(
+        &self,
+        client: &Client,
+        topic: TopicRef,
+        text: &str,
+        reply_to: Option<EventId>,
+        choices: Vec<FileChoice>,
+    ) -> Result<PostView, AppError> {
+        let (mut sources, mut forms) = (BTreeMap::new(), Vec::new());
+        for choice in choices {
+            let source = self.list().files.get(&choice.n).cloned();
+            let source = source.ok_or_else(|| AppError::of(FrontEndProblem::DraftFileGone))?;
+            forms.push(FileForm {
+                path: path_text(&source.path)?.to_owned(),
+                alt: choice.alt,
+                original: choice.original,
+                with_location: choice.with_location,
+            });
+            sources.insert(choice.n, source);
+        }
+        let posted = client.publish(topic, text, reply_to, forms).await;
+        let post = posted.map_err(|failure| {
+            let paths = sources.values().map(|source| source.path.as_path());
+            paths.fold(AppError::from(failure), AppError::without_path)
+        })?;
+        sources.keys().for_each(|n| self.detach(*n));
+        Ok(post)
+    }
+
+    async fn add_all(&self, client: &Client, mut sources: Vec<Source>, room: usize) -> Attached {
+        let room = room.min(POST_FILES_MAX);
+        let mut attached = Attached {
+            left_out: sources.len().saturating_sub(room),
+            ..Attached::default()
+        };
+        sources.truncate(room);
+        for source in sources {
+            let path = source.path.clone();
+            match self.add(client, source).await {
+                Ok(file) => attached.added.push(file),
+                Err(error) => attached.refused.push(RefusedFile {
+                    name: safe_name(&path.to_string_lossy()),
+                    error: error.without_path(&path),
+                }),
+            }
+        }
+        attached
+    }
+
+    async fn add(&self, client: &Client, source: Source) -> Result<DraftFile, AppError> {
+        let file = client.inspect_file(path_text(&source.path)?, true).await?;
+        let mut list = self.list();
+        if list.files.len() >= FILES_MAX {
+            let limit = FILES_MAX;
+            return Err(AppError::of(FrontEndProblem::DraftsFull { limit }));
+        }
+        list.last_number += 1;
+        let n = list.last_number;
+        list.files.insert(n, Arc::new(source));
+        Ok(DraftFile {
+            n,
+            no_picture_words: file.no_picture.map(|why| why.words()),
+            file,
+        })
+    }
+
+    fn list(&self) -> MutexGuard<'_, List> {
+        self.list.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// A path as the node takes it.
+///
+/// # Errors
+/// When it is not Unicode. The error names only the file.
+pub fn path_text(path: &Path) -> Result<&str, AppError> {
+    path.to_str().ok_or_else(|| {
+        let file = safe_name(&path.to_string_lossy());
+        AppError::of(UserFileProblem::FileNameNotText { file })
+    })
+}
+
+/// Each picture gets a folder of its own, because the post shows the name of the file.
+fn write_pasted(parent: &Path, name: &str, bytes: &[u8]) -> io::Result<Source> {
+    fs::create_dir_all(parent)?;
+    let folder = tempfile::tempdir_in(parent)?;
+    let path = folder.path().join(name);
+    let mut file = private_options().write(true).create_new(true).open(&path)?;
+    file.write_all(bytes)?;
+    Ok(Source {
+        path,
+        _folder: Some(folder),
+    })
+}
+
+#[cfg(test)]
+pub mod tests;

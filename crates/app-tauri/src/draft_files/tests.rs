@@ -1,0 +1,129 @@
+//! The list on a real node.
+
+use kukuri_domain::file::MediaKind;
+
+use super::*;
+use crate::app::{App, tests::app};
+
+/// A PNG.
+pub const PICTURE: &[u8] = include_bytes!("../../icons/128x128.png");
+
+/// An open profile that has joined [`lobby`].
+pub async fn in_lobby(folder: &TempDir) -> (App, Client) {
+    let app = app(folder, &[]);
+    app.open().await.expect("it opens");
+    let client = app.client().await.expect("it is open");
+    client.join(&lobby()).await.expect("joined");
+    (app, client)
+}
+
+pub fn lobby() -> TopicRef {
+    "lobby".parse().expect("a name")
+}
+
+/// Posts these files of the list without a text.
+pub async fn post(app: &App, client: &Client, numbers: &[u64]) -> Result<PostView, AppError> {
+    let choices = numbers.iter().map(|&n| FileChoice {
+        n,
+        alt: Some(format!("number {n}")),
+        original: false,
+        with_location: false,
+    });
+    let (files, choices) = (&app.draft_files, choices.collect());
+    files.post(client, lobby(), "", None, choices).await
+}
+
+fn pasted_count(app: &App) -> usize {
+    fs::read_dir(&app.draft_files.pasted_folder).map_or(0, Iterator::count)
+}
+
+fn assert_no_path(shown: impl Serialize, folder: &TempDir) {
+    let json = serde_json::to_string(&shown).expect("JSON");
+    let name = folder.path().file_name().expect("a name").to_string_lossy();
+    assert!(!json.contains(&*name), "{json}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn files_are_posted_by_number_and_the_page_sees_no_path() {
+    let folder = tempfile::tempdir().expect("a temporary folder");
+    let (app, client) = in_lobby(&folder).await;
+    let names = ["heron.png", "notes.txt", "empty", "missing", "home", "late"];
+    let paths = names.map(|name| folder.path().join(name));
+    for (path, bytes) in paths.iter().zip([PICTURE, b"at six", b""]) {
+        fs::write(path, bytes).expect("written");
+    }
+    let attached = app.draft_files.attach(&client, paths.to_vec(), 5).await;
+    assert_no_path(&attached, &folder);
+    let refused = attached.refused.iter().map(|file| &file.name);
+    assert_eq!(Vec::from_iter(refused), ["empty", "missing", "home"]);
+    assert_eq!(attached.left_out, 1);
+    let [picture, notes] = &attached.added[..] else {
+        panic!("expected two files: {attached:?}");
+    };
+    assert!(picture.file.preview.is_some() && notes.file.preview.is_none());
+
+    // A failure keeps the numbers, and a post frees them.
+    let numbers = [notes.n, picture.n];
+    fs::remove_file(&paths[1]).expect("removed");
+    let error = post(&app, &client, &numbers).await.expect_err("it is gone");
+    assert!(error.message.contains("notes.txt"), "{error:?}");
+    assert_no_path(&error, &folder);
+    fs::write(&paths[1], "at seven").expect("written");
+    let posted = post(&app, &client, &numbers).await.expect("posted");
+    let kinds = posted.files.iter().map(|file| file.kind);
+    assert_eq!(Vec::from_iter(kinds), [MediaKind::Text, MediaKind::Picture]);
+    assert_eq!(posted.files[1].alt, Some(format!("number {}", picture.n)));
+    let again = post(&app, &client, &numbers).await.expect_err("freed");
+    assert_eq!(again.problem.kind, "draft_file_gone");
+    app.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_pasted_picture_is_deleted_with_its_number() {
+    let folder = tempfile::tempdir().expect("a temporary folder");
+    let (app, client) = in_lobby(&folder).await;
+    let files = &app.draft_files;
+    let paste = async |room| {
+        let pasted = files.attach_bytes(&client, PICTURE.to_vec(), room).await;
+        pasted.expect("pasted")
+    };
+    let (first, second) = (paste(2).await, paste(1).await);
+    assert_eq!(first.added[0].file.name, "picture.png");
+    assert_eq!(paste(0).await.left_out, 1);
+    assert_eq!(pasted_count(&app), 2);
+    files.detach(first.added[0].n);
+    assert_eq!(pasted_count(&app), 1);
+    let posted = post(&app, &client, &[second.added[0].n]).await;
+    assert_eq!(posted.expect("posted").files[0].width, Some(128));
+
+    let large = vec![0; PICTURE_BYTES_MAX as usize + 1];
+    let refused = files.attach_bytes(&client, large, 1).await;
+    assert_eq!(refused.expect_err("too large").code, "refused");
+    assert_eq!(pasted_count(&app), 0);
+    paste(1).await;
+    fs::write(files.pasted_folder.join("of a killed process"), PICTURE).expect("written");
+    app.close().await;
+    assert_eq!(pasted_count(&app), 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_list_is_bounded() {
+    let folder = tempfile::tempdir().expect("a temporary folder");
+    let (app, client) = in_lobby(&folder).await;
+    let path = folder.path().join("notes.txt");
+    fs::write(&path, "at six").expect("written");
+    let attach = |count| {
+        app.draft_files
+            .attach(&client, vec![path.clone(); count], usize::MAX)
+    };
+    for _ in 0..FILES_MAX / POST_FILES_MAX {
+        let attached = attach(POST_FILES_MAX + 3).await;
+        assert_eq!(attached.added.len(), POST_FILES_MAX);
+        assert_eq!(attached.left_out, 3);
+    }
+    let full = attach(1).await;
+    assert_eq!(full.refused[0].error.problem.kind, "drafts_full");
+    app.draft_files.detach(1);
+    assert_eq!(attach(1).await.added[0].n, FILES_MAX as u64 + 1);
+    app.close().await;
+}
