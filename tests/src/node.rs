@@ -14,8 +14,10 @@ use anyhow::{Context as _, anyhow};
 use futures_util::StreamExt as _;
 use iroh::address_lookup::AddressLookup;
 use kukuri_application::{
+    client::Services,
     discovery::{self, ConfiguredPeersSource, KnownPeersSource},
     engine::{self, Ports, Posted},
+    files::{FileServices, FileSettings},
     keys::open_or_create_keys,
     ports::{
         Clock, EventLog as _, PeerContact, PeerSource, SecretBytes, SecretName, SecretVault as _,
@@ -28,6 +30,7 @@ use kukuri_domain::{
     peer::{PeerSpec, SourceKind},
 };
 use kukuri_infra_db::{Database, OpenOptions};
+use kukuri_infra_files::Folder;
 use kukuri_infra_iroh::{
     Network, NetworkConfig,
     dht::{
@@ -37,6 +40,7 @@ use kukuri_infra_iroh::{
     testnet::PrivateDht,
 };
 use kukuri_infra_keyring::{LocalIdentity, MemoryVault};
+use kukuri_infra_pictures::Codec;
 use kukuri_node::{
     Client, Node, Parts, TopicEvents,
     client::{Before, EntryQuery, PAGE_ENTRIES_MAX, PAGE_POSTS_MAX, ReadQuery},
@@ -120,10 +124,7 @@ impl Profile {
             vault: self.vault.clone(),
             ..Self::new()?
         };
-        for entry in std::fs::read_dir(self.home())? {
-            let entry = entry?;
-            std::fs::copy(entry.path(), copy.home().join(entry.file_name()))?;
-        }
+        copy_folder(self.home(), copy.home())?;
         Ok(copy)
     }
 
@@ -134,6 +135,19 @@ impl Profile {
             Home::Kept(folder) => folder,
         }
     }
+}
+
+fn copy_folder(from: &Path, to: &Path) -> std::io::Result<()> {
+    std::fs::create_dir_all(to)?;
+    for entry in std::fs::read_dir(from)? {
+        let entry = entry?;
+        let target = to.join(entry.file_name());
+        match entry.file_type()?.is_dir() {
+            true => copy_folder(&entry.path(), &target)?,
+            false => drop(std::fs::copy(entry.path(), target)?),
+        }
+    }
+    Ok(())
 }
 
 /// What a node is made of.
@@ -155,6 +169,8 @@ pub struct NodeOptions {
     pub stand_ins: Vec<Arc<dyn PeerSource>>,
     /// Ceiling of each topic, in bytes; `None` for no opinion.
     pub topic_bytes_max: Option<u64>,
+    /// The defaults, but files may fill the disk, so that its free room decides no test.
+    pub files: FileSettings,
     /// Timing of discovery; its list of sources is ignored, as what is wired decides.
     pub discovery: discovery::Settings,
 }
@@ -170,6 +186,10 @@ impl Default for NodeOptions {
             bootstrap: Vec::new(),
             stand_ins: Vec::new(),
             topic_bytes_max: None,
+            files: FileSettings {
+                disk_free_min: 0,
+                ..FileSettings::default()
+            },
             discovery: discovery::Settings::default(),
         }
     }
@@ -291,7 +311,15 @@ impl TestNode {
 
         let kinds = sources.iter().map(|source| source.kind()).collect();
         let node = Node::start(Parts {
-            services: Default::default(),
+            services: Services {
+                files: Some(FileServices {
+                    store: Arc::new(Folder::new(profile.home())),
+                    pictures: Arc::new(Codec::new()),
+                    settings: options.files,
+                }),
+                file_network: Some(Arc::new(network.clone())),
+                ..Services::default()
+            },
             ports: Ports {
                 store: database.clone(),
                 book: database.clone(),

@@ -180,6 +180,7 @@ impl Kukuri {
             .env("KUKURI_HOME", &self.home)
             .env("HOME", self.folder.path())
             .env("DBUS_SESSION_BUS_ADDRESS", &self.bus)
+            .env("DBUS_SYSTEM_BUS_ADDRESS", "unix:path=/nonexistent")
             .env("LANG", "C.UTF-8")
             .env("TZ", "UTC")
             .env_remove("LC_ALL")

@@ -4,6 +4,8 @@
 //! (<https://www.x.org/releases/current/doc/xproto/x11protocol.html>), since the screen of the tests has
 //! no manager.
 
+mod selection;
+
 use std::{
     io::{Read as _, Write as _},
     os::{
@@ -15,6 +17,8 @@ use std::{
 use anyhow::{Context as _, ensure};
 use kukuri_application::testing::deadline;
 
+pub use selection::{Drag, copy};
+
 /// The fixed part of every answer.
 const HEAD_BYTES: usize = 32;
 
@@ -25,6 +29,8 @@ const VIEWABLE: u8 = 2;
 struct Connection {
     stream: UnixStream,
     root: u32,
+    /// The first id that it may give to a window of its own.
+    first_id: u32,
 }
 
 fn u16_at(bytes: &[u8], at: usize) -> usize {
@@ -37,6 +43,15 @@ fn u32_at(bytes: &[u8], at: usize) -> u32 {
 
 fn padded(length: usize) -> usize {
     length.next_multiple_of(4)
+}
+
+/// Bytes as the numbers of a request, padded with zeros.
+fn words(bytes: &[u8]) -> impl Iterator<Item = u32> {
+    bytes.chunks(4).map(|chunk| {
+        let mut word = [0; 4];
+        word[..chunk.len()].copy_from_slice(chunk);
+        u32::from_le_bytes(word)
+    })
 }
 
 impl Connection {
@@ -56,7 +71,11 @@ impl Connection {
         stream.read_exact(&mut setup)?;
         let (vendor, formats) = (padded(u16_at(&setup, 16)), usize::from(setup[21]) * 8);
         let root = u32_at(&setup, 32 + vendor + formats);
-        Ok(Self { stream, root })
+        Ok(Self {
+            stream,
+            root,
+            first_id: u32_at(&setup, 4),
+        })
     }
 
     /// A request of numbers. Its first two bytes are the request and its detail.
@@ -82,14 +101,24 @@ impl Connection {
 
     fn atom(&mut self, name: &str) -> anyhow::Result<u32> {
         let mut body = vec![u32::try_from(name.len())?];
-        for word in name.as_bytes().chunks(4) {
-            let mut bytes = [0; 4];
-            bytes[..word.len()].copy_from_slice(word);
-            body.push(u32::from_le_bytes(bytes));
-        }
+        body.extend(words(name.as_bytes()));
         self.send([16, 0], &body)?;
         let answer = self.answer()?.context("the screen knows no names")?;
         Ok(u32_at(&answer, 8))
+    }
+
+    /// Sends a client message to a window.
+    fn message(&mut self, window: u32, kind: u32, data: [u32; 5]) -> anyhow::Result<()> {
+        const CLIENT_MESSAGE: u32 = 33;
+        const NUMBERS: u32 = 32 << 8;
+        let head = [window, 0, CLIENT_MESSAGE | NUMBERS, window, kind];
+        self.send([25, 0], &[head, data].concat())
+    }
+
+    /// A window of a process that is on the screen.
+    fn window_of(&mut self, process: u32) -> anyhow::Result<u32> {
+        let window = self.shown(process)?.pop();
+        window.with_context(|| format!("process {process} shows no window"))
     }
 
     /// The windows of a process that are on the screen.
@@ -148,8 +177,7 @@ pub fn has_icon(display: &str, process: u32) -> anyhow::Result<bool> {
 /// When it has none on the screen.
 pub fn focus(display: &str, process: u32) -> anyhow::Result<()> {
     let mut screen = Connection::open(display)?;
-    let window = screen.shown(process)?.pop();
-    let window = window.with_context(|| format!("process {process} shows no window"))?;
+    let window = screen.window_of(process)?;
     screen.send([42, 1], &[window, 0])?;
     // An answer to a later request says that the screen has read it.
     screen.atom("WM_PROTOCOLS").map(drop)
@@ -160,8 +188,6 @@ pub fn focus(display: &str, process: u32) -> anyhow::Result<()> {
 /// # Errors
 /// When it has none on the screen.
 pub fn close(display: &str, process: u32) -> anyhow::Result<()> {
-    const CLIENT_MESSAGE: u32 = 33;
-    const NUMBERS: u32 = 32 << 8;
     let mut screen = Connection::open(display)?;
     let windows = screen.shown(process)?;
     ensure!(!windows.is_empty(), "process {process} shows no window");
@@ -170,17 +196,7 @@ pub fn close(display: &str, process: u32) -> anyhow::Result<()> {
         screen.atom("WM_DELETE_WINDOW")?,
     );
     for window in windows {
-        let event = [
-            CLIENT_MESSAGE | NUMBERS,
-            window,
-            protocols,
-            delete,
-            0,
-            0,
-            0,
-            0,
-        ];
-        screen.send([25, 0], &[&[window, 0], &event[..]].concat())?;
+        screen.message(window, protocols, [delete, 0, 0, 0, 0])?;
     }
     // An answer to a later request says that the screen has read them.
     screen.atom("WM_PROTOCOLS").map(drop)

@@ -32,6 +32,8 @@ const MEASURED: &[(&str, &str)] = &[
     ("kukuri-application", "crates/application/src"),
     ("kukuri-infra-iroh", "crates/infra-iroh/src"),
     ("kukuri-infra-db", "crates/infra-db/src"),
+    ("kukuri-infra-files", "crates/infra-files/src"),
+    ("kukuri-infra-pictures", "crates/infra-pictures/src"),
     ("kukuri-infra-keyring", "crates/infra-keyring/src"),
     ("kukuri-infra-metrics", "crates/infra-metrics/src"),
 ];

@@ -194,6 +194,13 @@ pub const GROUPS: &[Group] = &[
         run: |run| system_tests(run, "keyring"),
     },
     Group {
+        name: "dbus",
+        about: "NetworkManager's answer on a bus of the test's own",
+        needs: &[C_COMPILER, DBUS],
+        stage: Stage::System,
+        run: |run| system_tests(run, "dbus"),
+    },
+    Group {
         name: "monitoring",
         about: "Prometheus reads real nodes, and answers each query of the dashboard",
         needs: &[C_COMPILER, PROMETHEUS],

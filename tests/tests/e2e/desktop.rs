@@ -7,6 +7,7 @@
 mod backup;
 mod devices;
 mod family;
+mod files;
 mod frame;
 mod login;
 mod names;

@@ -7,7 +7,7 @@
 //! since kukuri keeps its file then too.
 
 use std::{
-    path::{Path, PathBuf},
+    path::Path,
     time::{Duration, Instant},
 };
 
@@ -88,7 +88,7 @@ impl Place {
 
 /// In each round each side measures each figure; `writes` of single ones, `keys` for a newcomer.
 pub(crate) async fn measure(rounds: usize, writes: usize, keys: usize) -> anyhow::Result<Report> {
-    let program = build().await?;
+    let program = crate::outside::build("iroh-docs").await?;
     let mut report = Report::begin(format!(
         "entries beside iroh-docs, {rounds} rounds in turn: single writes ({writes} in a round), \
          {keys} keys to a newcomer"
@@ -126,25 +126,6 @@ pub(crate) async fn measure(rounds: usize, writes: usize, keys: usize) -> anyhow
         }
     }
     Ok(report)
-}
-
-/// Builds the other program beside this one.
-async fn build() -> anyhow::Result<PathBuf> {
-    let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("iroh-docs/Cargo.toml");
-    let own = std::env::current_exe()?;
-    let folder = own.parent().context("the program lies in a folder")?;
-    let target = folder.parent().context("the folder lies in another")?;
-    eprintln!("building {}", manifest.display());
-    let status = Command::new("cargo")
-        .args(["build", "--quiet", "--release", "--locked"])
-        .arg("--manifest-path")
-        .arg(&manifest)
-        .arg("--target-dir")
-        .arg(target)
-        .status()
-        .await?;
-    anyhow::ensure!(status.success(), "iroh-docs could not be built");
-    Ok(target.join("release/kukuri-beside-iroh-docs"))
 }
 
 async fn of_docs(

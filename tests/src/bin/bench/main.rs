@@ -11,6 +11,7 @@ mod beside_public;
 mod crowd;
 mod delivery;
 mod entries;
+mod files;
 mod flood;
 mod growth;
 mod halves;
@@ -22,6 +23,7 @@ mod known;
 mod lan;
 mod lossy;
 mod lossy_lan;
+mod outside;
 mod posts;
 mod rendezvous;
 mod store;
@@ -200,6 +202,8 @@ enum Figure {
         #[arg(long, default_value_t = 10_000)]
         keys: usize,
     },
+    /// Files beside a bare QUIC stream and iroh-blobs, which is built first
+    Files(files::FilesArgs),
     /// Five writers to the same keys, one packet of five is lost (needs root and iptables)
     Writers {
         #[arg(long, default_value_t = 10)]
@@ -279,6 +283,9 @@ enum Figure {
     /// A private DHT that says when it is ready
     #[command(hide = true)]
     Dht(lan::DhtArgs),
+    /// A peer that provides or fetches files, driven by lines of JSON
+    #[command(hide = true)]
+    FilesPeer(files::peer::PeerArgs),
     /// A stock node driven by lines of JSON
     #[command(hide = true)]
     Stock,
@@ -355,6 +362,11 @@ async fn run(figure: Figure) -> anyhow::Result<bool> {
             writes,
             keys,
         } => beside_docs::measure(rounds, writes, keys).await?,
+        Figure::Files(args) => return files::measure(&args).await,
+        Figure::FilesPeer(args) => {
+            files::peer::serve(args).await?;
+            return Ok(true);
+        }
         Figure::Writers { trials } => writers::measure(trials).await?,
         #[cfg(not(feature = "window"))]
         Figure::Window { .. } => {

@@ -1,0 +1,109 @@
+//! Pictures and files in two windows: pasted, chosen and dropped in one, shown and saved in the other.
+
+use std::path::Path;
+
+use anyhow::ensure;
+use kukuri_tests::{
+    node::eventually,
+    window::Window,
+    x11::{self, Drag},
+};
+use serde_json::json;
+
+use super::{Place, RECORD, WATCH, deadline, keep, secrets::got_none};
+
+/// Waits until this many images have loaded from addresses that begin so.
+async fn has_images(window: &Window, css: &str, start: &str, count: usize) -> anyhow::Result<()> {
+    let script = format!(
+        "return [...document.querySelectorAll('{css}')]
+            .filter((image) => image.src.startsWith('{start}') && image.naturalWidth > 0).length === {count}"
+    );
+    window.wait_for(&script).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs a screen: cargo xtask test desktop"]
+async fn desktop_pictures_are_pasted_chosen_dropped_and_shown() -> anyhow::Result<()> {
+    let repository = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let folder = tempfile::tempdir()?;
+    let [chosen, dropped, copied, saved] = ["chosen.png", "dropped.png", "notes.txt", "saved.txt"]
+        .map(|name| folder.path().join(name));
+    std::fs::copy(repository.join("docs/images/desktop-en.png"), &chosen)?;
+    std::fs::copy(repository.join("docs/images/entries-en.png"), &dropped)?;
+    std::fs::write(&copied, "at six")?;
+    let pasted = std::fs::read(repository.join("crates/app-tauri/icons/icon.png"))?;
+    let (place, aya, ren) = Place::with_two().await?;
+    let (screen, display) = (&place.screen, place.screen.display());
+    for window in [&aya, &ren] {
+        window.run(WATCH, vec![]).await?;
+        window.run(RECORD, vec![]).await?;
+    }
+
+    aya.find(".timeline textarea").await?.click().await?;
+    x11::focus(display, aya.process())?;
+    x11::copy(display, "image/png", pasted)?;
+    screen.xdotool(&["key", "ctrl+v"]).await?;
+    has_images(&aya, ".tile img", "data:", 1).await?;
+
+    let uri = format!("file://{}\r\n", copied.display());
+    x11::copy(display, "text/uri-list", uri.into_bytes())?;
+    screen.xdotool(&["key", "ctrl+v"]).await?;
+    aya.wait_for("return document.querySelectorAll('.tile').length === 2")
+        .await?;
+
+    let listen = "addEventListener('kukuri:drag-entered', () => { window.__isOver = true; })";
+    aya.run(listen, vec![]).await?;
+    let drag = Drag::start(display, aya.process(), &dropped, (600, 300))?;
+    aya.wait_for("return window.__isOver === true").await?;
+    keep(&aya, "files-dragged-en.png").await?;
+    drag.release()?;
+    has_images(&aya, ".tile img", "data:", 2).await?;
+
+    aya.find(".composer-clip").await?.click().await?;
+    let path = chosen.display().to_string();
+    screen
+        .type_into_dialog("Attach pictures or files", &path)
+        .await?;
+    has_images(&aya, ".tile img", "data:", 3).await?;
+    keep(&aya, "files-draft-en.png").await?;
+
+    aya.find(".composer-send").await?.click().await?;
+    has_images(&aya, ".picture img", "picture:", 3).await?;
+    keep(&aya, "files-posted-en.png").await?;
+
+    // Aya is a newcomer in a public topic, so Ren sees her pictures after a click.
+    ren.find(".picture").await?;
+    keep(&ren, "files-waiting-ja.png").await?;
+    eventually(deadline(), async || {
+        let show = "document.querySelector('button.picture-pill')?.click();
+            return document.querySelectorAll('.picture img').length === 3";
+        Ok((ren.run(show, vec![]).await? == true).then_some(()))
+    })
+    .await?;
+    has_images(&ren, ".picture img", "picture:", 3).await?;
+    keep(&ren, "files-shown-ja.png").await?;
+    ren.find(".picture-open").await?.click().await?;
+    ren.wait_for(
+        "return [...document.querySelectorAll('.viewer-stage img')]
+            .some((image) => image.src.includes('/2048') && image.naturalWidth > 0)",
+    )
+    .await?;
+    keep(&ren, "files-large-ja.png").await?;
+
+    let save = aya.find(".file-card [aria-label^='Save as']").await?;
+    save.click().await?;
+    let path = saved.display().to_string();
+    screen.type_into_dialog("Save as", &path).await?;
+    let copy = eventually(deadline(), async || Ok(std::fs::read(&saved).ok())).await?;
+    ensure!(copy == b"at six");
+
+    let paths = [folder.path(), &place.aya.home()].map(|path| path.display().to_string());
+    got_none(&aya, "save_file", &paths).await?;
+    for window in [aya, ren] {
+        let harm = "return window.__harm.filter((harm) => !/^load (picture|data):/.test(harm))";
+        let harm = window.run(harm, vec![]).await?;
+        ensure!(harm == json!([]), "{harm}");
+        window.quit().await?;
+    }
+    Ok(())
+}
