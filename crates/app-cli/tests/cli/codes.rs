@@ -104,7 +104,7 @@ const PROVOKED: &[Provoked] = &[
     }),
     ("corrupt", || restored(|backup| backup[200] ^= 1)),
     ("cut_short", || restored(|backup| backup.truncate(200))),
-    ("newer_schema", || restored(|backup| backup[8] = 2)),
+    ("newer_schema", || restored(|backup| backup[8] = 99)),
     ("profile_exists", || {
         let home = joined();
         let backup = home.beside("backup");
