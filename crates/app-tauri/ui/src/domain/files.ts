@@ -1,5 +1,8 @@
 // Facts about the files of posts: their sizes in words, the boxes of pictures, and what to offer. Pure.
-import type { Availability, FileView, PostView } from "../ipc/bindings";
+import type { FileProgress, FileView, PostView } from "../ipc/bindings";
+
+/** What this device has of a file. */
+export type Availability = Omit<FileProgress, "id">;
 
 /** The most files that a post may have. */
 export const POST_FILES_MAX = 10;

@@ -1,17 +1,11 @@
 // What this device has of the files on screen, and what the user does with them. A post says what was
 // so when it was read; `file.look` and `file` events say what is so now.
+import type { Availability } from "../domain/files";
 import { create } from "zustand";
 import { isolated, nameOf } from "../domain/names";
 import type { Text } from "../i18n/en";
 import * as ipc from "../ipc";
-import type {
-  AuthorView,
-  Availability,
-  FileId,
-  FileProgress,
-  FileView,
-  TopicId,
-} from "../ipc/bindings";
+import type { AuthorView, FileId, FileProgress, FileView, TopicId } from "../ipc/bindings";
 import { useToasts } from "./toasts";
 
 /** How long files that come into view are collected for one request. */

@@ -1,5 +1,6 @@
 // Gives the family pictures, files in every state, and photos.
-import type { AuthorView, Availability, FileView } from "../bindings";
+import type { Availability } from "../../domain/files";
+import type { AuthorView, FileView } from "../bindings";
 import { FAMILY, familyOf, KEN_TALK } from "./family";
 import { advance, fileOf, pictureOf, userFile, withFiles } from "./files";
 import { made } from "./posts";

@@ -1,9 +1,9 @@
 // Files in the invented world: drafts, fetching, forgetting and photos. A fetch advances only by `advance`.
+import type { Availability } from "../../domain/files";
 import { filesOf, postFilesOf } from "../../domain/files";
 import { compared } from "../../domain/post";
 import type {
   Attached,
-  Availability,
   DraftFile,
   FileChoice,
   FileProgress,
