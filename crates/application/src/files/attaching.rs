@@ -163,7 +163,7 @@ impl Library {
                 .as_deref()
                 .map_or(0, |alt| alt.trim().chars().count());
             if chars > FILE_ALT_CHARS_MAX {
-                return Err(AttachmentProblem::LongDescription {
+                return Err(AttachmentProblem::LongAltText {
                     chars,
                     limit: FILE_ALT_CHARS_MAX,
                 }

@@ -440,7 +440,7 @@ async fn no_request_of_the_window_reaches_the_topic_of_the_devices() {
                 "topic": "lobby", "key": "inbox", "text": "x", "content": "+", "name": "x", "limit": 1,
                 "is_typing": true,
                 "id": other, "up_to": other, "person": other, "ids": [], "writes": [{ "key": "inbox" }],
-                "is_typing": true,
+                "file": format!("{other}-1"), "files": [], "is_kept": true,
             });
             params[field] = json!(spelling);
             let request = serde_json::from_value(json!({ method.name: params }));

@@ -17,7 +17,7 @@ problems! {
         TooManyFiles { files: usize, limit: usize } => TooLong,
             "a post has at most {limit} files, this one has {files}",
             "1 つの投稿に添付できるファイルは {limit} 個までです（{files} 個あります）";
-        LongDescription { chars: usize, limit: usize } => TooLong,
+        LongAltText { chars: usize, limit: usize } => TooLong,
             "a description has at most {limit} characters, this one has {chars}",
             "説明は {limit} 文字までです（{chars} 文字あります）";
         LocationInFile { name: String } => Refused,
