@@ -125,6 +125,8 @@ pub struct App {
     pub dropped: Mutex<Dropped>,
     /// The files of the drafts.
     pub draft_files: DraftFiles,
+    /// The file that was chosen for a draft last. The dialog begins beside it.
+    pub last_chosen: Mutex<Option<std::path::PathBuf>>,
     at_login: AtLogin,
     flags: Vec<String>,
     log: Option<String>,
@@ -182,6 +184,7 @@ impl App {
             tray: Tray::default(),
             deletions: PendingDeletions::default(),
             dropped: Mutex::default(),
+            last_chosen: Mutex::default(),
             at_login,
             flags,
             log,

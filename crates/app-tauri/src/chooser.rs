@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use kukuri_node::Failure;
 use serde::Deserialize;
-use tauri::WebviewWindow;
-use tauri_plugin_dialog::{DialogExt as _, FilePath};
+use tauri::{WebviewWindow, Wry};
+use tauri_plugin_dialog::{DialogExt as _, FileDialogBuilder, FilePath};
 use tokio::sync::oneshot;
 
 use crate::error::AppError;
@@ -33,10 +33,7 @@ pub async fn choose(
     purpose: FilePurpose,
     suggested: PathBuf,
 ) -> Result<Option<PathBuf>, AppError> {
-    let mut dialog = window.dialog().file().set_parent(&window).set_title(title);
-    if let Some(folder) = folder_of(&suggested) {
-        dialog = dialog.set_directory(folder);
-    }
+    let mut dialog = dialog(&window, title, &suggested);
     let name = suggested.file_name().filter(|_| !suggested.is_dir());
     if let (FilePurpose::Make, Some(name)) = (purpose, name) {
         dialog = dialog.set_file_name(name.to_string_lossy());
@@ -53,15 +50,16 @@ pub async fn choose(
     Ok(path.map_err(Failure::unexpected)?)
 }
 
-/// As [`choose`], for any number of files that are read.
+/// As [`choose`], for any number of files that are read. It begins in the folder `near`, or beside that file.
 ///
 /// # Errors
 /// When the window ends meanwhile.
 pub async fn choose_several(
     window: WebviewWindow,
     title: String,
+    near: Option<PathBuf>,
 ) -> Result<Vec<PathBuf>, AppError> {
-    let dialog = window.dialog().file().set_parent(&window).set_title(title);
+    let dialog = dialog(&window, title, &near.unwrap_or_default());
     let (answer, chosen) = oneshot::channel();
     // Nobody waits any more if the window has ended.
     dialog.pick_files(move |files| drop(answer.send(files)));
@@ -69,6 +67,14 @@ pub async fn choose_several(
     let paths = chosen.into_iter().flatten().map(FilePath::into_path);
     let paths: Result<_, _> = paths.collect();
     Ok(paths.map_err(Failure::unexpected)?)
+}
+
+fn dialog(window: &WebviewWindow, title: String, near: &Path) -> FileDialogBuilder<Wry> {
+    let dialog = window.dialog().file().set_parent(window).set_title(title);
+    match folder_of(near) {
+        Some(folder) => dialog.set_directory(folder),
+        None => dialog,
+    }
 }
 
 /// The folder in which the dialog begins, if it is there.

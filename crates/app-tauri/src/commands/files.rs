@@ -28,7 +28,12 @@ pub async fn attach_chosen(
     title: String,
     room: usize,
 ) -> Answer<Attached> {
-    let paths = chooser::choose_several(window, title).await?;
+    let last = app.last_chosen.lock().await.clone();
+    let near = last.or_else(|| window.path().home_dir().ok());
+    let paths = chooser::choose_several(window, title, near).await?;
+    if let Some(first) = paths.first() {
+        *app.last_chosen.lock().await = Some(first.clone());
+    }
     let client = app.client().await?;
     Ok(app.draft_files.attach(&client, paths, room).await)
 }

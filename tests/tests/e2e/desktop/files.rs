@@ -71,9 +71,8 @@ async fn desktop_pictures_are_pasted_chosen_dropped_and_shown() -> anyhow::Resul
     has_images(&aya, ".picture img", "picture:", 3).await?;
     keep(&aya, "files-posted-en.png").await?;
 
-    // Aya is a newcomer in a public topic, so Ren sees her pictures after a click.
+    // Aya is a newcomer, so a picture needs a click unless Ren's node already keeps it for her.
     ren.find(".picture").await?;
-    keep(&ren, "files-waiting-ja.png").await?;
     eventually(deadline(), async || {
         let show = "document.querySelector('button.picture-pill')?.click();
             return document.querySelectorAll('.picture img').length === 3";
