@@ -1,6 +1,6 @@
 //! Files of posts and entries: what is fetched, from whom, who is served, and what stays.
 //!
-//! The [`Library`] is what this device has, with or without a node. [`Files`] adds the network:
+//! The `Library` is what this device has, with or without a node. `Files` adds the network:
 //!
 //! ```text
 //! wanting (policy) -> queue -> fetching (download) -> links ~~> serving -> library
