@@ -1,4 +1,5 @@
 // "edited", the time of a post, and the mark of who has it.
+import { deliveryOf } from "../../domain/delivery";
 import { writtenAt } from "../../domain/post";
 import { clock, fullTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -22,7 +23,7 @@ export function Stamp(props: StampProps) {
   const language = useLanguage();
   const at = writtenAt(post);
   const isDeleted = post.deleted_at !== null;
-  const { delivery } = post;
+  const delivery = deliveryOf(post);
   const time = (
     <time
       dateTime={new Date(at).toISOString()}
