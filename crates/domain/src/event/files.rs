@@ -120,8 +120,10 @@ pub fn without_urls<'a, 'b>(
 mod tests {
     use super::*;
     use crate::{
-        AuthorId, EntryKey, EntryValue, Hlc, SignedEvent, TopicKeys,
-        file::{Digest, MediaType},
+        entry::{EntryKey, EntryValue, Hlc},
+        event::{AuthorId, SignedEvent},
+        file::{Digest, FileId, MediaType},
+        topic::TopicKeys,
     };
 
     fn file(n: u8) -> Attachment {
@@ -187,7 +189,7 @@ mod tests {
             (photo(None).photo_of(), photo(None).files()),
             (Some(PhotoOf::Topic), Vec::new())
         );
-        let id = crate::FileId::new(file(1).id.hash(), PHOTO_BYTES_MAX + 1).expect("a size");
+        let id = FileId::new(file(1).id.hash(), PHOTO_BYTES_MAX + 1).expect("a size");
         assert_eq!(photo(Some(&Attachment { id, ..file(1) })).files(), []);
     }
 }
