@@ -1,21 +1,9 @@
 // Which of the user's posts carry a mark or words about who has them. Pure. The node decides who has a post.
-import type { DeliveryView, PostView, Reach } from "../ipc/bindings";
-import { filesOf } from "./files";
+import type { PostView, Reach } from "../ipc/bindings";
 import { writtenAt } from "./post";
 
-/** How far an own post has come with its files: no more people count than devices have each file. */
-export function deliveryOf(post: PostView): DeliveryView | undefined {
-  const { delivery } = post;
-  // This device learns who has a file only while it has it too.
-  const files = filesOf(post).filter(({ state }) => state === "here");
-  const holders = Math.min(...files.map((file) => file.held_by));
-  if (delivery === undefined || holders >= (delivery.confirmed ?? 1)) return delivery;
-  const confirmed = delivery.confirmed === null ? null : holders;
-  return { ...delivery, confirmed, reach: holders === 0 ? "waiting" : "somebody" };
-}
-
 const reachOf = (post: PostView | undefined): Reach | undefined =>
-  post?.deleted_at === null ? deliveryOf(post)?.reach : undefined;
+  post?.deleted_at === null ? post.delivery?.reach : undefined;
 
 /**
  * Whether a post shows its mark. `neighbour` is the next post of its group towards the one that has

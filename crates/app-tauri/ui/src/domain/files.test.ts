@@ -3,7 +3,6 @@ import { fileOf, pictureOf, withFiles } from "../ipc/mock/files";
 import { AYA } from "../ipc/mock/people";
 import { made } from "../ipc/mock/posts";
 import { pixelsOf, placeholderOf, SIDE } from "./blurhash";
-import { deliveryOf } from "./delivery";
 import { boxOf, nameParts, rowsOf, sizeOf, sizesOf } from "./files";
 import { firstTextOf, oneLineOf, textOf } from "./post";
 
@@ -55,17 +54,6 @@ it("sizes are decimal, and a part has the unit of its whole", () => {
 it("a name keeps both of two endings in sight", () => {
   expect(nameParts("my photo.jpg.exe")).toEqual(["my photo", ".jpg.exe"]);
   expect(nameParts("README")).toEqual(["README", ""]);
-});
-
-it.each([
-  [0, "waiting", 0],
-  [2, "somebody", 2],
-  [5, "everybody", 4],
-])("with a file on %s devices the mark says %s", (held_by, reach, confirmed) => {
-  const files = [9, held_by].map((n) => fileOf("a.zip", { state: "here", held_by: n }));
-  const delivery = { reach: "everybody", confirmed: 4, people: 4 } as const;
-  const post = { ...withFiles(made(AYA, 1, ""), files), delivery };
-  expect(deliveryOf(post)).toEqual({ reach, confirmed, people: 4 });
 });
 
 describe("a BlurHash", () => {

@@ -64,8 +64,6 @@ export const filesEn = {
   },
   heldBy: (n: number) =>
     n === 0 ? "only here" : `on ${grouped(n)} other ${n === 1 ? "device" : "devices"}`,
-  textOnly: "text only",
-  lacksFiles: "The files have not reached everybody who has the text. Keep kukuri running.",
   fetch: "Fetch",
   stop: "Stop",
   open: "Open",

@@ -58,8 +58,6 @@ export const filesJa: typeof filesEn = {
     other: "ファイル",
   },
   heldBy: (n) => (n === 0 ? "この端末のみ" : `ほか ${g(n)} 台にあります`),
-  textOnly: "本文のみ",
-  lacksFiles: "ファイルがまだ届いていない人がいます。kukuri は起動したままにしてください。",
   fetch: "受け取る",
   stop: "中止",
   open: "開く",

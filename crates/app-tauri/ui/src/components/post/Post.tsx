@@ -9,7 +9,6 @@ import {
   type MouseEvent,
 } from "react";
 import { Bookmark, MessagesSquare } from "lucide-react";
-import { deliveryOf } from "../../domain/delivery";
 import { boxOf, filesOf, isPicture } from "../../domain/files";
 import { isolated, nameOf } from "../../domain/names";
 import { parentFrom, textOf, writtenAt } from "../../domain/post";
@@ -108,7 +107,7 @@ export const Post = memo(function Post(props: PostProps) {
   const isOwn = pubkey === own.pubkey;
   const isDeleted = post.deleted_at !== null;
   const isBubble = look !== "row";
-  const delivery = isDeleted ? undefined : deliveryOf(post);
+  const delivery = isDeleted ? undefined : post.delivery;
   const hasReplies = post.replies.count > 0 && look !== "talk";
   const classes = {
     post: true,

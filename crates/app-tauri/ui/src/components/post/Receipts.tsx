@@ -1,6 +1,5 @@
 // Lists who has an own post and its files, and since when.
 import { useEffect, useState } from "react";
-import { filesOf } from "../../domain/files";
 import { isolated, nameOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -25,36 +24,17 @@ type ReceiptsProps = {
   onClose: () => void;
 };
 
-/** A recipient has it with all its files. */
-type Holder = RecipientView & { hasTextOnly: boolean };
-
-async function holdersOf(topic: string, id: string, files: string[]): Promise<Holder[]> {
-  const [{ recipients }, ...details] = await Promise.all([
-    ipc.receipts(topic, id),
-    ...files.map((file) => ipc.fileDetails(topic, file)),
-  ]);
-  return recipients.map((one) => {
-    const hasFiles = details.every(({ holders }) =>
-      holders.some(({ pubkey }) => pubkey === one.author.pubkey),
-    );
-    return { ...one, has_it: one.has_it && hasFiles, hasTextOnly: one.has_it && !hasFiles };
-  });
-}
-
 export function Receipts({ topic, post, delivery, anchor, align, onClose }: ReceiptsProps) {
   const t = useText();
   const c = t.conversation;
   const { reach, confirmed, people } = delivery;
   const { id } = post.event;
-  const haveText = post.delivery?.confirmed;
-  // A string, because each read of the post makes a new array.
-  const files = filesOf(post)
-    .flatMap((file) => (file.state === "here" ? file.id : []))
-    .join(" ");
-  const [recipients, setRecipients] = useState<readonly Holder[] | "failed">([]);
+  const [recipients, setRecipients] = useState<readonly RecipientView[] | "failed">([]);
   useEffect(() => {
     let isCurrent = true;
-    void holdersOf(topic, id, files === "" ? [] : files.split(" "))
+    void ipc
+      .receipts(topic, id)
+      .then((read) => read.recipients)
       .catch(() => "failed" as const)
       .then((read) => {
         if (isCurrent) setRecipients(read);
@@ -62,13 +42,11 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
     return () => {
       isCurrent = false;
     };
-  }, [topic, id, files, haveText, confirmed, people]);
+  }, [topic, id, confirmed, people]);
 
   const listed = recipients === "failed" ? [] : recipients;
   const note = (): string | null => {
     if (recipients === "failed") return c.holdersUnknown;
-    if (reach !== post.delivery?.reach || listed.some((one) => one.hasTextOnly))
-      return t.files.lacksFiles;
     if (people === null) return reach === "waiting" ? c.whyWaiting.public : c.passedOn;
     if (people === 0) return c.nobodyElse;
     if (reach === "waiting") return c.whyWaiting[people === 1 ? "talk" : "private"];
@@ -97,8 +75,8 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
   );
 }
 
-function Recipient({ recipient: { author, has_it, hasTextOnly, at } }: { recipient: Holder }) {
-  const { conversation: c, files } = useText();
+function Recipient({ recipient: { author, has_it, at } }: { recipient: RecipientView }) {
+  const c = useText().conversation;
   const language = useLanguage();
   const isOnline = useIsOnline(author.pubkey);
   const hasNamesake = useHasNamesake(author.pubkey);
@@ -109,9 +87,7 @@ function Recipient({ recipient: { author, has_it, hasTextOnly, at } }: { recipie
       <Avatar pubkey={author.pubkey} size={20} />
       <Name author={author} />
       {hasNamesake ? <NameKey author={author} /> : null}
-      <span className="receipts-when">
-        {has_it ? time : hasTextOnly ? files.textOnly : isOnline ? c.online : c.away}
-      </span>
+      <span className="receipts-when">{has_it ? time : isOnline ? c.online : c.away}</span>
       <ReachSign reach={has_it ? "everybody" : "waiting"} label={has_it ? c.hasIt : c.waiting} />
     </li>
   );

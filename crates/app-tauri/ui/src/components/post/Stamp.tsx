@@ -1,5 +1,4 @@
 // "edited", the time of a post, and the mark of who has it.
-import { deliveryOf } from "../../domain/delivery";
 import { writtenAt } from "../../domain/post";
 import { clock, fullTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -23,7 +22,7 @@ export function Stamp(props: StampProps) {
   const language = useLanguage();
   const at = writtenAt(post);
   const isDeleted = post.deleted_at !== null;
-  const delivery = deliveryOf(post);
+  const { delivery } = post;
   const time = (
     <time
       dateTime={new Date(at).toISOString()}

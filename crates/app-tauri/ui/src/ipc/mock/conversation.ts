@@ -33,15 +33,22 @@ function othersIn(world: World, key: string): AuthorView[] | null {
   return members.map(({ author }) => author).filter((one) => one.pubkey !== world.own.pubkey);
 }
 
-/** Each invented person has one device, so the first `held_by` of the others have an own post. */
+/** The devices that have a post. One with files counts only where all of those are. */
+function holdersOf(world: World, post: PostView): number {
+  // A device learns who has a file only while it has it too.
+  const here = (currentFiles(world, post).files ?? []).filter(({ state }) => state === "here");
+  return here.length === 0 ? post.state.held_by : Math.min(...here.map((file) => file.held_by));
+}
+
+/** Each invented person has one device, so the first `holdersOf` of the others have an own post. */
 function receiptsOf(world: World, key: string, post: PostView): ReceiptsView {
   if (post.event.pubkey !== world.own.pubkey) return { delivery: null, recipients: [] };
   const others = othersIn(world, key);
   if (others === null) {
-    const reach = post.state.held_by > 0 ? "somebody" : "waiting";
+    const reach = holdersOf(world, post) > 0 ? "somebody" : "waiting";
     return { delivery: { reach, confirmed: null, people: null }, recipients: [] };
   }
-  const confirmed = Math.min(post.state.held_by, others.length);
+  const confirmed = Math.min(holdersOf(world, post), others.length);
   const reach = confirmed === 0 ? "waiting" : confirmed < others.length ? "somebody" : "everybody";
   return {
     delivery: { reach, confirmed, people: others.length },

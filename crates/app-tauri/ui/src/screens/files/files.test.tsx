@@ -225,7 +225,8 @@ describe("a post", () => {
   it("of the user has arrived only with its files", async () => {
     const { user, mock } = await openAlbum();
     await user.click(button(/2 of 4 have it/, postWith("For Sunday")));
-    expect(await screen.findAllByText("text only")).toHaveLength(2);
+    const list = await within(screen.getByRole("dialog")).findByRole("list");
+    expect(within(list).getAllByRole("img", { name: "Waiting" })).toHaveLength(2);
     await user.keyboard("{Escape}");
     advance(mock.world, lastFiles(mock, FAMILY)[0]?.id ?? "", { held_by: 4 });
     await within(postWith("For Sunday")).findByRole("button", { name: /Everybody has it/ });

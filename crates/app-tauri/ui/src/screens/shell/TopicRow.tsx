@@ -9,7 +9,6 @@ import { TopicPicture } from "../../components/TopicPicture";
 import { groupOf, isConversation } from "../../domain/groups";
 import { langOf } from "../../domain/language";
 import { isolated, nameOf, titleOf } from "../../domain/names";
-import { deliveryOf } from "../../domain/delivery";
 import { oneLineOf } from "../../domain/post";
 import { grouped, listTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -134,7 +133,7 @@ function Conversation({ topic, signs, count }: BodyProps) {
         </span>
         <span className="row-line">
           <LastLine topic={topic} isOwn={isOwnLast} />
-          {count ?? (isOwnLast ? <DeliveryMark delivery={deliveryOf(last)} /> : null)}
+          {count ?? (isOwnLast ? <DeliveryMark delivery={last.delivery} /> : null)}
         </span>
       </span>
     </>
