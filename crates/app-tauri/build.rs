@@ -42,6 +42,7 @@ const COMMANDS: &[&str] = &[
     "rotate_topic_secret",
     "save_file",
     "save_invite",
+    "set_photo",
     "settings",
     "setup_progress",
     "start_over",

@@ -18,6 +18,7 @@ use std::{
 
 use kukuri_application::{
     causes::Conclusion,
+    ports::Crop,
     views::{
         AuthorView, BackupLacks, BookmarkView, ChecksView, ContactView, DeviceRemovedView,
         DiscoveryView, EntryView, ExplainView, FileDetails, FileProgress, FileUsage, ForgottenView,
@@ -40,7 +41,7 @@ use crate::{
     app::{AppState, CloseChoice, OwnerAct, OwnerKeyView},
     chooser::FilePurpose,
     commands::devices::BackupsView,
-    draft_files::{Attached, FileChoice},
+    draft_files::{Attached, ChosenPhoto, FileChoice},
     error::AppError,
     news::NewsBatch,
     secret::DroppedFile,
@@ -87,9 +88,11 @@ impl Types {
         types.visit::<BookmarkQuery>();
         types.visit::<BookmarkView>();
         types.visit::<ChecksView>();
+        types.visit::<ChosenPhoto>();
         types.visit::<CloseChoice>();
         types.visit::<Conclusion>();
         types.visit::<ContactView>();
+        types.visit::<Crop>();
         types.visit::<DeviceRemovedView>();
         types.visit::<DiscoveryView>();
         types.visit::<DroppedFile>();

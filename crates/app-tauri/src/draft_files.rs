@@ -1,4 +1,4 @@
-//! The files of the drafts. The page knows each by a number.
+//! The files of the drafts, and pictures that are to become photos. The page knows each by a number.
 //!
 //! Must never give the page a path or take one from it: a page that was taken over then reaches only the
 //! files that the user dropped, pasted or chose.
@@ -17,6 +17,7 @@ use kukuri_application::{
         problems::{FrontEndProblem, UserFileProblem},
     },
     client::FileForm,
+    ports::{Crop, NoPicture},
     views::{InspectedFile, PostView},
 };
 use kukuri_domain::{
@@ -81,6 +82,16 @@ pub struct FileChoice {
     pub original: bool,
     /// Whether unchanged bytes may say where they were taken.
     pub with_location: bool,
+}
+
+/// A picture from which the user crops a photo.
+#[derive(Debug, Clone, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ChosenPhoto {
+    /// Its number, which no other file gets.
+    pub n: u64,
+    /// All of it, upright and encoded anew, as a `data:` URL.
+    pub preview: String,
 }
 
 /// The files of all drafts of the window.
@@ -174,8 +185,7 @@ impl DraftFiles {
     ) -> Result<PostView, AppError> {
         let (mut sources, mut forms) = (BTreeMap::new(), Vec::new());
         for choice in choices {
-            let source = self.list().files.get(&choice.n).cloned();
-            let source = source.ok_or_else(|| AppError::of(FrontEndProblem::DraftFileGone))?;
+            let source = self.source(choice.n)?;
             forms.push(FileForm {
                 path: path_text(&source.path)?.to_owned(),
                 alt: choice.alt,
@@ -191,6 +201,47 @@ impl DraftFiles {
         })?;
         sources.keys().for_each(|n| self.detach(*n));
         Ok(post)
+    }
+
+    /// Adds a picture for a photo.
+    ///
+    /// # Errors
+    /// `no_picture`; those of [`Client::inspect_file`].
+    pub async fn add_photo(&self, client: &Client, path: PathBuf) -> Result<ChosenPhoto, AppError> {
+        let source = Source {
+            path: path.clone(),
+            _folder: None,
+        };
+        let added = self.add(client, source).await;
+        let DraftFile { n, file, .. } = added.map_err(|error| error.without_path(&path))?;
+        let Some(preview) = file.preview else {
+            self.detach(n);
+            return Err(Failure::from(file.no_picture.unwrap_or(NoPicture::Format)).into());
+        };
+        Ok(ChosenPhoto { n, preview })
+    }
+
+    /// Sets a photo to a square of a picture of the list, and then removes that from it.
+    ///
+    /// # Errors
+    /// `not_found` for an unknown number; those of [`Client::set_photo`]. The picture then stays in the list.
+    pub async fn set_photo(
+        &self,
+        client: &Client,
+        topic: Option<TopicRef>,
+        n: u64,
+        crop: Crop,
+    ) -> Result<(), AppError> {
+        let path = &self.source(n)?.path;
+        let set = client.set_photo(topic, path_text(path)?, Some(crop)).await;
+        set.map_err(|failure| AppError::from(failure).without_path(path))?;
+        self.detach(n);
+        Ok(())
+    }
+
+    fn source(&self, n: u64) -> Result<Arc<Source>, AppError> {
+        let source = self.list().files.get(&n).cloned();
+        source.ok_or_else(|| AppError::of(FrontEndProblem::DraftFileGone))
     }
 
     async fn add_all(&self, client: &Client, mut sources: Vec<Source>, room: usize) -> Attached {
@@ -239,7 +290,7 @@ impl DraftFiles {
 ///
 /// # Errors
 /// When it is not Unicode. The error names only the file.
-pub fn path_text(path: &Path) -> Result<&str, AppError> {
+fn path_text(path: &Path) -> Result<&str, AppError> {
     path.to_str().ok_or_else(|| {
         let file = safe_name(&path.to_string_lossy());
         AppError::of(UserFileProblem::FileNameNotText { file })

@@ -232,6 +232,7 @@ fn run(app: App, launch: &Launch) -> ExitCode {
             commands::check_device,
             commands::devices::choose_file,
             commands::files::choose_photo,
+            commands::files::set_photo,
             commands::close_window,
             commands::delete_at_close,
             commands::files::detach,

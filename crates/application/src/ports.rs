@@ -40,7 +40,7 @@ pub use network::{
     SyncAnswer, SyncCall, SyncRequest, TopicLink, TopicNetwork,
 };
 pub use pairing::{PairingGuest, PairingHost, PairingLink, PairingListener};
-pub use pictures::{NoPicture, Picture, Pictures, PreviewSize, Treatment};
+pub use pictures::{Crop, NoPicture, Picture, Pictures, PreviewSize, Treatment};
 pub use probe::{
     DatabaseFile, FileRoom, NodeState, Probe, RelayError, RelayKind, TopicUsage, UdpTarget,
     VaultState,

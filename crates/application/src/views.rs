@@ -346,6 +346,10 @@ pub struct PostView {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FileView>>", optional))]
     pub files: Vec<FileView>,
+    /// The URLs of its files on other servers, to be shown as text and never loaded; none if it was deleted.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<String>>", optional))]
+    pub external_files: Vec<String>,
     /// The post that it replies to. A `post` event does not have it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
@@ -442,6 +446,7 @@ impl PostView {
         Self {
             author: event.author().into(),
             files: FileView::all_of(&event),
+            external_files: Vec::from_iter(event.external_files().into_iter().map(str::to_owned)),
             event,
             received_at,
             state,
@@ -465,7 +470,13 @@ impl PostView {
             (None, Some(quote)) => &quote.words,
             (None, None) => self.event.content(),
         };
-        without_urls(text, self.files.iter().map(|file| file.url.as_str()))
+        without_urls(text, self.file_urls())
+    }
+
+    /// The URLs of all its files, also of those on other servers.
+    pub fn file_urls(&self) -> impl Iterator<Item = &str> + Clone {
+        let urls = self.files.iter().map(|file| &file.url);
+        urls.chain(&self.external_files).map(String::as_str)
     }
 
     /// The start of its text on one line; for a repost, that of the quoted post.
@@ -477,10 +488,12 @@ impl PostView {
         }
     }
 
-    /// Its text; without one, the description or the name of its first file.
+    /// Its text; without one, the description or the name of its first file, or else the URL of one on another
+    /// server.
     pub fn words(&self) -> &str {
         match (self.text(), self.files.first()) {
             ("", Some(file)) => file.alt.as_deref().unwrap_or(&file.name),
+            ("", None) => self.external_files.first().map_or("", String::as_str),
             (text, _) => text,
         }
     }
@@ -534,6 +547,11 @@ impl From<StoredPost> for PostView {
                 Vec::new()
             } else {
                 bare.files
+            },
+            external_files: if post.deleted_at.is_some() {
+                Vec::new()
+            } else {
+                bare.external_files
             },
             bookmarked_at: post.bookmarked_at,
             quote,

@@ -250,6 +250,11 @@ macro_rules! event_fields {
                 files::of(&self.0)
             }
 
+            /// The URLs of a post's files on other servers, from which nothing is ever loaded.
+            pub fn external_files(&self) -> Vec<&str> {
+                files::external(&self.0)
+            }
+
             /// Whose photo it sets or removes.
             pub fn photo_of(&self) -> Option<PhotoOf> {
                 PhotoOf::of(&self.0)

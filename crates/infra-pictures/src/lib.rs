@@ -104,7 +104,7 @@ fn prepare(bytes: Bytes, format: ImageFormat, treatment: Treatment) -> Result<Pi
     let parts = Parts::read(&bytes, format)?;
     match treatment {
         Treatment::Original => describe(bytes, parts),
-        Treatment::Photo => encode::photo(&decode(parts)?.square(PHOTO_SIDE)),
+        Treatment::Photo(crop) => encode::photo(&decode(parts)?.square(crop, PHOTO_SIDE)),
         Treatment::Encode if parts.is_animated && parts.stripped.len() <= ANIMATION_BYTES_MAX => {
             describe(
                 Bytes::copy_from_slice(&parts.stripped),

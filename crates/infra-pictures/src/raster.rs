@@ -1,6 +1,7 @@
 //! Scales, turns and converts decoded pixels. Scaling comes first, so that the rest has few pixels to visit.
 
 use image::{ColorType, DynamicImage, imageops::FilterType, metadata::Orientation};
+use kukuri_application::ports::Crop;
 
 use crate::colour::Conversion;
 
@@ -60,17 +61,32 @@ impl Raster {
         self.shrink(width.max(height), side).finish()
     }
 
-    /// The middle of the finished picture, as a square with this side.
-    pub fn square(self, side: u32) -> DynamicImage {
-        let (width, height) = self.size();
-        let mut raster = self.shrink(width.min(height), side);
+    /// A square of the finished picture, scaled to this side.
+    pub fn square(self, crop: Crop, side: u32) -> DynamicImage {
+        let part = |share: f64, of: u32| (share.clamp(0.0, 1.0) * f64::from(of)).round() as u32;
+        let cropped = |(width, height): (u32, u32)| part(crop.side, width.min(height)).max(1);
+        let (x, y) = self.before_turning(crop.x, crop.y);
+        let from = cropped(self.size());
+        let mut raster = self.shrink(from, side);
         let (width, height) = raster.size();
-        let short = width.min(height);
-        raster.image =
-            raster
-                .image
-                .crop_imm((width - short) / 2, (height - short) / 2, short, short);
+        let length = cropped((width, height));
+        let (left, top) = (part(x, width - length), part(y, height - length));
+        raster.image = raster.image.crop_imm(left, top, length, length);
         raster.scale(side, side).finish()
+    }
+
+    /// Where a place of the upright picture lies in the stored one, both from 0 to 1.
+    fn before_turning(&self, x: f64, y: f64) -> (f64, f64) {
+        match self.orientation {
+            Orientation::NoTransforms => (x, y),
+            Orientation::FlipHorizontal => (1.0 - x, y),
+            Orientation::FlipVertical => (x, 1.0 - y),
+            Orientation::Rotate180 => (1.0 - x, 1.0 - y),
+            Orientation::Rotate90 => (y, 1.0 - x),
+            Orientation::Rotate270 => (1.0 - y, x),
+            Orientation::Rotate90FlipH => (y, x),
+            Orientation::Rotate270FlipH => (1.0 - y, 1.0 - x),
+        }
     }
 
     fn size(&self) -> (u32, u32) {

@@ -120,7 +120,7 @@ impl<Tz: TimeZone> Render<Tz> {
         let attached = say!("attached:");
         let content = match post.deleted_at {
             Some(_) => &deleted,
-            None if !post.files.is_empty() && post.text().is_empty() => &attached,
+            None if post.file_urls().next().is_some() && post.text().is_empty() => &attached,
             None if post.quote.is_some() && post.text().is_empty() => &reposted,
             None => post.text(),
         };
@@ -226,8 +226,8 @@ impl<Tz: TimeZone> Render<Tz> {
                 .layout
                 .rest_of(&self.seen.id_of(post.event.id()), left_out));
         }
-        for file in &post.files {
-            add(file_line(file));
+        for line in files::file_lines(post) {
+            add(line);
         }
         if self.seen.removals.is_late(post) {
             add(say!("arrived after the removal"));
@@ -356,7 +356,7 @@ impl<Tz: TimeZone> Render<Tz> {
 fn gist(post: &PostView) -> &str {
     match post.files.first() {
         Some(file) if post.text().is_empty() => &file.name,
-        _ => post.text(),
+        _ => post.words(),
     }
 }
 

@@ -533,6 +533,7 @@ fn full_post() -> PostView {
         }),
         delivery: Some(DeliveryView::public(true)),
         files: vec![files::picture()],
+        external_files: vec!["a url".to_owned()],
         ..bare_post()
     }
 }

@@ -4,7 +4,7 @@
 
 use std::path::{Path, PathBuf};
 
-use kukuri_application::{catalogue::problems::FrontEndProblem, views::PostView};
+use kukuri_application::{catalogue::problems::FrontEndProblem, ports::Crop, views::PostView};
 use kukuri_domain::{EventId, FileId, TopicRef};
 use kukuri_node::Client;
 use kukuri_wiring::user_file;
@@ -16,7 +16,7 @@ use crate::{
     app::App,
     chooser::{self, FilePurpose},
     clipboard,
-    draft_files::{Attached, FileChoice, path_text},
+    draft_files::{Attached, ChosenPhoto, FileChoice},
     error::AppError,
 };
 
@@ -133,27 +133,37 @@ async fn save(client: &Client, topic: TopicRef, file: FileId, path: PathBuf) -> 
         .map_err(|error| AppError::from(user_file::not_written(&path, &error)).without_path(&path))
 }
 
-/// Sets the photo of a private topic, or the user's own, to a picture that the user chooses in the system's
-/// dialog. Returns false if they close it.
+/// Lets the user choose a picture in the system's dialog, for `set_photo` or else `detach`. Returns null if
+/// they close it.
 #[tauri::command]
 pub async fn choose_photo(
     app: State<'_, App>,
     window: WebviewWindow,
-    topic: Option<TopicRef>,
     title: String,
-) -> Answer<bool> {
+) -> Answer<Option<ChosenPhoto>> {
+    let client = app.client().await?;
+    // Without a folder for pictures the dialog chooses where it begins.
+    let folder = window.path().picture_dir().unwrap_or_default();
+    let Some(path) = chooser::choose(window, title, FilePurpose::Read, folder).await? else {
+        return Ok(None);
+    };
+    app.draft_files.add_photo(&client, path).await.map(Some)
+}
+
+/// Sets the photo of a private topic, or the user's own, to a square of a chosen picture. Success frees its
+/// number, and a failure keeps it.
+#[tauri::command]
+pub async fn set_photo(
+    app: State<'_, App>,
+    topic: Option<TopicRef>,
+    n: u64,
+    crop: Crop,
+) -> Answer<()> {
     let client = match &topic {
         Some(topic) => app.client_for(topic).await?,
         None => app.client().await?,
     };
-    // Without a folder for pictures the dialog chooses where it begins.
-    let folder = window.path().picture_dir().unwrap_or_default();
-    let Some(path) = chooser::choose(window, title, FilePurpose::Read, folder).await? else {
-        return Ok(false);
-    };
-    let set = client.set_photo(topic, path_text(&path)?).await;
-    set.map_err(|failure| AppError::from(failure).without_path(&path))?;
-    Ok(true)
+    app.draft_files.set_photo(&client, topic, n, crop).await
 }
 
 #[cfg(test)]

@@ -127,3 +127,37 @@ async fn the_list_is_bounded() {
     assert_eq!(attach(1).await.added[0].n, FILES_MAX as u64 + 1);
     app.close().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_photo_is_cropped_by_number_and_the_page_sees_no_path() {
+    let folder = tempfile::tempdir().expect("a temporary folder");
+    let (app, client) = in_lobby(&folder).await;
+    let files = &app.draft_files;
+    let [me, notes, missing] =
+        ["me.png", "notes.txt", "missing"].map(|name| folder.path().join(name));
+    fs::write(&me, PICTURE).expect("written");
+    fs::write(&notes, "at six").expect("written");
+    for path in [notes, missing] {
+        let error = files.add_photo(&client, path).await;
+        assert_no_path(error.expect_err("no picture"), &folder);
+    }
+    assert!(files.list().files.is_empty());
+
+    let mut photos = Vec::new();
+    for side in [1.0, 0.5] {
+        let chosen = files.add_photo(&client, me.clone()).await.expect("added");
+        assert!(chosen.preview.starts_with("data:image/"));
+        assert_no_path(&chosen, &folder);
+        let crop = Crop {
+            side,
+            ..Crop::MIDDLE
+        };
+        let set = |topic| files.set_photo(&client, topic, chosen.n, crop);
+        set(Some(lobby())).await.expect_err("a public topic");
+        set(None).await.expect("set");
+        set(None).await.expect_err("its number is free");
+        photos.push(client.photos().await.expect("listed").people[0].photo.file);
+    }
+    assert_ne!(photos[0], photos[1]);
+    app.close().await;
+}

@@ -327,6 +327,18 @@ const largeView = async (page: Page) => {
   await page.locator(".viewer-stage [data-state=loaded]").waitFor();
   await page.mouse.move(640, 10);
 };
+const cropping = async (page: Page) => {
+  await page.keyboard.press("Control+,");
+  await page.locator(".setting .photo-buttons button").last().click();
+  await page.locator(".setting .photo-buttons button:only-child").click();
+  await page.locator(".crop-stage img[style*='width: 133']").waitFor();
+  await page.locator(".crop-zoom input").fill("2");
+  await page.locator(".crop-stage").hover();
+  await page.mouse.down();
+  await page.locator(".crop-stage").hover({ position: { x: 60, y: 200 } });
+  await page.mouse.up();
+  await page.mouse.move(640, 10);
+};
 const onTheWay = async (page: Page) => {
   await page.locator(".picture-progress").waitFor();
 };
@@ -399,6 +411,7 @@ const PICTURES: readonly Picture[] = [
     query: "family&album",
     steps: inOrder(album, chooseTopic("Film Photography"), attached),
   },
+  { name: "photo-light", query: "family&album", size: NARROW, steps: inOrder(album, cropping) },
   { name: "large-view", query: "family&album", size: NARROW, steps: inOrder(album, largeView) },
   {
     name: "settings-files-light-ja",

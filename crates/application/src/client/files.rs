@@ -18,7 +18,7 @@ use crate::{
     catalogue::problems::{AttachmentProblem, UserFileProblem},
     files::{Files, Library},
     members,
-    ports::{FileChange, FileKey, FileUse, FileUseQuery, PreviewSize},
+    ports::{Crop, FileChange, FileKey, FileUse, FileUseQuery, PreviewSize},
     views::{
         Availability, EntryView, FileDetails, FileProgress, FileUsage, FileView, ForgottenView,
         InspectedFile, PhotosView, PostView, TopicEvent,
@@ -313,6 +313,10 @@ impl Local {
         size: PreviewSize,
     ) -> Result<String, Failure> {
         let key = FileKey { topic, file };
+        let records = self.stored().store.file_records(vec![key]).await?;
+        if records.iter().any(|record| record.is_hidden) {
+            return Err(AttachmentProblem::PictureHidden.into());
+        }
         self.path(
             key,
             Box::pin(self.stored().library()?.preview(key, size)).await,
@@ -387,12 +391,12 @@ impl Running {
     pub(super) async fn set_photo(
         &self,
         topic: Option<&TopicRef>,
-        path: Option<&str>,
+        picture: Option<(&str, Crop)>,
     ) -> Result<(), Failure> {
         let Some(topic) = topic else {
             // A node that has just started may not have come to all topics.
             self.engine.all_topics().await;
-            return Box::pin(self.files()?.set_own_photo(path)).await;
+            return Box::pin(self.files()?.set_own_photo(picture)).await;
         };
         let topic = self.handle(topic).await?;
         if topic.group().is_none() {
@@ -401,7 +405,7 @@ impl Running {
         if self.view(&topic).await?.talk.is_some() {
             return Err(AttachmentProblem::PhotoOfTalk.into());
         }
-        Box::pin(self.files()?.set_topic_photo(&topic, path)).await
+        Box::pin(self.files()?.set_topic_photo(&topic, picture)).await
     }
 }
 

@@ -26,7 +26,7 @@ use crate::{
     causes::{Cause, Conclusion},
     engine::Condition,
     membership::Command,
-    ports::PreviewSize,
+    ports::{Crop, PreviewSize},
     views::{
         AuthorView, BackupLacks, BackupView, BookmarkView, ChecksView, ContactView, DeviceKind,
         DeviceRemovedView, EntryView, ExplainView, FileDetails, FileProgress, FileUsage,
@@ -672,7 +672,7 @@ requests! {
     pub fn look_at_files = local.look_at_files(&topic, files);
 
     /// Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a
-    /// restart, until the file is here or `file.stop` is called.
+    /// restart, until the file is here or `file.stop` is called. A hidden file is hidden no longer.
     ///
     /// # Errors
     /// [`Code::Refused`] if it was forgotten; [`Code::NotFound`], [`Code::NotJoined`], [`Code::NoNode`].
@@ -741,7 +741,7 @@ requests! {
     /// The path of a JPEG or PNG that the node has made of a picture that is here for this topic.
     ///
     /// # Errors
-    /// [`Code::NoPicture`], [`Code::FileNotHere`], [`Code::DiskFull`].
+    /// [`Code::Refused`] if it is hidden; [`Code::NoPicture`], [`Code::FileNotHere`], [`Code::DiskFull`].
     "file.preview" [] FilePreview { topic_id: TopicId, file: FileId, size: PreviewSize } -> String,
     pub fn preview = local.preview(topic_id, file, size);
 
@@ -760,13 +760,18 @@ requests! {
     "photo.list" [Window] PhotoList -> PhotosView,
     pub fn photos = local.node()?.photos();
 
-    /// Sets the photo of a private topic, or without a topic the user's own. `path` is absolute.
+    /// Sets the photo of a private topic, or without a topic the user's own. `path` is absolute. Without a
+    /// `crop`, the photo is the middle of the picture.
     ///
     /// # Errors
     /// [`Code::NoPicture`]; [`Code::Refused`] for who is no admin, and for a talk; [`Code::NotPrivate`],
     /// [`Code::NotFound`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
-    "photo.set" [] PhotoSet { #[serde(default)] topic: Option<TopicRef>, path: String } -> (),
-    pub fn set_photo = local.node()?.set_photo(topic.as_ref(), Some(&path));
+    "photo.set" [] PhotoSet {
+        #[serde(default)] topic: Option<TopicRef>,
+        path: String,
+        #[serde(default)] crop: Option<Crop>,
+    } -> (),
+    pub fn set_photo = local.node()?.set_photo(topic.as_ref(), Some((&path, crop.unwrap_or(Crop::MIDDLE))));
 
     /// Removes the photo of a private topic, or without a topic the user's own.
     ///

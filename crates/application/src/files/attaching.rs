@@ -18,7 +18,7 @@ use super::{Files, Library, room::Pin};
 use crate::{
     Failure,
     catalogue::problems::{AttachmentProblem, UserFileProblem},
-    ports::{FileError, FileKey, FileSource, NoPicture, Picture, PreviewSize, Treatment},
+    ports::{Crop, FileError, FileKey, FileSource, NoPicture, Picture, PreviewSize, Treatment},
     size::size_text,
     views::InspectedFile,
 };
@@ -184,13 +184,13 @@ impl Library {
     }
 
     /// Prepares the photo of a person or a topic. Its name is nobody's business.
-    pub(super) async fn prepare_photo(&self, path: &str) -> Result<Prepared, Failure> {
+    pub(super) async fn prepare_photo(&self, path: &str, crop: Crop) -> Result<Prepared, Failure> {
         let file = self.open(path).await?;
         let bytes = whole(
             &file,
             self.image_bytes(&file).await?.ok_or(NoPicture::Format)?,
         )?;
-        let picture = self.pictures.prepare(bytes, Treatment::Photo).await?;
+        let picture = self.pictures.prepare(bytes, Treatment::Photo(crop)).await?;
         Ok(Prepared::picture(
             Opened {
                 name: "photo".to_owned(),

@@ -19,7 +19,7 @@ use crate::{
     catalogue::problems::AttachmentProblem,
     engine::TopicHandle,
     members,
-    ports::{FileChange, FileKey, RecordChanges},
+    ports::{Crop, FileChange, FileKey, RecordChanges},
     views::{Changed, NodeEvent, PersonPhoto, PhotosView, Role, Standing, TopicEvent, TopicPhoto},
 };
 
@@ -105,13 +105,13 @@ impl Files {
     }
 
     /// Sets or removes the user's photo, in every private topic and in those to come.
-    pub(crate) async fn set_own_photo(&self, path: Option<&str>) -> Result<(), Failure> {
+    pub(crate) async fn set_own_photo(&self, picture: Option<(&str, Crop)>) -> Result<(), Failure> {
         let _one_at_a_time = self.publishing_photos.lock().await;
         let earlier = self.own_photos(&self.photo_events().await?).await?;
         let at = self.after(earlier.iter().map(|photo| photo.at));
-        let (file, _pin) = match path {
-            Some(path) => {
-                let prepared = self.library.prepare_photo(path).await?;
+        let (file, _pin) = match picture {
+            Some((path, crop)) => {
+                let prepared = self.library.prepare_photo(path, crop).await?;
                 Some(self.library.import(NO_TOPIC, prepared).await?).unzip()
             }
             None => (None, None),
@@ -125,7 +125,7 @@ impl Files {
     pub(crate) async fn set_topic_photo(
         &self,
         topic: &TopicHandle,
-        path: Option<&str>,
+        picture: Option<(&str, Crop)>,
     ) -> Result<(), Failure> {
         let (_one_at_a_time, id) = (self.publishing_photos.lock().await, topic.keys().id);
         if !admins(topic).await.contains(&self.ports.identity.author()) {
@@ -134,8 +134,8 @@ impl Files {
         let mut earlier = self.photo_events().await?;
         earlier.retain(|(topic, event)| *topic == id && event.photo_of() == Some(PhotoOf::Topic));
         let at = self.after(earlier.iter().map(|(_, event)| event.order().at()));
-        let prepared = match path {
-            Some(path) => vec![self.library.prepare_photo(path).await?],
+        let prepared = match picture {
+            Some((path, crop)) => vec![self.library.prepare_photo(path, crop).await?],
             None => Vec::new(),
         };
         let publish = |files: Vec<Attachment>| async move {

@@ -1,4 +1,4 @@
-//! Which files are fetched without being asked for.
+//! Which files are fetched, and which are shown, without being asked for.
 //!
 //! Pure. Must never let a stranger in a public topic fill the disk, nor use a connection that costs money
 //! for more than a glance.
@@ -69,6 +69,12 @@ pub(super) fn size_max(
         (_, Keep, Newcomer) if settings.carry => MIB,
         _ => 0,
     }
+}
+
+/// Whether a file that came unasked waits for a click before it is decoded or shown. Otherwise a stranger could
+/// put any picture on the screen by asking members to carry it.
+pub(super) fn is_hidden(origin: Origin) -> bool {
+    origin == Origin::Newcomer
 }
 
 /// What was fetched unasked in public topics during the present day.

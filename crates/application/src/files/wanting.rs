@@ -28,11 +28,29 @@ impl Files {
         self.announce(&[key]).await;
     }
 
-    /// Fetches those of the files in view that the policy allows.
+    /// Fetches and shows those of the files in view that the policy allows.
     pub(crate) async fn look_at(&self, keys: &[FileKey]) -> Result<(), Failure> {
-        self.consider(self.unmuted_uses(keys).await?, Trigger::View)
-            .await
-            .map(drop)
+        let uses = self.unmuted_uses(keys).await?;
+        self.unhide(keys, &uses).await?;
+        self.consider(uses, Trigger::View).await.map(drop)
+    }
+
+    /// Shows the hidden files whose authors are newcomers no longer.
+    async fn unhide(&self, keys: &[FileKey], uses: &[FileUse]) -> Result<(), Failure> {
+        let records = self.ports.store.file_records(keys.to_vec()).await?;
+        let (now, mut shown) = (self.library.now(), Vec::new());
+        for record in records.iter().filter(|record| record.is_hidden) {
+            for named in uses.iter().filter(|named| named.key == record.key) {
+                if !policy::is_hidden(self.public_origin(named, now).await?) {
+                    shown.push(record.key);
+                    break;
+                }
+            }
+        }
+        let changes = shown.iter().map(|key| (*key, FileChange::Unhide));
+        self.library.change(changes.collect()).await?;
+        self.announce(&shown).await;
+        Ok(())
     }
 
     /// Queues a file again whose bytes were lost, where its records say so.
@@ -116,10 +134,14 @@ impl Files {
                     };
                     topics.insert(named.key.topic, topic);
                     let Some(topic) = topic else { continue };
-                    if !self.allows(&named, trigger, topic, now).await? {
+                    let Some(origin) = self.admit(&named, trigger, topic, now).await? else {
                         continue;
-                    }
-                    changes.push((named.key, FileChange::Want(now)));
+                    };
+                    let want = match policy::is_hidden(origin) {
+                        true => FileChange::WantHidden(now),
+                        false => FileChange::Want(now),
+                    };
+                    changes.push((named.key, want));
                     // Nobody could ask for an evicted photo again.
                     changes.extend(
                         (named.by == UsedBy::Photo).then_some((named.key, FileChange::Keep(true))),
@@ -161,27 +183,35 @@ impl Files {
         }))
     }
 
-    async fn allows(
+    /// Charges a file to the budget, and returns the origin under which the policy allows it, if it does.
+    async fn admit(
         &self,
         named: &FileUse,
         trigger: Trigger,
         topic: Conditions,
         now: UnixMs,
-    ) -> Result<bool, Failure> {
+    ) -> Result<Option<Origin>, Failure> {
         let (settings, size) = (&self.library.settings, named.key.file.size());
         // A photo is always in view.
         let trigger = match named.by {
             UsedBy::Photo if topic.is_private => Trigger::View,
-            UsedBy::Photo => return Ok(false),
+            UsedBy::Photo => return Ok(None),
             UsedBy::Post | UsedBy::Entry => trigger,
         };
         let fits = |origin| size <= policy::size_max(settings, trigger, origin, topic.is_costly);
         if topic.is_private || settings.fetch == Fetch::All {
-            return Ok(fits(Origin::Private));
+            return Ok(fits(Origin::Private).then_some(Origin::Private));
         }
         if !fits(Origin::Known) {
-            return Ok(false);
+            return Ok(None);
         }
+        let origin = self.public_origin(named, now).await?;
+        let is_allowed = fits(origin) && lock(&self.budget).charge(named.author, origin, size, now);
+        Ok(is_allowed.then_some(origin))
+    }
+
+    /// The origin of a file in a public topic.
+    async fn public_origin(&self, named: &FileUse, now: UnixMs) -> Result<Origin, Failure> {
         let yesterday = UnixMs(now.0.saturating_sub(DAY_MS));
         let is_known = named.author == self.ports.identity.author()
             || self
@@ -189,12 +219,11 @@ impl Files {
                 .store
                 .knew_author_at(named.key.topic, named.author, yesterday)
                 .await?;
-        let origin = if is_known {
+        Ok(if is_known {
             Origin::Known
         } else {
             Origin::Newcomer
-        };
-        Ok(fits(origin) && lock(&self.budget).charge(named.author, origin, size, now))
+        })
     }
 }
 

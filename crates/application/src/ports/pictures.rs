@@ -49,15 +49,36 @@ impl PreviewSize {
 }
 
 /// What happens to a picture before it is sent.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Treatment {
     /// Turn it, convert it to sRGB, scale it to at most 2,048 pixels and encode it anew. A small animation
     /// loses only its metadata.
     Encode,
     /// Leave its bytes as they are.
     Original,
-    /// Make a square of 256 pixels of its middle.
-    Photo,
+    /// Scale a square of it to 256 pixels.
+    Photo(Crop),
+}
+
+/// A square of an upright picture. Each number is from 0 to 1; any other counts as the nearer of the two.
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Crop {
+    /// At 0 it touches the left edge, at 1 the right one.
+    pub x: f64,
+    /// At 0 it touches the top, at 1 the bottom.
+    pub y: f64,
+    /// Its side, as a part of the picture's shorter side. It has at least one pixel.
+    pub side: f64,
+}
+
+impl Crop {
+    /// The largest square in the middle.
+    pub const MIDDLE: Self = Self {
+        x: 0.5,
+        y: 0.5,
+        side: 1.0,
+    };
 }
 
 /// A picture.

@@ -84,6 +84,10 @@ pub struct Availability {
     pub held_by: usize,
     /// Whether it stays when room is made.
     pub is_kept: bool,
+    /// Whether it is a newcomer's file that this device only carries for others. It has no preview until
+    /// `file.fetch` asks for it.
+    #[serde(default)]
+    pub is_hidden: bool,
 }
 
 impl From<&FileRecord> for Availability {
@@ -102,6 +106,7 @@ impl From<&FileRecord> for Availability {
             providers: 0,
             held_by: record.holders.len(),
             is_kept: record.is_kept,
+            is_hidden: record.is_hidden,
         }
     }
 }

@@ -30,7 +30,7 @@ async fn a_photo_reaches_private_topics_to_come_and_other_devices_but_no_strange
     let (ann, bob, stranger) = (&all[0], &all[1], &all[2]);
     let (first, second) = (picture(1, KIB), picture(2, KIB));
     ann.client
-        .set_photo(None, &ann.form("me.jpg", &first).path)
+        .set_photo(None, &ann.form("me.jpg", &first).path, None)
         .await
         .expect("set");
     assert_eq!(photo_of(ann, ann).await, Some(id_of(&first)));
@@ -53,7 +53,7 @@ async fn a_photo_reaches_private_topics_to_come_and_other_devices_but_no_strange
 
     laptop
         .client
-        .set_photo(None, &laptop.form("new.jpg", &second).path)
+        .set_photo(None, &laptop.form("new.jpg", &second).path, None)
         .await
         .expect("set");
     settle().await;
@@ -81,7 +81,7 @@ async fn only_an_admin_chooses_the_picture_of_a_private_topic() {
         let path = device.form("house.jpg", bytes).path;
         device
             .client
-            .set_photo(Some(topic.into()), &path)
+            .set_photo(Some(topic.into()), &path, None)
             .await
             .map_err(|failure| failure.code)
     };

@@ -1,11 +1,13 @@
 //! What comes without being asked for, and what the author learns of it.
 
 use kukuri_application::{
+    Code,
     files::{Fetch, FileSettings},
+    ports::PreviewSize,
     testing::profile::FakeProfile,
     views::{FileState, Reach},
 };
-use kukuri_domain::UnixMs;
+use kukuri_domain::{FileId, TopicName, UnixMs};
 use rstest::rstest;
 use tokio::time::sleep;
 
@@ -137,4 +139,61 @@ async fn a_picture_in_view_comes_only_once_its_author_is_known_for_a_day() {
     assert!(is_wanted(&bob).await);
     settle().await;
     assert!(bob.has(file));
+}
+
+/// Whether the file is hidden, by its state in view and by its preview alike.
+async fn is_hidden(device: &Device, topic: TopicName, file: FileId) -> bool {
+    let client = &device.client;
+    let seen = client.look_at_files(topic.clone(), vec![file]).await;
+    let seen = seen.expect("looked")[0].availability;
+    assert_eq!(seen.state, FileState::Here);
+    let id = client.topic(topic).await.expect("joined").id;
+    let preview = client.preview(id, file, PreviewSize::Small).await;
+    let refusal = preview.err().map(|failure| failure.code);
+    assert_eq!(refusal, seen.is_hidden.then_some(Code::Refused));
+    seen.is_hidden
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_newcomers_carried_picture_is_hidden_until_the_user_asks_or_posts_it() {
+    let world = World::default();
+    let [ann, bob] = world.family(FileSettings::default()).await;
+    let pictures = [1, 2, 3].map(|seed| picture(seed, KIB));
+    for bytes in &pictures {
+        ann.post(lobby(), bytes).await;
+    }
+    let [clicked, posted, left] = pictures.each_ref().map(|bytes| id_of(bytes));
+    ann.post(home(), &pictures[2]).await;
+    settle().await;
+    for file in [clicked, posted, left] {
+        assert!(is_hidden(&bob, lobby(), file).await);
+        assert!(!is_hidden(&ann, lobby(), file).await, "her own");
+    }
+    assert!(!is_hidden(&bob, home(), left).await, "in a private topic");
+
+    bob.fetch(lobby(), clicked).await;
+    bob.post(lobby(), &pictures[1]).await;
+    let bob = world.start(bob.stop().await).await;
+    settle().await;
+    for (file, expected) in [(clicked, false), (posted, false), (left, true)] {
+        assert_eq!(is_hidden(&bob, lobby(), file).await, expected);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn carried_pictures_show_once_their_author_is_known_for_a_day() {
+    let world = World::default();
+    let mut all = world.crowd(2, FileSettings::default()).await;
+    let early = all[0].post(lobby(), &picture(1, KIB)).await.files[0].id;
+    settle().await;
+    assert!(is_hidden(&all[1], lobby(), early).await);
+
+    let (ann, bob) = (all.remove(0).stop().await, all.remove(0).stop().await);
+    sleep(24 * 3_600 * SECOND).await;
+    let (ann, bob) = (world.start(ann).await, world.start(bob).await);
+    settle().await;
+    let late = ann.post(lobby(), &picture(2, KIB)).await.files[0].id;
+    settle().await;
+    assert!(bob.has(late) && !bob.availability(lobby(), late).await.is_hidden);
+    assert!(!is_hidden(&bob, lobby(), early).await);
 }

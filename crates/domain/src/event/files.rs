@@ -102,6 +102,16 @@ pub(super) fn of(event: &nostr::event::Event) -> Vec<Attachment> {
     Vec::from_iter(Attachment::from_tag(only).filter(counts))
 }
 
+pub(super) fn external(event: &nostr::event::Event) -> Vec<&str> {
+    if !is_post(event.kind.as_u16()) {
+        return Vec::new();
+    }
+    let tags = event.tags.iter().map(|tag| tag.as_slice());
+    tags.filter_map(Attachment::external_url)
+        .take(POST_FILES_MAX)
+        .collect()
+}
+
 /// A post's text without the lines at its end that are the URL of one of its files.
 pub fn without_urls<'a, 'b>(
     mut text: &'a str,
@@ -163,6 +173,17 @@ mod tests {
                 text
             );
         }
+    }
+
+    #[test]
+    fn a_post_names_up_to_ten_files_on_other_servers() {
+        let urls = Vec::from_iter((0..11).map(|n| format!("https://a.example/{n}")));
+        let mut draft = Draft::post(topic().tag(), "", UnixMs(1)).with_files(&[file(1)]);
+        let tag = |url| vec!["imeta".to_owned(), format!("url {url}")];
+        draft.tags.extend(urls.iter().map(tag));
+        let event = signed(draft);
+        assert_eq!(event.external_files(), urls[..10]);
+        assert_eq!(event.files(), [file(1)]);
     }
 
     #[test]

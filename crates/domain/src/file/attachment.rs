@@ -15,6 +15,9 @@ const TAG: &str = "imeta";
 /// The longest URL, MIME type and blurhash that are read, in bytes. A blurhash of 9 by 9 has 166.
 const FIELD_BYTES_MAX: usize = 200;
 
+/// The longest URL of a file on another server, in bytes.
+const EXTERNAL_URL_BYTES_MAX: usize = 2_048;
+
 /// A file as an event names it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Attachment {
@@ -68,21 +71,9 @@ impl Attachment {
     /// Reads a tag. Returns `None` if a field stands twice, or if the URL, a hash or the size is missing or
     /// wrong. A file on a server has no `blake3`, and is never fetched.
     pub fn from_tag(tag: &[String]) -> Option<Self> {
-        let mut fields = BTreeMap::new();
-        for field in tag.get(1..).filter(|_| Self::is_tag(tag))? {
-            let (key, value) = field.split_once(' ').unwrap_or((field, ""));
-            // NIP-92 lists other sources so.
-            if fields.insert(key, value).is_some() && key != "fallback" {
-                return None;
-            }
-        }
+        let fields = fields(tag)?;
         let text = |key: &str| fields.get(key).copied();
-        let word = |key: &str| {
-            let is_word = |word: &&str| word.bytes().all(|byte| byte.is_ascii_graphic());
-            text(key)
-                .filter(|word| (1..=FIELD_BYTES_MAX).contains(&word.len()))
-                .filter(is_word)
-        };
+        let word = |key: &str| text(key).filter(|text| is_word(text, FIELD_BYTES_MAX));
         let mime = word("m").unwrap_or(MediaType::UNKNOWN.mime);
         Some(Self {
             id: FileId::new(word("blake3")?.parse().ok()?, word("size")?.parse().ok()?)?,
@@ -94,6 +85,13 @@ impl Attachment {
             dimensions: word("dim").and_then(dimensions),
             blurhash: word("blurhash").map(str::to_owned),
         })
+    }
+
+    /// The URL of a tag without a `blake3`: that of a file on another server. It is only for showing.
+    pub(crate) fn external_url(tag: &[String]) -> Option<&str> {
+        let fields = fields(tag).filter(|fields| !fields.contains_key("blake3"))?;
+        let url = *fields.get("url")?;
+        (is_word(url, EXTERNAL_URL_BYTES_MAX) && url.contains(':')).then_some(url)
     }
 
     /// The tag.
@@ -132,6 +130,23 @@ impl Attachment {
             .collect();
         Some(line.trim().to_owned()).filter(|line| !line.is_empty())
     }
+}
+
+/// The fields of an `imeta` tag, unless one stands twice.
+fn fields(tag: &[String]) -> Option<BTreeMap<&str, &str>> {
+    let mut fields = BTreeMap::new();
+    for field in tag.get(1..).filter(|_| Attachment::is_tag(tag))? {
+        let (key, value) = field.split_once(' ').unwrap_or((field, ""));
+        // NIP-92 lists other sources so.
+        if fields.insert(key, value).is_some() && key != "fallback" {
+            return None;
+        }
+    }
+    Some(fields)
+}
+
+fn is_word(text: &str, bytes_max: usize) -> bool {
+    (1..=bytes_max).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic())
 }
 
 fn dimensions(text: &str) -> Option<(u32, u32)> {
@@ -195,6 +210,27 @@ mod tests {
     }
 
     #[test]
+    fn a_tag_without_blake3_is_a_file_on_another_server() {
+        let url = |fields: &[&str]| {
+            let tag = Vec::from_iter([TAG].iter().chain(fields).map(|it| (*it).to_owned()));
+            Attachment::external_url(&tag).map(str::to_owned)
+        };
+        let field = "url https://a.example/b.jpg";
+        assert_eq!(url(&[field, "m image/jpeg"]).as_deref(), Some(&field[4..]));
+        let long = format!("{field}{}", "a".repeat(EXTERNAL_URL_BYTES_MAX));
+        for fields in [
+            &[field, "blake3 00"][..],
+            &[field, field],
+            &["m image/jpeg"],
+            &["url a"],
+            &["url a:\u{202e}b"],
+            &[&long],
+        ] {
+            assert_eq!(url(fields), None, "{fields:?}");
+        }
+    }
+
+    #[test]
     fn wrong_claims_are_dropped() {
         let read = |field| with(field).expect("a file");
         assert_eq!(read("dim 0x5").kind(), MediaKind::Other);
@@ -205,6 +241,13 @@ mod tests {
     }
 
     proptest! {
+        #[test]
+        fn parser_an_external_url_is_printable(value in any::<String>()) {
+            let tag = [TAG.to_owned(), format!("url a:{value}")];
+            let url = Attachment::external_url(&tag).unwrap_or_default();
+            prop_assert!(url.chars().all(|c| c.is_ascii_graphic()));
+        }
+
         #[test]
         fn parser_a_tag_that_was_read_is_stable(
             key in prop::sample::select(&["url", "m", "size", "dim", "blurhash", "alt", "x"][..]),

@@ -29,8 +29,8 @@ const UNUSED: &str = "
 
 const PUT: &str = "
     INSERT OR REPLACE INTO file_records
-        (hash, size, topic, status, pieces, is_own, is_kept, used_at, unused_since, holders)
-    VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)";
+        (hash, size, topic, status, pieces, is_own, is_kept, used_at, unused_since, holders, is_hidden)
+    VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)";
 
 const REMOVE: &str = "DELETE FROM file_records WHERE hash = ?1 AND size = ?2 AND topic = ?3";
 
@@ -82,6 +82,7 @@ fn put(conn: &Connection, record: &FileRecord) -> rusqlite::Result<()> {
         to_column(record.used_at.0),
         record.unused_since.map(|since| to_column(since.0)),
         holders,
+        record.is_hidden,
     ];
     sql::execute(conn, PUT, values).map(drop)
 }
@@ -114,6 +115,7 @@ fn record(row: &Row<'_>) -> rusqlite::Result<FileRecord> {
         pieces: PieceSet::from_bitmap(key.file, &pieces),
         is_own: row.get(5)?,
         is_kept: row.get(6)?,
+        is_hidden: row.get(10)?,
         used_at: UnixMs(number(row, 7)?),
         unused_since: unused_since.map(from_column).transpose()?.map(UnixMs),
         holders: holders.as_chunks().0.iter().copied().map(PeerId).collect(),

@@ -84,6 +84,7 @@ CREATE ",
     used_at      INTEGER NOT NULL,
     unused_since INTEGER,
     holders      BLOB    NOT NULL, -- endpoint ids, one after another
+    is_hidden    INTEGER NOT NULL,
     PRIMARY KEY (hash, size, topic)
 ) STRICT, WITHOUT ROWID;
 

@@ -1,7 +1,7 @@
 //! Pictures come out right as cameras, phones and editors save them.
 
 use image::ImageFormat;
-use kukuri_application::ports::{NoPicture, Treatment};
+use kukuri_application::ports::{Crop, NoPicture, Treatment};
 use moxcms::ColorProfile;
 
 use crate::{files::*, support::*};
@@ -37,6 +37,14 @@ fn all_eight_orientations_are_made_upright() {
             let file = with(&card(format), Block::Exif, &exif(orientation, 0));
             let sent = send(&file);
             assert_quarters(&sent, order.map(|quarter| CARD[quarter]), &case);
+            for ((x, y), quarter) in [(0., 0.), (1., 0.), (0., 1.), (1., 1.)]
+                .into_iter()
+                .zip(order)
+            {
+                let corner = Treatment::Photo(Crop { x, y, side: 0.25 });
+                let photo = prepare(&file, corner).expect("a photo");
+                assert_quarters(&photo, [CARD[quarter]; 4], &case);
+            }
             let size = if orientation < 5 { (48, 32) } else { (32, 48) };
             for picture in [
                 sent,

@@ -1,7 +1,7 @@
 //! Nothing but pixels leaves the codec, and it notices a place.
 
 use image::ImageFormat;
-use kukuri_application::ports::Treatment;
+use kukuri_application::ports::{Crop, Treatment};
 
 use crate::{files::*, support::*};
 
@@ -99,7 +99,7 @@ fn place_and_camera_are_in_no_photo() {
     assert!(contains(&file, b"Heron"));
     for picture in [
         send(&file),
-        prepare(&file, Treatment::Photo).expect("a photo"),
+        prepare(&file, Treatment::Photo(Crop::MIDDLE)).expect("a photo"),
     ] {
         assert!(!contains(&picture.bytes, b"Heron") && !has_location(&picture.bytes));
     }

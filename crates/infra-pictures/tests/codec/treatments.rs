@@ -1,7 +1,7 @@
 //! Size, format and placeholder of what the codec makes.
 
 use image::{AnimationDecoder as _, GenericImageView as _, ImageFormat, RgbaImage, codecs};
-use kukuri_application::ports::{Pictures as _, PreviewSize, Treatment};
+use kukuri_application::ports::{Crop, Pictures as _, PreviewSize, Treatment};
 use kukuri_domain::limits::PHOTO_BYTES_MAX;
 use kukuri_infra_pictures::Codec;
 
@@ -122,15 +122,34 @@ fn a_photo_is_the_square_in_the_middle() {
     for side in [32, 300] {
         let mut wide = quarters(side * 3, side, [[0; 3]; 4]);
         image::imageops::replace(&mut wide, &quarters(side, side, CARD), side.into(), 0);
-        let photo = prepare(&encode(&wide, ImageFormat::Png), Treatment::Photo).expect("a photo");
+        let photo = prepare(
+            &encode(&wide, ImageFormat::Png),
+            Treatment::Photo(Crop::MIDDLE),
+        )
+        .expect("a photo");
         assert_eq!((photo.width, photo.height), (256, 256));
         assert_quarters(&photo, CARD, "the middle");
     }
 }
 
 #[test]
+fn a_photo_is_the_chosen_square() {
+    let mut wide = quarters(1_600, 600, [[0; 3]; 4]);
+    image::imageops::replace(&mut wide, &quarters(400, 400, CARD), 300, 150);
+    let file = encode(&wide, ImageFormat::Png);
+    let photo = |x, y, side| {
+        let photo = prepare(&file, Treatment::Photo(Crop { x, y, side })).expect("a photo");
+        assert_eq!((photo.width, photo.height), (256, 256));
+        photo
+    };
+    assert_quarters(&photo(0.25, 0.75, 2.0 / 3.0), CARD, "the card");
+    assert_quarters(&photo(0.25, 0.3, 0.0), [CARD[0]; 4], "one pixel");
+    assert_eq!(photo(-3.0, 9.0, f64::INFINITY), photo(0.0, 1.0, 1.0));
+}
+
+#[test]
 fn a_photo_gives_up_transparency_rather_than_its_limit() {
-    let photo = |file: &[u8]| prepare(file, Treatment::Photo).expect("a photo");
+    let photo = |file: &[u8]| prepare(file, Treatment::Photo(Crop::MIDDLE)).expect("a photo");
     assert_eq!(
         format(&photo(&fixture("translucent.webp"))),
         ImageFormat::Png

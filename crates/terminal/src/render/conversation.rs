@@ -82,10 +82,7 @@ impl<Tz: TimeZone> Render<Tz> {
         let room = columns.saturating_sub(2 * ANSWER_INDENT.len());
         let first = match &post.quote {
             Some(quote) => &quote.words,
-            None => without_urls(
-                post.event.content(),
-                post.files.iter().map(|file| file.url.as_str()),
-            ),
+            None => without_urls(post.event.content(), post.file_urls()),
         };
         let lines = text::lines(first).into_iter();
         let rows = lines.flat_map(|line| self.layout.rows(&line, room));

@@ -38,6 +38,18 @@ pub fn file_line(file: &FileView) -> String {
     )
 }
 
+/// A line for each file of a post, then for each that it names on another server.
+pub(super) fn file_lines(post: &PostView) -> impl Iterator<Item = String> {
+    let external = post.external_files.iter().map(|url| {
+        format!(
+            "[{}] {}",
+            say!("a file on another server"),
+            text::one_line(url)
+        )
+    });
+    post.files.iter().map(file_line).chain(external)
+}
+
 /// The value of an entry that holds a file.
 pub(super) fn as_value(file: &FileView) -> String {
     let mut facts = vec![say!("file"), size_text(file.size)];

@@ -3,7 +3,7 @@
 use chrono::TimeZone;
 use kukuri_application::views::{PostView, QuoteView};
 
-use super::{Render, file_line};
+use super::{Render, files::file_lines};
 use crate::{language::say, text};
 
 /// Lines of a quoted post that are shown.
@@ -42,7 +42,7 @@ impl<Tz: TimeZone> Render<Tz> {
         if inner.text().is_empty() {
             lines.clear();
         }
-        lines.extend(inner.files.iter().map(file_line));
+        lines.extend(file_lines(inner));
         let is_cut = lines.len() > LINES_MAX;
         lines.truncate(LINES_MAX);
         match lines.first_mut() {

@@ -106,6 +106,25 @@ fn a_post_has_local_time_name_and_text() {
 }
 
 #[test]
+fn a_file_on_another_server_is_named_so_below_the_text() {
+    let url = "https://a.example/heron.jpg";
+    let shown = |text: &str| {
+        let json = serde_json::to_string(&event(0xab, text, NOW)).expect("JSON");
+        let tags = format!(r#""tags":[["imeta","url {url}","m image/jpeg"]]"#);
+        let event = SignedEvent::from_json(&json.replace(r#""tags":[]"#, &tags));
+        let post = PostView::bare(event.expect("an event"), NOW, PostState::default());
+        let shown = render(0).post(&post, None, 80);
+        Vec::from_iter(shown.lines().map(|line| line.trim().to_owned()))
+    };
+    let line = format!("[a file on another server] {url}");
+    assert_eq!(
+        shown(&format!("look\n{url}")),
+        ["09:13  abababab  look", &line]
+    );
+    assert_eq!(shown(url), ["09:13  abababab  attached:", &line]);
+}
+
+#[test]
 fn lines_of_one_post_stand_below_each_other() {
     let post = post(0xab, "one\ntwo", NOW);
     assert_eq!(

@@ -71,14 +71,21 @@ async fn desktop_pictures_are_pasted_chosen_dropped_and_shown() -> anyhow::Resul
     has_images(&aya, ".picture img", "picture:", 3).await?;
     keep(&aya, "files-posted-en.png").await?;
 
-    // Aya is a newcomer, so a picture needs a click unless Ren's node already keeps it for her.
-    ren.find(".picture").await?;
-    eventually(deadline(), async || {
-        let show = "document.querySelector('button.picture-pill')?.click();
-            return document.querySelectorAll('.picture img').length === 3";
-        Ok((ren.run(show, vec![]).await? == true).then_some(()))
-    })
-    .await?;
+    // Aya's mark says that Ren's node carries the files. She is a newcomer, so each picture needs a click.
+    aya.find(".post .reach-somebody").await?;
+    for shown in 0..3 {
+        ren.wait_for(&format!(
+            "return document.querySelectorAll('.picture img').length === {shown}
+                && document.querySelectorAll('button.picture-pill').length === {}",
+            3 - shown
+        ))
+        .await?;
+        if shown == 0 {
+            ren.find(".file-card[data-state=here]").await?;
+            keep(&ren, "files-hidden-ja.png").await?;
+        }
+        ren.find("button.picture-pill").await?.click().await?;
+    }
     has_images(&ren, ".picture img", "picture:", 3).await?;
     keep(&ren, "files-shown-ja.png").await?;
     ren.find(".picture-open").await?.click().await?;
@@ -96,8 +103,25 @@ async fn desktop_pictures_are_pasted_chosen_dropped_and_shown() -> anyhow::Resul
     let copy = eventually(deadline(), async || Ok(std::fs::read(&saved).ok())).await?;
     ensure!(copy == b"at six");
 
+    x11::focus(display, aya.process())?;
+    screen.xdotool(&["key", "ctrl+comma"]).await?;
+    aya.click("Choose a photo").await?;
+    let path = chosen.display().to_string();
+    screen.type_into_dialog("Choose a photo", &path).await?;
+    has_images(&aya, ".crop-stage img", "data:", 1).await?;
+    aya.find(".crop-stage").await?.send_keys("+++").await?;
+    aya.wait_for("return document.querySelector('.crop-zoom input').value > 1")
+        .await?;
+    keep(&aya, "files-photo-en.png").await?;
+    aya.click("Use this photo").await?;
+    aya.wait_for(
+        "return [...document.querySelectorAll('img.photo')]
+            .some((image) => image.naturalWidth === 256 && image.naturalHeight === 256)",
+    )
+    .await?;
+
     let paths = [folder.path(), &place.aya.home()].map(|path| path.display().to_string());
-    got_none(&aya, "save_file", &paths).await?;
+    got_none(&aya, "set_photo", &paths).await?;
     for window in [aya, ren] {
         let harm = "return window.__harm.filter((harm) => !/^load (picture|data):/.test(harm))";
         let harm = window.run(harm, vec![]).await?;

@@ -25,7 +25,7 @@ pub async fn run(
     with_node(args, async |access, console| {
         let client = access.client();
         match &path {
-            Some(path) => client.set_photo(topic, path).await?,
+            Some(path) => client.set_photo(topic, path, None).await?,
             None => client.remove_photo(topic).await?,
         }
         console.answer(&json!({ "has_photo": path.is_some() }), |_| {

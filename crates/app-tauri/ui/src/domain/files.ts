@@ -7,10 +7,20 @@ export type Availability = Omit<FileProgress, "id">;
 /** The most files that a post may have. */
 export const POST_FILES_MAX = 10;
 
-const NONE: readonly FileView[] = [];
+const NONE: readonly never[] = [];
 
 export const filesOf = (post: PostView): readonly FileView[] =>
   post.deleted_at === null ? (post.files ?? NONE) : NONE;
+
+/** The URLs of a post's files on other servers. */
+export const externalFilesOf = (post: PostView): readonly string[] =>
+  post.deleted_at === null ? (post.external_files ?? NONE) : NONE;
+
+/** The URLs of all files of a post. */
+export const urlsOf = (post: PostView): string[] => [
+  ...filesOf(post).map(({ url }) => url),
+  ...externalFilesOf(post),
+];
 
 export const isPicture = (file: FileView): boolean => file.kind === "picture";
 
@@ -20,23 +30,22 @@ export type PostFile = { post: PostView; file: FileView };
 export const postFilesOf = (posts: readonly PostView[]): PostFile[] =>
   posts.flatMap((post) => filesOf(post).map((file) => ({ post, file })));
 
-/** The text without the lines at its end that are the URL of one of the files. */
-export function withoutUrls(text: string, files: readonly FileView[] = NONE): string {
+/** The text without the lines at its end that are the URL of one of the post's files. */
+export function withoutUrls(text: string, post: PostView): string {
+  const urls = urlsOf(post);
   let rest = text;
-  while (rest !== "" && files.length > 0) {
+  while (rest !== "" && urls.length > 0) {
     const at = rest.lastIndexOf("\n");
     const last = rest.slice(at + 1);
-    if (!files.some(({ url }) => url === last)) break;
+    if (!urls.includes(last)) break;
     rest = rest.slice(0, Math.max(at, 0));
   }
   return rest;
 }
 
-/** The descriptions of the files, or else their names. */
+/** The descriptions of the files, or else their names; of those on other servers the URLs. */
 export const summaryOf = (post: PostView): string =>
-  filesOf(post)
-    .map(({ alt, name }) => alt ?? name)
-    .join(", ");
+  [...filesOf(post).map(({ alt, name }) => alt ?? name), ...externalFilesOf(post)].join(", ");
 
 const UNITS = [
   [1e9, "GB"],
@@ -94,11 +103,12 @@ export function boxOf(pictures: readonly FileView[]): { width: number; height: n
   return { width: Math.round(width), height: Math.round(width / ratio) };
 }
 
-/** What the window shows of a file. It is `offered` if it comes only after a click. */
+/** What the window shows of a file. It is `offered` if it comes or shows only after a click. */
 export type Phase =
   "here" | "fetching" | "nobody" | "relayed" | "no_room" | "evicted" | "forgotten" | "offered";
 
-export function phaseOf({ state, is_wanted }: Availability): Phase {
+export function phaseOf(file: FileView, { state, is_wanted, is_hidden }: Availability): Phase {
+  if (is_hidden && isPicture(file)) return "offered";
   if (state === "absent" || state === "partly") return is_wanted ? "fetching" : "offered";
   return state === "evicted" && is_wanted ? "fetching" : state;
 }

@@ -1,7 +1,7 @@
 // Facts about posts that follow from their events. Pure.
 import type { AuthorView, ParentView, PostView, SignedEvent } from "../ipc/bindings";
 import { blocksOf } from "./blocks";
-import { boxOf, filesOf, isPicture, summaryOf, withoutUrls } from "./files";
+import { boxOf, filesOf, isPicture, summaryOf, urlsOf, withoutUrls } from "./files";
 import { isMentioned, oneLine } from "./segments";
 
 /** What was found out about an event is kept as long as the event: sorting asks for it often. */
@@ -85,8 +85,8 @@ const linesOf = remembered(({ content }) => linesIn(content.slice(0, 2000)));
 
 /** How high the row of a post will be, before it is measured. */
 export function estimatedHeight(post: PostView, isContinued: boolean, isBubble: boolean): number {
-  const files = filesOf(post);
-  const pictures = files.filter(isPicture);
+  const files = urlsOf(post);
+  const pictures = filesOf(post).filter(isPicture);
   // The text has a line with the URL of each file.
   const text = Math.max(0, linesOf(post) - files.length) * 24;
   const extras =
@@ -100,11 +100,11 @@ export function estimatedHeight(post: PostView, isContinued: boolean, isBubble: 
 
 /** What a post said at first, without what it quotes and the URLs of its files. */
 export const firstTextOf = (post: PostView): string =>
-  withoutUrls(post.quote?.words ?? post.event.content, post.files);
+  withoutUrls(post.quote?.words ?? post.event.content, post);
 
 /** What a post says now, likewise. Empty for a repost, and for files without words. */
 export const textOf = (post: PostView): string =>
-  post.edited === null ? firstTextOf(post) : withoutUrls(post.edited.text, post.files);
+  post.edited === null ? firstTextOf(post) : withoutUrls(post.edited.text, post);
 
 /** The same; of a repost what it shows, and of files without words their descriptions. */
 export const shownTextOf = (post: PostView): string => {

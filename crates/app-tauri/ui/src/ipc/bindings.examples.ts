@@ -834,7 +834,8 @@ export const entries: Entries[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         },
         "revision": "0404040404040404040404040404040404040404040404040404040404040404",
         "author": {
@@ -926,7 +927,8 @@ export const entries: Entries[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         },
         "revision": "0404040404040404040404040404040404040404040404040404040404040404",
         "author": {
@@ -1019,7 +1021,8 @@ export const entryView: EntryView[] = [
       "is_wanted": false,
       "providers": 0,
       "held_by": 0,
-      "is_kept": false
+      "is_kept": false,
+      "is_hidden": false
     },
     "revision": "0404040404040404040404040404040404040404040404040404040404040404",
     "author": {
@@ -1716,8 +1719,12 @@ export const foundView: FoundView[] = [
         "is_wanted": false,
         "providers": 0,
         "held_by": 0,
-        "is_kept": false
+        "is_kept": false,
+        "is_hidden": false
       }
+    ],
+    "external_files": [
+      "a url"
     ],
     "parent": {
       "state": "here",
@@ -1900,8 +1907,12 @@ export const inboxItemView: InboxItemView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         }
+      ],
+      "external_files": [
+        "a url"
       ],
       "parent": {
         "state": "here",
@@ -2074,8 +2085,12 @@ export const inboxItemView: InboxItemView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         }
+      ],
+      "external_files": [
+        "a url"
       ],
       "parent": {
         "state": "here",
@@ -2248,8 +2263,12 @@ export const inboxItemView: InboxItemView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         }
+      ],
+      "external_files": [
+        "a url"
       ],
       "parent": {
         "state": "here",
@@ -2422,8 +2441,12 @@ export const inboxItemView: InboxItemView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         }
+      ],
+      "external_files": [
+        "a url"
       ],
       "parent": {
         "state": "here",
@@ -2597,8 +2620,12 @@ export const inboxItemView: InboxItemView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         }
+      ],
+      "external_files": [
+        "a url"
       ],
       "parent": {
         "state": "here",
@@ -2775,8 +2802,12 @@ export const bookmarkView: BookmarkView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         }
+      ],
+      "external_files": [
+        "a url"
       ],
       "parent": {
         "state": "here",
@@ -3228,8 +3259,12 @@ export const newsBatch: NewsBatch = {
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         }
+      ],
+      "external_files": [
+        "a url"
       ],
       "parent": {
         "state": "here",
@@ -3392,8 +3427,12 @@ export const newsBatch: NewsBatch = {
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         }
+      ],
+      "external_files": [
+        "a url"
       ],
       "parent": {
         "state": "here",
@@ -3556,8 +3595,12 @@ export const newsBatch: NewsBatch = {
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         }
+      ],
+      "external_files": [
+        "a url"
       ],
       "parent": {
         "state": "here",
@@ -3664,7 +3707,8 @@ export const newsBatch: NewsBatch = {
         "is_wanted": false,
         "providers": 0,
         "held_by": 0,
-        "is_kept": false
+        "is_kept": false,
+        "is_hidden": false
       }
     },
     {
@@ -3732,7 +3776,8 @@ export const newsBatch: NewsBatch = {
         "is_wanted": false,
         "providers": 0,
         "held_by": 0,
-        "is_kept": false
+        "is_kept": false,
+        "is_hidden": false
       },
       "revision": "0404040404040404040404040404040404040404040404040404040404040404",
       "author": {
@@ -4365,8 +4410,12 @@ export const posts: Posts = {
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
-          "is_kept": false
+          "is_kept": false,
+          "is_hidden": false
         }
+      ],
+      "external_files": [
+        "a url"
       ],
       "parent": {
         "state": "here",

@@ -245,6 +245,14 @@ export type ChecksView = {
   remedy_words?: Words;
 };
 
+/** A picture from which the user crops a photo. */
+export type ChosenPhoto = {
+  /** Its number, which no other file gets. */
+  n: number;
+  /** All of it, upright and encoded anew, as a `data:` URL. */
+  preview: string;
+};
+
 /** Members whose clocks differ from ours, and agree with each other. */
 export type ClockDispute = {
   /** How many they are. */
@@ -340,6 +348,16 @@ export type Counters = {
   stored: number;
   /** Events that the store failed to take; peers still have theirs. */
   not_stored: number;
+};
+
+/** A square of an upright picture. Each number is from 0 to 1; any other counts as the nearer of the two. */
+export type Crop = {
+  /** At 0 it touches the left edge, at 1 the right one. */
+  x: number;
+  /** At 0 it touches the top, at 1 the bottom. */
+  y: number;
+  /** Its side, as a part of the picture's shorter side. It has at least one pixel. */
+  side: number;
 };
 
 /** The next step in one topic, most urgent first. */
@@ -639,6 +657,11 @@ export type FileProgress = {
   held_by: number;
   /** Whether it stays when room is made. */
   is_kept: boolean;
+  /**
+   * Whether it is a newcomer's file that this device only carries for others. It has no preview until
+   * `file.fetch` asks for it.
+   */
+  is_hidden: boolean;
 };
 
 /** What the file is for. */
@@ -709,6 +732,11 @@ export type FileView = {
   held_by: number;
   /** Whether it stays when room is made. */
   is_kept: boolean;
+  /**
+   * Whether it is a newcomer's file that this device only carries for others. It has no preview until
+   * `file.fetch` asks for it.
+   */
+  is_hidden: boolean;
 };
 
 /** What is searched for. */
@@ -1058,6 +1086,8 @@ export type FoundView = {
   quote: QuoteView | null;
   /** Its files; none if it was deleted. */
   files?: Array<FileView>;
+  /** The URLs of its files on other servers, to be shown as text and never loaded; none if it was deleted. */
+  external_files?: Array<string>;
   /** The post that it replies to. A `post` event does not have it. */
   parent?: ParentView;
   /** How many people have it, if it was written on this device. A `post` event does not have it. */
@@ -1417,6 +1447,8 @@ export type NodeEvent = {
     quote: QuoteView | null;
     /** Its files; none if it was deleted. */
     files?: Array<FileView>;
+    /** The URLs of its files on other servers, to be shown as text and never loaded; none if it was deleted. */
+    external_files?: Array<string>;
     /** The post that it replies to. A `post` event does not have it. */
     parent?: ParentView;
     /** How many people have it, if it was written on this device. A `post` event does not have it. */
@@ -1818,6 +1850,8 @@ export type PostView = {
   quote: QuoteView | null;
   /** Its files; none if it was deleted. */
   files?: Array<FileView>;
+  /** The URLs of its files on other servers, to be shown as text and never loaded; none if it was deleted. */
+  external_files?: Array<string>;
   /** The post that it replies to. A `post` event does not have it. */
   parent?: ParentView;
   /** How many people have it, if it was written on this device. A `post` event does not have it. */
@@ -2647,10 +2681,10 @@ export type Commands = {
   /** Shows the system's dialog for a file. Returns its path, or nothing if somebody closes it. */
   choose_file: { args: { title: string; purpose: FilePurpose; suggested: string }; result: string | null };
   /**
-   * Sets the photo of a private topic, or the user's own, to a picture that the user chooses in the system's
-   * dialog. Returns false if they close it.
+   * Lets the user choose a picture in the system's dialog, for `set_photo` or else `detach`. Returns null if
+   * they close it.
    */
-  choose_photo: { args: { topic: TopicRef | null; title: string }; result: boolean };
+  choose_photo: { args: { title: string }; result: ChosenPhoto | null };
   /** Answers the question whether kukuri should keep running. Without a choice the window stays. */
   close_window: { args: { choice: CloseChoice | null }; result: null };
   /** Has Rust delete an own post if the program ends before the page does that, or cancels this. */
@@ -2717,6 +2751,11 @@ export type Commands = {
    * Returns the path.
    */
   save_invite: { args: { ticket: string }; result: string };
+  /**
+   * Sets the photo of a private topic, or the user's own, to a square of a chosen picture. Success frees its
+   * number, and a failure keeps it.
+   */
+  set_photo: { args: { topic: TopicRef | null; n: number; crop: Crop }; result: null };
   /** The settings. */
   settings: { args: Record<string, never>; result: SettingsView };
   /** How far the backup is that is being opened, or the pairing, at the first start. */
@@ -2776,7 +2815,7 @@ export type Requests = {
   "explain": { args: { topic: TopicRef }; result: ExplainView };
   /**
    * Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a
-   * restart, until the file is here or `file.stop` is called.
+   * restart, until the file is here or `file.stop` is called. A hidden file is hidden no longer.
    */
   "file.fetch": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
   /** Removes a file from this device, which never fetches, shows or serves it again, whoever posts it. */

@@ -5,6 +5,7 @@ import type {
   BookmarkQuery,
   CloseChoice,
   Cause,
+  Crop,
   DeviceKind,
   EntryForm,
   EntryQuery,
@@ -177,8 +178,9 @@ export const openFile = (topic: TopicId, file: FileId) =>
 export const saveFile = (topic: TopicId, file: FileId, title: string) =>
   call("save_file", { topic: ref(topic), file, title });
 export const photos = () => call("photo.list", {});
-export const choosePhoto = (topic: TopicId | null, title: string) =>
-  call("choose_photo", { topic: refOrAll(topic), title });
+export const choosePhoto = (title: string) => call("choose_photo", { title });
+export const setPhoto = (topic: TopicId | null, n: number, crop: Crop) =>
+  call("set_photo", { topic: refOrAll(topic), n, crop });
 export const removePhoto = (topic: TopicId | null) =>
   call("photo.remove", { topic: refOrAll(topic) });
 export const markRead = (topic: TopicId, up_to: string) =>

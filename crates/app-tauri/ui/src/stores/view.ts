@@ -4,6 +4,7 @@ import type { PostFile } from "../domain/files";
 import type {
   AppError,
   AuthorView,
+  ChosenPhoto,
   EntryView,
   FileView,
   TicketPreview,
@@ -69,6 +70,8 @@ export type Overlay =
   /** The large view, and what its arrows go through. */
   | { kind: "picture"; topic: TopicId; first: PostFile; walks: "post" | "gallery" }
   | { kind: "forget-file"; topic: TopicId; file: FileView }
+  /** Crops a picture to the photo of a private topic, or with null to the user's own. */
+  | { kind: "photo"; topic: TopicId | null; chosen: ChosenPhoto }
   /** The card of a person. */
   | { kind: "person"; author: AuthorView }
   /** A web address that a post names, before it is opened. */

@@ -171,6 +171,8 @@ pub struct FileRecord {
     pub is_own: bool,
     /// Whether the user wants it to stay when room is made.
     pub is_kept: bool,
+    /// Whether it is only carried for others, and is neither decoded nor shown until the user asks for it.
+    pub is_hidden: bool,
     /// When it was last wanted, stored or looked at.
     pub used_at: UnixMs,
     /// When it was first noticed that no event names it.
@@ -192,11 +194,15 @@ pub enum FileStatus {
     Evicted,
 }
 
-/// A change of a [`FileRecord`]. Only `Want` and `Complete` make one.
+/// A change of a [`FileRecord`]. Only `Want`, `WantHidden` and `Complete` make one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FileChange {
-    /// Fetch it, unless it is whole.
+    /// Fetch it, unless it is whole. It is hidden no longer.
     Want(UnixMs),
+    /// Fetch it, and hide it. Changes no record that exists.
+    WantHidden(UnixMs),
+    /// It is hidden no longer.
+    Unhide,
     /// These pieces are on the disk. Changes only a record that is wanted or stopped.
     Progress(PieceSet),
     /// It is whole.
@@ -234,19 +240,26 @@ impl FileRecord {
             (None, FileChange::Want(at) | FileChange::Complete { at, .. }) => {
                 Self::wanted(key, *at)
             }
+            (None, FileChange::WantHidden(at)) => Self {
+                is_hidden: true,
+                ..Self::wanted(key, *at)
+            },
             (None, _) => return None,
         };
         match (change, record.status) {
-            (FileChange::Want(_), Whole) => {}
-            (FileChange::Want(at), _) => (record.status, record.used_at) = (Wanted, *at),
+            (FileChange::Want(_), Whole) | (FileChange::Unhide, _) => record.is_hidden = false,
+            (FileChange::Want(at), _) => {
+                (record.status, record.used_at, record.is_hidden) = (Wanted, *at, false);
+            }
             (FileChange::Progress(pieces), Wanted | Stopped) => record.pieces = pieces.clone(),
             (FileChange::Complete { at, is_own }, _) => {
                 (record.status, record.pieces) = (Whole, PieceSet::full(key.file));
                 (record.used_at, record.unused_since) = (*at, None);
                 record.is_own |= is_own;
+                record.is_hidden &= !is_own;
             }
             (FileChange::Stop, Wanted) => record.status = Stopped,
-            (FileChange::Progress(_) | FileChange::Stop, _) => {}
+            (FileChange::WantHidden(_) | FileChange::Progress(_) | FileChange::Stop, _) => {}
             (FileChange::Evict, _) => {
                 (record.status, record.pieces) = (Evicted, PieceSet::empty(key.file))
             }
@@ -283,6 +296,7 @@ impl FileRecord {
             pieces: PieceSet::empty(key.file),
             is_own: false,
             is_kept: false,
+            is_hidden: false,
             used_at: at,
             unused_since: None,
             holders: Vec::new(),

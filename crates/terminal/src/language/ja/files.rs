@@ -185,6 +185,7 @@ pub const SAID: Pairs = &[
     ("video", "動画"),
     ("sound", "音声"),
     ("plain text", "テキスト"),
+    ("a file on another server", "ほかのサーバーにあるファイル"),
     ("here", "取得済み"),
     ("here, kept", "取得済み・保持"),
     ("{n} % here", "{n} % 取得済み"),

@@ -2,17 +2,20 @@
 import { Image, Paperclip } from "lucide-react";
 import {
   boxOf,
+  externalFilesOf,
   filesOf,
   isPicture,
   PICTURES_SHOWN,
   rowHeight,
   rowsOf,
   summaryOf,
+  urlsOf,
 } from "../../domain/files";
 import { cleanText } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { FileView, PostView } from "../../ipc/bindings";
 import { useView } from "../../stores/view";
+import { ExternalFile } from "./ExternalFile";
 import { FileCard } from "./FileCard";
 import { Picture } from "./Picture";
 
@@ -31,6 +34,9 @@ export function PostFiles({ topic, post, isOwn }: PostFilesProps) {
       {files.map((file) =>
         isPicture(file) ? null : <FileCard key={file.n} topic={topic} file={file} isOwn={isOwn} />,
       )}
+      {externalFilesOf(post).map((url, index) => (
+        <ExternalFile key={index} url={url} />
+      ))}
     </>
   );
 }
@@ -77,9 +83,9 @@ function Pictures({ topic, post, pictures }: PicturesProps) {
 
 /** Names the files of a post in one line, where there is no room to show them. */
 export function FilesLine({ post }: { post: PostView }) {
-  const files = filesOf(post);
-  if (files.length === 0) return null;
-  const Icon = files.every(isPicture) ? Image : Paperclip;
+  const count = urlsOf(post).length;
+  if (count === 0) return null;
+  const Icon = filesOf(post).filter(isPicture).length === count ? Image : Paperclip;
   return (
     <span className="files-line">
       <Icon size={14} strokeWidth={2} aria-hidden="true" />

@@ -9,7 +9,7 @@ import {
   X,
   type LucideIcon,
 } from "lucide-react";
-import { isWaiting, phaseOf } from "../../domain/files";
+import { isPicture, isWaiting, phaseOf } from "../../domain/files";
 import type { Text } from "../../i18n";
 import type { FileView } from "../../ipc/bindings";
 import {
@@ -32,13 +32,14 @@ function item(key: string, label: string, Icon: LucideIcon, run: () => unknown):
 
 /** Fetch, Stop, or Open and Save as: the next steps for the file as it is now. */
 export function stepsOf(topic: string, file: FileView, { files: t }: Text): FileItem[] {
-  const phase = phaseOf(availabilityOf(topic, file));
+  const phase = phaseOf(file, availabilityOf(topic, file));
   if (phase === "forgotten") return [];
   if (phase === "fetching" || isWaiting(phase)) {
     return [item("stop", t.stop, X, () => stopFile(topic, file.id))];
   }
   if (phase !== "here") {
-    return [item("fetch", t.fetch, ArrowDownToLine, () => fetchFile(topic, file.id))];
+    const label = isPicture(file) ? t.showPicture : t.fetch;
+    return [item("fetch", label, ArrowDownToLine, () => fetchFile(topic, file.id))];
   }
   const open = item("open", t.open, ExternalLink, () => openFile(topic, file.id));
   const save = item("save", t.saveAs, Download, () => saveFile(topic, file, t.saveAs));

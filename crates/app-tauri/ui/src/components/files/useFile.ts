@@ -16,5 +16,6 @@ export function useFile(topic: string, file: FileView, element: RefObject<Elemen
     [isInView, topic, file.id],
   );
   const availability = known ?? file;
-  return { availability, phase: phaseOf(availability), isKnown: known !== undefined, isInView };
+  const phase = phaseOf(file, availability);
+  return { availability, phase, isKnown: known !== undefined, isInView };
 }

@@ -9,7 +9,7 @@ import {
   type MouseEvent,
 } from "react";
 import { Bookmark, MessagesSquare } from "lucide-react";
-import { boxOf, filesOf, isPicture } from "../../domain/files";
+import { boxOf, filesOf, isPicture, urlsOf } from "../../domain/files";
 import { isolated, nameOf } from "../../domain/names";
 import { parentFrom, textOf, writtenAt } from "../../domain/post";
 import { contentFor } from "../../domain/reactions";
@@ -327,10 +327,14 @@ const WORDS_PX = 240;
 
 /** The class and size of a bubble. Its pictures decide its width. */
 function bubbleOf(post: PostView, hasMore: boolean): { className: string; style?: CSSProperties } {
-  const files = filesOf(post);
-  const { width, height } = boxOf(files.filter(isPicture));
+  const pictures = filesOf(post).filter(isPicture);
+  const { width, height } = boxOf(pictures);
   if (width === 0) return { className: "bubble" };
-  const isBare = !hasMore && textOf(post) === "" && post.quote === null && files.every(isPicture);
+  const isBare =
+    !hasMore &&
+    textOf(post) === "" &&
+    post.quote === null &&
+    pictures.length === urlsOf(post).length;
   if (isBare) return { className: "bubble bubble-pictures bubble-bare", style: { width } };
   if (width >= WORDS_PX) return { className: "bubble bubble-pictures", style: { width } };
   const style = { width: WORDS_PX, "--pictures-height": `${String(height)}px` };

@@ -1,5 +1,5 @@
 // What a post says: its text or the field that edits it, its files, what it quotes, and its text before an edit.
-import { filesOf } from "../../domain/files";
+import { urlsOf } from "../../domain/files";
 import { langOf } from "../../domain/language";
 import { cleanText } from "../../domain/names";
 import { firstTextOf, textOf } from "../../domain/post";
@@ -31,7 +31,7 @@ export function PostContent(props: PostContentProps) {
   const text = textOf(post);
   const first = firstTextOf(post);
   const files =
-    filesOf(post).length === 0 ? null : (
+    urlsOf(post).length === 0 ? null : (
       <PostFiles topic={props.topic} post={post} isOwn={props.isOwn} />
     );
   return (

@@ -2,7 +2,7 @@
 import type { Availability } from "../../domain/files";
 import type { AuthorView, FileView } from "../bindings";
 import { FAMILY, familyOf, KEN_TALK } from "./family";
-import { advance, fileOf, pictureOf, userFile, withFiles } from "./files";
+import { advance, fileOf, pictureOf, userFile, withExternalFile, withFiles } from "./files";
 import { made } from "./posts";
 import type { World } from "./world";
 
@@ -76,10 +76,13 @@ export function addAlbum(world: World): void {
     ),
   ]);
   world.posts.set("film photography", [
-    post(
-      mika,
-      at("12-26", "15:02"),
-      say("Has anybody tried this film at night?", "夜に試した人は？"),
+    withExternalFile(
+      post(
+        mika,
+        at("12-26", "15:02"),
+        say("Has anybody tried this film at night?", "夜に試した人は？"),
+      ),
+      "https://media.example/2026/box-of-film.jpg",
     ),
     post(
       otherMika,

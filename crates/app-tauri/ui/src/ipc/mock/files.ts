@@ -48,6 +48,7 @@ const ABSENT: Availability = {
   providers: 0,
   held_by: 0,
   is_kept: false,
+  is_hidden: false,
 };
 
 export function userFile(name: string, change: Partial<UserFile> = {}): UserFile {
@@ -108,6 +109,13 @@ export function withFiles(post: PostView, files: readonly FileView[]): PostView 
   };
 }
 
+/** The post with a file on another server, whose URL stands on a line at the end of the text. */
+export const withExternalFile = (post: PostView, url: string): PostView => ({
+  ...post,
+  event: { ...post.event, content: `${post.event.content}\n${url}`.trimStart() },
+  external_files: [url],
+});
+
 const stateOf = (world: World, id: string): Availability => world.files.states.get(id) ?? ABSENT;
 
 /** The files of a post as a read gives them. */
@@ -150,7 +158,8 @@ type Commands =
   | "detach"
   | "open_file"
   | "save_file"
-  | "choose_photo";
+  | "choose_photo"
+  | "set_photo";
 
 type Answers = { [K in Commands]: (args: Calls[K]["args"]) => Calls[K]["result"] };
 
@@ -211,7 +220,10 @@ export function fileAnswers(world: World): Answers {
         .slice(0, stateOf(world, file).held_by),
     }),
     "file.look": ({ files: ids }) => ids.map((id) => ({ id, ...stateOf(world, id) })),
-    "file.fetch": ({ file }) => advance(world, file, { is_wanted: true }),
+    "file.fetch": ({ file }) => {
+      const is_wanted = stateOf(world, file).state !== "here";
+      return advance(world, file, { is_wanted, is_hidden: false });
+    },
     "file.stop": ({ file }) => {
       const state = stateOf(world, file).have > 0 ? "partly" : "absent";
       return advance(world, file, { state, is_wanted: false, providers: 0 });
@@ -252,11 +264,15 @@ export function fileAnswers(world: World): Answers {
         ),
       };
     },
-    choose_photo: ({ topic }) => {
-      const [chosen] = files.offered.splice(0);
-      if (chosen === undefined) return false;
-      setPhoto(topic, chosen.drawing ?? fail("no_picture", "this is no picture"));
-      return true;
+    choose_photo: () => {
+      const [chosen] = attach({ room: 1 }).added;
+      if (chosen === undefined) return null;
+      return { n: chosen.n, preview: chosen.preview ?? fail("no_picture", "this is no picture") };
+    },
+    set_photo: ({ topic, n }) => {
+      setPhoto(topic, files.drafted.get(n)?.drawing ?? fail("not_found", "no such picture"));
+      files.drafted.delete(n);
+      return null;
     },
     "photo.remove": ({ topic }) => {
       setPhoto(topic, null);

@@ -28,7 +28,7 @@ import { holdFocus, moveFocus, trapTab } from "../../components/focus";
 import { Menu, type MenuItem } from "../../components/Menu";
 import { Name } from "../../components/Name";
 import { AuthorKey } from "../../components/post/AuthorKey";
-import { isPicture, postFilesOf, type PostFile } from "../../domain/files";
+import { isPicture, phaseOf, postFilesOf, type PostFile } from "../../domain/files";
 import { cleanText } from "../../domain/names";
 import { writtenAt } from "../../domain/post";
 import { moment } from "../../domain/time";
@@ -40,6 +40,7 @@ import { saveFile, useAvailability } from "../../stores/files";
 import { useGallery } from "../../stores/gallery";
 import { showInPlace } from "../../stores/places";
 import { useIsReadOnly } from "../../stores/topics";
+import { ARROWS } from "./arrows";
 
 const ICON = { size: 18, strokeWidth: 1.75 } as const;
 const ZOOM_MAX = 4;
@@ -47,12 +48,6 @@ const ZOOM_MAX = 4;
 const STRIP = 10;
 /** How far an arrow moves an enlarged picture. */
 const PAN_PX = 80;
-const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
-  ArrowLeft: [-1, 0],
-  ArrowRight: [1, 0],
-  ArrowUp: [0, -1],
-  ArrowDown: [0, 1],
-};
 
 export const keyOf = ({ post, file }: PostFile) => `${post.event.id}/${String(file.n)}`;
 
@@ -91,7 +86,7 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
   );
   const { post, file } = current;
   const at = all.findIndex((one) => keyOf(one) === keyOf(current));
-  const isHere = (useAvailability(topic, file.id) ?? file).state === "here";
+  const isHere = phaseOf(file, useAvailability(topic, file.id) ?? file) === "here";
 
   useEffect(() => {
     const giveBack = holdFocus(box.current);

@@ -1,5 +1,6 @@
 import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
+import { MIDDLE } from "../../domain/crop";
 import { topicId, type Mock, type World } from "../../ipc/mock";
 import { addAlbum } from "../../ipc/mock/album";
 import { written } from "../../ipc/mock/entries";
@@ -191,6 +192,41 @@ describe("a post", () => {
     screen.getByText("It cannot be shown.");
   });
 
+  it("shows a hidden picture nowhere before a click, although it is here", async () => {
+    const { user, mock } = await openAlbum(FILM, (world) => {
+      for (const { id, size } of world.posts.get(FILM)?.at(-1)?.files ?? []) {
+        advance(world, id, { state: "here", have: size, is_hidden: true });
+      }
+    });
+    const show = /Show picture · 380\skB/;
+    await screen.findByRole("button", { name: show });
+    button(/^Open.*notes/);
+    await user.click(await screen.findByRole("button", { name: "Pictures and files" }));
+    const panel = screen.getByRole("complementary");
+    await within(panel).findByRole("button", { name: show });
+    await user.click(button("lanterns.jpg", panel));
+    const view = screen.getByRole("dialog", { name: "Large view" });
+    await within(view).findByRole("button", { name: show });
+    expect(within(view).queryByRole("button", { name: "Enlarge" })).toBeNull();
+    expect(document.querySelectorAll(".picture-blur")).toHaveLength(3);
+    expect(document.querySelector(".picture img")).toBeNull();
+    await user.click(button(show, view));
+    await waitFor(() => {
+      expect(document.querySelectorAll(".picture img")).toHaveLength(3);
+    });
+    expect(argsOf(mock, "file.fetch")).toHaveLength(1);
+  });
+
+  it("names a file on another server, with its URL once and as text", async () => {
+    await openAlbum(FILM);
+    const post = postWith(/tried this film/);
+    within(post).getByText("A file on another server");
+    const url = within(post).getByText(/^https:..media.example/);
+    expect(url.closest("a, button, [data-address]")).toBeNull();
+    expect(post.textContent.split("media.example")).toHaveLength(2);
+    expect(post.querySelector("[src*='media.example']")).toBeNull();
+  });
+
   it("asks about the files of an event, which calls them all absent", async () => {
     const { mock } = await openAlbum(FILM);
     const file = pictureOf("lake", { alt: "A lake", blurhash: "%%" });
@@ -317,12 +353,66 @@ describe("a photo", () => {
     const { user, mock } = await openAlbum();
     await user.click(await screen.findByRole("button", { name: "Remove the photo" }));
     await user.click(await screen.findByRole("button", { name: "Choose a photo" }));
+    await screen.findByText("The members of this topic see it.");
+    await user.click(button("Use this photo"));
     await screen.findByRole("button", { name: "Change the photo" });
+    expect(argsOf(mock, "set_photo")).toEqual([{ topic: FAMILY, n: 1, crop: MIDDLE }]);
     expect(mock.world.files.photos.get(FAMILY)).toBe("kite");
     await user.keyboard("{Control>},{/Control}");
-    await user.click(button("Keep the cloth"));
+    await user.click(button("Back to the cloth"));
     await screen.findByRole("button", { name: "Choose a photo" });
     expect(argsOf(mock, "photo.remove")).toEqual([{ topic: FAMILY }, { topic: null }]);
+  });
+
+  async function chooseOwn() {
+    const app = await openAlbum(FAMILY, (world) => world.files.photos.delete(world.own.pubkey));
+    await app.user.keyboard("{Control>},{/Control}");
+    await app.user.click(button("Choose a photo"));
+    const stage = await screen.findByRole("application", { name: "The part that shows" });
+    const image = stage.querySelector("img") as Element;
+    Object.defineProperties(image, { naturalWidth: { value: 640 }, naturalHeight: { value: 320 } });
+    fireEvent.load(image);
+    return { ...app, stage };
+  }
+
+  it("is cropped by keys, and its dialog outlasts a failure", async () => {
+    const { user, mock, stage } = await chooseOwn();
+    screen.getByText("People in your private topics and talks see it.");
+    expect(stage).toHaveFocus();
+    await user.keyboard("+++++-{ArrowUp>11/}{ArrowRight>31/}");
+    expect(screen.getByRole("slider", { name: "Zoom" })).toHaveValue("2");
+    mock.failNext("set_photo", "disk_full");
+    await user.click(button("Use this photo"));
+    await screen.findByText("The photo was not changed");
+    await user.click(button("Use this photo"));
+    await screen.findByRole("button", { name: "Change the photo" });
+    const args = { topic: null, n: 1, crop: { x: 1, y: 0, side: 0.5 } };
+    expect(argsOf(mock, "set_photo")).toEqual([args, args]);
+    expect(screen.queryByRole("dialog")).toBeNull();
+  });
+
+  it("is cropped by the pointer", async () => {
+    const { user, mock, stage } = await chooseOwn();
+    Object.defineProperty(stage.firstElementChild, "offsetWidth", { value: 200 });
+    stage.setPointerCapture = () => undefined;
+    fireEvent.change(screen.getByRole("slider"), { target: { value: "2" } });
+    const at = (clientX: number, clientY: number) => ({
+      target: stage,
+      coords: { clientX, clientY },
+    });
+    await user.pointer([{ keys: "[MouseLeft>]", ...at(100, 100) }, at(250, 50), "[/MouseLeft]"]);
+    fireEvent.lostPointerCapture(stage);
+    await user.pointer(at(0, 0));
+    await user.click(button("Use this photo"));
+    await called(mock, "set_photo", [{ crop: { x: 0.25, y: 0.75, side: 0.5 } }]);
+  });
+
+  it("stays the cloth if the user says so, and Rust frees the picture", async () => {
+    const { user, mock } = await chooseOwn();
+    await user.click(button("Keep the cloth"));
+    await called(mock, "detach", [{ n: 1 }]);
+    expect(argsOf(mock, "set_photo")).toEqual([]);
+    expect(screen.queryByRole("dialog")).toBeNull();
   });
 
   it("is not offered for a talk", async () => {

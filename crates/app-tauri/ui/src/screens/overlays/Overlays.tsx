@@ -3,6 +3,7 @@ import { useTopic } from "../../stores/topics";
 import { useView, type Overlay } from "../../stores/view";
 import { DeleteEntryDialog, EntryDialog } from "../entries/EntryDialog";
 import { ForgetDialog } from "../files/ForgetDialog";
+import { PhotoDialog } from "../files/PhotoDialog";
 import { Viewer } from "../files/Viewer";
 import { PersonCard } from "../person/PersonCard";
 import { ChangesDialog } from "../private/ChangesDialog";
@@ -83,6 +84,15 @@ export function Overlays() {
       );
     case "forget-file":
       return <ForgetDialog topic={overlay.topic} file={overlay.file} onClose={close} />;
+    case "photo":
+      return (
+        <PhotoDialog
+          key={overlay.chosen.n}
+          topic={overlay.topic}
+          chosen={overlay.chosen}
+          onClose={close}
+        />
+      );
     case "person":
       return <PersonCard author={overlay.author} onClose={close} />;
     case "rename-person":

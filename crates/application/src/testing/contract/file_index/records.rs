@@ -28,6 +28,8 @@ pub(super) async fn changes_apply_in_order(store: &impl EventStore) {
         .map(|n| FileChange::Holder(PeerId([n as u8; 32])));
     let mut changes = vec![
         FileChange::Keep(true),
+        FileChange::WantHidden(UnixMs(1)),
+        FileChange::Unhide,
         FileChange::Want(UnixMs(1)),
         FileChange::Progress(PieceSet::from_bitmap(file, &[0b101, 0b100])),
         FileChange::Stop,
