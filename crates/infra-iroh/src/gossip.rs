@@ -92,6 +92,13 @@ impl Links {
         addr: EndpointAddr,
     ) -> Result<Vec<kukuri_domain::PeerAddress>, NetworkError> {
         let id = addr.id;
+        if self.is_ignored_by(topic, &addr).await {
+            let mut reset_at = self.opening.lock(&addr).await;
+            if reset_at.is_none_or(|at| at.elapsed() >= RESET_INTERVAL) {
+                *reset_at = Some(Instant::now());
+                self.reset(id).await;
+            }
+        }
         let usable = || {
             let is_good = |current: &Connection| {
                 let asked_at = topic.asked_in_vain_at(current);
@@ -102,11 +109,14 @@ impl Links {
         let connection = match usable() {
             Some(connection) => connection,
             None => {
-                let mut reset_at = self.opening.lock(&addr).await;
+                let _opening = self.opening.lock(&addr).await;
                 match usable() {
                     Some(connection) => connection,
                     None => {
-                        if self.needs_reset(topic, &addr, &mut reset_at).await {
+                        // No neighbourship is at stake, so less proof is needed.
+                        if topic.asked_in_vain(id) >= ASKED_IN_VAIN_MAX
+                            && !self.topics.have_neighbour(id)
+                        {
                             self.reset(id).await;
                         }
                         self.open(addr).await?
@@ -120,33 +130,19 @@ impl Links {
         Ok(connection_addresses(&connection))
     }
 
-    /// Whether the peer's gossip may still take us for its neighbour of before, over a connection that
-    /// broke on our side only (our address changed, we were killed). It does not reply to a neighbour
-    /// that it had dialled itself, so this may hit one topic and spare the others.
-    async fn needs_reset(
-        &self,
-        topic: &Topic,
-        addr: &EndpointAddr,
-        reset_at: &mut Option<Instant>,
-    ) -> bool {
-        if topic.asked_in_vain(addr.id) < ASKED_IN_VAIN_MAX {
-            return false;
-        }
-        if !self.topics.have_neighbour(addr.id) {
-            return true;
-        }
-        if reset_at.is_some_and(|at| at.elapsed() < RESET_INTERVAL) {
+    /// Whether a neighbour in other topics is in this one too, and has left our requests here unanswered.
+    ///
+    /// Its gossip then still takes us for its neighbour of before: our address changed, or we restarted.
+    /// It does not reply to a neighbour that it had dialled itself, so this hits some topics and spares others.
+    async fn is_ignored_by(&self, topic: &Topic, addr: &EndpointAddr) -> bool {
+        if topic.asked_in_vain(addr.id) == 0 || !self.topics.have_neighbour(addr.id) {
             return false;
         }
         // A peer that is not in the topic is silent, too.
         let is_member = self.meetings.is_member(&topic.keys, addr.clone()).await;
         // It may have joined since the last request, so it gets another one first.
         let member_since = topic.note_member(addr.id, matches!(is_member, Ok(true)));
-        let is_due = member_since.is_some_and(|at| at.elapsed() >= REPLY_PATIENCE);
-        if is_due {
-            *reset_at = Some(Instant::now());
-        }
-        is_due
+        member_since.is_some_and(|at| at.elapsed() >= REPLY_PATIENCE)
     }
 
     /// Closes all gossip connections with the peer, whose gossip then forgets us in every topic.

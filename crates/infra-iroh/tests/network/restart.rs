@@ -14,25 +14,24 @@ use tokio::time::timeout;
 
 use crate::support::{dial, fresh_secret, message, neighbour_up, node, start_as, topic};
 
-/// How long a dial may take to make a neighbour before the next one follows.
-const REDIAL_AFTER: Duration = Duration::from_millis(600);
+/// The times that discovery gives its first three dials. After the fourth it pauses for longer than a command waits.
+const REDIAL_AFTER_MS: [u64; 3] = [600, 1_200, 2_400];
 
 async fn join(node: &Network, keys: &Arc<TopicKeys>) -> TopicLink {
     node.join(keys.clone()).await.expect("it joins")
 }
 
-/// Dials until the two are neighbours, as discovery does.
+/// Dials as discovery does, at most four times.
 async fn connect(from: &Network, link: &mut TopicLink, keys: &TopicKeys, to: &Network) {
-    within(async {
-        loop {
-            // A dial that fails is repeated like one that gets no reply.
-            let _ = dial(from, keys, to).await;
-            if timeout(REDIAL_AFTER, neighbour_up(link, to)).await.is_ok() {
-                return;
-            }
+    for patience in REDIAL_AFTER_MS.map(Duration::from_millis) {
+        // A dial that fails is repeated like one that gets no reply.
+        let _ = dial(from, keys, to).await;
+        if timeout(patience, neighbour_up(link, to)).await.is_ok() {
+            return;
         }
-    })
-    .await;
+    }
+    dial(from, keys, to).await.expect("it answers");
+    within(neighbour_up(link, to)).await;
 }
 
 #[tokio::test]
@@ -63,8 +62,11 @@ async fn a_killed_node_gets_its_neighbour_back_whoever_had_dialled() {
         join(&second, &dialled).await,
         join(&second, &accepted).await,
     );
-    connect(&second, &mut links.0, &dialled, &peer).await;
-    connect(&second, &mut links.1, &accepted, &peer).await;
+    // At once, so that the connection is good in one topic after the other has asked over it.
+    tokio::join!(
+        connect(&second, &mut links.1, &accepted, &peer),
+        connect(&second, &mut links.0, &dialled, &peer),
+    );
 }
 
 #[tokio::test]
