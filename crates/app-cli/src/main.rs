@@ -71,10 +71,14 @@ fn parsed() -> Result<Cli, clap::Error> {
     Cli::from_arg_matches(&matches)
 }
 
-/// A message in a raw terminal is hard to read, and a raw terminal hard to use afterwards.
+/// A message in a raw terminal is hard to read, and a raw terminal hard to use afterwards. The program outlives a
+/// panic of another thread, such as a decoder's, so that one goes to the log.
 fn restore_terminal_on_panic() {
-    let report = std::panic::take_hook();
+    let (report, main) = (std::panic::take_hook(), std::thread::current().id());
     std::panic::set_hook(Box::new(move |panic| {
+        if std::thread::current().id() != main && screen::is_open() {
+            return tracing::error!(%panic, "a thread panicked");
+        }
         screen::restore();
         report(panic);
     }));

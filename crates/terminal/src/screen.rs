@@ -343,10 +343,15 @@ fn write_out(bytes: &[u8]) {
     let _ = out.write_all(bytes).and_then(|()| out.flush());
 }
 
+/// Whether a screen has the terminal.
+pub fn is_open() -> bool {
+    terminal::is_raw_mode_enabled().unwrap_or(false)
+}
+
 /// Gives the terminal back from any screen; for ends that come in between. It goes by
 /// standard error, because standard output may be what hangs.
 pub fn restore() {
-    if terminal::is_raw_mode_enabled().unwrap_or(false) {
+    if is_open() {
         // Where there is no terminal any more there is nothing to give back.
         let _ = terminal::disable_raw_mode();
         // For the same reason, or because standard error is closed.
