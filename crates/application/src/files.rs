@@ -24,6 +24,7 @@ mod replication;
 mod room;
 mod serving;
 mod settings;
+mod slots;
 mod wanting;
 
 use std::{
@@ -135,6 +136,7 @@ impl Files {
                     Box::pin(self.follow_arrivals()),
                     Box::pin(self.follow_neighbours()),
                     Box::pin(self.follow_photos()),
+                    Box::pin(self.follow_evictions()),
                     Box::pin(self.replicate()),
                     Box::pin(self.sweep()),
                 )
@@ -211,6 +213,12 @@ impl Files {
             }))
             .await;
             joined.notified().await;
+        }
+    }
+
+    async fn follow_evictions(&self) {
+        loop {
+            self.cancel(&self.library.room.evicted().await).await;
         }
     }
 

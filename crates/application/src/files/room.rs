@@ -5,12 +5,13 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    mem,
     sync::Mutex,
     time::Duration,
 };
 
 use kukuri_domain::{FileId, UnixMs};
-use tokio::time::Instant;
+use tokio::{sync::Notify, time::Instant};
 
 use super::{Library, lock, policy::DAY_MS};
 use crate::{
@@ -32,6 +33,7 @@ pub(super) struct Room {
     state: Mutex<State>,
     /// Held while room is made.
     making: tokio::sync::Mutex<()>,
+    has_evicted: Notify,
 }
 
 #[derive(Default)]
@@ -43,6 +45,8 @@ struct State {
     reservations: Vec<(Option<FileKey>, u64)>,
     /// Own files whose events are about to be stored.
     pins: Vec<FileKey>,
+    /// What was evicted since the last [`Room::evicted`].
+    evicted: Vec<FileKey>,
 }
 
 /// Room for bytes that are being written. Their file is not evicted meanwhile.
@@ -59,6 +63,12 @@ impl Room {
 
     pub(super) fn is_pinned(&self, key: &FileKey) -> bool {
         lock(&self.state).pins.contains(key)
+    }
+
+    /// Waits until files were evicted, and returns them.
+    pub(super) async fn evicted(&self) -> Vec<FileKey> {
+        self.has_evicted.notified().await;
+        mem::take(&mut lock(&self.state).evicted)
     }
 
     /// Something was removed.
@@ -180,6 +190,8 @@ impl Library {
                 evicted.extend(keys);
             }
             self.discard(&evicted, FileChange::Evict).await?;
+            lock(&self.room.state).evicted.extend(evicted);
+            self.room.has_evicted.notify_one();
         }
         lock(&self.room.state).used = Some(used);
         Ok(())

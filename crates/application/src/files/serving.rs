@@ -3,11 +3,7 @@
 //! Must never tell a file that may not be given from one that is not here, and never let the strangers of a
 //! public topic take every slot.
 
-use std::{
-    collections::HashMap,
-    sync::{Arc, Mutex},
-    time::Duration,
-};
+use std::{sync::Arc, time::Duration};
 
 use futures_util::{StreamExt as _, stream::BoxStream};
 use kukuri_domain::{
@@ -19,14 +15,14 @@ use kukuri_domain::{
 use tokio::{
     sync::mpsc,
     task::JoinSet,
-    time::{Instant, sleep_until, timeout},
+    time::{Instant, timeout},
 };
 
 use super::{
     Files,
     links::FRAME_TIMEOUT,
-    lock,
     policy::{RELAYED_BYTES_MAX, Trigger},
+    slots::{Limits, Pacer, Slot, Slots},
 };
 use crate::{
     Failure,
@@ -52,6 +48,10 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the permission for a file holds on one stream, and its slot after the last piece.
 const GRANT_PERIOD: Duration = Duration::from_secs(1);
 
+/// The streams of public topics together may have 10,000 files looked up in a second, and so many at once.
+const LOOKUP_COST: Duration = Duration::from_micros(100);
+const LOOKUP_BURST: Duration = Duration::from_secs(1);
+
 const NOT_HERE: FileFrame = FileFrame::Refuse(FileRefusal::NotHere);
 const BUSY: FileFrame = FileFrame::Refuse(FileRefusal::Busy);
 
@@ -59,8 +59,10 @@ const BUSY: FileFrame = FileFrame::Refuse(FileRefusal::Busy);
 struct Server {
     streams: Slots,
     uploads: Slots,
-    /// When the next piece may leave under `upload_max`.
-    next_piece: Mutex<Instant>,
+    /// Keeps `upload_max`, piece by piece.
+    pieces: Pacer,
+    /// Keeps the streams of public topics from occupying the database.
+    lookups: Pacer,
 }
 
 /// What may be given of a file.
@@ -91,7 +93,8 @@ impl Files {
         let server = Arc::new(Server {
             streams: Slots::new(STREAMS),
             uploads: Slots::new(UPLOADS),
-            next_piece: Mutex::new(Instant::now()),
+            pieces: Pacer::default(),
+            lookups: Pacer::default(),
         });
         let mut sessions = JoinSet::new();
         while let Some(AcceptedFileStream {
@@ -149,6 +152,9 @@ impl<'a> Session<'a> {
     }
 
     async fn answer(&mut self, request: FileFrame) -> Result<(), Ended> {
+        if let FileFrame::Ask(files) | FileFrame::Keep(files) | FileFrame::Got(files) = &request {
+            self.pace_lookups(files.len()).await;
+        }
         let answer = match request {
             _ if !self.topic.admits(self.peer) => Ok(NOT_HERE),
             FileFrame::Get { file, first, count } => {
@@ -255,7 +261,11 @@ impl<'a> Session<'a> {
             };
             self.upload = Some((slot, Instant::now()));
         }
-        self.pace(file.piece_len(index)).await;
+        if let Some(rate) = self.files.library.settings.upload_max {
+            let seconds = file.piece_len(index) as f64 / rate.max(1) as f64;
+            let cost = Duration::from_secs_f64(seconds);
+            self.server.pieces.wait(cost, Duration::ZERO).await;
+        }
         let store = &self.files.library.store;
         let bytes = match grant {
             // A removal may have come during the wait.
@@ -292,6 +302,7 @@ impl<'a> Session<'a> {
         {
             return Ok(Some(Grant::Whole));
         }
+        self.pace_lookups(1).await;
         let key = self.key(file);
         let Some(record) = self.files.library.record(key).await? else {
             return Ok(None);
@@ -321,18 +332,12 @@ impl<'a> Session<'a> {
         Ok(read?)
     }
 
-    /// Waits for the turn of so many bytes. Streams take turns piece by piece.
-    async fn pace(&self, bytes: usize) {
-        let Some(rate) = self.files.library.settings.upload_max else {
-            return;
-        };
-        let turn = {
-            let mut next = lock(&self.server.next_piece);
-            let turn = Instant::now().max(*next);
-            *next = turn + Duration::from_secs_f64(bytes as f64 / rate.max(1) as f64);
-            turn
-        };
-        sleep_until(turn).await;
+    /// Waits for the turn to look up so many files.
+    async fn pace_lookups(&self, files: usize) {
+        if self.is_public() {
+            let cost = LOOKUP_COST * files as u32;
+            self.server.lookups.wait(cost, LOOKUP_BURST).await;
+        }
     }
 
     fn is_public(&self) -> bool {
@@ -354,75 +359,4 @@ impl<'a> Session<'a> {
 fn failed(failure: Failure) -> FileFrame {
     tracing::debug!(why = %failure.in_one_line(), "failed to serve a file");
     NOT_HERE
-}
-
-#[derive(Clone, Copy)]
-struct Limits {
-    per_peer: usize,
-    /// For all who have no place in a private topic.
-    public: usize,
-    total: usize,
-}
-
-/// Counts the slots that each peer holds, in public and in private topics.
-struct Slots {
-    limits: Limits,
-    taken: Mutex<HashMap<(PeerId, bool), usize>>,
-}
-
-/// Dropping it frees the slot.
-struct Slot<'a>(&'a Slots, (PeerId, bool));
-
-impl Slots {
-    fn new(limits: Limits) -> Self {
-        Self {
-            limits,
-            taken: Mutex::default(),
-        }
-    }
-
-    fn take(&self, peer: PeerId, is_public: bool) -> Option<Slot<'_>> {
-        let mut taken = lock(&self.taken);
-        let count = |counts: &dyn Fn(&(PeerId, bool)) -> bool| -> usize {
-            taken
-                .iter()
-                .filter(|(holder, _)| counts(holder))
-                .map(|(_, slots)| slots)
-                .sum()
-        };
-        let is_free = count(&|_| true) < self.limits.total
-            && count(&|(holder, _)| *holder == peer) < self.limits.per_peer
-            && (!is_public || count(&|(_, is_public)| *is_public) < self.limits.public);
-        is_free.then(|| {
-            *taken.entry((peer, is_public)).or_default() += 1;
-            Slot(self, (peer, is_public))
-        })
-    }
-}
-
-impl Drop for Slot<'_> {
-    fn drop(&mut self) {
-        let mut taken = lock(&self.0.taken);
-        taken.entry(self.1).and_modify(|slots| *slots -= 1);
-        taken.retain(|_, slots| *slots > 0);
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn strangers_leave_slots_to_private_topics() {
-        let slots = Slots::new(UPLOADS);
-        let take = |peers: std::ops::Range<u8>, is_public| {
-            let wanted = peers.flat_map(|peer| [PeerId([peer; 32]); 5]);
-            Vec::from_iter(wanted.filter_map(|peer| slots.take(peer, is_public)))
-        };
-        let one = take(0..1, true);
-        let (strangers, family) = (take(1..9, true), take(9..19, false));
-        assert_eq!([one.len(), strangers.len(), family.len()], [4, 8, 4]);
-        drop(one);
-        assert_eq!(take(20..29, true).len(), 4);
-    }
 }

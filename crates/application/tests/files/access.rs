@@ -14,6 +14,7 @@ use kukuri_domain::{
     event::Draft,
     wire::{self, FileFrame, FileRefusal},
 };
+use tokio::time::Instant;
 
 use crate::support::*;
 
@@ -211,4 +212,22 @@ async fn the_window_names_no_path() {
     let refused = ann.client.call_as(FrontEnd::Window, request).await;
     assert_eq!(refused.expect_err("refused").code, Code::Refused);
     assert_eq!(ann.files().stored_bytes(), 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn strangers_who_ask_without_end_wait_for_their_turn() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let ask = FileFrame::Ask(vec![id_of(b"unknown"); 50]);
+    let began = Instant::now();
+    // Each stream is new, so the limit is not that of a stream.
+    for _ in 0..601 {
+        let answer = world.request(&ann, ask.clone()).await;
+        assert!(matches!(answer, Some(FileFrame::State(_))), "{answer:?}");
+    }
+    assert_eq!(
+        began.elapsed().as_secs(),
+        2,
+        "30,000 files, of which 10,000 at once"
+    );
 }

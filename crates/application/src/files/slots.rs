@@ -1,0 +1,106 @@
+//! What the streams that are served share: slots, and turns in time.
+
+use std::{collections::HashMap, sync::Mutex, time::Duration};
+
+use kukuri_domain::PeerId;
+use tokio::time::{Instant, sleep_until};
+
+use super::lock;
+
+/// Lets its users take turns, so that together they keep a rate.
+#[derive(Default)]
+pub(super) struct Pacer {
+    /// When the next turn begins.
+    next: Mutex<Option<Instant>>,
+}
+
+impl Pacer {
+    /// Waits for a turn that lasts for `cost`. It begins early by up to `burst`.
+    pub(super) async fn wait(&self, cost: Duration, burst: Duration) {
+        let now = Instant::now();
+        let turn = {
+            let mut next = lock(&self.next);
+            let turn = next.map_or(now, |next| next.max(now));
+            *next = Some(turn + cost);
+            turn
+        };
+        if turn > now + burst {
+            sleep_until(turn - burst).await;
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Limits {
+    pub(super) per_peer: usize,
+    /// For all who have no place in a private topic.
+    pub(super) public: usize,
+    pub(super) total: usize,
+}
+
+/// Counts the slots that each peer holds, in public and in private topics.
+pub(super) struct Slots {
+    limits: Limits,
+    taken: Mutex<HashMap<(PeerId, bool), usize>>,
+}
+
+/// Dropping it frees the slot.
+pub(super) struct Slot<'a>(&'a Slots, (PeerId, bool));
+
+impl Slots {
+    pub(super) fn new(limits: Limits) -> Self {
+        Self {
+            limits,
+            taken: Mutex::default(),
+        }
+    }
+
+    pub(super) fn take(&self, peer: PeerId, is_public: bool) -> Option<Slot<'_>> {
+        let mut taken = lock(&self.taken);
+        let count = |counts: &dyn Fn(&(PeerId, bool)) -> bool| -> usize {
+            taken
+                .iter()
+                .filter(|(holder, _)| counts(holder))
+                .map(|(_, slots)| slots)
+                .sum()
+        };
+        let is_free = count(&|_| true) < self.limits.total
+            && count(&|(holder, _)| *holder == peer) < self.limits.per_peer
+            && (!is_public || count(&|(_, is_public)| *is_public) < self.limits.public);
+        is_free.then(|| {
+            *taken.entry((peer, is_public)).or_default() += 1;
+            Slot(self, (peer, is_public))
+        })
+    }
+}
+
+impl Drop for Slot<'_> {
+    fn drop(&mut self) {
+        let mut taken = lock(&self.0.taken);
+        taken.entry(self.1).and_modify(|slots| *slots -= 1);
+        taken.retain(|_, slots| *slots > 0);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn strangers_leave_slots_to_private_topics() {
+        let slots = Slots::new(Limits {
+            per_peer: 4,
+            public: 12,
+            total: 16,
+        });
+        let take = |peers: std::ops::Range<u8>, is_public| {
+            let wanted = peers.flat_map(|peer| [PeerId([peer; 32]); 5]);
+            Vec::from_iter(wanted.filter_map(|peer| slots.take(peer, is_public)))
+        };
+        let one = take(0..1, true);
+        let (strangers, family) = (take(1..9, true), take(9..19, false));
+        assert_eq!([one.len(), strangers.len(), family.len()], [4, 8, 4]);
+        drop(one);
+        assert_eq!(take(20..29, true).len(), 4);
+    }
+}
