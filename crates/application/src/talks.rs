@@ -24,6 +24,7 @@ use crate::{
     client::is_on_loopback,
     devices::Devices,
     engine::{Engine, GroupHandle, Ports, TopicHandle},
+    files::Library,
     invitations::{Answer, Notes, Received, Talk, all_received, all_talks, newest_request},
     topic_names::Naming,
     views::Standing,
@@ -38,15 +39,17 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 pub(crate) struct Talks {
     engine: Engine,
     ports: Ports,
+    library: Option<Arc<Library>>,
     /// Held while a talk is opened or a request answered, so that no person gets two talks.
     opening: Arc<Mutex<()>>,
 }
 
 impl Talks {
-    pub(crate) fn new(engine: Engine, ports: Ports) -> Self {
+    pub(crate) fn new(engine: Engine, ports: Ports, library: Option<Arc<Library>>) -> Self {
         Self {
             engine,
             ports,
+            library,
             opening: Arc::default(),
         }
     }

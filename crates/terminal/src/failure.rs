@@ -1,7 +1,7 @@
 //! How a failure looks on a terminal.
 
 use kukuri_application::catalogue::{Problem, Words, problems::TopicProblem};
-use kukuri_node::{Code, Failure};
+use kukuri_node::Failure;
 use serde_json::json;
 
 use crate::{
@@ -50,23 +50,7 @@ fn json(failure: &Failure) -> String {
 fn hint(failure: &Failure) -> Option<Words> {
     let own = |hint: &str| Words::new(hint, language::japanese(hint).unwrap_or(hint));
     let remedy = failure.remedy.as_deref().map(remedies::hint);
-    let given = remedy.or_else(|| failure.hint.as_deref().map(own));
-    given.or_else(|| hint_of_code(failure.code))
-}
-
-/// The hint for a refusal whose problem has no remedy in the catalogue.
-fn hint_of_code(code: Code) -> Option<Words> {
-    match code {
-        Code::FileTooLarge => Some(Words::new(
-            "split it into smaller files",
-            "小さいファイルに分けてください",
-        )),
-        Code::NoPicture => Some(Words::new(
-            "save it as a smaller JPEG",
-            "小さめの JPEG で保存し直してください",
-        )),
-        _ => None,
-    }
+    remedy.or_else(|| failure.hint.as_deref().map(own))
 }
 
 /// Explains a flag that overrides a refusal, but is not the remedy.
@@ -92,6 +76,7 @@ pub fn tell(failure: &Failure, is_json: bool) {
 #[cfg(test)]
 mod tests {
     use kukuri_application::ports::StoreError;
+    use kukuri_node::Code;
 
     use super::*;
 

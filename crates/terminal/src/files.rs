@@ -180,7 +180,9 @@ pub async fn fetch(
     let mut fetching = pin!(client.wait_for_file(topic, file.id, |now: Availability| {
         sender.send_replace(now);
         match now.state {
-            FileState::NoRoom | FileState::Forgotten => ControlFlow::Break(()),
+            FileState::NoRoom | FileState::NotStored | FileState::Forgotten => {
+                ControlFlow::Break(())
+            }
             _ => ControlFlow::Continue(()),
         }
     }));
@@ -213,6 +215,8 @@ fn not_fetched(file: &FileView, state: FileState) -> Failure {
         FileState::Forgotten => Failure::from(AttachmentProblem::FileForgotten).detail(name),
         FileState::NoRoom => Failure::new(Code::DiskFull, format!("there is no room for {name}"))
             .hint("make room on the disk, or raise storage.files_bytes_max; then try again"),
+        FileState::NotStored => Failure::new(Code::Database, format!("failed to store {name}"))
+            .hint("the log says why; kukuri config path shows where it is"),
         FileState::Relayed => {
             let message = format!(
                 "{name} is too large for a relay, and no member who has it is in direct reach"
@@ -261,6 +265,7 @@ mod tests {
             (FileState::Nobody, Code::Network, "nobody who is online"),
             (FileState::Relayed, Code::Network, "too large for a relay"),
             (FileState::NoRoom, Code::DiskFull, "no room"),
+            (FileState::NotStored, Code::Database, "failed to store"),
             (FileState::Forgotten, Code::Refused, "forgotten"),
         ] {
             let failure = not_fetched(&file(1, "a.png"), state);

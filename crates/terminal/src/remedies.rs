@@ -68,7 +68,7 @@ fn attachment(remedy: &AttachmentRemedy) -> Spelling {
     match remedy {
         FetchFile => run("file get TOPIC POST"),
         UnforgetFile => run("file forget TOPIC POST --undo"),
-        RaiseFileCeiling | MakeRoomForFiles => Plain,
+        SplitFile | SaveAsJpeg | RaiseFileCeiling | MakeRoomForFiles => Plain,
     }
 }
 

@@ -74,9 +74,7 @@ impl Running {
         tasks: &mut JoinSet<()>,
     ) -> Self {
         let devices = Devices::new(engine.clone(), ports.clone(), services.host_name.as_deref());
-        let talks = Talks::new(engine.clone(), ports.clone());
         tasks.spawn(devices.clone().run());
-        tasks.spawn(talks.clone().run());
         let confirmations = Confirmations::new(engine.clone(), ports.clone());
         tasks.spawn(confirmations.clone().run());
         let library = services
@@ -84,6 +82,8 @@ impl Running {
             .clone()
             .map(|files| Library::new(ports.store.clone(), ports.clock.clone(), files));
         let library = library.map(Arc::new);
+        let talks = Talks::new(engine.clone(), ports.clone(), library.clone());
+        tasks.spawn(talks.clone().run());
         let files = library
             .clone()
             .zip(services.file_network.clone())

@@ -65,11 +65,19 @@ impl Files {
                 }
             }
             attempts.spawn(async move {
-                let outcome = files.attempt(&turn).await.unwrap_or_else(|failure| {
-                    tracing::debug!(why = %failure.in_one_line(), "failed to store a file");
-                    Outcome::Later(FileState::NoRoom)
-                });
+                let ended = files.attempt(&turn).await;
+                let outcome = match &ended {
+                    Ok(outcome) => *outcome,
+                    Err(failure) if failure.code == Code::DiskFull => {
+                        Outcome::Later(FileState::NoRoom)
+                    }
+                    Err(_) => Outcome::Later(FileState::NotStored),
+                };
+                // A failure that repeats changes nothing, and is logged once.
                 if files.queue.finish(turn.key, outcome) {
+                    if let Err(failure) = ended {
+                        tracing::warn!(why = %failure.in_one_line(), "failed to store a file");
+                    }
                     files.announce(&[turn.key]).await;
                 }
             });

@@ -336,7 +336,7 @@ impl Library {
     }
 
     /// Lets a file that is here count in another topic, in which the user posts it. Returns whether it is here.
-    pub(super) async fn share(&self, from: FileKey, to: TopicId) -> Result<bool, Failure> {
+    pub(crate) async fn share(&self, from: FileKey, to: TopicId) -> Result<bool, Failure> {
         let _adding = self.gate.read().await;
         let is_here = self
             .record(from)
@@ -344,15 +344,11 @@ impl Library {
             .is_some_and(|record| record.is_whole());
         if is_here {
             let key = FileKey { topic: to, ..from };
-            let changes = [
-                FileChange::Complete {
-                    at: self.now(),
-                    is_own: true,
-                },
-                FileChange::Keep(true),
-            ];
-            self.change(changes.map(|change| (key, change)).into())
-                .await?;
+            let complete = FileChange::Complete {
+                at: self.now(),
+                is_own: true,
+            };
+            self.change(vec![(key, complete)]).await?;
         }
         Ok(is_here)
     }

@@ -221,7 +221,7 @@ impl Queue {
             Outcome::Later(trouble) => {
                 let backoff = BACKOFF_SECONDS[job.failures.min(BACKOFF_SECONDS.len() - 1)];
                 let delay = match trouble {
-                    FileState::NoRoom => RETRY_DELAY,
+                    FileState::NoRoom | FileState::NotStored => RETRY_DELAY,
                     _ => Duration::from_secs(backoff),
                 };
                 (job.due, job.failures) = (Some(Instant::now() + delay), job.failures + 1);

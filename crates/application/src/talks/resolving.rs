@@ -4,7 +4,7 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use kukuri_domain::{Attachment, AuthorId, TopicId, TopicName};
+use kukuri_domain::{AuthorId, TopicName};
 use tokio::sync::Notify;
 
 use super::{
@@ -15,7 +15,7 @@ use crate::{
     Failure,
     engine::GroupHandle,
     invitations::{Answer, Received, Talk, all_received, all_talks, newest_request},
-    ports::{FileChange, FileKey, Page},
+    ports::{FileKey, Page},
     views::{Standing, TopicEvent},
 };
 
@@ -69,38 +69,6 @@ impl Talks {
         Ok(())
     }
 
-    /// Lets the own files of the old talk count in the new one too.
-    async fn move_files(
-        &self,
-        old: TopicId,
-        new: TopicId,
-        files: &[Attachment],
-    ) -> Result<(), Failure> {
-        let keys = files.iter().map(|file| FileKey {
-            topic: old,
-            file: file.id,
-        });
-        for record in self.ports.store.file_records(keys.collect()).await? {
-            if record.is_whole() {
-                let complete = FileChange::Complete {
-                    at: record.used_at,
-                    is_own: record.is_own,
-                };
-                self.ports
-                    .store
-                    .change_files(vec![(
-                        FileKey {
-                            topic: new,
-                            ..record.key
-                        },
-                        complete,
-                    )])
-                    .await?;
-            }
-        }
-        Ok(())
-    }
-
     /// Copies this person's posts from a talk that the other never joined into the one that replaced it.
     async fn move_posts(&self) -> Result<(), Failure> {
         for talk in all_talks(self.ports.store.as_ref()).await? {
@@ -119,7 +87,13 @@ impl Talks {
             let posts = posts.iter().rev().filter(|post| post.deleted_at.is_none());
             for post in posts {
                 let files = post.event.files();
-                self.move_files(old, talk.topic, &files).await?;
+                if let Some(library) = &self.library {
+                    for file in files.iter().map(|file| file.id) {
+                        library
+                            .share(FileKey { topic: old, file }, talk.topic)
+                            .await?;
+                    }
+                }
                 topic
                     .post_again(post.text(), &files, post.event.order().at())
                     .await?;

@@ -31,6 +31,7 @@ struct State {
     previews: HashMap<(FileId, PreviewSize), Bytes>,
     /// The size of the disk.
     room: Option<u64>,
+    is_read_only: bool,
     pieces_read: usize,
     pieces_written: usize,
 }
@@ -47,6 +48,7 @@ impl State {
 
     fn fit(&self, bytes: usize) -> Result<(), FileError> {
         match self.room {
+            _ if self.is_read_only => Err(FileError::Other("the fake is read-only".into())),
             Some(room) if self.bytes() + bytes as u64 > room => {
                 Err(FileError::DiskFull("the fake is full".into()))
             }
@@ -71,6 +73,11 @@ impl MemoryFiles {
     /// Sets the size of the disk; `None` for any size.
     pub fn set_room(&self, bytes: Option<u64>) {
         lock(&self.0).room = bytes;
+    }
+
+    /// Makes every write fail, or succeed again.
+    pub fn set_read_only(&self, is_read_only: bool) {
+        lock(&self.0).is_read_only = is_read_only;
     }
 
     /// A copy of all that is stored.

@@ -126,6 +126,8 @@ pub enum FileState {
     Relayed,
     /// The ceiling is reached, or the disk is full. It comes by itself when there is room.
     NoRoom,
+    /// Storing it failed for another reason, which the log names. It is tried again by itself.
+    NotStored,
     /// It was removed to make room, and can be fetched again.
     Evicted,
     /// The user forgot it.

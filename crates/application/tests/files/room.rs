@@ -4,9 +4,9 @@ use kukuri_application::{
     Code,
     files::{Fetch, FileSettings},
     testing::store::StoreFault,
-    views::FileState,
+    views::{FileState, TopicEvent},
 };
-use tokio::time::sleep;
+use tokio::time::{sleep, timeout};
 
 use crate::support::*;
 
@@ -130,6 +130,41 @@ async fn a_full_disk_stops_files_but_no_posts_until_there_is_room() {
         .locate_file(lobby(), file)
         .await
         .expect("it has come by itself");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_folder_that_cannot_be_written_is_not_called_full() {
+    let world = World::default();
+    let all = world.crowd(2, asked()).await;
+    let file = all[0].post(lobby(), &bytes(1, MIB)).await.files[0].id;
+    settle().await;
+    all[1].files().set_read_only(true);
+    all[1]
+        .fetch_until(lobby(), file, FileState::NotStored)
+        .await;
+    all[1].files().set_read_only(false);
+    settle().await;
+    assert!(all[1].has(file), "it has come by itself");
+}
+
+#[tokio::test(start_paused = true)]
+async fn listeners_hear_of_an_eviction() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let bob = world.person(with_ceiling(3), &[&ann]).await;
+    let first = ann.post(lobby(), &bytes(1, 2 * MIB)).await.files[0].id;
+    settle().await;
+    let mut events = bob.client.subscribe(lobby()).await.expect("joined");
+    ann.post(lobby(), &bytes(2, 2 * MIB)).await;
+    let state = timeout(30 * SECOND, async {
+        loop {
+            match events.next().await.expect("the node runs") {
+                TopicEvent::File { file } if file.id == first => return file.availability.state,
+                _ => {}
+            }
+        }
+    });
+    assert_eq!(state.await, Ok(FileState::Evicted));
 }
 
 #[tokio::test(start_paused = true)]

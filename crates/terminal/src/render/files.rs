@@ -82,6 +82,7 @@ fn state(file: &FileView) -> Option<String> {
         FileState::Nobody => say!("nobody online has it"),
         FileState::Relayed => say!("too large for a relay"),
         FileState::NoRoom => say!("no room for it"),
+        FileState::NotStored => say!("storing it failed"),
         FileState::Evicted => say!("not here any more"),
         FileState::Forgotten => say!("forgotten"),
         FileState::Absent if now.is_wanted || now.is_kept => say!("to be fetched"),

@@ -105,7 +105,15 @@ export function boxOf(pictures: readonly FileView[]): { width: number; height: n
 
 /** What the window shows of a file. It is `offered` if it comes or shows only after a click. */
 export type Phase =
-  "here" | "fetching" | "nobody" | "relayed" | "no_room" | "evicted" | "forgotten" | "offered";
+  | "here"
+  | "fetching"
+  | "nobody"
+  | "relayed"
+  | "no_room"
+  | "not_stored"
+  | "evicted"
+  | "forgotten"
+  | "offered";
 
 export function phaseOf(file: FileView, { state, is_wanted, is_hidden }: Availability): Phase {
   if (is_hidden && isPicture(file)) return "offered";
@@ -114,5 +122,5 @@ export function phaseOf(file: FileView, { state, is_wanted, is_hidden }: Availab
 }
 
 /** Whether the file is wanted but cannot come now. */
-export const isWaiting = (phase: Phase): phase is "nobody" | "relayed" | "no_room" =>
-  phase === "nobody" || phase === "relayed" || phase === "no_room";
+export const isWaiting = (phase: Phase): phase is "nobody" | "relayed" | "no_room" | "not_stored" =>
+  phase === "nobody" || phase === "relayed" || phase === "no_room" || phase === "not_stored";

@@ -50,6 +50,7 @@ export const filesEn = {
     nobody: "Nobody who is online has it.",
     relayed: "Too large for a relay. It waits for a direct path.",
     no_room: "There is no room for it on this device.",
+    not_stored: "Storing it failed. The log says why.",
     evicted: "Not here any more.",
     forgotten: "Forgotten here.",
   },

@@ -45,6 +45,7 @@ export const filesJa: typeof filesEn = {
     nobody: "持っている人がいまオンラインにいません。",
     relayed: "リレー経由には大きすぎます。直接つながると届きます。",
     no_room: "この端末に空きがありません。",
+    not_stored: "保存に失敗しました。原因はログをご覧ください。",
     evicted: "この端末にはもうありません。",
     forgotten: "この端末では破棄しました。",
   },

@@ -13,7 +13,8 @@ problems! {
         EmptyFile { name: String } => Empty, "{name} is empty", "{name} は空です";
         FileTooLarge { name: String, limit: String } => FileTooLarge,
             "{name} is larger than {limit}",
-            "{name} は {limit} を超えています";
+            "{name} は {limit} を超えています",
+            remedy = AttachmentRemedy::SplitFile;
         TooManyFiles { files: usize, limit: usize } => TooLong,
             "a post has at most {limit} files, this one has {files}",
             "1 つの投稿に添付できるファイルは {limit} 個までです（{files} 個あります）";
@@ -47,7 +48,8 @@ problems! {
             "{name} は画像、動画、音声、PDF、テキストのどれでもないため、保存だけができます";
         NotAPicture { why: NoPicture } => NoPicture,
             "this picture cannot be shown: {why}",
-            "この画像は表示できません: {why}";
+            "この画像は表示できません: {why}",
+            remedy = AttachmentRemedy::SaveAsJpeg;
         FileCeilingReached { ceiling: String } => DiskFull,
             "files may take {ceiling} on this device, and no more room can be made",
             "この端末でファイルに使える容量は {ceiling} で、これ以上は空けられません",
@@ -80,6 +82,8 @@ remedies! {
     AttachmentRemedy {
         FetchFile => "fetch it from the other members", "ほかのメンバーから取得してください";
         UnforgetFile => "take that back first", "先に破棄を取り消してください";
+        SplitFile => "split it into smaller files", "小さいファイルに分けてください";
+        SaveAsJpeg => "save it as a smaller JPEG", "小さめの JPEG で保存し直してください";
         RaiseFileCeiling =>
             "forget files, or raise storage.files_bytes_max",
             "ファイルを破棄するか、storage.files_bytes_max を大きくしてください";

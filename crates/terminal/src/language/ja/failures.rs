@@ -17,6 +17,10 @@ pub const FAILURES: &[(&str, &str)] = &[
         "フォルダーを指定するか、3fa2bb01/2 のように番号でファイルを一つ選んでください",
     ),
     (
+        "the log says why; kukuri config path shows where it is",
+        "原因はログにあります。ログの場所は kukuri config path で確認できます",
+    ),
+    (
         "make room on the disk, or raise storage.files_bytes_max; then try again",
         "ディスクに空きを作るか storage.files_bytes_max を大きくして、もう一度実行してください",
     ),

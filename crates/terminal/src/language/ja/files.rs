@@ -194,6 +194,7 @@ pub const SAID: Pairs = &[
     ("nobody online has it", "持っている人がオフライン"),
     ("too large for a relay", "リレーには大きすぎる"),
     ("no room for it", "空き不足"),
+    ("storing it failed", "保存に失敗"),
     ("not here any more", "この端末にはもうない"),
     ("forgotten", "破棄済み"),
     ("copies", "コピー"),
