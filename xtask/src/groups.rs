@@ -24,6 +24,10 @@ const PARSER_CASES: &str = "100000";
 /// How many times the usual timeout a test gets that runs so many cases, or a thousand swarms.
 const LONG_TEST_PATIENCE: f64 = 12.0;
 
+/// The group that simulates life cycles, and its seeds.
+const LIFE_CYCLE: &str = "life-cycle";
+const LIFE_CYCLE_SEEDS: &str = "0..200";
+
 /// One row: a set of checks that pass or fail together.
 pub struct Group {
     /// What it is called on the command line and in the report.
@@ -36,6 +40,14 @@ pub struct Group {
     pub stage: Stage,
     /// Runs it with its output visible; an error is a failure.
     pub run: fn(&Run<'_>) -> anyhow::Result<()>,
+}
+
+impl Group {
+    /// Its one command, if it may run beside the earlier groups of its stage: it needs much processor time,
+    /// and its outcome depends on no clock.
+    pub fn background(&self, workspace: &Workspace) -> Option<Command> {
+        (self.name == LIFE_CYCLE).then(|| release::life_cycle(workspace, LIFE_CYCLE_SEEDS))
+    }
 }
 
 /// When a group runs.
@@ -242,11 +254,11 @@ pub const GROUPS: &[Group] = &[
         run: |run| run.with_retry(|_| front_end(run, "pictures")),
     },
     Group {
-        name: "life-cycle",
+        name: LIFE_CYCLE,
         about: "200 simulated histories of invites, removals and losses keep every invariant",
         needs: &[C_COMPILER],
         stage: Stage::System,
-        run: |run| release::life_cycle(run.workspace, "0..200"),
+        run: |run| workspace::run(release::life_cycle(run.workspace, LIFE_CYCLE_SEEDS)),
     },
     Group {
         name: "sim-fidelity",
@@ -293,7 +305,7 @@ pub const GROUPS: &[Group] = &[
         about: "2,800 further histories keep them too",
         needs: &[C_COMPILER],
         stage: Stage::Release,
-        run: |run| release::life_cycle(run.workspace, "200..3000"),
+        run: |run| workspace::run(release::life_cycle(run.workspace, "200..3000")),
     },
     Group {
         name: "parsers",

@@ -22,17 +22,14 @@ pub fn optimised(workspace: &Workspace, verb: &[&str]) -> Command {
     command
 }
 
-/// Plays generated runs of the life cycle simulation, which is several times slower without optimisation.
-///
-/// # Errors
-///
-/// When the build or a run fails.
-pub fn life_cycle(workspace: &Workspace, seeds: &str) -> anyhow::Result<()> {
+/// The command that plays generated runs of the life cycle simulation, which is several times slower without
+/// optimisation.
+pub fn life_cycle(workspace: &Workspace, seeds: &str) -> Command {
     let mut command = optimised_cargo(workspace, &["test", "--package=kukuri-application"]);
     command.args(["--features=testing", "--test=life_cycle"]);
     command.args(["generated", "--", "--nocapture"]);
     command.env("KUKURI_SIM_SEEDS", seeds);
-    workspace::run(command)
+    command
 }
 
 fn optimised_cargo(workspace: &Workspace, verb: &[&str]) -> Command {
