@@ -1,5 +1,6 @@
 //! An older program shares a topic with this one.
 
+mod files;
 mod presence;
 mod private;
 
@@ -9,7 +10,7 @@ use std::{
 };
 
 use anyhow::{Context as _, ensure};
-use kukuri_domain::{EventId, TopicKeys, TopicName};
+use kukuri_domain::{EventId, TopicId, TopicKeys, TopicName};
 use kukuri_tests::{
     netns::Lan,
     node::{eventually, fresh_topic},
@@ -52,6 +53,7 @@ pub(super) async fn versions(older: Option<PathBuf>) -> anyhow::Result<Report> {
     .await?;
     if private::share(&older, &mut report).await? {
         presence::pass(&older, &mut report).await?;
+        files::pass(&older, &mut report).await?;
     }
     Ok(report)
 }
@@ -64,6 +66,7 @@ async fn share(
     report: &mut Report,
 ) -> anyhow::Result<()> {
     let topic = fresh_topic();
+    let id = TopicKeys::public(topic.clone()).id;
     nodes[1].set_program(Some(older));
     up(&mut nodes).await?;
     let pair = &nodes[..2];
@@ -87,12 +90,12 @@ async fn share(
         .client()?
         .quote(&topic, edited, "quoted", None)
         .await?;
-    equal(pair, &topic).await?;
+    equal(pair, id).await?;
 
     nodes[0].stop().await?;
     nodes[2].join(&topic).await?;
     nodes[2].meets(&topic, 1, find_limit()).await?;
-    let events = equal(&nodes[1..], &topic).await?;
+    let events = equal(&nodes[1..], id).await?;
     report.note(format!("{way}: the sets are equal, {events} events"));
 
     nodes[1].stop().await?;
@@ -129,7 +132,7 @@ async fn write(node: &Kukuri, topic: &TopicName) -> anyhow::Result<EventId> {
 }
 
 /// Waits until the nodes have the same events. Returns how many.
-async fn equal(nodes: &[Kukuri], topic: &TopicName) -> anyhow::Result<usize> {
+async fn equal(nodes: &[Kukuri], topic: TopicId) -> anyhow::Result<usize> {
     let look = || async {
         let sets = nodes.iter().map(|node| events_of(node, topic));
         let mut sets: BTreeSet<_> = sets.collect::<anyhow::Result<_>>()?;
@@ -144,11 +147,11 @@ async fn equal(nodes: &[Kukuri], topic: &TopicName) -> anyhow::Result<usize> {
 }
 
 /// The ids in the sync set. A deleted post has left it.
-fn events_of(node: &Kukuri, topic: &TopicName) -> anyhow::Result<BTreeSet<Vec<u8>>> {
+fn events_of(node: &Kukuri, topic: TopicId) -> anyhow::Result<BTreeSet<Vec<u8>>> {
     let path = node.home().join("kukuri.db");
     let database = Connection::open_with_flags(path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
     let mut ids =
         database.prepare("SELECT id FROM topic_events WHERE topic = ? AND until IS NULL")?;
-    let ids = ids.query_map([TopicKeys::public(topic.clone()).id.0], |row| row.get(0))?;
+    let ids = ids.query_map([topic.0], |row| row.get(0))?;
     Ok(ids.collect::<Result<_, _>>()?)
 }
