@@ -142,8 +142,9 @@ pub async fn choose_photo(
     title: String,
 ) -> Answer<Option<ChosenPhoto>> {
     let client = app.client().await?;
-    // Without a folder for pictures the dialog chooses where it begins.
-    let folder = window.path().picture_dir().unwrap_or_default();
+    let (last, folders) = (app.last_chosen.lock().await.clone(), window.path());
+    let near = last.or_else(|| folders.picture_dir().or_else(|_| folders.home_dir()).ok());
+    let folder = near.unwrap_or_default();
     let Some(path) = chooser::choose(window, title, FilePurpose::Read, folder).await? else {
         return Ok(None);
     };

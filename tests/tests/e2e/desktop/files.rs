@@ -103,8 +103,7 @@ async fn desktop_pictures_are_pasted_chosen_dropped_and_shown() -> anyhow::Resul
     let copy = eventually(deadline(), async || Ok(std::fs::read(&saved).ok())).await?;
     ensure!(copy == b"at six");
 
-    x11::focus(display, aya.process())?;
-    screen.xdotool(&["key", "ctrl+comma"]).await?;
+    aya.click("Settings").await?;
     aya.click("Choose a photo").await?;
     let path = chosen.display().to_string();
     screen.type_into_dialog("Choose a photo", &path).await?;
