@@ -175,6 +175,7 @@ impl Write {
     fn is_promised(&self) -> bool {
         match self {
             Write::Commit { origin, .. } => *origin == Origin::Local,
+            Write::Files(changes) => changes.iter().any(|(_, change)| change.is_promised()),
             Write::Group { .. }
             | Write::Records(_)
             | Write::Erase(_)
@@ -183,7 +184,6 @@ impl Write {
             | Write::Leave(_)
             | Write::Mute { .. }
             | Write::Bookmark(_)
-            | Write::Files(_)
             | Write::ForgetFiles(_)
             | Write::UnforgetFile(_)
             | Write::Profile { .. }

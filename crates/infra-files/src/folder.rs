@@ -88,7 +88,7 @@ impl FileStore for Folder {
     }
 
     async fn read_piece(&self, file: FileId, index: u32) -> Result<Vec<u8>, FileError> {
-        self.run(move |layout, _| disk::read_piece(&layout.whole(file), file, index))
+        self.run(move |layout, _| whole::read_piece(layout, file, index))
             .await
     }
 

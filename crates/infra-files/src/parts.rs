@@ -50,6 +50,10 @@ pub(crate) fn complete(layout: &Layout, key: FileKey, outline: &Outline) -> Resu
     }
     let part = layout.part(key);
     disk::check_size(&part, key.file)?;
+    if key.file.pieces() == 1 {
+        // Two syncs would take longer than its transfer, and every read checks it.
+        return whole::install_unsynced(layout, &part, outline);
+    }
     sync_bytes(layout, key)?;
     whole::install(layout, &part, outline)
 }

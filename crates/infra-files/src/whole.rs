@@ -1,7 +1,7 @@
 //! Whole files and their outlines.
 //!
-//! A whole file gets its name by a rename, after its bytes are on the disk. Must never believe a stored
-//! outline without checking it against the file's hash.
+//! A whole file gets its name by a rename. Must never believe a stored outline, or a file of one piece,
+//! without checking it against the file's hash.
 
 use std::{
     fs::{self, File},
@@ -24,11 +24,30 @@ use crate::{
 
 /// Moves synced bytes into the place of their file. They replace an earlier copy, which may be damaged.
 pub(crate) fn install(layout: &Layout, from: &Path, outline: &Outline) -> Result<(), FileError> {
+    install_unsynced(layout, from, outline)?;
+    disk::sync_folder(parent(&layout.whole(outline.file()))).map_err(write_error)
+}
+
+/// Like [`install`], but a power cut may take the new name.
+pub(crate) fn install_unsynced(
+    layout: &Layout,
+    from: &Path,
+    outline: &Outline,
+) -> Result<(), FileError> {
     let path = layout.whole(outline.file());
     disk::make_folder(&layout.root, parent(&path)).map_err(write_error)?;
     save_outline(layout, outline).map_err(write_error)?;
-    fs::rename(from, &path).map_err(stored_error)?;
-    disk::sync_folder(parent(&path)).map_err(write_error)
+    fs::rename(from, &path).map_err(stored_error)
+}
+
+/// See `FileStore::read_piece`.
+pub(crate) fn read_piece(layout: &Layout, file: FileId, index: u32) -> Result<Vec<u8>, FileError> {
+    let piece = disk::read_piece(&layout.whole(file), file, index)?;
+    // Only a file of one piece has an outline without values.
+    match Outline::verify(file, Vec::new()) {
+        Some(outline) if !outline.is_piece(index, &piece) => Err(FileError::Missing),
+        _ => Ok(piece),
+    }
 }
 
 /// See `FileStore::outline`.

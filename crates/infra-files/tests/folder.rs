@@ -275,6 +275,17 @@ async fn a_damaged_file_is_missing_until_it_is_stored_again() {
 }
 
 #[tokio::test]
+async fn a_small_file_that_a_power_cut_has_zeroed_or_emptied_is_not_read() {
+    let store = Fixture::new();
+    for damaged in [&[0; 100][..], &[]] {
+        let file = store.add_bytes(100).await;
+        store.read_piece(file, 0).await.expect("sound");
+        fs::write(store.path_of(file), damaged).expect("writable");
+        assert_fails!(store.read_piece(file, 0).await, FileError::Missing);
+    }
+}
+
+#[tokio::test]
 async fn nothing_is_written_outside_a_file_or_into_an_erased_profile() {
     let store = Fixture::new();
     let outline = |len| Digest::of(&file_bytes(len)).expect("a file").outline;

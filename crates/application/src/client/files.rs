@@ -44,15 +44,20 @@ impl Client {
         let mut events = self.subscribe(&topic).await?;
         let mut latest = self.fetch_file(&topic, file).await?.availability;
         while report(latest).is_continue() && latest.is_wanted {
-            loop {
+            let told = loop {
                 match events.next().await.ok_or_else(Failure::closed)? {
-                    TopicEvent::File { file: changed } if changed.id == file => break,
-                    TopicEvent::Resync => break,
+                    TopicEvent::File { file: told } if told.id == file => {
+                        break Some(told.availability);
+                    }
+                    TopicEvent::Resync => break None,
                     _ => {}
                 }
-            }
-            // The event may be older than the request.
-            latest = self.file(&topic, file).await?.file.availability;
+            };
+            latest = match told.filter(Availability::is_here_or_coming) {
+                Some(told) => told,
+                // Bad news may be older than the request.
+                None => self.file(&topic, file).await?.file.availability,
+            };
         }
         Ok(latest)
     }
@@ -184,8 +189,8 @@ impl Local {
         file: FileId,
     ) -> Result<FileProgress, Failure> {
         let node = self.node()?;
-        node.handle(topic).await?;
-        let (key, _) = self.stored().find_file(topic, file).await?;
+        let topic = node.handle(topic).await?.keys().id;
+        let key = self.stored().first_use(FileKey { topic, file }).await?.key;
         self.stored().library()?.want(key, false).await?;
         node.files()?.fetch(key).await;
         self.progress(key).await
@@ -488,11 +493,16 @@ impl Stored {
             topic: self.find_readable(topic).await?.id,
             file,
         };
-        let uses = self.store.file_uses(FileUseQuery::Of(key)).await?;
-        let view = self
-            .view_of(uses.first().ok_or(AttachmentProblem::NoSuchFile)?)
-            .await?;
+        let view = self.view_of(&self.first_use(key).await?).await?;
         Ok((key, view.ok_or(AttachmentProblem::NoSuchFile)?))
+    }
+
+    async fn first_use(&self, key: FileKey) -> Result<FileUse, Failure> {
+        let uses = self.store.file_uses(FileUseQuery::Of(key)).await?;
+        Ok(uses
+            .into_iter()
+            .next()
+            .ok_or(AttachmentProblem::NoSuchFile)?)
     }
 
     async fn view_of(&self, named: &FileUse) -> Result<Option<FileView>, Failure> {

@@ -87,13 +87,17 @@ impl Library {
         }
         let records = self.index.file_records(keys.to_vec()).await?;
         let records = BTreeMap::from_iter(records.iter().map(|record| (record.key, record)));
-        let forgotten = self.forgotten_among(keys).await?;
+        // A forgotten file has no record.
+        let unknown = keys.iter().filter(|key| !records.contains_key(key));
+        let forgotten = self
+            .forgotten_among(&Vec::from_iter(unknown.copied()))
+            .await?;
         let of = |key: &FileKey| match records.get(key) {
-            _ if forgotten.contains(&key.file.hash()) => Availability {
+            Some(record) => Availability::from(*record),
+            None if forgotten.contains(&key.file.hash()) => Availability {
                 state: FileState::Forgotten,
                 ..Availability::default()
             },
-            Some(record) => Availability::from(*record),
             None => Availability::default(),
         };
         Ok(keys.iter().map(of).collect())
@@ -275,6 +279,9 @@ impl Library {
         &self,
         keys: &[FileKey],
     ) -> Result<BTreeSet<FileHash>, Failure> {
+        if keys.is_empty() {
+            return Ok(BTreeSet::new());
+        }
         let hashes = keys.iter().map(|key| key.file.hash()).collect();
         let forgotten = self.index.forgotten_files(Some(hashes)).await?;
         Ok(forgotten.iter().map(|one| one.file.hash()).collect())

@@ -3,13 +3,13 @@
 //! Must never tell a file that may not be given from one that is not here, and never let the strangers of a
 //! public topic take every slot.
 
-use std::{sync::Arc, time::Duration};
+use std::{collections::VecDeque, sync::Arc, time::Duration};
 
 use futures_util::{StreamExt as _, stream::BoxStream};
 use kukuri_domain::{
     FileId, PeerId,
     file::{Outline, PieceSet},
-    limits::HOLDERS_NAMED_MAX,
+    limits::{FILE_REQUESTS_MAX, HOLDERS_NAMED_MAX},
     wire::{FileFrame, FileRefusal, FileState, Holding, PieceBytes},
 };
 use tokio::{
@@ -79,8 +79,8 @@ struct Session<'a> {
     topic: TopicHandle,
     peer: PeerId,
     outgoing: Box<dyn FrameSender>,
-    /// The file that was last found whole and allowed, and when.
-    granted: Option<(FileId, Instant)>,
+    /// The files that were lately found whole and allowed, and when.
+    granted: VecDeque<(FileId, Instant)>,
     /// The slot, and when it was last used.
     upload: Option<(Slot<'a>, Instant)>,
 }
@@ -116,7 +116,7 @@ impl Files {
                     topic,
                     peer,
                     outgoing: stream.outgoing,
-                    granted: None,
+                    granted: VecDeque::new(),
                     upload: None,
                 };
                 if let Some(_slot) = server.streams.take(peer, session.is_public()) {
@@ -191,7 +191,7 @@ impl<'a> Session<'a> {
         sent.map_err(|_| Ended)?.map_err(|_| Ended)
     }
 
-    async fn states(&self, files: &[FileId]) -> Result<FileFrame, Failure> {
+    async fn states(&mut self, files: &[FileId]) -> Result<FileFrame, Failure> {
         let keys = self.keys(files);
         let uses = self.files.unmuted_uses(&keys).await?;
         let records = self.files.ports.store.file_records(keys.clone()).await?;
@@ -224,11 +224,13 @@ impl<'a> Session<'a> {
                 holders: holders.take(HOLDERS_NAMED_MAX).collect(),
             })
         };
-        Ok(FileFrame::State(
-            keys.iter()
-                .map(|key| state(key).unwrap_or_default())
-                .collect(),
-        ))
+        let states = Vec::from_iter(keys.iter().map(|key| state(key).unwrap_or_default()));
+        for (file, state) in files.iter().zip(&states) {
+            if state.holding == Holding::All {
+                self.remember_grant(*file);
+            }
+        }
+        Ok(FileFrame::State(states))
     }
 
     async fn values(
@@ -296,10 +298,8 @@ impl<'a> Session<'a> {
     }
 
     async fn authorise(&mut self, file: FileId) -> Result<Option<Grant>, Failure> {
-        if self
-            .granted
-            .is_some_and(|(granted, at)| granted == file && at.elapsed() < GRANT_PERIOD)
-        {
+        let mut granted = self.granted.iter();
+        if granted.any(|(granted, at)| *granted == file && at.elapsed() < GRANT_PERIOD) {
             return Ok(Some(Grant::Whole));
         }
         self.pace_lookups(1).await;
@@ -310,8 +310,15 @@ impl<'a> Session<'a> {
         if self.files.unmuted_uses(&[key]).await?.is_empty() {
             return Ok(None);
         }
-        self.granted = record.is_whole().then(|| (file, Instant::now()));
+        if record.is_whole() {
+            self.remember_grant(file);
+        }
         Ok(self.grant(key, record.is_whole()))
+    }
+
+    fn remember_grant(&mut self, file: FileId) {
+        self.granted.truncate(FILE_REQUESTS_MAX - 1);
+        self.granted.push_front((file, Instant::now()));
     }
 
     fn grant(&self, key: FileKey, is_whole: bool) -> Option<Grant> {

@@ -41,7 +41,7 @@ pub trait FileStore: Send + Sync {
     /// [`FileError::Missing`], [`FileError::DiskFull`].
     async fn sync_part(&self, key: FileKey) -> Result<(), FileError>;
 
-    /// Makes a part with all its pieces the whole file, so that it survives a power cut.
+    /// Makes a part with all its pieces the whole file. One of several pieces then survives a power cut.
     ///
     /// # Errors
     /// [`FileError::Missing`], [`FileError::DiskFull`].
@@ -53,7 +53,7 @@ pub trait FileStore: Send + Sync {
     /// [`FileError::Missing`], also if the part is too short.
     async fn read_part(&self, key: FileKey, index: u32) -> Result<Vec<u8>, FileError>;
 
-    /// A piece of a whole file, unchecked.
+    /// A piece of a whole file. It is checked only if it is the only one, which a power cut may have damaged.
     ///
     /// # Errors
     /// [`FileError::Missing`], also if the file is too short.

@@ -90,6 +90,17 @@ pub struct Availability {
     pub is_hidden: bool,
 }
 
+impl Availability {
+    /// Whether the file is here, or wanted with nothing in its way.
+    pub(crate) fn is_here_or_coming(&self) -> bool {
+        match self.state {
+            FileState::Here => true,
+            FileState::Absent | FileState::Partly => self.is_wanted,
+            _ => false,
+        }
+    }
+}
+
 impl From<&FileRecord> for Availability {
     fn from(record: &FileRecord) -> Self {
         Self {
@@ -151,7 +162,6 @@ pub struct FileProgress {
 
 /// A file, and who has it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FileDetails {
     /// The file, as the first event that names it describes it.
     pub file: FileView,

@@ -230,6 +230,17 @@ pub enum FileChange {
     Holder(PeerId),
 }
 
+impl FileChange {
+    /// Whether it must survive a power cut. After the loss of any other change, a start makes records and bytes
+    /// agree, and at worst a file is fetched again.
+    pub fn is_promised(&self) -> bool {
+        matches!(
+            self,
+            Self::Complete { is_own: true, .. } | Self::Keep(_) | Self::Stop
+        )
+    }
+}
+
 impl FileRecord {
     /// The record of `key` after a change.
     pub fn changed(record: Option<Self>, key: FileKey, change: &FileChange) -> Option<Self> {
