@@ -21,11 +21,11 @@ use kukuri_application::{
     ports::Crop,
     views::{
         AuthorView, BackupLacks, BookmarkView, ChecksView, ContactView, DeviceRemovedView,
-        DiscoveryView, EntryView, ExplainView, FileDetails, FileProgress, FileUsage, ForgottenView,
-        FoundView, HeardView, InboxItemView, InviteView, InvitedView, LeavePreview, LeftTopicView,
-        LogView, Loss, MembersView, OpenedBackupView, OperationResult, OperationView,
-        OwnDevicesView, PairingOffer, PeerView, PersonView, PhotosView, PostView, PresenceView,
-        ProfileView, ReceiptsView, RequestView, SentView, StatusView, TicketPreview, TicketView,
+        DiscoveryView, EntryView, ExplainView, FileProgress, FileUsage, ForgottenView, FoundView,
+        HeardView, InboxItemView, InviteView, InvitedView, LeavePreview, LeftTopicView, LogView,
+        Loss, MembersView, OpenedBackupView, OperationResult, OperationView, OwnDevicesView,
+        PairingOffer, PeerView, PersonView, PhotosView, PostView, PresenceView, ProfileView,
+        ReceiptsView, RequestView, SentView, StatusView, TicketPreview, TicketView,
         TopicPreferences, TopicView,
     },
 };
@@ -105,7 +105,6 @@ impl Types {
         types.visit::<EventId>();
         types.visit::<ExplainView>();
         types.visit::<FileChoice>();
-        types.visit::<FileDetails>();
         types.visit::<FileId>();
         types.visit::<FileProgress>();
         types.visit::<FilePurpose>();

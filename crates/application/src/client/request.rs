@@ -660,7 +660,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "file.show" [Window] FileShow { topic: TopicRef, file: FileId } -> FileDetails,
+    "file.show" [] FileShow { topic: TopicRef, file: FileId } -> FileDetails,
     pub fn file = local.file(&topic, file);
 
     /// Says that up to 256 files are in view. Those that may be fetched without asking are, and `file`

@@ -630,14 +630,6 @@ export type FileChoice = {
   with_location: boolean;
 };
 
-/** A file, and who has it. */
-export type FileDetails = {
-  /** The file, as the first event that names it describes it. */
-  file: FileView;
-  /** The people whose devices have it, as far as they are known. One's own other devices count as oneself. */
-  holders: Array<AuthorView>;
-};
-
 /** A file of 1 to `FILE_BYTES_MAX` bytes. Its text is `<hash>-<size>`. */
 export type FileId = string;
 
@@ -668,7 +660,7 @@ export type FileProgress = {
 export type FilePurpose = "read" | "make";
 
 /** Whether a file is here, and if not, why. */
-export type FileState = "here" | "partly" | "nobody" | "relayed" | "no_room" | "evicted" | "forgotten" | "absent";
+export type FileState = "here" | "partly" | "nobody" | "relayed" | "no_room" | "not_stored" | "evicted" | "forgotten" | "absent";
 
 /** A number of files, and their size. */
 export type FileTotal = {
@@ -2833,8 +2825,6 @@ export type Requests = {
    * events follow. Files that no event names are left out.
    */
   "file.look": { args: { topic: TopicRef; files: Array<FileId> }; result: Array<FileProgress> };
-  /** A file that an event of the topic names, and who has it. */
-  "file.show": { args: { topic: TopicRef; file: FileId }; result: FileDetails };
   /** Stops fetching a file. Its pieces stay. */
   "file.stop": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
   /** Lets a forgotten file be fetched again. Returns whether it was forgotten. */
@@ -3040,7 +3030,6 @@ export const METHODS: readonly string[] = [
   "file.keep",
   "file.list",
   "file.look",
-  "file.show",
   "file.stop",
   "file.unforget",
   "file.usage",

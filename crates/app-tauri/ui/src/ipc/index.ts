@@ -157,8 +157,6 @@ export const postFiles = (
 ) => call("post_files", { topic: ref(topic), text, reply_to, files });
 export const postsWithFiles = (topic: TopicId, limit: number, before: string | null) =>
   call("file.list", { topic: ref(topic), limit, before });
-export const fileDetails = (topic: TopicId, file: FileId) =>
-  call("file.show", { topic: ref(topic), file });
 export const lookAtFiles = (topic: TopicId, files: FileId[]) =>
   call("file.look", { topic: ref(topic), files });
 export const fetchFile = (topic: TopicId, file: FileId) =>

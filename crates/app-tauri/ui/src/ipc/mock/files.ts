@@ -211,14 +211,6 @@ export function fileAnswers(world: World): Answers {
         .slice(from, from + limit)
         .map((post) => ({ ...post, ...currentFiles(world, post) }));
     },
-    // Each invented person has one device, so the first `held_by` of the others have it.
-    "file.show": ({ topic, file }) => ({
-      file: { ...find(file), ...stateOf(world, file) },
-      holders: (world.rosters.get(topic)?.members ?? [])
-        .map(({ author }) => author)
-        .filter(({ pubkey }) => pubkey !== world.own.pubkey)
-        .slice(0, stateOf(world, file).held_by),
-    }),
     "file.look": ({ files: ids }) => ids.map((id) => ({ id, ...stateOf(world, id) })),
     "file.fetch": ({ file }) => {
       const is_wanted = stateOf(world, file).state !== "here";
