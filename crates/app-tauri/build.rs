@@ -54,8 +54,8 @@ const COMMANDS: &[&str] = &[
 ];
 
 fn main() {
-    println!("cargo::rerun-if-changed=ui/dist/index.html");
-    if !Path::new("ui/dist/index.html").exists() {
+    println!("cargo::rerun-if-changed=../../ui/dist/index.html");
+    if !Path::new("../../ui/dist/index.html").exists() {
         println!(
             "cargo::error=the front end is not built; build it and the app with: cargo xtask desktop"
         );

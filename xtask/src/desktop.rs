@@ -21,7 +21,7 @@ pub const PACKAGE: &str = "kukuri-desktop";
 pub const PACKAGED: &str = "dist";
 
 /// Where its front end lies, below the root.
-const UI: &str = "crates/app-tauri/ui";
+const UI: &str = "ui";
 
 /// What the app is built with.
 const NEEDED: &[Prerequisite] = &[C_COMPILER, WEBKITGTK, NODE];

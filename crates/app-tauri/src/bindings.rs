@@ -387,7 +387,8 @@ fn the_examples_of_the_front_end_are_what_the_code_gives() {
 
 /// That the file says this. With `KUKURI_TEST_WRITE` it is written first.
 fn check(file: &str, said: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
+    let path = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let path = path.join("../..").join(file);
     if std::env::var_os("KUKURI_TEST_WRITE").is_some() {
         fs::write(&path, said).expect("the file is written");
     }

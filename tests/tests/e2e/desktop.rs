@@ -44,7 +44,7 @@ use tokio::{
 const PICTURES: &str = "KUKURI_TEST_PICTURES";
 
 /// Posts that mean harm; the tests of the front end use the same.
-const HOSTILE: &str = "../crates/app-tauri/ui/src/testing/hostile.json";
+const HOSTILE: &str = "../ui/src/testing/hostile.json";
 
 /// Looks without anything new, after which the end of a timeline is reached: older posts come by
 /// the page.
