@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, bail};
 
 use crate::{
-    built, desktop,
+    built, desktop, front_end, launch,
     prerequisite::{C_COMPILER, DPKG_DEV, NODE, Prerequisite, RPM, WEBKITGTK},
     workspace::{self, Workspace},
 };
@@ -37,6 +37,9 @@ const ZSH: &str = "share/zsh/site-functions";
 /// Files of the checkout that are installed as they are.
 const FILES: &[(&str, &str)] = &[
     ("deploy/kukuri.service", UNITS),
+    ("deploy/kukuri@.service", UNITS),
+    ("deploy/family/Caddyfile", "share/doc/kukuri/examples"),
+    ("deploy/family/nginx.conf", "share/doc/kukuri/examples"),
     (
         "deploy/package/kukuri-desktop.desktop",
         "share/applications",
@@ -52,7 +55,7 @@ const ICONS: &[(&str, &str)] = &[("128x128", "128x128.png"), ("512x512", "icon.p
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Build with this profile of cargo; dev takes the programs of the tests
-    #[arg(long, value_name = "NAME", default_value = desktop::PACKAGED, value_parser = [desktop::PACKAGED, "release", DEV])]
+    #[arg(long, value_name = "NAME", default_value = launch::PACKAGED, value_parser = [launch::PACKAGED, "release", DEV])]
     profile: String,
 }
 
@@ -120,12 +123,12 @@ fn make(workspace: &Workspace, profile: &str) -> anyhow::Result<Packages> {
     Ok(packages)
 }
 
-/// Builds both programs, and returns their folder.
+/// Builds the front end and both programs, which embed it, and returns their folder.
 ///
 /// # Errors
 /// When the build fails.
 pub fn build(workspace: &Workspace, profile: &str) -> anyhow::Result<PathBuf> {
-    desktop::build_front_end(workspace)?;
+    front_end::build(workspace)?;
     if profile == DEV {
         return built::programs(workspace, PROGRAMS);
     }

@@ -36,6 +36,7 @@ const MEASURED: &[(&str, &str)] = &[
     ("kukuri-infra-pictures", "crates/infra-pictures/src"),
     ("kukuri-infra-keyring", "crates/infra-keyring/src"),
     ("kukuri-infra-metrics", "crates/infra-metrics/src"),
+    ("kukuri-infra-push", "crates/infra-push/src"),
 ];
 
 /// The lines of each crate or layer.

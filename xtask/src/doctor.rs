@@ -9,9 +9,9 @@ use anyhow::Context as _;
 use serde_json::Value;
 
 use crate::prerequisite::{
-    C_COMPILER, CHROMIUM, CJK_FONTS, CLIPPY, DBUS, FAKETIME, GNOME_KEYRING, IPROUTE2, IPTABLES,
-    LIBTORRENT, NETNS, NEXTEST, NODE, OPENSSL, PIP, PYTHON, Prerequisite, RUSTFMT, STRACE,
-    TINYPROXY, WEBDRIVER, WEBKITGTK, XDOTOOL, XVFB,
+    C_COMPILER, CADDY, CHROMIUM, CJK_FONTS, CLIPPY, DBUS, FAKETIME, GNOME_KEYRING, IPROUTE2,
+    IPTABLES, LIBTORRENT, NETNS, NEXTEST, NGINX, NODE, OPENSSL, PIP, PYTHON, Prerequisite, RUSTFMT,
+    STRACE, TINYPROXY, WEBDRIVER, WEBKITGTK, XDOTOOL, XVFB,
 };
 use crate::workspace::{self, Workspace};
 
@@ -46,6 +46,8 @@ const USEFUL: &[Prerequisite] = &[
     XVFB,
     CHROMIUM,
     CJK_FONTS,
+    CADDY,
+    NGINX,
 ];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -8,15 +8,15 @@ use clap::builder::PossibleValuesParser;
 
 use crate::built::{self, Packages};
 use crate::prerequisite::{
-    C_COMPILER, CARGO_DENY, CHROMIUM, CJK_FONTS, CLIPPY, COMPOSE, CXX_COMPILER, DBUS, DEBOOTSTRAP,
-    DOCKER, DPKG_DEV, FAKETIME, GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY, LIBTORRENT, NETNS,
-    NODE, OPENSSL, PIP, PROMETHEUS, PYTHON, Prerequisite, RPM, RUSTFMT, STRACE, TINYPROXY,
-    WEBDRIVER, WEBKITGTK, XDOTOOL, XVFB,
+    C_COMPILER, CADDY, CARGO_DENY, CHROMIUM, CJK_FONTS, CLIPPY, COMPOSE, CXX_COMPILER, DBUS,
+    DEBOOTSTRAP, DOCKER, DPKG_DEV, FAKETIME, GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY,
+    LIBTORRENT, NETNS, NGINX, NODE, OPENSSL, PIP, PROMETHEUS, PYTHON, Prerequisite, RPM, RUSTFMT,
+    STRACE, TINYPROXY, WEBDRIVER, WEBKITGTK, XDOTOOL, XVFB,
 };
 use crate::runner::{Selection, Tests};
 use crate::suite::Run;
 use crate::workspace::{self, Workspace};
-use crate::{bundle, compose, coverage, desktop, layers, release};
+use crate::{bundle, compose, coverage, front_end, layers, release, web};
 
 /// How many cases each property test of a parser must survive.
 const PARSER_CASES: &str = "100000";
@@ -95,17 +95,17 @@ pub const GROUPS: &[Group] = &[
     },
     Group {
         name: "ui-build",
-        about: "the front end of the desktop app has no type error, and builds",
+        about: "the front end has no type error, and builds",
         needs: &[NODE],
         stage: Stage::Lint,
-        run: |run| desktop::build_front_end(run.workspace),
+        run: |run| front_end::build(run.workspace),
     },
     Group {
         name: "ui-lint",
         about: "the front end is formatted and has no warning of ESLint",
         needs: &[NODE],
         stage: Stage::Lint,
-        run: |run| front_end(run, "lint"),
+        run: |run| npm_script(run, "lint"),
     },
     Group {
         name: "clippy",
@@ -152,7 +152,7 @@ pub const GROUPS: &[Group] = &[
         about: "the front end passes its tests",
         needs: &[NODE],
         stage: Stage::Ordinary,
-        run: |run| front_end(run, "test"),
+        run: |run| npm_script(run, "test"),
     },
     Group {
         name: "rules",
@@ -242,7 +242,7 @@ pub const GROUPS: &[Group] = &[
         ],
         stage: Stage::System,
         run: |run| {
-            desktop::build_front_end(run.workspace)?;
+            front_end::build(run.workspace)?;
             system_tests(run, "desktop")
         },
     },
@@ -251,7 +251,14 @@ pub const GROUPS: &[Group] = &[
         about: "each screen looks like its picture, and the timeline keeps its place",
         needs: &[NODE, CHROMIUM, CJK_FONTS],
         stage: Stage::System,
-        run: |run| run.with_retry(|_| front_end(run, "pictures")),
+        run: |run| run.with_retry(|_| npm_script(run, "pictures")),
+    },
+    Group {
+        name: "web",
+        about: "the page in Chromium against real nodes, also behind Caddy and nginx",
+        needs: &[C_COMPILER, NODE, CHROMIUM, CJK_FONTS, CADDY, NGINX, OPENSSL],
+        stage: Stage::System,
+        run: web::test,
     },
     Group {
         name: LIFE_CYCLE,
@@ -374,9 +381,9 @@ pub fn names() -> PossibleValuesParser {
     PossibleValuesParser::new(STAGES.map(Stage::name).into_iter().chain(groups))
 }
 
-fn front_end(run: &Run<'_>, script: &str) -> anyhow::Result<()> {
-    desktop::install_libraries(run.workspace)?;
-    desktop::npm(run.workspace, &["run", script])
+fn npm_script(run: &Run<'_>, script: &str) -> anyhow::Result<()> {
+    front_end::install_libraries(run.workspace)?;
+    workspace::run(front_end::npm(run.workspace, &["run", script]))
 }
 
 fn clippy(run: &Run<'_>) -> anyhow::Result<()> {

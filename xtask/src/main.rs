@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 use xtask::workspace::{self, Workspace};
-use xtask::{bundle, coverage, desktop, doctor, failure, quick, suite};
+use xtask::{bundle, coverage, desktop, doctor, failure, launch, quick, suite, web};
 
 /// Developer commands for kukuri.
 #[derive(Parser)]
@@ -34,7 +34,9 @@ enum Command {
         min: Option<f64>,
     },
     /// Build the desktop app with its front end, and start it
-    Desktop(desktop::Args),
+    Desktop(launch::Args),
+    /// Build kukuri with its front end, and open that in the browser
+    Web(launch::Args),
     /// Make packages that install both programs (.deb, .rpm, .tar.gz), and print their checksums
     Bundle(bundle::Args),
     /// Let nodes in Docker containers talk. Installs what is missing (Debian, root), and runs an engine of its own
@@ -81,7 +83,8 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::ReleaseCheck(args) => suite::RELEASE_CHECK.run(&workspace, &args),
         Command::Doctor => doctor::run(&workspace),
         Command::Coverage { min } => Ok(has_passed(coverage::run(&workspace, min))),
-        Command::Desktop(args) => desktop::run(&workspace, &args),
+        Command::Desktop(args) => launch::run(&workspace, &desktop::PROGRAM, &args),
+        Command::Web(args) => launch::run(&workspace, &web::PROGRAM, &args),
         Command::Bundle(args) => bundle::run(&workspace, &args),
         Command::Compose => {
             let args = suite::Args {

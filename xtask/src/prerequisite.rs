@@ -21,6 +21,13 @@ pub struct Prerequisite {
 pub enum Install {
     /// Debian packages.
     Apt(&'static [&'static str]),
+    /// A Debian package that starts a service. Tests need only its program, so the service is switched off.
+    Server {
+        /// The package.
+        package: &'static str,
+        /// The service that it starts.
+        service: &'static str,
+    },
     /// A command that needs no package manager of the system.
     Command(&'static str),
     /// Something that only the person at the machine can do.
@@ -37,6 +44,9 @@ impl Install {
                     packages.join(" ")
                 )
             }
+            Self::Server { package, service } => format!(
+                "apt-get install -y --no-install-recommends {package} && systemctl disable --now {service}"
+            ),
             Self::Command(command) => (*command).to_owned(),
             Self::ByHand(advice) => (*advice).to_owned(),
         }
@@ -139,7 +149,27 @@ pub const TINYPROXY: Prerequisite = Prerequisite {
     install: Install::Apt(&["tinyproxy-bin"]),
 };
 
-/// `openssl`, which makes a private CA for the lab's relay.
+/// Caddy, a reverse proxy of the guide.
+pub const CADDY: Prerequisite = Prerequisite {
+    name: "Caddy",
+    check: |workspace| version(workspace, "caddy", &["version"]),
+    install: Install::Server {
+        package: "caddy",
+        service: "caddy",
+    },
+};
+
+/// nginx, the other one. Its folder is not in every user's `PATH`.
+pub const NGINX: Prerequisite = Prerequisite {
+    name: "nginx",
+    check: |workspace| is_there(workspace, "/usr/sbin/nginx", &["-v"]),
+    install: Install::Server {
+        package: "nginx-light",
+        service: "nginx",
+    },
+};
+
+/// `openssl`, which makes certificates for the lab's relay and for nginx.
 pub const OPENSSL: Prerequisite = Prerequisite {
     name: "openssl",
     check: |workspace| version(workspace, "openssl", &["version"]),
@@ -225,7 +255,7 @@ pub const RPM: Prerequisite = Prerequisite {
     install: Install::Apt(&["rpm"]),
 };
 
-/// Node.js with npm, for the front end of the desktop app.
+/// Node.js with npm, for the front end.
 pub const NODE: Prerequisite = Prerequisite {
     name: "Node.js",
     check: node,
@@ -260,7 +290,7 @@ pub const XDOTOOL: Prerequisite = Prerequisite {
     install: Install::Apt(&["xdotool"]),
 };
 
-/// The browser in which the pictures of the front end are taken.
+/// The browser in which the front end is tried, and its pictures are taken.
 pub const CHROMIUM: Prerequisite = Prerequisite {
     name: "Chromium",
     check: |workspace| version(workspace, "/usr/bin/chromium", &["--version"]),
@@ -367,6 +397,10 @@ mod tests {
     fn a_remedy_is_a_command_to_paste() {
         let remedy = STRACE.install.remedy();
         assert_eq!(remedy, "apt-get install -y --no-install-recommends strace");
+        assert_eq!(
+            NGINX.install.remedy(),
+            "apt-get install -y --no-install-recommends nginx-light && systemctl disable --now nginx"
+        );
         assert_eq!(
             NEXTEST.install.remedy(),
             "cargo install cargo-nextest --locked"

@@ -7,7 +7,7 @@ use anyhow::Context as _;
 
 use crate::suite::Run;
 use crate::workspace::{self, Workspace};
-use crate::{built, bundle, desktop};
+use crate::{built, bundle, launch};
 
 /// The released commits, whose programs must go on working with this one.
 const RELEASED: &[&str] = &["46bb2d7", "d49ef97"];
@@ -61,7 +61,7 @@ pub fn cargo_in(workspace: &Workspace, folder: &str, args: &[&str]) -> anyhow::R
 /// When a build or a scenario fails.
 pub fn long_lab(run: &Run<'_>) -> anyhow::Result<()> {
     let workspace = run.workspace;
-    let packaged = bundle::build(workspace, desktop::PACKAGED)?;
+    let packaged = bundle::build(workspace, launch::PACKAGED)?;
     // The lab starts the `kukuri` that lies beside it.
     let folder = emptied(workspace.target().join("long-lab"))?;
     for (from, name) in [

@@ -5,7 +5,7 @@ use anyhow::{Context as _, ensure};
 
 use super::{PROGRAMS, Packages, make};
 use crate::{
-    debian, desktop,
+    debian, launch,
     suite::Run,
     workspace::{self, Workspace},
 };
@@ -18,7 +18,7 @@ const SCRIPT: &str = "xtask/src/bundle/trial/root.sh";
 /// # Errors
 /// When a package lacks something, does not install, or a program does not start.
 pub fn run(run: &Run<'_>) -> anyhow::Result<()> {
-    let packages = make(run.workspace, desktop::PACKAGED)?;
+    let packages = make(run.workspace, launch::PACKAGED)?;
     look_into_rpm(run.workspace, &packages)?;
     run.with_retry(|_| install(run.workspace, &packages))
 }
@@ -59,6 +59,7 @@ fn look_into_rpm(workspace: &Workspace, packages: &Packages) -> anyhow::Result<(
     let expected = PROGRAMS.iter().map(|name| format!("/usr/bin/{name}"));
     let others = [
         "/usr/lib/systemd/user/kukuri.service",
+        "/usr/lib/systemd/user/kukuri@.service",
         "/usr/share/applications/kukuri-desktop.desktop",
         "/usr/share/man/man1/kukuri.1.gz",
         "/usr/share/zsh/site-functions/_kukuri",

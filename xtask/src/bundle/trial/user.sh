@@ -35,15 +35,24 @@ desktop-file-validate /usr/share/applications/kukuri-desktop.desktop
 grep -q '^x-scheme-handler/kukuri=kukuri-desktop.desktop' /usr/share/applications/mimeinfo.cache
 [ -s /usr/share/icons/hicolor/128x128/apps/kukuri.png ]
 [ -s /usr/lib/systemd/user/kukuri.service ]
+[ -s /usr/lib/systemd/user/kukuri@.service ]
 step "links have their program, and the menu its entry"
 
-kukuri up > node.log 2>&1 &
+kukuri up --web 127.0.0.1:4880 > node.log 2>&1 &
 node=$!
 eventually kukuri status
 kukuri topic join lobby > /dev/null
 kukuri post lobby 'from a package' > /dev/null
 kukuri read lobby | grep -q 'from a package'
 step "a node runs and keeps a post"
+
+serves_page() (
+    exec 3<> /dev/tcp/127.0.0.1/4880
+    printf 'GET / HTTP/1.1\r\nHost: 127.0.0.1:4880\r\nConnection: close\r\n\r\n' >&3
+    grep -q 'src="/assets/' <&3
+)
+eventually serves_page
+step "it serves the page to browsers"
 
 Xvfb -displayfd 3 -nolisten tcp 3> display 2> screen.log &
 eventually [ -s display ]

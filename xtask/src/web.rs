@@ -1,0 +1,47 @@
+//! The page that a node serves to browsers: what `cargo xtask web` starts, and the group `web`.
+
+use crate::launch::Program;
+use crate::prerequisite::{C_COMPILER, NODE};
+use crate::suite::Run;
+use crate::{built, front_end, workspace};
+
+/// What `cargo xtask web` starts.
+pub const PROGRAM: Program = Program {
+    package: "kukuri-cli",
+    name: "kukuri",
+    args: &["web", "--open"],
+    needs: &[C_COMPILER, NODE],
+};
+
+/// Runs Playwright against nodes of the shared build, which serve the page that they embed.
+///
+/// # Errors
+///
+/// When a build or a test fails.
+pub fn test(run: &Run<'_>) -> anyhow::Result<()> {
+    front_end::build(run.workspace)?;
+    let program = built::programs(run.workspace, &[PROGRAM.name])?.join(PROGRAM.name);
+    run.with_retry(|_| {
+        let mut command = front_end::npm(run.workspace, &["run", "web"]);
+        command.env("KUKURI_PROGRAM", &program);
+        command.env_remove("KUKURI_PAGE");
+        command.env(built::COUNTERS, built::NOWHERE);
+        workspace::run(command)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::workspace::Workspace;
+
+    #[test]
+    fn the_package_has_the_program() {
+        let metadata = Workspace::here().metadata().expect("cargo tells");
+        let packages = metadata["packages"].as_array().expect("a list");
+        let package = packages.iter().find(|it| it["name"] == PROGRAM.package);
+        let targets = package.expect("it is there")["targets"].as_array();
+        let mut targets = targets.expect("a list").iter();
+        assert!(targets.any(|it| it["name"] == PROGRAM.name && it["kind"][0] == "bin"));
+    }
+}
