@@ -1,4 +1,4 @@
-# The image of compose.yml: Debian with kukuri and its Pkarr relay, and no compiler.
+# The image of compose.yml and family/compose.yml: Debian with kukuri and its Pkarr relay, and no compiler.
 # By hand, in the root of the repository: docker build -f deploy/Dockerfile -t kukuri .
 
 # Everything but the programs. `cargo xtask compose` stops here and brings programs of its own.
@@ -21,10 +21,21 @@ EXPOSE 4001/udp 4002/udp 9464
 HEALTHCHECK --interval=10s --timeout=5s --start-period=60s CMD ["healthy"]
 ENTRYPOINT ["start"]
 
+# The page that a node serves to browsers.
+FROM node:22-bookworm-slim AS page
+
+WORKDIR /source/ui
+COPY ui/package.json ui/package-lock.json ui/.npmrc ./
+RUN npm ci --no-fund --no-audit
+COPY ui .
+RUN npm run build
+
 FROM rust:1.95-slim-bookworm AS build
 
 WORKDIR /source
 COPY . .
+# `kukuri` embeds this folder.
+COPY --from=page /source/ui/dist ui/dist
 RUN cargo build --release --locked --package kukuri-cli --package kukuri-pkarr-relay
 
 FROM runtime
