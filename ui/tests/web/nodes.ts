@@ -252,6 +252,13 @@ export class KukuriNode {
     await expect.poll(neighbours, OFTEN).toContain(peer_id);
   }
 
+  /** The address of a topic within the page, such as `/#/topic/3f3f`. */
+  async pathOf(name: string): Promise<string> {
+    const topic = (await this.request("status", {})).topics.find((it) => it.name === name);
+    if (!topic) throw new Error(`the node has no topic ${name}`);
+    return `/#/topic/${topic.id}`;
+  }
+
   /** Makes a code that signs a browser in without the three words. */
   offer(name?: string): Promise<Offer> {
     return this.json<Offer>("web", "add", ...(name === undefined ? [] : [name]), "--yes");
