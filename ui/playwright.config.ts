@@ -1,4 +1,4 @@
-// How pictures are compared, the feed is tried and scrolling is measured: in Debian's Chromium, on
+// How pictures are compared, the feed and the phone are tried, and scrolling is measured: in Debian's Chromium, on
 // the mock build.
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "@playwright/test";
@@ -58,6 +58,11 @@ export default defineConfig({
     // A new context for each picture would start a process of the browser and compile the page again.
     { name: "pictures", testMatch: /pictures\.spec\.ts/, use: { reuseContext: true } },
     { name: "feed", testMatch: /feed\.spec\.ts/ },
+    {
+      name: "phone",
+      testMatch: /phone\.spec\.ts/,
+      use: { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true },
+    },
     { name: "scroll", testMatch: /scroll\.spec\.ts/ },
   ],
 });

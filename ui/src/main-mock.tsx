@@ -12,6 +12,7 @@ import { MINATO, PRIYA } from "./ipc/mock/people";
 import { enterFirst } from "./ipc/mock/private";
 import { mount } from "./mount";
 import { loadScreens } from "./screens/deferred";
+import { enterBrowser } from "./screens/shell/browser";
 import { HOSTILE, HOSTILE_NAMES, TWISTED } from "./testing/hostile";
 import { keep } from "./stores/storage";
 import { useSearch } from "./stores/search";
@@ -86,6 +87,7 @@ keep("handed-over", false);
 localStorage.setItem("kukuri.home", String(Date.parse("2026-05-14T09:05:00+09:00")));
 
 connect(mock.transport);
+if (wanted.has("browser")) enterBrowser();
 Object.assign(window, {
   mock,
   arrive: arrive.bind(null, mock.world),
@@ -115,4 +117,6 @@ Object.assign(window, {
   },
 });
 // A test types faster than anybody.
-void loadScreens().then(mount);
+void loadScreens().then(() => {
+  mount();
+});

@@ -1,11 +1,9 @@
 // Every screen as a picture, beside the kept ones: both themes, both languages, wide and narrow.
 // Each is also looked through for what keeps people out, contrast included.
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { expect, test, type Locator, type Page } from "@playwright/test";
-import type axe from "axe-core";
-import { open } from "./scene";
+import { violationsOn } from "./axe";
+import { DEFERRED_MS, open } from "./scene";
 
 const WIDE = { width: 1280, height: 800 };
 const LARGE = { width: 1920, height: 1080 };
@@ -737,11 +735,6 @@ const PICTURES: readonly Picture[] = [
   { name: "shortcuts-light", query: "", steps: press("F1") },
 ];
 
-/** The page defers some reads, such as the inbox's count, and repeats others after a second. */
-const DEFERRED_MS = 1500;
-
-const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-
 test.beforeAll(() => {
   const font = execFileSync("fc-match", ["Noto Sans CJK JP:lang=ja", "family"], {
     encoding: "utf8",
@@ -763,15 +756,6 @@ for (const picture of PICTURES) {
     // Waits until two pictures in a row are equal, so that composer and rows have settled.
     await expect(page).toHaveScreenshot(`${picture.name}.png`);
     expect(complaints).toEqual([]);
-    await page.evaluate(AXE);
-    const violations = await page.evaluate(async () => {
-      const found = await (window as unknown as { axe: typeof axe }).axe.run({
-        resultTypes: ["violations"],
-      });
-      return found.violations.map(
-        (one) => `${one.id}: ${one.nodes.map((node) => node.html).join(" | ")}`,
-      );
-    });
-    expect(violations).toEqual([]);
+    expect(await violationsOn(page)).toEqual([]);
   });
 }

@@ -6,6 +6,9 @@ export const NOW = new Date("2026-05-14T09:42:09+09:00");
 /** 16:42:09 on 26 December 2026 in Japan, when the scene of the family plays. */
 const FAMILY_NOW = new Date("2026-12-26T16:42:09+09:00");
 
+/** The page defers some reads, such as the inbox's count, and repeats others after a second. */
+export const DEFERRED_MS = 1500;
+
 export async function open(page: Page, query: string): Promise<string[]> {
   const complaints: string[] = [];
   page.on("pageerror", (error) => complaints.push(error.message));

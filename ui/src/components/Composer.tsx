@@ -17,6 +17,7 @@ import { isolated, nameOf } from "../domain/names";
 import { oneLineOf } from "../domain/post";
 import { useText } from "../i18n";
 import type { PostView } from "../ipc/bindings";
+import { Outgoing } from "../screens/browsers/Outgoing";
 import { Tiles } from "../screens/deferred";
 import {
   activeComposer,
@@ -29,11 +30,11 @@ import {
   noteComposer,
   useAttachments,
 } from "../stores/attachments";
+import { isTouch, useIsPhone } from "../stores/device";
 import { draftKey, useDrafts, type Place } from "../stores/drafts";
 import { useHasFocus } from "../screens/timeline/useMarkRead";
 import { noteTyping } from "../stores/presence";
 import { openInvite } from "../stores/secrets";
-import { useSettings } from "../stores/settings";
 import { useView } from "../stores/view";
 import { IconButton } from "./Button";
 import { EmojiPicker } from "./EmojiPicker";
@@ -42,6 +43,7 @@ import { typeInto } from "./insert";
 import { MentionList } from "./MentionList";
 import { RefusedPosts } from "./RefusedPosts";
 import { SecretNotice } from "./SecretNotice";
+import { useEnterPosts } from "./useEnterPosts";
 
 type ComposerProps = {
   place: Place;
@@ -49,6 +51,8 @@ type ComposerProps = {
   replyTo: string | null;
   placeholder: string;
   note: string;
+  /** Who can read, in few words. On a phone the empty field says this instead of the note. */
+  readers?: string;
   /** Only members of the topic read it. */
   isPrivate?: boolean;
   verb: string;
@@ -83,7 +87,8 @@ export function Composer(props: ComposerProps) {
   const isAdding = useAttachments((store) => store.adding[key] !== undefined);
   const takesDrop = useAttachments((store) => store.isDragging && activeComposer() === key);
   const question = useDrafts((store) => store.questions[key]);
-  const enterPosts = useSettings((store) => store.settings.enter_posts);
+  const enterPosts = useEnterPosts();
+  const isPhone = useIsPhone();
   const { write, post, retry, reclaim, setTarget, checkPasted, answer } = useDrafts.getState();
   const [isEmptyTold, setEmptyTold] = useState(false);
   const [isPicking, setPicking] = useState(false);
@@ -102,7 +107,7 @@ export function Composer(props: ComposerProps) {
   useEffect(() => {
     // It may come after everything else, in a topic that was made just now.
     const isFree = document.activeElement === document.body;
-    if (isFree && useView.getState().overlay === null)
+    if (isFree && !isTouch() && useView.getState().overlay === null)
       field.current?.focus({ preventScroll: true });
   }, []);
   useEffect(() => {
@@ -126,12 +131,16 @@ export function Composer(props: ComposerProps) {
   const isOffering = offers.length > 0;
   const at = Math.min(chosen, offers.length - 1);
 
+  /** Only a tap on the field raises the keyboard of a touch screen. */
+  const refocus = () => {
+    if (!isTouch()) field.current?.focus();
+  };
   const posted = (done: PostView | null) => {
     if (done !== null) props.onPosted?.(done);
   };
   const submit = async () => {
     // Not after the answer: by then the user may be somewhere else.
-    field.current?.focus();
+    refocus();
     // A picture that was pasted a moment ago belongs to this post.
     const adding = useAttachments.getState().adding[key];
     if (adding !== undefined) await adding;
@@ -170,7 +179,7 @@ export function Composer(props: ComposerProps) {
   const endPicking = (sign: string | null) => {
     setPicking(false);
     if (sign !== null && field.current !== null) typeInto(field.current, sign);
-    else field.current?.focus();
+    else refocus();
   };
   /** What a key does with the offers; false if nothing. */
   const choose = ({ key: pressed, shiftKey }: KeyboardEvent): boolean => {
@@ -213,13 +222,24 @@ export function Composer(props: ComposerProps) {
   };
   const placeholder =
     target === undefined ? props.placeholder : t.replyToName(isolated(nameOf(target.author)));
+  const readers = isPhone && target === undefined ? props.readers : undefined;
+  const warning =
+    files.length > POST_FILES_MAX
+      ? t.files.tooMany(POST_FILES_MAX)
+      : isEmptyTold && files.length === 0
+        ? t.emptyPost
+        : wanted?.letters === "" && names.length === 0
+          ? t.nobodyToMention
+          : null;
+  const lock =
+    props.isPrivate === true ? <Lock size={12} strokeWidth={2} aria-hidden="true" /> : null;
   return (
     <div className="composer-area">
       {refused === undefined ? null : (
         <RefusedPosts
           refused={refused}
           onRetry={() => {
-            field.current?.focus();
+            refocus();
             void retry(place).then(posted);
           }}
           onEdit={() => {
@@ -229,6 +249,7 @@ export function Composer(props: ComposerProps) {
         />
       )}
       {props.children}
+      <Outgoing place={place} />
       {preparing === 0 ? null : (
         <p className="composer-preparing" role="status">
           {t.files.preparing(preparing)}
@@ -257,7 +278,7 @@ export function Composer(props: ComposerProps) {
               })}
           onClose={() => {
             answer(place, null);
-            field.current?.focus();
+            refocus();
           }}
         />
       )}
@@ -282,7 +303,7 @@ export function Composer(props: ComposerProps) {
               label={t.conversation.cancelReply}
               onClick={() => {
                 setTarget(place, null);
-                field.current?.focus();
+                refocus();
               }}
             >
               <X size={16} strokeWidth={1.75} />
@@ -295,7 +316,7 @@ export function Composer(props: ComposerProps) {
             files={files}
             isAdding={isAdding}
             rank={place.root === null ? 3.5 : 6.5}
-            onDone={() => field.current?.focus()}
+            onDone={refocus}
           />
         ) : null}
         {isOffering ? (
@@ -310,6 +331,7 @@ export function Composer(props: ComposerProps) {
         ) : null}
         {/* The text once more, unseen: as high as it is, so is the field. */}
         <div className="composer-text" data-text={`${text}\u200b`}>
+          {readers !== undefined && text === "" ? lock : null}
           <textarea
             ref={(element) => {
               field.current = element;
@@ -320,7 +342,7 @@ export function Composer(props: ComposerProps) {
             data-arrows={place.root === null ? 4 : 7}
             rows={1}
             value={text}
-            placeholder={placeholder}
+            placeholder={readers ?? placeholder}
             aria-label={placeholder}
             aria-autocomplete="list"
             {...(isOffering
@@ -352,6 +374,7 @@ export function Composer(props: ComposerProps) {
             <Paperclip size={18} strokeWidth={1.75} />
           </IconButton>
           <IconButton
+            className="composer-emoji"
             label={t.emoji}
             aria-haspopup="dialog"
             aria-expanded={isPicking}
@@ -380,14 +403,14 @@ export function Composer(props: ComposerProps) {
       ) : null}
       <div className="composer-foot">
         <span className="composer-note ellipsis grow" role="status">
-          {props.isPrivate === true ? <Lock size={12} strokeWidth={2} aria-hidden="true" /> : null}
-          {files.length > POST_FILES_MAX
-            ? t.files.tooMany(POST_FILES_MAX)
-            : isEmptyTold && files.length === 0
-              ? t.emptyPost
-              : wanted?.letters === "" && names.length === 0
-                ? t.nobodyToMention
-                : props.note}
+          {isPhone && props.readers !== undefined ? (
+            warning
+          ) : (
+            <>
+              {lock}
+              {warning ?? props.note}
+            </>
+          )}
         </span>
         {enterPosts ? null : <kbd>Ctrl Enter</kbd>}
       </div>

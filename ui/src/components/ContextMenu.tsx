@@ -1,6 +1,7 @@
 // A menu where the pointer was pressed, or at what the keyboard has chosen; inside of the window.
 import { useLayoutEffect, useRef } from "react";
 import { createPortal } from "react-dom";
+import { useHasSheets } from "../stores/device";
 import { Menu, type MenuItem } from "./Menu";
 
 /** A place in the window, and the part of it that the menu belongs to. */
@@ -35,6 +36,7 @@ export function ContextMenu({ at, label, items, onClose }: ContextMenuProps) {
     box.style.left = `${String(Math.max(EDGE_PX, x))}px`;
     box.style.top = `${String(Math.max(EDGE_PX, y))}px`;
   }, [at]);
+  if (useHasSheets()) return <Menu label={label} items={items} onClose={onClose} />;
   return createPortal(
     <div ref={frame} className="menu-frame">
       <Menu label={label} items={items} onClose={onClose} />

@@ -5,6 +5,7 @@ import { X } from "lucide-react";
 import { useText } from "../i18n";
 import { Button, IconButton } from "./Button";
 import { holdFocus, moveFocus, isTyping, trapTab } from "./focus";
+import { useBack } from "./useBack";
 
 type DialogProps = {
   title: ReactNode;
@@ -45,6 +46,7 @@ export function Dialog(props: DialogProps) {
     if (at instanceof HTMLElement && isTyping(at)) written.current = at;
     setAsking(true);
   };
+  useBack(leave);
   const goOn = () => {
     setAsking(false);
     const first = box.current?.querySelector<HTMLElement>("[data-first-focus]");

@@ -1,7 +1,10 @@
 // A small menu that floats at a button. Arrow keys move, Escape closes, the focus goes back.
+// On a touch screen it is a sheet.
 import { useEffect, useRef, type ReactNode } from "react";
 import { Check } from "lucide-react";
+import { useHasSheets } from "../stores/device";
 import { borrowFocus, moveFocus } from "./focus";
+import { Sheet } from "./Sheet";
 import { useDismiss } from "./useDismiss";
 
 export type MenuItem = {
@@ -21,7 +24,25 @@ type MenuProps = {
   side?: "up" | "down";
 };
 
-export function Menu({ label, items, onClose, side = "down" }: MenuProps) {
+export function Menu(props: MenuProps) {
+  if (!useHasSheets()) return <FloatingMenu {...props} />;
+  return (
+    <Sheet label={props.label} onClose={props.onClose}>
+      <MenuItems {...props} />
+    </Sheet>
+  );
+}
+
+/** The menu within a sheet. */
+export function MenuItems({ label, items, onClose }: MenuProps) {
+  return (
+    <div role="menu" aria-label={label}>
+      <Buttons items={items} tabIndex={0} onClose={onClose} />
+    </div>
+  );
+}
+
+function FloatingMenu({ label, items, onClose, side = "down" }: MenuProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const giveBack = borrowFocus(box.current);
@@ -52,24 +73,30 @@ export function Menu({ label, items, onClose, side = "down" }: MenuProps) {
         event.preventDefault();
       }}
     >
-      {items.map((item) => (
-        <button
-          key={item.key}
-          type="button"
-          role={item.isChecked === undefined ? "menuitem" : "menuitemradio"}
-          aria-checked={item.isChecked}
-          tabIndex={-1}
-          className={item.isDanger === true ? "menu-item menu-danger" : "menu-item"}
-          onClick={() => {
-            onClose();
-            item.run();
-          }}
-        >
-          {item.icon}
-          <span className="ellipsis grow">{item.label}</span>
-          {item.isChecked === true ? <Check size={16} aria-hidden="true" /> : null}
-        </button>
-      ))}
+      <Buttons items={items} tabIndex={-1} onClose={onClose} />
     </div>
   );
+}
+
+type ButtonsProps = Pick<MenuProps, "items" | "onClose"> & { tabIndex: number };
+
+function Buttons({ items, tabIndex, onClose }: ButtonsProps) {
+  return items.map((item) => (
+    <button
+      key={item.key}
+      type="button"
+      role={item.isChecked === undefined ? "menuitem" : "menuitemradio"}
+      aria-checked={item.isChecked}
+      tabIndex={tabIndex}
+      className={item.isDanger === true ? "menu-item menu-danger" : "menu-item"}
+      onClick={() => {
+        onClose();
+        item.run();
+      }}
+    >
+      {item.icon}
+      <span className="ellipsis grow">{item.label}</span>
+      {item.isChecked === true ? <Check size={16} aria-hidden="true" /> : null}
+    </button>
+  ));
 }

@@ -8,7 +8,9 @@ import {
   type ReactNode,
 } from "react";
 import { createPortal } from "react-dom";
+import { useHasSheets } from "../stores/device";
 import { borrowFocus, isComposing, moveFocus, trapTab } from "./focus";
+import { Sheet } from "./Sheet";
 
 const GAP_PX = 6;
 const EDGE_PX = 8;
@@ -54,6 +56,8 @@ export function Floating({ anchor, align, onClose, children }: FloatingProps) {
     event.preventDefault();
     onClose();
   };
+  // A sheet has its own place.
+  if (useHasSheets()) return children;
   return createPortal(
     <div ref={frame} className="menu-frame">
       {/* Takes the press that closes the box, which must neither open it again nor move the focus. */}
@@ -79,6 +83,15 @@ type PopoverProps = FloatingProps & {
 
 /** A small dialog. It holds the keys until Escape or a press beside it closes it. */
 export function Popover(props: PopoverProps) {
+  if (!useHasSheets()) return <FloatingPopover {...props} />;
+  return (
+    <Sheet label={props.label} onClose={props.onClose} onKeyDown={props.onKeyDown}>
+      <div className={props.className}>{props.children}</div>
+    </Sheet>
+  );
+}
+
+function FloatingPopover(props: PopoverProps) {
   const { onClose } = props;
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {

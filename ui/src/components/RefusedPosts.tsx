@@ -34,7 +34,7 @@ export function RefusedPosts({ refused: { posts, error }, onRetry, onEdit }: Ref
         <Button size="small" onClick={onEdit}>
           {t.editPost}
         </Button>
-        {isDiskFull || error.code === "read_only" ? (
+        {(isDiskFull || error.code === "read_only") && ipc.can("open_data_folder") ? (
           <Button size="small" onClick={() => void openFolder()}>
             {t.openDataFolder}
           </Button>

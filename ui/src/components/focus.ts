@@ -1,6 +1,7 @@
 // Where the keys go. The composer has the focus unless something else was chosen by the keyboard or
 // is typed into; Tab stays inside of what is open; and a Japanese word is composed undisturbed.
 import type { KeyboardEvent } from "react";
+import { isTouch } from "../stores/device";
 
 export const FOCUSABLE =
   'button:not(:disabled), a[href], input:not(:disabled), textarea:not(:disabled), select, [tabindex]:not([tabindex="-1"])';
@@ -112,11 +113,16 @@ function composerOf(near: Element | null): HTMLElement | undefined {
   return all.find((field) => section?.contains(field) === true) ?? all.at(-1);
 }
 
-/** Gives the composer the focus; false where there is none. */
-export function focusComposer(near: Element | null = null): boolean {
+/** Gives the composer the focus for a key that was pressed; false where there is none. */
+export function typeInComposer(near: Element | null = null): boolean {
   const field = composerOf(near);
   field?.focus({ preventScroll: true });
   return field !== undefined;
+}
+
+/** Like `typeInComposer`, but not on a touch screen, where the focus would raise the keyboard. */
+export function focusComposer(near: Element | null = null): boolean {
+  return !isTouch() && typeInComposer(near);
 }
 
 /**
@@ -125,7 +131,11 @@ export function focusComposer(near: Element | null = null): boolean {
  */
 function giveBackFocus(before: Element | null): void {
   const isThere = before instanceof HTMLElement && before.isConnected;
-  if (isThere && isTyping(before)) before.focus();
+  if (isTouch()) {
+    // The keyboard stays down, unless what was chosen has raised it.
+    const isFree = document.activeElement === document.body;
+    if (isThere && isFree && !isTyping(before)) before.focus({ preventScroll: true });
+  } else if (isThere && isTyping(before)) before.focus();
   else if (!focusComposer(before) && isThere) before.focus();
 }
 

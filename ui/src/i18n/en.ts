@@ -4,6 +4,7 @@ import type { Headcount } from "../domain/headcount";
 import { grouped, span } from "../domain/time";
 import type { ClockDispute } from "../ipc/bindings";
 import { bookmarksEn } from "./bookmarks.en";
+import { browsersEn } from "./browsers.en";
 import { connectionEn } from "./connection.en";
 import { conversationEn } from "./conversation.en";
 import { desktopEn } from "./desktop.en";
@@ -12,6 +13,7 @@ import { filesEn } from "./files.en";
 import { frameEn } from "./frame.en";
 import { homeEn, inboxEn } from "./inbox.en";
 import { personEn } from "./person.en";
+import { phoneEn } from "./phone.en";
 import { privateEn } from "./private.en";
 import { quoteEn } from "./quote.en";
 
@@ -598,6 +600,7 @@ export const en = {
     relay: "Relay",
     members: "Members",
     pkarr_relay: "Pkarr relay",
+    web: "Browsers",
     files: "Files",
     private_topics: "Private topics",
   },
@@ -729,6 +732,7 @@ export const en = {
   },
 
   bookmarks: bookmarksEn,
+  browsers: browsersEn,
   connectionView: connectionEn,
   desktop: desktopEn,
   devices: devicesEn,
@@ -736,6 +740,7 @@ export const en = {
   home: homeEn,
   inbox: inboxEn,
   person: personEn,
+  phone: phoneEn,
   private: privateEn,
   quote: quoteEn,
   files: filesEn,

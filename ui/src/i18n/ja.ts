@@ -2,6 +2,7 @@
 // between Japanese and Latin letters or figures.
 import { grouped, span } from "../domain/time";
 import type { Headcount } from "../domain/headcount";
+import { browsersJa } from "./browsers.ja";
 import type { Text } from "./en";
 import { bookmarksJa } from "./bookmarks.ja";
 import { connectionJa } from "./connection.ja";
@@ -12,6 +13,7 @@ import { filesJa } from "./files.ja";
 import { frameJa } from "./frame.ja";
 import { homeJa, inboxJa } from "./inbox.ja";
 import { personJa } from "./person.ja";
+import { phoneJa } from "./phone.ja";
 import { privateJa } from "./private.ja";
 import { quoteJa } from "./quote.ja";
 
@@ -566,6 +568,7 @@ export const ja: Text = {
     relay: "リレー",
     members: "メンバー",
     pkarr_relay: "Pkarr リレー",
+    web: "ブラウザー",
     files: "ファイル",
     private_topics: "非公開のトピック",
   },
@@ -694,6 +697,7 @@ export const ja: Text = {
   },
 
   bookmarks: bookmarksJa,
+  browsers: browsersJa,
   connectionView: connectionJa,
   desktop: desktopJa,
   devices: devicesJa,
@@ -701,6 +705,7 @@ export const ja: Text = {
   home: homeJa,
   inbox: inboxJa,
   person: personJa,
+  phone: phoneJa,
   private: privateJa,
   quote: quoteJa,
   files: filesJa,

@@ -39,6 +39,7 @@ export const HomeView = deferred((screens) => screens.HomeView);
 export const InboxPanel = deferred((screens) => screens.InboxPanel);
 /** The shell always holds this one, so the script is read right after the first posts. */
 export const Overlays = deferred((screens) => screens.Overlays);
+export const PostSheet = deferred((screens) => screens.PostSheet);
 export const SearchView = deferred((screens) => screens.SearchView);
 export const SettingsView = deferred((screens) => screens.SettingsView);
 export const ThreadView = deferred((screens) => screens.ThreadView);

@@ -19,6 +19,7 @@ export type Tab = "timeline" | "entries" | "connection";
 export type SettingsGroup =
   | "you"
   | "devices"
+  | "browser"
   | "keyring"
   | "network"
   | "finding"
@@ -52,6 +53,8 @@ export type Overlay =
   /** One of this person's devices, by its endpoint. */
   | { kind: "rename-device" | "remove-device"; peer: string }
   | { kind: "pair-again" | "erase-profile" }
+  /** Signs in a phone or another browser. */
+  | { kind: "browsers" }
   /** Asks whether kukuri should keep running without its window. */
   | { kind: "closing" }
   /** An invite before it is used. Its text is a secret. */

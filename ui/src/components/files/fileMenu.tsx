@@ -11,6 +11,7 @@ import {
 } from "lucide-react";
 import { isPicture, isWaiting, phaseOf } from "../../domain/files";
 import type { Text } from "../../i18n";
+import * as ipc from "../../ipc";
 import type { FileView } from "../../ipc/bindings";
 import {
   availabilityOf,
@@ -43,7 +44,7 @@ export function stepsOf(topic: string, file: FileView, { files: t }: Text): File
   }
   const open = item("open", t.open, ExternalLink, () => openFile(topic, file.id));
   const save = item("save", t.saveAs, Download, () => saveFile(topic, file, t.saveAs));
-  return file.kind === "other" ? [save] : [open, save];
+  return file.kind === "other" || !ipc.can("open_file") ? [save] : [open, save];
 }
 
 export function fileItemsOf(topic: string, file: FileView, text: Text): FileItem[] {

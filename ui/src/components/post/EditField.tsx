@@ -3,15 +3,15 @@ import { useEffect, useRef, type KeyboardEvent } from "react";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import { useEdits, type Edit } from "../../stores/edits";
-import { useSettings } from "../../stores/settings";
 import { Button } from "../Button";
 import { focusComposer, isComposing } from "../focus";
 import { SecretNotice } from "../SecretNotice";
+import { useEnterPosts } from "../useEnterPosts";
 
 export function EditField({ edit }: { edit: Edit }) {
   const t = useText();
   const language = useLanguage();
-  const enterPosts = useSettings((store) => store.settings.enter_posts);
+  const enterPosts = useEnterPosts();
   const { write, giveUp, send } = useEdits.getState();
   const field = useRef<HTMLTextAreaElement>(null);
   useEffect(() => {

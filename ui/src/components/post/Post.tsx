@@ -8,7 +8,7 @@ import {
   type KeyboardEvent,
   type MouseEvent,
 } from "react";
-import { Bookmark, MessagesSquare } from "lucide-react";
+import { Bookmark, MessagesSquare, Reply } from "lucide-react";
 import { boxOf, filesOf, isPicture, urlsOf } from "../../domain/files";
 import { isolated, nameOf } from "../../domain/names";
 import { parentFrom, textOf, writtenAt } from "../../domain/post";
@@ -17,8 +17,10 @@ import { isMentioned } from "../../domain/segments";
 import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
+import { PostSheet } from "../../screens/deferred";
 import { react, showPerson } from "../../stores/actions";
 import { useNicknames } from "../../stores/contacts";
+import { useHasSheets } from "../../stores/device";
 import { useEdits } from "../../stores/edits";
 import { showPostById } from "../../stores/places";
 import { useSettings } from "../../stores/settings";
@@ -38,6 +40,7 @@ import { Reactions } from "./Reactions";
 import { Receipts } from "./Receipts";
 import { ReplyQuote } from "./ReplyQuote";
 import { Stamp } from "./Stamp";
+import { useSwipe } from "./useSwipe";
 
 /** Rows are for public topics and lists of posts, bubbles for private topics. A talk's have no names. */
 export type Look = "row" | "bubble" | "talk";
@@ -142,6 +145,11 @@ export const Post = memo(function Post(props: PostProps) {
       setReceiptsAt(article.current?.querySelector(".bubble, .delivery") ?? article.current);
     },
   };
+  const hasSheets = useHasSheets();
+  const swipe = useSwipe(isReadOnly || isDeleted || edit !== null ? null : wishes.onReply);
+  const closeMenu = () => {
+    setMenu(null);
+  };
   const items = (under: Under) => itemsOf({ topic, post, isOwn, isReadOnly }, wishes, under, t);
   const onKeyDown = (event: KeyboardEvent) => {
     const picture = filesOf(post).find(isPicture);
@@ -163,6 +171,7 @@ export const Post = memo(function Post(props: PostProps) {
     // In a field the menu of the system pastes.
     if (isTyping(target)) return;
     event.preventDefault();
+    swipe.cancel();
     const marked = window.getSelection()?.toString().trim() ?? "";
     const address = target.closest("[data-address]")?.getAttribute("data-address") ?? "";
     const n = Number(target.closest("[data-file]")?.getAttribute("data-file"));
@@ -245,6 +254,9 @@ export const Post = memo(function Post(props: PostProps) {
         ? {}
         : { "aria-posinset": props.position, "aria-setsize": -1 })}
       data-id={id}
+      data-long-press
+      style={swipe.offset === 0 ? undefined : { translate: `${String(swipe.offset)}px` }}
+      {...swipe.handlers}
       tabIndex={props.isActive === true ? 0 : -1}
       onMouseEnter={() => {
         setReached(true);
@@ -256,6 +268,7 @@ export const Post = memo(function Post(props: PostProps) {
       onKeyDown={onKeyDown}
       onContextMenu={onContextMenu}
     >
+      {swipe.offset === 0 ? null : <Reply className="post-swipe" size={20} aria-hidden="true" />}
       {hasSide ? (
         <div className="post-side">
           {!isContinued ? (
@@ -296,15 +309,18 @@ export const Post = memo(function Post(props: PostProps) {
       </div>
       {isBubble ? null : bookmark}
       {isBubble ? null : tools}
-      {menu === null ? null : (
-        <ContextMenu
-          at={menu.at}
-          label={t.moreOf}
+      {menu === null ? null : hasSheets && article.current !== null ? (
+        <PostSheet
+          topic={topic}
+          post={post}
+          own={own.pubkey}
+          article={article.current}
           items={items(menu.under)}
-          onClose={() => {
-            setMenu(null);
-          }}
+          onReact={toggle}
+          onClose={closeMenu}
         />
+      ) : (
+        <ContextMenu at={menu.at} label={t.moreOf} items={items(menu.under)} onClose={closeMenu} />
       )}
       {receiptsAt === null || delivery === undefined ? null : (
         <Receipts

@@ -2,7 +2,7 @@
 import { isolated, nameOf } from "../../domain/names";
 import { tallied, type Tally } from "../../domain/reactions";
 import { grouped } from "../../domain/time";
-import { useText } from "../../i18n";
+import { useText, type Text } from "../../i18n";
 import type { ReactionView } from "../../ipc/bindings";
 
 type ReactionsProps = {
@@ -18,21 +18,23 @@ type ReactionsProps = {
 const KINDS_MAX = 20;
 const NAMED_MAX = 8;
 
+/** The names of those who gave a reaction, if the node has named any. */
+export function peopleOf({ by, count }: Tally, own: string, t: Text): string | undefined {
+  const names = by
+    .slice(0, NAMED_MAX)
+    .map((one) => (one.pubkey === own ? t.conversation.you : isolated(nameOf(one))));
+  if (names.length === 0) return undefined;
+  return t.conversation.among(names, Math.max(0, count - names.length));
+}
+
 export function Reactions({ reactions, own, isReadOnly, isTalk, onReact }: ReactionsProps) {
   const t = useText();
   const shown = tallied(reactions).filter((one, index) => index < KINDS_MAX || one.isOwn);
   if (shown.length === 0) return null;
-  const peopleOf = ({ by, count }: Tally) => {
-    const names = by
-      .slice(0, NAMED_MAX)
-      .map((one) => (one.pubkey === own ? t.conversation.you : isolated(nameOf(one))));
-    if (names.length === 0) return undefined;
-    return t.conversation.among(names, Math.max(0, count - names.length));
-  };
   return (
     <div className="reactions">
       {shown.map((tally) => {
-        const people = peopleOf(tally);
+        const people = peopleOf(tally, own, t);
         const label = t.reactionCount(tally.shown, tally.count);
         const isEmoji = /^[\p{Extended_Pictographic}\p{RI}]|\u20e3$/u.test(tally.shown);
         return (

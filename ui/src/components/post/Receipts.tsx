@@ -24,11 +24,8 @@ type ReceiptsProps = {
   onClose: () => void;
 };
 
-export function Receipts({ topic, post, delivery, anchor, align, onClose }: ReceiptsProps) {
-  const t = useText();
-  const c = t.conversation;
-  const { reach, confirmed, people } = delivery;
-  const { id } = post.event;
+/** Reads who has the post, and again whenever its delivery changes. */
+export function useRecipients(topic: string, id: string, { confirmed, people }: DeliveryView) {
   const [recipients, setRecipients] = useState<readonly RecipientView[] | "failed">([]);
   useEffect(() => {
     let isCurrent = true;
@@ -43,6 +40,14 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
       isCurrent = false;
     };
   }, [topic, id, confirmed, people]);
+  return recipients;
+}
+
+export function Receipts({ topic, post, delivery, anchor, align, onClose }: ReceiptsProps) {
+  const t = useText();
+  const c = t.conversation;
+  const { reach, people } = delivery;
+  const recipients = useRecipients(topic, post.event.id, delivery);
 
   const listed = recipients === "failed" ? [] : recipients;
   const note = (): string | null => {

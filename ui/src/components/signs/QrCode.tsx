@@ -6,10 +6,14 @@ import { useText } from "../../i18n";
 /** At least so many pixels for each module, once it was asked for. */
 const LARGE_PX = 4;
 
-export function QrCode({ text }: { text: string }) {
+/** Capitals take half the room, and an invite reads the same in them. A link `keepsCase`. */
+export function QrCode({ text, keepsCase = false }: { text: string; keepsCase?: boolean }) {
   const t = useText().private.invite;
   const [isLarge, setLarge] = useState(false);
-  const { size, path } = useMemo(() => drawn(text), [text]);
+  const { size, path } = useMemo(
+    () => drawn(keepsCase ? text : text.toUpperCase()),
+    [text, keepsCase],
+  );
   return (
     <button
       type="button"
@@ -35,8 +39,7 @@ export function QrCode({ text }: { text: string }) {
 }
 
 function drawn(text: string): { size: number; path: string } {
-  // Capitals take half the room, and an invite reads the same in them.
-  const { size, data } = encode(text.toUpperCase(), { ecc: "L", border: 0 });
+  const { size, data } = encode(text, { ecc: "L", border: 0 });
   const modules = data.flatMap((row, y) =>
     row.flatMap((isDark, x) => (isDark ? [`M${String(x)} ${String(y)}h1v1h-1z`] : [])),
   );

@@ -15,6 +15,7 @@ import { placeOf, removeBookmark, useBookmarks } from "../../stores/bookmarks";
 import { openThread, showInPlace } from "../../stores/places";
 import { useSettings } from "../../stores/settings";
 import { useTopics } from "../../stores/topics";
+import { NodeNotice } from "../browsers/NodeNotice";
 import { ListButton } from "../shell/ListButton";
 import { useMe, usePeople } from "../timeline/people";
 import { Placeholders } from "../timeline/Placeholders";
@@ -65,6 +66,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
         <h1 className="heading">{t.bookmarks.title}</h1>
         <span className="head-note ellipsis grow">{t.bookmarks.note}</span>
       </header>
+      <NodeNotice />
       {error === null ? null : <ReadFailed error={error} onAgain={refresh} />}
       {!isLoaded ? (
         <Placeholders isShown={error === null} />

@@ -12,6 +12,7 @@ import { fullTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { diagnosisOf, findingOf } from "../../i18n/findings";
 import { sentence } from "../../i18n/sentence";
+import * as ipc from "../../ipc";
 import type { CheckResult, TopicView } from "../../ipc/bindings";
 import { useConnection } from "../../stores/connection";
 import { useMembers } from "../../stores/members";
@@ -59,17 +60,19 @@ export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () 
           <h3>{t.leaveOpen}</h3>
           <p>{t.leaveOpenText}</p>
         </section>
-        <Device />
+        {ipc.can("check_device") ? <Device /> : null}
       </div>
-      <footer className="panel-foot panel-foot-row">
-        <Button
-          icon={<Copy size={14} strokeWidth={2} aria-hidden="true" />}
-          onClick={() => void copyText(reportOf(t.reportTitle, explain, checks, settings))}
-        >
-          {t.copyReport}
-        </Button>
-        <span className="panel-foot-note">{t.reportNote}</span>
-      </footer>
+      {ipc.can("check_device") ? (
+        <footer className="panel-foot panel-foot-row">
+          <Button
+            icon={<Copy size={14} strokeWidth={2} aria-hidden="true" />}
+            onClick={() => void copyText(reportOf(t.reportTitle, explain, checks, settings))}
+          >
+            {t.copyReport}
+          </Button>
+          <span className="panel-foot-note">{t.reportNote}</span>
+        </footer>
+      ) : null}
     </>
   );
 }

@@ -8,6 +8,7 @@ import { nameOf, shortId } from "../../domain/names";
 import { duration, seconds } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { detailOf } from "../../i18n/findings";
+import * as ipc from "../../ipc";
 import type { AttemptView, PeerView } from "../../ipc/bindings";
 import { useView } from "../../stores/view";
 import { LaneAxis, placeOf } from "./LaneAxis";
@@ -72,7 +73,7 @@ function OneLane({ lane, axis, isAlone }: { lane: Lane; axis: Lanes; isAlone: bo
       {words.hints.length > 0 || remedy !== null ? (
         <p className="lane-hints">
           {words.hints.join(" ")}{" "}
-          {remedy === null ? null : (
+          {remedy === null || ipc.isBrowser() ? null : (
             <button
               type="button"
               className="link"

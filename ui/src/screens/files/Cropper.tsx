@@ -1,11 +1,13 @@
-// Chooses a square of a picture: the pointer drags the picture, the arrows move the square, a slider zooms.
-import { useId, useRef, type CSSProperties, type KeyboardEvent, type PointerEvent } from "react";
+// Chooses a square of a picture: the pointer drags the picture, the arrows move the square, a
+// slider or a pinch zooms.
+import { useId, useRef, type CSSProperties, type KeyboardEvent } from "react";
 import { ZoomIn, ZoomOut } from "lucide-react";
 import { IconButton } from "../../components/Button";
 import { boxAround, moved, zoomed, ZOOM_MAX } from "../../domain/crop";
 import { useText } from "../../i18n";
 import type { Crop } from "../../ipc/bindings";
 import { ARROWS } from "./arrows";
+import { useFingers } from "./useFingers";
 
 const ICON = { size: 18, strokeWidth: 1.75 } as const;
 /** How far an arrow moves the square, as a part of its side. */
@@ -40,10 +42,11 @@ export function Cropper({ onCrop, ...picture }: CroppedProps & { onCrop: (crop: 
   const t = useText().files.photo;
   const helpId = useId();
   const square = useRef<HTMLDivElement>(null);
-  const drag = useRef<{ pointer: number; x: number; y: number; from: Crop } | null>(null);
+  /** Several steps may come before the next render. */
+  const latest = useRef(crop);
+  latest.current = crop;
   const zoom = 1 / crop.side;
   const zoomTo = (to: number) => {
-    drag.current = null;
     onCrop(zoomed(crop, shape, to));
   };
   const onKeyDown = (event: KeyboardEvent) => {
@@ -56,12 +59,13 @@ export function Cropper({ onCrop, ...picture }: CroppedProps & { onCrop: (crop: 
     event.preventDefault();
     event.stopPropagation();
   };
-  const onPointerMove = ({ pointerId, clientX, clientY }: PointerEvent) => {
-    if (drag.current?.pointer !== pointerId || square.current === null) return;
-    const { x, y, from } = drag.current;
+  const fingers = useFingers(({ by, spread }) => {
+    if (square.current === null) return;
     const side = square.current.offsetWidth;
-    onCrop(moved(from, shape, (x - clientX) / side, (y - clientY) / side));
-  };
+    const shifted = moved(latest.current, shape, -by.x / side, -by.y / side);
+    latest.current = spread === 1 ? shifted : zoomed(shifted, shape, spread / shifted.side);
+    onCrop(latest.current);
+  });
   return (
     <>
       <div
@@ -72,15 +76,7 @@ export function Cropper({ onCrop, ...picture }: CroppedProps & { onCrop: (crop: 
         tabIndex={0}
         data-first-focus
         onKeyDown={onKeyDown}
-        onPointerDown={({ button, pointerId, clientX, clientY, currentTarget }) => {
-          if (button !== 0) return;
-          currentTarget.setPointerCapture(pointerId);
-          drag.current = { pointer: pointerId, x: clientX, y: clientY, from: crop };
-        }}
-        onPointerMove={onPointerMove}
-        onLostPointerCapture={() => {
-          drag.current = null;
-        }}
+        {...fingers}
       >
         <div ref={square} className="crop-square">
           <Cropped {...picture} />

@@ -8,6 +8,7 @@ import { fileItemsOf } from "../../components/files/fileMenu";
 import { Picture } from "../../components/files/Picture";
 import { isChosenByKeys, moveFocus } from "../../components/focus";
 import { ReadFailed } from "../../components/Notice";
+import { useBack } from "../../components/useBack";
 import { useInView } from "../../components/useInView";
 import { isPicture, postFilesOf, type PostFile } from "../../domain/files";
 import { writtenAt } from "../../domain/post";
@@ -41,6 +42,7 @@ export function Gallery({ topic, own, onBack }: GalleryProps) {
   const { posts, hasMore, isLoading, error, more } = useGallery();
   const [tab, setTab] = useState<(typeof TABS)[number]>("pictures");
   const back = useRef<HTMLButtonElement>(null);
+  useBack(onBack);
   useEffect(() => {
     const { open } = useGallery.getState();
     open(topic);

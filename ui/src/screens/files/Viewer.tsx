@@ -28,22 +28,25 @@ import { holdFocus, moveFocus, trapTab } from "../../components/focus";
 import { Menu, type MenuItem } from "../../components/Menu";
 import { Name } from "../../components/Name";
 import { AuthorKey } from "../../components/post/AuthorKey";
+import { useBack } from "../../components/useBack";
 import { isPicture, phaseOf, postFilesOf, type PostFile } from "../../domain/files";
+import { ZOOM_MAX } from "../../domain/gesture";
 import { cleanText } from "../../domain/names";
 import { writtenAt } from "../../domain/post";
 import { moment } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
 import { capitalised } from "../../i18n/sentence";
 import type { PostView } from "../../ipc/bindings";
+import { useIsTouch } from "../../stores/device";
 import { useDrafts } from "../../stores/drafts";
 import { saveFile, useAvailability } from "../../stores/files";
 import { useGallery } from "../../stores/gallery";
 import { showInPlace } from "../../stores/places";
 import { useIsReadOnly } from "../../stores/topics";
 import { ARROWS } from "./arrows";
+import { TouchStage } from "./TouchStage";
 
 const ICON = { size: 18, strokeWidth: 1.75 } as const;
-const ZOOM_MAX = 4;
 /** The most thumbnails below the picture. */
 const STRIP = 10;
 /** How far an arrow moves an enlarged picture. */
@@ -93,6 +96,8 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
     moveFocus(box.current);
     return giveBack;
   }, []);
+  useBack(onClose);
+  const isTouch = useIsTouch();
   const isNearEnd = hasMore && at >= all.length - STRIP;
   useEffect(() => {
     if (isNearEnd) void useGallery.getState().more();
@@ -130,6 +135,9 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
     : `${when.date} ${when.clock}`;
   const place = at < 0 || all.length < 2 ? "" : text.between + t.place(at + 1, all.length, hasMore);
   const from = Math.max(0, Math.min(at - STRIP / 2, all.length - STRIP));
+  const picture = (
+    <Picture key={file.id} topic={topic} file={file} author={post.author} look="large" />
+  );
   const step = (by: 1 | -1, label: string, icon: ReactNode) => (
     <IconButton
       className="viewer-step"
@@ -180,6 +188,7 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
         {isHere ? (
           <>
             <IconButton
+              className="viewer-zoom"
               label={zoom < ZOOM_MAX ? t.zoomIn : t.zoomOut}
               onClick={() => {
                 zoomBy(zoom < ZOOM_MAX ? 2 : 1 / ZOOM_MAX);
@@ -219,15 +228,27 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
       </div>
       <div className="viewer-middle">
         {step(-1, t.previous, <ChevronLeft {...ICON} />)}
-        <Stage
-          ref={stage}
-          zoom={zoom}
-          onToggle={() => {
-            zoomBy(zoom > 1 ? 1 / zoom : 2);
-          }}
-        >
-          <Picture key={file.id} topic={topic} file={file} author={post.author} look="large" />
-        </Stage>
+        {isTouch ? (
+          <TouchStage
+            key={keyOf(current)}
+            onStep={(by) => {
+              show(all[at + by]);
+            }}
+            onClose={onClose}
+          >
+            {picture}
+          </TouchStage>
+        ) : (
+          <Stage
+            ref={stage}
+            zoom={zoom}
+            onToggle={() => {
+              zoomBy(zoom > 1 ? 1 / zoom : 2);
+            }}
+          >
+            {picture}
+          </Stage>
+        )}
         {step(1, t.next, <ChevronRight {...ICON} />)}
       </div>
       <p className="viewer-alt selectable" dir="auto" aria-live="polite">

@@ -24,6 +24,7 @@ import { useSettings } from "../../stores/settings";
 import { useShelf } from "../../stores/shelf";
 import { useTopics } from "../../stores/topics";
 import { useView } from "../../stores/view";
+import { NodeNotice } from "../browsers/NodeNotice";
 import { useMe, usePeople } from "../timeline/people";
 import { Placeholders } from "../timeline/Placeholders";
 import { ListButton } from "../shell/ListButton";
@@ -142,6 +143,7 @@ export function HomeView({ own }: { own: AuthorView }) {
           <Inbox size={18} strokeWidth={1.75} />
         </IconButton>
       </header>
+      <NodeNotice />
       <div className="search-scopes home-kinds" role="group" aria-label={t.home.show}>
         {KINDS.map((one) => (
           <button

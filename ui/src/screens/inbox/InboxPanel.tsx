@@ -16,11 +16,13 @@ import { clock, dayName, dayOf } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { InboxItemView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app";
+import { useIsPhone } from "../../stores/device";
 import { countNew, isOfFilter, placeOf, useInbox, type InboxFilter } from "../../stores/inbox";
 import { useJoins } from "../../stores/joins";
 import { openThread, showInPlace } from "../../stores/places";
 import { useRequests } from "../../stores/requests";
 import { useView } from "../../stores/view";
+import { NodeNotice } from "../browsers/NodeNotice";
 import { Joined } from "./Joined";
 import { Requests } from "./Requests";
 
@@ -28,6 +30,7 @@ const FILTERS: readonly InboxFilter[] = ["all", "mention", "answer", "reaction",
 
 export function InboxPanel({ onClose }: { onClose: () => void }) {
   const t = useText();
+  const isPhone = useIsPhone();
   const language = useLanguage();
   const { items, filter, hasMore, isLoaded, error } = useInbox();
   const { setFilter, more, readAll, refresh } = useInbox.getState();
@@ -64,6 +67,7 @@ export function InboxPanel({ onClose }: { onClose: () => void }) {
           <X size={18} strokeWidth={1.75} />
         </IconButton>
       </header>
+      {isPhone ? <NodeNotice /> : null}
       <div className="search-scopes" role="group" aria-label={t.inbox.show}>
         {FILTERS.map((one) => (
           <button

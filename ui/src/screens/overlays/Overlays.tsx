@@ -1,6 +1,7 @@
 // Whichever dialog is open. One at a time.
 import { useTopic } from "../../stores/topics";
 import { useView, type Overlay } from "../../stores/view";
+import { BrowsersDialog } from "../browsers/BrowsersDialog";
 import { DeleteEntryDialog, EntryDialog } from "../entries/EntryDialog";
 import { ForgetDialog } from "../files/ForgetDialog";
 import { PhotoDialog } from "../files/PhotoDialog";
@@ -53,6 +54,8 @@ export function Overlays() {
       return <RemoveDeviceDialog peer={overlay.peer} onClose={close} />;
     case "pair-again":
       return <PairAgainDialog onClose={close} />;
+    case "browsers":
+      return <BrowsersDialog onClose={close} />;
     case "closing":
       return <ClosingDialog onClose={close} />;
     case "erase-profile":

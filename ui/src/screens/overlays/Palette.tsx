@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import { Hash, Lock, Plus, Search, UserRound } from "lucide-react";
 import { holdFocus, isComposing, trapTab } from "../../components/focus";
 import { onPastedSecret } from "../../components/onPastedSecret";
+import { useBack } from "../../components/useBack";
 import { folded } from "../../domain/folded";
 import { isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
@@ -27,6 +28,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
     field.current?.focus();
     return giveBack;
   }, []);
+  useBack(onClose);
   const words = text.trim();
   const view = useView.getState();
   const entries: Entry[] = topics

@@ -11,9 +11,11 @@ import { Name, NameKey } from "../../components/Name";
 import { isMember } from "../../domain/groups";
 import { isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
+import * as ipc from "../../ipc";
 import type { AuthorView, MemberView, Role, TopicView } from "../../ipc/bindings";
 import { showPerson } from "../../stores/actions";
 import { useHasNamesake } from "../../stores/contacts";
+import { useIsPhone } from "../../stores/device";
 import { talkTo } from "../../stores/requests";
 import { useRosterOf } from "../../stores/roster";
 import { useView } from "../../stores/view";
@@ -95,6 +97,7 @@ function Member({ topic, member, isOwn, ownRole }: MemberProps) {
   const [menuAt, setMenuAt] = useState<Point | null>(null);
   const { author, role } = member;
   const hasNamesake = useHasNamesake(author.pubkey);
+  const isPhone = useIsPhone();
   const openMenu = (event: React.MouseEvent) => {
     event.preventDefault();
     setMenuAt(pointOf(event));
@@ -111,7 +114,7 @@ function Member({ topic, member, isOwn, ownRole }: MemberProps) {
       >
         {/* The words beside it say what the dot shows. */}
         <span aria-hidden="true">
-          <Face pubkey={author.pubkey} size={32} />
+          <Face pubkey={author.pubkey} size={isPhone ? 40 : 32} />
         </span>
         <span className="grow">
           <span className="member-head">
@@ -197,7 +200,7 @@ function itemsOf(
     isDanger: true,
     run: open("remove"),
   };
-  if (role !== "member") return [...common, remove];
+  if (role !== "member" || !ipc.can("topic.admin")) return [...common, remove];
   const admin: MenuItem = {
     key: "admin",
     label: t.private.makeAdmin(name),

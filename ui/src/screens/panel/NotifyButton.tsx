@@ -1,11 +1,12 @@
 // Chooses which posts of a topic notify.
 import { useState } from "react";
 import { Bell, BellOff } from "lucide-react";
-import { Button } from "../../components/Button";
+import { Button, IconButton } from "../../components/Button";
 import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { NotifyLevel, TopicView } from "../../ipc/bindings";
+import { useIsPhone } from "../../stores/device";
 import { muteTopic, notifyLevelOf, setNotifyLevel } from "../../stores/preferences";
 import { useShelf } from "../../stores/shelf";
 
@@ -22,20 +23,31 @@ export function NotifyButton({ topic }: { topic: TopicView }) {
   const level = useShelf((shelf) => notifyLevelOf(topic, shelf));
   const [menuAt, setMenuAt] = useState<Point | null>(null);
   const Icon = level === "none" ? BellOff : Bell;
+  const isPhone = useIsPhone();
+  const label = level === "none" ? t.frame.silent : t.frame.notify;
+  const opener = {
+    "aria-haspopup": "menu",
+    "aria-expanded": menuAt !== null,
+    onClick: (event: React.MouseEvent) => {
+      const { left, bottom } = event.currentTarget.getBoundingClientRect();
+      setMenuAt({ ...pointOf(event), x: left, y: bottom });
+    },
+  } as const;
   return (
     <>
-      <Button
-        look="quiet"
-        icon={<Icon size={14} strokeWidth={2} aria-hidden="true" />}
-        aria-haspopup="menu"
-        aria-expanded={menuAt !== null}
-        onClick={(event) => {
-          const { left, bottom } = event.currentTarget.getBoundingClientRect();
-          setMenuAt({ ...pointOf(event), x: left, y: bottom });
-        }}
-      >
-        {level === "none" ? t.frame.silent : t.frame.notify}
-      </Button>
+      {isPhone ? (
+        <IconButton label={label} {...opener}>
+          <Icon size={18} strokeWidth={1.75} />
+        </IconButton>
+      ) : (
+        <Button
+          look="quiet"
+          icon={<Icon size={14} strokeWidth={2} aria-hidden="true" />}
+          {...opener}
+        >
+          {label}
+        </Button>
+      )}
       {menuAt === null ? null : (
         <ContextMenu
           at={menuAt}

@@ -9,13 +9,17 @@ import { langOf } from "../../domain/language";
 import { isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
+import { useIsPhone } from "../../stores/device";
 import { usePhotos } from "../../stores/photos";
 import { useRosterOf } from "../../stores/roster";
 import { useView } from "../../stores/view";
 import { Gallery } from "../files/Gallery";
 import { PhotoButtons } from "../files/PhotoButtons";
+import { BackButton } from "../shell/ListButton";
+import { More } from "../shell/TopicHeader";
 import { askForName } from "../shell/topicMenu";
 import { WhoIsOnline } from "../shell/Whereabouts";
+import { InviteCard } from "./InviteCard";
 import { Members } from "./Members";
 import { NotifyButton } from "./NotifyButton";
 import { OnlinePeople } from "./OnlinePeople";
@@ -33,12 +37,60 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
   const [isGalleryOpen, setGalleryOpen] = useState(false);
   const isAdmin = useRosterOf(topic.id)?.access === "admin";
   const hasPhoto = usePhotos((store) => store.topics.has(topic.id));
+  const isPhone = useIsPhone();
   if (isGalleryOpen) {
     const back = () => {
       setGalleryOpen(false);
       focusComposer();
     };
     return <Gallery topic={topic.id} own={own.pubkey} onBack={back} />;
+  }
+  const photoButtons =
+    isAdmin && isMember(topic) && topic.talk === undefined ? (
+      <PhotoButtons topic={topic.id} hasPhoto={hasPhoto} />
+    ) : null;
+  const people =
+    topic.talk !== undefined ? (
+      <SharedTopics person={topic.talk.with} />
+    ) : topic.visibility === "private" ? (
+      <Members topic={topic} own={own} />
+    ) : (
+      <OnlinePeople own={own} />
+    );
+  const links = (
+    <PanelLinks
+      topic={topic}
+      onGallery={() => {
+        setGalleryOpen(true);
+      }}
+    />
+  );
+  if (isPhone) {
+    return (
+      <>
+        <header className="head panel-head">
+          <BackButton onBack={onClose} />
+          <NotifyButton topic={topic} />
+          <More topic={topic} />
+        </header>
+        <div className="panel-scroll">
+          <div className="panel-identity">
+            <TopicPicture topic={topic} size={56} />
+            <div className="grow">
+              <h1 className="title">
+                <bdi lang={langOf(title, language)}>{title}</bdi>
+              </h1>
+              <Description topic={topic} />
+            </div>
+          </div>
+          <h2 className="hidden-text">{t.frame.details}</h2>
+          {people}
+          {takesInvites(topic) ? <InviteCard topic={topic} /> : null}
+          {links}
+          {photoButtons}
+        </div>
+      </>
+    );
   }
   return (
     <>
@@ -75,23 +127,10 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
             {t.frame.rename.do}
           </Button>
         </div>
-        {isAdmin && isMember(topic) && topic.talk === undefined ? (
-          <PhotoButtons topic={topic.id} hasPhoto={hasPhoto} />
-        ) : null}
-        {topic.talk !== undefined ? (
-          <SharedTopics person={topic.talk.with} />
-        ) : topic.visibility === "private" ? (
-          <Members topic={topic} own={own} />
-        ) : (
-          <OnlinePeople own={own} />
-        )}
+        {photoButtons}
+        {people}
       </div>
-      <PanelLinks
-        topic={topic}
-        onGallery={() => {
-          setGalleryOpen(true);
-        }}
-      />
+      {links}
     </>
   );
 }

@@ -27,7 +27,7 @@ import { useHindrance } from "./useHindrance";
 import { called } from "./usePersons";
 
 const HOUR_MS = 3_600_000;
-const SPANS = { hour: HOUR_MS, day: 24 * HOUR_MS, week: 7 * 24 * HOUR_MS } as const;
+export const SPANS = { hour: HOUR_MS, day: 24 * HOUR_MS, week: 7 * 24 * HOUR_MS } as const;
 type Span = keyof typeof SPANS;
 
 type Choice = { isOnce: boolean; span: Span; label: string };
@@ -246,12 +246,14 @@ function Making({ topic, title, onClose }: MakingProps) {
             >
               {p.copy}
             </Button>
-            <Button
-              icon={<Download size={14} strokeWidth={2} aria-hidden="true" />}
-              onClick={() => void save(made.ticket)}
-            >
-              {p.save}
-            </Button>
+            {ipc.can("save_invite") ? (
+              <Button
+                icon={<Download size={14} strokeWidth={2} aria-hidden="true" />}
+                onClick={() => void save(made.ticket)}
+              >
+                {p.save}
+              </Button>
+            ) : null}
           </div>
           <div className="label-row">
             <h3 className="setting-label grow">{p.words}</h3>
@@ -270,7 +272,10 @@ function Making({ topic, title, onClose }: MakingProps) {
 }
 
 /** What became of the invite, as the log of the topic says. */
-function useStanding(topic: string, made: Made | null): { isOver: boolean; sentence: string } {
+export function useStanding(
+  topic: string,
+  made: TicketView | null,
+): { isOver: boolean; sentence: string } {
   const t = useText();
   const p = t.private.invite;
   const roster = useRosterOf(topic);

@@ -11,6 +11,7 @@ import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { ContactView } from "../../ipc/bindings";
 import { useContacts } from "../../stores/contacts";
+import { useIsPhone } from "../../stores/device";
 import { useRoster, useRosterOf } from "../../stores/roster";
 import { useUnheard } from "../../stores/unheard";
 
@@ -49,6 +50,7 @@ function Known({ topic, contact }: { topic: string; contact: ContactView }) {
   const name = isolated(nameOf(author));
   const { isBusy, error, ask } = useAsking();
   const [isInvited, setInvited] = useState(false);
+  const isPhone = useIsPhone();
   const invite = async () => {
     await ipc.invitePerson(topic, author.pubkey);
     setInvited(true);
@@ -59,9 +61,12 @@ function Known({ topic, contact }: { topic: string; contact: ContactView }) {
     <li>
       <div className="member">
         <Face pubkey={author.pubkey} size={32} />
-        <span className="member-head grow">
-          <Name author={author} />
-          {contact.has_namesake ? <NameKey author={author} /> : null}
+        <span className="grow">
+          <span className="member-head">
+            <Name author={author} />
+            {contact.has_namesake ? <NameKey author={author} /> : null}
+          </span>
+          {isPhone ? <span className="member-note">{t.phone.getsRequest}</span> : null}
         </span>
         {/* One button for both states, so that it keeps the focus. */}
         <Button

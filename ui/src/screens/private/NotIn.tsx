@@ -2,6 +2,7 @@
 import { useEffect, useState } from "react";
 import { Button } from "../../components/Button";
 import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
 import { hasOwnerKey, useLeftTopic } from "../../stores/left";
 import { useRosterOf } from "../../stores/roster";
@@ -14,6 +15,7 @@ export function NotIn({ topic }: { topic: TopicView }) {
   const access = useRosterOf(id)?.access;
   const [isOwner, setOwner] = useState(false);
   useEffect(() => {
+    if (!ipc.can("topic.return")) return;
     // After a failure there is only no button to return.
     hasOwnerKey(id).then(setOwner, () => undefined);
   }, [id, isLeft]);
@@ -38,9 +40,11 @@ export function NotIn({ topic }: { topic: TopicView }) {
             {p.return.do}
           </Button>
         ) : null}
-        <Button size="small" onClick={open("erase")}>
-          {p.erase.open}
-        </Button>
+        {ipc.can("topic.erase") ? (
+          <Button size="small" onClick={open("erase")}>
+            {p.erase.open}
+          </Button>
+        ) : null}
       </div>
     </div>
   );

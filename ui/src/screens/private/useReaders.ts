@@ -18,6 +18,15 @@ export function useReaders(topic: TopicView | undefined): string {
   return count === 0 ? t.private.composerUnknown : t.private.composer(count);
 }
 
+/** For the empty field of a phone. */
+export function useReadersInBrief(topic: TopicView): string {
+  const { readers } = useText().phone;
+  const count = useRosterOf(topic.id)?.members.length ?? 0;
+  if (topic.visibility !== "private") return readers.public;
+  if (topic.talk === undefined || count > 2) return readers.members(count);
+  return readers.talk(isolated(nameOf(topic.talk.with)));
+}
+
 /** What is said beside the names of those who are away. */
 export function useAway(topic: TopicView): ReadonlyMap<string, string> {
   const t = useText();

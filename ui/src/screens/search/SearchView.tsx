@@ -18,11 +18,15 @@ import { textOf, writtenAt } from "../../domain/post";
 import { clock, dayOf, duration, shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { FoundView } from "../../ipc/bindings";
+import { useIsPhone } from "../../stores/device";
+import { goBack } from "../../stores/history";
 import { useSearch } from "../../stores/search";
 import { useThread } from "../../stores/thread";
 import { useTimeline } from "../../stores/timeline";
 import { useTopics, useTopicName } from "../../stores/topics";
 import { useView } from "../../stores/view";
+import { NodeNotice } from "../browsers/NodeNotice";
+import { BackButton } from "../shell/ListButton";
 
 /** Opens the thread of what was found beside the results. */
 function openThread(found: FoundView): void {
@@ -47,6 +51,7 @@ export function SearchView() {
   const hereName = useTopicName(here);
   const topics = useTopics((store) => store.topics);
   const hereTopic = topics.find((topic) => topic.id === here);
+  const isPhone = useIsPhone();
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     field.current?.focus();
@@ -61,6 +66,7 @@ export function SearchView() {
     <section className="search" data-fields role="search" aria-label={t.search}>
       <h1 className="hidden-text">{t.search}</h1>
       <div className="search-head">
+        {isPhone ? <BackButton onBack={goBack} /> : null}
         <div className="search-field">
           <Search size={16} strokeWidth={1.75} aria-hidden="true" />
           <input
@@ -99,15 +105,18 @@ export function SearchView() {
             </IconButton>
           )}
         </div>
-        <IconButton
-          label={t.close}
-          onClick={() => {
-            useView.getState().backToTopic();
-          }}
-        >
-          <X size={18} strokeWidth={1.75} />
-        </IconButton>
+        {isPhone ? null : (
+          <IconButton
+            label={t.close}
+            onClick={() => {
+              useView.getState().backToTopic();
+            }}
+          >
+            <X size={18} strokeWidth={1.75} />
+          </IconButton>
+        )}
       </div>
+      <NodeNotice />
       <div className="search-scopes" role="group" aria-label={t.search}>
         <Scope
           name={t.allTopics}

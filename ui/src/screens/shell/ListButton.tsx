@@ -1,15 +1,18 @@
 // Opens the topic list where there is no room for it, and shows what is unread behind it.
-import { PanelLeft } from "lucide-react";
+// On a phone it is the arrow that goes back.
+import { ChevronLeft, PanelLeft } from "lucide-react";
 import { IconButton } from "../../components/Button";
 import { isConversation } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
+import { useIsPhone } from "../../stores/device";
+import { goBack } from "../../stores/history";
 import { useShelf } from "../../stores/shelf";
 import { useTopics } from "../../stores/topics";
 import { useView } from "../../stores/view";
 
 /** The badge has room for two digits. */
-const COUNT_MAX = 99;
+export const COUNT_MAX = 99;
 
 const unreadIn = (topics: readonly TopicView[]) =>
   topics.reduce((sum, topic) => sum + topic.unread, 0);
@@ -23,6 +26,7 @@ export function ListButton() {
   // Conversations are counted. Public topics only show a dot.
   const counted = unreadIn(others.filter(isConversation));
   const unread = counted > 0 ? counted : unreadIn(others);
+  if (useIsPhone()) return <BackButton unread={counted} onBack={goBack} />;
   return (
     <IconButton
       className="list-button"
@@ -38,6 +42,22 @@ export function ListButton() {
           data-count={counted === 0 ? undefined : Math.min(counted, COUNT_MAX)}
           aria-hidden="true"
         />
+      )}
+    </IconButton>
+  );
+}
+
+export function BackButton({ unread = 0, onBack }: { unread?: number; onBack: () => void }) {
+  const t = useText();
+  return (
+    <IconButton
+      className="back-button"
+      label={unread === 0 ? t.back : t.phone.backWithUnread(unread)}
+      onClick={onBack}
+    >
+      <ChevronLeft size={24} strokeWidth={1.75} />
+      {unread === 0 ? null : (
+        <span className="list-badge" data-count={Math.min(unread, COUNT_MAX)} aria-hidden="true" />
       )}
     </IconButton>
   );

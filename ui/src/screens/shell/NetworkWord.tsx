@@ -2,14 +2,19 @@
 import { Path } from "../../components/signs/Path";
 import { groupOf } from "../../domain/groups";
 import { useText } from "../../i18n";
+import { useIsPhone } from "../../stores/device";
 import { useMembers } from "../../stores/members";
 import { useTopics } from "../../stores/topics";
 import { useView } from "../../stores/view";
+import { useAsOf, useNodeName } from "../browsers/NodeNotice";
 
 const SIGNS = { connected: "direct", searching: "trying", offline: "none" } as const;
 
 export function NetworkWord() {
-  const p = useText().frame;
+  const t = useText();
+  const p = t.frame;
+  const node = useNodeName();
+  const isPhone = useIsPhone();
   const state = useMembers(({ everywhere, offlineSince }) =>
     everywhere.length > 0 ? "connected" : offlineSince === null ? "searching" : "offline",
   );
@@ -19,6 +24,8 @@ export function NetworkWord() {
     const joined = topics.filter((one) => groupOf(one) !== "invites");
     return (joined.find(({ id }) => id === shown) ?? joined[0])?.id;
   });
+  const asOf = useAsOf();
+  if (asOf !== null) return <p className="network-word">{asOf}</p>;
   if (topic === undefined) return null;
   return (
     <button
@@ -32,7 +39,9 @@ export function NetworkWord() {
     >
       <Path kind={SIGNS[state]} />
       <span className="ellipsis" aria-live="polite">
-        {p.network[state]}
+        {isPhone && node !== null && state === "connected"
+          ? t.phone.through(node)
+          : p.network[state]}
       </span>
     </button>
   );

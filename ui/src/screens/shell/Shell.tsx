@@ -8,10 +8,12 @@ import { useText } from "../../i18n";
 import type { StatusView, TopicView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { useNicknames } from "../../stores/contacts";
+import { useIsPhone } from "../../stores/device";
 import { useEntry } from "../../stores/entry";
 import { useThread } from "../../stores/thread";
 import { useTopic, useTopics } from "../../stores/topics";
 import { useView, WIDE, type Tab } from "../../stores/view";
+import { NodeNotice } from "../browsers/NodeNotice";
 import {
   AdvicePanel,
   BookmarksView,
@@ -29,6 +31,7 @@ import {
 } from "../deferred";
 import { TimelineView } from "../timeline/TimelineView";
 import { ListButton } from "./ListButton";
+import { TabBar } from "./TabBar";
 import { LeftHeader, TopicHeader } from "./TopicHeader";
 import { TopicList } from "./TopicList";
 import { useTitle } from "./useTitle";
@@ -106,12 +109,21 @@ export function Shell({ status }: { status: StatusView }) {
     else setPanel(false);
   };
   const beside = hasWidePanel ? "shell shell-panel shell-entry" : "shell shell-panel";
+  // A phone shows one page. Those below it stay laid out, and so keep their place.
+  const isPhone = useIsPhone();
+  const isList = isPhone && screen === "topic" && id === null;
+  const page = !isPhone ? undefined : hasPanel ? "panel" : isList ? "list" : "main";
+  const hasTabBar =
+    isPhone && id === null && !isThreadOpen && screen !== "search" && screen !== "bookmarks";
   return (
-    <div className={hasPanel && isWide ? beside : "shell"}>
-      <div className={isListOpen ? "list-frame list-open" : "list-frame"}>
+    <div className={hasPanel && isWide ? beside : "shell"} data-page={page}>
+      <div
+        className={isListOpen ? "list-frame list-open" : "list-frame"}
+        role={page === "list" ? "main" : undefined}
+      >
         <TopicList own={own} />
       </div>
-      {isListOpen ? (
+      {isListOpen && !isPhone ? (
         <Veil
           onClose={() => {
             setList(false);
@@ -127,13 +139,13 @@ export function Shell({ status }: { status: StatusView }) {
           <Beside isWide={isRoomy} own={own} first={<HomeView own={own} />} kind="timeline" />
         ) : screen === "bookmarks" ? (
           <Beside isWide={isRoomy} own={own} first={<BookmarksView own={own} />} kind="timeline" />
-        ) : topic === undefined ? (
+        ) : isList ? null : topic === undefined ? (
           <NoTopic />
         ) : (
           <TopicScreen topic={topic} isJoined={isJoined} tab={tab} isWide={isRoomy} own={own} />
         )}
       </main>
-      {hasPanel && !isWide ? <Veil onClose={onClose} /> : null}
+      {hasPanel && !isWide && !isPhone ? <Veil onClose={onClose} /> : null}
       {hasPanel ? (
         <aside
           className={panelLook(isWide, hasWidePanel)}
@@ -157,6 +169,7 @@ export function Shell({ status }: { status: StatusView }) {
           )}
         </aside>
       ) : null}
+      {hasTabBar ? <TabBar own={own} /> : null}
       <Toasts />
       <Overlays />
     </div>
@@ -187,6 +200,7 @@ function TopicScreen({ topic, isJoined, tab, isWide, own }: TopicScreenProps) {
     return (
       <div className="topic">
         <LeftHeader topic={topic} />
+        <NodeNotice />
         <div className="topic-view">{timeline}</div>
       </div>
     );
@@ -195,6 +209,7 @@ function TopicScreen({ topic, isJoined, tab, isWide, own }: TopicScreenProps) {
     return (
       <div className="topic">
         <TopicHeader topic={topic} />
+        <NodeNotice />
         <WaitingView topic={topic} />
       </div>
     );
@@ -202,6 +217,7 @@ function TopicScreen({ topic, isJoined, tab, isWide, own }: TopicScreenProps) {
   return (
     <div className="topic">
       <TopicHeader topic={topic} />
+      <NodeNotice />
       {tab === "connection" ? <Attached /> : null}
       <div className="topic-view">
         {tab === "connection" ? (
@@ -256,14 +272,16 @@ function Attached() {
 
 function NoTopic() {
   const t = useText();
+  // An address may name a topic that the user is not in.
+  const hasTopics = useTopics((store) => store.topics.length > 0);
   return (
     <div className="topic">
       <header className="head head-topic">
         <ListButton />
       </header>
       <div className="empty">
-        <h1 className="heading">{t.noTopicTitle}</h1>
-        <p>{t.noTopicText}</p>
+        <h1 className="heading">{hasTopics ? t.phone.chooseTopic : t.noTopicTitle}</h1>
+        {hasTopics ? null : <p>{t.noTopicText}</p>}
         <div className="empty-actions">
           <Button
             look="main"

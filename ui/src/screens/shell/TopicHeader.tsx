@@ -10,9 +10,11 @@ import { titleOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { useHasNamesake } from "../../stores/contacts";
+import { useIsPhone } from "../../stores/device";
 import { useEntry } from "../../stores/entry";
 import { useSearch } from "../../stores/search";
 import { useView, type Tab } from "../../stores/view";
+import { useAsOf } from "../browsers/NodeNotice";
 import { ListButton } from "./ListButton";
 import { headerMenu } from "./topicMenu";
 import { WhoIsOnline } from "./Whereabouts";
@@ -25,6 +27,7 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
   const isPanelOpen = useView(
     (store) => store.isPanelOpen && !store.isInboxOpen && !store.isThreadOpen,
   );
+  const isPhone = useIsPhone();
   const isEntry = useEntry((entry) => entry.topic === topic.id && entry.key !== null);
   const togglePanel = () => {
     const view = useView.getState();
@@ -49,7 +52,7 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
   return (
     <header className="head head-topic" data-arrows="1">
       <ListButton />
-      {tab === "timeline" ? null : (
+      {tab === "timeline" || isPhone ? null : (
         <IconButton
           className="head-back"
           label={t.frame.backToPosts}
@@ -62,10 +65,12 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
       )}
       <Title topic={topic} note={notes[tab]} onPress={togglePanel} />
       <SearchButton topic={topic.id} />
-      <More topic={topic} />
-      <IconButton label={panelName(tab, isEntry, t)} isOn={isPanelOpen} onClick={togglePanel}>
-        <PanelRight {...TOOL} />
-      </IconButton>
+      {isPhone ? null : <More topic={topic} />}
+      {isPhone && tab !== "connection" ? null : (
+        <IconButton label={panelName(tab, isEntry, t)} isOn={isPanelOpen} onClick={togglePanel}>
+          <PanelRight {...TOOL} />
+        </IconButton>
+      )}
     </header>
   );
 }
@@ -86,6 +91,7 @@ type TitleProps = { topic: TopicView; note: ReactNode; onPress?: () => void };
 
 function Title({ topic, note, onPress }: TitleProps) {
   const t = useText();
+  const asOf = useAsOf();
   const { talk } = topic;
   const isNamesake = useHasNamesake(talk?.with.pubkey);
   const title = titleOf(topic);
@@ -111,7 +117,7 @@ function Title({ topic, note, onPress }: TitleProps) {
           {hasLock ? <Lock size={14} strokeWidth={2} aria-hidden="true" /> : null}
           {talk !== undefined && isNamesake ? <NameKey author={talk.with} /> : null}
         </h1>
-        <p className="head-status ellipsis">{note}</p>
+        <p className="head-status ellipsis">{asOf ?? note}</p>
       </div>
     </div>
   );
@@ -132,7 +138,7 @@ function SearchButton({ topic }: { topic: string }) {
   );
 }
 
-function More({ topic }: { topic: TopicView }) {
+export function More({ topic }: { topic: TopicView }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
   return (

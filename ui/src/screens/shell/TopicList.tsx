@@ -1,5 +1,5 @@
 // The topics at the left, with what is unread; the user and the state of the network at the bottom.
-import { Bookmark, House, Inbox, Search, Settings, SquarePen } from "lucide-react";
+import { Bookmark, House, Inbox, Search, Settings, Smartphone, SquarePen } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { IconButton } from "../../components/Button";
 import { Name } from "../../components/Name";
@@ -7,9 +7,13 @@ import { Mark } from "../../components/signs/Mark";
 import { groupOf, GROUPS } from "../../domain/groups";
 import { grouped } from "../../domain/time";
 import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
 import type { AuthorView } from "../../ipc/bindings";
+import { useIsPhone } from "../../stores/device";
+import { useSearch } from "../../stores/search";
 import { useTopics } from "../../stores/topics";
 import { useView } from "../../stores/view";
+import { NodeNotice } from "../browsers/NodeNotice";
 import { LeftTopics } from "./LeftTopics";
 import { NetworkWord } from "./NetworkWord";
 import { Reminders } from "./Reminders";
@@ -21,9 +25,8 @@ export function TopicList({ own }: { own: AuthorView }) {
   const { topics, isLoaded, holdOrder } = useTopics();
   const chosen = useView((store) => store.topic);
   const screen = useView((store) => store.screen);
-  const isInboxOpen = useView((store) => store.isInboxOpen);
-  const news = useInboxCount();
-  const { setOverlay, setInbox, openHome, openBookmarks, openSettings } = useView.getState();
+  const isPhone = useIsPhone();
+  const { setOverlay, openSearch } = useView.getState();
   const shown = screen === "topic" || screen === "search" ? chosen : null;
   const titles = {
     public: t.publicTopics,
@@ -35,9 +38,27 @@ export function TopicList({ own }: { own: AuthorView }) {
     <nav className="list" aria-label={t.topicsArea} tabIndex={-1} data-arrows="2">
       <div className="list-head">
         <span className="list-mark">
-          <Mark size={22} />
+          <Mark size={isPhone ? 28 : 22} />
         </span>
-        <span className="list-brand grow">kukuri</span>
+        {isPhone ? (
+          <>
+            <div className="grow">
+              <h1 className="list-brand">kukuri</h1>
+              <NetworkWord />
+            </div>
+            <IconButton
+              label={t.search}
+              onClick={() => {
+                useSearch.getState().setTopic(null);
+                openSearch();
+              }}
+            >
+              <Search size={18} strokeWidth={1.75} />
+            </IconButton>
+          </>
+        ) : (
+          <span className="list-brand grow">kukuri</span>
+        )}
         <IconButton
           label={t.joinTopic}
           onClick={() => {
@@ -47,6 +68,53 @@ export function TopicList({ own }: { own: AuthorView }) {
           <SquarePen size={18} strokeWidth={1.75} />
         </IconButton>
       </div>
+      {isPhone ? <NodeNotice /> : <Places />}
+      <div
+        className="list-scroll"
+        onPointerEnter={() => {
+          holdOrder(true);
+        }}
+        onPointerLeave={() => {
+          holdOrder(false);
+        }}
+      >
+        {GROUPS.map((group) => {
+          const own = topics.filter((topic) => groupOf(topic) === group);
+          // Where there is nothing yet, it begins with a topic that everybody can join.
+          const isShown = own.length > 0 || (group === "public" && topics.length === 0);
+          return isShown ? (
+            <section key={group} aria-labelledby={`list-${group}`}>
+              <h2 id={`list-${group}`} className="section-title">
+                {titles[group]}
+              </h2>
+              {isLoaded && own.length === 0 ? <p className="panel-note">{t.noTopics}</p> : null}
+              <ul>
+                {own.map((topic) => (
+                  <TopicRow key={topic.id} topic={topic} isChosen={topic.id === shown} />
+                ))}
+              </ul>
+            </section>
+          ) : null;
+        })}
+        <LeftTopics chosen={shown} />
+        {isPhone ? <BookmarksRow /> : null}
+      </div>
+      <Reminders />
+      {isPhone ? null : <Own own={own} />}
+    </nav>
+  );
+}
+
+/** The palette, Home, the inbox and the bookmarks. A phone has its tab bar instead. */
+function Places() {
+  const t = useText();
+  const screen = useView((store) => store.screen);
+  const isInboxOpen = useView((store) => store.isInboxOpen);
+  const news = useInboxCount();
+  const { setOverlay, setInbox, openHome } = useView.getState();
+  return (
+    <>
+      {" "}
       <button
         type="button"
         className="go-to"
@@ -90,62 +158,59 @@ export function TopicList({ own }: { own: AuthorView }) {
           </button>
         </li>
         <li>
-          <button
-            type="button"
-            className="row"
-            aria-current={screen === "bookmarks" ? "page" : undefined}
-            onClick={openBookmarks}
-          >
-            <Bookmark size={16} strokeWidth={1.75} aria-hidden="true" />
-            <span className="grow">{t.bookmarks.title}</span>
-          </button>
+          <BookmarksRow />
         </li>
       </ul>
-      <div
-        className="list-scroll"
-        onPointerEnter={() => {
-          holdOrder(true);
-        }}
-        onPointerLeave={() => {
-          holdOrder(false);
-        }}
-      >
-        {GROUPS.map((group) => {
-          const own = topics.filter((topic) => groupOf(topic) === group);
-          // Where there is nothing yet, it begins with a topic that everybody can join.
-          const isShown = own.length > 0 || (group === "public" && topics.length === 0);
-          return isShown ? (
-            <section key={group} aria-labelledby={`list-${group}`}>
-              <h2 id={`list-${group}`} className="section-title">
-                {titles[group]}
-              </h2>
-              {isLoaded && own.length === 0 ? <p className="panel-note">{t.noTopics}</p> : null}
-              <ul>
-                {own.map((topic) => (
-                  <TopicRow key={topic.id} topic={topic} isChosen={topic.id === shown} />
-                ))}
-              </ul>
-            </section>
-          ) : null;
-        })}
-        <LeftTopics chosen={shown} />
+    </>
+  );
+}
+
+function BookmarksRow() {
+  const t = useText();
+  const screen = useView((store) => store.screen);
+  const { openBookmarks } = useView.getState();
+  return (
+    <button
+      type="button"
+      className="row"
+      aria-current={screen === "bookmarks" ? "page" : undefined}
+      onClick={openBookmarks}
+    >
+      <Bookmark size={16} strokeWidth={1.75} aria-hidden="true" />
+      <span className="grow">{t.bookmarks.title}</span>
+    </button>
+  );
+}
+
+function Own({ own }: { own: AuthorView }) {
+  const t = useText();
+  const { openSettings, setOverlay } = useView.getState();
+  return (
+    <div className="list-own">
+      <Avatar pubkey={own.pubkey} size={32} />
+      <div className="grow">
+        <Name author={own} />
+        <NetworkWord />
       </div>
-      <Reminders />
-      <div className="list-own">
-        <Avatar pubkey={own.pubkey} size={32} />
-        <div className="grow">
-          <Name author={own} />
-          <NetworkWord />
-        </div>
+      {ipc.can("web.add") ? (
         <IconButton
-          label={t.settings}
+          className="list-phone"
+          label={t.browsers.title}
           onClick={() => {
-            openSettings();
+            setOverlay({ kind: "browsers" });
           }}
         >
-          <Settings size={18} strokeWidth={1.75} />
+          <Smartphone size={18} strokeWidth={1.75} />
         </IconButton>
-      </div>
-    </nav>
+      ) : null}
+      <IconButton
+        label={t.settings}
+        onClick={() => {
+          openSettings();
+        }}
+      >
+        <Settings size={18} strokeWidth={1.75} />
+      </IconButton>
+    </div>
   );
 }

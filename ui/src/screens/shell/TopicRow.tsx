@@ -15,6 +15,7 @@ import { useLanguage, useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app";
 import { useHasNamesake, useNicknames } from "../../stores/contacts";
+import { useIsPhone } from "../../stores/device";
 import { inviterOf } from "../../stores/inviters";
 import { useMentions } from "../../stores/mentions";
 import { useTyping } from "../../stores/presence";
@@ -47,6 +48,7 @@ export const TopicRow = memo(function TopicRow({ topic, isChosen }: TopicRowProp
         ref={row}
         type="button"
         className={`row${isTall ? " row-tall" : ""}${look}`}
+        data-long-press
         aria-current={isChosen ? "page" : undefined}
         onClick={() => {
           useView.getState().openTopic(id);
@@ -113,12 +115,13 @@ function Conversation({ topic, signs, count }: BodyProps) {
   const own = useOwn()?.pubkey;
   const { talk, last_post: last, last_post_at: at } = topic;
   const isNamesake = useHasNamesake(talk?.with.pubkey);
+  const isPhone = useIsPhone();
   useNicknames();
   const title = titleOf(topic);
   const isOwnLast = last !== undefined && last.event.pubkey === own;
   return (
     <>
-      <TopicPicture topic={topic} size={40} />
+      <TopicPicture topic={topic} size={isPhone ? 48 : 40} />
       <span className="grow">
         <span className="row-line">
           <bdi className="row-name ellipsis" title={title} lang={langOf(title, language)}>

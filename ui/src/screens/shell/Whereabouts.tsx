@@ -6,6 +6,7 @@ import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { ConnectionState, TalkView, TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app";
+import { useIsPhone } from "../../stores/device";
 import { useMembers } from "../../stores/members";
 import { useIsOnline, useKnowsPresence, useLastSeen, useOnline } from "../../stores/presence";
 import { useRosterOf } from "../../stores/roster";
@@ -54,15 +55,18 @@ function InPublic({ topic }: { topic: TopicView }) {
 }
 
 function InPrivate({ topic }: { topic: TopicView }) {
-  const p = useText().frame;
+  const t = useText();
+  const p = t.frame;
   const online = useOnline();
   const members = useRosterOf(topic.id)?.members;
   const isKnown = useKnowsPresence();
+  const isPhone = useIsPhone();
   if (!isKnown || !isMember(topic)) return p.privateTopic(null);
   if (members === undefined) return null;
   const names = members
     .filter(({ author }) => online.has(author.pubkey))
     .map(({ author }) => isolated(nameOf(author)));
+  if (isPhone) return t.phone.headcount(members.length, names.length);
   if (names.length === 0) return p.nobodyOnline;
   return names.length > NAMED_MAX ? p.manyOnline(names.length) : p.areOnline(names);
 }

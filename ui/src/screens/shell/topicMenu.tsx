@@ -20,6 +20,7 @@ import { groupOf, isMember, takesInvites } from "../../domain/groups";
 import { originalTitleOf, titleOf } from "../../domain/names";
 import type { Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
+import { isTouch } from "../../stores/device";
 import { muteTopic } from "../../stores/preferences";
 import { isMovable, moved, useShelf } from "../../stores/shelf";
 import { useTopics } from "../../stores/topics";
@@ -64,7 +65,8 @@ export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
     );
   }
   if (isMember(topic)) items.push(item("key", t.private.newKey, KeyRound, open("new-key")));
-  items.push(item("keys", t.frame.shortcuts, Keyboard, opens({ kind: "shortcuts" })));
+  if (!isTouch())
+    items.push(item("keys", t.frame.shortcuts, Keyboard, opens({ kind: "shortcuts" })));
   return [...items, ...renameAndLeave(topic, t)];
 }
 

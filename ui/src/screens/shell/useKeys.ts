@@ -9,9 +9,11 @@ import {
   isSelectedByKeys,
   isTyping,
   moveFocus,
+  typeInComposer,
 } from "../../components/focus";
 import { takesInvites } from "../../domain/groups";
 import { textOf } from "../../i18n";
+import * as ipc from "../../ipc";
 import { activeComposer, attachChosen } from "../../stores/attachments";
 import { useEntry } from "../../stores/entry";
 import { useSearch } from "../../stores/search";
@@ -69,7 +71,7 @@ function printable(event: KeyboardEvent): boolean {
     return true;
   }
   // The letter itself comes into the field, because that has the focus by then.
-  if (useView.getState().screen === "topic") focusComposer(target);
+  if (useView.getState().screen === "topic") typeInComposer(target);
   return false;
 }
 
@@ -172,6 +174,8 @@ function members(): boolean {
 
 /** The text larger (1), smaller (-1) or as it was made (0). */
 function changeTextSize(by: -1 | 0 | 1): boolean {
+  // A browser has these keys itself.
+  if (ipc.isBrowser()) return false;
   const { settings, change } = useSettings.getState();
   const now = settings.text_size;
   const next =

@@ -2,6 +2,8 @@
 // where it is, and a press beside everything gives it to the composer.
 import { useEffect } from "react";
 import { focusComposer, isTyping } from "../../components/focus";
+import * as ipc from "../../ipc";
+import { isTouch } from "../../stores/device";
 import { useView } from "../../stores/view";
 
 const TAKES_KEYS =
@@ -20,12 +22,15 @@ export function usePointer(): void {
       if (target === null || target.closest(TAKES_KEYS) !== null) return;
       // The user marks a text to copy it.
       if (window.getSelection()?.isCollapsed === false) return;
+      // A tap beside the field lowers the keyboard. Safari would keep it up.
+      if (isTouch() && isTyping(document.activeElement))
+        (document.activeElement as HTMLElement).blur();
       focusComposer(target);
     };
     // The browser's menu offers to go back and to load anew, which is nothing here; in a field it
-    // pastes.
+    // pastes. In a real browser it stays.
     const onMenu = (event: MouseEvent) => {
-      if (!isTyping(event.target)) event.preventDefault();
+      if (!isTyping(event.target) && !ipc.isBrowser()) event.preventDefault();
     };
     window.addEventListener("mousedown", onMouseDown);
     window.addEventListener("click", onClick);

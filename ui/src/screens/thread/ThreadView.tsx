@@ -14,12 +14,15 @@ import { useText } from "../../i18n";
 import type { AuthorView, PostView } from "../../ipc/bindings";
 import { toggleBookmark } from "../../stores/bookmarks";
 import { useDeletions } from "../../stores/deletions";
+import { isTouch, useIsPhone } from "../../stores/device";
 import { useMembers } from "../../stores/members";
 import { useSettings } from "../../stores/settings";
 import { useThread } from "../../stores/thread";
 import { useTopic } from "../../stores/topics";
 import { useView } from "../../stores/view";
+import { NodeNotice } from "../browsers/NodeNotice";
 import { useReaders } from "../private/useReaders";
+import { BackButton } from "../shell/ListButton";
 import { useMe, usePeople, type Me } from "../timeline/people";
 
 /** Answers drawn at first, and added by each press. */
@@ -29,6 +32,7 @@ type ThreadProps = { own: AuthorView; isBackShown: boolean; onClose: () => void 
 
 export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
   const t = useText();
+  const isPhone = useIsPhone();
   const { topic, root, posts, error, isLoading, target: soughtId } = useThread();
   const peers = useMembers((store) => store.here);
   const known = useTopic(topic);
@@ -65,7 +69,7 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
     };
   }, [root, isThere]);
   useEffect(() => {
-    if (isThere && !isSearch) field.current?.focus();
+    if (isThere && !isSearch && !isTouch()) field.current?.focus();
   }, [root, isThere, isSearch]);
   // What was looked for is in sight, marked, and is answered.
   const soughtAt = posts.findIndex((post) => post.event.id === soughtId);
@@ -106,7 +110,9 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
   return (
     <section className="thread" aria-label={t.thread}>
       <header className="head">
-        {isBackShown ? (
+        {isPhone ? (
+          <BackButton onBack={onClose} />
+        ) : isBackShown ? (
           <IconButton label={t.back} onClick={onClose}>
             <ArrowLeft size={18} strokeWidth={1.75} />
           </IconButton>
@@ -127,6 +133,7 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
           </IconButton>
         )}
       </header>
+      {isPhone ? <NodeNotice /> : null}
       <div
         ref={scroller}
         className="thread-scroll"

@@ -11,6 +11,7 @@ import { isMember } from "../../domain/groups";
 import { isolated, titleOf } from "../../domain/names";
 import { reachesNewest } from "../../domain/window";
 import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
 import type { AuthorView, PostView, TopicView } from "../../ipc/bindings";
 import { toggleBookmark } from "../../stores/bookmarks";
 import { useNicknames } from "../../stores/contacts";
@@ -26,11 +27,12 @@ import { useSettings } from "../../stores/settings";
 import { useThread } from "../../stores/thread";
 import { useTimeline } from "../../stores/timeline";
 import { hasOpen, useView } from "../../stores/view";
+import { useAsOf } from "../browsers/NodeNotice";
 import { FirstMember } from "../private/FirstMember";
 import { Unheard } from "../private/Heard";
 import { NotIn } from "../private/NotIn";
 import { TalkNotice } from "../private/TalkNotice";
-import { useAway, useReaders } from "../private/useReaders";
+import { useAway, useReaders, useReadersInBrief } from "../private/useReaders";
 import { Warnings } from "../private/Warnings";
 import { Trouble } from "../shell/Trouble";
 import { Announcer } from "./Announcer";
@@ -82,6 +84,8 @@ export function TimelineView({ topic, own }: TimelineProps) {
     [isPrivate, isIn, inTopic],
   );
   const readers = useReaders(topic);
+  const readersInBrief = useReadersInBrief(topic);
+  const isNodeAway = useAsOf() !== null;
   const away = useAway(topic);
 
   const unreadAtFirst = useRef(topic.unread);
@@ -171,7 +175,9 @@ export function TimelineView({ topic, own }: TimelineProps) {
       <OtherCopy className="timeline-notice" />
       <Unheard topic={id} />
       {topic.talk === undefined ? null : <TalkNotice talk={topic.talk} />}
-      {isPrivate && isIn && !isTalk ? <FirstMember topic={topic} own={own.pubkey} /> : null}
+      {isPrivate && isIn && !isTalk && ipc.can("backups") ? (
+        <FirstMember topic={topic} own={own.pubkey} />
+      ) : null}
       {timeline?.error ? (
         <ReadFailed
           error={timeline.error}
@@ -222,6 +228,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
           replyTo={null}
           placeholder={(isTalk ? t.conversation.writeToPerson : t.writeTo)(isolated(title))}
           note={readers}
+          readers={readersInBrief}
           isPrivate={isPrivate}
           verb={t.post}
           names={people.names}
@@ -235,8 +242,15 @@ export function TimelineView({ topic, own }: TimelineProps) {
           }}
           onScroll={(key) => feed.current?.scroll(key)}
         >
-          <StatusLine topic={topic} waitingSince={areAllAway ? unanswered.waitingSince : null} />
-          <Trouble topic={topic} />
+          {isNodeAway ? null : (
+            <>
+              <StatusLine
+                topic={topic}
+                waitingSince={areAllAway ? unanswered.waitingSince : null}
+              />
+              <Trouble topic={topic} />
+            </>
+          )}
         </Composer>
       ) : (
         <NotIn topic={topic} />

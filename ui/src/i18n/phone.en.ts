@@ -1,0 +1,25 @@
+// What only the layout of a phone says, in English. Names come in isolated.
+import { grouped } from "../domain/time";
+
+export const phoneEn = {
+  tabs: "Main pages",
+  you: "You",
+  /** Below the name of the app: the device whose node serves the page. */
+  through: (node: string) => `through ${node}`,
+  chooseTopic: "Choose a topic from the list.",
+  backWithUnread: (n: number) => `Back, ${grouped(n)} unread elsewhere`,
+  headcount: (people: number, online: number) =>
+    `${grouped(people)} ${people === 1 ? "person" : "people"}${online === 0 ? "" : ` · ${grouped(online)} online`}`,
+  /** In the empty composer. */
+  readers: {
+    public: "Public: anyone can read",
+    talk: (name: string) => `For you and ${name}`,
+    members: (n: number) => (n < 2 ? "For the members" : `For the ${grouped(n)} members`),
+  },
+  waitsFor: (names: string) => `Waits for ${names}`,
+  inviteMeans:
+    "For one person. Whoever uses it first gets in and can read everything, older posts too.",
+  getsRequest: "gets it in their inbox",
+  shareInvite: "Share an invite",
+  showCode: "Show code",
+};

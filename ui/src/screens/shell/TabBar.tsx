@@ -1,0 +1,49 @@
+// The bar at the bottom of a phone: Topics, Home, Inbox and You.
+import type { ReactNode } from "react";
+import { House, Inbox, MessageCircle } from "lucide-react";
+import { Avatar } from "../../components/Avatar";
+import { LIST, type Page } from "../../domain/route";
+import { useText } from "../../i18n";
+import type { AuthorView } from "../../ipc/bindings";
+import { showPage } from "../../stores/history";
+import { useView } from "../../stores/view";
+import { COUNT_MAX } from "./ListButton";
+import { useInboxCount } from "./useInboxCount";
+
+const ICON = { size: 22, strokeWidth: 1.75, "aria-hidden": true } as const;
+
+export function TabBar({ own }: { own: AuthorView }) {
+  const t = useText();
+  const current = useView((view) => (view.isInboxOpen ? "inbox" : view.screen));
+  const news = useInboxCount();
+  const tab = (name: typeof current, label: string, icon: ReactNode) => {
+    const page: Page =
+      name === "inbox" ? { ...LIST, isInboxOpen: true } : { ...LIST, screen: name };
+    return (
+      <button
+        type="button"
+        aria-current={current === name ? "page" : undefined}
+        onClick={() => {
+          showPage(page);
+        }}
+      >
+        {icon}
+        {label}
+        {name !== "inbox" || news === 0 ? null : (
+          <>
+            <span className="list-badge" data-count={Math.min(news, COUNT_MAX)} aria-hidden />
+            <span className="hidden-text"> {t.inbox.news(news)}</span>
+          </>
+        )}
+      </button>
+    );
+  };
+  return (
+    <nav className="tab-bar" aria-label={t.phone.tabs}>
+      {tab("topic", t.topicsArea, <MessageCircle {...ICON} />)}
+      {tab("home", t.home.title, <House {...ICON} />)}
+      {tab("inbox", t.inbox.title, <Inbox {...ICON} />)}
+      {tab("settings", t.phone.you, <Avatar pubkey={own.pubkey} size={22} />)}
+    </nav>
+  );
+}
