@@ -1,5 +1,7 @@
-// How the window is built. The mode "mock" builds another page, with invented people, for pictures
+// How the page is built. The mode "mock" builds another page, with invented people, for pictures
 // and measurements; nothing of it may reach `dist/`.
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import react from "@vitejs/plugin-react";
 import { defineConfig, type Plugin } from "vite";
 
@@ -11,10 +13,49 @@ const stylesInPage: Plugin = {
     html.replace("style-src 'self'", "style-src 'self' 'unsafe-inline'"),
 };
 
+/** Names the scripts that only a browser starts with, so that `theme.js` can ask for them early. */
+const browserScripts: Plugin = {
+  name: "browser-scripts",
+  apply: "build",
+  transformIndexHtml: {
+    order: "post",
+    handler: (html, { bundle = {} }) => {
+      const scripts = Object.values(bundle)
+        .flatMap((file) => (file.type === "chunk" && file.name === "main-browser" ? [file] : []))
+        .flatMap((chunk) => [chunk.fileName, ...chunk.imports])
+        .filter((name) => !html.includes(name))
+        .map((name) => `/${name}`);
+      return html.replace('src="/theme.js"', `$& data-browser="${scripts.join(" ")}"`);
+    },
+  },
+};
+
+/** Large files that few need: the emoji, the Japanese texts, and all fonts but those of most posts. */
+const KEPT_ON_USE = /^assets\/(?:compact-|data-|ja-|ibm-plex-mono-|.*-latin-ext-)/;
+
+/** Writes `sw.js`. Its text changes with any file, which makes browsers install it again. */
+const serviceWorker: Plugin = {
+  name: "service-worker",
+  apply: "build",
+  generateBundle(_options, bundle) {
+    const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
+    const assets = Object.keys(bundle)
+      .filter((name) => name.startsWith("assets/"))
+      .sort();
+    const needed = assets.filter((name) => !KEPT_ON_USE.test(name));
+    const files = ["", "theme.js", "icon.svg", ...needed].map((name) => `/${name}`);
+    const texts = ["index.html", "public/theme.js", "public/icon.svg"].map(read);
+    const hash = createHash("sha256").update([...assets, ...texts].join());
+    const build = JSON.stringify({ version: hash.digest("hex").slice(0, 16), files });
+    const source = `const BUILD = ${build};\n${read("src/service-worker.js")}`;
+    this.emitFile({ type: "asset", fileName: "sw.js", source });
+  },
+};
+
 export default defineConfig(({ mode }) => {
   const isMock = mode === "mock";
   return {
-    plugins: [react(), stylesInPage],
+    plugins: [react(), stylesInPage, ...(isMock ? [] : [browserScripts, serviceWorker])],
     clearScreen: false,
     build: {
       target: "es2022",
@@ -26,8 +67,12 @@ export default defineConfig(({ mode }) => {
       modulePreload: { polyfill: false },
       rollupOptions: {
         input: isMock ? "mock.html" : "index.html",
-        // WebKit reads a script faster if each of its characters fits into a byte.
-        output: { minify: { compress: true, mangle: true, codegen: { asciiOnly: true } } },
+        output: {
+          // What a start needs stays in one script, whichever later scripts share parts of it.
+          codeSplitting: { groups: [{ name: "index", tags: ["$initial"] }] },
+          // WebKit reads a script faster if each of its characters fits into a byte.
+          minify: { compress: true, mangle: true, codegen: { asciiOnly: true } },
+        },
       },
     },
     server: { host: "127.0.0.1", port: 5173, strictPort: true },

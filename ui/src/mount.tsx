@@ -1,10 +1,11 @@
-// Starts the app and puts it into the page, for the window and for the mock alike.
-import { StrictMode } from "react";
+// Starts the app and puts it into the page, for the window, a browser and the mock alike.
+import { StrictMode, type ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { App } from "./App";
 import { ErrorBoundary } from "./components/ErrorBoundary";
 import { loadLanguage } from "./i18n/catalogues";
+import { isBrowser } from "./ipc";
 import { useApp } from "./stores/app";
 import { useSettings } from "./stores/settings";
 import { useTimeline } from "./stores/timeline";
@@ -21,6 +22,12 @@ function isBasic(font: FontFace): boolean {
   return /^U\+0{1,4}-/i.test(font.unicodeRange);
 }
 
+/** The faces to load ahead. A browser downloads them, and leaves those of few posts until it needs them. */
+const facesAhead = (): FontFace[] =>
+  [...document.fonts].filter(
+    (font) => !isBrowser() || (isBasic(font) && font.family.includes("Sans")),
+  );
+
 /** A font of the system replaces one that cannot be read. */
 async function loadFonts(fonts: FontFace[]): Promise<void> {
   await Promise.allSettled(fonts.map((font) => font.load()));
@@ -29,7 +36,7 @@ async function loadFonts(fonts: FontFace[]): Promise<void> {
 /** Letters that came in later would change the height of what was measured, and move what is read. */
 async function letters(): Promise<void> {
   const late = new Promise((done) => setTimeout(done, LETTERS_MS));
-  await Promise.race([loadFonts([...document.fonts].filter(isBasic)), late]);
+  await Promise.race([loadFonts(facesAhead().filter(isBasic)), late]);
 }
 
 /** When the start got how far, for `cargo xtask bench window`. */
@@ -37,19 +44,21 @@ function reached(step: "script" | "node" | "letters"): void {
   performance.mark(`kukuri:${step}`);
 }
 
-export function mount(): void {
+/** Opens the profile and reads the first posts. */
+export async function startApp(): Promise<void> {
+  await useApp.getState().start();
+  reached("node");
+  // A window without its posts would be drawn only to be drawn again.
+  await useTimeline.getState().readAhead();
+}
+
+/** Starts the app, unless the caller gives its own start. */
+export function mount(app: ReactNode = <App />, start?: Promise<void>): void {
   const root = document.getElementById("root");
   if (root === null) throw new Error("the page has no place for the app");
   reached("script");
   // The node has nothing to wait for.
-  const started = useApp
-    .getState()
-    .start()
-    .then(() => {
-      reached("node");
-      // A window without its posts would be drawn only to be drawn again.
-      return useTimeline.getState().readAhead();
-    });
+  const started = start ?? startApp();
   // The first frame has the chosen language, or that of the system if the settings come late.
   const { settings, load } = useSettings.getState();
   const ready = Promise.all([started, load()]);
@@ -64,13 +73,11 @@ export function mount(): void {
     flushSync(() => {
       page.render(
         <StrictMode>
-          <ErrorBoundary>
-            <App />
-          </ErrorBoundary>
+          <ErrorBoundary>{app}</ErrorBoundary>
         </StrictMode>,
       );
     });
     // Few posts need the others.
-    void loadFonts([...document.fonts]);
+    void loadFonts(facesAhead());
   });
 }

@@ -2652,6 +2652,56 @@ export type Words = {
   ja: string;
 };
 
+export type BrowserOffer = {
+  id: number;
+  url: string;
+  code: string;
+  expires_at: string;
+  address: string;
+  fingerprint: string | null;
+  is_local: boolean;
+};
+
+export type BrowserSession = {
+  browser: BrowserView;
+  node_name: string | null;
+  push_key: string;
+  version: string;
+};
+
+export type BrowserView = {
+  id: string;
+  name: string;
+  agent: string;
+  signed_in_at: string;
+  last_used_at: string;
+  is_online: boolean;
+  has_push: boolean;
+  open_invites: number;
+};
+
+export type BrowsersView = { address: string | null; browsers: Array<BrowserView> };
+
+export type OfferState =
+  | { "state": "waiting" }
+  | { "state": "asking"; words: string; agent: string }
+  | { "state": "signed_in"; browser: BrowserView }
+  | { "state": "ended" };
+
+export type PushForm = {
+  endpoint: string;
+  p256dh: string;
+  auth: string;
+  language: Language;
+  with_text: boolean;
+};
+
+export type WebReach = "machine" | "network";
+
+export type SignIn =
+  | { "state": "asking"; words: string; claim: string; node_name: string | null }
+  | { "state": "signed_in"; token: string };
+
 /** What the window may ask; every one may fail with an `AppError`. */
 export type Commands = {
   /** Becomes the person on another device, by its ticket, at the first start. */
@@ -3005,6 +3055,12 @@ export type Requests = {
   "typing.share": { args: { is_on: boolean }; result: null };
   /** Shows this author again. Returns whether they were muted. */
   "unmute": { args: { author: AuthorId }; result: boolean };
+  "web.add": { args: { name: string | null; reach: WebReach; asks: boolean }; result: BrowserOffer };
+  "web.answer": { args: { id: number; is_allowed: boolean }; result: null };
+  "web.list": { args: Record<string, never>; result: BrowsersView };
+  "web.offer": { args: { id: number }; result: OfferState };
+  "web.remove": { args: { browser: string; close_invites: boolean }; result: BrowserView };
+  "web.rename": { args: { browser: string; name: string }; result: BrowserView };
 };
 
 export const METHODS: readonly string[] = [
@@ -3085,6 +3141,96 @@ export const METHODS: readonly string[] = [
   "topic.preferences",
   "topic.remove",
   "topic.return",
+  "topic.revoke",
+  "topic.set_nickname",
+  "topic.set_preferences",
+  "topic.unheard",
+  "typing",
+  "typing.share",
+  "unmute",
+  "web.add",
+  "web.answer",
+  "web.list",
+  "web.offer",
+  "web.remove",
+  "web.rename",
+];
+
+export type BrowserCommands = {
+  download: { args: { topic: TopicRef; file: FileId }; result: string };
+  session: { args: Record<string, never>; result: BrowserSession };
+  set_push: { args: { subscription: PushForm | null }; result: null };
+  sign_out: { args: Record<string, never>; result: null };
+};
+
+export const BROWSER_METHODS: readonly string[] = [
+  "bookmark.add",
+  "bookmark.list",
+  "bookmark.remove",
+  "contact.list",
+  "contact.set_nickname",
+  "delete",
+  "device.list",
+  "draft.get",
+  "draft.set",
+  "edit",
+  "explain",
+  "file.fetch",
+  "file.forget",
+  "file.forget_author",
+  "file.forgotten",
+  "file.keep",
+  "file.list",
+  "file.look",
+  "file.stop",
+  "file.unforget",
+  "file.usage",
+  "inbox",
+  "inbox.mark_read",
+  "kv.get",
+  "kv.history",
+  "kv.list",
+  "kv.write",
+  "look_again",
+  "mark_read",
+  "mute",
+  "muted",
+  "peers",
+  "person",
+  "photo.list",
+  "photo.remove",
+  "post",
+  "posts",
+  "presence",
+  "profile",
+  "quote",
+  "react.toggle",
+  "read",
+  "receipts",
+  "request.accept",
+  "request.decline",
+  "request.list",
+  "search",
+  "set_profile",
+  "status",
+  "talk",
+  "thread",
+  "ticket.preview",
+  "topic.accept",
+  "topic.create",
+  "topic.heard",
+  "topic.invite",
+  "topic.invite_person",
+  "topic.invites",
+  "topic.join",
+  "topic.leave",
+  "topic.leave_preview",
+  "topic.left",
+  "topic.list",
+  "topic.log",
+  "topic.members",
+  "topic.preferences",
+  "topic.remove",
   "topic.revoke",
   "topic.set_nickname",
   "topic.set_preferences",

@@ -27,10 +27,18 @@ import { asAppError, type Args, type CommandName, type Result, type Transport } 
 
 let transport: Transport = tauri;
 
-/** Talks to another back end from now on; for pages and tests with invented people. */
+/** Talks to another back end from now on; in a browser, and in pages and tests with invented people. */
 export function connect(other: Transport): void {
   transport = other;
 }
+
+/** What only a browser has; undefined in the window. */
+export const browser = () => transport.browser;
+
+export const isBrowser = (): boolean => transport.browser !== undefined;
+
+/** Whether this front end may ask for it. Screens offer nothing else. */
+export const can = (name: CommandName): boolean => transport.browser?.can(name) ?? true;
 
 /** Thrown by every function here; carries what the window shows. */
 export class CommandFailed extends Error {
@@ -48,7 +56,7 @@ async function call<K extends CommandName>(name: K, args: Args<K>): Promise<Resu
   try {
     return await transport.call(name, args);
   } catch (thrown) {
-    throw new CommandFailed(asAppError(thrown));
+    throw new CommandFailed(errorOf(thrown));
   }
 }
 
@@ -248,3 +256,12 @@ export const changeSettings = (change: SettingsChange) => call("change_settings"
 export const openLink = (address: string) => call("open_link", { address });
 export const openLogFolder = () => call("open_log_folder", {});
 export const openDataFolder = () => call("open_data_folder", {});
+export const addBrowser = () => call("web.add", { name: null, reach: "network", asks: true });
+export const browserOffer = (id: number) => call("web.offer", { id });
+export const answerBrowser = (id: number, is_allowed: boolean) =>
+  call("web.answer", { id, is_allowed });
+export const browsers = () => call("web.list", {});
+export const renameBrowser = (id: string, name: string) =>
+  call("web.rename", { browser: id, name });
+export const removeBrowser = (id: string, close_invites: boolean) =>
+  call("web.remove", { browser: id, close_invites });

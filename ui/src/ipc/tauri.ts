@@ -12,6 +12,9 @@ export function camelCased(args: object): Record<string, unknown> {
   return Object.fromEntries(named) as Record<string, unknown>;
 }
 
+/** Whether the page is in kukuri's window, rather than in a browser. */
+export const isWindow = (): boolean => "__TAURI_INTERNALS__" in window;
+
 export const tauri: Transport = {
   call: (name, args) =>
     METHODS.includes(name)

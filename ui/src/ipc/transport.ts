@@ -1,5 +1,13 @@
-// What a back end must be able to do. Owns no state; Tauri and the mock both have this shape.
-import type { AppError, Commands, FileId, NewsBatch, Requests, TopicId } from "./bindings";
+// What a back end must be able to do. Owns no state; Tauri, HTTP and the mock all have this shape.
+import type {
+  AppError,
+  Attached,
+  Commands,
+  FileId,
+  NewsBatch,
+  Requests,
+  TopicId,
+} from "./bindings";
 
 export type Calls = Omit<Commands, "request"> & Requests;
 
@@ -13,6 +21,26 @@ export type Transport = {
   subscribe: (onBatch: (batch: NewsBatch) => void) => Promise<() => void>;
   /** The address of a picture that is here, as Rust has encoded it anew with at most this many pixels a side. */
   pictureUrl: (topic: TopicId, file: FileId, side: 640 | 2048) => string;
+  /** Only in a browser. */
+  browser?: BrowserSide;
+};
+
+/** How far the upload of a file is, in bytes. */
+export type Upload = { name: string; sent: number; total: number; cancel: () => void };
+
+/** What differs in a browser: it may ask for less, and the page holds the files. */
+export type BrowserSide = {
+  can: (name: CommandName) => boolean;
+  /** Opens the browser's file dialog. Call it within a click or a key press. */
+  chooseFiles: () => Promise<File[]>;
+  /** The files of the last drop, once. */
+  droppedFiles: () => File[];
+  /** Uploads at most `room` of the files for a draft. */
+  attach: (
+    files: readonly File[],
+    room: number,
+    onProgress: (upload: Upload) => void,
+  ) => Promise<Attached>;
 };
 
 /** Whatever was thrown, as the error that the window shows. */

@@ -6,6 +6,7 @@ import type { Text } from "../i18n/en";
 import { ownAuthor, useApp } from "./app";
 import { useBookmarks } from "./bookmarks";
 import { showCopies } from "./copies";
+import { isPhone } from "./device";
 import { forgetFilesOf } from "./files";
 import { useGallery } from "./gallery";
 import { useHome } from "./home";
@@ -70,7 +71,8 @@ export function closeTopic(id: string): void {
   useRoster.getState().forget(id);
   const { topic, screen, openTopic } = useView.getState();
   if (topic !== id) return;
-  const first = useTopics.getState().topics[0]?.id ?? null;
+  // A phone returns to its list.
+  const first = isPhone() ? null : (useTopics.getState().topics[0]?.id ?? null);
   if (screen === "topic") openTopic(first);
   else useView.setState({ topic: first });
 }

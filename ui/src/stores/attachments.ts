@@ -4,10 +4,11 @@ import { POST_FILES_MAX } from "../domain/files";
 import { isolated } from "../domain/names";
 import * as ipc from "../ipc";
 import type { Attached, DraftFile, FileChoice } from "../ipc/bindings";
+import type { BrowserSide, Upload } from "../ipc/transport";
 import { attempt } from "./files";
 import { useToasts } from "./toasts";
 
-/** Rust fires these events at the page while files are dragged over the window. */
+/** Rust, or in a browser the page itself, fires these events while files are dragged over the window. */
 export const DRAG_ENTERED = "kukuri:drag-entered";
 export const DRAG_LEFT = "kukuri:drag-left";
 
@@ -25,6 +26,8 @@ type AttachmentStore = {
   chosen: ByDraft<number>;
   /** Ends when Rust has read all files that are being added. */
   adding: ByDraft<Promise<unknown>>;
+  /** The file that a browser is uploading. */
+  uploads: ByDraft<Upload>;
   /** The drafts whose composers are on screen. The last had the focus last, and takes a drop. */
   composers: readonly string[];
   isDragging: boolean;
@@ -34,6 +37,7 @@ export const useAttachments = create<AttachmentStore>(() => ({
   files: {},
   chosen: {},
   adding: {},
+  uploads: {},
   composers: [],
   isDragging: false,
 }));
@@ -119,13 +123,31 @@ function take(key: string, { added, refused, left_out }: Attached): void {
   }
 }
 
-export const attachChosen = (key: string, title: string) =>
-  add(key, (room) => ipc.attachChosen(title, room));
+/** Adds files that a browser holds. */
+async function upload(key: string, browser: BrowserSide, files: readonly File[]): Promise<boolean> {
+  if (files.length === 0) return false;
+  const show = (progress?: Upload) => {
+    set({ uploads: { ...get().uploads, [key]: progress } });
+  };
+  return add(key, (room) => browser.attach(files, room, show).finally(show));
+}
 
-export const attachDropped = (key: string) => add(key, ipc.attachDropped);
+export async function attachChosen(key: string, title: string): Promise<boolean> {
+  const browser = ipc.browser();
+  if (browser !== undefined) return upload(key, browser, await browser.chooseFiles());
+  return add(key, (room) => ipc.attachChosen(title, room));
+}
+
+export function attachDropped(key: string): Promise<boolean> {
+  const browser = ipc.browser();
+  if (browser !== undefined) return upload(key, browser, browser.droppedFiles());
+  return add(key, ipc.attachDropped);
+}
 
 /** Adds the files of a paste. Without any, Rust reads the clipboard: WebKitGTK gives the page none. */
 export async function attachPasted(key: string, pasted: readonly File[]): Promise<boolean> {
+  const browser = ipc.browser();
+  if (browser !== undefined) return upload(key, browser, pasted);
   if (pasted.length === 0) return add(key, (room) => ipc.pastePicture(room, null));
   for (const file of pasted) {
     if (file.size > PASTE_BYTES_MAX) {

@@ -26,7 +26,7 @@ export type Question = { secret: Secret; text: string; heldAt: "paste" | "send" 
 
 type ByDraft<T> = Readonly<Record<string, T>>;
 /** An object, because two posts may have the same text. */
-type Unsent = {
+export type Unsent = {
   text: string;
   files: readonly Attachment[];
   replyTo: string | null;
@@ -97,6 +97,15 @@ function withText(texts: ByDraft<string>, key: string, text: string): ByDraft<st
 const rejoined = (unsent: readonly Unsent[], typed = ""): string =>
   [...unsent.map(({ text }) => text), typed].filter((text) => text !== "").join("\n");
 
+type Outbox = (place: Place, unsent: Unsent) => Promise<PostView | null>;
+
+let outbox: Outbox | null = null;
+
+/** Gives each post to this outbox, which ends it with `showPosted`, `holdPosts` or `refusePosts`. */
+export function postThrough(other: Outbox): void {
+  outbox = other;
+}
+
 export const useDrafts = create<DraftStore>((set, get) => {
   const unsentOf = (key: string) => get().unsent[key] ?? [];
   const setUnsent = (key: string, posts: readonly Unsent[]) => {
@@ -108,18 +117,9 @@ export const useDrafts = create<DraftStore>((set, get) => {
     set({ refused: without(get().refused, key) });
     return posts;
   };
-  const restore = (place: Place, posts: readonly Unsent[]) => {
-    const key = draftKey(place);
-    get().write(place, rejoined(posts, get().texts[key]));
-    setAttachments(key, [...posts.flatMap(({ files }) => files), ...attachmentsOf(key)]);
-    const target = posts[0]?.target;
-    if (target !== undefined) get().setTarget(place, target);
-  };
-  const ask = (key: string, question: Question) => {
-    set({ questions: { ...get().questions, [key]: question } });
-  };
   /** The posts behind one that fails share its fate: they must not overtake it. */
   const send = (place: Place, unsent: Unsent) => {
+    if (outbox !== null) return outbox(place, unsent);
     const key = draftKey(place);
     setUnsent(key, [...unsentOf(key), unsent]);
     return enqueue(async () => {
@@ -132,15 +132,12 @@ export const useDrafts = create<DraftStore>((set, get) => {
             ? ipc.post(place.topic, text, replyTo)
             : ipc.postFiles(place.topic, text, replyTo, files.map(choiceOf)));
           setUnsent(key, unsentOf(key).slice(1));
-          markUnsaved(key);
-          show(place.topic, post);
+          showPosted(place, post);
           return post;
         }
-        ask(key, { secret, text, heldAt: "send" });
-        restore(place, unsentOf(key));
+        holdPosts(place, unsentOf(key), secret);
       } catch (thrown) {
-        const posts = [...(get().refused[key]?.posts ?? []), ...unsentOf(key)];
-        set({ refused: { ...get().refused, [key]: { posts, error: ipc.errorOf(thrown) } } });
+        refusePosts(place, unsentOf(key), ipc.errorOf(thrown));
       }
       setUnsent(key, []);
       return null;
@@ -250,6 +247,32 @@ export const useDrafts = create<DraftStore>((set, get) => {
   };
 });
 
+function restore(place: Place, posts: readonly Unsent[]): void {
+  const key = draftKey(place);
+  const { texts, write, setTarget } = useDrafts.getState();
+  write(place, rejoined(posts, texts[key]));
+  setAttachments(key, [...posts.flatMap(({ files }) => files), ...attachmentsOf(key)]);
+  const target = posts[0]?.target;
+  if (target !== undefined) setTarget(place, target);
+}
+
+function ask(key: string, question: Question): void {
+  useDrafts.setState(({ questions }) => ({ questions: { ...questions, [key]: question } }));
+}
+
+/** Makes the posts a draft again, and asks about the secret in the first. */
+export function holdPosts(place: Place, posts: readonly Unsent[], secret: Secret): void {
+  ask(draftKey(place), { secret, text: posts[0]?.text ?? "", heldAt: "send" });
+  restore(place, posts);
+}
+
+export function refusePosts(place: Place, unsent: readonly Unsent[], error: AppError): void {
+  const key = draftKey(place);
+  const { refused } = useDrafts.getState();
+  const posts = [...(refused[key]?.posts ?? []), ...unsent];
+  useDrafts.setState({ refused: { ...refused, [key]: { posts, error } } });
+}
+
 let timer: ReturnType<typeof setTimeout> | undefined;
 let saving = Promise.resolve();
 
@@ -296,8 +319,9 @@ useDrafts.subscribe(({ texts, unsent, refused, unsaved }, before) => {
 });
 
 /** Shows the own post at once; its event, which comes too, is known then. */
-function show(topic: string, post: PostView): void {
-  const byTopic = new Map([[topic, { ...noNews(), posts: [post] }]]);
+export function showPosted(place: Place, post: PostView): void {
+  markUnsaved(draftKey(place));
+  const byTopic = new Map([[place.topic, { ...noNews(), posts: [post] }]]);
   useTimeline.getState().apply(byTopic);
   useThread.getState().apply(byTopic);
 }

@@ -25,7 +25,8 @@ let running: Promise<boolean> | null = null;
 
 /** Whether the node has everything. One of an earlier release does not take it. */
 export function handOver(): Promise<boolean> {
-  if (kept("handed-over", isTrue, false)) return Promise.resolve(true);
+  // A browser had no earlier release. It would mark the whole inbox as read.
+  if (ipc.isBrowser() || kept("handed-over", isTrue, false)) return Promise.resolve(true);
   running ??= run()
     .then(
       () => true,

@@ -6,6 +6,7 @@ import * as ipc from "../ipc";
 import type { AuthorView, NewsBatch, NodeEvent, PostView, TopicView } from "../ipc/bindings";
 import { useBookmarks } from "./bookmarks";
 import { useContacts } from "./contacts";
+import { isPhone } from "./device";
 import { useDevices } from "./devices";
 import { saveDrafts } from "./drafts";
 import { useEntries } from "./entries";
@@ -74,7 +75,8 @@ export async function begin(
     topics.find((known) => known.id === last) ??
     topics.find((known) => known.unread > 0) ??
     topics[0];
-  const opens = topic === null ? first : undefined;
+  // A phone begins with the list.
+  const opens = topic === null && !isPhone() ? first : undefined;
   if (opens !== undefined) openTopic(opens.id);
   stop ??= await ipc.subscribe(applyBatch);
   if (opens !== undefined && groupOf(opens) !== "invites") {
@@ -210,6 +212,22 @@ export async function readAllAgain(): Promise<void> {
   usePresence.getState().refresh();
   usePhotos.getState().refresh();
   await resync();
+}
+
+/** Repeats what may have failed while a browser could not reach its node. The stream replays the events. */
+export async function catchUp(own: string): Promise<void> {
+  const { timelines, open } = useTimeline.getState();
+  for (const [topic, { error, isLoaded }] of Object.entries(timelines)) {
+    if (error === null) continue;
+    const unread = useTopics.getState().topics.find(({ id }) => id === topic)?.unread ?? 0;
+    if (isLoaded) useTimeline.getState().clearError(topic);
+    else if (topic === useView.getState().topic) void open(topic, unread, own);
+  }
+  useTopics.getState().refresh();
+  useInbox.getState().refresh();
+  useRequests.getState().refresh();
+  void loadPreferences().then(saveDrafts);
+  await readAllAgain();
 }
 
 /** Posts for the user may be among those that were left out. */

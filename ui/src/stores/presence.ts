@@ -77,6 +77,11 @@ export const usePresence = create<PresenceStore>((set, get) => {
   };
 });
 
+/** Without its node, a browser knows of nobody. */
+export function forgetPresence(): void {
+  usePresence.setState(UNKNOWN);
+}
+
 /** Whether a device of this person answered within 30 s. False for oneself and for strangers. */
 export const useIsOnline = (pubkey: string): boolean =>
   usePresence((store) => store.online.has(pubkey));

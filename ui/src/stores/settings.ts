@@ -18,7 +18,7 @@ type SettingsStore = {
 const languageOfSystem = (): Language => (navigator.language.startsWith("ja") ? "ja" : "en");
 
 /** What holds until Rust has answered, or if it cannot. */
-const FIRST: SettingsView = {
+export const DEFAULT_SETTINGS: SettingsView = {
   theme: "system",
   language: languageOfSystem(),
   notifications: false,
@@ -50,7 +50,7 @@ const FIRST: SettingsView = {
 };
 
 export const useSettings = create<SettingsStore>((set, get) => ({
-  settings: FIRST,
+  settings: DEFAULT_SETTINGS,
   error: null,
   load: async () => {
     try {

@@ -1,9 +1,18 @@
-// What the window keeps in the browser's storage: drafts, what was seen, the theme. Nothing secret.
-// A full or missing storage never stops the window.
+// What the page keeps in the browser's storage: drafts, what was seen, the theme, and a browser's token
+// and outbox. Never a key. A full or missing storage never stops the page.
+
+export const storageKey = (key: string) => `kukuri.${key}`;
+
+let isKeeping = true;
+
+/** A browser that was signed out keeps nothing more. */
+export function setKeeping(isOn: boolean): void {
+  isKeeping = isOn;
+}
 
 export function kept<T>(key: string, isValid: (value: unknown) => value is T, otherwise: T): T {
   try {
-    const text = localStorage.getItem(`kukuri.${key}`);
+    const text = localStorage.getItem(storageKey(key));
     if (text === null) return otherwise;
     const value: unknown = JSON.parse(text);
     return isValid(value) ? value : otherwise;
@@ -12,11 +21,24 @@ export function kept<T>(key: string, isValid: (value: unknown) => value is T, ot
   }
 }
 
-export function keep(key: string, value: unknown): void {
+/** The keys that begin so. */
+export function keptKeys(prefix: string): string[] {
   try {
-    localStorage.setItem(`kukuri.${key}`, JSON.stringify(value));
+    const keys = Object.keys(localStorage).filter((key) => key.startsWith(storageKey(prefix)));
+    return keys.map((key) => key.slice(storageKey("").length));
   } catch {
-    // Without room the value lives as long as the window.
+    return [];
+  }
+}
+
+/** Returns whether the value was stored. */
+export const keep = (key: string, value: unknown): boolean => keepWord(key, JSON.stringify(value));
+
+export function forget(key: string): void {
+  try {
+    localStorage.removeItem(storageKey(key));
+  } catch {
+    // Without a storage nothing was kept.
   }
 }
 
@@ -30,11 +52,13 @@ export function forgetAll(): void {
 }
 
 /** Keeps a bare word, which `theme.js` reads before anything else runs. */
-export function keepWord(key: string, word: string): void {
+export function keepWord(key: string, word: string): boolean {
   try {
-    localStorage.setItem(`kukuri.${key}`, word);
+    if (isKeeping) localStorage.setItem(storageKey(key), word);
+    return isKeeping;
   } catch {
-    // As above.
+    // Without room the value lives as long as the page.
+    return false;
   }
 }
 

@@ -93,6 +93,7 @@ type TimelineStore = {
   follow: (topic: string, isFollowing: boolean) => void;
   leavePlace: (topic: string, place: Timeline["place"]) => void;
   clearDivider: (topic: string) => void;
+  clearError: (topic: string) => void;
   apply: (news: ReadonlyMap<string, TopicNews>) => void;
   copies: (topic: string, posts: readonly PostView[]) => void;
   forget: (topic: string) => void;
@@ -356,6 +357,9 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     clearDivider: (topic) => {
       const { divider, found } = of(topic);
       if (divider !== null || found !== null) put(topic, { divider: null, found: null });
+    },
+    clearError: (topic) => {
+      put(topic, { error: null });
     },
     apply: (news) => {
       const { timelines } = get();

@@ -58,6 +58,15 @@ describe("what is built for the window", () => {
     expect(files(out).filter((path) => /ja-[^/]*\.js$/.test(path))).toHaveLength(1);
   });
 
+  it("leaves the transport of browsers to scripts that only they ask for", () => {
+    const scripts = files(out).filter((path) => /(?:index|secondary)-[^/]*\.js$/.test(path));
+    for (const path of scripts)
+      expect(readFileSync(path, "utf8").includes("/api"), path).toBe(false);
+    expect(readFileSync(join(out, "index.html"), "utf8")).toMatch(
+      /data-browser="\/assets\/main-browser-/,
+    );
+  });
+
   it("bundles the letters of the design and no others", () => {
     const fonts = files(out).filter((path) => path.endsWith(".woff2"));
     expect(fonts).toHaveLength(10);

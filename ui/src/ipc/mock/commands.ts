@@ -13,6 +13,7 @@ import type {
   ReactionView,
 } from "../bindings";
 import type { Calls } from "../transport";
+import { browserAnswers } from "./browsers";
 import { completed, confirm, conversationAnswers, listed, titled } from "./conversation";
 import { deviceAnswers } from "./devices";
 import { page as pageOfEntries, write, writesTo } from "./entries";
@@ -147,6 +148,7 @@ export function answersOf(world: World): Answers {
     ...talkAnswers(world),
     ...presenceAnswers(world),
     ...deviceAnswers(world),
+    ...browserAnswers(),
     ...conversationAnswers(world),
     ...fileAnswers(world),
     init_p2p: () => state(),

@@ -43,7 +43,7 @@ export function About({ status }: { status: StatusView }) {
         <Mark size={24} />
         <span className="title">kukuri</span>
         <span className="help">
-          {t.version} {settings.version}
+          {t.version} {ipc.isBrowser() ? status.version : settings.version}
         </span>
       </p>
       {error === null ? null : <ErrorNotice error={error} />}
@@ -52,20 +52,24 @@ export function About({ status }: { status: StatusView }) {
         <dd>{status.profile}</dd>
         <dt>{t.deviceId}</dt>
         <dd className="key">{shortId(status.peer_id)}</dd>
-        <dt>{t.dataFolder}</dt>
-        <dd>
-          <span className="grow selectable">{settings.data_dir}</span>
-          {openButton(ipc.openDataFolder, t.dataFolder)}
-        </dd>
-        <dt>{t.logFolder}</dt>
-        <dd>
-          <span className="grow selectable">{settings.log_dir}</span>
-          {openButton(ipc.openLogFolder, t.logFolder)}
-        </dd>
-        <dt>{t.configFile}</dt>
-        <dd>
-          <span className="selectable">{settings.config_path}</span>
-        </dd>
+        {ipc.isBrowser() ? null : (
+          <>
+            <dt>{t.dataFolder}</dt>
+            <dd>
+              <span className="grow selectable">{settings.data_dir}</span>
+              {openButton(ipc.openDataFolder, t.dataFolder)}
+            </dd>
+            <dt>{t.logFolder}</dt>
+            <dd>
+              <span className="grow selectable">{settings.log_dir}</span>
+              {openButton(ipc.openLogFolder, t.logFolder)}
+            </dd>
+            <dt>{t.configFile}</dt>
+            <dd>
+              <span className="selectable">{settings.config_path}</span>
+            </dd>
+          </>
+        )}
         <dt>{t.licences}</dt>
         <dd>{t.licencesText}</dd>
       </dl>

@@ -12,15 +12,12 @@ import { useOperation } from "../../components/useOperation";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { DeviceKind, PairingOffer } from "../../ipc/bindings";
+import { useMinutesUntil } from "./useMinutesUntil";
 
 const KINDS: readonly DeviceKind[] = ["full", "limited"];
 
 /** The element with the choice of a kind, to which the checklist leads. */
 export const ADD_DEVICE_ID = "add-device";
-
-const MINUTE_MS = 60_000;
-/** How often the minutes are counted anew. */
-const COUNT_MS = 5_000;
 
 /** `onAdded` hears which device came. */
 export function AddDevice({ onAdded }: { onAdded: (peer: string) => void }) {
@@ -151,19 +148,4 @@ function Offer({ offer, kind, onCancel }: OfferProps) {
       </div>
     </div>
   );
-}
-
-/** Whole minutes, so that it does not count down by the second. */
-function useMinutesUntil(end: number): number {
-  const left = () => Math.max(1, Math.ceil((end - Date.now()) / MINUTE_MS));
-  const [minutes, setMinutes] = useState(left);
-  useEffect(() => {
-    const timer = setInterval(() => {
-      setMinutes(left);
-    }, COUNT_MS);
-    return () => {
-      clearInterval(timer);
-    };
-  });
-  return minutes;
 }

@@ -18,8 +18,6 @@ const FORGOTTEN_PAGE = 50;
 
 export function Files() {
   const text = useText();
-  const t = text.files.settings;
-  const { settings, change } = useSettings();
   const [usage, setUsage] = useState<FileUsage | null>(null);
   const [forgotten, setForgotten] = useState<readonly ForgottenView[] | null>(null);
   const [error, setError] = useState<AppError | null>(null);
@@ -32,16 +30,27 @@ export function Files() {
     }
   }, []);
   useEffect(() => void load(), [load]);
+  return (
+    <Group title={text.groups.files}>
+      <Restart />
+      {error === null ? null : <ErrorNotice error={error} />}
+      {usage === null ? null : <Usage usage={usage} />}
+      {ipc.isBrowser() ? null : <Configuration />}
+      {forgotten === null ? null : <Forgotten files={forgotten} onChanged={load} />}
+    </Group>
+  );
+}
+
+function Configuration() {
+  const t = useText().files.settings;
+  const { settings, change } = useSettings();
   const modes = (["auto", "all", "asked"] as const).map((value) => ({
     value,
     label: t.modes[value],
     help: t.modeHelp[value],
   }));
   return (
-    <Group title={text.groups.files}>
-      <Restart />
-      {error === null ? null : <ErrorNotice error={error} />}
-      {usage === null ? null : <Usage usage={usage} />}
+    <>
       <Ceiling />
       <Choice
         label={t.fetch}
@@ -57,8 +66,7 @@ export function Files() {
         configKey="files.carry"
         onChange={(files_carry) => void change({ files_carry })}
       />
-      {forgotten === null ? null : <Forgotten files={forgotten} onChanged={load} />}
-    </Group>
+    </>
   );
 }
 

@@ -1,5 +1,5 @@
 // The settings: one page, its groups at the left.
-import { useEffect, useRef } from "react";
+import { lazy, Suspense, useEffect, useRef } from "react";
 import { KeyRound, X } from "lucide-react";
 import { IconButton } from "../../components/Button";
 import { ErrorNotice } from "../../components/Notice";
@@ -7,7 +7,8 @@ import { OtherCopy } from "../../components/OtherCopy";
 import { TopicIcon } from "../../components/signs/TopicIcon";
 import { useAsking } from "../../components/useAsking";
 import { isolated, titleOf } from "../../domain/names";
-import { useText } from "../../i18n";
+import { useText, type Text } from "../../i18n";
+import { isBrowser } from "../../ipc";
 import type { AuthorView, KeyStore, StatusView } from "../../ipc/bindings";
 import { TEXT_SIZES, useSettings } from "../../stores/settings";
 import { notifyLevelOf, setNotifyLevel } from "../../stores/preferences";
@@ -15,10 +16,11 @@ import { usePresence } from "../../stores/presence";
 import { useShelf } from "../../stores/shelf";
 import { useTopics } from "../../stores/topics";
 import { useView, type SettingsGroup } from "../../stores/view";
+import { NodeNotice } from "../browsers/NodeNotice";
 import { About } from "./About";
 import { Backup } from "./Backup";
 import { Checklist } from "./Checklist";
-import { Choice, Group, Lines, Restart, Switch } from "./fields";
+import { Choice, Group, Lines, NotificationText, Restart, Switch } from "./fields";
 import { Files } from "./Files";
 import { KeyCopy } from "./KeyCopy";
 import { OwnDevices } from "./OwnDevices";
@@ -39,9 +41,28 @@ const GROUPS: readonly SettingsGroup[] = [
   "about",
 ];
 
+/** Backup, pairing, keys and the node's configuration stay on the computer. */
+const BROWSER_GROUPS: readonly SettingsGroup[] = [
+  "you",
+  "browser",
+  "appearance",
+  "language",
+  "notifications",
+  "files",
+  "about",
+];
+
+const ThisBrowser = lazy(async () => ({ default: (await import("./ThisBrowser")).ThisBrowser }));
+const Push = lazy(async () => ({ default: (await import("./ThisBrowser")).Push }));
+
+const titleOfGroup = (group: SettingsGroup, t: Text) =>
+  group === "browser" ? t.browsers.settings.title : t.groups[group];
+
 export function SettingsView({ own, status }: { own: AuthorView; status: StatusView }) {
   const t = useText();
-  const group = useView((store) => store.settingsGroup);
+  const groups = isBrowser() ? BROWSER_GROUPS : GROUPS;
+  // "This browser" says where the other groups are.
+  const group = useView(({ settingsGroup: one }) => (groups.includes(one) ? one : "browser"));
   const error = useSettings((store) => store.error);
   const page = useRef<HTMLDivElement>(null);
   const { openSettings, backToTopic } = useView.getState();
@@ -64,7 +85,7 @@ export function SettingsView({ own, status }: { own: AuthorView; status: StatusV
         </IconButton>
       </header>
       <nav className="settings-groups" aria-label={t.settingsGroups}>
-        {GROUPS.map((one) => (
+        {groups.map((one) => (
           <button
             key={one}
             type="button"
@@ -74,7 +95,7 @@ export function SettingsView({ own, status }: { own: AuthorView; status: StatusV
               openSettings(one);
             }}
           >
-            {t.groups[one]}
+            {titleOfGroup(one, t)}
           </button>
         ))}
       </nav>
@@ -83,11 +104,14 @@ export function SettingsView({ own, status }: { own: AuthorView; status: StatusV
         ref={page}
         tabIndex={0}
         role="group"
-        aria-label={t.groups[group]}
+        aria-label={titleOfGroup(group, t)}
       >
+        <NodeNotice />
         <div className="settings-content">
           {error === null ? null : <ErrorNotice error={error} title={t.notSaved} />}
-          <Chosen group={group} own={own} status={status} />
+          <Suspense>
+            <Chosen group={group} own={own} status={status} />
+          </Suspense>
         </div>
       </div>
     </section>
@@ -107,6 +131,8 @@ function Chosen({
   switch (group) {
     case "you":
       return <You own={own} />;
+    case "browser":
+      return <ThisBrowser />;
     case "devices":
       return (
         <Group title={t.groups.devices}>
@@ -256,7 +282,7 @@ function Appearance() {
             </option>
           ))}
         </select>
-        <p className="help">{t.textSizeHelp}</p>
+        <p className="help">{isBrowser() ? t.browsers.settings.textSizeHelp : t.textSizeHelp}</p>
       </div>
       <Switch
         label={t.desktop.showEntries}
@@ -326,19 +352,20 @@ function Notifications() {
   const { settings, change } = useSettings();
   return (
     <Group title={t.groups.notifications}>
-      <Switch
-        label={t.notificationsSetting}
-        help={t.notificationsHelp}
-        isOn={settings.notifications}
-        onChange={(notifications) => void change({ notifications })}
-      />
-      <Switch
-        label={t.desktop.notificationText}
-        help={t.desktop.notificationTextHelp}
-        isOn={settings.notification_text}
-        onChange={(notification_text) => void change({ notification_text })}
-      />
-      <WhenClosed />
+      {isBrowser() ? (
+        <Push />
+      ) : (
+        <>
+          <Switch
+            label={t.notificationsSetting}
+            help={t.notificationsHelp}
+            isOn={settings.notifications}
+            onChange={(notifications) => void change({ notifications })}
+          />
+          <NotificationText />
+          <WhenClosed />
+        </>
+      )}
       <TopicNotices isOn={settings.notifications} />
     </Group>
   );

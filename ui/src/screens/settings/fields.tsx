@@ -31,11 +31,12 @@ type SwitchProps = {
   label: string;
   help: string;
   isOn: boolean;
+  isDisabled?: boolean;
   configKey?: string;
   onChange: (isOn: boolean) => void;
 };
 
-export function Switch({ label, help, isOn, configKey, onChange }: SwitchProps) {
+export function Switch({ label, help, isOn, isDisabled, configKey, onChange }: SwitchProps) {
   const t = useText();
   const helpId = useId();
   const isFixed = useIsFixed(configKey);
@@ -48,7 +49,7 @@ export function Switch({ label, help, isOn, configKey, onChange }: SwitchProps) 
           role="switch"
           className="switch"
           checked={isOn}
-          disabled={isFixed}
+          disabled={isFixed || isDisabled}
           aria-describedby={helpId}
           onChange={(event) => {
             onChange(event.target.checked);
@@ -59,6 +60,19 @@ export function Switch({ label, help, isOn, configKey, onChange }: SwitchProps) 
         {isFixed ? t.fixedByEnvironment : help}
       </p>
     </div>
+  );
+}
+
+export function NotificationText() {
+  const t = useText().desktop;
+  const { settings, change } = useSettings();
+  return (
+    <Switch
+      label={t.notificationText}
+      help={t.notificationTextHelp}
+      isOn={settings.notification_text}
+      onChange={(notification_text) => void change({ notification_text })}
+    />
   );
 }
 

@@ -125,15 +125,19 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
             void submit();
           }}
         >
-          <h1 className="display">{t.howToBegin}</h1>
-          <Ways
-            way={way}
-            onChange={(chosen) => {
-              setWay(chosen);
-              // The message is about the way that the user just left.
-              useApp.setState({ failure: null });
-            }}
-          />
+          <h1 className="display">{ipc.isBrowser() ? t.browsers.first.title : t.howToBegin}</h1>
+          {ipc.isBrowser() ? (
+            <p className="help">{t.browsers.first.keyStays}</p>
+          ) : (
+            <Ways
+              way={way}
+              onChange={(chosen) => {
+                setWay(chosen);
+                // The message is about the way that the user just left.
+                useApp.setState({ failure: null });
+              }}
+            />
+          )}
           {way === "key" ? (
             <OwnKey
               handle={form}
@@ -168,7 +172,9 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
                 }}
               />
             </div>
-            <KeyCard author={author} keyStore={keyStore} isImported={way === "imported"} />
+            {ipc.isBrowser() ? null : (
+              <KeyCard author={author} keyStore={keyStore} isImported={way === "imported"} />
+            )}
             {/* No fieldset: WebKitGTK keeps the height that one had before the letters came. */}
             <div role="group" aria-labelledby="first-topics-label">
               <p id="first-topics-label" className="setting-label">

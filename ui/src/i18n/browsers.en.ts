@@ -1,0 +1,105 @@
+// What the window says about browsers, and what a browser says about its node, in English. `node` is the
+// isolated name of the device that runs the node, or null if it has none.
+const the = (node: string | null) => node ?? "your node";
+const invites = (n: number) => (n === 1 ? "the open invite" : `the ${String(n)} open invites`);
+
+export const browsersEn = {
+  title: "Use kukuri on your phone",
+  steps: [
+    "Join the same Wi-Fi as this computer.",
+    "Scan the code with the phone’s camera.",
+    "Compare three words, then allow it here.",
+  ],
+  warning: "A browser that you allow reads and writes as you. Show the code to nobody.",
+  showCode: "Show code",
+  showNewCode: "Show a new code",
+  closedSoFar: "No browser can reach kukuri before you show a code.",
+  codeEnded: "The code has ended.",
+  noCode: "No code was made",
+  worksFor: (minutes: number) =>
+    `Works once, for ${String(minutes)} more ${minutes === 1 ? "minute" : "minutes"}`,
+  copyLink: "Copy link",
+  qr: "The sign-in link as a QR code",
+  withoutCamera: "Without a camera, open this address and type the code",
+  selfSigned:
+    "The browser warns of an unknown certificate. Go on if it has this SHA-256 fingerprint:",
+  onlyHere: "Only this computer reaches this address. Check the network, and web.listen.",
+  whileAwake: "The phone works only while this computer is awake. Your key stays here.",
+  question: "Does your phone show these words?",
+  asks: (agent: string) => `A browser asks to sign in. It calls itself ${agent}.`,
+  otherWords: "Other words, or not you? Refuse. The code ends.",
+  allow: "Allow this browser",
+  refuse: "Refuse",
+  signedInAs: (name: string) => `${name} is signed in.`,
+  list: "Signed-in browsers",
+  lastUsed: (day: string) => `last used ${day}`,
+  name: "Name of the browser",
+  rename: "Rename",
+  renameOf: (name: string) => `Rename ${name}`,
+  signOut: "Sign out",
+  signOutOf: (name: string) => `Sign out ${name}`,
+  closeInvites: (n: number) => `Also close ${invites(n)} made there`,
+  signOutAll: "Sign out all and switch off",
+  signOutAllAsk: "Each browser then needs a new code.",
+  done: "Done",
+  signIn: {
+    title: "Sign in to your kukuri",
+    signedOut: "This browser is signed out",
+    scanAgain: "Scan a new code, or type it here.",
+    how: "On your computer, choose “Use kukuri on your phone”. Scan the code, or type it here.",
+    onServer: "On a server, this command shows a code:",
+    code: "Code",
+    do: "Sign in",
+    checking: "Checking the code…",
+    look: (node: string | null) => `Look at ${node ?? "your computer"}`,
+    compare: "If it shows the same three words, allow this browser there.",
+    waits: (node: string | null) => `Waits for ${node ?? "your computer"}`,
+    onlyShows: "Your key and your posts stay on your computer. This browser only shows them.",
+    wrong: "This code is wrong, used or has ended. Check it, or show a new one.",
+    refused: "This browser was not allowed. Show a new code to try again.",
+    tooMany: "Too many tries. Wait a minute, and show a new code.",
+    unreachable: "Your computer cannot be reached. Is kukuri running there?",
+  },
+  first: {
+    title: "Welcome to kukuri",
+    keyStays:
+      "Your node has made your key, and keeps it. To bring a key or a backup, use the computer that runs the node.",
+  },
+  away: {
+    title: (node: string | null) => `${node ?? "Your node"} cannot be reached`,
+    why: "It may be asleep, or this device is on another network. kukuri keeps trying.",
+    tryNow: "Try now",
+    asOf: (time: string) => `as of ${time}`,
+    onlyHere: (node: string | null) => `Only in this browser. Waits for ${the(node)}.`,
+    sending: "Sending…",
+    waiting: "Posts that wait",
+    drafts: "Drafts that are kept",
+  },
+  uploading: (name: string, percent: number) => `Uploading ${name}: ${String(percent)} %`,
+  newVersion: "kukuri has a new version.",
+  reload: "Reload",
+  settings: {
+    title: "This browser",
+    shows: (node: string | null) => `It shows what ${the(node)} holds, and has no key.`,
+    staysThere:
+      "Backup, pairing, keys and the network settings stay on the computer. Rename this browser there, too.",
+    signOutHelp:
+      "Deletes the drafts and settings of this browser. To come back you need a new code.",
+    signOutWaiting: "Posts that still wait here are lost.",
+    notSignedOut: "Not signed out",
+    textSizeHelp: "For this browser only.",
+  },
+  push: {
+    label: "Notify me while this page is closed",
+    help: "Messages go through the service of this browser’s maker. It learns when a message came, and cannot read it.",
+    failed: "Notifications were not changed",
+    hindrance: {
+      certificate:
+        "Browsers allow notifications only with a certificate that they trust, and this address has a self-signed one. Serve kukuri through Caddy or tailscale serve.",
+      install:
+        "On an iPhone or iPad, first choose Share, then “Add to Home Screen”, and open kukuri from there.",
+      denied: "This browser blocks notifications from kukuri. Allow them in its site settings.",
+      unsupported: "This browser offers no notifications here. A private window never does.",
+    },
+  },
+};

@@ -1,0 +1,108 @@
+// What the window says about browsers, and what a browser says about its node, in Japanese.
+import type { browsersEn } from "./browsers.en";
+
+/** A name is followed by a space, as elsewhere. */
+const named = (node: string | null, otherwise: string) => (node === null ? otherwise : `${node} `);
+
+export const browsersJa: typeof browsersEn = {
+  title: "スマートフォンで kukuri を使う",
+  steps: [
+    "このパソコンと同じ Wi-Fi につなぎます。",
+    "カメラでコードを読み取ります。",
+    "3 語を見比べて、ここで許可します。",
+  ],
+  warning: "許可したブラウザーは、あなたとして読み書きできます。コードは人に見せないでください。",
+  showCode: "コードを表示",
+  showNewCode: "新しいコードを表示",
+  closedSoFar: "コードを表示するまで、ブラウザーからは接続できません。",
+  codeEnded: "コードは無効になりました。",
+  noCode: "コードを作成できませんでした",
+  worksFor: (minutes) => `1 回限り・あと ${String(minutes)} 分有効`,
+  copyLink: "リンクをコピー",
+  qr: "サインイン用リンクの QR コード",
+  withoutCamera: "カメラがない場合は、このアドレスを開いてコードを入力します",
+  selfSigned:
+    "ブラウザーに証明書の警告が出ます。フィンガープリントが次と同じなら、先へ進んでください。",
+  onlyHere:
+    "このアドレスには、このパソコンからしか接続できません。ネットワークと web.listen を確認してください。",
+  whileAwake: "このパソコンが動いている間だけ使えます。鍵はこのパソコンに残ります。",
+  question: "スマートフォンにも同じ 3 語が出ていますか？",
+  asks: (agent) => `${agent} と名乗るブラウザーが、サインインを求めています。`,
+  otherWords: "違う語や心当たりのない要求は拒否します。コードは無効になります。",
+  allow: "このブラウザーを許可",
+  refuse: "拒否",
+  signedInAs: (name) => `${name} がサインインしました。`,
+  list: "サインイン中のブラウザー",
+  lastUsed: (day) => `最終使用 ${day}`,
+  name: "ブラウザーの名前",
+  rename: "名前を変更",
+  renameOf: (name) => `${name} の名前を変更`,
+  signOut: "サインアウト",
+  signOutOf: (name) => `${name} をサインアウト`,
+  closeInvites: (n) => `そこで作成した有効な招待 ${String(n)} 件も取り消す`,
+  signOutAll: "すべてサインアウトして無効にする",
+  signOutAllAsk: "もう一度使うには、ブラウザーごとに新しいコードが必要です。",
+  done: "完了",
+  signIn: {
+    title: "自分の kukuri にサインイン",
+    signedOut: "サインアウトされました",
+    scanAgain: "新しいコードを読み取るか、ここに入力してください。",
+    how: "パソコンで「スマートフォンで kukuri を使う」を選び、コードを読み取るか、ここに入力してください。",
+    onServer: "サーバーでは、次のコマンドでコードを表示します。",
+    code: "コード",
+    do: "サインイン",
+    checking: "コードを確認中…",
+    look: (node) => `${named(node, "パソコン")}の画面を確認してください`,
+    compare: "同じ 3 語が出ていたら、そちらでこのブラウザーを許可してください。",
+    waits: (node) => `${named(node, "パソコン")}での許可を待っています`,
+    onlyShows: "鍵と投稿はパソコンに残ります。このブラウザーは表示するだけです。",
+    wrong:
+      "コードが違うか、使用済みか、期限切れです。入力を確かめるか、新しいコードを表示してください。",
+    refused: "このブラウザーは許可されませんでした。新しいコードでやり直してください。",
+    tooMany: "試行回数が多すぎます。1 分ほど待ってから、新しいコードを表示してください。",
+    unreachable: "パソコンにつながりません。kukuri が動いているか確認してください。",
+  },
+  first: {
+    title: "kukuri へようこそ",
+    keyStays:
+      "鍵はノードが作成し、保管しています。手持ちの鍵やバックアップを使う場合は、ノードを動かしているパソコンで操作してください。",
+  },
+  away: {
+    title: (node) => `${named(node, "ノード")}につながりません`,
+    why: "スリープ中か、別のネットワークにいる可能性があります。自動で再接続します。",
+    tryNow: "今すぐ試す",
+    asOf: (time) => `${time} 時点`,
+    onlyHere: (node) =>
+      `まだこのブラウザーにだけあります。${named(node, "ノード")}の接続待ちです。`,
+    sending: "送信中…",
+    waiting: "送信待ちの投稿",
+    drafts: "保存されている下書き",
+  },
+  uploading: (name, percent) => `${name} をアップロード中：${String(percent)} %`,
+  newVersion: "kukuri の新しいバージョンがあります。",
+  reload: "再読み込み",
+  settings: {
+    title: "このブラウザー",
+    shows: (node) => `${named(node, "ノード")}にある内容を表示します。鍵は持っていません。`,
+    staysThere:
+      "バックアップ、ペアリング、鍵、ネットワークの設定は、パソコンで行います。このブラウザーの名前もそちらで変更できます。",
+    signOutHelp:
+      "このブラウザーの下書きと設定を削除します。もう一度使うには新しいコードが必要です。",
+    signOutWaiting: "送信待ちの投稿は失われます。",
+    notSignedOut: "サインアウトできませんでした",
+    textSizeHelp: "このブラウザーにだけ適用されます。",
+  },
+  push: {
+    label: "ページを閉じている間も通知する",
+    help: "通知はブラウザー提供元のサービスを経由します。届いた時刻は提供元に伝わりますが、内容は読めません。",
+    failed: "通知の設定を変更できませんでした",
+    hindrance: {
+      certificate:
+        "通知には、ブラウザーが信頼する証明書が必要です。このアドレスの証明書は自己署名です。Caddy か tailscale serve を通して接続してください。",
+      install:
+        "iPhone と iPad では、先に「共有」から「ホーム画面に追加」を選び、そこから kukuri を開いてください。",
+      denied: "ブラウザーが kukuri の通知をブロックしています。サイトの設定で許可してください。",
+      unsupported: "このブラウザーでは通知を使えません。プライベートウィンドウでも使えません。",
+    },
+  },
+};

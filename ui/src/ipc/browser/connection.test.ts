@@ -1,0 +1,114 @@
+// The timing of requests and of the event stream, on a virtual clock.
+import { ReadableStream } from "node:stream/web";
+import { afterAll, beforeEach, expect, it, vi } from "vitest";
+import { isUnreachable } from "./errors";
+import { openEventStream } from "./events";
+import { request } from "./http";
+import { isLost } from "./reach";
+import { session, setToken } from "./token";
+
+type Stream = { after: string | undefined; at: number; signal: AbortSignal; write: Write };
+type Write = (text: string) => Promise<unknown>;
+
+let isUp = true;
+let streams: Stream[] = [];
+let requests: { id?: string }[] = [];
+/** The answers to the next requests. Without one, the connection fails. */
+let answers: (Response | undefined)[] = [];
+
+const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+
+function openStream(headers: Record<string, string>, signal: AbortSignal): Response {
+  const body = new ReadableStream<Uint8Array>({
+    start: (out) => {
+      signal.addEventListener("abort", () => out.error(signal.reason));
+      const write: Write = (text) => {
+        out.enqueue(new TextEncoder().encode(text));
+        return pass(0);
+      };
+      streams.push({ after: headers["Last-Event-ID"], at: Date.now(), signal, write });
+    },
+  });
+  if (!isUp) throw new TypeError("refused");
+  return new Response(body as BodyInit);
+}
+
+vi.useFakeTimers();
+vi.stubGlobal("fetch", async (path: string, { headers, signal, body }: RequestInit) => {
+  if (path === "/api/events") return openStream(headers as never, signal as AbortSignal);
+  requests.push(JSON.parse(body as string) as object);
+  return answers.shift() ?? Promise.reject(new TypeError("cut"));
+});
+afterAll(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+const events = openEventStream();
+const greet = (id: number) => streams.at(-1)?.write(`id: ${String(id)}\ndata: {"events":[]}\n\n`);
+
+function setHidden(value: boolean): void {
+  Object.defineProperty(document, "hidden", { value, configurable: true });
+  document.dispatchEvent(new Event("visibilitychange"));
+}
+
+beforeEach(async () => {
+  [isUp, streams, requests, answers] = [true, [], [], []];
+  setToken("token");
+  await greet(1);
+});
+
+it("keeps a stream with comments, and replaces a silent one after its last message", async () => {
+  await greet(2);
+  for (let comments = 0; comments < 6; comments += 1) {
+    await pass(10_000);
+    await streams[0]?.write(":\n\n");
+  }
+  expect([streams.length, isLost()]).toEqual([1, false]);
+  await pass(26_000);
+  expect([streams.at(-1)?.after, isLost()]).toEqual(["2", true]);
+  await greet(3);
+  expect(isLost()).toBe(false);
+});
+
+it("tries more and more slowly, and at once when it is asked to", async () => {
+  isUp = false;
+  events.reconnect();
+  await pass(120_000);
+  const pauses = streams.slice(2).map(({ at }, index) => at - (streams[index + 1]?.at ?? 0));
+  expect(pauses[0]).toBeLessThanOrEqual(250);
+  expect(Math.min(...pauses.slice(5))).toBeGreaterThanOrEqual(3999);
+  expect(Math.max(...pauses)).toBeLessThanOrEqual(8000);
+  isUp = true;
+  events.reconnect();
+  await greet(2);
+  expect(isLost()).toBe(false);
+});
+
+it("has no stream while the tab is hidden", async () => {
+  setHidden(true);
+  await pass(60_000);
+  expect([streams.length, streams[0]?.signal.aborted, isLost()]).toEqual([1, true, false]);
+  setHidden(false);
+  expect(streams.map(({ after }) => after).slice(1)).toEqual(["1"]);
+});
+
+it("repeats a write with its id, and gives each write another one", async () => {
+  const done = () => Response.json({ result: true });
+  answers = [undefined, new Response("Bad Gateway", { status: 502 }), done(), done(), done()];
+  const muted = request("mute", { author: "a" });
+  await pass(1000);
+  expect(await muted).toBe(true);
+  await request("mute", { author: "a" });
+  await request("topic.list", {});
+  const [first, ...others] = requests.map(({ id }) => id);
+  expect(first).toMatch(/^[0-9a-f]{32}$/);
+  expect(others).toEqual([first, first, expect.not.stringContaining(first ?? ""), undefined]);
+});
+
+it("stays signed in when a proxy answers 401", async () => {
+  answers = [new Response("Unauthorized", { status: 401 })];
+  const failed = request("status", {}).catch(isUnreachable);
+  await pass(1000);
+  expect([await failed, session.getState().token]).toEqual([true, "token"]);
+});

@@ -1,0 +1,45 @@
+// The errors that a browser finds itself, and for which Rust therefore has no words.
+import { CommandFailed, errorOf } from "..";
+import type { Words } from "../bindings";
+
+function failure(code: string, kind: string, words: Words): CommandFailed {
+  const problem = { kind, words };
+  const message = words.en;
+  return new CommandFailed({ code, message, problem, note: null, details: [], remedy: null });
+}
+
+export const unreachable = () =>
+  failure("closed", "node_unreachable", {
+    en: "this needs your node, which cannot be reached",
+    ja: "この操作にはノードが必要ですが、つながりません",
+  });
+
+/** Whether the node gave no answer. It may have carried the request out all the same. */
+export const isUnreachable = (thrown: unknown): boolean => errorOf(thrown).code === "closed";
+
+export const signedOut = () =>
+  failure("refused", "signed_out", {
+    en: "this browser is signed out",
+    ja: "このブラウザーはサインアウトされています",
+  });
+
+export const notInBrowser = () =>
+  failure("refused", "not_in_browser", {
+    en: "this can be done only on the computer that runs kukuri",
+    ja: "この操作は、kukuri を動かしているパソコンでのみ行えます",
+  });
+
+export const tooLarge = () =>
+  failure("refused", "too_large_for_proxy", {
+    en: "it is too large for the proxy in front of your node",
+    ja: "ノードの手前にあるプロキシの上限を超えています",
+  });
+
+export const secretInFile = () =>
+  failure("refused", "secret_in_file", {
+    en: "the file holds an owner key or a pairing ticket, which must stay secret",
+    ja: "このファイルには、秘密にすべき所有者の鍵か、端末を追加するための文字列が含まれています",
+  });
+
+export const cancelled = () =>
+  failure("interrupted", "cancelled", { en: "it was cancelled", ja: "中止しました" });

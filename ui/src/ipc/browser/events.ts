@@ -1,0 +1,109 @@
+// The node's event stream. It connects again with back-off, and goes on after the last message. A hidden
+// tab closes it, so that the node sends push messages instead.
+import type { NewsBatch } from "../bindings";
+import { sessionResultOf } from "./http";
+import { noteAnswer, noteSilence, reach } from "./reach";
+import { messageParser } from "./sse";
+import { authorization, dropToken, session } from "./token";
+
+/** The node sends its first message at once. */
+const CONNECT_MS = 8000;
+/** The node sends a comment every 10 s. */
+const SILENCE_MS = 25_000;
+const PAUSE_MS_MIN = 250;
+const PAUSE_MS_MAX = 8000;
+
+export type EventStream = {
+  /** Ends once the stream is open, so that nothing is missed after it. */
+  subscribe: (onBatch: (batch: NewsBatch) => void) => Promise<() => void>;
+  /** Connects anew without a pause. */
+  reconnect: () => void;
+};
+
+export function openEventStream(): EventStream {
+  const listeners = new Set<(batch: NewsBatch) => void>();
+  let lastId: string | null = null;
+  let failures = 0;
+  let connection: AbortController | null = null;
+  let pause: ReturnType<typeof setTimeout> | undefined;
+  let markOpened = (): void => undefined;
+  const opened = new Promise<void>((resolve) => {
+    markOpened = resolve;
+  });
+
+  /** Reads until the stream ends. `onPiece` hears of everything that comes, also of comments. */
+  const read = async (signal: AbortSignal, onPiece: () => void) => {
+    const after: Record<string, string> = lastId === null ? {} : { "Last-Event-ID": lastId };
+    const headers = { Authorization: authorization(), ...after };
+    const answer = await fetch("/api/events", { headers, signal, cache: "no-store" });
+    if (answer.status === 401) sessionResultOf(answer.status, await answer.text());
+    if (!answer.ok || answer.body === null) return;
+    const pieces = answer.body.getReader();
+    const decoder = new TextDecoder();
+    const parse = messageParser();
+    for (let piece = await pieces.read(); !piece.done; piece = await pieces.read()) {
+      if (signal.aborted) return;
+      onPiece();
+      for (const { event, id, data } of parse(decoder.decode(piece.value, { stream: true }))) {
+        if (event === "signed_out") return dropToken();
+        const batch = JSON.parse(data) as NewsBatch;
+        // The page keeps what it shows, and waits for the next node.
+        if (batch.is_over === true) return;
+        lastId = id ?? lastId;
+        failures = 0;
+        markOpened();
+        for (const listener of listeners) listener(batch);
+      }
+      if (failures === 0) noteAnswer();
+    }
+  };
+
+  const close = () => {
+    clearTimeout(pause);
+    connection?.abort();
+    connection = null;
+  };
+
+  const connect = async () => {
+    close();
+    if (document.hidden || session.getState().token === null) return;
+    const own = (connection = new AbortController());
+    const since = Date.now();
+    const abortAfter = (ms: number) => setTimeout(() => own.abort(), ms);
+    let watchdog = abortAfter(CONNECT_MS);
+    let heardAt = since;
+    // Whatever ended the stream, the next one goes on after the last message.
+    await read(own.signal, () => {
+      heardAt = Date.now();
+      clearTimeout(watchdog);
+      watchdog = abortAfter(SILENCE_MS);
+    }).catch(() => undefined);
+    clearTimeout(watchdog);
+    if (connection !== own) return;
+    const wasSilent = own.signal.aborted;
+    close();
+    const pauseMs = Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * 2 ** failures);
+    failures += 1;
+    // Tabs that lost the node together do not come back together.
+    pause = setTimeout(() => void connect(), pauseMs * (0.5 + Math.random() / 2));
+    noteSilence(wasSilent && heardAt === since ? since : Date.now());
+  };
+
+  const reconnect = () => void connect();
+  document.addEventListener("visibilitychange", reconnect);
+  window.addEventListener("online", reconnect);
+  session.subscribe(reconnect);
+  reach.subscribe(({ lostAt }) => {
+    // A request has found otherwise than the stream. Only a new connection shows whether an open one is dead.
+    if (lostAt === null ? connection === null : connection !== null) reconnect();
+  });
+  reconnect();
+  return {
+    subscribe: async (onBatch) => {
+      await opened;
+      listeners.add(onBatch);
+      return () => listeners.delete(onBatch);
+    },
+    reconnect,
+  };
+}

@@ -1,0 +1,25 @@
+// Whether the node answers, as requests and the event stream find it.
+import { createStore } from "zustand";
+
+type Reach = {
+  /** Since when the node has not answered; null while it does. */
+  lostAt: number | null;
+  /** When it last answered before it was lost; null if it never did in this page. */
+  heardAt: number | null;
+};
+
+export const reach = createStore<Reach>(() => ({ lostAt: null, heardAt: null }));
+
+let heardAt: number | null = null;
+
+export const isLost = (): boolean => reach.getState().lostAt !== null;
+
+export function noteAnswer(): void {
+  heardAt = Date.now();
+  if (isLost()) reach.setState({ lostAt: null });
+}
+
+/** A hidden page concludes nothing: phones cut its connections. */
+export function noteSilence(since = Date.now()): void {
+  if (!isLost() && !document.hidden) reach.setState({ lostAt: since, heardAt });
+}

@@ -1,0 +1,70 @@
+// The transport of a browser. The node answers most commands, and the page the rest in a browser's way.
+import { webAddress } from "../../domain/link";
+import { BROWSER_METHODS } from "../bindings";
+import type { Args, CommandName, Result, Transport } from "../transport";
+import { notInBrowser } from "./errors";
+import type { EventStream } from "./events";
+import * as files from "./files";
+import { request } from "./http";
+import { changeSettings, readSettings } from "./settings";
+
+/** The window's commands that the node also answers for a browser. */
+const NODE_COMMANDS: readonly CommandName[] = [
+  "check_cause",
+  "find_secret",
+  "finish_first_start",
+  "get_peer_count",
+  "init_dht_discovery",
+  "init_p2p",
+  "post_files",
+  "rotate_topic_secret",
+  "set_photo",
+];
+
+type PageCommands = { [K in CommandName]?: (args: Args<K>) => Result<K> | Promise<Result<K>> };
+
+const PAGE_COMMANDS: PageCommands = {
+  settings: readSettings,
+  change_settings: ({ change }) => changeSettings(change),
+  choose_photo: files.choosePhoto,
+  take_dropped: files.droppedSecret,
+  take_link: () => null,
+  // The page sends what is pending itself when it is hidden.
+  delete_at_close: () => null,
+  save_invite: ({ ticket }) => files.saveInvite(ticket),
+  save_file: async ({ topic, file }) => {
+    files.download(await request("download", { topic, file }));
+    // Only the browser knows whether it was saved, and says so.
+    return false;
+  },
+  detach: ({ n }) => {
+    files.forgetUploaded(n);
+    return request("detach", { n });
+  },
+  open_link: ({ address }) => {
+    const web = webAddress(address);
+    if (web === null) throw new Error("only a web address is opened");
+    window.open(web.href, "_blank", "noopener,noreferrer");
+    return null;
+  },
+};
+
+const isForNode = (name: CommandName) =>
+  BROWSER_METHODS.includes(name) || NODE_COMMANDS.includes(name);
+
+export const httpTransport = ({ subscribe }: EventStream): Transport => ({
+  call: async (name, args) => {
+    const inPage = PAGE_COMMANDS[name];
+    if (inPage !== undefined) return inPage(args);
+    if (!isForNode(name)) throw notInBrowser();
+    return request(name, args as never);
+  },
+  subscribe,
+  pictureUrl: (topic, file, side) => `/picture/${topic}/${file}/${String(side)}`,
+  browser: {
+    can: (name) => name in PAGE_COMMANDS || isForNode(name),
+    chooseFiles: () => files.chooseFiles("post"),
+    droppedFiles: files.droppedFiles,
+    attach: files.attach,
+  },
+});

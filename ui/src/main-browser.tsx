@@ -1,0 +1,88 @@
+// The start in a browser: signing in, and then the app over HTTP. The window never reads this script.
+import { connect } from "./ipc";
+import { openEventStream } from "./ipc/browser/events";
+import { dropToken, onTokenOfOtherTab, session } from "./ipc/browser/token";
+import { httpTransport } from "./ipc/browser/transport";
+import { mount, startApp } from "./mount";
+import { BrowserApp } from "./screens/browsers/BrowserApp";
+import { enterBrowser } from "./screens/shell/browser";
+import { watchAbsence } from "./stores/browser/absence";
+import { watchDrops } from "./stores/browser/drops";
+import { keepSubscription, unsubscribe } from "./stores/browser/push";
+import { queuePost, sendQueue } from "./stores/browser/queue";
+import { loadSession } from "./stores/browser/session";
+import { forgetSession, signInWith, takeCode, useSignIn } from "./stores/browser/sign-in";
+import { followNotifications, install, lookForNewVersion } from "./stores/browser/worker";
+import { flushDeletions } from "./stores/deletions";
+import { postThrough, saveDrafts } from "./stores/drafts";
+import { useLink } from "./stores/link";
+import { useSettings } from "./stores/settings";
+
+/** The worker's downloads wait until the first posts and their pictures have come. */
+const INSTALL_AFTER_MS = 2000;
+
+const isSignedIn = () => session.getState().token !== null;
+
+export function startInBrowser(): void {
+  const code = takeCode();
+  const events = openEventStream();
+  connect(httpTransport(events));
+  useLink.setState({ tryNow: events.reconnect });
+  postThrough(queuePost);
+  // Before the listener for addresses within the app.
+  window.addEventListener("hashchange", () => void takeUp(takeCode()));
+  enterBrowser();
+  watchAbsence();
+  watchDrops();
+  watchSession();
+  followNotifications();
+  useSettings.subscribe(({ settings }) => {
+    document.documentElement.style.fontSize = `${String(settings.text_size)}%`;
+  });
+  const started = isSignedIn() ? begin() : Promise.resolve();
+  void takeUp(code);
+  mount(<BrowserApp />, started);
+}
+
+/** Signs in with the code of a link, unless the session is valid. */
+async function takeUp(code: string | null): Promise<void> {
+  if (code === null) return;
+  if (isSignedIn()) await loadSession();
+  if (!isSignedIn()) await signInWith(code);
+}
+
+function watchSession(): void {
+  session.subscribe(({ token }) => {
+    if (token === null) {
+      forgetSession();
+      void unsubscribe();
+    } else if (useSignIn.getState().wasSignedOut) {
+      // The stores hold what the last session showed.
+      location.reload();
+    } else void begin();
+  });
+  onTokenOfOtherTab((token) => {
+    if (token === null) dropToken();
+    else location.reload();
+  });
+}
+
+async function begin(): Promise<void> {
+  const started = startApp();
+  void loadSession();
+  void sendQueue();
+  // Another tab may have queued or sent a post.
+  window.addEventListener("storage", () => void sendQueue());
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) {
+      // A hidden page may be closed without another event.
+      flushDeletions();
+      void saveDrafts();
+    } else void lookForNewVersion();
+  });
+  await started;
+  setTimeout(() => {
+    install();
+    keepSubscription();
+  }, INSTALL_AFTER_MS);
+}

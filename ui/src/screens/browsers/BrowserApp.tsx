@@ -1,0 +1,28 @@
+// Chooses what a browser shows: the sign-in, the page without a node, or the app.
+import { useEffect } from "react";
+import { useStore } from "zustand";
+import { App } from "../../App";
+import { session } from "../../ipc/browser/token";
+import { useApp } from "../../stores/app";
+import { useSignIn } from "../../stores/browser/sign-in";
+import { useLink } from "../../stores/link";
+import { SignIn } from "./SignIn";
+import { WithoutNode } from "./WithoutNode";
+
+export function BrowserApp() {
+  const hasToken = useStore(session, ({ token }) => token !== null);
+  const wasSignedOut = useSignIn((store) => store.wasSignedOut);
+  const isAway = useLink((store) => store.awayAsOf !== null);
+  const isWithoutNode = useApp(({ state }) =>
+    state.stage === "blocked"
+      ? state.error.code === "closed"
+      : state.stage === "starting" && isAway,
+  );
+  const isSignedIn = hasToken && !wasSignedOut;
+  useEffect(() => {
+    // The title names the open topic.
+    if (!isSignedIn) document.title = "kukuri";
+  }, [isSignedIn]);
+  if (!isSignedIn) return <SignIn />;
+  return isWithoutNode ? <WithoutNode /> : <App />;
+}

@@ -1,0 +1,178 @@
+// The signed-in browsers, each with Rename and Sign out.
+import { useRef, useState } from "react";
+import { Smartphone } from "lucide-react";
+import { Button } from "../../components/Button";
+import { Field } from "../../components/Field";
+import { ErrorNotice } from "../../components/Notice";
+import { OnlineDot } from "../../components/signs/OnlineDot";
+import { useAsking } from "../../components/useAsking";
+import { isolated } from "../../domain/names";
+import { listTime } from "../../domain/time";
+import { useLanguage, useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { BrowserView } from "../../ipc/bindings";
+
+type ListProps = { browsers: readonly BrowserView[]; onChanged: () => Promise<void> };
+
+export function BrowserList({ browsers, onChanged }: ListProps) {
+  const t = useText().browsers;
+  if (browsers.length === 0) return null;
+  return (
+    <section aria-labelledby="browsers-title">
+      <h3 id="browsers-title" className="section-title">
+        {t.list}
+      </h3>
+      <ul className="browser-list">
+        {browsers.map((browser) => (
+          <Browser key={browser.id} browser={browser} onChanged={onChanged} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Browser({ browser, onChanged }: { browser: BrowserView } & Pick<ListProps, "onChanged">) {
+  const text = useText();
+  const t = text.browsers;
+  const language = useLanguage();
+  const [step, setStep] = useState<"rename" | "sign-out" | null>(null);
+  const [name, setName] = useState(browser.name);
+  const { error, ask } = useAsking();
+  const row = useRef<HTMLLIElement>(null);
+  const close = () => {
+    setStep(null);
+    // The control with the focus goes, and the dialog must keep it.
+    row.current?.closest<HTMLElement>("[role=dialog]")?.focus();
+  };
+  const change = (request: () => Promise<unknown>) =>
+    void ask(async () => {
+      await request();
+      close();
+      await onChanged();
+    });
+  const signOut = (closesInvites: boolean) => {
+    change(() => ipc.removeBrowser(browser.id, closesInvites));
+  };
+  const use = browser.is_online
+    ? text.conversation.online
+    : t.lastUsed(listTime(Date.parse(browser.last_used_at), Date.now(), language));
+  return (
+    <li ref={row}>
+      <div className="browser">
+        <span className="device-cloth">
+          <Smartphone size={16} strokeWidth={1.75} aria-hidden="true" />
+          {browser.is_online ? <OnlineDot /> : null}
+        </span>
+        <div className="grow">
+          <p className="device-name">
+            <bdi className="ellipsis">{browser.name}</bdi>
+          </p>
+          <p className="help">{[isolated(browser.agent), use].join(text.between)}</p>
+        </div>
+        {step === null ? (
+          <div className="device-buttons">
+            <Button
+              size="small"
+              look="quiet"
+              aria-label={t.renameOf(isolated(browser.name))}
+              onClick={() => {
+                setName(browser.name);
+                setStep("rename");
+              }}
+            >
+              {t.rename}
+            </Button>
+            <Button
+              size="small"
+              aria-label={t.signOutOf(isolated(browser.name))}
+              onClick={() => {
+                if (browser.open_invites > 0) setStep("sign-out");
+                else signOut(false);
+              }}
+            >
+              {t.signOut}
+            </Button>
+          </div>
+        ) : null}
+      </div>
+      {step === "rename" ? (
+        <form
+          className="browser-step"
+          onSubmit={(event) => {
+            event.preventDefault();
+            change(() => ipc.renameBrowser(browser.id, name.trim()));
+          }}
+        >
+          <Field
+            label={t.name}
+            isLabelHidden
+            value={name}
+            maxLength={64}
+            required
+            autoFocus
+            onText={setName}
+          />
+          <Button onClick={close}>{text.cancel}</Button>
+          <Button look="main" type="submit">
+            {text.save}
+          </Button>
+        </form>
+      ) : null}
+      {step === "sign-out" ? (
+        <SignOutQuestion
+          browsers={[browser]}
+          verb={t.signOut}
+          onSignOut={signOut}
+          onCancel={close}
+        />
+      ) : null}
+      {error === null ? null : <ErrorNotice error={error} />}
+    </li>
+  );
+}
+
+type SignOutProps = {
+  browsers: readonly BrowserView[];
+  text?: string;
+  verb: string;
+  onSignOut: (closesInvites: boolean) => void;
+  onCancel: () => void;
+};
+
+/** Offers to close the invites that the browsers made: whoever has the phone may have them. */
+export function SignOutQuestion({ browsers, text, verb, onSignOut, onCancel }: SignOutProps) {
+  const t = useText();
+  const [closesInvites, setClosesInvites] = useState(true);
+  const invites = browsers.reduce((sum, browser) => sum + browser.open_invites, 0);
+  return (
+    <div className="browser-step">
+      <div className="grow">
+        {text === undefined ? null : <p className="help">{text}</p>}
+        {invites === 0 ? null : (
+          <label className="browser-invites">
+            <input
+              type="checkbox"
+              className="checkbox"
+              checked={closesInvites}
+              onChange={(event) => {
+                setClosesInvites(event.target.checked);
+              }}
+            />
+            {t.browsers.closeInvites(invites)}
+          </label>
+        )}
+      </div>
+      <Button autoFocus onClick={onCancel}>
+        {t.cancel}
+      </Button>
+      <Button
+        look="danger"
+        onClick={() => {
+          onSignOut(invites > 0 && closesInvites);
+        }}
+      >
+        {verb}
+      </Button>
+    </div>
+  );
+}

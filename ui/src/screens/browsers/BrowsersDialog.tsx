@@ -1,0 +1,132 @@
+// "Use kukuri on your phone": the code that signs a browser in, and the browsers that are signed in.
+import { useCallback, useEffect, useState } from "react";
+import { Button } from "../../components/Button";
+import { Dialog } from "../../components/Dialog";
+import { ErrorNotice } from "../../components/Notice";
+import { useAsking } from "../../components/useAsking";
+import { usePoll } from "../../components/usePoll";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { AppError, BrowsersView } from "../../ipc/bindings";
+import { useSettings } from "../../stores/settings";
+import { Switch } from "../settings/fields";
+import { BrowserList, SignOutQuestion } from "./BrowserList";
+import { Offer, Question } from "./Offer";
+import { useOffer } from "./useOffer";
+
+/** No event tells that a browser came or went. */
+const LIST_MS = 2000;
+
+function useBrowsers() {
+  const [view, setView] = useState<BrowsersView | null>(null);
+  const [error, setError] = useState<AppError | null>(null);
+  const load = useCallback(async () => {
+    try {
+      setView(await ipc.browsers());
+      setError(null);
+    } catch (thrown) {
+      setError(ipc.errorOf(thrown));
+    }
+  }, []);
+  useEffect(() => void load(), [load]);
+  usePoll(true, LIST_MS, load);
+  return { view, error, load };
+}
+
+export function BrowsersDialog({ onClose }: { onClose: () => void }) {
+  const t = useText().browsers;
+  const { view, error: notListed, load } = useBrowsers();
+  const { offer, state, show, answer } = useOffer(load);
+  const { isBusy, error, ask } = useAsking();
+  const [isEndingAll, setEndingAll] = useState(false);
+  const browsers = view?.browsers ?? [];
+  const endAll = (closesInvites: boolean) =>
+    ask(async () => {
+      await answer(false);
+      // One may have signed in since the list was read.
+      for (const { id } of (await ipc.browsers()).browsers) {
+        await ipc.removeBrowser(id, closesInvites);
+      }
+      setEndingAll(false);
+      await load();
+    });
+  const footer =
+    state?.state === "asking" ? (
+      <>
+        <span className="help grow">{t.otherWords}</span>
+        <Button autoFocus onClick={() => void ask(() => answer(false))}>
+          {t.refuse}
+        </Button>
+        <Button look="main" onClick={() => void ask(() => answer(true))}>
+          {t.allow}
+        </Button>
+      </>
+    ) : (
+      <div className="browsers-foot">
+        {isEndingAll ? (
+          <SignOutQuestion
+            browsers={browsers}
+            text={t.signOutAllAsk}
+            verb={t.signOutAll}
+            onSignOut={(closesInvites) => void endAll(closesInvites)}
+            onCancel={() => {
+              setEndingAll(false);
+            }}
+          />
+        ) : (
+          <>
+            {browsers.length === 0 ? null : (
+              <Button
+                look="danger"
+                onClick={() => {
+                  setEndingAll(true);
+                }}
+              >
+                {t.signOutAll}
+              </Button>
+            )}
+            <span className="grow" />
+            <Button look={offer === null ? "plain" : "main"} onClick={onClose}>
+              {t.done}
+            </Button>
+          </>
+        )}
+      </div>
+    );
+  const failure = error ?? notListed;
+  return (
+    <Dialog title={t.title} onClose={onClose} footer={footer}>
+      <div className="browsers">
+        {state?.state === "asking" ? (
+          <Question words={state.words} agent={state.agent} />
+        ) : (
+          <>
+            <Offer
+              offer={offer}
+              state={state}
+              isClosed={view?.address === null}
+              isBusy={isBusy}
+              onShow={() => void ask(show)}
+            />
+            <KeepRunning />
+            <BrowserList browsers={browsers} onChanged={load} />
+          </>
+        )}
+        {failure === null ? null : <ErrorNotice error={failure} />}
+      </div>
+    </Dialog>
+  );
+}
+
+function KeepRunning() {
+  const t = useText();
+  const { settings, change } = useSettings();
+  return (
+    <Switch
+      label={t.closed.keepRunning}
+      help={settings.has_tray ? t.browsers.whileAwake : t.closed.noTray}
+      isOn={settings.keep_running}
+      onChange={(keep_running) => void change({ keep_running })}
+    />
+  );
+}

@@ -1,0 +1,84 @@
+// Signing in: the field for the code, and then the three words. It shows no name and no post.
+import { useState } from "react";
+import { Button } from "../../components/Button";
+import { Field } from "../../components/Field";
+import { KnotSign } from "../../components/signs/KnotSign";
+import { isolated } from "../../domain/names";
+import { useLanguage, useText, type Text } from "../../i18n";
+import { reasonOf } from "../../i18n/errors";
+import type { AppError } from "../../ipc/bindings";
+import { signInWith, useSignIn } from "../../stores/browser/sign-in";
+import { SafetyWords } from "../private/SafetyWords";
+import { Gate } from "./Gate";
+
+export function SignIn() {
+  const t = useText().browsers.signIn;
+  const asking = useSignIn((store) => store.asking);
+  if (asking === null) return <CodeForm />;
+  const node = asking.node_name === null ? null : isolated(asking.node_name);
+  return (
+    <Gate title={t.look(node)} note={t.onlyShows}>
+      <p>{t.compare}</p>
+      <SafetyWords words={asking.words} />
+      <p className="gate-waits" role="status">
+        <KnotSign kind="waiting" />
+        {t.waits(node)}
+      </p>
+    </Gate>
+  );
+}
+
+function wordsFor({ problem }: AppError, t: Text["browsers"]["signIn"]): string | undefined {
+  const known: Readonly<Record<string, string>> = {
+    wrong_code: t.wrong,
+    sign_in_refused: t.refused,
+    too_many_tries: t.tooMany,
+    node_unreachable: t.unreachable,
+  };
+  return known[problem.kind];
+}
+
+/** A pasted link counts as its code. */
+const codeIn = (typed: string) => typed.replace(/^.*#code=/i, "").trim();
+
+function CodeForm() {
+  const t = useText().browsers.signIn;
+  const language = useLanguage();
+  const { wasSignedOut, isBusy, error } = useSignIn();
+  const [typed, setTyped] = useState("");
+  return (
+    <Gate title={wasSignedOut ? t.signedOut : t.title} note={t.onlyShows}>
+      <p>{wasSignedOut ? t.scanAgain : t.how}</p>
+      <form
+        className="gate-form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void signInWith(codeIn(typed));
+        }}
+      >
+        <Field
+          label={t.code}
+          value={typed}
+          placeholder="ABCD-EFGH"
+          required
+          autoCapitalize="characters"
+          autoComplete="off"
+          autoCorrect="off"
+          enterKeyHint="go"
+          isWrong={error !== null}
+          help={error === null ? null : (wordsFor(error, t) ?? reasonOf(error, language))}
+          onText={(text) => {
+            setTyped(text);
+            useSignIn.setState({ error: null });
+          }}
+        />
+        <Button look="main" size="large" type="submit" aria-busy={isBusy}>
+          {isBusy ? t.checking : t.do}
+        </Button>
+      </form>
+      <p className="gate-note">
+        {t.onServer} <code>kukuri web add</code>
+      </p>
+    </Gate>
+  );
+}

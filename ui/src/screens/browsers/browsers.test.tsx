@@ -1,0 +1,75 @@
+// The window's dialog that signs browsers in and out.
+import { render, screen, waitFor } from "@testing-library/react";
+import { userEvent } from "@testing-library/user-event";
+import { StrictMode } from "react";
+import { expect, it } from "vitest";
+import { connect } from "../../ipc";
+import type { OfferState } from "../../ipc/bindings";
+import { argsOf, freshMock } from "../../testing/app";
+import { BrowsersDialog } from "./BrowsersDialog";
+
+const ASKING: OfferState = { state: "asking", words: "oak elm fir", agent: "Safari on iPhone" };
+
+async function openDialog(state: OfferState = { state: "waiting" }) {
+  const mock = freshMock();
+  connect({
+    ...mock.transport,
+    call: async (name, args) =>
+      name === "web.offer" ? (state as never) : mock.transport.call(name, args),
+  });
+  const view = render(<BrowsersDialog onClose={() => undefined} />, { wrapper: StrictMode });
+  await screen.findByText("Old phone");
+  const user = userEvent.setup();
+  const press = async (name: string | RegExp) =>
+    user.click(await screen.findByRole("button", { name }));
+  return { mock, view, user, press };
+}
+
+it("serves nothing before Show code, and ends the code with the dialog", async () => {
+  const { mock, view, press } = await openDialog();
+  expect(argsOf(mock, "web.add")).toEqual([]);
+  await press("Show code");
+  await screen.findByText("K7M2-Q9X4");
+  expect(argsOf(mock, "web.answer")).toEqual([]);
+  view.unmount();
+  expect(argsOf(mock, "web.answer")).toEqual([{ id: 1, is_allowed: false }]);
+});
+
+it("asks with the focus on Refuse", async () => {
+  const { mock, user, press } = await openDialog(ASKING);
+  await press("Show code");
+  expect(await screen.findByRole("alert")).toHaveTextContent(/Safari on iPhone.*oak elm fir/);
+  await user.keyboard("{Enter}");
+  await screen.findByText("The code has ended.");
+  expect(argsOf(mock, "web.answer")).toEqual([{ id: 1, is_allowed: false }]);
+});
+
+it("leaves a browser allowed when the dialog closes at once", async () => {
+  const { mock, view, press } = await openDialog(ASKING);
+  await press("Show code");
+  await press("Allow this browser");
+  view.unmount();
+  expect(argsOf(mock, "web.answer")).toEqual([{ id: 1, is_allowed: true }]);
+});
+
+it("renames a browser, and offers to close its invites when it is signed out", async () => {
+  const { mock, user, press } = await openDialog();
+  await press(/Rename .Old phone/);
+  await user.keyboard(", lost{Enter}");
+  await press(/Sign out .Old phone, lost/);
+  expect(screen.getByRole("checkbox", { name: /the 2 open invites/ })).toBeChecked();
+  await press("Sign out");
+  await waitFor(() => expect(screen.queryByText(/Old phone/)).toBeNull());
+  expect(argsOf(mock, "web.remove")).toEqual([{ browser: "Old phone", close_invites: true }]);
+});
+
+it("signs out all and ends the code", async () => {
+  const { mock, press } = await openDialog();
+  await press("Show code");
+  await press("Sign out all and switch off");
+  expect(argsOf(mock, "web.remove")).toEqual([]);
+  await press("Sign out all and switch off");
+  await waitFor(() => expect(screen.queryByText("Signed-in browsers")).toBeNull());
+  expect(argsOf(mock, "web.remove")).toHaveLength(2);
+  expect(argsOf(mock, "web.answer")).toEqual([{ id: 1, is_allowed: false }]);
+});

@@ -1,0 +1,82 @@
+// The settings that only a browser has. They are a script of their own, which the window never reads.
+import { useEffect, useState } from "react";
+import { Smartphone } from "lucide-react";
+import { Button } from "../../components/Button";
+import { ErrorNotice, Notice } from "../../components/Notice";
+import { useAsking } from "../../components/useAsking";
+import { useText } from "../../i18n";
+import { pushHindrance, setPush, type Hindrance } from "../../stores/browser/push";
+import { loadSession, useSession } from "../../stores/browser/session";
+import { signOut } from "../../stores/browser/sign-in";
+import { useLink } from "../../stores/link";
+import { useSettings } from "../../stores/settings";
+import { useNodeName } from "../browsers/NodeNotice";
+import { Group, NotificationText, Switch } from "./fields";
+
+export function ThisBrowser() {
+  const t = useText().browsers;
+  const node = useNodeName();
+  const browser = useSession((store) => store.view?.browser);
+  // It may have been renamed.
+  useEffect(() => void loadSession(), []);
+  return (
+    <Group title={t.settings.title}>
+      <div className="key-card">
+        <Smartphone size={18} strokeWidth={1.75} aria-hidden="true" />
+        <div>
+          <p className="setting-label">
+            <bdi>{browser?.name}</bdi>
+          </p>
+          <p className="help">{t.settings.shows(node)}</p>
+          <p className="help">{t.settings.staysThere}</p>
+        </div>
+      </div>
+      <Push />
+      <SignOut />
+    </Group>
+  );
+}
+
+export function Push() {
+  const t = useText().browsers.push;
+  const isOn = useSettings((store) => store.settings.notifications);
+  const [hindrance, setHindrance] = useState<Hindrance | null>(null);
+  const { isBusy, error, ask } = useAsking();
+  // The user may have refused just now.
+  useEffect(() => void pushHindrance().then(setHindrance), [isBusy]);
+  return (
+    <>
+      <Switch
+        label={t.label}
+        help={t.help}
+        isOn={isBusy ? !isOn : isOn}
+        isDisabled={hindrance !== null && !isOn}
+        onChange={(wanted) => void ask(() => setPush(wanted))}
+      />
+      {hindrance === null ? null : (
+        <div className="setting-notice">
+          <Notice kind="info">{t.hindrance[hindrance]}</Notice>
+        </div>
+      )}
+      {error === null ? null : <ErrorNotice error={error} title={t.failed} />}
+      {isOn ? <NotificationText /> : null}
+    </>
+  );
+}
+
+function SignOut() {
+  const t = useText().browsers;
+  const hasWaiting = useLink((store) => store.waiting.length > 0);
+  const { isBusy, error, ask } = useAsking();
+  return (
+    <div className="setting">
+      <h3 className="setting-label">{t.signOut}</h3>
+      <p className="help">{t.settings.signOutHelp}</p>
+      {hasWaiting ? <p className="help help-error">{t.settings.signOutWaiting}</p> : null}
+      <Button look="danger" aria-busy={isBusy} onClick={() => void ask(signOut)}>
+        {t.signOut}
+      </Button>
+      {error === null ? null : <ErrorNotice error={error} title={t.settings.notSignedOut} />}
+    </div>
+  );
+}

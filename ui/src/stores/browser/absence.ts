@@ -1,0 +1,40 @@
+// What the page does while its node cannot be reached, and when it is back.
+import { paced } from "../../domain/pace";
+import { reach } from "../../ipc/browser/reach";
+import { useApp } from "../app";
+import { useLink } from "../link";
+import { useMembers } from "../members";
+import { catchUp } from "../news";
+import { forgetPresence } from "../presence";
+import { sendQueue } from "./queue";
+import { lookForNewVersion } from "./worker";
+
+/** A shorter loss, such as a restart or a change of the network, needs no notice. */
+const AWAY_AFTER_MS = 5000;
+const CATCH_UP_MS = 2000;
+
+export function watchAbsence(): void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const resume = paced(CATCH_UP_MS, () => {
+    const { state, start } = useApp.getState();
+    if (state.stage === "ready") void catchUp(state.status.author.pubkey);
+    else void start();
+    void lookForNewVersion();
+  });
+  reach.subscribe(({ lostAt, heardAt }) => {
+    clearTimeout(timer);
+    useLink.setState({ isLost: lostAt !== null, awayAsOf: null });
+    if (lostAt === null) {
+      void sendQueue();
+      resume();
+      return;
+    }
+    // A node that is only slow gets the time for one round trip.
+    const leftMs = Math.max(CATCH_UP_MS, lostAt + AWAY_AFTER_MS - Date.now());
+    timer = setTimeout(() => {
+      useLink.setState({ awayAsOf: heardAt ?? lostAt });
+      forgetPresence();
+      useMembers.setState({ here: [], everywhere: [], offlineSince: null });
+    }, leftMs);
+  });
+}

@@ -1,0 +1,86 @@
+// Web Push: this browser's subscription with its maker's service, which the node then posts to.
+import { isIos } from "../../domain/agent";
+import { request } from "../../ipc/browser/http";
+import { useSettings } from "../settings";
+import { registerWorker } from "./worker";
+
+/** Why this browser cannot get notifications. */
+export type Hindrance = "certificate" | "install" | "denied" | "unsupported";
+
+export async function pushHindrance(): Promise<Hindrance | null> {
+  try {
+    await registerWorker();
+  } catch (thrown) {
+    const isUntrusted = thrown instanceof DOMException && thrown.name === "SecurityError";
+    if (isUntrusted || !window.isSecureContext) return "certificate";
+    if (!("serviceWorker" in navigator)) return "unsupported";
+  }
+  if (!("PushManager" in window && "Notification" in window)) {
+    const isInstalled = matchMedia("(display-mode: standalone)").matches;
+    return isIos(navigator) && !isInstalled ? "install" : "unsupported";
+  }
+  return Notification.permission === "denied" ? "denied" : null;
+}
+
+function bytesOf(base64url: string): Uint8Array<ArrayBuffer> {
+  const text = atob(base64url.replaceAll("-", "+").replaceAll("_", "/"));
+  return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
+}
+
+/** Subscribes if need be, and gives the node the subscription with this browser's settings. */
+export async function sendSubscription(): Promise<void> {
+  await registerWorker();
+  const { pushManager } = await navigator.serviceWorker.ready;
+  const key = bytesOf((await request("session", {})).push_key);
+  const old = await pushManager.getSubscription();
+  const oldKey = new Uint8Array(old?.options.applicationServerKey ?? new ArrayBuffer(0));
+  // A browser refuses a second subscription with another key.
+  if (oldKey.join() !== key.join()) await old?.unsubscribe();
+  const made = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key });
+  const { p256dh = "", auth = "" } = made.toJSON().keys ?? {};
+  const { language, notification_text: with_text } = useSettings.getState().settings;
+  const subscription = { endpoint: made.endpoint, p256dh, auth, language, with_text };
+  await request("set_push", { subscription });
+}
+
+/** Call it within a click: the browser asks its user. Stays off if they refuse. */
+export async function setPush(isOn: boolean): Promise<void> {
+  if (isOn) {
+    if ((await Notification.requestPermission()) !== "granted") return;
+    await sendSubscription();
+  } else {
+    await request("set_push", { subscription: null });
+    await unsubscribe();
+  }
+  await useSettings.getState().change({ notifications: isOn });
+}
+
+/** Ends the subscription, and closes the notifications that are shown. */
+export async function unsubscribe(): Promise<void> {
+  try {
+    const registration = await navigator.serviceWorker.getRegistration();
+    for (const shown of (await registration?.getNotifications()) ?? []) shown.close();
+    await (await registration?.pushManager.getSubscription())?.unsubscribe();
+  } catch {
+    // The node has forgotten the subscription, so nothing comes through it.
+  }
+}
+
+/** Keeps the node's copy current: a browser may renew its subscription, and the user change a setting. */
+export function keepSubscription(): void {
+  const renew = () => {
+    if (!useSettings.getState().settings.notifications) return;
+    if (!("Notification" in window) || Notification.permission !== "granted") {
+      void useSettings.getState().change({ notifications: false });
+      return;
+    }
+    // The node keeps the last one, and the next start tries again.
+    sendSubscription().catch(() => undefined);
+  };
+  renew();
+  useSettings.subscribe(({ settings: now }, { settings: before }) => {
+    const isSame =
+      now.language === before.language && now.notification_text === before.notification_text;
+    if (!isSame) renew();
+  });
+}
