@@ -70,7 +70,9 @@ mod tests {
         }
         let error = package(&metadata, "aplication").expect_err("unknown");
         assert!(
-            error.to_string().contains("one of application, bridge, cli, "),
+            error
+                .to_string()
+                .contains("one of application, bridge, cli, "),
             "{error}"
         );
     }
