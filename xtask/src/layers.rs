@@ -96,6 +96,11 @@ pub const LAYERS: &[Layer] = &[
         must_not_use: ADAPTED,
     },
     Layer {
+        package: "kukuri-infra-push",
+        may_know: &["kukuri-domain", "kukuri-application"],
+        must_not_use: ADAPTED,
+    },
+    Layer {
         package: "kukuri-node",
         may_know: &["kukuri-domain", "kukuri-application"],
         must_not_use: ADAPTED,
@@ -103,6 +108,21 @@ pub const LAYERS: &[Layer] = &[
     Layer {
         package: "kukuri-terminal",
         may_know: &["kukuri-domain", "kukuri-application", "kukuri-node"],
+        must_not_use: ADAPTED,
+    },
+    Layer {
+        package: "kukuri-bridge",
+        may_know: &["kukuri-domain", "kukuri-application", "kukuri-node"],
+        must_not_use: ADAPTED,
+    },
+    Layer {
+        package: "kukuri-web",
+        may_know: &[
+            "kukuri-domain",
+            "kukuri-application",
+            "kukuri-bridge",
+            "kukuri-node",
+        ],
         must_not_use: ADAPTED,
     },
     Layer {
@@ -116,7 +136,9 @@ pub const LAYERS: &[Layer] = &[
             "kukuri-infra-keyring",
             "kukuri-infra-metrics",
             "kukuri-infra-pictures",
+            "kukuri-infra-push",
             "kukuri-node",
+            "kukuri-web",
         ],
         must_not_use: ADAPTED,
     },
@@ -139,8 +161,10 @@ pub const LAYERS: &[Layer] = &[
         may_know: &[
             "kukuri-domain",
             "kukuri-application",
+            "kukuri-bridge",
             "kukuri-infra-keyring",
             "kukuri-node",
+            "kukuri-web",
             "kukuri-wiring",
         ],
         // The bus of the desktop is its to use, for the icon in the tray.

@@ -80,7 +80,13 @@ pub enum Command {
         /// Tell a monitoring system what the node does, over HTTP at this ip:port
         #[arg(long, value_name = "ADDR")]
         metrics: Option<SocketAddr>,
+        /// Serve browsers at this ip:port; 'kukuri web add' signs one in
+        #[arg(long, value_name = "ADDR")]
+        web: Option<SocketAddr>,
     },
+    /// Use kukuri in a browser, on this machine or on a phone
+    #[command(after_help = web::WEB_EXAMPLES)]
+    Web(WebArgs),
     /// Post a text, pictures or files in a joined topic
     #[command(after_help = POST_EXAMPLES)]
     Post(PostArgs),
@@ -587,6 +593,7 @@ mod identity;
 mod quotes;
 mod shell;
 mod topics;
+mod web;
 
 pub use backup::{BackupArgs, RestoreArgs};
 pub use bookmarks::BookmarkCommand;
@@ -603,6 +610,7 @@ pub use shell::{ShellCommand, ShellLine};
 pub use topics::{
     AcceptArgs, AdminCommand, InviteArgs, InvitesCommand, OwnerArgs, RemoveArgs, TopicCommand,
 };
+pub use web::{WebArgs, WebCommand};
 
 #[cfg(test)]
 mod tests;

@@ -28,6 +28,7 @@ pub mod top;
 pub mod topics;
 pub mod up;
 pub mod waiting;
+pub mod web;
 
 use kukuri_node::Failure;
 use kukuri_terminal::{console::Console, screen::LogScreen, stopping::StopGuard};

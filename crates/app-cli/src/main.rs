@@ -88,7 +88,8 @@ async fn run(cli: Cli) -> Result<(), Failure> {
     let args = &cli.profile;
     match cli.command {
         Command::Join { topic, public } => join::run(args, &topic, public).await,
-        Command::Up { port, metrics } => up::run(args, port, metrics).await,
+        Command::Up { port, metrics, web } => up::run(args, port, metrics, web).await,
+        Command::Web(options) => commands::web::run(args, &options).await,
         Command::Post(options) => posts::post(args, &options).await,
         Command::Thread { topic, id } => conversation::thread(args, &topic, &id).await,
         Command::Edit {

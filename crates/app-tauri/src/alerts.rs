@@ -3,17 +3,21 @@
 //! The node decides what notifies and what counts. This works without the page, so it goes on while the
 //! window is hidden.
 
-mod pace;
-mod words;
-
-use kukuri_application::views::{Alert, Notice};
+use kukuri_application::{
+    catalogue::Language,
+    notices::{NoticeText, Pacer, Subject},
+    views::{Alert, Notice},
+};
+use kukuri_bridge::news::PostLocation;
 use kukuri_node::{Client, Failure};
 use tauri::{AppHandle, Manager as _};
 use tokio::time::{Instant, sleep_until};
 
-use crate::{app::App, notifier::Notifier, screen};
-use pace::Pacer;
-pub use pace::Subject;
+use crate::{
+    app::{App, PageRequest},
+    notifier::{Notification, Notifier},
+    screen,
+};
 
 /// Follows each node that the profile gets, until the program ends.
 pub async fn follow(handle: &AppHandle, notifier: &Notifier) {
@@ -77,7 +81,20 @@ async fn show(handle: &AppHandle, notifier: &Notifier, notice: &Notice) -> bool 
     if !settings.notifications || screen::has_focus(handle) {
         return false;
     }
-    let notification = words::notification(notice, &settings);
+    let text = NoticeText::of(notice, settings.language, settings.notification_text);
+    let topic_id = notice.topic_id;
+    let notification = Notification {
+        summary: text.summary,
+        body: text.body,
+        action: match settings.language {
+            Language::English => "Open",
+            Language::Japanese => "開く",
+        },
+        on_click: match notice.post {
+            Some(id) => PageRequest::Post(PostLocation { topic_id, id }),
+            None => PageRequest::Inbox,
+        },
+    };
     notifier.show(Subject::of(notice), notification).await;
     true
 }

@@ -19,23 +19,26 @@ use kukuri_application::{
     catalogue::problems::FrontEndProblem,
     causes::{Cause, Conclusion},
     operations::Progress,
-    ports::KeyStore,
-    views::{AuthorView, ChecksView, StatusView},
+    views::{ChecksView, StatusView},
 };
-use kukuri_domain::{EventId, TopicId, TopicName, TopicRef, roster::SecretKind};
+use kukuri_bridge::{
+    AppError,
+    draft_files::DraftFiles,
+    news::PostLocation,
+    start::{self, AppState},
+};
+use kukuri_domain::{TopicName, TopicRef};
 use kukuri_node::{
     Client, Failure, Home, Settings,
     logs::{self, LogOptions},
 };
 use kukuri_wiring::{Access, Need, Place, Role, access, checks};
-use serde::Serialize;
 use tokio::sync::{Mutex, MutexGuard, broadcast, watch};
 
 use crate::{
     activation::Activation,
-    draft_files::DraftFiles,
+    draft_files,
     dropping::Dropped,
-    error::AppError,
     link::{Link, Named},
     login::AtLogin,
     person::AtWindow,
@@ -45,43 +48,10 @@ use crate::{
 
 pub use closing::CloseChoice;
 use deletions::PendingDeletions;
-pub use keys::KeyStep;
 pub use owner_keys::{OwnerAct, OwnerKeyView};
 
 /// What this program is called, for others who want the profile meanwhile.
 const PROGRAM: &str = "kukuri-desktop";
-
-/// Where the app stands.
-#[derive(Debug, Clone, Serialize)]
-#[serde(tag = "stage", rename_all = "snake_case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum AppState {
-    /// Something must be mended before anything can be shown.
-    Blocked {
-        /// What: the keyring is locked, the profile in use, the database damaged.
-        error: AppError,
-        /// What can be done about the keys, if they are what is missing.
-        keys: Option<KeyStep>,
-    },
-    /// The keys were made; name and topics are to be chosen.
-    FirstStart {
-        /// Who was made, without a name yet.
-        author: AuthorView,
-        /// Where the keys are.
-        key_store: KeyStore,
-        /// Topics to begin with.
-        suggested: Vec<TopicName>,
-    },
-    /// The profile is open.
-    Ready {
-        /// The node.
-        status: Box<StatusView>,
-        /// The process that runs the node, if that is another one.
-        attached_to: Option<u32>,
-        /// The topic that was named when the program was started. The page joins it.
-        topic: Option<TopicName>,
-    },
-}
 
 /// Requests that the page has not taken yet. Of more, the oldest are dropped.
 const PAGE_REQUESTS_CAPACITY: usize = 8;
@@ -99,16 +69,6 @@ pub enum PageRequest {
     Post(PostLocation),
     /// The question whether kukuri should keep running.
     AskBeforeClosing,
-}
-
-/// A post and its topic.
-#[derive(Debug, Clone, Copy, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct PostLocation {
-    /// The topic.
-    pub topic_id: TopicId,
-    /// The post.
-    pub id: EventId,
 }
 
 /// The profile, and what the window set.
@@ -178,7 +138,7 @@ impl App {
             None => (None, None),
         };
         Self {
-            draft_files: DraftFiles::new(&home),
+            draft_files: draft_files::of_window(&home),
             home,
             activation: Activation::default(),
             tray: Tray::default(),
@@ -352,7 +312,7 @@ impl App {
         // Where the configuration cannot be read, that is what the failure says.
         let place = self.place().ok();
         AppState::Blocked {
-            keys: place.and_then(|place| KeyStep::after(&failure, &place)),
+            keys: place.and_then(|place| keys::step_after(&failure, &place)),
             error: failure.into(),
         }
     }
@@ -377,8 +337,7 @@ impl App {
 
     /// Whether nobody has begun to use this profile.
     async fn is_first_start(&self, status: &StatusView) -> bool {
-        let is_new = status.author.name.is_none() && status.topics.is_empty();
-        is_new && !self.window.lock().await.is_started
+        start::is_unused(status) && !self.window.lock().await.is_started
     }
 
     /// Refuses a profile that somebody has begun to use.
@@ -482,17 +441,7 @@ impl App {
         topics: Vec<String>,
     ) -> Result<AppState, AppError> {
         let client = self.client().await?;
-        if let Some(kind) = SecretKind::in_text(name) {
-            let found = kind.into();
-            return Err(AppError::of(FrontEndProblem::SecretAsAuthorName { found }));
-        }
-        let topics = topics.iter().map(|topic| topic.parse::<TopicRef>());
-        let topics: Result<Vec<_>, _> = topics.collect();
-        let topics = topics.map_err(Failure::from)?;
-        client.set_profile(name, None).await?;
-        for topic in topics {
-            client.join(&topic).await?;
-        }
+        start::begin(&client, name, &topics).await?;
         self.begin().await?;
         self.state(&client).await
     }

@@ -20,30 +20,34 @@ use kukuri_application::{
     causes::Conclusion,
     ports::Crop,
     views::{
-        AuthorView, BackupLacks, BookmarkView, ChecksView, ContactView, DeviceRemovedView,
-        DiscoveryView, EntryView, ExplainView, FileProgress, FileUsage, ForgottenView, FoundView,
-        HeardView, InboxItemView, InviteView, InvitedView, LeavePreview, LeftTopicView, LogView,
-        Loss, MembersView, OpenedBackupView, OperationResult, OperationView, OwnDevicesView,
-        PairingOffer, PeerView, PersonView, PhotosView, PostView, PresenceView, ProfileView,
-        ReceiptsView, RequestView, SentView, StatusView, TicketPreview, TicketView,
-        TopicPreferences, TopicView,
+        AuthorView, BackupLacks, BookmarkView, BrowserOffer, BrowserView, BrowsersView, ChecksView,
+        ContactView, DeviceRemovedView, DiscoveryView, EntryView, ExplainView, FileProgress,
+        FileUsage, ForgottenView, FoundView, HeardView, InboxItemView, InviteView, InvitedView,
+        LeavePreview, LeftTopicView, LogView, Loss, MembersView, OfferState, OpenedBackupView,
+        OperationResult, OperationView, OwnDevicesView, PairingOffer, PeerView, PersonView,
+        PhotosView, PostView, PresenceView, ProfileView, PushForm, ReceiptsView, RequestView,
+        SentView, StatusView, TicketPreview, TicketView, TopicPreferences, TopicView, WebReach,
     },
+};
+use kukuri_bridge::{
+    AppError,
+    draft_files::{Attached, ChosenPhoto, FileChoice},
+    news::NewsBatch,
+    start::AppState,
 };
 use kukuri_domain::{AuthorId, EntryKey, EventId, FileId, PeerId, TopicRef};
 use kukuri_node::client::{
     BookmarkQuery, Entries, EntryForm, EntryQuery, FindQuery, FrontEnd, InboxQuery, Params, Posts,
     ReadQuery, Request,
 };
+use kukuri_web::{BrowserSession, SignIn};
 use syn::{FnArg, GenericArgument, Item, ItemFn, Pat, PathArguments, ReturnType, Type};
 use ts_rs::{Config, TS, TypeVisitor};
 
 use crate::{
-    app::{AppState, CloseChoice, OwnerAct, OwnerKeyView},
+    app::{CloseChoice, OwnerAct, OwnerKeyView},
     chooser::FilePurpose,
     commands::devices::BackupsView,
-    draft_files::{Attached, ChosenPhoto, FileChoice},
-    error::AppError,
-    news::NewsBatch,
     secret::DroppedFile,
     settings::{SettingsChange, SettingsView},
 };
@@ -62,6 +66,14 @@ const COMMANDS: [(&str, &str); 5] = [
     ("commands::files", include_str!("commands/files.rs")),
     ("commands::members", include_str!("commands/members.rs")),
     ("commands::requests", include_str!("commands/requests.rs")),
+];
+
+/// The commands that only a browser has: their names, arguments and results.
+const BROWSER_COMMANDS: [(&str, &str, &str); 4] = [
+    ("download", "{ topic: TopicRef; file: FileId }", "string"),
+    ("session", "Record<string, never>", "BrowserSession"),
+    ("set_push", "{ subscription: PushForm | null }", "null"),
+    ("sign_out", "Record<string, never>", "null"),
 ];
 
 /// The types that cross the bridge, by name, laid out.
@@ -87,6 +99,10 @@ impl Types {
         types.visit::<BackupsView>();
         types.visit::<BookmarkQuery>();
         types.visit::<BookmarkView>();
+        types.visit::<BrowserOffer>();
+        types.visit::<BrowserSession>();
+        types.visit::<BrowserView>();
+        types.visit::<BrowsersView>();
         types.visit::<ChecksView>();
         types.visit::<ChosenPhoto>();
         types.visit::<CloseChoice>();
@@ -123,6 +139,7 @@ impl Types {
         types.visit::<Loss>();
         types.visit::<MembersView>();
         types.visit::<NewsBatch>();
+        types.visit::<OfferState>();
         types.visit::<OperationResult>();
         types.visit::<OperationView>();
         types.visit::<OwnDevicesView>();
@@ -137,18 +154,21 @@ impl Types {
         types.visit::<Posts>();
         types.visit::<PresenceView>();
         types.visit::<ProfileView>();
+        types.visit::<PushForm>();
         types.visit::<ReadQuery>();
         types.visit::<ReceiptsView>();
         types.visit::<RequestView>();
         types.visit::<SentView>();
         types.visit::<SettingsChange>();
         types.visit::<SettingsView>();
+        types.visit::<SignIn>();
         types.visit::<StatusView>();
         types.visit::<TicketPreview>();
         types.visit::<TicketView>();
         types.visit::<TopicPreferences>();
         types.visit::<TopicRef>();
         types.visit::<TopicView>();
+        types.visit::<WebReach>();
         types
     }
 
@@ -298,6 +318,34 @@ fn requests(types: &Types) -> String {
     )
 }
 
+/// What a browser may call: its own commands, and the names of the requests and commands that it shares with
+/// the window.
+fn for_browsers(commands: &[Command]) -> String {
+    let (mut table, mut shared) = (String::new(), String::new());
+    for name in kukuri_web::COMMANDS {
+        match BROWSER_COMMANDS.iter().find(|(own, ..)| own == name) {
+            Some((_, args, result)) => {
+                writeln!(table, "  {name}: {{ args: {args}; result: {result} }};")
+            }
+            None if commands.iter().any(|it| it.name == *name) => writeln!(shared, "  {name:?},"),
+            None => panic!("{name} is missing in BROWSER_COMMANDS of bindings.rs"),
+        }
+        .expect("a string");
+    }
+    let mut methods = Request::METHODS.to_vec();
+    methods.retain(|method| method.front_ends.contains(&FrontEnd::Browser));
+    methods.sort_by_key(|method| method.name);
+    let methods = String::from_iter(methods.iter().map(|it| format!("  {:?},\n", it.name)));
+    format!(
+        "\n/** The commands that only a browser has. */\n\
+         export type BrowserCommands = {{\n{table}}};\n\n\
+         /** The window's commands that a browser has too. */\n\
+         export const SHARED_COMMANDS: readonly string[] = [\n{shared}];\n\n\
+         /** The requests that a browser may make. */\n\
+         export const BROWSER_METHODS: readonly string[] = [\n{methods}];\n"
+    )
+}
+
 fn is_command(function: &ItemFn) -> bool {
     let is_command = |attribute: &syn::Attribute| {
         let path = attribute.path().segments.iter();
@@ -368,7 +416,7 @@ fn rendered() -> String {
         file.push_str(&layout::comment(&command.docs, 1));
         writeln!(file, "  {name}: {{ args: {args}; news: {news} }};").expect("a string");
     }
-    file + "};\n" + &requests(&types)
+    file + "};\n" + &requests(&types) + &for_browsers(&commands)
 }
 
 #[test]

@@ -4,13 +4,12 @@
 
 use std::path::{Path, PathBuf};
 
+use kukuri_bridge::AppError;
 use kukuri_node::Failure;
 use serde::Deserialize;
 use tauri::{WebviewWindow, Wry};
 use tauri_plugin_dialog::{DialogExt as _, FileDialogBuilder, FilePath};
 use tokio::sync::oneshot;
-
-use crate::error::AppError;
 
 /// What the file is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]

@@ -13,25 +13,19 @@ use kukuri_application::{
     causes::{Cause, Conclusion},
     views::{ChecksView, DiscoveryView},
 };
+use kukuri_bridge::{AppError, news::NewsBatch, start, start::AppState};
 use kukuri_domain::{EventId, TopicRef};
 use kukuri_node::Failure;
 use tauri::{AppHandle, Manager as _, State, ipc::Channel};
 use tauri_plugin_opener::OpenerExt as _;
-use tokio::time::{Duration, Instant, sleep};
 
 use crate::{
-    app::{App, AppState, CloseChoice},
-    error::AppError,
-    frame,
-    news::{self, NewsBatch},
-    screen,
+    app::{App, CloseChoice},
+    frame, news, screen,
     settings::{SettingsChange, SettingsView},
 };
 
 type Answer<T> = Result<T, AppError>;
-
-/// How long the DHT may take to answer for the first time.
-const DHT_PATIENCE: Duration = Duration::from_secs(10);
 
 /// Opens the profile: starts the node, or attaches to the one that runs. Again after `blocked`.
 #[tauri::command]
@@ -76,14 +70,7 @@ pub async fn export_key(app: State<'_, App>, passphrase: String) -> Answer<Strin
 #[tauri::command]
 pub async fn init_dht_discovery(app: State<'_, App>) -> Answer<DiscoveryView> {
     let client = app.client().await?;
-    let end = Instant::now() + DHT_PATIENCE;
-    loop {
-        let discovery = client.status().await?.discovery;
-        if !discovery.dht.enabled || discovery.dht.bootstrapped || Instant::now() >= end {
-            return Ok(discovery);
-        }
-        sleep(Duration::from_millis(100)).await;
-    }
+    start::wait_for_dht(&client).await
 }
 
 /// How many peers are connected in one topic, or in any.

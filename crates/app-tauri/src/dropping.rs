@@ -83,7 +83,7 @@ fn announce(handle: &AppHandle, name: &'static str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::secret::Secret;
+    use kukuri_bridge::requests::Secret;
 
     #[test]
     fn nothing_is_attached_if_one_file_holds_a_secret() {

@@ -11,9 +11,10 @@ use std::{
     path::{self, Path, PathBuf},
 };
 
+use kukuri_bridge::AppError;
 use kukuri_node::{Home, home::in_home_folder};
 
-use crate::{error::AppError, settings::not_written};
+use crate::settings::not_written;
 
 /// Has the program begin without a window.
 pub const IN_TRAY: &str = "--in-tray";

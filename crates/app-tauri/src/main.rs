@@ -16,7 +16,6 @@ mod clipboard;
 mod commands;
 mod draft_files;
 mod dropping;
-mod error;
 mod frame;
 mod link;
 mod login;

@@ -16,7 +16,9 @@ use zbus::{
     names::OwnedUniqueName, zvariant::Value,
 };
 
-use crate::{activation::Activation, alerts::Subject, app::PageRequest};
+use kukuri_application::notices::Subject;
+
+use crate::{activation::Activation, app::PageRequest};
 
 /// The name of the service, and of its interface.
 const SERVICE: &str = "org.freedesktop.Notifications";

@@ -3,27 +3,22 @@
 //! Must never answer with a file itself, only with a preview that the node has encoded. The web view
 //! decodes in C, and on Linux without a sandbox.
 
-use kukuri_application::{ports::PreviewSize, views::TopicFile};
-use kukuri_domain::{TopicRef, file::MediaType};
-use kukuri_node::{Client, Code, Failure};
+use kukuri_bridge::previews;
+use kukuri_domain::file::MediaType;
+use kukuri_node::Code;
 use tauri::{
     AppHandle, Manager as _, UriSchemeResponder,
-    http::{Method, Request, Response, StatusCode, Uri, header},
+    http::{Method, Request, Response, StatusCode, header},
 };
-use tokio::sync::Semaphore;
 
 use crate::app::App;
 
 /// The name of the scheme.
 pub const SCHEME: &str = "picture";
 
-/// Requests that the node works on at once. Each may hold a picture of 32 MiB.
-static TURNS: Semaphore = Semaphore::const_new(4);
-
 /// Answers a request of the web view in the background.
 pub fn serve(handle: AppHandle, request: Request<Vec<u8>>, responder: UriSchemeResponder) {
     tauri::async_runtime::spawn(async move {
-        let _turn = TURNS.acquire().await;
         responder.respond(answer(&handle.state::<App>(), &request).await);
     });
 }
@@ -48,56 +43,28 @@ async fn load(app: &App, request: &Request<Vec<u8>>) -> Result<Vec<u8>, StatusCo
     if request.method() != Method::GET {
         return Err(StatusCode::METHOD_NOT_ALLOWED);
     }
-    let (wanted, size) = parse(request.uri()).ok_or(StatusCode::NOT_FOUND)?;
-    let client = app.client().await.map_err(|_| StatusCode::NOT_FOUND)?;
-    preview(&client, wanted, size).await.map_err(|failure| {
-        tracing::debug!(why = failure.in_one_line(), "failed to load a picture");
-        match failure.code {
-            Code::NoPicture => StatusCode::UNSUPPORTED_MEDIA_TYPE,
-            _ => StatusCode::NOT_FOUND,
-        }
-    })
-}
-
-fn parse(uri: &Uri) -> Option<(TopicFile, PreviewSize)> {
-    let parts = Vec::from_iter(uri.path().split('/'));
-    let (Some("localhost"), ["", topic, file, side]) = (uri.host(), parts.as_slice()) else {
-        return None;
-    };
-    let wanted = TopicFile {
-        topic_id: topic.parse().ok()?,
-        file: file.parse().ok()?,
-    };
-    let mut sizes = PreviewSize::ALL.into_iter();
-    Some((wanted, sizes.find(|size| size.side().to_string() == *side)?))
-}
-
-async fn preview(
-    client: &Client,
-    wanted: TopicFile,
-    size: PreviewSize,
-) -> Result<Vec<u8>, Failure> {
-    let topic = TopicRef::IdPrefix(wanted.topic_id.to_string());
-    if let Err(refusal) = client.refuse_devices_topic(&topic).await {
-        // The user's own photo may have come through the devices' topic.
-        let photos = client.photos().await?;
-        if !photos.people.iter().any(|person| person.photo == wanted) {
-            return Err(refusal);
-        }
+    if request.uri().host() != Some("localhost") {
+        return Err(StatusCode::NOT_FOUND);
     }
-    let path = client.preview(wanted.topic_id, wanted.file, size).await?;
-    tokio::fs::read(path).await.map_err(Failure::unexpected)
+    let client = app.client().await.map_err(|_| StatusCode::NOT_FOUND)?;
+    previews::load(&client, request.uri().path())
+        .await
+        .map_err(|failure| {
+            tracing::debug!(why = failure.in_one_line(), "failed to load a picture");
+            match failure.code {
+                Code::NoPicture => StatusCode::UNSUPPORTED_MEDIA_TYPE,
+                _ => StatusCode::NOT_FOUND,
+            }
+        })
 }
 
 #[cfg(test)]
 mod tests {
+    use kukuri_bridge::draft_files::FileChoice;
     use kukuri_domain::TopicId;
 
     use super::*;
-    use crate::draft_files::{
-        FileChoice,
-        tests::{PICTURE, in_lobby, lobby},
-    };
+    use crate::draft_files::tests::{PICTURE, in_lobby, lobby};
 
     async fn ask(app: &App, method: Method, url: &str) -> Response<Vec<u8>> {
         let request = Request::builder().method(method).uri(url).body(Vec::new());

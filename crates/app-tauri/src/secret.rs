@@ -1,4 +1,4 @@
-//! Secrets in the texts and files that the user gives to the window.
+//! Secrets in the files that the user drops on the window.
 //!
 //! Must never give the page the text of a dropped file, unless its secret is an invite.
 
@@ -8,36 +8,12 @@ use std::{
     path::Path,
 };
 
-use kukuri_domain::roster::SecretKind;
+use kukuri_bridge::requests::Secret;
 use serde::Serialize;
 use zeroize::Zeroizing;
 
 /// More than any message with an invite has.
 const FILE_BYTES_MAX: u64 = 1024 * 1024;
-
-/// The kind of a secret.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Secret {
-    /// An invite to a private topic.
-    Ticket,
-    /// The text that adds a device.
-    Pairing,
-    /// The owner key of a private topic.
-    OwnerKey,
-}
-
-impl Secret {
-    /// The kind of the first secret in a text, even if it is damaged.
-    pub fn in_text(text: &str) -> Option<Self> {
-        SecretKind::in_text(text).map(|kind| match kind {
-            SecretKind::Ticket => Self::Ticket,
-            SecretKind::Pairing => Self::Pairing,
-            SecretKind::OwnerKey => Self::OwnerKey,
-        })
-    }
-}
 
 /// The content of a file that was dropped on the window.
 #[derive(Clone, Default, Serialize)]

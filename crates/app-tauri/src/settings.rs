@@ -9,7 +9,11 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::{catalogue::problems::FileProblem, files::Fetch};
+use kukuri_application::{
+    catalogue::{Language, problems::FileProblem},
+    files::Fetch,
+};
+use kukuri_bridge::AppError;
 use kukuri_node::{
     Failure, Home,
     config::{self, ConfigSources, NetworkMode},
@@ -17,8 +21,6 @@ use kukuri_node::{
 };
 use serde::{Deserialize, Serialize};
 use toml_edit::{Array, DocumentMut, InlineTable, Item, Table, TableLike, value};
-
-use crate::error::AppError;
 
 /// The text as large as the design has it, in percent.
 pub const TEXT_SIZE: u16 = 100;
@@ -37,29 +39,15 @@ pub enum Theme {
     System,
 }
 
-/// The language of the window.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Language {
-    /// English.
-    #[serde(rename = "en")]
-    English,
-    /// Japanese.
-    #[serde(rename = "ja")]
-    Japanese,
-}
-
-impl Language {
-    /// That of the environment, as the terminal takes it.
-    fn of_environment() -> Self {
-        let names = ["LC_ALL", "LC_MESSAGES", "LANG"];
-        let chosen = names
-            .iter()
-            .find_map(|name| std::env::var_os(name).filter(|value| !value.is_empty()));
-        match chosen {
-            Some(value) if value.to_string_lossy().starts_with("ja") => Self::Japanese,
-            _ => Self::English,
-        }
+/// The language of the environment, as the terminal takes it.
+fn language_of_environment() -> Language {
+    let names = ["LC_ALL", "LC_MESSAGES", "LANG"];
+    let chosen = names
+        .iter()
+        .find_map(|name| std::env::var_os(name).filter(|value| !value.is_empty()));
+    match chosen {
+        Some(value) if value.to_string_lossy().starts_with("ja") => Language::Japanese,
+        _ => Language::English,
     }
 }
 
@@ -128,7 +116,7 @@ impl Default for WindowSettings {
     fn default() -> Self {
         Self {
             theme: Theme::default(),
-            language: Language::of_environment(),
+            language: language_of_environment(),
             notifications: true,
             enter_posts: true,
             text_size: TEXT_SIZE,

@@ -21,7 +21,9 @@ use futures_util::StreamExt as _;
 use tokio::{sync::mpsc, time::sleep};
 use zbus::{Connection, connection, fdo::DBusProxy};
 
-use crate::{activation::Activation, settings::Language};
+use kukuri_application::catalogue::Language;
+
+use crate::activation::Activation;
 use item::Item;
 use menu::Menu;
 pub use picture::Picture;

@@ -225,6 +225,15 @@ causes! {
     /// The log of a private topic names no other person, though it may be older than their joins.
     KnowsNobody = "knows_nobody",
 
+    /// Browsers are signed in, and their port cannot be opened.
+    WebClosed = "web_closed",
+    /// The certificate for browsers has ended.
+    WebCertificate = "web_certificate",
+    /// The public address for browsers does not lead to this node.
+    WebPublicUrl = "web_public_url",
+    /// The port for browsers is configured on the loopback, without a proxy.
+    WebLoopback = "web_loopback",
+
     /// The clock is wrong by less than what others refuse.
     ClockOff = "clock_off",
     /// The DHT needs more time than it gets.

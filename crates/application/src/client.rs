@@ -7,6 +7,8 @@
 mod alerts;
 mod authors;
 mod bookmarks;
+mod browser_requests;
+mod browsers;
 mod composed;
 mod contacts;
 mod delivery;
@@ -51,6 +53,7 @@ use tokio::task::JoinSet;
 use crate::Code;
 use crate::{
     Failure,
+    browsers::{BrowserServices, Browsers},
     engine::{Engine, Ports},
     files::{FileServices, Library},
     ports::{Clock, EventStore, KeyStore, TopicBook},
@@ -197,7 +200,7 @@ impl Client {
     }
 
     /// The client of a node in this process. It spawns the tasks that sync a person's devices,
-    /// keep their talks, collect receipts and move files into `tasks`.
+    /// keep their talks, collect receipts, move files and notify browsers into `tasks`.
     pub fn start(
         engine: Engine,
         ports: &Ports,
@@ -206,9 +209,14 @@ impl Client {
         tasks: &mut JoinSet<()>,
     ) -> Self {
         let running = Running::start(engine, ports, profile, services, tasks);
-        Self {
+        let browsers = running.stored.browsers.clone();
+        let client = Self {
             way: Way::Local(Local::Running(Arc::new(running))),
+        };
+        if let Some(browsers) = browsers {
+            tasks.spawn(browsers.run(client.clone()));
         }
+        client
     }
 
     /// A client of a profile whose node does not run: it reads, and notes what the next node is
@@ -219,8 +227,10 @@ impl Client {
         clock: Arc<dyn Clock>,
         profile: Profile,
         files: Option<FileServices>,
+        browsers: Option<BrowserServices>,
     ) -> Self {
         let stored = Stored {
+            browsers: browsers.map(|browsers| Arc::new(Browsers::new(browsers, clock.clone()))),
             library: files.map(|files| Arc::new(Library::new(store.clone(), clock.clone(), files))),
             store,
             book,

@@ -11,6 +11,7 @@ mod relays;
 pub mod report;
 #[cfg(test)]
 mod tests;
+mod web;
 
 use std::{convert::Infallible, net::SocketAddr, sync::Arc, time::Duration};
 
@@ -96,6 +97,9 @@ impl Doctor {
             .await?;
         self.check_network(&mut run, node).await?;
         if let Some(Node { client, status }) = node {
+            if let Ok(Some(outcome)) = timeout(CHECK_MAX, web::check(client)).await {
+                run.check(CheckName::Web, async { outcome }).await?;
+            }
             if let Some(outcome) = members::standing(&status.topics) {
                 let private = members::private(client, outcome);
                 run.check(CheckName::PrivateTopics, private).await?;

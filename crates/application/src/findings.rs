@@ -257,6 +257,29 @@ pub enum Finding {
         topic: TopicName,
     },
 
+    /// Browsers are served.
+    WebServed {
+        /// Where.
+        url: String,
+    },
+    /// Browsers are served on the loopback only.
+    WebOnLoopback {
+        /// The socket.
+        address: String,
+    },
+    /// The certificate for browsers has ended.
+    CertificateEnded {
+        /// On which day.
+        date: String,
+    },
+    /// The public address for browsers does not lead to this node.
+    PublicUrlWrong {
+        /// The address.
+        url: String,
+        /// What a request to it met, in English.
+        cause: String,
+    },
+
     /// The check was given up.
     Unfinished {
         /// After how long.

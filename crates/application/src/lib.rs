@@ -8,6 +8,7 @@
 //! store has committed it.
 
 pub mod backup;
+pub mod browsers;
 pub mod catalogue;
 pub mod causes;
 pub mod client;
@@ -26,6 +27,7 @@ pub mod keys;
 pub mod members;
 pub mod membership;
 pub mod meters;
+pub mod notices;
 pub mod operations;
 pub mod pairing;
 pub mod ports;

@@ -7,6 +7,7 @@
 
 mod archive;
 mod book;
+mod browsers;
 mod file_network;
 mod file_store;
 mod group_calls;
@@ -26,6 +27,9 @@ use kukuri_domain::Now;
 
 pub use archive::{ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup};
 pub use book::{JoinedTopic, KnownPeer, PeerContact, TopicBook};
+pub use browsers::{
+    BrowserRecord, BrowserStore, JournalEntry, PushError, PushService, WebAddress, WebListener,
+};
 pub use file_network::{AcceptedFileStream, FileNetwork, FileStream, FrameSender, Metering};
 pub use file_store::{FileError, FileSource, FileStore, StagedFile, StoredFiles, UserFile};
 pub use group_calls::{

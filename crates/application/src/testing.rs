@@ -4,6 +4,7 @@
 //! compiled for tests and under the feature `testing` only.
 
 pub mod book;
+pub mod browsers;
 pub mod clock;
 pub mod contract;
 pub mod contract_probe;

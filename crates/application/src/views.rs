@@ -8,6 +8,7 @@
 mod alerts;
 mod backups;
 mod bookmarks;
+mod browsers;
 mod checklist;
 mod checks;
 mod counters;
@@ -47,6 +48,10 @@ pub use backups::{
     MissingKeyView, OpenedBackupView, RestoredView,
 };
 pub use bookmarks::BookmarkView;
+pub use browsers::{
+    BrowserId, BrowserOffer, BrowserView, BrowsersView, OfferState, PushForm, WebObservation,
+    WebReach,
+};
 pub use checklist::{ChecklistLine, ChecklistView, Cure, RemovedDeviceView};
 pub use checks::{CheckName, CheckResult, CheckView, ChecksView};
 pub use counters::Counters;

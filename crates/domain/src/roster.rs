@@ -39,7 +39,7 @@ pub use signing::{InviteSecret, MemberSecret, OwnerSecret};
 pub use state::{GoodEpoch, Member, Place, State};
 pub use statement::{Act, Statement, StatementError};
 pub use ticket::{LINK_SCHEME, Ticket, TicketError};
-pub use words::SafetyWords;
+pub use words::{SafetyWords, safety_word};
 
 /// The key that signed a statement (BIP-340, x only): the owner key, a member key or a device key.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -21,6 +21,15 @@ pub struct HttpsConfig {
 }
 
 impl HttpsConfig {
+    /// The TLS settings for another HTTP client that is to trust the same authorities.
+    ///
+    /// # Errors
+    /// When an authority's certificate is unusable.
+    pub fn client_tls(&self) -> std::io::Result<rustls::ClientConfig> {
+        self.tls()
+            .client_config(iroh_relay::tls::default_provider())
+    }
+
     pub(crate) fn tls(&self) -> CaTlsConfig {
         CaTlsConfig::embedded().with_extra_roots(self.authorities.certificates())
     }

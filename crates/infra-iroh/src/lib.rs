@@ -50,3 +50,4 @@ pub use endpoint::{NetworkConfig, NetworkMode};
 pub use mdns::MdnsSource;
 pub use metering::SystemMetering;
 pub use network::Network;
+pub use ranking::best_local_address;

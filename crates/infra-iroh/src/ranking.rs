@@ -77,6 +77,19 @@ impl Ranking {
     }
 }
 
+/// The address of an interface at which another machine most likely reaches this one.
+pub async fn best_local_address() -> Option<IpAddr> {
+    let ranking = Ranking::current().await;
+    let is_usable = |ip: &IpAddr| match ip {
+        IpAddr::V4(ip) => !ip.is_loopback(),
+        IpAddr::V6(ip) => !ip.is_loopback() && !ip.is_unicast_link_local(),
+    };
+    let mut ips = Vec::from_iter(ranking.0.keys().copied().filter(is_usable));
+    // Of equal ones always the same: a browser's session belongs to the address.
+    ips.sort_unstable();
+    ranking.first(ips.into_iter())
+}
+
 /// A bridge with the default route is how a host of virtual machines is on its LAN.
 fn rank_of(interface: &str, default_route: Option<&str>) -> Rank {
     let name = interface.to_ascii_lowercase();

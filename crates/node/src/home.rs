@@ -158,6 +158,11 @@ impl Home {
         self.data.join("control.sock")
     }
 
+    /// The folder of what serves browsers: their sessions, the self-signed certificate, the port and uploads.
+    pub fn web_folder(&self) -> PathBuf {
+        self.data.join("web")
+    }
+
     /// Makes the folder, for its owner only. A folder that exists is closed to others if it is
     /// empty or a profile already; in any other folder only our own files are closed.
     ///
@@ -221,6 +226,21 @@ pub(crate) fn create_private(path: &Path) -> io::Result<File> {
         .open(path)?;
     close_to_others(&file)?;
     Ok(file)
+}
+
+/// Replaces a file at once, and makes its folder. When it returns `Ok`, the file is on the disk, readable by
+/// its owner only.
+///
+/// # Errors
+/// The system's; then the earlier file stays.
+pub fn replace_private(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    path.parent().map_or(Ok(()), fs::create_dir_all)?;
+    let new = path.with_added_extension("new");
+    let mut file = create_private(&new)?;
+    file.write_all(bytes)?;
+    file.sync_all()?;
+    fs::rename(&new, path)?;
+    sync_folder(path)
 }
 
 /// How files of a profile, and files with secrets, are opened: readable by their owner only.

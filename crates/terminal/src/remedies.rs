@@ -4,8 +4,8 @@ use kukuri_application::{
     catalogue::{
         Remedy, Words,
         problems::{
-            AttachmentRemedy, BackupRemedy, FileRemedy, KeyRemedy, MemberRemedy, NodeRemedy,
-            PairingRemedy, PostRemedy, Secret, TalkRemedy, TopicRemedy, UserFileRemedy,
+            AttachmentRemedy, BackupRemedy, BrowserRemedy, FileRemedy, KeyRemedy, MemberRemedy,
+            NodeRemedy, PairingRemedy, PostRemedy, Secret, TalkRemedy, TopicRemedy, UserFileRemedy,
         },
     },
     ports::KeyStore,
@@ -51,6 +51,7 @@ fn spelling(remedy: &Remedy) -> Spelling {
     match remedy {
         Remedy::Attachment(remedy) => attachment(remedy),
         Remedy::Backup(remedy) => backup(remedy),
+        Remedy::Browser(remedy) => browser(remedy),
         Remedy::File(remedy) => file(remedy),
         Remedy::Key(remedy) => key(remedy),
         Remedy::Member(remedy) => member(remedy),
@@ -234,6 +235,17 @@ fn member(remedy: &MemberRemedy) -> Spelling {
         AskAdminForTicket | AskForAnotherTicket | CopyWholeTicket | CopyOnlyOne | FindOwnerKey => {
             Plain
         }
+    }
+}
+
+fn browser(remedy: &BrowserRemedy) -> Spelling {
+    use BrowserRemedy::*;
+    match remedy {
+        GetPage => Append(": cargo xtask web", ": cargo xtask web"),
+        ListBrowsers => run("web list"),
+        MakeNewCode => run("web add"),
+        SkipWords => run("web add --yes"),
+        MoveWeb | CheckCertificate => Plain,
     }
 }
 

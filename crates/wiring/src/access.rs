@@ -21,6 +21,7 @@ use kukuri_node::{
 use tokio::time::{Instant, sleep};
 
 use crate::{
+    browsers,
     place::Place,
     start::{self, Running},
 };
@@ -171,6 +172,7 @@ impl Access {
             clock,
             profile,
             Some(files),
+            Some(browsers::without_node(&place.home)),
         );
         Ok(Self {
             client,

@@ -69,7 +69,7 @@ async fn what_needs_a_node_says_so_without_one() {
         peer_id: PeerId([0; 32]),
         key_store: KeyStore::Memory,
     };
-    let client = Client::offline(database.clone(), database, clock, profile, None);
+    let client = Client::offline(database.clone(), database, clock, profile, None, None);
     let topic: TopicRef = "lobby".parse().expect("a name");
     let error = client.post(&topic, "hello").await.expect_err("no node");
     assert_eq!(error.code, Code::NoNode);

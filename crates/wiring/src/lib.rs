@@ -8,6 +8,7 @@
 pub mod access;
 pub mod archive;
 pub mod author_key;
+mod browsers;
 pub mod checks;
 #[cfg(test)]
 mod codes;

@@ -38,11 +38,12 @@ use kukuri_node::{
     node::StopError,
     platform::SystemClock,
 };
+use kukuri_web::Server;
 use tokio_util::sync::CancellationToken;
 
 use crate::{
     archive::BackupFiles,
-    checks,
+    browsers, checks,
     dht_nodes::{self, DhtNodes},
     https,
     keys::{KeySource, Opened},
@@ -73,6 +74,7 @@ pub struct Running {
     node: Node,
     dht_nodes: Option<DhtNodes>,
     metrics: Option<MetricsServer>,
+    web: Option<Arc<Server>>,
     meters: Meters,
     copies: Copies,
     cancel: CancellationToken,
@@ -182,7 +184,11 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     };
     let database = Database::open(&database, options(&settings), clock.clone()).await?;
     let database = Arc::new(database);
-    if let KeySource::Profile(place) = &keys {
+    let place = match &keys {
+        KeySource::Profile(place) => Some(place.clone()),
+        _ => None,
+    };
+    if let Some(place) = &place {
         services.doctor = Some(checks::doctor(place));
         services.host_name = host_name();
         services.metering = Some(Arc::new(SystemMetering::default()));
@@ -200,6 +206,9 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
         store: key_store,
     } = keys.open(database.is_unused().await?).await?;
     database.unlock(&keys.database_key);
+    let web = place.map(|place| browsers::with_node(&place, &keys, &https, host_name()));
+    let (browsers, web) = web.transpose()?.unzip();
+    services.browsers = browsers;
 
     let (cancel, copies) = (CancellationToken::new(), Copies::default());
     let lookup = address_lookup_config(&settings, &copies);
@@ -244,6 +253,7 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
         node,
         dht_nodes: dht.map(|client| DhtNodes::keep(client, database)),
         metrics: None,
+        web,
         meters,
         copies,
         cancel,
@@ -427,13 +437,16 @@ fn discovery_settings(settings: &Settings) -> engine::Settings {
 }
 
 impl Running {
-    /// Lets other processes use the node, and a monitoring system watch it if it lasts.
+    /// Lets other processes use the node, and browsers and a monitoring system if it lasts.
     async fn serve(&mut self, place: &Place, is_brief: bool) -> Result<(), Failure> {
         self.node
             .serve_control(&place.home, place.program, is_brief)?;
         if let Some(addr) = place.settings.metrics.addr.filter(|_| !is_brief) {
             let server = self.meters.clone().serve(addr, self.client());
             self.metrics = Some(server.await?);
+        }
+        if !is_brief {
+            self.client().serve_browsers().await?;
         }
         Ok(())
     }
@@ -466,6 +479,9 @@ impl Running {
     /// # Errors
     /// [`Failure`] when a part did not stop cleanly.
     pub async fn shutdown(self) -> Result<(), Failure> {
+        if let Some(web) = &self.web {
+            web.shutdown().await;
+        }
         if let Some(dht_nodes) = self.dht_nodes {
             dht_nodes.save_and_stop().await;
         }

@@ -16,7 +16,7 @@ export type AppError = {
   note: Words | null;
   /** The causes, in English. */
   details: Array<string>;
-  /** What somebody at the window can do about it. */
+  /** What somebody at the page can do about it. */
   remedy: Worded | null;
 };
 
@@ -174,17 +174,75 @@ export type BookmarkView = {
   post: PostView | null;
 };
 
+/** A code that signs in one browser. It is a secret. */
+export type BrowserOffer = {
+  /** Its number, for `web.offer` and `web.answer`. */
+  id: number;
+  /** The link, with the long code in its fragment. */
+  url: string;
+  /** The short code, to type at `address`. */
+  code: string;
+  /** When both end. */
+  expires_at: string;
+  /** The link without the code. */
+  address: string;
+  /** SHA-256 of the certificate, if it is self-signed. */
+  fingerprint: string | null;
+  /** Whether only this machine reaches the address. */
+  is_local: boolean;
+};
+
+/** A browser's own session. */
+export type BrowserSession = {
+  /** The browser. */
+  browser: BrowserView;
+  /** The name of the node's device. */
+  node_name: string | null;
+  /** The key with which it subscribes to notifications, in base64url. */
+  push_key: string;
+  /** The node's version. */
+  version: string;
+};
+
+/** A signed-in browser. */
+export type BrowserView = {
+  /** Its id. */
+  id: string;
+  /** The user's name for it. */
+  name: string;
+  /** What it calls itself. */
+  agent: string;
+  /** When it signed in. */
+  signed_in_at: string;
+  /** When it last made a request, to within minutes. */
+  last_used_at: string;
+  /** Whether it shows the page now. */
+  is_online: boolean;
+  /** Whether it gets notifications while the page is closed. */
+  has_push: boolean;
+  /** How many of the invites that it made are open. Without a node, all that may be. */
+  open_invites: number;
+};
+
+/** The signed-in browsers. */
+export type BrowsersView = {
+  /** Where the page is; `None` while the port is closed. */
+  address: string | null;
+  /** The browsers, oldest first. */
+  browsers: Array<BrowserView>;
+};
+
 /**
  * Something that has to be mended. Of several the least is named: what is greater may follow
  * from it.
  */
-export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "knows_nobody" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
+export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "knows_nobody" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
 
 /** What to read again after a change on any device of this person. */
 export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence" | "photos";
 
 /** Something that a node needs. */
-export type CheckName = "node" | "database" | "files" | "keyring" | "clock" | "DHT" | "LAN" | "UDP" | "port" | "relay" | "pkarr_relay" | "members" | "private_topics";
+export type CheckName = "node" | "database" | "files" | "keyring" | "clock" | "DHT" | "LAN" | "UDP" | "port" | "relay" | "pkarr_relay" | "members" | "private_topics" | "web";
 
 /** How the check of something that a node needs ended. */
 export type CheckResult = "ok" | "warn" | "fails" | "skipped";
@@ -1004,6 +1062,28 @@ export type Finding =
     topic: TopicName;
   }
   | {
+    "kind": "web_served";
+    /** Where. */
+    url: string;
+  }
+  | {
+    "kind": "web_on_loopback";
+    /** The socket. */
+    address: string;
+  }
+  | {
+    "kind": "certificate_ended";
+    /** On which day. */
+    date: string;
+  }
+  | {
+    "kind": "public_url_wrong";
+    /** The address. */
+    url: string;
+    /** What a request to it met, in English. */
+    cause: string;
+  }
+  | {
     "kind": "unfinished";
     /** After how long. */
     secs: number;
@@ -1205,7 +1285,7 @@ export type KeyStep =
 /** The kind of place where a profile's secrets are kept. */
 export type KeyStore = "os" | "file" | "memory";
 
-/** The language of the window. */
+/** A language of the catalogue. */
 export type Language = "en" | "ja";
 
 /** What the others lose if this person leaves a topic. All false in a public topic and in a talk. */
@@ -1581,6 +1661,27 @@ export type NodeEvent = {
 /** Which posts of a topic notify. */
 export type NotifyLevel = "all" | "mine" | "none";
 
+/** What has become of a code. */
+export type OfferState =
+  | {
+    "state": "waiting"
+  }
+  | {
+    "state": "asking";
+    /** The three words that the browser shows too. */
+    words: string;
+    /** What the browser calls itself. */
+    agent: string;
+  }
+  | {
+    "state": "signed_in";
+    /** The browser. */
+    browser: BrowserView;
+  }
+  | {
+    "state": "ended"
+  };
+
 /** What an opened backup holds. */
 export type OpenedBackupView = {
   /** Whose profile it is. */
@@ -1894,6 +1995,20 @@ export type ProgressView = {
   done: number;
   /** How many the step has. */
   total: number;
+};
+
+/** A browser's subscription to notifications (RFC 8030). */
+export type PushForm = {
+  /** The address at its push service. */
+  endpoint: string;
+  /** Its public key, in base64url. */
+  p256dh: string;
+  /** Its authentication secret, in base64url. */
+  auth: string;
+  /** The language of the notifications. */
+  language: Language;
+  /** Whether they show the text of a post. */
+  with_text: boolean;
 };
 
 /** A quoted post. */
@@ -2305,6 +2420,23 @@ export type SettingsView = {
   is_started: boolean;
 };
 
+/** How far a browser has come with signing in. */
+export type SignIn =
+  | {
+    "state": "asking";
+    /** The three words that both screens show. */
+    words: string;
+    /** The secret with which the page asks for the answer. */
+    claim: string;
+    /** The name of the node's device. */
+    node_name: string | null;
+  }
+  | {
+    "state": "signed_in";
+    /** The other half of the session, for the page's storage. */
+    token: string;
+  };
+
 /**
  * An event as it came: shaped like one and within the limits, but with a signature that
  * nobody has checked yet.
@@ -2636,6 +2768,9 @@ export type UnixMs = number;
 /** Who may join a topic. */
 export type Visibility = "public" | "private";
 
+/** From where a browser must reach the node. */
+export type WebReach = "machine" | "network";
+
 /** A problem or a remedy of the catalogue. */
 export type Worded = {
   /** Its name in snake case. */
@@ -2651,56 +2786,6 @@ export type Words = {
   /** In Japanese. */
   ja: string;
 };
-
-export type BrowserOffer = {
-  id: number;
-  url: string;
-  code: string;
-  expires_at: string;
-  address: string;
-  fingerprint: string | null;
-  is_local: boolean;
-};
-
-export type BrowserSession = {
-  browser: BrowserView;
-  node_name: string | null;
-  push_key: string;
-  version: string;
-};
-
-export type BrowserView = {
-  id: string;
-  name: string;
-  agent: string;
-  signed_in_at: string;
-  last_used_at: string;
-  is_online: boolean;
-  has_push: boolean;
-  open_invites: number;
-};
-
-export type BrowsersView = { address: string | null; browsers: Array<BrowserView> };
-
-export type OfferState =
-  | { "state": "waiting" }
-  | { "state": "asking"; words: string; agent: string }
-  | { "state": "signed_in"; browser: BrowserView }
-  | { "state": "ended" };
-
-export type PushForm = {
-  endpoint: string;
-  p256dh: string;
-  auth: string;
-  language: Language;
-  with_text: boolean;
-};
-
-export type WebReach = "machine" | "network";
-
-export type SignIn =
-  | { "state": "asking"; words: string; claim: string; node_name: string | null }
-  | { "state": "signed_in"; token: string };
 
 /** What the window may ask; every one may fail with an `AppError`. */
 export type Commands = {
@@ -2935,7 +3020,7 @@ export type Requests = {
   "photo.remove": { args: { topic: TopicRef | null }; result: null };
   /**
    * Posts, or answers the post `reply_to`. The node copies the `files` before it answers; with files the
-   * text may be empty. The window may name none.
+   * text may be empty. No front end may name any.
    */
   "post": { args: { topic: TopicRef; text: string; reply_to: EventId | null }; result: PostView };
   /**
@@ -3055,11 +3140,20 @@ export type Requests = {
   "typing.share": { args: { is_on: boolean }; result: null };
   /** Shows this author again. Returns whether they were muted. */
   "unmute": { args: { author: AuthorId }; result: boolean };
+  /**
+   * Makes a code that signs in one browser within ten minutes, and opens the port as far as `reach` needs.
+   * With `asks`, the browser then waits for `web.answer`.
+   */
   "web.add": { args: { name: string | null; reach: WebReach; asks: boolean }; result: BrowserOffer };
+  /** Allows the browser that has used a code, or ends the code. */
   "web.answer": { args: { id: number; is_allowed: boolean }; result: null };
+  /** The signed-in browsers. */
   "web.list": { args: Record<string, never>; result: BrowsersView };
+  /** What has become of a code. */
   "web.offer": { args: { id: number }; result: OfferState };
+  /** Signs out the browser that has this id or name, at once. Returns it as it was. */
   "web.remove": { args: { browser: string; close_invites: boolean }; result: BrowserView };
+  /** Renames the browser that has this id or name. */
   "web.rename": { args: { browser: string; name: string }; result: BrowserView };
 };
 
@@ -3156,6 +3250,7 @@ export const METHODS: readonly string[] = [
   "web.rename",
 ];
 
+/** The commands that only a browser has. */
 export type BrowserCommands = {
   download: { args: { topic: TopicRef; file: FileId }; result: string };
   session: { args: Record<string, never>; result: BrowserSession };
@@ -3163,6 +3258,21 @@ export type BrowserCommands = {
   sign_out: { args: Record<string, never>; result: null };
 };
 
+/** The window's commands that a browser has too. */
+export const SHARED_COMMANDS: readonly string[] = [
+  "check_cause",
+  "detach",
+  "find_secret",
+  "finish_first_start",
+  "get_peer_count",
+  "init_dht_discovery",
+  "init_p2p",
+  "post_files",
+  "rotate_topic_secret",
+  "set_photo",
+];
+
+/** The requests that a browser may make. */
 export const BROWSER_METHODS: readonly string[] = [
   "bookmark.add",
   "bookmark.list",

@@ -27,6 +27,7 @@ pub async fn run(
     args: &ProfileArgs,
     port: Option<u16>,
     metrics: Option<SocketAddr>,
+    web: Option<SocketAddr>,
 ) -> Result<(), Failure> {
     let mut args = args.clone();
     if let Some(port) = port {
@@ -35,6 +36,8 @@ pub async fn run(
     }
     args.set
         .extend(metrics.map(|addr| format!("metrics.addr={addr}")));
+    args.set
+        .extend(web.map(|addr| format!("web.listen={addr}")));
     with_guard(&args, Need::LastingNode, async |access, console, guard| {
         if access.own_node().is_none() {
             return Err(already_running(access).await);
@@ -76,6 +79,13 @@ async fn tell(access: &Access, console: Console) -> Result<(), Failure> {
         console.text(&render::up_intro(&client.status().await?))?;
         if let Some(addr) = access.own_node().and_then(Running::metrics_addr) {
             console.text(&say!("metrics at http://{addr}/metrics", addr = addr))?;
+        }
+        // The log says why the sessions cannot be read; the node works without them.
+        if let Some(url) = client.browsers().await.ok().and_then(|list| list.address) {
+            console.text(&say!(
+                "browsers at {url}; to sign one in: kukuri web add",
+                url = url
+            ))?;
         }
     }
     // Whose the members are that have proved it.

@@ -26,7 +26,7 @@ use crate::{
 };
 
 /// Commands that are not run here, by a part of them, and why.
-const NOT_HERE: [(&str, &str); 26] = [
+const NOT_HERE: [(&str, &str); 30] = [
     ("cargo ", "it builds the program"),
     ("kukuri demo", "it has a test of its own"),
     ("docker compose", "`cargo xtask compose` has the containers"),
@@ -52,6 +52,10 @@ const NOT_HERE: [(&str, &str); 26] = [
     ("family.ticket", "it needs somebody who invites"),
     ("topic remove team", "it needs another member"),
     ("device add", "it waits for another device"),
+    ("web --open", "it starts a browser"),
+    ("web add", "it listens on all interfaces"),
+    ("web rename", "it needs a browser"),
+    ("web remove phone", "it needs a browser"),
     ("device accept", "it needs another device"),
     ("device remove", "it needs another device"),
     ("--device 3f3f3f3f", "it needs another device"),

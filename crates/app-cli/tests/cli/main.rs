@@ -60,3 +60,4 @@ mod transfer;
 mod twice;
 #[cfg(unix)]
 mod watching;
+mod web;

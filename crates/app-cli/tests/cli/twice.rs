@@ -119,6 +119,9 @@ const COMMANDS: &[(First, &str)] = &[
     (Fails, "device accept device.ticket"),
     (Keeps, "device list"),
     (Keeps, "device rename laptop"),
+    (Keeps, "web list"),
+    (Fails, "web rename phone tablet"),
+    (Keeps, "web remove --all"),
     (Fails, "erase"),
     (Keeps, "device remove DEVICE --yes"),
     (Keeps, "topic remove family ken --yes"),
@@ -133,9 +136,10 @@ const COMMANDS: &[(First, &str)] = &[
 ];
 
 /// Commands that the table lacks, and why.
-const NOT_HERE: [(&str, &str); 6] = [
+const NOT_HERE: [(&str, &str); 7] = [
     ("up", "it does not end"),
     ("kv watch", "it does not end"),
+    ("web add", "it listens on all interfaces; web.rs runs it"),
     ("device add", "it waits for a device; the set-up runs it"),
     ("demo", "it opens no profile"),
     ("completions", "it opens no profile"),

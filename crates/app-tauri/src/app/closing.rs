@@ -5,12 +5,12 @@
 
 use std::{sync::atomic::Ordering, time::Duration};
 
+use kukuri_bridge::AppError;
 use kukuri_domain::topic::Visibility;
 use serde::Deserialize;
 use tokio::time::timeout;
 
 use super::{App, PageRequest};
-use crate::error::AppError;
 
 /// How long the node may take to list the topics. After that the window closes without the question.
 const LIST_TIMEOUT: Duration = Duration::from_secs(2);

@@ -5,10 +5,10 @@
 use std::{fs, io, sync::atomic::Ordering};
 
 use kukuri_application::{catalogue::problems::FrontEndProblem, erase};
+use kukuri_bridge::AppError;
 use kukuri_wiring::{Place, access, keys};
 
 use super::{App, take_own_node};
-use crate::error::AppError;
 
 impl App {
     /// Ends the node and erases the profile. Returns the paths that stay.

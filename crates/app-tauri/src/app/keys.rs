@@ -7,6 +7,8 @@
 use std::path::PathBuf;
 
 use kukuri_application::catalogue::problems::KeyProblem;
+use kukuri_bridge::AppError;
+use kukuri_bridge::start::{AppState, KeyStep};
 use kukuri_infra_keyring::{Passphrase, WrittenKey, ncryptsec};
 use kukuri_node::{Code, Exit, Failure, Home, config::KeyringStore};
 use kukuri_wiring::{
@@ -15,67 +17,45 @@ use kukuri_wiring::{
     keys,
 };
 use rand::Rng as _;
-use serde::Serialize;
 use toml_edit::{Item, value};
 use zeroize::Zeroizing;
 
-use super::{App, AppState};
-use crate::{error::AppError, settings};
-
-/// What somebody at the window can do about keys that cannot be had.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[serde(tag = "kind", rename_all = "snake_case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum KeyStep {
-    /// The profile has no keys yet: they can be kept in a sealed file in place of the keyring.
-    KeepInFile {
-        /// Where a passphrase that kukuri makes would be kept.
-        passphrase_file: String,
-    },
-    /// The keys are in a sealed file, whose passphrase can be typed.
-    TypePassphrase {
-        /// The sealed file.
-        vault: String,
-        /// The file from which the passphrase is read, if the configuration names one.
-        passphrase_file: Option<String>,
-    },
-}
+use super::App;
+use crate::settings;
 
 /// Where the app puts the passphrase of a profile's vault, if it makes one.
 fn made_passphrase_file(home: &Home) -> PathBuf {
     home.folder().join("passphrase")
 }
 
-impl KeyStep {
-    /// What can be done about this failure.
-    pub fn after(failure: &Failure, place: &Place) -> Option<Self> {
-        if failure.exit() != Exit::Vault {
-            return None;
-        }
-        // A profile whose file cannot be read is left as it is.
-        let recorded = keys::recorded(place).ok()?;
-        let has_sealed_file = keys::has_sealed_file(place);
-        let is_new = !has_sealed_file && recorded.as_ref().is_none_or(|file| file.keys.is_none());
-        let of_file = matches!(
-            failure.code,
-            Code::MissingPassphrase | Code::WrongPassphrase | Code::VaultLocked
-        );
-        if is_new && failure.code != Code::KeysMissing {
-            let file = made_passphrase_file(&place.home);
-            return Some(Self::KeepInFile {
-                passphrase_file: file.display().to_string(),
-            });
-        }
-        let is_in_file = match recorded {
-            Some(file) => file.key_store == KeyringStore::File,
-            None => has_sealed_file,
-        };
-        (is_in_file && of_file).then(|| Self::TypePassphrase {
-            vault: place.home.vault().display().to_string(),
-            passphrase_file: (place.settings.keyring.passphrase_file.as_ref())
-                .map(|file| file.display().to_string()),
-        })
+/// What can be done about this failure.
+pub(super) fn step_after(failure: &Failure, place: &Place) -> Option<KeyStep> {
+    if failure.exit() != Exit::Vault {
+        return None;
     }
+    // A profile whose file cannot be read is left as it is.
+    let recorded = keys::recorded(place).ok()?;
+    let has_sealed_file = keys::has_sealed_file(place);
+    let is_new = !has_sealed_file && recorded.as_ref().is_none_or(|file| file.keys.is_none());
+    let of_file = matches!(
+        failure.code,
+        Code::MissingPassphrase | Code::WrongPassphrase | Code::VaultLocked
+    );
+    if is_new && failure.code != Code::KeysMissing {
+        let file = made_passphrase_file(&place.home);
+        return Some(KeyStep::KeepInFile {
+            passphrase_file: file.display().to_string(),
+        });
+    }
+    let is_in_file = match recorded {
+        Some(file) => file.key_store == KeyringStore::File,
+        None => has_sealed_file,
+    };
+    (is_in_file && of_file).then(|| KeyStep::TypePassphrase {
+        vault: place.home.vault().display().to_string(),
+        passphrase_file: (place.settings.keyring.passphrase_file.as_ref())
+            .map(|file| file.display().to_string()),
+    })
 }
 
 impl App {

@@ -2,13 +2,13 @@
 //!
 //! Must never give a key to the window, and never keep one that a file has only lent.
 
+use kukuri_bridge::AppError;
 use kukuri_domain::{AuthorId, TopicId, TopicName, TopicRef, UnixMs};
 use kukuri_node::home::in_home_folder;
 use kukuri_wiring::secret_file;
 use serde::{Deserialize, Serialize};
 
 use super::App;
-use crate::error::AppError;
 
 /// Where the owner key of a topic is.
 #[derive(Debug, Clone, Serialize)]

@@ -13,13 +13,13 @@ use kukuri_application::{
     ports::{Archives as _, Clock as _},
     views::{Loss, OpenedBackupView, OperationKind},
 };
+use kukuri_bridge::{AppError, start::AppState};
 use kukuri_domain::PeerId;
 use kukuri_node::{Client, Failure, platform::SystemClock};
 use kukuri_wiring::{archive::BackupFiles, start::pairing_link};
 use zeroize::Zeroizing;
 
-use super::{App, AppState};
-use crate::error::AppError;
+use super::App;
 
 impl App {
     /// Opens a backup for a profile that nobody has begun to use.

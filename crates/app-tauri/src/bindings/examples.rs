@@ -9,6 +9,7 @@ mod files;
 use std::fmt::Write as _;
 
 use kukuri_application::{
+    catalogue::Language,
     causes::{Cause, Conclusion, Diagnosis},
     findings::{Finding, TopicRoom},
     ports::{InboxReason, KeyStore, PostState, StoreError, StoreTrouble},
@@ -28,6 +29,7 @@ use kukuri_application::{
         TopicView, TrafficView,
     },
 };
+use kukuri_bridge::{AppError, news::NewsBatch, start::AppState, start::KeyStep};
 use kukuri_domain::{
     AuthorId, ClockView, DeviceId, Epoch, EventId, Hlc, PeerAddress, PeerId, SignedEvent, TopicId,
     UnixMs,
@@ -43,11 +45,8 @@ use kukuri_node::{
 use serde::Serialize;
 
 use crate::{
-    app::{AppState, KeyStep},
     commands::devices::BackupsView,
-    error::AppError,
-    news::NewsBatch,
-    settings::{FetchSetting, Language, SettingsView, Theme, WindowSettings},
+    settings::{FetchSetting, SettingsView, Theme, WindowSettings},
 };
 
 const AT: UnixMs = UnixMs(1_795_253_201_114);

@@ -8,6 +8,7 @@ use kukuri_application::{
     catalogue::problems::UserFileProblem,
     views::{BackupView, Loss, OpenedBackupView, ProgressView},
 };
+use kukuri_bridge::{AppError, start::AppState};
 use kukuri_domain::{AuthorId, PeerId, TopicRef};
 use kukuri_node::home::in_home_folder;
 use serde::Serialize;
@@ -15,9 +16,8 @@ use tauri::{AppHandle, Manager as _, State, WebviewWindow};
 
 use super::Answer;
 use crate::{
-    app::{App, AppState, OwnerAct, OwnerKeyView},
+    app::{App, OwnerAct, OwnerKeyView},
     chooser::{self, FilePurpose},
-    error::AppError,
 };
 
 /// What is known about backups of this profile.

@@ -5,6 +5,10 @@
 use std::path::{Path, PathBuf};
 
 use kukuri_application::{catalogue::problems::FrontEndProblem, ports::Crop, views::PostView};
+use kukuri_bridge::{
+    AppError,
+    draft_files::{Attached, ChosenPhoto, FileChoice},
+};
 use kukuri_domain::{EventId, FileId, TopicRef};
 use kukuri_node::Client;
 use kukuri_wiring::user_file;
@@ -16,8 +20,6 @@ use crate::{
     app::App,
     chooser::{self, FilePurpose},
     clipboard,
-    draft_files::{Attached, ChosenPhoto, FileChoice},
-    error::AppError,
 };
 
 /// Adds up to `room` files that the user chooses in the system's dialog.
@@ -148,7 +150,10 @@ pub async fn choose_photo(
     let Some(path) = chooser::choose(window, title, FilePurpose::Read, folder).await? else {
         return Ok(None);
     };
-    app.draft_files.add_photo(&client, path).await.map(Some)
+    app.draft_files
+        .add_photo(&client, path.into())
+        .await
+        .map(Some)
 }
 
 /// Sets the photo of a private topic, or the user's own, to a square of a chosen picture. Success frees its

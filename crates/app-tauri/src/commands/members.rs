@@ -9,6 +9,7 @@ use std::{
 };
 
 use kukuri_application::catalogue::problems::FrontEndProblem;
+use kukuri_bridge::{AppError, requests::Secret};
 use kukuri_domain::{TopicName, TopicRef, roster::Ticket};
 use kukuri_node::Failure;
 use kukuri_wiring::user_file;
@@ -16,11 +17,7 @@ use tauri::{AppHandle, State};
 use zeroize::Zeroizing;
 
 use super::Answer;
-use crate::{
-    app::App,
-    error::AppError,
-    secret::{DroppedFile, Secret},
-};
+use crate::{app::App, secret::DroppedFile};
 
 /// Files of one name, before another folder is asked for.
 const SAME_NAME_MAX: u32 = 1_000;

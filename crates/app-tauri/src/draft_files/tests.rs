@@ -1,8 +1,21 @@
 //! The list on a real node.
 
-use kukuri_domain::file::MediaKind;
+use std::fs;
 
-use super::*;
+use kukuri_application::{ports::Crop, views::PostView};
+use kukuri_bridge::{
+    AppError,
+    draft_files::{FILES_MAX, FileChoice},
+};
+use kukuri_domain::{
+    TopicRef,
+    file::MediaKind,
+    limits::{PICTURE_BYTES_MAX, POST_FILES_MAX},
+};
+use kukuri_node::Client;
+use serde::Serialize;
+use tempfile::TempDir;
+
 use crate::app::{App, tests::app};
 
 /// A PNG.
@@ -34,7 +47,7 @@ pub async fn post(app: &App, client: &Client, numbers: &[u64]) -> Result<PostVie
 }
 
 fn pasted_count(app: &App) -> usize {
-    fs::read_dir(&app.draft_files.pasted_folder).map_or(0, Iterator::count)
+    fs::read_dir(app.draft_files.folder()).map_or(0, Iterator::count)
 }
 
 fn assert_no_path(shown: impl Serialize, folder: &TempDir) {
@@ -101,7 +114,7 @@ async fn a_pasted_picture_is_deleted_with_its_number() {
     assert_eq!(refused.expect_err("too large").code, "refused");
     assert_eq!(pasted_count(&app), 0);
     paste(1).await;
-    fs::write(files.pasted_folder.join("of a killed process"), PICTURE).expect("written");
+    fs::write(files.folder().join("of a killed process"), PICTURE).expect("written");
     app.close().await;
     assert_eq!(pasted_count(&app), 0);
 }
@@ -125,6 +138,8 @@ async fn the_list_is_bounded() {
     assert_eq!(full.refused[0].error.problem.kind, "drafts_full");
     app.draft_files.detach(1);
     assert_eq!(attach(1).await.added[0].n, FILES_MAX as u64 + 1);
+    app.draft_files.make_room();
+    assert_eq!(attach(1).await.added.len(), 1);
     app.close().await;
 }
 
@@ -138,14 +153,18 @@ async fn a_photo_is_cropped_by_number_and_the_page_sees_no_path() {
     fs::write(&me, PICTURE).expect("written");
     fs::write(&notes, "at six").expect("written");
     for path in [notes, missing] {
-        let error = files.add_photo(&client, path).await;
+        let error = files.add_photo(&client, path.into()).await;
         assert_no_path(error.expect_err("no picture"), &folder);
     }
-    assert!(files.list().files.is_empty());
+    let kept = files.set_photo(&client, None, 1, Crop::MIDDLE).await;
+    assert_eq!(kept.expect_err("not kept").problem.kind, "draft_file_gone");
 
     let mut photos = Vec::new();
     for side in [1.0, 0.5] {
-        let chosen = files.add_photo(&client, me.clone()).await.expect("added");
+        let chosen = files
+            .add_photo(&client, me.clone().into())
+            .await
+            .expect("added");
         assert!(chosen.preview.starts_with("data:image/"));
         assert_no_path(&chosen, &folder);
         let crop = Crop {

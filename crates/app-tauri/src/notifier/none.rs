@@ -2,7 +2,9 @@
 
 use tauri::image::Image;
 
-use crate::{activation::Activation, alerts::Subject, app::PageRequest};
+use kukuri_application::notices::Subject;
+
+use crate::{activation::Activation, app::PageRequest};
 
 /// A notification in plain text.
 #[derive(Debug)]

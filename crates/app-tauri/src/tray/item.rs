@@ -5,7 +5,7 @@ use std::sync::Arc;
 use zbus::{Connection, interface, object_server::SignalEmitter, zvariant::ObjectPath};
 
 use super::{Action, ITEM_PATH, MENU_PATH, Shared};
-use crate::settings::Language;
+use kukuri_application::catalogue::Language;
 
 /// A picture on the bus: width, height, and four bytes for each point.
 type Pixels = (i32, i32, Vec<u8>);

@@ -17,7 +17,7 @@ use zbus::{
 };
 
 use super::{Action, MENU_PATH, Said, Shared};
-use crate::settings::Language;
+use kukuri_application::catalogue::Language;
 
 /// The menu, whose children are the lines.
 const ROOT: i32 = 0;

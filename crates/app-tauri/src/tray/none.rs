@@ -1,6 +1,8 @@
 //! Where kukuri has no icon in the tray.
 
-use crate::{activation::Activation, settings::Language};
+use kukuri_application::catalogue::Language;
+
+use crate::activation::Activation;
 
 /// What somebody asks for at the icon.
 #[derive(Debug, Clone, Copy)]

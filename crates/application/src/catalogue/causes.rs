@@ -61,6 +61,22 @@ impl Cause {
                 "another program has the port that kukuri is to use",
                 "kukuri が使うポートを、ほかのプログラムが使っています"
             ),
+            Cause::WebClosed => words!(
+                "browsers are signed in, and the node cannot serve them",
+                "サインイン中のブラウザーがありますが、ノードは接続を受け付けられません"
+            ),
+            Cause::WebCertificate => words!(
+                "the certificate has ended, and browsers refuse the page",
+                "証明書の期限が切れていて、ブラウザーがページを開けません"
+            ),
+            Cause::WebPublicUrl => words!(
+                "the public address does not lead to this node",
+                "公開アドレスがこのノードにつながっていません"
+            ),
+            Cause::WebLoopback => words!(
+                "only browsers on this machine reach the node",
+                "この端末のブラウザーからしかノードに届きません"
+            ),
             Cause::WrongInterface => words!(
                 "the node listens on an interface by which nobody reaches it",
                 "ノードが待ち受けているインターフェースには、誰からも届きません"
@@ -263,6 +279,22 @@ impl Cause {
             Cause::PortTaken => words!(
                 "close that program, or choose another port in network.bind or metrics.addr",
                 "そのプログラムを終えるか、network.bind か metrics.addr で別のポートを選んでください"
+            ),
+            Cause::WebClosed => words!(
+                "mend what the check of browsers names, and check again",
+                "ブラウザーの項目に出ている問題を直して、もう一度調べてください"
+            ),
+            Cause::WebCertificate => words!(
+                "renew the file that web.certificate names; without that setting, restart the node",
+                "web.certificate のファイルを更新してください。この設定がなければ、ノードを起動し直してください"
+            ),
+            Cause::WebPublicUrl => words!(
+                "correct web.public_url, or start the proxy and let it pass the Host header on unchanged",
+                "web.public_url を直すか、プロキシを起動して Host ヘッダーをそのまま渡すようにしてください"
+            ),
+            Cause::WebLoopback => words!(
+                "for a phone, set web.listen to 0.0.0.0 with that port, or name your proxy in web.public_url",
+                "スマートフォンから使うには、web.listen を 0.0.0.0 と同じポートにするか、web.public_url にプロキシのアドレスを設定してください"
             ),
             Cause::WrongInterface => words!(
                 "leave out network.bind to listen on every interface, or set it to an address of the right one",

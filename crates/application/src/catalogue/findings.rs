@@ -244,6 +244,19 @@ impl Finding {
                 "#{topic}: its secret is not here yet",
                 "#{topic}: 秘密がまだ届いていません"
             ),
+            Finding::WebServed { url } => words!("served at {url}", "{url} で待ち受けています"),
+            Finding::WebOnLoopback { address } => words!(
+                "served at {address}, which no phone reaches",
+                "{address} で待ち受けていますが、スマートフォンからは届きません"
+            ),
+            Finding::CertificateEnded { date } => words!(
+                "the certificate ended on {date}",
+                "証明書は {date} に期限が切れました"
+            ),
+            Finding::PublicUrlWrong { url, cause } => words!(
+                "{url} does not lead here: {cause}",
+                "{url} はこのノードにつながっていません: {cause}"
+            ),
             Finding::Unfinished { secs } => words!(
                 "the check did not end within {secs} s",
                 "検査が {secs} 秒以内に終わりませんでした"

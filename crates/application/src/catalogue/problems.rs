@@ -27,6 +27,7 @@ mod table;
 
 mod attachments;
 mod backups;
+mod browsers;
 mod codes;
 mod devices;
 mod fields;
@@ -46,6 +47,7 @@ mod user_files;
 
 pub use attachments::{AttachmentProblem, AttachmentRemedy};
 pub use backups::{BackupProblem, BackupRemedy};
+pub use browsers::{BrowserProblem, BrowserRemedy};
 pub use devices::DeviceProblem;
 pub use fields::Secret;
 pub use files::{FileProblem, FileRemedy};
@@ -63,6 +65,7 @@ pub use user_files::{UserFileProblem, UserFileRemedy};
 problem_areas! {
     Attachment(AttachmentProblem),
     Backup(BackupProblem),
+    Browser(BrowserProblem),
     Device(DeviceProblem),
     File(FileProblem),
     FrontEnd(FrontEndProblem),
@@ -80,6 +83,7 @@ problem_areas! {
 remedy_areas! {
     Attachment(AttachmentRemedy),
     Backup(BackupRemedy),
+    Browser(BrowserRemedy),
     File(FileRemedy),
     Key(KeyRemedy),
     Member(MemberRemedy),

@@ -1,6 +1,6 @@
 //! The checks of `doctor`, run by the node itself.
 
-use super::{Client, Local, Way};
+use super::{Client, Local};
 use crate::{
     Failure,
     catalogue::problems::OperationProblem,
@@ -22,10 +22,9 @@ impl Local {
 
     fn doctor(&self) -> Result<(&Doctor, Client), Failure> {
         let doctor = self.node()?.services.doctor.as_ref();
-        let way = Way::Local(self.clone());
         Ok((
             doctor.ok_or(OperationProblem::ThrowAwayProfile)?,
-            Client { way },
+            self.client(),
         ))
     }
 }

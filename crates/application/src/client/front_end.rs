@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     Code, Failure,
-    catalogue::problems::{AttachmentProblem, FrontEndProblem},
+    catalogue::problems::{AttachmentProblem, BrowserProblem, FrontEndProblem},
 };
 
 /// A front end that may call only the methods whose rows name it.
@@ -19,6 +19,8 @@ use crate::{
 pub enum FrontEnd {
     /// The page in the window of the desktop app.
     Window,
+    /// The page in a signed-in browser. It may be on a phone that gets lost.
+    Browser,
 }
 
 impl FrontEnd {
@@ -69,18 +71,30 @@ impl Client {
     /// # Errors
     /// [`Code::Refused`] if the front end may not make it; those of the request's method.
     pub async fn call_as(&self, front_end: FrontEnd, request: Request) -> Result<Value, Failure> {
+        self.check_request(front_end, &request).await?;
+        self.call(request).await
+    }
+
+    pub(super) async fn check_request(
+        &self,
+        front_end: FrontEnd,
+        request: &Request,
+    ) -> Result<(), Failure> {
         let method = request.method();
         if !front_end.may_call(method) {
             let method = method.to_owned();
-            return Err(FrontEndProblem::MethodNotForWindow { method }.into());
+            return Err(match front_end {
+                FrontEnd::Window => FrontEndProblem::MethodNotForWindow { method }.into(),
+                FrontEnd::Browser => BrowserProblem::MethodNotForBrowser { method }.into(),
+            });
         }
-        if matches!(&request, Request::Post { files, .. } if !files.is_empty()) {
+        if matches!(request, Request::Post { files, .. } if !files.is_empty()) {
             return Err(AttachmentProblem::PathFromWindow.into());
         }
         for topic in request.topics() {
             self.refuse_devices_topic(&topic).await?;
         }
-        self.call(request).await
+        Ok(())
     }
 
     /// Checks a topic that a front end named.
@@ -128,5 +142,22 @@ mod tests {
             assert!(!FrontEnd::Window.may_call(method), "{method}");
         }
         assert!(FrontEnd::Window.may_call("topic.members"));
+    }
+
+    #[test]
+    fn a_browser_reaches_no_key_no_path_no_device_and_no_other_browser() {
+        let areas = ["backup.", "pairing.", "operation.", "web.", "doctor"];
+        for row in Request::METHODS {
+            let names_path = format!("{:?}", row.params).contains("\"path\"");
+            let is_closed = areas.iter().any(|area| row.name.starts_with(area))
+                || (row.name.starts_with("device.") && row.name != "device.list")
+                || ["topic.return", "topic.admin", "topic.erase"].contains(&row.name)
+                || row.name.contains("owner_key")
+                || names_path;
+            let may_call = FrontEnd::Browser.may_call(row.name);
+            assert!(!(is_closed && may_call), "{}", row.name);
+            assert!(!may_call || FrontEnd::Window.may_call(row.name));
+        }
+        assert!(FrontEnd::Browser.may_call("topic.invite"));
     }
 }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use kukuri_domain::{AuthorId, EventId, TopicKeys, TopicRef, event};
 
-use super::{Posts, ReadQuery, Running, Stored, names::JoinTarget};
+use super::{Client, Posts, ReadQuery, Running, Stored, Way, names::JoinTarget};
 use crate::{
     Code, Failure,
     engine::record_own_profile,
@@ -34,6 +34,12 @@ impl Local {
             Self::Running(node) => Some(node),
             Self::Stored(_) => None,
         }
+    }
+
+    /// A client of this profile, for a use case that makes requests itself.
+    pub(super) fn client(&self) -> Client {
+        let way = Way::Local(self.clone());
+        Client { way }
     }
 
     /// The database.
@@ -165,7 +171,7 @@ mod tests {
 
     use super::*;
     use crate::{
-        client::{Client, Profile},
+        client::Profile,
         ports::KeyStore,
         testing::{book::MemoryBook, clock::ManualClock, store::MemoryStore},
     };
@@ -183,7 +189,7 @@ mod tests {
             key_store: KeyStore::Memory,
         };
         let book = Arc::new(MemoryBook::default());
-        let client = Client::offline(store, book, clock.clone(), profile, None);
+        let client = Client::offline(store, book, clock.clone(), profile, None, None);
         client.set_profile("Mika", None).await.expect("stored");
         clock.set(UnixMs(1_000));
         let stored = client.set_profile("Mika K", None).await.expect("stored");

@@ -52,8 +52,7 @@ impl Local {
         let services = &node.services;
         let ports = services.profile.as_deref().zip(services.pairing.as_deref());
         let (profile, link) = ports.ok_or(OperationProblem::ThrowAwayProfile)?;
-        let way = Way::Local(self.clone());
-        let host = pairing::Host::start(Client { way }, profile, link, kind).await?;
+        let host = pairing::Host::start(self.client(), profile, link, kind).await?;
         let (ticket, expires_at) = (host.ticket().to_owned(), host.expires_at());
         let work = |progress| async move {
             let peer_id = host.run(&progress).await?;

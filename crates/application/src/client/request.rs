@@ -1,4 +1,4 @@
-//! Every request to a profile, declared once for the process, the control socket and the window.
+//! Every request to a profile, declared once for the process, the control socket, the window and browsers.
 //!
 //! A row has the method's name, the [`FrontEnd`]s that may call it, its variant of [`Request`] with the
 //! parameters, the type of the answer, the method of [`Client`], and the use case. The control socket may
@@ -28,14 +28,15 @@ use crate::{
     membership::Command,
     ports::{Crop, PreviewSize},
     views::{
-        AuthorView, BackupLacks, BackupView, BookmarkView, ChecksView, ContactView, DeviceKind,
-        DeviceRemovedView, EntryView, ExplainView, FileDetails, FileProgress, FileUsage,
-        ForgottenView, FoundView, FoundedView, HeardView, InboxItemView, InspectedFile, InviteView,
-        InvitedView, LeavePreview, LeftTopicView, LogView, Loss, MembersView, NotificationView,
-        NotifyLevel, OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer,
-        PeerView, PersonView, PhotosView, PostView, PresenceView, ProfileView, ReceiptsView,
-        RemovalView, RequestView, SentView, StatusView, SyncView, TicketPreview, TicketView,
-        TopicPreferences, TopicView, UnreadView,
+        AuthorView, BackupLacks, BackupView, BookmarkView, BrowserOffer, BrowserView, BrowsersView,
+        ChecksView, ContactView, DeviceKind, DeviceRemovedView, EntryView, ExplainView,
+        FileDetails, FileProgress, FileUsage, ForgottenView, FoundView, FoundedView, HeardView,
+        InboxItemView, InspectedFile, InviteView, InvitedView, LeavePreview, LeftTopicView,
+        LogView, Loss, MembersView, NotificationView, NotifyLevel, OfferState, OperationResult,
+        OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView, PersonView,
+        PhotosView, PostView, PresenceView, ProfileView, ReceiptsView, RemovalView, RequestView,
+        SentView, StatusView, SyncView, TicketPreview, TicketView, TopicPreferences, TopicView,
+        UnreadView, WebObservation, WebReach,
     },
 };
 
@@ -51,7 +52,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] without `public` for a name that was private here or has an `@`;
     /// [`Code::Network`], [`Code::Database`] and its kin, [`Code::Closed`].
-    "topic.join" [Window] TopicJoin {
+    "topic.join" [Window, Browser] TopicJoin {
         topic: TopicRef,
         #[serde(default)] public: bool,
         #[serde(default)] spelling: Option<String>,
@@ -62,21 +63,21 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`] and its kin.
-    "topic.leave" [Window] TopicLeave { topic: TopicRef } -> bool,
+    "topic.leave" [Window, Browser] TopicLeave { topic: TopicRef } -> bool,
     pub fn leave = local.leave(&topic);
 
     /// What the others lose if this person leaves a topic.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`].
-    "topic.leave_preview" [Window] TopicLeavePreview { topic: TopicRef } -> LeavePreview,
+    "topic.leave_preview" [Window, Browser] TopicLeavePreview { topic: TopicRef } -> LeavePreview,
     pub fn leave_preview = local.node()?.leave_preview(&topic);
 
     /// The private topics and talks that were left, by name.
     ///
     /// # Errors
     /// [`Code::Database`].
-    "topic.left" [Window] TopicLeft -> Vec<LeftTopicView>,
+    "topic.left" [Window, Browser] TopicLeft -> Vec<LeftTopicView>,
     pub fn left_topics = local.stored().left_topics();
 
     /// Deletes the posts, the log and the keys of a topic that this device is not in. Nobody is told.
@@ -98,7 +99,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`], [`Code::Closed`].
-    "topic.list" [Window] TopicList -> Vec<TopicView>,
+    "topic.list" [Window, Browser] TopicList -> Vec<TopicView>,
     pub fn topics = local.topics();
 
     /// One joined topic.
@@ -112,14 +113,14 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`].
-    "topic.preferences" [Window] TopicPreferences -> Vec<TopicPreferences>,
+    "topic.preferences" [Window, Browser] TopicPreferences -> Vec<TopicPreferences>,
     pub fn topic_preferences = local.stored().topic_preferences();
 
     /// Mutes or unmutes a topic on all devices, and sets which posts notify on this one. `None` changes nothing.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
-    "topic.set_preferences" [Window] TopicSetPreferences {
+    "topic.set_preferences" [Window, Browser] TopicSetPreferences {
         topic: TopicRef,
         #[serde(default)] is_muted: Option<bool>,
         #[serde(default)] notify: Option<NotifyLevel>,
@@ -131,7 +132,7 @@ requests! {
     /// # Errors
     /// [`Code::Usage`] unless it is one short line; [`Code::NotJoined`], [`Code::NoNode`],
     /// [`Code::DiskFull`] and its kin.
-    "topic.set_nickname" [Window] TopicSetNickname {
+    "topic.set_nickname" [Window, Browser] TopicSetNickname {
         topic: TopicRef,
         #[serde(default)] nickname: Option<String>,
     } -> TopicView,
@@ -146,7 +147,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if another private topic has `local_name`; [`Code::NoNode`],
     /// [`Code::DiskFull`] and its kin; then there is no topic.
-    "topic.create" [Window] TopicCreate {
+    "topic.create" [Window, Browser] TopicCreate {
         name: TopicName,
         #[serde(default)] local_name: Option<TopicName>,
         #[serde(default)] spelling: Option<String>,
@@ -179,7 +180,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Ticket`], [`Code::Database`].
-    "ticket.preview" [Window] TicketPreview { ticket: String } -> TicketPreview,
+    "ticket.preview" [Window, Browser] TicketPreview { ticket: String } -> TicketPreview,
     pub fn preview_ticket(client) = composed::preview_ticket(client, &Zeroizing::new(ticket));
 
     /// Asks the members of a private topic to let this device in. Whether they do, the topic's view and
@@ -187,7 +188,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Ticket`], [`Code::Refused`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
-    "topic.accept" [Window] TopicAccept {
+    "topic.accept" [Window, Browser] TopicAccept {
         ticket: String,
         #[serde(default)] local_name: Option<TopicName>,
     } -> TopicView,
@@ -198,7 +199,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] for who may not invite; [`Code::NotPrivate`], [`Code::NotJoined`],
     /// [`Code::NoNode`].
-    "topic.invite" [Window] TopicInvite {
+    "topic.invite" [Window, Browser] TopicInvite {
         topic: TopicRef,
         #[serde(default)] once: bool,
         #[serde(default)] expires_at: Option<UnixMs>,
@@ -211,28 +212,28 @@ requests! {
     /// # Errors
     /// [`Code::NotFound`] if they share none; [`Code::Refused`] for a member, a talk, and who may not
     /// invite; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.invite_person" [Window] TopicInvitePerson { topic: TopicRef, person: AuthorId } -> InvitedView,
+    "topic.invite_person" [Window, Browser] TopicInvitePerson { topic: TopicRef, person: AuthorId } -> InvitedView,
     pub fn invite_person = local.node()?.invite_person(&topic, person);
 
     /// The open invites of a private topic; with `all`, the closed ones too.
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.invites" [Window] TopicInvites { topic: TopicRef, #[serde(default)] all: bool } -> Vec<InviteView>,
+    "topic.invites" [Window, Browser] TopicInvites { topic: TopicRef, #[serde(default)] all: bool } -> Vec<InviteView>,
     pub fn list_invites = local.node()?.invites(&topic, all);
 
     /// Whether another member has heard of this device's latest removal, invite or leave.
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "topic.heard" [Window] TopicHeard { topic: TopicRef } -> HeardView,
+    "topic.heard" [Window, Browser] TopicHeard { topic: TopicRef } -> HeardView,
     pub fn heard = local.heard(&topic);
 
     /// The private topics, joined or left, in which other members have yet to hear of such a change.
     ///
     /// # Errors
     /// [`Code::Database`].
-    "topic.unheard" [Window] TopicUnheard -> Vec<HeardView>,
+    "topic.unheard" [Window, Browser] TopicUnheard -> Vec<HeardView>,
     pub fn unheard = local.unheard();
 
     /// Closes one invite, or all. With `since`, who came by it after that statement is out, too.
@@ -240,7 +241,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`], [`Code::NotFound`], [`Code::NotPrivate`], [`Code::NotJoined`],
     /// [`Code::NoNode`].
-    "topic.revoke" [Window] TopicRevoke {
+    "topic.revoke" [Window, Browser] TopicRevoke {
         topic: TopicRef,
         #[serde(default)] invite: Option<EventId>,
         #[serde(default)] since: Option<EventId>,
@@ -251,7 +252,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.members" [Window] TopicMembers { topic: TopicRef } -> MembersView,
+    "topic.members" [Window, Browser] TopicMembers { topic: TopicRef } -> MembersView,
     pub fn members = local.node()?.members(&topic);
 
     /// Removes somebody from a private topic and closes all its invites. The others get a new secret.
@@ -260,7 +261,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`], [`Code::NotFound`], [`Code::NotPrivate`], [`Code::NotJoined`],
     /// [`Code::NoNode`].
-    "topic.remove" [Window] TopicRemove {
+    "topic.remove" [Window, Browser] TopicRemove {
         topic: TopicRef,
         person: AuthorId,
         #[serde(default)] since: Option<EventId>,
@@ -319,7 +320,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.log" [Window] TopicLog { topic: TopicRef } -> LogView,
+    "topic.log" [Window, Browser] TopicLog { topic: TopicRef } -> LogView,
     pub fn topic_log = local.node()?.topic_log(&topic);
 
     /// The people who were removed from a private topic; `None` for a public topic.
@@ -335,7 +336,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Closed`].
-    "device.list" [Window] DeviceList -> OwnDevicesView,
+    "device.list" [Window, Browser] DeviceList -> OwnDevicesView,
     pub fn own_devices = local.node()?.own_devices();
 
     /// Gives a device a place in every private topic of this person. It proved the ticket, and gets the
@@ -376,7 +377,7 @@ requests! {
     /// # Errors
     /// [`Code::NotFound`] if they share no topic, [`Code::Refused`]
     /// for too many requests, [`Code::NoNode`], and those of the disk.
-    "talk" [Window] Talk { person: AuthorId } -> TopicView,
+    "talk" [Window, Browser] Talk { person: AuthorId } -> TopicView,
     pub fn talk = local.node()?.talk(person);
 
     /// The requests of others that wait for an answer: those of people whom one knows first, each the newest
@@ -384,7 +385,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`].
-    "request.list" [Window] TalkList -> Vec<RequestView>,
+    "request.list" [Window, Browser] TalkList -> Vec<RequestView>,
     pub fn requests = local.stored().requests();
 
     /// Joins the topic to which a request invites.
@@ -392,7 +393,7 @@ requests! {
     /// # Errors
     /// [`Code::NotFound`] if it has ended, [`Code::NoNode`], and
     /// those of the disk.
-    "request.accept" [Window] TalkAccept {
+    "request.accept" [Window, Browser] TalkAccept {
         id: EventId,
         #[serde(default)] local_name: Option<TopicName>,
     } -> TopicView,
@@ -402,31 +403,31 @@ requests! {
     ///
     /// # Errors
     /// Those of [`accept_request`](Self::accept_request).
-    "request.decline" [Window] TalkDecline { id: EventId } -> (),
+    "request.decline" [Window, Browser] TalkDecline { id: EventId } -> (),
     pub fn decline_request = local.node()?.decline_request(id);
 
     // Writing
 
     /// Posts, or answers the post `reply_to`. The node copies the `files` before it answers; with files the
-    /// text may be empty. The window may name none.
+    /// text may be empty. No front end may name any.
     ///
     /// # Errors
     /// Those of [`post`](Self::post), [`reply`](Self::reply) and [`inspect_file`](Self::inspect_file);
     /// [`Code::Refused`] for unchanged bytes with a location, unless `with_location` allows it.
-    "post" [Window] Post {
+    "post" [Window, Browser] Post {
         topic: TopicRef,
         text: String,
         #[serde(default)] reply_to: Option<EventId>,
         #[serde(default, skip_serializing_if = "Vec::is_empty")] files: Vec<FileForm>,
     } -> PostView,
-    pub fn publish = local.node()?.publish(&topic, &text, reply_to, files);
+    pub fn publish = local.node()?.publish(&topic, &text, reply_to, files, None);
 
     /// Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any.
     ///
     /// # Errors
     /// [`Code::Refused`] if it would leave a private topic; [`Code::NoEvent`] also where it was deleted;
     /// those of [`post`](Self::post).
-    "quote" [Window] Quote {
+    "quote" [Window, Browser] Quote {
         topic: TopicRef,
         id: EventId,
         #[serde(default)] text: String,
@@ -439,7 +440,7 @@ requests! {
     /// # Errors
     /// [`Code::NotYours`], [`Code::NoEvent`] also where it was deleted, and those of
     /// [`post`](Self::post).
-    "edit" [Window] Edit { topic: TopicRef, id: EventId, text: String } -> SentView,
+    "edit" [Window, Browser] Edit { topic: TopicRef, id: EventId, text: String } -> SentView,
     pub fn edit = local.node()?.edit(&topic, id, &text);
 
     /// Reacts to a post of the topic with a sign or a short word.
@@ -453,21 +454,21 @@ requests! {
     ///
     /// # Errors
     /// Those of [`react`](Self::react).
-    "react.toggle" [Window] ReactToggle { topic: TopicRef, id: EventId, content: String } -> PostView,
+    "react.toggle" [Window, Browser] ReactToggle { topic: TopicRef, id: EventId, content: String } -> PostView,
     pub fn toggle_reaction(client) = composed::toggle_reaction(client, &topic, id, &content);
 
     /// Asks everybody to delete an own event of the topic: a post or a reaction.
     ///
     /// # Errors
     /// [`Code::NotYours`], [`Code::NoEvent`], and those of [`post`](Self::post).
-    "delete" [Window] Delete { topic: TopicRef, id: EventId } -> SentView,
+    "delete" [Window, Browser] Delete { topic: TopicRef, id: EventId } -> SentView,
     pub fn delete = local.node()?.delete(&topic, id);
 
     /// The draft of a topic or of one of its threads: empty if it was cleared, `None` if there never was one.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "draft.get" [Window] DraftGet {
+    "draft.get" [Window, Browser] DraftGet {
         topic: TopicRef,
         #[serde(default)] thread: Option<EventId>,
     } -> Option<String>,
@@ -477,7 +478,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::TooLong`], [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
-    "draft.set" [Window] DraftSet {
+    "draft.set" [Window, Browser] DraftSet {
         topic: TopicRef,
         #[serde(default)] thread: Option<EventId>,
         text: String,
@@ -490,7 +491,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoEvent`], [`Code::Database`].
-    "read" [Window] Read(query: ReadQuery) -> Posts,
+    "read" [Window, Browser] Read(query: ReadQuery) -> Posts,
     pub fn read = local.read(&query);
 
     /// A post and the answers in its thread, oldest first; of more than `PAGE_POSTS_MAX` answers
@@ -498,7 +499,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "thread" [Window] Thread { topic: TopicRef, id: EventId } -> Vec<PostView>,
+    "thread" [Window, Browser] Thread { topic: TopicRef, id: EventId } -> Vec<PostView>,
     pub fn thread = local.thread(&topic, id);
 
     /// Those of the ids that are posts which the topic holds, in any order; at most
@@ -506,14 +507,14 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "posts" [Window] Posts { topic: TopicRef, ids: Vec<EventId> } -> Vec<PostView>,
+    "posts" [Window, Browser] Posts { topic: TopicRef, ids: Vec<EventId> } -> Vec<PostView>,
     pub fn posts = local.posts(&topic, ids);
 
     /// Which people have confirmed an own event: a post, a reaction or a write.
     ///
     /// # Errors
     /// [`Code::NoEvent`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "receipts" [Window] Receipts { topic: TopicRef, id: EventId } -> ReceiptsView,
+    "receipts" [Window, Browser] Receipts { topic: TopicRef, id: EventId } -> ReceiptsView,
     pub fn receipts = local.receipts(&topic, id);
 
     /// The post of the topic that is meant, deleted or not.
@@ -528,7 +529,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Query`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "search" [Window] Search(query: FindQuery) -> Vec<FoundView>,
+    "search" [Window, Browser] Search(query: FindQuery) -> Vec<FoundView>,
     pub fn search = local.search(&query);
 
     /// What others wrote for this author in all joined topics, newest first: mentions, answers and
@@ -536,7 +537,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`].
-    "inbox" [Window] Inbox(query: InboxQuery) -> Vec<InboxItemView>,
+    "inbox" [Window, Browser] Inbox(query: InboxQuery) -> Vec<InboxItemView>,
     pub fn inbox = local.inbox(query);
 
     /// Marks items of the inbox as read on all devices: these, and all that arrived up to `until`.
@@ -544,7 +545,7 @@ requests! {
     /// # Errors
     /// [`Code::Request`] for more than `INBOX_MARKS_MAX` ids; [`Code::NoNode`], [`Code::DiskFull`] and
     /// its kin.
-    "inbox.mark_read" [Window] InboxMarkRead {
+    "inbox.mark_read" [Window, Browser] InboxMarkRead {
         #[serde(default)] ids: Vec<String>,
         #[serde(default)] until: Option<UnixMs>,
     } -> (),
@@ -568,7 +569,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoEvent`], [`Code::ReadOnly`] and its kin.
-    "mark_read" [Window] MarkRead { topic: TopicRef, up_to: EventId } -> (),
+    "mark_read" [Window, Browser] MarkRead { topic: TopicRef, up_to: EventId } -> (),
     pub fn mark_read = local.mark_read(&topic, up_to);
 
     /// Keeps a post for the reader. Returns whether it was not kept before.
@@ -576,7 +577,7 @@ requests! {
     /// # Errors
     /// [`Code::NoEvent`] also where it was deleted; [`Code::NotJoined`], [`Code::Ambiguous`],
     /// [`Code::Database`] and its kin.
-    "bookmark.add" [Window] BookmarkAdd { topic: TopicRef, id: EventId } -> bool,
+    "bookmark.add" [Window, Browser] BookmarkAdd { topic: TopicRef, id: EventId } -> bool,
     pub fn add_bookmark = local.add_bookmark(&topic, id);
 
     /// Keeps a post no longer. Returns which one is meant.
@@ -584,20 +585,20 @@ requests! {
     /// # Errors
     /// [`Code::NoEvent`] if the reader keeps no such post, [`Code::Ambiguous`] if there are several,
     /// [`Code::Database`] and its kin.
-    "bookmark.remove" [Window] BookmarkRemove { id: EventRef } -> EventId,
+    "bookmark.remove" [Window, Browser] BookmarkRemove { id: EventRef } -> EventId,
     pub fn remove_bookmark = local.remove_bookmark(id);
 
     /// The posts that the reader keeps, in all topics, the newest bookmark first.
     ///
     /// # Errors
     /// [`Code::Database`].
-    "bookmark.list" [Window] BookmarkList(query: BookmarkQuery) -> Vec<BookmarkView>,
+    "bookmark.list" [Window, Browser] BookmarkList(query: BookmarkQuery) -> Vec<BookmarkView>,
     pub fn bookmarks = local.stored().bookmarks(query);
 
     // Entries
 
     /// Writes entries, or deletes them. When it returns `Ok`, all are on the disk.
-    "kv.write" [Window] KvWrite { topic: TopicRef, writes: Vec<EntryForm> } -> Vec<EntryView>,
+    "kv.write" [Window, Browser] KvWrite { topic: TopicRef, writes: Vec<EntryForm> } -> Vec<EntryView>,
     pub(super) fn write_forms = local.node()?.write_entries(&topic, writes);
 
     /// Writes an entry that holds a file of the user, byte for byte. `path` is absolute.
@@ -618,14 +619,14 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "kv.get" [Window] KvGet { topic: TopicRef, key: EntryKey } -> Option<EntryView>,
+    "kv.get" [Window, Browser] KvGet { topic: TopicRef, key: EntryKey } -> Option<EntryView>,
     pub fn entry = local.entry(&topic, key);
 
     /// Entries that hold something, by key.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "kv.list" [Window] KvList(query: EntryQuery) -> Entries,
+    "kv.list" [Window, Browser] KvList(query: EntryQuery) -> Entries,
     pub fn entries = local.entries(&query);
 
     /// The writes to a key: that which counts first, then those that lost, greatest first. At
@@ -633,7 +634,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "kv.history" [Window] KvHistory { topic: TopicRef, key: EntryKey, limit: u32 } -> Vec<EntryView>,
+    "kv.history" [Window, Browser] KvHistory { topic: TopicRef, key: EntryKey, limit: u32 } -> Vec<EntryView>,
     pub fn entry_history = local.entry_history(&topic, key, limit);
 
     // Files
@@ -649,7 +650,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoEvent`], [`Code::Database`].
-    "file.list" [Window] FileList {
+    "file.list" [Window, Browser] FileList {
         topic: TopicRef,
         limit: u32,
         #[serde(default)] before: Option<EventId>,
@@ -668,7 +669,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
-    "file.look" [Window] FileLook { topic: TopicRef, files: Vec<FileId> } -> Vec<FileProgress>,
+    "file.look" [Window, Browser] FileLook { topic: TopicRef, files: Vec<FileId> } -> Vec<FileProgress>,
     pub fn look_at_files = local.look_at_files(&topic, files);
 
     /// Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a
@@ -676,14 +677,14 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Refused`] if it was forgotten; [`Code::NotFound`], [`Code::NotJoined`], [`Code::NoNode`].
-    "file.fetch" [Window] FileFetch { topic: TopicRef, file: FileId } -> FileProgress,
+    "file.fetch" [Window, Browser] FileFetch { topic: TopicRef, file: FileId } -> FileProgress,
     pub fn fetch_file = local.fetch_file(&topic, file);
 
     /// Stops fetching a file. Its pieces stay.
     ///
     /// # Errors
     /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and its kin.
-    "file.stop" [Window] FileStop { topic: TopicRef, file: FileId } -> FileProgress,
+    "file.stop" [Window, Browser] FileStop { topic: TopicRef, file: FileId } -> FileProgress,
     pub fn stop_file = local.stop_file(&topic, file);
 
     /// Sets whether a file stays when room is made, and is in backups. A file that is to be kept is fetched.
@@ -691,35 +692,35 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if it was forgotten; [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and
     /// its kin.
-    "file.keep" [Window] FileKeep { topic: TopicRef, file: FileId, is_kept: bool } -> FileProgress,
+    "file.keep" [Window, Browser] FileKeep { topic: TopicRef, file: FileId, is_kept: bool } -> FileProgress,
     pub fn keep_file = local.keep_file(&topic, file, is_kept);
 
     /// Removes a file from this device, which never fetches, shows or serves it again, whoever posts it.
     ///
     /// # Errors
     /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and its kin.
-    "file.forget" [Window] FileForget { topic: TopicRef, file: FileId } -> FileProgress,
+    "file.forget" [Window, Browser] FileForget { topic: TopicRef, file: FileId } -> FileProgress,
     pub fn forget_file = local.forget_file(&topic, file);
 
     /// Forgets all files that an author has posted so far. Returns how many they are.
     ///
     /// # Errors
     /// [`Code::DiskFull`] and its kin.
-    "file.forget_author" [Window] FileForgetAuthor { author: AuthorId } -> usize,
+    "file.forget_author" [Window, Browser] FileForgetAuthor { author: AuthorId } -> usize,
     pub fn forget_files_of = local.forget_files_of(author);
 
     /// The forgotten files, the last forgotten first.
     ///
     /// # Errors
     /// [`Code::Database`].
-    "file.forgotten" [Window] FileForgotten -> Vec<ForgottenView>,
+    "file.forgotten" [Window, Browser] FileForgotten -> Vec<ForgottenView>,
     pub fn forgotten_files = local.stored().forgotten_files();
 
     /// Lets a forgotten file be fetched again. Returns whether it was forgotten.
     ///
     /// # Errors
     /// [`Code::DiskFull`] and its kin.
-    "file.unforget" [Window] FileUnforget { file: FileId } -> bool,
+    "file.unforget" [Window, Browser] FileUnforget { file: FileId } -> bool,
     pub fn unforget_file = local.unforget_file(file);
 
     /// Checks a file against its hash, and returns the path from which to copy it.
@@ -749,7 +750,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`].
-    "file.usage" [Window] FileUsage -> FileUsage,
+    "file.usage" [Window, Browser] FileUsage -> FileUsage,
     pub fn file_usage = local.stored().file_usage();
 
     /// The photos of people and private topics that are here. A `read` event with `changed: "photos"` says
@@ -757,7 +758,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
-    "photo.list" [Window] PhotoList -> PhotosView,
+    "photo.list" [Window, Browser] PhotoList -> PhotosView,
     pub fn photos = local.node()?.photos();
 
     /// Sets the photo of a private topic, or without a topic the user's own. `path` is absolute. Without a
@@ -777,7 +778,7 @@ requests! {
     ///
     /// # Errors
     /// Those of [`set_photo`](Self::set_photo).
-    "photo.remove" [Window] PhotoRemove { #[serde(default)] topic: Option<TopicRef> } -> (),
+    "photo.remove" [Window, Browser] PhotoRemove { #[serde(default)] topic: Option<TopicRef> } -> (),
     pub fn remove_photo = local.node()?.set_photo(topic.as_ref(), None);
 
     // People
@@ -786,7 +787,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`].
-    "profile" [Window] Profile { author: AuthorId } -> ProfileView,
+    "profile" [Window, Browser] Profile { author: AuthorId } -> ProfileView,
     pub fn profile_of = local.stored().profile_of(author);
 
     /// Tells everybody, in the joined topics and in those that will be, how this author wants to
@@ -795,28 +796,28 @@ requests! {
     /// # Errors
     /// [`Code::Profile`]; those of [`post`](Self::post): then topics that were not told are told
     /// by the next node.
-    "set_profile" [Window] SetProfile { name: String, about: Option<String> } -> ProfileView,
+    "set_profile" [Window, Browser] SetProfile { name: String, about: Option<String> } -> ProfileView,
     pub fn set_profile = local.set_profile(&name, about.as_deref());
 
     /// What a person says about themselves, and which topics the reader shares with them.
     ///
     /// # Errors
     /// [`Code::Database`], [`Code::Closed`].
-    "person" [Window] Person { author: AuthorId } -> PersonView,
+    "person" [Window, Browser] Person { author: AuthorId } -> PersonView,
     pub fn person = local.person(author);
 
     /// The people who share a private topic or a talk with the user, and those with a nickname, by key.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
-    "contact.list" [Window] ContactList -> Vec<ContactView>,
+    "contact.list" [Window, Browser] ContactList -> Vec<ContactView>,
     pub fn contacts = local.node()?.contacts();
 
     /// Gives a person a name on all devices of the user, or removes it. Nobody else sees it.
     ///
     /// # Errors
     /// [`Code::Usage`] unless it is one short line; [`Code::NoNode`], [`Code::DiskFull`] and its kin.
-    "contact.set_nickname" [Window] ContactSetNickname {
+    "contact.set_nickname" [Window, Browser] ContactSetNickname {
         author: AuthorId,
         #[serde(default)] nickname: Option<String>,
     } -> (),
@@ -835,28 +836,28 @@ requests! {
     ///
     /// # Errors
     /// [`Code::Database`] and its kin.
-    "mute" [Window] Mute { author: AuthorId } -> bool,
+    "mute" [Window, Browser] Mute { author: AuthorId } -> bool,
     pub fn mute = local.set_muted(author, true);
 
     /// Shows this author again. Returns whether they were muted.
     ///
     /// # Errors
     /// [`Code::Database`] and its kin.
-    "unmute" [Window] Unmute { author: AuthorId } -> bool,
+    "unmute" [Window, Browser] Unmute { author: AuthorId } -> bool,
     pub fn unmute = local.set_muted(author, false);
 
     /// The muted authors.
     ///
     /// # Errors
     /// [`Code::Database`].
-    "muted" [Window] Muted -> Vec<AuthorView>,
+    "muted" [Window, Browser] Muted -> Vec<AuthorView>,
     pub fn muted = local.stored().muted();
 
     /// Who is online and who is typing in the private topics.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
-    "presence" [Window] Presence -> PresenceView,
+    "presence" [Window, Browser] Presence -> PresenceView,
     pub fn presence = local.node()?.presence();
 
     /// Tells a private topic that the user has pressed a key, or with `false` that they have stopped. Typing
@@ -864,14 +865,14 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    "typing" [Window] Typing { topic: TopicRef, is_typing: bool } -> (),
+    "typing" [Window, Browser] Typing { topic: TopicRef, is_typing: bool } -> (),
     pub fn set_typing = local.node()?.set_typing(&topic, is_typing);
 
     /// Sets whether this device sends and shows typing. It does until this says otherwise.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::DiskFull`] and its kin.
-    "typing.share" [Window] TypingShare { is_on: bool } -> (),
+    "typing.share" [Window, Browser] TypingShare { is_on: bool } -> (),
     pub fn share_typing = local.node()?.share_typing(is_on);
 
     // Long operations
@@ -929,20 +930,86 @@ requests! {
     "operation.cancel" [Window] OperationCancel { id: u32 } -> (),
     pub fn cancel_operation = local.cancel_operation(id);
 
+    // Browsers
+
+    /// Makes a code that signs in one browser within ten minutes, and opens the port as far as `reach` needs.
+    /// With `asks`, the browser then waits for `web.answer`.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`] unless a node keeps running; [`Code::Refused`] for a name that is taken, and for a
+    /// program without the page; [`Code::PortTaken`], [`Code::Config`].
+    "web.add" [Window] WebAdd {
+        #[serde(default)] name: Option<String>,
+        reach: WebReach,
+        asks: bool,
+    } -> BrowserOffer,
+    pub fn add_browser = local.add_browser(name.as_deref(), reach, asks);
+
+    /// What has become of a code.
+    ///
+    /// # Errors
+    /// [`Code::Database`] and its kin.
+    "web.offer" [Window] WebOffer { id: u32 } -> OfferState,
+    pub fn browser_offer = local.stored().browsers()?.offer_state(id);
+
+    /// Allows the browser that has used a code, or ends the code.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] if no browser waits to be allowed; [`Code::DiskFull`] and its kin.
+    "web.answer" [Window] WebAnswer { id: u32, is_allowed: bool } -> (),
+    pub fn answer_browser = local.answer_browser(id, is_allowed);
+
+    /// The signed-in browsers.
+    ///
+    /// # Errors
+    /// [`Code::Database`] and its kin.
+    "web.list" [Window] WebList -> BrowsersView,
+    pub fn browsers = local.list_browsers();
+
+    /// The browser that has this id or name.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`], [`Code::Database`] and its kin.
+    "web.show" [] WebShow { browser: String } -> BrowserView,
+    pub fn browser = local.show_browser(&browser);
+
+    /// Renames the browser that has this id or name.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`], [`Code::Usage`]; [`Code::Refused`] for a name that is taken; [`Code::DiskFull`] and
+    /// its kin.
+    "web.rename" [Window] WebRename { browser: String, name: String } -> BrowserView,
+    pub fn rename_browser = local.rename_browser(&browser, &name);
+
+    /// Signs out the browser that has this id or name, at once. Returns it as it was.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`], [`Code::DiskFull`] and its kin; with `close_invites`, [`Code::NoNode`] and, after
+    /// the browser is signed out, those of [`revoke`](Self::revoke).
+    "web.remove" [Window] WebRemove { browser: String, #[serde(default)] close_invites: bool } -> BrowserView,
+    pub fn remove_browser = local.remove_browser(&browser, close_invites);
+
+    /// Looks at the port for browsers, its certificate and its public address; `None` if nobody needs it.
+    ///
+    /// # Errors
+    /// Why the port cannot be opened.
+    "web.check" [] WebCheck -> Option<WebObservation>,
+    pub fn check_web = local.check_web();
+
     // The node
 
     /// Who is connected in this topic, or in any.
     ///
     /// # Errors
     /// Those of [`peers`](Self::peers).
-    "peers" [Window] Peers { topic: Option<TopicRef> } -> Vec<PeerView>,
+    "peers" [Window, Browser] Peers { topic: Option<TopicRef> } -> Vec<PeerView>,
     pub fn peers_of = local.node()?.peers(topic.as_ref());
 
     /// Why the topic is connected the way it is.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::Database`].
-    "explain" [Window] Explain { topic: TopicRef } -> ExplainView,
+    "explain" [Window, Browser] Explain { topic: TopicRef } -> ExplainView,
     pub fn explain = local.node()?.explain_topic(&topic);
 
     /// Runs the checks of `kukuri doctor` in the node's process. They take seconds if the network fails.
@@ -963,13 +1030,13 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Closed`].
-    "look_again" [Window] LookAgain -> (),
+    "look_again" [Window, Browser] LookAgain -> (),
     pub fn look_again = local.look_again();
 
     /// The node and its topics; without a node, what the profile holds.
     ///
     /// # Errors
     /// [`Code::Database`], [`Code::Closed`].
-    "status" [Window] Status -> StatusView,
+    "status" [Window, Browser] Status -> StatusView,
     pub fn status = local.status();
 }

@@ -10,6 +10,7 @@ use tokio::task::JoinSet;
 use super::{NodeEvents, Profile, Stored, TopicEvents, delivery::Deliveries};
 use crate::{
     Failure,
+    browsers::{BrowserServices, Browsers, RequestKey},
     confirmations::Confirmations,
     devices::Devices,
     doctor::Doctor,
@@ -46,6 +47,8 @@ pub struct Services {
     pub file_network: Option<Arc<dyn FileNetwork>>,
     /// Whether traffic costs money.
     pub metering: Option<Arc<dyn Metering>>,
+    /// How browsers are served.
+    pub browsers: Option<BrowserServices>,
     /// The machine's name, which is the device's name until the user chooses one.
     pub host_name: Option<String>,
 }
@@ -98,10 +101,13 @@ impl Running {
                 tasks.spawn(files.clone().run());
                 files
             });
+        let browsers = services.browsers.clone();
+        let browsers = browsers.map(|it| Arc::new(Browsers::new(it, ports.clock.clone())));
         Self {
             files,
             stored: Stored {
                 library,
+                browsers,
                 store: ports.store.clone(),
                 book: ports.book.clone(),
                 clock: ports.clock.clone(),
@@ -141,20 +147,27 @@ impl Running {
         Ok(view)
     }
 
+    /// Posts. With a `key`, the browsers' journal has the event before the store has it.
     pub(super) async fn publish(
         &self,
         topic: &TopicRef,
         text: &str,
         reply_to: Option<EventId>,
         files: Vec<FileForm>,
+        key: Option<&RequestKey>,
     ) -> Result<PostView, Failure> {
-        let handle = self.handle(topic).await?;
+        let handle = &self.handle(topic).await?;
+        let publish = |files: Vec<_>| async move {
+            let event = handle.sign_post(text, reply_to, &files).await?;
+            if let Some(key) = key {
+                let browsers = self.stored.browsers()?;
+                browsers.journal(key, handle.keys().id, event.id()).await?;
+            }
+            Ok::<_, Failure>(handle.submit(event).await?)
+        };
         let posted = if files.is_empty() {
-            handle.post_with(text, reply_to, &[]).await?
+            Box::pin(publish(Vec::new())).await?
         } else {
-            let topic = &handle;
-            let publish =
-                |files: Vec<_>| async move { Ok(topic.post_with(text, reply_to, &files).await?) };
             Box::pin(self.files()?.attach(handle.keys().id, files, publish)).await?
         };
         let author = handle.own_author();

@@ -16,6 +16,7 @@ use super::{
 };
 use crate::{
     Code, Failure,
+    browsers::Browsers,
     engine::Roster,
     files::Library,
     ports::{Clock, EventStore, InboxItem, InboxReason, JoinedTopic, Page, SearchHit, TopicBook},
@@ -42,6 +43,7 @@ pub(crate) struct Stored {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) profile: Profile,
     pub(crate) library: Option<Arc<Library>>,
+    pub(crate) browsers: Option<Arc<Browsers>>,
     pub(crate) safety_words: SafetyWordsCache,
     pub(crate) founded_names: FoundedNames,
 }

@@ -251,6 +251,7 @@ async fn delivery_counts_people_who_confirmed_and_no_own_device() {
         aya.profile.clock.clone(),
         aya.client.profile().clone(),
         None,
+        None,
     );
     let post = offline
         .find_post(name(FAMILY), id.into())

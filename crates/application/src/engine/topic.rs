@@ -201,7 +201,7 @@ impl TopicHandle {
     /// # Errors
     /// [`PostError`]; then the post is not stored.
     pub async fn post(&self, text: &str) -> Result<Posted, PostError> {
-        self.post_with(text, None, &[]).await
+        self.submit(self.sign_post(text, None, &[]).await?).await
     }
 
     /// Like [`post`](Self::post), as an answer to a post of the topic.
@@ -209,16 +209,17 @@ impl TopicHandle {
     /// # Errors
     /// [`PostError`]; then the post is not stored.
     pub async fn reply(&self, to: EventId, text: &str) -> Result<Posted, PostError> {
-        self.post_with(text, Some(to), &[]).await
+        self.submit(self.sign_post(text, Some(to), &[]).await?)
+            .await
     }
 
-    /// A post or an answer that names files. With any, the text may be empty.
-    pub(crate) async fn post_with(
+    /// Signs a post or an answer for [`submit`](Self::submit). With files, the text may be empty.
+    pub(crate) async fn sign_post(
         &self,
         text: &str,
         reply_to: Option<EventId>,
         files: &[Attachment],
-    ) -> Result<Posted, PostError> {
+    ) -> Result<SignedEvent, PostError> {
         let text = match check_text(text) {
             Err(PostError::Empty) if !files.is_empty() => "",
             checked => checked.map(|()| text)?,
@@ -231,7 +232,7 @@ impl TopicHandle {
                 Draft::reply_in(self.keys.tag(), root, &to, text, self.next_own_time())
             }
         };
-        self.publish(draft.with_files(files)).await
+        Ok(self.ports.identity.sign(draft.with_files(files)).await?)
     }
 
     /// Sets a photo, or removes it. Doing it again with the same time changes nothing.
@@ -429,7 +430,11 @@ impl TopicHandle {
 
     /// Signs and stores an event, and hands it to the neighbours.
     pub(super) async fn publish(&self, draft: Draft) -> Result<Posted, PostError> {
-        let event = self.ports.identity.sign(draft).await?;
+        self.submit(self.ports.identity.sign(draft).await?).await
+    }
+
+    /// Stores an own event, and hands it to the neighbours.
+    pub(crate) async fn submit(&self, event: SignedEvent) -> Result<Posted, PostError> {
         let verified = event
             .clone()
             .verify()

@@ -9,7 +9,10 @@ use async_trait::async_trait;
 use kukuri_domain::{DeviceId, PeerId, peer::PeerSpec, roster::PairingTicket, wire::PairingReply};
 use tokio::sync::{mpsc, oneshot};
 
-use super::{network::address_of, profile::lock};
+use super::{
+    network::address_of,
+    profile::{lock, peer_of},
+};
 use crate::{
     ports::{NetworkError, PairingGuest, PairingHost, PairingLink, PairingListener, SecretBytes},
     reasons::Reason,
@@ -72,7 +75,7 @@ impl PairingLink for FakeLink {
         ticket: &PairingTicket,
         device: DeviceId,
     ) -> Result<(PairingReply, Box<dyn PairingHost>), NetworkError> {
-        let (peer, host) = (PeerId(*endpoint_key.expose()), ticket.host.peer);
+        let (peer, host) = (peer_of(endpoint_key), ticket.host.peer);
         let listener = lock(&self.listeners).get(&host).cloned();
         let ((reply, replied), (confirm, confirmed)) = (oneshot::channel(), oneshot::channel());
         let guest = Guest {

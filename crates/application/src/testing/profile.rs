@@ -23,6 +23,7 @@ use super::{
     vault::{FakeIdentity, FakeVault},
 };
 use crate::{
+    browsers::BrowserServices,
     catalogue::problems::{BackupProblem, FileProblem, KeyProblem},
     client::{Client, Profile, Services},
     discovery::KnownPeersSource,
@@ -79,6 +80,8 @@ pub struct FakeProfile {
     pub clock: Arc<dyn Clock>,
     /// How its next node handles files.
     pub file_settings: FileSettings,
+    /// How its next node serves browsers.
+    pub browsers: Option<BrowserServices>,
     folder: Arc<Mutex<Folder>>,
 }
 
@@ -163,6 +166,7 @@ impl Default for FakeProfile {
             clock: Arc::new(TokioClock::new(UnixMs(1_795_252_400_000))),
             folder: Arc::default(),
             file_settings: FileSettings::default(),
+            browsers: None,
         }
     }
 }
@@ -189,6 +193,7 @@ impl FakeProfile {
         Self {
             vault: Arc::new(self.vault.fork()),
             file_settings: self.file_settings,
+            browsers: None,
             clock: self.clock.clone(),
             folder: Arc::new(Mutex::new(folder)),
         }
@@ -208,6 +213,7 @@ impl FakeProfile {
             self.clock.clone(),
             self.profile(me),
             Some(self.file_services()),
+            self.browsers.clone(),
         )
     }
 
@@ -293,6 +299,7 @@ impl FakeProfile {
             pairing: Some(Arc::new(link.clone())),
             files: Some(self.file_services()),
             file_network: Some(hub.network(me.endpoint)),
+            browsers: self.browsers.clone(),
             ..Services::default()
         };
         let engine = Engine::start(ports.clone(), Settings::default());
@@ -390,7 +397,7 @@ impl ProfileFiles for FakeProfile {
         let me = Me {
             person: AuthorId(self.public_key(&keys.identity_secret)?),
             device: DeviceId(self.public_key(&keys.device_key)?),
-            endpoint: PeerId(*keys.endpoint_key.expose()),
+            endpoint: peer_of(&keys.endpoint_key),
         };
         lock(&self.folder).me = Some(me);
         Ok(me)
@@ -729,6 +736,11 @@ fn read_section((from, bytes): (&mut dyn Read, u64)) -> Result<Vec<u8>, Failure>
 
 fn report(progress: &Progress, step: Step) -> Result<(), Failure> {
     progress.report(step, 1, 1).map_err(Failure::unexpected)
+}
+
+/// The id of an endpoint. It differs from the key, so that a test can look for the key in an answer.
+pub(super) fn peer_of(endpoint_key: &SecretBytes) -> PeerId {
+    PeerId(endpoint_key.expose().map(|byte| !byte))
 }
 
 pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

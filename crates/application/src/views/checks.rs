@@ -54,6 +54,8 @@ pub enum CheckName {
     Members,
     /// Whether this device belongs to the private topics that the profile has joined.
     PrivateTopics,
+    /// The port for browsers, if any needs it.
+    Web,
 }
 
 /// The check of something that a node needs.

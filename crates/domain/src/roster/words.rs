@@ -37,10 +37,14 @@ impl SafetyWords {
             .expect("the lengths are within the limits of Argon2");
         let bits = u64::from_be_bytes(hash);
         Self(std::array::from_fn(|n| {
-            let place = bits.rotate_left(WORD_BITS * (n as u32 + 1)) % (1 << WORD_BITS);
-            WORDS[place as usize]
+            safety_word(bits.rotate_left(WORD_BITS * (n as u32 + 1)))
         }))
     }
+}
+
+/// The word of the list that the lowest 11 of these bits choose.
+pub fn safety_word(bits: u64) -> &'static str {
+    WORDS[(bits % (1 << WORD_BITS)) as usize]
 }
 
 impl fmt::Display for SafetyWords {

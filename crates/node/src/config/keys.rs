@@ -225,6 +225,42 @@ pub const KEYS: &[Key] = &[
         "`ip:port` where a node that lasts tells a monitoring system what it does",
     ),
     key(
+        "web.listen",
+        Kind::Text,
+        "",
+        "`ip:port` where a node that lasts serves browsers; by default the port is open only while a browser is signed in",
+    ),
+    key(
+        "web.public_url",
+        Kind::Text,
+        "",
+        "the `https://` address at which browsers reach this node, such as that of a proxy",
+    ),
+    key(
+        "web.certificate",
+        Kind::Text,
+        "",
+        "a PEM file with the certificate for browsers; by default a self-signed one",
+    ),
+    key(
+        "web.key",
+        Kind::Text,
+        "",
+        "a PEM file with the key of that certificate",
+    ),
+    key(
+        "web.page",
+        Kind::Text,
+        "",
+        "a folder with a built front end to serve in place of the one in the program",
+    ),
+    key(
+        "web.push_to_loopback",
+        Kind::Switch,
+        "false",
+        "for tests: allow a push service on this machine",
+    ),
+    key(
         "log.file",
         Kind::Text,
         "",

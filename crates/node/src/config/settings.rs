@@ -33,6 +33,8 @@ pub struct Settings {
     pub keyring: KeyringSettings,
     /// `metrics.*`
     pub metrics: MetricsSettings,
+    /// `web.*`
+    pub web: WebSettings,
     /// `log.*`
     pub log: LogSettings,
 }
@@ -274,6 +276,21 @@ pub struct MetricsSettings {
     pub addr: Option<SocketAddr>,
 }
 
+/// `web.*`
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct WebSettings {
+    /// `web.listen`; `None`: the port is open only while a browser needs it.
+    pub listen: Option<SocketAddr>,
+    /// `web.public_url`: an `https:` origin.
+    pub public_url: Option<Url>,
+    /// `web.certificate` and `web.key`; `None`: a self-signed certificate.
+    pub certificate: Option<(PathBuf, PathBuf)>,
+    /// `web.page`; `None`: the page in the program.
+    pub page: Option<PathBuf>,
+    /// `web.push_to_loopback`
+    pub push_to_loopback: bool,
+}
+
 /// The form of log lines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum LogFormat {
@@ -318,6 +335,7 @@ impl Settings {
             metrics: MetricsSettings {
                 addr: r.address("metrics.addr")?,
             },
+            web: read_web(&mut r)?,
             log: LogSettings {
                 file: r.path("log.file")?,
                 format: r.word(
@@ -481,6 +499,42 @@ fn read_files(r: &mut Reader) -> Result<FileSettings, ConfigError> {
             default.disk_free_min,
             0..=BYTES_MOST,
         )?,
+    })
+}
+
+fn read_web(r: &mut Reader) -> Result<WebSettings, ConfigError> {
+    let places = r.places();
+    let wrong = |key: &str, problem: String| ConfigError::Value {
+        key: key.to_owned(),
+        origin: places.get(key).cloned().unwrap_or_default(),
+        problem,
+    };
+    let public_url = r.text("web.public_url")?.map(|text| parse_origin(&text));
+    let public_url = public_url.transpose();
+    let certificate = match (r.path("web.certificate")?, r.path("web.key")?) {
+        (Some(_), None) => return Err(wrong("web.certificate", "web.key is missing".to_owned())),
+        (None, Some(_)) => return Err(wrong("web.key", "web.certificate is missing".to_owned())),
+        (certificate, key) => certificate.zip(key),
+    };
+    Ok(WebSettings {
+        listen: r.address("web.listen")?,
+        public_url: public_url.map_err(|problem| wrong("web.public_url", problem))?,
+        certificate,
+        page: r.path("web.page")?,
+        push_to_loopback: r.switch("web.push_to_loopback", false)?,
+    })
+}
+
+/// Pages below one origin share their storage, so each profile needs an origin of its own.
+fn parse_origin(text: &str) -> Result<Url, String> {
+    let is_origin = |url: &Url| {
+        url.scheme() == "https"
+            && url.as_str() == format!("{}/", url.origin().ascii_serialization())
+    };
+    // What else is wrong with it does not matter: it is shown whole.
+    let url = Url::parse(text).ok().filter(is_origin);
+    url.ok_or_else(|| {
+        format!("expected https://host or https://host:port without a path, found '{text}'")
     })
 }
 

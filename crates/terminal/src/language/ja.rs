@@ -19,6 +19,7 @@ mod people;
 mod posts;
 mod program;
 mod topics;
+mod web;
 mod words;
 
 pub use failures::FAILURES;
@@ -43,4 +44,5 @@ pub const COMMANDS: &[(Pairs, Pairs)] = &[
     (posts::HELP, posts::SAID),
     (program::HELP, program::SAID),
     (topics::HELP, topics::SAID),
+    (web::HELP, web::SAID),
 ];

@@ -67,6 +67,7 @@ pub fn check_name(name: CheckName) -> String {
         CheckName::Port => say!("port"),
         CheckName::Relay => say!("relay"),
         CheckName::PkarrRelay => say!("Pkarr relay"),
+        CheckName::Web => say!("browsers"),
         CheckName::Members => say!("members"),
         CheckName::PrivateTopics => say!("private topics"),
     }

@@ -13,6 +13,7 @@ use kukuri_application::catalogue::problems::BackupProblem;
 use kukuri_node::{Failure, Home, IdentityFile};
 
 use super::stored_files;
+use crate::browsers::SESSIONS_FILE;
 
 /// What SQLite and the check for room put beside a database.
 const DATABASE_ENDINGS: [&str; 4] = ["-wal", "-shm", "-journal", "-room"];
@@ -31,6 +32,7 @@ pub(super) fn delete(home: &Home, has_vault: bool) -> Result<Vec<String>, Failur
     }
     stored_files::delete(data)?;
     delete_window_data(data)?;
+    delete_web_data(&home.web_folder())?;
     delete_notes(home, state)?;
     // Earlier versions kept these beside the database.
     for folder in [state, data] {
@@ -77,6 +79,29 @@ fn delete_window_data(data: &Path) -> Result<(), Failure> {
     }
     fs::remove_dir_all(&webview).map_err(|error| not_erased(&webview, &error))?;
     files.iter().try_for_each(|file| remove_file(file))
+}
+
+/// Deletes what served browsers, if the folder is ours: its name is common.
+fn delete_web_data(folder: &Path) -> Result<(), Failure> {
+    let is_folder = folder.symlink_metadata().is_ok_and(|found| found.is_dir());
+    let marks = [
+        SESSIONS_FILE,
+        kukuri_web::PORT_FILE,
+        kukuri_web::CERTIFICATE_FILE,
+    ];
+    if !is_folder || !marks.iter().any(|name| folder.join(name).is_file()) {
+        return Ok(());
+    }
+    let uploads = folder.join(kukuri_web::UPLOADS_FOLDER);
+    if uploads.symlink_metadata().is_ok_and(|found| found.is_dir()) {
+        fs::remove_dir_all(&uploads).map_err(|error| not_erased(&uploads, &error))?;
+    }
+    for name in marks {
+        remove_file(&folder.join(name).with_added_extension("new"))?;
+        remove_file(&folder.join(name))?;
+    }
+    remove_if_empty(folder);
+    Ok(())
 }
 
 /// Deletes the small files with common names, if they hold what kukuri writes there.

@@ -4,16 +4,16 @@ use kukuri_application::{
     ports::NoPicture,
     views::{Availability, FileProgress, FileState, FileView, ForgottenView, InspectedFile},
 };
+use kukuri_bridge::{
+    AppError,
+    draft_files::{Attached, DraftFile, RefusedFile},
+};
 use kukuri_domain::{
     FileId,
     file::{FileHash, MediaKind},
 };
 
 use super::AT;
-use crate::{
-    draft_files::{Attached, DraftFile, RefusedFile},
-    error::AppError,
-};
 
 fn id() -> FileId {
     FileId::new(FileHash([8; 32]), 1).expect("a size")

@@ -39,7 +39,7 @@ impl Person {
             key_store: KeyStore::Memory,
         };
         let (store, book) = (self.profile.store(), self.profile.book());
-        let client = Client::offline(store, book, self.profile.clock.clone(), profile, None);
+        let client = Client::offline(store, book, self.profile.clock.clone(), profile, None, None);
         (self.profile, client)
     }
 }

@@ -29,6 +29,7 @@ fn every<T: DeserializeOwned + Debug>() -> Vec<T> {
         "most": "5 GiB", "free": "2 MiB", "least": "1 GiB",
         "version": "1.2.3", "holder": "42", "topic": "lobby", "is_wrong": false,
         "cause": "dht", "standing": "out", "code": "disk_full", "text": "EIO",
+        "url": "https://home.example", "date": "2026-01-31",
     });
     let example = |kind: &str| {
         fields["kind"] = json!(kind);

@@ -1,9 +1,8 @@
-//! What the window is told of a flood, in which order, and how often.
+//! What the page is told of a flood, in which order, and how often.
 
 use std::sync::{Arc, Mutex};
 
 use kukuri_domain::PeerId;
-use tauri::ipc::InvokeResponseBody;
 use tokio::{sync::broadcast, time::sleep};
 
 use super::*;
@@ -16,19 +15,13 @@ type Batch = (Instant, Vec<serde_json::Value>);
 struct Told(Arc<Mutex<Vec<Batch>>>);
 
 impl Told {
-    fn channel(&self) -> Channel<NewsBatch> {
-        let told = self.clone();
-        Channel::new(move |body| {
-            let InvokeResponseBody::Json(text) = body else {
-                panic!("news are JSON");
-            };
-            let mut batch: serde_json::Value = serde_json::from_str(&text)?;
-            let events = batch["events"].take();
-            let events = events.as_array().expect("a list of events").clone();
-            let mut batches = told.0.lock().expect("nobody panicked");
-            batches.push((Instant::now(), events));
-            Ok(())
-        })
+    async fn listen(self, receiver: broadcast::Receiver<NodeEvent>) {
+        let mut batches = Batches::new(NodeEvents::local(receiver));
+        while let Some(batch) = batches.next().await {
+            let events = batch.events.iter().map(|event| serde_json::json!(event));
+            let mut told = self.0.lock().expect("nobody panicked");
+            told.push((Instant::now(), events.collect()));
+        }
     }
 
     fn batches(&self) -> Vec<Batch> {
@@ -71,7 +64,7 @@ async fn told_of(count: u64, room: usize) -> Told {
     }
     drop(sender);
     let told = Told::default();
-    forward(NodeEvents::local(receiver), told.channel()).await;
+    told.clone().listen(receiver).await;
     told
 }
 
@@ -106,7 +99,7 @@ async fn missed_events_are_one_resync_and_nothing_beside_it() {
 async fn the_window_is_told_at_most_20_times_a_second() {
     let (sender, receiver) = broadcast::channel(16);
     let told = Told::default();
-    let forwarding = tokio::spawn(forward(NodeEvents::local(receiver), told.channel()));
+    let forwarding = tokio::spawn(told.clone().listen(receiver));
     for number in 0..200 {
         sender.send(numbered(number)).expect("somebody listens");
         // The paused clock goes on by 7 ms: this takes no time.
@@ -135,7 +128,7 @@ async fn the_window_is_told_at_most_20_times_a_second() {
 async fn in_a_flood_the_window_is_told_twice_a_second() {
     let (sender, receiver) = broadcast::channel(4_096);
     let told = Told::default();
-    let forwarding = tokio::spawn(forward(NodeEvents::local(receiver), told.channel()));
+    let forwarding = tokio::spawn(told.clone().listen(receiver));
     // For two seconds, two every 3 ms.
     for number in 0..1_334 {
         sender.send(numbered(number)).expect("somebody listens");
@@ -161,7 +154,7 @@ async fn a_lone_event_is_told_at_once_and_what_follows_it_in_one_batch() {
     const MOMENT: Duration = Duration::from_millis(1);
     let (sender, receiver) = broadcast::channel(16);
     let told = Told::default();
-    let forwarding = tokio::spawn(forward(NodeEvents::local(receiver), told.channel()));
+    let forwarding = tokio::spawn(told.clone().listen(receiver));
     let mut sent = Vec::new();
     for number in 0..3 {
         // The paused clock goes on, and with it the pace: each of them comes alone.
@@ -185,17 +178,4 @@ async fn a_lone_event_is_told_at_once_and_what_follows_it_in_one_batch() {
     assert_eq!(told.numbers(), expected(0..8));
     drop(sender);
     forwarding.await.expect("it ends with its events");
-}
-
-#[tokio::test(start_paused = true)]
-async fn a_window_that_is_gone_ends_it() {
-    let (sender, receiver) = broadcast::channel(16);
-    let gone = Channel::new(|_| Err(tauri::Error::WebviewNotFound));
-    let forwarding = tokio::spawn(forward(NodeEvents::local(receiver), gone));
-    sender.send(numbered(1)).expect("somebody listens");
-    let ended = timeout_at(Instant::now() + Duration::from_secs(1), forwarding).await;
-    ended
-        .expect("it ends though more may happen")
-        .expect("it ends without a panic");
-    assert_eq!(sender.receiver_count(), 0);
 }

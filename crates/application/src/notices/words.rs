@@ -2,49 +2,47 @@
 //!
 //! Must never show a post's text unless the user asked for it: a locked screen may show it too.
 
-use kukuri_application::views::{Notice, NoticeKind};
 use kukuri_domain::file::MediaKind;
 
 use crate::{
-    app::{PageRequest, PostLocation},
-    notifier::Notification,
-    settings::{Language, WindowSettings},
+    catalogue::Language,
+    views::{Notice, NoticeKind},
 };
 
 /// Most characters of a name that are shown.
 const NAME_CHARS_MAX: usize = 40;
 
-/// Words a notice.
-pub fn notification(notice: &Notice, settings: &WindowSettings) -> Notification {
-    let language = settings.language;
-    let (author, topic) = (name(&notice.author), name(&notice.topic));
-    let text = notice
-        .text
-        .clone()
-        .or_else(|| files(&notice.files, language));
-    let text = text.filter(|_| settings.notification_text);
-    let (summary, mut body) = match (text, notice.kind) {
-        (Some(text), NoticeKind::Talk) => (author, text),
-        (Some(text), NoticeKind::Post | NoticeKind::ForMe) => (format!("{author} · {topic}"), text),
-        (_, kind) => (author, deed(kind, &topic, language)),
-    };
-    match (notice.more, language) {
-        (0, _) => {}
-        (more, Language::English) => body += &format!(" (and {more} more)"),
-        (more, Language::Japanese) => body += &format!("（ほか {more} 件）"),
-    }
-    let topic_id = notice.topic_id;
-    Notification {
-        summary,
-        body,
-        action: match language {
-            Language::English => "Open",
-            Language::Japanese => "開く",
-        },
-        on_click: match notice.post {
-            Some(id) => PageRequest::Post(PostLocation { topic_id, id }),
-            None => PageRequest::Inbox,
-        },
+/// The two lines of a notification.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NoticeText {
+    /// The heading.
+    pub summary: String,
+    /// The line below it.
+    pub body: String,
+}
+
+impl NoticeText {
+    /// Words a notice; `with_text` shows the start of its post.
+    pub fn of(notice: &Notice, language: Language, with_text: bool) -> Self {
+        let (author, topic) = (name(&notice.author), name(&notice.topic));
+        let text = notice
+            .text
+            .clone()
+            .or_else(|| files(&notice.files, language));
+        let text = text.filter(|_| with_text);
+        let (summary, mut body) = match (text, notice.kind) {
+            (Some(text), NoticeKind::Talk) => (author, text),
+            (Some(text), NoticeKind::Post | NoticeKind::ForMe) => {
+                (format!("{author} · {topic}"), text)
+            }
+            (_, kind) => (author, deed(kind, &topic, language)),
+        };
+        match (notice.more, language) {
+            (0, _) => {}
+            (more, Language::English) => body += &format!(" (and {more} more)"),
+            (more, Language::Japanese) => body += &format!("（ほか {more} 件）"),
+        }
+        Self { summary, body }
     }
 }
 
@@ -107,19 +105,13 @@ pub(super) mod tests {
         }
     }
 
-    fn words(notice: &Notice, language: Language, notification_text: bool) -> String {
-        let settings = WindowSettings {
-            language,
-            notification_text,
-            ..WindowSettings::default()
-        };
-        let Notification { summary, body, .. } = notification(notice, &settings);
+    fn words(notice: &Notice, language: Language, with_text: bool) -> String {
+        let NoticeText { summary, body } = NoticeText::of(notice, language, with_text);
         format!("{summary} | {body}")
     }
 
     #[test]
     fn the_text_shows_only_on_request() {
-        assert!(!WindowSettings::default().notification_text);
         for (kind, without, with) in [
             (NoticeKind::Talk, "Ken | wrote to you", "Ken | at six"),
             (

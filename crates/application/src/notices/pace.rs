@@ -2,9 +2,10 @@
 
 use std::{collections::HashMap, time::Duration};
 
-use kukuri_application::views::Notice;
 use kukuri_domain::TopicId;
 use tokio::time::Instant;
+
+use crate::views::Notice;
 
 const PACE: Duration = Duration::from_secs(5);
 
@@ -65,9 +66,8 @@ impl Pacer {
 
 #[cfg(test)]
 mod tests {
-    use kukuri_application::views::NoticeKind;
-
     use super::{super::words::tests::notice, *};
+    use crate::views::NoticeKind;
 
     #[test]
     fn a_burst_waits_and_comes_as_one() {

@@ -1,4 +1,4 @@
-//! The one form of an error in the window: the catalogue's words in both languages, and the kinds on
+//! The one form of an error on the page: the catalogue's words in both languages, and the kinds on
 //! which the page acts.
 
 use std::path::Path;
@@ -13,7 +13,7 @@ use serde::Serialize;
 
 /// Why something was not done.
 #[derive(Debug, Clone, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct AppError {
     /// The public code, see docs/reference/errors.md.
     pub code: String,
@@ -25,13 +25,13 @@ pub struct AppError {
     pub note: Option<Box<Words>>,
     /// The causes, in English.
     pub details: Vec<String>,
-    /// What somebody at the window can do about it.
+    /// What somebody at the page can do about it.
     pub remedy: Option<Box<Worded>>,
 }
 
 /// A problem or a remedy of the catalogue.
 #[derive(Debug, Clone, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Worded {
     /// Its name in snake case.
     pub kind: String,

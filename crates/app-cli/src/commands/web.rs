@@ -1,0 +1,216 @@
+//! `kukuri web`
+//!
+//! Must never leave a code open that nobody waits for, unless `--yes` asked for that.
+
+use std::time::Duration;
+
+use kukuri_application::{
+    catalogue::problems::BrowserProblem,
+    views::{BrowserOffer, BrowserView, OfferState, WebReach},
+};
+use kukuri_domain::TopicRef;
+use kukuri_node::{Client, Failure};
+use kukuri_terminal::{
+    asking::{ask, has_terminal, is_yes},
+    console::{Console, aside},
+    language::say,
+    qr, render, text,
+};
+use kukuri_wiring::{Access, Need};
+use serde_json::json;
+use tokio::time::sleep;
+
+use super::{unless_interrupted, waiting, with_client, with_guard, with_node};
+use crate::args::{ProfileArgs, WebArgs, WebCommand};
+
+/// How often `web add` asks what has become of its code.
+const LOOK_EVERY: Duration = Duration::from_millis(200);
+
+/// Runs the command.
+pub async fn run(args: &ProfileArgs, options: &WebArgs) -> Result<(), Failure> {
+    match &options.command {
+        None => serve(args, options.open).await,
+        Some(_) if options.open => Err(BrowserProblem::OpenWithCommand.into()),
+        Some(WebCommand::Add { name, yes }) => add(args, name.as_deref(), *yes).await,
+        Some(WebCommand::List) => list(args).await,
+        Some(WebCommand::Rename { browser, name }) => rename(args, browser, name).await,
+        Some(WebCommand::Remove {
+            browser,
+            close_invites,
+            ..
+        }) => remove(args, browser.as_deref(), *close_invites).await,
+    }
+}
+
+async fn serve(args: &ProfileArgs, opens: bool) -> Result<(), Failure> {
+    with_guard(args, Need::LastingNode, async |access, console, guard| {
+        if let Some(node) = access.own_node() {
+            node.join_noted_topics().await?;
+        }
+        let offer = access
+            .client()
+            .add_browser(None, WebReach::Machine, false)
+            .await?;
+        console.remark(&say!(
+            "This link signs in one browser as you, within 10 minutes:"
+        ));
+        console.answer(&offer, |offer| offer.url.clone())?;
+        if opens && let Err(error) = open::that_detached(&offer.url) {
+            console.remark(&say!(
+                "no browser could be started; open the link yourself ({error})",
+                error = error
+            ));
+        }
+        if access.own_node().is_some() {
+            console.remark(&say!(
+                "the page at {address} works while this command runs; Ctrl-C stops it",
+                address = offer.address
+            ));
+            guard.asked().await;
+        }
+        Ok(())
+    })
+    .await
+}
+
+async fn add(args: &ProfileArgs, name: Option<&str>, is_agreed: bool) -> Result<(), Failure> {
+    with_guard(args, Need::Note, async |access, console, guard| {
+        let client = access.client();
+        let offer = client
+            .add_browser(name, WebReach::Network, !is_agreed)
+            .await?;
+        if is_agreed {
+            return show(&offer, console);
+        }
+        let signed_in = async {
+            if !has_terminal() {
+                return Err(BrowserProblem::NobodyToAsk.into());
+            }
+            show(&offer, console)?;
+            console.remark(&say!(
+                "waiting for the browser, for 10 minutes (Ctrl-C ends the code)"
+            ));
+            wait_for_browser(client, offer.id).await
+        };
+        let signed_in = unless_interrupted(guard, signed_in).await;
+        let ended = client.answer_browser(offer.id, false).await;
+        let browser = signed_in?;
+        console.answer(&browser, |browser| {
+            say!(
+                "\"{name}\" is signed in; to end that: kukuri web remove {id}",
+                name = text::one_line(&browser.name),
+                id = browser.id.0
+            )
+        })?;
+        ended
+    })
+    .await
+}
+
+fn show(offer: &BrowserOffer, console: Console) -> Result<(), Failure> {
+    if !console.is_json && !offer.is_local {
+        aside(&qr::code(&offer.url)?);
+    }
+    console.answer(offer, render::browser_offer)
+}
+
+async fn wait_for_browser(client: &Client, offer: u32) -> Result<BrowserView, Failure> {
+    loop {
+        match client.browser_offer(offer).await? {
+            OfferState::Waiting => sleep(LOOK_EVERY).await,
+            OfferState::Asking { words, agent } => {
+                aside(&say!(
+                    "A browser asks to sign in. It calls itself {agent}.",
+                    agent = text::one_line(&agent)
+                ));
+                aside(&format!("\n    {words}\n"));
+                if !is_yes(
+                    &ask(say!(
+                        "Does it show these three words? Allow this browser? [y/N] "
+                    ))
+                    .await?,
+                ) {
+                    return Err(BrowserProblem::SignInRefused.into());
+                }
+                client.answer_browser(offer, true).await?;
+            }
+            OfferState::SignedIn { browser } => return Ok(browser),
+            OfferState::Ended => return Err(BrowserProblem::CodeEnded.into()),
+        }
+    }
+}
+
+async fn list(args: &ProfileArgs) -> Result<(), Failure> {
+    with_client(args, Need::Read, async |access, console| {
+        let client = access.client();
+        let list = client.browsers().await?;
+        console.answer(&list, |list| render::browsers(list, client.now()))
+    })
+    .await
+}
+
+async fn rename(args: &ProfileArgs, browser: &str, name: &str) -> Result<(), Failure> {
+    with_client(args, Need::Note, async |access, console| {
+        let browser = access.client().rename_browser(browser, name).await?;
+        console.answer(&browser, |browser| {
+            say!(
+                "the browser {id} is called {name} now",
+                id = browser.id.0,
+                name = text::one_line(&browser.name)
+            )
+        })
+    })
+    .await
+}
+
+/// Signs out one browser, or all. Only a node knows which of their invites are open, and can close them.
+async fn remove(args: &ProfileArgs, typed: Option<&str>, closes: bool) -> Result<(), Failure> {
+    let mut meant = Vec::new();
+    with_client(args, Need::Read, async |access, _| {
+        meant = browsers_meant(access.client(), typed).await?;
+        Ok(())
+    })
+    .await?;
+    let work = async |access: &Access, console: Console| {
+        let client = access.client();
+        let meant = browsers_meant(client, typed).await?;
+        let open: usize = meant.iter().map(|browser| browser.open_invites).sum();
+        let closes = closes || (open > 0 && has_terminal() && agrees_to_close(open).await?);
+        let mut removed = Vec::new();
+        for browser in meant {
+            removed.push(client.remove_browser(&browser.id.0, closes).await?);
+        }
+        let (closed, open) = if closes { (open, 0) } else { (0, open) };
+        if closed > 0 {
+            let unheard = client.unheard().await?;
+            let topics = unheard
+                .iter()
+                .map(|it| TopicRef::IdPrefix(it.topic_id.to_string()));
+            waiting::until_heard(access, console, &Vec::from_iter(topics)).await;
+        }
+        let answer = json!({ "removed": removed, "closed_invites": closed });
+        console.answer(&answer, |_| {
+            render::browsers_removed(&removed, closed, open)
+        })
+    };
+    match meant.iter().any(|browser| browser.open_invites > 0) {
+        true => with_node(args, work).await,
+        false => with_client(args, Need::Note, work).await,
+    }
+}
+
+async fn browsers_meant(client: &Client, typed: Option<&str>) -> Result<Vec<BrowserView>, Failure> {
+    Ok(match typed {
+        Some(typed) => vec![client.browser(typed).await?],
+        None => client.browsers().await?.browsers,
+    })
+}
+
+async fn agrees_to_close(invites: usize) -> Result<bool, Failure> {
+    let answer = ask(say!(
+        "Open invites that were made in the browser: {count}. Close them too? [Y/n] ",
+        count = invites
+    ))
+    .await?;
+    Ok(answer.is_empty() || is_yes(&answer))
+}

@@ -1,0 +1,262 @@
+//! `kukuri web`: signing browsers in and out, with a browser that speaks plain HTTP on the loopback.
+
+use std::{
+    fs,
+    io::{Read as _, Write as _},
+    net::TcpStream,
+    process::Command,
+};
+
+use rustix::process::Signal;
+use serde_json::{Value, json};
+
+use crate::{
+    family::{create, named, ok},
+    program::{Home, Running, append, json_of, run, says},
+    terminal::Terminal,
+};
+
+/// A command whose program has a page, however it was built.
+fn with_page(home: &Home, args: &[&str]) -> Command {
+    let page = home.beside("page");
+    fs::create_dir_all(&page).expect("made");
+    fs::write(page.join("index.html"), "<p>the page").expect("written");
+    let mut command = home.kukuri(args);
+    command.env("KUKURI_WEB__PAGE", page);
+    command
+}
+
+fn serve(home: &Home) -> Running {
+    let mut node = Running::start(&mut with_page(home, &["up", "--web", "127.0.0.1:0"]));
+    node.wait_for("browsers at http://127.0.0.1:");
+    node
+}
+
+#[derive(Default)]
+struct Browser {
+    address: String,
+    cookie: String,
+    token: String,
+}
+
+impl Browser {
+    /// Opens a link. Returns the browser, and how far it has come.
+    fn open(link: &str) -> (Self, Value) {
+        let link = link
+            .trim()
+            .strip_prefix("http://")
+            .expect("on the loopback");
+        let (address, code) = link.split_once("/#code=").expect("a code");
+        let mut browser = Self {
+            address: address.to_owned(),
+            ..Self::default()
+        };
+        let step = browser.post(
+            "/api/sign-in",
+            &json!({ "code": code, "agent": "Lynx\u{1b}[2J" }),
+        );
+        (browser, step)
+    }
+
+    fn signed_in(home: &Home, name: &str) -> Self {
+        let offer = json_of(home, &["web", "add", name, "--yes"]);
+        Self::open(offer["url"].as_str().expect("a link")).0
+    }
+
+    /// Follows the node to the port that it has now.
+    fn follow(&mut self, home: &Home) {
+        let url = json_of(home, &["web", "list"])["address"].take();
+        self.address = url.as_str().expect("it is open").replace("http://", "");
+    }
+
+    fn call(&mut self, id: &str, method: &str, params: Value) -> Value {
+        self.post(
+            "/api",
+            &json!({ "id": id, "method": method, "params": params }),
+        )
+    }
+
+    fn post(&mut self, path: &str, body: &Value) -> Value {
+        let Self {
+            address,
+            cookie,
+            token,
+        } = self;
+        let (body, mut answer) = (body.to_string(), String::new());
+        let mut stream = TcpStream::connect(&*address).expect("it listens");
+        let request = format!(
+            "POST {path} HTTP/1.1\r\nHost: {address}\r\nCookie: {cookie}\r\nConnection: close\r\n\
+             Authorization: Bearer {token}\r\nContent-Length: {}\r\n\r\n{body}",
+            body.len()
+        );
+        stream.write_all(request.as_bytes()).expect("it reads");
+        stream.read_to_string(&mut answer).expect("it answers");
+        let (head, body) = answer.split_once("\r\n\r\n").expect("a body");
+        let answer: Value = serde_json::from_str(body).expect("JSON");
+        if let Some((_, set)) = head.split_once("set-cookie: ") {
+            *cookie = set.split(';').next().expect("a pair").to_owned();
+            *token = answer["result"]["token"]
+                .as_str()
+                .expect("a token")
+                .to_owned();
+        }
+        answer
+    }
+
+    fn is_let_in(&mut self) -> bool {
+        let answer = self.post("/api", &json!({ "method": "status" }));
+        answer["error"]["problem"]["kind"] != "signed_out"
+    }
+}
+
+#[test]
+fn the_user_compares_three_words_and_allows_or_refuses() {
+    let home = named("mika");
+    let _node = serve(&home);
+    for (typed, exit) in [("\r", false), ("y\r", true)] {
+        let mut terminal = Terminal::start(&mut home.kukuri(&["web", "add", "phone"]));
+        let shown = terminal.wait_for("waiting for the browser");
+        let link = shown
+            .split_whitespace()
+            .find(|word| word.contains("#code="));
+        let (mut browser, step) = Browser::open(link.expect("a link"));
+        let shown = terminal.wait_for("Allow this browser?");
+        assert!(shown.contains(step["result"]["words"].as_str().expect("words")));
+        assert!(!browser.is_let_in());
+        terminal.press(typed);
+        browser.post(
+            "/api/sign-in/wait",
+            &json!({ "claim": step["result"]["claim"] }),
+        );
+        assert_eq!(
+            (terminal.end() == Some(0), browser.is_let_in()),
+            (exit, exit)
+        );
+    }
+    let list = ok(&home, &["web", "list"]).out;
+    assert!(list.contains("phone") && !list.contains('\u{1b}'), "{list}");
+    says(&home, &["web", "add", "tablet"]).check(2, &["web add --yes"]);
+    says(&home, &["web", "remove", "tablet"]).check(8, &["kukuri web list"]);
+}
+
+#[test]
+fn a_session_and_its_posts_outlive_a_crash_until_it_is_removed() {
+    let home = named("mika");
+    create(&home, "family");
+    says(&home, &["web", "add", "--yes"]).check(5, &["kukuri up"]);
+    let mut node = serve(&home);
+    let mut phone = Browser::signed_in(&home, "phone");
+    let post = json!({ "topic": "family", "text": "at six" });
+    let first = phone.call("1", "post", post.clone());
+    phone.call("2", "topic.invite", json!({ "topic": "family" }));
+    node.signal(Signal::KILL);
+    node.wait();
+
+    let node = serve(&home);
+    phone.follow(&home);
+    let again = phone.call("1", "post", post);
+    assert_eq!(again["result"]["event"], first["result"]["event"]);
+    let posts = json_of(&home, &["read", "family"])["posts"].take();
+    assert_eq!(posts.as_array().map(Vec::len), Some(1));
+    drop(node);
+
+    ok(&home, &["web", "rename", "phone", "lost"]);
+    let removed = json_of(&home, &["web", "remove", "lost", "--close-invites"]);
+    assert_eq!(removed["closed_invites"], 1);
+    let node = serve(&home);
+    phone.follow(&home);
+    assert!(!phone.is_let_in());
+    drop(node);
+    ok(&home, &["erase", "--yes"]);
+    assert!(!home.path().join("web").exists());
+}
+
+#[test]
+fn without_a_setting_the_port_opens_for_this_machine_and_keeps_its_number() {
+    let home = named("mika");
+    assert!(!home.path().join("web").exists());
+    let mut web = Running::start(&mut with_page(&home, &["web"]));
+    let (mut browser, _) = Browser::open(&web.wait_for("#code="));
+    assert!(browser.is_let_in());
+    web.signal(Signal::INT);
+    assert!(web.wait().success());
+
+    let mut node = Running::start(&mut with_page(&home, &["up"]));
+    node.wait_for(&format!("browsers at http://{}", browser.address));
+    assert!(browser.is_let_in());
+    ok(&home, &["web", "remove", "--all"]);
+    assert_eq!(json_of(&home, &["web", "list"])["address"], Value::Null);
+}
+
+#[test]
+fn wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out() {
+    let home = named("mika");
+    let up = |settings: &[&str]| {
+        let mut command = with_page(&home, &["up", "--web", "127.0.0.1:0"]);
+        command.args(settings.iter().flat_map(|setting| ["--set", setting]));
+        command
+    };
+    for (settings, part) in [
+        (
+            &["web.public_url=https://home.test/aya"][..],
+            "without a path",
+        ),
+        (&["web.public_url=http://home.test"], "https://host"),
+        (&["web.key=key.pem"], "web.certificate is missing"),
+        (&["web.key=key.pem", "web.certificate=none.pem"], "none.pem"),
+        (&["web.page=nowhere"], "index.html"),
+    ] {
+        run(&mut up(settings), "").check(3, &[part]);
+    }
+    for (settings, part) in [
+        (&[][..], "which no phone reaches"),
+        (
+            &["web.public_url=https://127.0.0.1:1"],
+            "does not lead here",
+        ),
+    ] {
+        let mut node = Running::start(&mut up(settings));
+        node.wait_for("browsers at");
+        let said = says(&home, &["doctor"]);
+        assert!(said.out.contains(part), "{said:#?}");
+    }
+}
+
+/// Asks as a phone would: it prints the certificate's fingerprint, then the answers with and without TLS.
+const PHONE: &str = r#"
+import hashlib, http.client as h, ssl
+tls = h.HTTPSConnection("192.0.2.1", 4880, context=ssl._create_unverified_context())
+tls.connect()
+print(hashlib.sha256(tls.sock.getpeercert(True)).digest().hex(":").upper())
+for way in tls, h.HTTPConnection("192.0.2.1", 4880):
+    way.request("GET", "/")
+    answer = way.getresponse()
+    print(answer.status, answer.getheader("location") or answer.read().decode())
+"#;
+
+#[test]
+#[ignore = "needs root, iproute2 and Python"]
+fn netns_a_phone_gets_the_page_with_the_shown_certificate_and_never_without_tls() {
+    let home = named("mika");
+    let network = "ip link set lo up && ip link add lan type veth peer name other && ip link set other up \
+        && ip address add 192.0.2.1/24 dev lan && ip link set lan up && exec \"$@\"";
+    let mut unshare = Command::new("unshare");
+    unshare.args(["--net", "sh", "-c", network, "sh"]);
+    append(&mut unshare, &with_page(&home, &["up"]));
+    let mut node = Running::start(&mut unshare);
+    node.wait_for("Ctrl-C");
+    let offer = json_of(&home, &["web", "add", "--yes"]);
+    assert_eq!(offer["address"], "https://192.0.2.1:4880");
+    let mut phone = Command::new("nsenter");
+    phone.args([
+        "--net",
+        "--target",
+        &node.id().to_string(),
+        "python3",
+        "-c",
+        PHONE,
+    ]);
+    let fingerprint = offer["fingerprint"].as_str().expect("self-signed");
+    let expected = format!("{fingerprint}\n200 <p>the page\n307 https://192.0.2.1:4880\n");
+    assert_eq!(run(&mut phone, "").out, expected);
+}

@@ -1,0 +1,130 @@
+//! The codes that sign in a browser. They live in memory, for ten minutes and one browser each.
+
+use kukuri_domain::UnixMs;
+
+use super::{Credentials, secret};
+use crate::{
+    catalogue::problems::BrowserProblem,
+    views::{BrowserId, WebReach},
+};
+
+const OFFER_MS: u64 = 10 * 60 * 1_000;
+
+/// Unused codes at once.
+pub(super) const OFFERS_MAX: usize = 16;
+
+/// Wrong tries after which a short code ends. The link goes on working.
+pub(super) const WRONG_TRIES_MAX: u32 = 5;
+
+#[derive(Default)]
+pub(super) struct Offers {
+    last_id: u32,
+    all: Vec<Offer>,
+}
+
+pub(super) struct Offer {
+    pub(super) id: u32,
+    pub(super) name: Option<String>,
+    pub(super) reach: WebReach,
+    /// Whether the user must allow the browser.
+    pub(super) asks: bool,
+    pub(super) ends_at: UnixMs,
+    pub(super) stage: Stage,
+    /// The hash of the secret with which the browser collects the answer.
+    pub(super) claim_hash: Option<String>,
+    long_hash: String,
+    short_hash: String,
+    wrong_tries: u32,
+}
+
+#[derive(Clone)]
+pub(super) enum Stage {
+    Open,
+    Asking {
+        words: String,
+        agent: String,
+    },
+    /// The credentials stay until the offer ends, in case the browser misses the answer.
+    SignedIn(BrowserId, Credentials),
+    Refused,
+}
+
+impl Offers {
+    /// Adds an offer. Returns it with its long and its short code.
+    pub(super) fn add(
+        &mut self,
+        name: Option<String>,
+        reach: WebReach,
+        asks: bool,
+        now: UnixMs,
+    ) -> Result<(&Offer, String, String), BrowserProblem> {
+        self.remove_ended(now);
+        if self.reaches().count() >= OFFERS_MAX {
+            return Err(BrowserProblem::TooManyCodes { limit: OFFERS_MAX });
+        }
+        let (long, short) = (secret::long(), secret::short());
+        self.last_id += 1;
+        let offer = self.all.push_mut(Offer {
+            id: self.last_id,
+            name,
+            reach,
+            asks,
+            ends_at: UnixMs(now.0 + OFFER_MS),
+            stage: Stage::Open,
+            claim_hash: None,
+            long_hash: secret::hash(&long),
+            short_hash: secret::hash(&secret::normalised(&short)),
+            wrong_tries: 0,
+        });
+        Ok((offer, long, short))
+    }
+
+    /// The unused offer that has this code. A wrong short code counts against every offer.
+    pub(super) fn by_code(&mut self, code: &str, now: UnixMs) -> Option<&mut Offer> {
+        let code = secret::normalised(code);
+        let hash = secret::hash(&code);
+        let found = self.find(now, |offer| {
+            let has_short = offer.wrong_tries < WRONG_TRIES_MAX && offer.short_hash == hash;
+            matches!(offer.stage, Stage::Open) && (has_short || offer.long_hash == hash)
+        });
+        let id = found.map(|offer| offer.id);
+        if id.is_none() && code.len() == secret::SHORT_CHARS {
+            for offer in &mut self.all {
+                offer.wrong_tries = offer.wrong_tries.saturating_add(1);
+            }
+        }
+        self.by_id(id?, now)
+    }
+
+    pub(super) fn by_claim(&mut self, claim: &str, now: UnixMs) -> Option<&mut Offer> {
+        let hash = Some(secret::hash(claim));
+        self.find(now, |offer| offer.claim_hash == hash)
+    }
+
+    pub(super) fn by_id(&mut self, id: u32, now: UnixMs) -> Option<&mut Offer> {
+        self.find(now, |offer| offer.id == id)
+    }
+
+    pub(super) fn remove(&mut self, id: u32) {
+        self.all.retain(|offer| offer.id != id);
+    }
+
+    pub(super) fn remove_ended(&mut self, now: UnixMs) {
+        self.all.retain(|offer| now < offer.ends_at);
+    }
+
+    pub(super) fn next_end(&self) -> Option<UnixMs> {
+        self.all.iter().map(|offer| offer.ends_at).min()
+    }
+
+    /// The reach of each offer that may still sign in a browser.
+    pub(super) fn reaches(&self) -> impl Iterator<Item = WebReach> {
+        let is_open = |offer: &&Offer| matches!(offer.stage, Stage::Open | Stage::Asking { .. });
+        self.all.iter().filter(is_open).map(|offer| offer.reach)
+    }
+
+    fn find(&mut self, now: UnixMs, is_meant: impl Fn(&Offer) -> bool) -> Option<&mut Offer> {
+        let mut offers = self.all.iter_mut();
+        offers.find(|offer| now < offer.ends_at && is_meant(offer))
+    }
+}

@@ -1,0 +1,113 @@
+//! Serving browsers: the port, signing in, and the guards of the server.
+
+problems! {
+    /// A problem with a browser, or with serving browsers.
+    BrowserProblem {
+        NoPage => Refused,
+            "this program was built without the page for browsers",
+            "このプログラムは、ブラウザー用のページを含めずにビルドされています",
+            remedy = BrowserRemedy::GetPage;
+        PageUnreadable { folder: String, cause: String } => Config,
+            "the page in {folder} (web.page) cannot be read: {cause}",
+            "{folder}（web.page）のページを読めません: {cause}";
+        WebNotServed { address: String, cause: String } => Network,
+            "browsers cannot be served at {address}: {cause}",
+            "{address} でブラウザーからの接続を待ち受けられません: {cause}",
+            remedy = BrowserRemedy::MoveWeb;
+        CertificateUnusable { file: String, cause: String } => Config,
+            "the certificate or key in {file} cannot be used: {cause}",
+            "{file} の証明書または鍵を使えません: {cause}",
+            remedy = BrowserRemedy::CheckCertificate;
+        NoLastingNode => NoNode,
+            "a browser needs a node that keeps running, and this profile has none",
+            "ブラウザーには動き続けるノードが必要ですが、このプロファイルでは動いていません",
+            remedy = super::NodeRemedy::StartNode;
+
+        NoBrowser { browser: String } => NotFound,
+            "no browser \"{browser}\" is signed in",
+            "ブラウザー「{browser}」はサインインしていません",
+            remedy = BrowserRemedy::ListBrowsers;
+        BrowserNameInvalid { limit: usize } => Usage,
+            "the name of a browser is one line of 1 to {limit} characters",
+            "ブラウザーの名前は、1〜{limit} 文字の 1 行にしてください";
+        BrowserNameTaken { name: String } => Refused,
+            "a browser is called \"{name}\" already",
+            "「{name}」という名前のブラウザーがすでにあります",
+            remedy = BrowserRemedy::ListBrowsers;
+        TooManyBrowsers { limit: usize } => Refused,
+            "{limit} browsers are signed in; sign one out first",
+            "すでに {limit} 個のブラウザーがサインインしています。先にどれかをサインアウトしてください",
+            remedy = BrowserRemedy::ListBrowsers;
+        TooManyCodes { limit: usize } => Busy,
+            "{limit} codes are open; use one, or wait until one ends",
+            "有効なコードがすでに {limit} 個あります。どれかを使うか、期限が切れるまで待ってください";
+        NobodyAsks => NotFound,
+            "no browser waits for an answer: the code has ended, or was not used",
+            "許可を待っているブラウザーはありません。コードは期限切れか、まだ使われていません";
+        NobodyToAsk => Usage,
+            "there is no terminal on which to compare the three words",
+            "3 語を見比べるための端末がありません",
+            remedy = BrowserRemedy::SkipWords;
+        OpenWithCommand => Usage,
+            "opening this machine's browser goes with no other command",
+            "この端末のブラウザーを開く指定は、ほかのコマンドと一緒には使えません";
+        CodeEnded => Ticket,
+            "the code has ended, and no browser was signed in",
+            "コードの期限が切れました。サインインしたブラウザーはありません",
+            remedy = BrowserRemedy::MakeNewCode;
+
+        WrongCode => Ticket,
+            "this code is wrong, was used, or has ended",
+            "このコードは正しくないか、使用済みか、期限切れです",
+            remedy = BrowserRemedy::MakeNewCode;
+        SignInRefused => Refused,
+            "this browser was not allowed",
+            "このブラウザーは許可されませんでした",
+            remedy = BrowserRemedy::MakeNewCode;
+        SignedOut => Refused,
+            "this browser is not signed in",
+            "このブラウザーはサインインしていません",
+            remedy = BrowserRemedy::MakeNewCode;
+        TooManyTries => Busy,
+            "too many requests came from this address; wait a minute",
+            "このアドレスからの要求が多すぎます。1 分ほど待ってください";
+        TooManyStreams { limit: usize } => Busy,
+            "this browser shows the page in {limit} windows; close one",
+            "このブラウザーでは {limit} 個のウィンドウでページが開いています。どれかを閉じてください";
+        MethodNotForBrowser { method: String } => Refused,
+            "a browser may not call {method}; do this on the computer",
+            "ブラウザーからは {method} を呼び出せません。コンピューターで操作してください";
+        UnknownHost => Refused,
+            "this node is not served under that name; if the name is right, set web.public_url to it",
+            "このノードはその名前では公開されていません。正しい名前なら web.public_url に設定してください";
+        ForeignOrigin => Refused,
+            "the request comes from another page; behind a proxy, set web.public_url",
+            "別のページからの要求です。プロキシを使う場合は web.public_url を設定してください";
+        RequestTooLarge { limit: String } => Request,
+            "the request is larger than {limit}",
+            "要求が {limit} を超えています";
+        PushRefused { cause: String } => Refused,
+            "notifications cannot be sent to this browser: {cause}",
+            "このブラウザーには通知を送れません: {cause}";
+    }
+}
+
+remedies! {
+    /// A remedy for a [`BrowserProblem`].
+    BrowserRemedy {
+        GetPage =>
+            "install a package, or build the page with the program",
+            "パッケージをインストールするか、ページを含めてビルドしてください";
+        MoveWeb =>
+            "choose another address for web.listen",
+            "web.listen に別のアドレスを設定してください";
+        CheckCertificate =>
+            "web.certificate and web.key name PEM files that belong together, and that this user can read",
+            "web.certificate と web.key には、対になっていてこのユーザーが読める PEM ファイルを指定してください";
+        SkipWords =>
+            "let in the first browser that uses the code",
+            "最初にコードを使ったブラウザーをそのまま許可してください";
+        ListBrowsers => "see which are signed in", "サインイン中のブラウザーを確認してください";
+        MakeNewCode => "make a new code on the computer", "コンピューターで新しいコードを作ってください";
+    }
+}

@@ -1,0 +1,193 @@
+//! What the web server asks for a browser. The server runs in the node's process, so none of this is on the
+//! control socket.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{EventId, TopicRef};
+use serde_json::{Value, json};
+
+use super::{Client, FileForm, FrontEnd, Local, Request, Way, browsers::by_id};
+#[cfg(doc)]
+use crate::Code;
+use crate::{
+    Failure,
+    browsers::{Attendance, Browsers, RequestKey, SignInStep},
+    catalogue::problems::BrowserProblem,
+    views::{BrowserId, PostView, PushForm},
+};
+
+impl Client {
+    /// Lets a node that keeps running serve browsers, and opens the port if any needs it.
+    ///
+    /// # Errors
+    /// When the configuration names the port, and it cannot be opened.
+    pub async fn serve_browsers(&self) -> Result<(), Failure> {
+        self.sessions()?.serve(self).await
+    }
+
+    /// Uses up a code for the browser that calls itself `agent`.
+    ///
+    /// # Errors
+    /// [`Code::Ticket`] for a code that is wrong, used or ended; [`Code::DiskFull`] and its kin.
+    pub async fn redeem_code(&self, code: &str, agent: &str) -> Result<SignInStep, Failure> {
+        self.sessions()?.redeem(code, agent).await
+    }
+
+    /// Waits a while for the user to allow the browser that has this claim.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if they refuse it; [`Code::Ticket`] if the code has ended.
+    pub async fn await_sign_in(&self, claim: &str) -> Result<SignInStep, Failure> {
+        self.sessions()?.await_answer(claim).await
+    }
+
+    /// The browser that has this cookie, and this token if one is given.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if none has.
+    pub async fn authenticate(
+        &self,
+        cookie: &str,
+        token: Option<&str>,
+    ) -> Result<BrowserId, Failure> {
+        self.sessions()?.authenticate(cookie, token).await
+    }
+
+    /// Counts a browser as online, for one of its event streams.
+    ///
+    /// # Errors
+    /// [`Code::Busy`] for too many streams; [`Code::Refused`] if it is signed out.
+    pub async fn attend(&self, browser: &BrowserId) -> Result<Attendance, Failure> {
+        self.sessions()?.attend(browser).await
+    }
+
+    /// Returns once a browser is not signed in.
+    pub async fn signed_out(&self, browser: &BrowserId) {
+        if let Ok(sessions) = self.sessions() {
+            sessions.signed_out(browser).await;
+        }
+    }
+
+    /// The key with which a browser subscribes to this node's notifications.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`].
+    pub fn push_key(&self) -> Result<String, Failure> {
+        self.sessions()?.push_key()
+    }
+
+    /// Sets where a browser gets notifications while its page is closed, or ends them.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] for an address that is no public `https:` address; [`Code::DiskFull`] and its kin.
+    pub async fn set_push(
+        &self,
+        browser: &BrowserId,
+        subscription: Option<PushForm>,
+    ) -> Result<(), Failure> {
+        self.sessions()?.set_push(browser, subscription).await
+    }
+
+    /// Makes a request for a browser. With a `key` that has succeeded before, it returns the first answer.
+    /// The caller must let it finish.
+    ///
+    /// # Errors
+    /// Those of [`call_as`](Self::call_as).
+    pub async fn call_for(
+        &self,
+        browser: &BrowserId,
+        key: Option<&RequestKey>,
+        request: Request,
+    ) -> Result<Value, Failure> {
+        self.check_request(FrontEnd::Browser, &request).await?;
+        let work = match (key, request) {
+            (
+                Some(key),
+                Request::Post {
+                    topic,
+                    text,
+                    reply_to,
+                    files,
+                },
+            ) => return self.post_once(key, &topic, &text, reply_to, files).await,
+            (_, request) => Box::pin(self.call_recording_invites(browser, request)),
+        };
+        match key {
+            Some(key) => self.sessions()?.once(key, work).await,
+            None => work.await,
+        }
+    }
+
+    /// Like [`publish`](Self::publish), but at most once for a key, also across a crash. The caller must let
+    /// it finish.
+    ///
+    /// # Errors
+    /// Those of [`publish`](Self::publish).
+    pub async fn post_once(
+        &self,
+        key: &RequestKey,
+        topic: &TopicRef,
+        text: &str,
+        reply_to: Option<EventId>,
+        files: Vec<FileForm>,
+    ) -> Result<Value, Failure> {
+        let work = Box::pin(async {
+            if let Some(post) = self.posted(key).await? {
+                return Ok(json!(post));
+            }
+            let node = self.local()?.node()?;
+            let post = node.publish(topic, text, reply_to, files, Some(key));
+            Ok(json!(post.await?))
+        });
+        self.sessions()?.once(key, work).await
+    }
+
+    /// The post that was stored for a key, if any.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Database`].
+    pub async fn posted(&self, key: &RequestKey) -> Result<Option<PostView>, Failure> {
+        let Some(entry) = self.sessions()?.journalled(key).await? else {
+            return Ok(None);
+        };
+        let mut posts = self.posts(by_id(entry.topic), vec![entry.event]).await?;
+        Ok(posts.pop())
+    }
+
+    /// Records the invites that a request makes, so that signing out can close them.
+    async fn call_recording_invites(
+        &self,
+        browser: &BrowserId,
+        request: Request,
+    ) -> Result<Value, Failure> {
+        let (Request::TopicInvite { topic, .. } | Request::TopicInvitePerson { topic, .. }) =
+            &request
+        else {
+            return self.call(request).await;
+        };
+        let topic = self.topic(topic).await?.id;
+        let own_invites = async || {
+            let invites = self.invites(by_id(topic)).await?.into_iter();
+            let own = invites.filter(|invite| invite.by.pubkey == self.author());
+            Ok::<_, Failure>(BTreeSet::from_iter(own.map(|invite| invite.id)))
+        };
+        let before = own_invites().await?;
+        let answer = self.call(request).await?;
+        for invite in own_invites().await?.difference(&before) {
+            let sessions = self.sessions()?;
+            sessions.record_invite(browser, topic, *invite).await?;
+        }
+        Ok(answer)
+    }
+
+    fn local(&self) -> Result<&Local, Failure> {
+        match &self.way {
+            Way::Local(local) => Ok(local),
+            Way::Remote(_) => Err(BrowserProblem::NoLastingNode.into()),
+        }
+    }
+
+    fn sessions(&self) -> Result<&Browsers, Failure> {
+        self.local()?.stored().browsers()
+    }
+}

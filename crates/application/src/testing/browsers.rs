@@ -1,0 +1,160 @@
+//! Fakes of the ports for browsers, and the promises of a [`BrowserStore`].
+
+use std::sync::{
+    Mutex, MutexGuard, PoisonError,
+    atomic::{AtomicBool, Ordering},
+};
+
+use async_trait::async_trait;
+use kukuri_domain::{EventId, TopicId, UnixMs};
+use serde_json::Value;
+
+use crate::{
+    Client, Failure,
+    catalogue::{Language, problems::FileProblem},
+    ports::{
+        BrowserRecord, BrowserStore, JournalEntry, PushError, PushService, WebAddress, WebListener,
+    },
+    views::{BrowserId, PushForm, WebObservation, WebReach},
+};
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Sessions in memory.
+#[derive(Default)]
+pub struct MemoryBrowsers {
+    records: Mutex<Vec<BrowserRecord>>,
+    /// Makes saving fail as on a full disk.
+    pub is_full: AtomicBool,
+}
+
+#[async_trait]
+impl BrowserStore for MemoryBrowsers {
+    async fn load(&self) -> Result<Vec<BrowserRecord>, Failure> {
+        Ok(lock(&self.records).clone())
+    }
+
+    async fn save(&self, records: &[BrowserRecord]) -> Result<(), Failure> {
+        if self.is_full.load(Ordering::Relaxed) {
+            let (path, cause) = ("browsers".to_owned(), "no room".to_owned());
+            return Err(FileProblem::PathFull { path, cause }.into());
+        }
+        *lock(&self.records) = records.to_vec();
+        Ok(())
+    }
+}
+
+/// A port that only remembers how far it is open.
+#[derive(Default)]
+pub struct FakeListener(Mutex<Option<WebReach>>);
+
+impl FakeListener {
+    /// How far it is open; `None` while it is closed.
+    pub fn reach(&self) -> Option<WebReach> {
+        *lock(&self.0)
+    }
+}
+
+#[async_trait]
+impl WebListener for FakeListener {
+    fn is_configured(&self) -> bool {
+        false
+    }
+
+    async fn listen(&self, _: &Client, reach: WebReach) -> Result<(), Failure> {
+        *lock(&self.0) = Some(reach);
+        Ok(())
+    }
+
+    async fn close(&self) {
+        *lock(&self.0) = None;
+    }
+
+    async fn address(&self, _: WebReach) -> Option<WebAddress> {
+        self.reach().map(|reach| WebAddress {
+            url: "https://node.test".to_owned(),
+            fingerprint: None,
+            is_local: reach == WebReach::Machine,
+        })
+    }
+
+    async fn observe(&self) -> Option<WebObservation> {
+        None
+    }
+}
+
+/// A push service that keeps its messages. A subscription whose address ends in `/gone` has ended.
+#[derive(Default)]
+pub struct FakePush(Mutex<Vec<(String, Value)>>);
+
+impl FakePush {
+    /// The address and the content of each message so far.
+    pub fn sent(&self) -> Vec<(String, Value)> {
+        lock(&self.0).clone()
+    }
+}
+
+#[async_trait]
+impl PushService for FakePush {
+    fn public_key(&self) -> String {
+        "key".to_owned()
+    }
+
+    fn check(&self, subscription: &PushForm) -> Result<(), PushError> {
+        match subscription.endpoint.starts_with("https://") {
+            true => Ok(()),
+            false => Err(PushError::Refused("no https".to_owned())),
+        }
+    }
+
+    async fn send(&self, subscription: &PushForm, message: Vec<u8>) -> Result<(), PushError> {
+        if subscription.endpoint.ends_with("/gone") {
+            return Err(PushError::Gone);
+        }
+        let message = serde_json::from_slice(&message).expect("a message is JSON");
+        lock(&self.0).push((subscription.endpoint.clone(), message));
+        Ok(())
+    }
+}
+
+/// A subscription at this address, with keys that nobody has.
+pub fn subscription(endpoint: &str) -> PushForm {
+    PushForm {
+        endpoint: endpoint.to_owned(),
+        p256dh: "public".to_owned(),
+        auth: "secret".to_owned(),
+        language: Language::English,
+        with_text: false,
+    }
+}
+
+/// Holds an empty store to the promises of [`BrowserStore`].
+///
+/// # Panics
+/// If it breaks one.
+pub async fn contract(store: &dyn BrowserStore) {
+    assert_eq!(store.load().await, Ok(Vec::new()));
+    let record = |name: &str| BrowserRecord {
+        id: BrowserId(name.to_owned()),
+        name: format!("健の \"{name}\""),
+        agent: "Firefox".to_owned(),
+        reach: WebReach::Network,
+        cookie_hash: "1".to_owned(),
+        token_hash: "2".to_owned(),
+        signed_in_at: UnixMs(3),
+        last_used_at: UnixMs(4),
+        invites: vec![(TopicId([5; 32]), EventId([6; 32]))],
+        journal: vec![JournalEntry {
+            request: "7".to_owned(),
+            topic: TopicId([8; 32]),
+            event: EventId([9; 32]),
+        }],
+        push: Some(subscription("https://push.test/1")),
+    };
+    for records in [vec![record("b"), record("a")], vec![record("a")], vec![]] {
+        store.save(&records).await.expect("it is saved");
+        assert_eq!(store.load().await, Ok(records));
+    }
+}

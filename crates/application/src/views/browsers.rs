@@ -1,0 +1,150 @@
+//! The browsers that show this node, and their signing in.
+
+use std::{fmt, net::SocketAddr};
+
+use kukuri_domain::UnixMs;
+use serde::{Deserialize, Serialize};
+
+use super::json;
+use crate::catalogue::Language;
+
+/// The id of a signed-in browser. It is no secret.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct BrowserId(pub String);
+
+/// From where a browser must reach the node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum WebReach {
+    /// From this machine.
+    Machine,
+    /// From other machines too.
+    Network,
+}
+
+/// A code that signs in one browser. It is a secret.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct BrowserOffer {
+    /// Its number, for `web.offer` and `web.answer`.
+    pub id: u32,
+    /// The link, with the long code in its fragment.
+    pub url: String,
+    /// The short code, to type at `address`.
+    pub code: String,
+    /// When both end.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub expires_at: UnixMs,
+    /// The link without the code.
+    pub address: String,
+    /// SHA-256 of the certificate, if it is self-signed.
+    pub fingerprint: Option<String>,
+    /// Whether only this machine reaches the address.
+    pub is_local: bool,
+}
+
+impl fmt::Debug for BrowserOffer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "BrowserOffer({}, ..)", self.id)
+    }
+}
+
+/// What has become of a code.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "state", rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum OfferState {
+    /// No browser has used it.
+    Waiting,
+    /// A browser has used it, and waits for `web.answer`.
+    Asking {
+        /// The three words that the browser shows too.
+        words: String,
+        /// What the browser calls itself.
+        agent: String,
+    },
+    /// The browser is signed in.
+    SignedIn {
+        /// The browser.
+        browser: BrowserView,
+    },
+    /// It was refused or cancelled, or its time is over.
+    Ended,
+}
+
+/// A signed-in browser.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct BrowserView {
+    /// Its id.
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub id: BrowserId,
+    /// The user's name for it.
+    pub name: String,
+    /// What it calls itself.
+    pub agent: String,
+    /// When it signed in.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub signed_in_at: UnixMs,
+    /// When it last made a request, to within minutes.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub last_used_at: UnixMs,
+    /// Whether it shows the page now.
+    pub is_online: bool,
+    /// Whether it gets notifications while the page is closed.
+    pub has_push: bool,
+    /// How many of the invites that it made are open. Without a node, all that may be.
+    pub open_invites: usize,
+}
+
+/// The signed-in browsers.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct BrowsersView {
+    /// Where the page is; `None` while the port is closed.
+    pub address: Option<String>,
+    /// The browsers, oldest first.
+    pub browsers: Vec<BrowserView>,
+}
+
+/// A browser's subscription to notifications (RFC 8030).
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct PushForm {
+    /// The address at its push service.
+    pub endpoint: String,
+    /// Its public key, in base64url.
+    pub p256dh: String,
+    /// Its authentication secret, in base64url.
+    pub auth: String,
+    /// The language of the notifications.
+    pub language: Language,
+    /// Whether they show the text of a post.
+    pub with_text: bool,
+}
+
+impl fmt::Debug for PushForm {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("PushForm(..)")
+    }
+}
+
+/// The open port for browsers, as `doctor` sees it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WebObservation {
+    /// The socket.
+    pub listen: SocketAddr,
+    /// The address that a phone is given.
+    pub url: String,
+    /// Whether the configuration keeps the port on the loopback, and names no proxy before it.
+    pub is_confined: bool,
+    /// When the certificate ends; `None` if there is none.
+    #[serde(with = "json::time_option")]
+    pub certificate_ends_at: Option<UnixMs>,
+    /// Why the configured public address does not lead to this node.
+    pub public_url_error: Option<String>,
+}

@@ -1,0 +1,356 @@
+//! The files of the drafts, and pictures that are to become photos. The page knows each by a number.
+//!
+//! Must never give the page a path or take one from it: a page that was taken over then reaches only the
+//! files that the user dropped, pasted, chose or uploaded.
+
+use std::{
+    collections::BTreeMap,
+    fs,
+    io::{self, Write as _},
+    path::{Path, PathBuf},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+};
+
+use kukuri_application::{
+    catalogue::{
+        Words,
+        problems::{FrontEndProblem, UserFileProblem},
+    },
+    client::FileForm,
+    ports::{Crop, NoPicture},
+    views::{InspectedFile, PostView},
+};
+use kukuri_domain::{
+    EventId, TopicRef,
+    file::{MediaType, safe_name},
+    limits::{PICTURE_BYTES_MAX, POST_FILES_MAX},
+};
+use kukuri_node::{Client, Failure, failure::not_written, home::private_options};
+use serde::{Deserialize, Serialize};
+use tempfile::TempDir;
+
+use crate::AppError;
+
+/// Files of all drafts together: ten full posts.
+pub const FILES_MAX: usize = 10 * POST_FILES_MAX;
+
+/// A file of a draft.
+#[derive(Debug, Clone, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct DraftFile {
+    /// Its number, which no other file gets.
+    pub n: u64,
+    /// What it is.
+    #[serde(flatten)]
+    pub file: InspectedFile,
+    /// The sentence for `no_picture`.
+    pub no_picture_words: Option<Words>,
+}
+
+/// A file that cannot be sent.
+#[derive(Debug, Clone, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct RefusedFile {
+    /// Its safe name.
+    pub name: String,
+    /// Why.
+    pub error: AppError,
+}
+
+/// The result of a drop, a paste or a choice.
+#[derive(Debug, Clone, Default, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Attached {
+    /// The new files of the draft.
+    pub added: Vec<DraftFile>,
+    /// The files that cannot be sent.
+    pub refused: Vec<RefusedFile>,
+    /// The number of files for which the post has no room.
+    pub left_out: usize,
+}
+
+/// A file of a draft, and how the user wants it sent.
+#[derive(Debug, Clone, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FileChoice {
+    /// Its number.
+    pub n: u64,
+    /// Its description.
+    pub alt: Option<String>,
+    /// Whether its bytes are sent unchanged.
+    pub original: bool,
+    /// Whether unchanged bytes may say where they were taken.
+    pub with_location: bool,
+}
+
+/// A picture from which the user crops a photo.
+#[derive(Debug, Clone, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct ChosenPhoto {
+    /// Its number, which no other file gets.
+    pub n: u64,
+    /// All of it, upright and encoded anew, as a `data:` URL.
+    pub preview: String,
+}
+
+/// The files of all drafts of one page.
+pub struct DraftFiles {
+    folder: PathBuf,
+    list: Mutex<List>,
+}
+
+#[derive(Default)]
+struct List {
+    last_number: u64,
+    /// A post that is under way keeps its files alive.
+    files: BTreeMap<u64, Arc<Source>>,
+}
+
+/// The bytes of a file of a draft.
+pub struct Source {
+    path: PathBuf,
+    /// The folder of a file that the page handed over. Dropping it deletes the file.
+    _folder: Option<TempDir>,
+}
+
+impl From<PathBuf> for Source {
+    /// A file of the user, which stays where it is.
+    fn from(path: PathBuf) -> Self {
+        Self {
+            path,
+            _folder: None,
+        }
+    }
+}
+
+impl Source {
+    /// Creates an empty file for bytes from the page. Each gets a folder of its own below `parent`, because
+    /// the post shows the name of the file.
+    ///
+    /// # Errors
+    /// The system's.
+    pub fn create(parent: &Path, name: &str) -> io::Result<(Self, fs::File)> {
+        fs::create_dir_all(parent)?;
+        let folder = tempfile::tempdir_in(parent)?;
+        let path = folder.path().join(safe_name(name));
+        let file = private_options().write(true).create_new(true).open(&path)?;
+        let _folder = Some(folder);
+        Ok((Self { path, _folder }, file))
+    }
+}
+
+impl DraftFiles {
+    /// An empty list. It keeps the files that the page hands over in `folder`.
+    pub fn new(folder: PathBuf) -> Self {
+        Self {
+            folder,
+            list: Mutex::default(),
+        }
+    }
+
+    /// The same, with numbers above this one. A page that outlives the list must not name a file of the next.
+    pub fn numbered_after(self, number: u64) -> Self {
+        self.list().last_number = number;
+        self
+    }
+
+    /// Where the files are that the page has handed over.
+    pub fn folder(&self) -> &Path {
+        &self.folder
+    }
+
+    /// Adds the first `room` of these files.
+    pub async fn attach(&self, client: &Client, paths: Vec<PathBuf>, room: usize) -> Attached {
+        let sources = paths.into_iter().map(Source::from);
+        self.add_all(client, sources.collect(), room).await
+    }
+
+    /// Adds a pasted picture, if there is room.
+    ///
+    /// # Errors
+    /// When it is too large, or cannot be written.
+    pub async fn attach_bytes(
+        &self,
+        client: &Client,
+        bytes: Vec<u8>,
+        room: usize,
+    ) -> Result<Attached, AppError> {
+        if bytes.len() as u64 > PICTURE_BYTES_MAX {
+            let mebibytes = PICTURE_BYTES_MAX >> 20;
+            return Err(AppError::of(FrontEndProblem::PasteTooLarge { mebibytes }));
+        }
+        let folder = self.folder.clone();
+        let name = format!("picture.{}", MediaType::sniff(&bytes).ending);
+        let written = tokio::task::spawn_blocking(move || {
+            Source::create(&folder, &name)
+                .and_then(|(source, mut file)| file.write_all(&bytes).map(|()| source))
+                .map_err(|error| not_written(Path::new(&name), &error.kind().into()))
+        });
+        let source = written.await.map_err(Failure::unexpected)??;
+        Ok(self.add_all(client, vec![source], room).await)
+    }
+
+    /// Removes a file from the list, if it is there.
+    pub fn detach(&self, n: u64) {
+        self.list().files.remove(&n);
+    }
+
+    /// Removes the oldest file if the list is full. A page that was closed never detaches its files.
+    pub fn make_room(&self) {
+        let mut list = self.list();
+        if list.files.len() >= FILES_MAX {
+            list.files.pop_first();
+        }
+    }
+
+    /// Empties the list, and deletes the pasted pictures, also those that a killed process left.
+    pub fn clear(&self) {
+        self.list().files.clear();
+        if let Err(error) = fs::remove_dir_all(&self.folder)
+            && error.kind() != io::ErrorKind::NotFound
+        {
+            tracing::warn!(%error, "failed to delete pasted pictures");
+        }
+    }
+
+    /// Posts with files of the list, and then removes them from it.
+    ///
+    /// # Errors
+    /// `not_found` for an unknown number; those of [`Client::publish`]. The files then stay in the list.
+    pub async fn post(
+        &self,
+        client: &Client,
+        topic: TopicRef,
+        text: &str,
+        reply_to: Option<EventId>,
+        choices: Vec<FileChoice>,
+    ) -> Result<PostView, AppError> {
+        let publish = |forms| client.publish(topic, text, reply_to, forms);
+        self.post_by(choices, publish).await
+    }
+
+    /// Like [`post`](Self::post), with another way to publish.
+    ///
+    /// # Errors
+    /// `not_found` for an unknown number; those of `publish`.
+    pub async fn post_by<T, F: Future<Output = Result<T, Failure>>>(
+        &self,
+        choices: Vec<FileChoice>,
+        publish: impl FnOnce(Vec<FileForm>) -> F,
+    ) -> Result<T, AppError> {
+        let (mut sources, mut forms) = (BTreeMap::new(), Vec::new());
+        for choice in choices {
+            let source = self.source(choice.n)?;
+            forms.push(FileForm {
+                path: path_text(&source.path)?.to_owned(),
+                alt: choice.alt,
+                original: choice.original,
+                with_location: choice.with_location,
+            });
+            sources.insert(choice.n, source);
+        }
+        let post = publish(forms).await.map_err(|failure| {
+            let paths = sources.values().map(|source| source.path.as_path());
+            paths.fold(AppError::from(failure), AppError::without_path)
+        })?;
+        sources.keys().for_each(|n| self.detach(*n));
+        Ok(post)
+    }
+
+    /// Adds a picture for a photo.
+    ///
+    /// # Errors
+    /// `no_picture`; those of [`Client::inspect_file`].
+    pub async fn add_photo(
+        &self,
+        client: &Client,
+        source: Source,
+    ) -> Result<ChosenPhoto, AppError> {
+        let DraftFile { n, file, .. } = self.add(client, source).await?;
+        let Some(preview) = file.preview else {
+            self.detach(n);
+            return Err(Failure::from(file.no_picture.unwrap_or(NoPicture::Format)).into());
+        };
+        Ok(ChosenPhoto { n, preview })
+    }
+
+    /// Sets a photo to a square of a picture of the list, and then removes that from it.
+    ///
+    /// # Errors
+    /// `not_found` for an unknown number; those of [`Client::set_photo`]. The picture then stays in the list.
+    pub async fn set_photo(
+        &self,
+        client: &Client,
+        topic: Option<TopicRef>,
+        n: u64,
+        crop: Crop,
+    ) -> Result<(), AppError> {
+        let path = &self.source(n)?.path;
+        let set = client.set_photo(topic, path_text(path)?, Some(crop)).await;
+        set.map_err(|failure| AppError::from(failure).without_path(path))?;
+        self.detach(n);
+        Ok(())
+    }
+
+    fn source(&self, n: u64) -> Result<Arc<Source>, AppError> {
+        let source = self.list().files.get(&n).cloned();
+        source.ok_or_else(|| AppError::of(FrontEndProblem::DraftFileGone))
+    }
+
+    async fn add_all(&self, client: &Client, mut sources: Vec<Source>, room: usize) -> Attached {
+        let room = room.min(POST_FILES_MAX);
+        let mut attached = Attached {
+            left_out: sources.len().saturating_sub(room),
+            ..Attached::default()
+        };
+        sources.truncate(room);
+        for source in sources {
+            let path = source.path.clone();
+            match self.add(client, source).await {
+                Ok(file) => attached.added.push(file),
+                Err(error) => attached.refused.push(RefusedFile {
+                    name: safe_name(&path.to_string_lossy()),
+                    error,
+                }),
+            }
+        }
+        attached
+    }
+
+    /// Adds one file.
+    ///
+    /// # Errors
+    /// `refused` if the list is full; those of [`Client::inspect_file`].
+    pub async fn add(&self, client: &Client, source: Source) -> Result<DraftFile, AppError> {
+        let file = client.inspect_file(path_text(&source.path)?, true).await;
+        let file = file.map_err(|failure| AppError::from(failure).without_path(&source.path))?;
+        let mut list = self.list();
+        if list.files.len() >= FILES_MAX {
+            let limit = FILES_MAX;
+            return Err(AppError::of(FrontEndProblem::DraftsFull { limit }));
+        }
+        list.last_number += 1;
+        let n = list.last_number;
+        list.files.insert(n, Arc::new(source));
+        Ok(DraftFile {
+            n,
+            no_picture_words: file.no_picture.map(|why| why.words()),
+            file,
+        })
+    }
+
+    fn list(&self) -> MutexGuard<'_, List> {
+        self.list.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// A path as the node takes it.
+///
+/// # Errors
+/// When it is not Unicode. The error names only the file.
+fn path_text(path: &Path) -> Result<&str, AppError> {
+    path.to_str().ok_or_else(|| {
+        let file = safe_name(&path.to_string_lossy());
+        AppError::of(UserFileProblem::FileNameNotText { file })
+    })
+}

@@ -1,0 +1,91 @@
+//! The browsers that show this node.
+
+use kukuri_application::views::{BrowserOffer, BrowserView, BrowsersView};
+use kukuri_domain::UnixMs;
+
+use super::figures::{duration, table};
+use crate::{language::say, text};
+
+/// `kukuri web add`
+pub fn browser_offer(offer: &BrowserOffer) -> String {
+    let mut lines = vec![
+        offer.url.clone(),
+        say!(
+            "Open this link in the browser, or open {address} and type {code}.",
+            address = offer.address,
+            code = offer.code
+        ),
+        say!("A browser that you allow reads and writes as you. Show the code to nobody."),
+    ];
+    if let Some(fingerprint) = &offer.fingerprint {
+        lines.push(say!(
+            "The browser will warn of the certificate, which this node made itself. Its SHA-256 is:"
+        ));
+        lines.push(fingerprint.clone());
+    }
+    if offer.is_local {
+        lines.push(say!("Only this machine reaches that address. For a phone, connect to a network, and set web.listen to 0.0.0.0:PORT or leave it out."));
+    }
+    lines.join("\n")
+}
+
+/// `kukuri web list`
+pub fn browsers(list: &BrowsersView, now: UnixMs) -> String {
+    let port = match &list.address {
+        Some(url) => say!("the page is at {url}", url = url),
+        None => say!("the port for browsers is closed"),
+    };
+    if list.browsers.is_empty() {
+        let none = say!("no browser is signed in; to sign one in: kukuri web add");
+        return format!("{none}\n{port}");
+    }
+    let row = |browser: &BrowserView| {
+        let ago = duration(now.0.saturating_sub(browser.last_used_at.0));
+        [
+            browser.id.0.clone(),
+            text::one_line(&browser.name),
+            text::one_line(&browser.agent),
+            match browser.is_online {
+                true => say!("shows the page now"),
+                false => say!("last used {time} ago", time = ago),
+            },
+            match browser.has_push {
+                true => say!("gets notifications"),
+                false => String::new(),
+            },
+        ]
+    };
+    let heading = [
+        say!("id"),
+        say!("name"),
+        say!("browser"),
+        say!("use"),
+        String::new(),
+    ];
+    let rows = std::iter::once(heading).chain(list.browsers.iter().map(row));
+    format!("{}\n\n{port}", table(&Vec::from_iter(rows)))
+}
+
+/// `kukuri web remove`, with the numbers of the browsers' invites that were closed and that stay open.
+pub fn browsers_removed(removed: &[BrowserView], closed: usize, open: usize) -> String {
+    let line = |browser: &BrowserView| {
+        say!(
+            "\"{name}\" is signed out",
+            name = text::one_line(&browser.name)
+        )
+    };
+    let mut lines = Vec::from_iter(removed.iter().map(line));
+    if lines.is_empty() {
+        lines.push(say!("no browser was signed in"));
+    }
+    if closed > 0 {
+        lines.push(say!(
+            "invites that were made there and are closed now: {count}",
+            count = closed
+        ));
+    }
+    if open > 0 {
+        lines.push(say!("invites that were made there and are still open: {count}; to see them: kukuri topic invites NAME", count = open));
+    }
+    lines.join("\n")
+}

@@ -1,0 +1,47 @@
+//! Tries the public address as a phone would, for `doctor`.
+
+use std::{error::Error as _, time::Duration};
+
+use url::Url;
+
+/// Answers with a number that tells this server from every other.
+pub(crate) const PATH: &str = "/api/instance";
+
+const PROBE_MAX: Duration = Duration::from_secs(5);
+
+/// Checks that the server at `url` is this instance. The error says what happened instead.
+pub(crate) async fn leads_to(
+    url: &Url,
+    instance: &str,
+    tls: &rustls::ClientConfig,
+) -> Result<(), String> {
+    let client = reqwest::Client::builder()
+        .tls_backend_preconfigured(tls.clone())
+        .no_proxy()
+        .redirect(reqwest::redirect::Policy::none())
+        .timeout(PROBE_MAX)
+        .build();
+    let url = url.join(PATH).map_err(|error| error.to_string())?;
+    let sent = client.map_err(root_cause)?.get(url).send().await;
+    let mut response = sent.map_err(root_cause)?;
+    if !response.status().is_success() {
+        return Err(format!("it answers {}", response.status()));
+    }
+    let mut body = Vec::new();
+    while body.len() <= instance.len()
+        && let Some(chunk) = response.chunk().await.map_err(root_cause)?
+    {
+        body.extend(chunk);
+    }
+    match body == instance.as_bytes() {
+        true => Ok(()),
+        false => Err("another server answers there".to_owned()),
+    }
+}
+
+fn root_cause(error: reqwest::Error) -> String {
+    let causes = std::iter::successors(error.source(), |cause| (*cause).source());
+    causes
+        .last()
+        .map_or_else(|| error.to_string(), ToString::to_string)
+}

@@ -1,0 +1,124 @@
+//! Composes what serves browsers: the file of their sessions, the web server, and Web Push.
+
+use std::{fs, io, path::PathBuf, sync::Arc};
+
+use async_trait::async_trait;
+use kukuri_application::{
+    browsers::BrowserServices,
+    catalogue::problems::FileProblem,
+    keys::ProfileKeys,
+    ports::{BrowserRecord, BrowserStore},
+};
+use kukuri_infra_iroh::{best_local_address, https::HttpsConfig};
+use kukuri_infra_push::{PushConfig, WebPush};
+use kukuri_node::{
+    Failure, Home,
+    home::{is_full, replace_private},
+};
+use kukuri_web::{Server, ServerConfig};
+use tokio::task::spawn_blocking;
+
+use crate::place::Place;
+
+/// The file of the sessions, in the profile's folder for the web.
+pub(crate) const SESSIONS_FILE: &str = "browsers.json";
+
+/// What a push service is told about a node that has no public address.
+const NO_CONTACT: &str = "https://kukuri.invalid";
+
+/// The sessions of a profile whose node does not run.
+pub(crate) fn without_node(home: &Home) -> BrowserServices {
+    BrowserServices {
+        store: Arc::new(SessionsFile(home.web_folder().join(SESSIONS_FILE))),
+        listener: None,
+        push: None,
+    }
+}
+
+/// The services of a node, and its server. Nothing listens yet, and nothing is written.
+pub(crate) fn with_node(
+    place: &Place,
+    keys: &ProfileKeys,
+    https: &HttpsConfig,
+    host_name: Option<String>,
+) -> Result<(BrowserServices, Arc<Server>), Failure> {
+    let web = &place.settings.web;
+    let tls = Arc::new(https.client_tls().map_err(Failure::unexpected)?);
+    let server = Arc::new(Server::new(ServerConfig {
+        settings: web.clone(),
+        folder: place.home.web_folder(),
+        host_name,
+        suggested_topics: place.settings.topics.default.clone(),
+        local_address: || Box::pin(best_local_address()),
+        client_tls: tls.clone(),
+    }));
+    let contact = web
+        .public_url
+        .as_ref()
+        .map_or(NO_CONTACT, |url| url.as_str());
+    let push = PushConfig {
+        tls,
+        contact: contact.to_owned(),
+        allows_loopback: web.push_to_loopback,
+    };
+    let services = BrowserServices {
+        listener: Some(server.clone()),
+        push: Some(Arc::new(WebPush::new(keys.endpoint_key.expose(), push))),
+        ..without_node(&place.home)
+    };
+    Ok((services, server))
+}
+
+/// The sessions as one JSON file.
+struct SessionsFile(PathBuf);
+
+impl SessionsFile {
+    fn failure(&self, error: &io::Error) -> Failure {
+        let (path, cause) = (self.0.display().to_string(), error.to_string());
+        match is_full(error) {
+            true => FileProblem::PathFull { path, cause }.into(),
+            false => FileProblem::PathReadOnly { path, cause }.into(),
+        }
+    }
+}
+
+#[async_trait]
+impl BrowserStore for SessionsFile {
+    async fn load(&self) -> Result<Vec<BrowserRecord>, Failure> {
+        let path = self.0.clone();
+        let read = spawn_blocking(move || fs::read(path)).await;
+        let bytes = match read.map_err(Failure::unexpected)? {
+            Ok(bytes) => bytes,
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+            Err(error) => return Err(self.failure(&error)),
+        };
+        Ok(serde_json::from_slice(&bytes).unwrap_or_else(|error| {
+            tracing::warn!(%error, "{SESSIONS_FILE} is damaged; all browsers must sign in again");
+            Vec::new()
+        }))
+    }
+
+    async fn save(&self, records: &[BrowserRecord]) -> Result<(), Failure> {
+        let bytes = serde_json::to_vec(records).map_err(Failure::unexpected)?;
+        let path = self.0.clone();
+        let written = spawn_blocking(move || replace_private(&path, &bytes)).await;
+        let written = written.map_err(Failure::unexpected)?;
+        written.map_err(|error| self.failure(&error))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_application::testing::browsers::contract;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn the_file_keeps_the_promises_and_a_damaged_one_signs_all_out() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let file = SessionsFile(folder.path().join("web").join(SESSIONS_FILE));
+        contract(&file).await;
+        fs::write(&file.0, "[{").expect("written");
+        assert_eq!(file.load().await, Ok(Vec::new()));
+    }
+}
