@@ -18,7 +18,7 @@ import { CauseNotice } from "./CauseNotice";
 import { ConnectionView } from "./ConnectionView";
 
 const rows = (file: string, row: RegExp) =>
-  [...readFileSync(`../../../${file}`, "utf8").matchAll(row)].map((match) => match.slice(1));
+  [...readFileSync(`../${file}`, "utf8").matchAll(row)].map((match) => match.slice(1));
 
 const CAUSES = rows("crates/application/src/causes.rs", /^ {4}\w+ = "(\w+)",$/gm).flat();
 
