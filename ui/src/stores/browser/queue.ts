@@ -2,7 +2,7 @@
 // confirmed it. Any tab sends the oldest one with its id, and the next one only after the answer. The node
 // knows a repeated id, so each post leaves once and in order, without a lock between tabs.
 import { errorOf } from "../../ipc";
-import type { PostView, Secret } from "../../ipc/bindings";
+import type { PostView } from "../../ipc/bindings";
 import { isUnreachable } from "../../ipc/browser/errors";
 import { forgetUploaded, uploadedFile, uploadForPost } from "../../ipc/browser/files";
 import { newId, send } from "../../ipc/browser/http";
@@ -98,7 +98,7 @@ export async function sendQueue(): Promise<void> {
 
 async function sendPost(post: WaitingPost): Promise<void> {
   const { id, text, files } = post;
-  const secret: Secret | null = await send("find_secret", { text: text.replace(post.allowed, "") });
+  const secret = await send("find_secret", { text: text.replace(post.allowed, "") });
   if (secret !== null) {
     takeBack(post, (posts, place) => holdPosts(place, posts, secret));
     return;
@@ -120,7 +120,10 @@ async function sendPost(post: WaitingPost): Promise<void> {
 }
 
 /** Whether no other tab has sent or changed the post meanwhile. */
-const isCurrent = ({ key, id }: WaitingPost) => postAt(key)?.id === id;
+function isCurrent({ key, files }: WaitingPost): boolean {
+  const now = postAt(key);
+  return now !== null && now.files[0]?.n === files[0]?.n;
+}
 
 /** The node has restarted without the post. Returns false if this page does not have its files. */
 async function uploadAgain(post: WaitingPost): Promise<boolean> {
@@ -131,7 +134,7 @@ async function uploadAgain(post: WaitingPost): Promise<boolean> {
     files.push({ ...attachment, n: (await uploadForPost(file)).n });
   }
   for (const { n } of post.files) forgetUploaded(n);
-  if (isCurrent(post)) store({ ...post, id: newId(), files });
+  if (isCurrent(post)) store({ ...post, files });
   return true;
 }
 
