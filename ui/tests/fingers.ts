@@ -4,6 +4,8 @@ import type { CDPSession, Locator, Page } from "@playwright/test";
 export type Spot = { x: number; y: number };
 
 const STEPS = 6;
+const STEP_MS = 16;
+const REST_MS = 200;
 
 async function middleOf(target: Locator): Promise<Spot> {
   await target.scrollIntoViewIfNeeded();
@@ -38,15 +40,26 @@ export class Fingers {
     await this.move((part) => [-1, 1].map((side) => ({ x: x + side * reach(part), y })));
   }
 
+  /** The fingers rest before they lift. After a fling, Chromium would swallow the next tap. */
   private async move(spotsAt: (part: number) => Spot[]): Promise<void> {
-    await this.touch("touchStart", spotsAt(0));
-    for (let step = 1; step <= STEPS; step += 1)
-      await this.touch("touchMove", spotsAt(step / STEPS));
+    const began = Date.now() - REST_MS - STEPS * STEP_MS;
+    await this.touch("touchStart", spotsAt(0), began);
+    for (let step = 1; step <= STEPS; step += 1) {
+      await this.touch("touchMove", spotsAt(step / STEPS), began + step * STEP_MS);
+    }
     await this.touch("touchEnd", []);
   }
 
-  private async touch(type: "touchStart" | "touchMove" | "touchEnd", spots: Spot[]): Promise<void> {
+  private async touch(
+    type: "touchStart" | "touchMove" | "touchEnd",
+    spots: Spot[],
+    atMs = Date.now(),
+  ): Promise<void> {
     const touchPoints = spots.map((spot, id) => ({ ...spot, id }));
-    await this.session.send("Input.dispatchTouchEvent", { type, touchPoints });
+    await this.session.send("Input.dispatchTouchEvent", {
+      type,
+      touchPoints,
+      timestamp: atMs / 1000,
+    });
   }
 }

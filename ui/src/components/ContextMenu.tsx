@@ -2,7 +2,8 @@
 import { useLayoutEffect, useRef } from "react";
 import { createPortal } from "react-dom";
 import { useHasSheets } from "../stores/device";
-import { Menu, type MenuItem } from "./Menu";
+import { Menu, MenuItems, type MenuItem } from "./Menu";
+import { Sheet } from "./Sheet";
 
 /** A place in the window, and the part of it that the menu belongs to. */
 export type Point = { x: number; y: number; area: Element };
@@ -36,7 +37,15 @@ export function ContextMenu({ at, label, items, onClose }: ContextMenuProps) {
     box.style.left = `${String(Math.max(EDGE_PX, x))}px`;
     box.style.top = `${String(Math.max(EDGE_PX, y))}px`;
   }, [at]);
-  if (useHasSheets()) return <Menu label={label} items={items} onClose={onClose} />;
+  if (useHasSheets()) {
+    // A sheet stands far from what was pressed, and so names it.
+    return (
+      <Sheet label={label} onClose={onClose}>
+        <p className="sheet-title heading ellipsis">{label}</p>
+        <MenuItems label={label} items={items} onClose={onClose} />
+      </Sheet>
+    );
+  }
   return createPortal(
     <div ref={frame} className="menu-frame">
       <Menu label={label} items={items} onClose={onClose} />

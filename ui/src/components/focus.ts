@@ -65,7 +65,7 @@ export const isSelectedByKeys = (): boolean => isSelecting;
 
 /** Gives an element the focus, with its ring if the keyboard did that: WebKit would leave it out. */
 export function moveFocus(element: HTMLElement | null | undefined, preventScroll = false): void {
-  const ring: { focusVisible?: true } = isMoving ? { focusVisible: true } : {};
+  const ring: { focusVisible?: boolean } = isMoving || isTouch() ? { focusVisible: isMoving } : {};
   element?.focus({ preventScroll, ...ring });
 }
 

@@ -12,8 +12,8 @@ export const phoneJa: typeof phoneEn = {
     `${grouped(people)} 人${online === 0 ? "" : `・${grouped(online)} 人がオンライン`}`,
   readers: {
     public: "公開：誰でも読めます",
-    talk: (name) => `${name} さんだけに届きます`,
-    members: (n) => (n < 2 ? "メンバーだけが読めます" : `メンバー ${grouped(n)} 人が読めます`),
+    talk: (name) => `${name} さんに届きます`,
+    members: (n) => (n < 2 ? "メンバーに届きます" : `${grouped(n)} 人が読めます`),
   },
   waitsFor: (names) => `接続待ち：${names}`,
   inviteMeans: "1 人用です。最初に使った人が参加し、過去の投稿も含めてすべて読めます。",

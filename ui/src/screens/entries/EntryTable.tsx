@@ -13,6 +13,7 @@ import { langOf } from "../../domain/language";
 import { isolated } from "../../domain/names";
 import { fullTime } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
+import { isTouch } from "../../stores/device";
 import { change, useEntry } from "../../stores/entry";
 import { useEntries } from "../../stores/entries";
 import { EntryKey } from "./EntryKey";
@@ -20,7 +21,7 @@ import { brief, moment } from "./sentences";
 import { inOneLine } from "./Value";
 import { useTopicName } from "../../stores/topics";
 
-const ROW_PX = 40;
+const rowHeight = () => (isTouch() ? 44 : 40);
 /** The names of the columns, which stay in sight. */
 const HEAD_PX = 32;
 /** Rows before the last one at which more are read. */
@@ -48,7 +49,7 @@ export function EntryTable(props: TableProps) {
   const virtualizer = useVirtualizer({
     count: rows.length,
     getScrollElement: () => scroller.current,
-    estimateSize: () => ROW_PX,
+    estimateSize: rowHeight,
     getItemKey: (index) => rows[index]?.key ?? index,
     overscan: 8,
     scrollMargin: HEAD_PX,
@@ -68,15 +69,15 @@ export function EntryTable(props: TableProps) {
   const onScroll = () => {
     const element = scroller.current;
     if (element === null) return;
-    const at = Math.floor(element.scrollTop / ROW_PX);
+    const at = Math.floor(element.scrollTop / rowHeight());
     const row = rows[at];
-    const offset = element.scrollTop - at * ROW_PX;
+    const offset = element.scrollTop - at * rowHeight();
     top.current = row === undefined || element.scrollTop === 0 ? null : { key: row.key, offset };
   };
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null || top.current === null) return;
-    const wanted = placeOf(rows, top.current.key).at * ROW_PX + top.current.offset;
+    const wanted = placeOf(rows, top.current.key).at * rowHeight() + top.current.offset;
     if (Math.abs(wanted - element.scrollTop) >= 1) element.scrollTop = wanted;
   }, [rows]);
   useEffect(() => {
@@ -102,7 +103,8 @@ export function EntryTable(props: TableProps) {
     };
     reach();
   };
-  const page = () => Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / ROW_PX) - 1);
+  const page = () =>
+    Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / rowHeight()) - 1);
   const onKeyDown = (event: React.KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
     if (held === null) return;
@@ -194,7 +196,10 @@ const Row = memo(function Row(props: RowProps) {
   const { topic, row, index, isGone, now } = props;
   const t = useText();
   const language = useLanguage();
-  const place = useMemo(() => ({ transform: `translateY(${String(index * ROW_PX)}px)` }), [index]);
+  const place = useMemo(
+    () => ({ transform: `translateY(${String(index * rowHeight())}px)` }),
+    [index],
+  );
   return (
     <div
       role="row"

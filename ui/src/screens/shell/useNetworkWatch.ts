@@ -29,7 +29,8 @@ export function useNetworkWatch(topic: string | null): void {
   useEffect(() => {
     const { enter, refresh, checkNetwork } = useMembers.getState();
     enter(topic);
-    useRoster.getState().refresh();
+    // A call for the list of a phone would delay that for the next topic.
+    if (topic !== null) useRoster.getState().refresh();
     useOtherCopy.getState().refresh();
     let passed = 0;
     let lastSign = Date.now();

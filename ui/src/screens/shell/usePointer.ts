@@ -23,7 +23,7 @@ export function usePointer(): void {
       // The user marks a text to copy it.
       if (window.getSelection()?.isCollapsed === false) return;
       // A tap beside the field lowers the keyboard. Safari would keep it up.
-      if (isTouch() && isTyping(document.activeElement))
+      if (isTouch() && isTyping(document.activeElement) && target.closest(".composer") === null)
         (document.activeElement as HTMLElement).blur();
       focusComposer(target);
     };

@@ -16,6 +16,7 @@ import type { AuthorView, PostView, TopicView } from "../../ipc/bindings";
 import { toggleBookmark } from "../../stores/bookmarks";
 import { useNicknames } from "../../stores/contacts";
 import { useDeletions } from "../../stores/deletions";
+import { useIsPhone } from "../../stores/device";
 import { useDrafts } from "../../stores/drafts";
 import { useEdits } from "../../stores/edits";
 import { lookAt } from "../../stores/files";
@@ -99,7 +100,10 @@ export function TimelineView({ topic, own }: TimelineProps) {
 
   const isAtNewest =
     timeline?.isLoaded === true && timeline.isFollowing && reachesNewest(timeline.window);
-  useMarkRead(id, own.pubkey, posts.at(-1), isAtNewest);
+  // On a phone, each of these hides the posts.
+  const isCovered = useView((view) => view.isPanelOpen || view.isThreadOpen || view.isInboxOpen);
+  const isPhone = useIsPhone();
+  useMarkRead(id, own.pubkey, posts.at(-1), isAtNewest && !(isPhone && isCovered));
 
   const hasNewest = timeline !== undefined && reachesNewest(timeline.window);
   const lookedAt = useRef(new Set<string>());
