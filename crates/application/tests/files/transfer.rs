@@ -96,10 +96,12 @@ enum Fault {
     Crawls,
 }
 
-/// Serves a stream as a provider with a fault. Returns how many pieces it has sent.
-async fn misbehave(mut stream: FileStream, digest: Digest, fault: Fault) -> usize {
-    let mut pieces = 0;
+/// Serves a stream as a provider with a fault. Returns how many pieces it has sent, if it was asked for the file.
+async fn misbehave(mut stream: FileStream, digest: Digest, fault: Fault) -> Option<usize> {
+    let (mut is_asked, mut pieces) = (false, 0);
     while let Some(request) = stream.incoming.next().await {
+        // The author hears who has got the file, even if it has lied.
+        is_asked |= !matches!(request, FileFrame::Got(_));
         let answer = match (request, fault) {
             (FileFrame::Ask(files), _) => FileFrame::State(vec![
                 wire::FileState {
@@ -126,7 +128,7 @@ async fn misbehave(mut stream: FileStream, digest: Digest, fault: Fault) -> usiz
             break;
         }
     }
-    pieces
+    is_asked.then_some(pieces)
 }
 
 #[rstest]
@@ -163,8 +165,9 @@ async fn a_damaged_provider_only_costs_time(
         "nothing wrong was written"
     );
     if fault == Fault::FlipsBits {
-        assert_eq!(served.len(), 1, "it is not asked again");
-        assert!(served.join_all().await[0] <= 2, "only what was under way");
+        let asked = Vec::from_iter(served.join_all().await.into_iter().flatten());
+        assert_eq!(asked.len(), 1, "it is not asked again");
+        assert!(asked[0] <= 2, "only what was under way");
     }
 }
 
