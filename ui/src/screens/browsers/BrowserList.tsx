@@ -59,7 +59,7 @@ function Browser({ browser, onChanged }: { browser: BrowserView } & Pick<ListPro
   return (
     <li ref={row}>
       <div className="browser">
-        <span className="device-cloth">
+        <span className="browser-sign">
           <Smartphone size={16} strokeWidth={1.75} aria-hidden="true" />
           {browser.is_online ? <OnlineDot /> : null}
         </span>
