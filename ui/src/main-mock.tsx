@@ -1,5 +1,6 @@
 // The entry of the page with invented people. The address says which scene is played.
 import { connect } from "./ipc";
+import { BROWSER_SIDE } from "./ipc/browser/transport";
 import { newMock, SCENE, topicId } from "./ipc/mock";
 import { addAlbum } from "./ipc/mock/album";
 import { losePhone } from "./ipc/mock/devices";
@@ -14,6 +15,7 @@ import { mount } from "./mount";
 import { loadScreens } from "./screens/deferred";
 import { enterBrowser } from "./screens/shell/browser";
 import { HOSTILE, HOSTILE_NAMES, TWISTED } from "./testing/hostile";
+import { useLink } from "./stores/link";
 import { keep } from "./stores/storage";
 import { useSearch } from "./stores/search";
 import { rememberSeen } from "./stores/seen";
@@ -86,8 +88,12 @@ keep("inbox", { until: Date.parse("2026-05-14T08:00:00+09:00"), read: [] });
 keep("handed-over", false);
 localStorage.setItem("kukuri.home", String(Date.parse("2026-05-14T09:05:00+09:00")));
 
-connect(mock.transport);
-if (wanted.has("browser")) enterBrowser();
+if (wanted.has("browser")) {
+  const attach = (_: unknown, room: number) => mock.transport.call("attach_dropped", { room });
+  connect({ ...mock.transport, browser: { ...BROWSER_SIDE, attach } });
+  useLink.setState({ nodeName: wanted.get("lang") === "ja" ? "ノート PC" : "Aya’s laptop" });
+  enterBrowser();
+} else connect(mock.transport);
 Object.assign(window, {
   mock,
   arrive: arrive.bind(null, mock.world),

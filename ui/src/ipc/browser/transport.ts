@@ -1,7 +1,7 @@
 // The transport of a browser. The node answers most commands, and the page the rest in a browser's way.
 import { webAddress } from "../../domain/link";
 import { BROWSER_METHODS } from "../bindings";
-import type { Args, CommandName, Result, Transport } from "../transport";
+import type { Args, BrowserSide, CommandName, Result, Transport } from "../transport";
 import { notInBrowser } from "./errors";
 import type { EventStream } from "./events";
 import * as files from "./files";
@@ -52,6 +52,13 @@ const PAGE_COMMANDS: PageCommands = {
 const isForNode = (name: CommandName) =>
   BROWSER_METHODS.includes(name) || NODE_COMMANDS.includes(name);
 
+export const BROWSER_SIDE: BrowserSide = {
+  can: (name) => name in PAGE_COMMANDS || isForNode(name),
+  chooseFiles: () => files.chooseFiles("post"),
+  droppedFiles: files.droppedFiles,
+  attach: files.attach,
+};
+
 export const httpTransport = ({ subscribe }: EventStream): Transport => ({
   call: async (name, args) => {
     const inPage = PAGE_COMMANDS[name];
@@ -61,10 +68,5 @@ export const httpTransport = ({ subscribe }: EventStream): Transport => ({
   },
   subscribe,
   pictureUrl: (topic, file, side) => `/picture/${topic}/${file}/${String(side)}`,
-  browser: {
-    can: (name) => name in PAGE_COMMANDS || isForNode(name),
-    chooseFiles: () => files.chooseFiles("post"),
-    droppedFiles: files.droppedFiles,
-    attach: files.attach,
-  },
+  browser: BROWSER_SIDE,
 });
