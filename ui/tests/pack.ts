@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { FullConfig } from "@playwright/test";
+import { writeDocsImages } from "./docs-images";
 import { decoded, encoded, type Pixels } from "./png";
 
 export const PICTURES = join(import.meta.dirname, "../pictures");
@@ -47,4 +48,5 @@ export default function pack(config: FullConfig): void {
     const path = join(PICTURES, name);
     writeFileSync(path, encoded(packed(decoded(readFileSync(path)))));
   }
+  writeDocsImages(PICTURES);
 }

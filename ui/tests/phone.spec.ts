@@ -64,6 +64,15 @@ test("the list, a conversation and its members", async ({ page }) => {
   expect(complaints).toEqual([]);
 });
 
+test("the list and a conversation in Japanese", async ({ page }) => {
+  const complaints = await open(page, "browser&family&album&requests&theme=dark&lang=ja");
+  await check(page, "list-dark-ja");
+  await page.locator(".row-tall").first().tap();
+  await button(page, "最新へ").tap();
+  await check(page, "conversation-dark-ja");
+  expect(complaints).toEqual([]);
+});
+
 test("a long press keeps the post above its sheet", async ({ page }) => {
   const fingers = await openFamily(page, "theme=dark&lang=ja");
   await fingers.hold(post(page, "夕飯は6時"), sheet(page));

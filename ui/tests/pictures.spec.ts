@@ -325,6 +325,12 @@ const largeView = async (page: Page) => {
   await page.locator(".viewer-stage [data-state=loaded]").waitFor();
   await page.mouse.move(640, 10);
 };
+const phoneCode = async (page: Page) => {
+  await page.locator(".list-phone").click();
+  await page.getByRole("button", { name: "Show code" }).click();
+  await page.locator(".qr").waitFor();
+  await page.mouse.move(640, 10);
+};
 const cropping = async (page: Page) => {
   await page.keyboard.press("Control+,");
   await page.locator(".setting .photo-buttons button").last().click();
@@ -732,6 +738,7 @@ const PICTURES: readonly Picture[] = [
   },
   { name: "reply-light-ja", query: "family&lang=ja", size: NARROW, steps: refusedReply },
   { name: "join-light-ja", query: "lang=ja", size: NARROW, steps: press("Control+N") },
+  { name: "browsers-light", query: "family", steps: phoneCode },
   { name: "shortcuts-light", query: "", steps: press("F1") },
 ];
 
