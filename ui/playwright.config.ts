@@ -6,6 +6,7 @@ import { DEADLINE_MS, TEST_TIMEOUT_MS } from "./src/testing/deadline";
 
 const PORT = 4179;
 const FONTS = fileURLToPath(new URL("tests/fonts.conf", import.meta.url));
+const CACHE = fileURLToPath(new URL("node_modules/.cache", import.meta.url));
 
 export default defineConfig({
   testDir: "tests",
@@ -29,7 +30,7 @@ export default defineConfig({
     contextOptions: { reducedMotion: "reduce" },
     launchOptions: {
       executablePath: "/usr/bin/chromium",
-      env: { ...process.env, FONTCONFIG_FILE: FONTS },
+      env: { ...process.env, FONTCONFIG_FILE: FONTS, XDG_CACHE_HOME: CACHE },
       args: [
         "--no-sandbox",
         "--disable-gpu",
