@@ -28,7 +28,7 @@ function bytesOf(base64url: string): Uint8Array<ArrayBuffer> {
 }
 
 /** Subscribes if need be, and gives the node the subscription with this browser's settings. */
-export async function sendSubscription(): Promise<void> {
+async function sendSubscription(): Promise<void> {
   await registerWorker();
   const { pushManager } = await navigator.serviceWorker.ready;
   const key = bytesOf((await request("session", {})).push_key);
@@ -43,16 +43,26 @@ export async function sendSubscription(): Promise<void> {
   await request("set_push", { subscription });
 }
 
+let changing: Promise<unknown> = Promise.resolve();
+
+/** One change at a time: a renewal must not subscribe again while the user switches off. */
+function inTurn(change: () => Promise<void>): Promise<void> {
+  const done = changing.then(change);
+  changing = done.catch(() => undefined);
+  return done;
+}
+
 /** Call it within a click: the browser asks its user. Stays off if they refuse. */
 export async function setPush(isOn: boolean): Promise<void> {
-  if (isOn) {
-    if ((await Notification.requestPermission()) !== "granted") return;
-    await sendSubscription();
-  } else {
-    await request("set_push", { subscription: null });
-    await unsubscribe();
-  }
-  await useSettings.getState().change({ notifications: isOn });
+  if (isOn && (await Notification.requestPermission()) !== "granted") return;
+  await inTurn(async () => {
+    if (isOn) await sendSubscription();
+    else {
+      await request("set_push", { subscription: null });
+      await unsubscribe();
+    }
+    await useSettings.getState().change({ notifications: isOn });
+  });
 }
 
 /** Ends the subscription, and closes the notifications that are shown. */
@@ -66,17 +76,17 @@ export async function unsubscribe(): Promise<void> {
   }
 }
 
+async function renewSubscription(): Promise<void> {
+  const { settings, change } = useSettings.getState();
+  if (!settings.notifications) return;
+  if ("Notification" in window && Notification.permission === "granted") await sendSubscription();
+  else await change({ notifications: false });
+}
+
 /** Keeps the node's copy current: a browser may renew its subscription, and the user change a setting. */
 export function keepSubscription(): void {
-  const renew = () => {
-    if (!useSettings.getState().settings.notifications) return;
-    if (!("Notification" in window) || Notification.permission !== "granted") {
-      void useSettings.getState().change({ notifications: false });
-      return;
-    }
-    // The node keeps the last one, and the next start tries again.
-    sendSubscription().catch(() => undefined);
-  };
+  // After a failure the node keeps the last one, and the next start tries again.
+  const renew = () => void inTurn(renewSubscription).catch(() => undefined);
   renew();
   useSettings.subscribe(({ settings: now }, { settings: before }) => {
     const isSame =
