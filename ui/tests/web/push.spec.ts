@@ -1,5 +1,5 @@
 // Notifications while the page is closed: from the switch in the settings to the click.
-import type { Page } from "@playwright/test";
+import type { Page, Worker } from "@playwright/test";
 import { expect, type KukuriNode, OFTEN, test as base } from "./nodes";
 import { awaitWorker, openLobby } from "./page";
 import { PushService } from "./push-service";
@@ -20,8 +20,15 @@ async function openSettings(page: Page): Promise<void> {
   await page.getByRole("button", { name: "This browser" }).click();
 }
 
-/** Hands a message to the service worker, as the browser's push service would. */
-async function deliver(page: Page, origin: string, data: string): Promise<void> {
+/**
+ * Hands a message to the service worker, as the browser's push service would, and waits until the
+ * worker has shown it. Chromium may drop a notification if it lists them while it shows that one.
+ */
+async function deliver(page: Page, worker: Worker, data: string): Promise<void> {
+  await worker.evaluate(`{
+    const show = registration.showNotification.bind(registration);
+    registration.showNotification = (...args) => show(...args).then(() => { self.hasShown = true; });
+  }`);
   const tools = await page.context().newCDPSession(page);
   const registered = new Promise<string>((resolve) => {
     tools.on("ServiceWorker.workerRegistrationUpdated", ({ registrations: [first] }) => {
@@ -29,8 +36,9 @@ async function deliver(page: Page, origin: string, data: string): Promise<void> 
     });
   });
   await tools.send("ServiceWorker.enable");
-  const registrationId = await registered;
+  const [origin, registrationId] = [new URL(worker.url()).origin, await registered];
   await tools.send("ServiceWorker.deliverPushMessage", { origin, registrationId, data });
+  await expect.poll(() => worker.evaluate("self.hasShown"), OFTEN).toBe(true);
 }
 
 test("an answer notifies a closed page, and a click opens it", async ({
@@ -63,18 +71,19 @@ test("an answer notifies a closed page, and a click opens it", async ({
   expect(message?.authorization).toContain(`k=${String(service.serverKey)}`);
   expect(message?.text).not.toContain("by train");
 
-  await deliver(page, mika.url, message?.text ?? "");
+  const worker = context.serviceWorkers()[0] ?? (await context.waitForEvent("serviceworker"));
+  await deliver(page, worker, message?.text ?? "");
   const shown = () =>
     page.evaluate(async () => {
       const all = await (await navigator.serviceWorker.ready).getNotifications();
       return all.map(({ title, body }) => [title, body]);
     });
-  await expect.poll(shown, OFTEN).toEqual([["Ken", "wrote to you in lobby"]]);
+  expect(await shown()).toEqual([["Ken", "wrote to you in lobby"]]);
 
   // Only a real click may open a window, so the app is open already, on another screen.
   await page.goto(`${mika.url}/#/inbox`);
   await expect(page.locator(".inbox-item")).toBeVisible();
-  await context.serviceWorkers()[0]?.evaluate(`registration.getNotifications().then(
+  await worker.evaluate(`registration.getNotifications().then(
     ([notification]) => dispatchEvent(new NotificationEvent("notificationclick", { notification })))`);
   await expect(page.locator(".post-found .post-text")).toHaveText("I do, by train");
   await expect.poll(shown, OFTEN).toEqual([]);
