@@ -21,7 +21,7 @@ export function ThisBrowser() {
   useEffect(() => void loadSession(), []);
   return (
     <Group title={t.settings.title}>
-      <div className="key-card">
+      <div className="key-card browser-card">
         <Smartphone size={18} strokeWidth={1.75} aria-hidden="true" />
         <div>
           <p className="setting-label">
