@@ -182,7 +182,9 @@ export function TimelineView({ topic, own }: TimelineProps) {
       {isPrivate && isIn && !isTalk && ipc.can("backups") ? (
         <FirstMember topic={topic} own={own.pubkey} />
       ) : null}
-      {timeline?.error ? (
+      {/* Over loaded posts, the notice of the absent node says enough. */}
+      {timeline?.error &&
+      !(timeline.isLoaded && timeline.error.problem.kind === "node_unreachable") ? (
         <ReadFailed
           error={timeline.error}
           onAgain={() => void useTimeline.getState().open(id, 1, own.pubkey)}
