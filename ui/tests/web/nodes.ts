@@ -138,6 +138,12 @@ export class KukuriNode {
     return `http://127.0.0.1:${this.port}`;
   }
 
+  /** The id of the node's process. */
+  get pid(): number {
+    if (this.child?.pid === undefined) throw new Error("the node does not run");
+    return this.child.pid;
+  }
+
   /** Starts the node, also after `stop` or `kill`, and waits until it answers. */
   async start(): Promise<void> {
     if (this.child) throw new Error("the node runs already");
