@@ -5,6 +5,7 @@ export const phoneEn = {
   tabs: "Main pages",
   you: "You",
   /** Below the name of the app: the device whose node serves the page. */
+  topicExample: "Type a topic name",
   through: (node: string) => `through ${node}`,
   chooseTopic: "Choose a topic from the list.",
   backWithUnread: (n: number) => `Back, ${grouped(n)} unread elsewhere`,

@@ -5,6 +5,7 @@ import type { phoneEn } from "./phone.en";
 export const phoneJa: typeof phoneEn = {
   tabs: "メインページ",
   you: "自分",
+  topicExample: "トピック名を入力",
   through: (node) => `${node} 経由`,
   chooseTopic: "一覧からトピックを選んでください。",
   backWithUnread: (n) => `戻る（ほかに未読 ${grouped(n)} 件）`,

@@ -24,6 +24,7 @@ import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, KeyStore, Secret } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
+import { isPhone } from "../../stores/device";
 import { useEarlyInvite } from "../../stores/secrets";
 import { Cloth } from "./Cloth";
 import { OtherDevice } from "./OtherDevice";
@@ -199,7 +200,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
                     ref={field}
                     className="first-add"
                     aria-label={t.addTopic}
-                    placeholder={t.topicExample}
+                    placeholder={isPhone() ? t.phone.topicExample : t.topicExample}
                     value={typed}
                     onPaste={onPastedSecret((found, text) => {
                       setTyped("");
