@@ -124,13 +124,13 @@ impl Browsers {
     /// The port for `doctor`; `None` if nobody needs it.
     ///
     /// # Errors
-    /// Why it cannot be opened, if somebody needs it.
+    /// Why it cannot be opened, or could not be with these settings.
     pub(crate) async fn observe(&self, client: &Client) -> Result<Option<WebObservation>, Failure> {
-        let Ok(listener) = self.listener() else {
+        let Some(listener) = &self.services.listener else {
             return Ok(None);
         };
         self.adjust_port(client, &*self.state().await?).await?;
-        Ok(listener.observe().await)
+        listener.observe().await
     }
 
     /// Opens the port as far as the browsers and codes need it, or closes it.
@@ -142,7 +142,11 @@ impl Browsers {
         let configured = listener.is_configured().then_some(WebReach::Network);
         let needed = of_browsers.chain(state.offers.reaches()).chain(configured);
         match needed.max() {
-            Some(reach) => listener.listen(client, reach).await?,
+            Some(reach) => {
+                listener
+                    .listen(client, reach, state.records.is_empty())
+                    .await?
+            }
             None => listener.close().await,
         }
         Ok(())

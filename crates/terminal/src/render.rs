@@ -44,7 +44,7 @@ pub use backups::{
     backup, backup_after_pairing, backup_files, backup_progress, earlier_devices, erase_warning,
     erased, missing_keys, still_reading,
 };
-pub use browsers::{browser_offer, browsers, browsers_removed};
+pub use browsers::{browser_offer, browsers, browsers_kept_out, browsers_removed};
 pub use checks::{check, conclusion};
 pub use clock::clock;
 pub use conversation::{deleted, edited, reacted, reaction_undone};

@@ -111,14 +111,16 @@ impl Server {
     }
 
     /// Binds the configured port, else the one that the profile keeps: a session belongs to its address.
-    async fn bind(&self, ip: IpAddr) -> Result<TcpListener, Failure> {
+    async fn bind(&self, ip: IpAddr, may_move: bool) -> Result<TcpListener, Failure> {
         let file = self.config.folder.join(PORT_FILE);
         // A file that is missing or damaged is replaced below.
         let kept = || fs::read_to_string(&file).ok()?.trim().parse::<u16>().ok();
         let configured = self.config.settings.listen.map(|address| address.port());
         if let Some(port) = configured.or_else(kept) {
             let bound = TcpListener::bind((ip, port)).await;
-            return bound.map_err(|error| not_served((ip, port).into(), &error));
+            if bound.is_ok() || configured.is_some() || !may_move {
+                return bound.map_err(|error| not_served((ip, port).into(), &error));
+            }
         }
         let mut ports = PORTS;
         loop {
@@ -134,6 +136,24 @@ impl Server {
                 }
             }
         }
+    }
+
+    /// Tries what the user has set, while the port is closed.
+    async fn check_settings(&self) -> Result<(), Failure> {
+        let config = self.config.clone();
+        let read = spawn_blocking(move || {
+            let settings = &config.settings;
+            if settings.page.is_some() || settings.listen.is_some() {
+                Page::load(settings.page.as_deref())?;
+            }
+            // For the loopback, only the user's certificate is read, and none is made.
+            Certificate::for_address(&config, Ipv4Addr::LOCALHOST.into())
+        });
+        read.await.map_err(Failure::unexpected)??;
+        if let Some(address) = self.config.settings.listen {
+            self.bind(address.ip(), false).await?;
+        }
+        Ok(())
     }
 
     async fn address_of(&self, port: &Port, reach: WebReach) -> WebAddress {
@@ -177,7 +197,12 @@ impl WebListener for Server {
         self.config.settings.listen.is_some()
     }
 
-    async fn listen(&self, client: &Client, reach: WebReach) -> Result<(), Failure> {
+    async fn listen(
+        &self,
+        client: &Client,
+        reach: WebReach,
+        may_move: bool,
+    ) -> Result<(), Failure> {
         let mut slot = self.open.lock().await;
         if self.stop.is_cancelled() {
             return Err(Failure::closed());
@@ -199,7 +224,7 @@ impl WebListener for Server {
         if let Some(port) = open.port.take() {
             port.close().await;
         }
-        let listener = self.bind(ip).await?;
+        let listener = self.bind(ip, may_move).await?;
         let address = listener.local_addr().map_err(Failure::unexpected)?;
         let accept = connections::accept(listener, certificate.clone(), open.site.clone());
         open.port = Some(Port {
@@ -226,11 +251,16 @@ impl WebListener for Server {
         Some(self.address_of(open.as_ref()?.port.as_ref()?, reach).await)
     }
 
-    async fn observe(&self) -> Option<WebObservation> {
+    async fn observe(&self) -> Result<Option<WebObservation>, Failure> {
         let (mut observed, instance) = {
             let open = self.open.lock().await;
-            let (site, port) = open.as_ref().map(|open| (&open.site, &open.port))?;
-            let port = port.as_ref()?;
+            let Some(Open {
+                site,
+                port: Some(port),
+            }) = &*open
+            else {
+                return self.check_settings().await.map(|()| None);
+            };
             let address = self.address_of(port, WebReach::Network).await;
             let observed = WebObservation {
                 listen: port.address,
@@ -245,7 +275,7 @@ impl WebListener for Server {
             let found = probe::leads_to(url, &instance, &self.config.client_tls).await;
             observed.public_url_error = found.err();
         }
-        Some(observed)
+        Ok(Some(observed))
     }
 }
 

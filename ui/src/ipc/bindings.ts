@@ -3147,6 +3147,8 @@ export type Requests = {
   "web.add": { args: { name: string | null; reach: WebReach; asks: boolean }; result: BrowserOffer };
   /** Allows the browser that has used a code, or ends the code. */
   "web.answer": { args: { id: number; is_allowed: boolean }; result: null };
+  /** Ends every code that could still sign in a browser. Returns how many there were. */
+  "web.end_codes": { args: Record<string, never>; result: number };
   /** The signed-in browsers. */
   "web.list": { args: Record<string, never>; result: BrowsersView };
   /** What has become of a code. */
@@ -3244,6 +3246,7 @@ export const METHODS: readonly string[] = [
   "unmute",
   "web.add",
   "web.answer",
+  "web.end_codes",
   "web.list",
   "web.offer",
   "web.remove",

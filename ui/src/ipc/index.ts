@@ -260,6 +260,7 @@ export const addBrowser = () => call("web.add", { name: null, reach: "network", 
 export const browserOffer = (id: number) => call("web.offer", { id });
 export const answerBrowser = (id: number, is_allowed: boolean) =>
   call("web.answer", { id, is_allowed });
+export const endBrowserCodes = () => call("web.end_codes", {});
 export const browsers = () => call("web.list", {});
 export const renameBrowser = (id: string, name: string) =>
   call("web.rename", { browser: id, name });

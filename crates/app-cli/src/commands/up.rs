@@ -81,11 +81,15 @@ async fn tell(access: &Access, console: Console) -> Result<(), Failure> {
             console.text(&say!("metrics at http://{addr}/metrics", addr = addr))?;
         }
         // The log says why the sessions cannot be read; the node works without them.
-        if let Some(url) = client.browsers().await.ok().and_then(|list| list.address) {
-            console.text(&say!(
-                "browsers at {url}; to sign one in: kukuri web add",
-                url = url
-            ))?;
+        if let Ok(list) = client.browsers().await {
+            match list.address {
+                Some(url) => console.text(&say!(
+                    "browsers at {url}; to sign one in: kukuri web add",
+                    url = url
+                ))?,
+                None if list.browsers.is_empty() => {}
+                None => console.remark(&render::browsers_kept_out()),
+            }
         }
     }
     // Whose the members are that have proved it.

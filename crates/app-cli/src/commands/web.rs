@@ -55,11 +55,9 @@ async fn serve(args: &ProfileArgs, opens: bool) -> Result<(), Failure> {
             "This link signs in one browser as you, within 10 minutes:"
         ));
         console.answer(&offer, |offer| offer.url.clone())?;
-        if opens && let Err(error) = open::that_detached(&offer.url) {
-            console.remark(&say!(
-                "no browser could be started; open the link yourself ({error})",
-                error = error
-            ));
+        // The error would repeat the link.
+        if opens && open::that_detached(&offer.url).is_err() {
+            console.remark(&say!("no browser could be started; open the link yourself"));
         }
         if access.own_node().is_some() {
             console.remark(&say!(
@@ -79,6 +77,10 @@ async fn add(args: &ProfileArgs, name: Option<&str>, is_agreed: bool) -> Result<
         let offer = client
             .add_browser(name, WebReach::Network, !is_agreed)
             .await?;
+        let observed = client.check_web().await?;
+        if observed.is_some_and(|observed| observed.has_obstacle(client.now())) {
+            console.remark(&render::browsers_kept_out());
+        }
         if is_agreed {
             return show(&offer, console);
         }
@@ -130,7 +132,8 @@ async fn wait_for_browser(client: &Client, offer: u32) -> Result<BrowserView, Fa
                     ))
                     .await?,
                 ) {
-                    return Err(BrowserProblem::SignInRefused.into());
+                    let refused = Failure::from(BrowserProblem::SignInRefused);
+                    return Err(refused.hint(say!("for a new code: kukuri web add")));
                 }
                 client.answer_browser(offer, true).await?;
             }
@@ -163,7 +166,7 @@ async fn rename(args: &ProfileArgs, browser: &str, name: &str) -> Result<(), Fai
     .await
 }
 
-/// Signs out one browser, or all. Only a node knows which of their invites are open, and can close them.
+/// Signs out one browser; or all, and ends the codes. Only a node knows which of their invites are open, and can close them.
 async fn remove(args: &ProfileArgs, typed: Option<&str>, closes: bool) -> Result<(), Failure> {
     let mut meant = Vec::new();
     with_client(args, Need::Read, async |access, _| {
@@ -173,6 +176,10 @@ async fn remove(args: &ProfileArgs, typed: Option<&str>, closes: bool) -> Result
     .await?;
     let work = async |access: &Access, console: Console| {
         let client = access.client();
+        let ended = match typed {
+            Some(_) => 0,
+            None => client.end_browser_codes().await?,
+        };
         let meant = browsers_meant(client, typed).await?;
         let open: usize = meant.iter().map(|browser| browser.open_invites).sum();
         let closes = closes || (open > 0 && has_terminal() && agrees_to_close(open).await?);
@@ -188,9 +195,9 @@ async fn remove(args: &ProfileArgs, typed: Option<&str>, closes: bool) -> Result
                 .map(|it| TopicRef::IdPrefix(it.topic_id.to_string()));
             waiting::until_heard(access, console, &Vec::from_iter(topics)).await;
         }
-        let answer = json!({ "removed": removed, "closed_invites": closed });
+        let answer = json!({ "removed": removed, "closed_invites": closed, "ended_codes": ended });
         console.answer(&answer, |_| {
-            render::browsers_removed(&removed, closed, open)
+            render::browsers_removed(&removed, ended, closed, open)
         })
     };
     match meant.iter().any(|browser| browser.open_invites > 0) {

@@ -3,7 +3,7 @@
 use std::{
     fs,
     io::{Read as _, Write as _},
-    net::TcpStream,
+    net::{TcpListener, TcpStream},
     process::Command,
 };
 
@@ -175,17 +175,56 @@ fn a_session_and_its_posts_outlive_a_crash_until_it_is_removed() {
 fn without_a_setting_the_port_opens_for_this_machine_and_keeps_its_number() {
     let home = named("mika");
     assert!(!home.path().join("web").exists());
+    // Other tests would take the first port of all while this node restarts.
+    drop(take_port(&home));
     let mut web = Running::start(&mut with_page(&home, &["web"]));
     let (mut browser, _) = Browser::open(&web.wait_for("#code="));
     assert!(browser.is_let_in());
     web.signal(Signal::INT);
     assert!(web.wait().success());
 
+    let other_program = TcpListener::bind(&browser.address).expect("it is free");
+    let mut node = Running::start(&mut with_page(&home, &["up"]));
+    node.wait_for("Ctrl-C");
+    assert!(says(&home, &["doctor"]).out.contains("in use"));
+    node.signal(Signal::INT);
+    node.end().check(0, &["something keeps browsers out"]);
+    drop(other_program);
+
     let mut node = Running::start(&mut with_page(&home, &["up"]));
     node.wait_for(&format!("browsers at http://{}", browser.address));
     assert!(browser.is_let_in());
-    ok(&home, &["web", "remove", "--all"]);
+    let unused = format!("{}", json_of(&home, &["web"])["url"]);
+    assert!(unused.contains("#code="), "{unused}");
+    assert_eq!(
+        json_of(&home, &["web", "remove", "--all"])["ended_codes"],
+        1
+    );
     assert_eq!(json_of(&home, &["web", "list"])["address"], Value::Null);
+}
+
+/// Makes a port the one that the profile keeps, and listens on it. It lies below those that the system hands out.
+fn take_port(home: &Home) -> TcpListener {
+    let mut ports = std::iter::repeat_with(|| rand::random_range(10_000..20_000));
+    let listener = ports.find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok());
+    let listener = listener.expect("the ports never end");
+    let port = listener.local_addr().expect("it is bound").port();
+    fs::create_dir_all(home.path().join("web")).expect("made");
+    fs::write(home.path().join("web/port"), port.to_string()).expect("written");
+    listener
+}
+
+#[test]
+fn without_a_session_a_taken_port_is_given_up() {
+    let home = named("mika");
+    let taken = take_port(&home);
+    let mut web = Running::start(&mut with_page(&home, &["web"]));
+    let (mut browser, _) = Browser::open(&web.wait_for("#code="));
+    assert_ne!(
+        browser.address,
+        taken.local_addr().expect("it is bound").to_string()
+    );
+    assert!(browser.is_let_in());
 }
 
 #[test]
@@ -208,6 +247,9 @@ fn wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out() {
     ] {
         run(&mut up(settings), "").check(3, &[part]);
     }
+    let said = says(&home, &["--set", "web.page=nowhere", "doctor"]);
+    assert!(said.out.contains("index.html"), "{said:#?}");
+    says(&home, &["up", "--web", "4880"]).check(2, &["such as 127.0.0.1:4880"]);
     for (settings, part) in [
         (&[][..], "which no phone reaches"),
         (
@@ -219,6 +261,12 @@ fn wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out() {
         node.wait_for("browsers at");
         let said = says(&home, &["doctor"]);
         assert!(said.out.contains(part), "{said:#?}");
+        let added = ok(&home, &["web", "add", "--yes"]);
+        assert_eq!(
+            added.err.contains("kukuri doctor"),
+            !settings.is_empty(),
+            "{added:#?}"
+        );
     }
 }
 

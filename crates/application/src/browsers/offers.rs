@@ -37,6 +37,12 @@ pub(super) struct Offer {
     wrong_tries: u32,
 }
 
+impl Offer {
+    fn is_open(&self) -> bool {
+        matches!(self.stage, Stage::Open | Stage::Asking { .. })
+    }
+}
+
 #[derive(Clone)]
 pub(super) enum Stage {
     Open,
@@ -109,6 +115,12 @@ impl Offers {
         self.all.retain(|offer| offer.id != id);
     }
 
+    /// Refuses each offer that may still sign in a browser. Returns how many there were.
+    pub(super) fn refuse_all(&mut self) -> usize {
+        let open = self.all.iter_mut().filter(|offer| offer.is_open());
+        open.map(|offer| offer.stage = Stage::Refused).count()
+    }
+
     pub(super) fn remove_ended(&mut self, now: UnixMs) {
         self.all.retain(|offer| now < offer.ends_at);
     }
@@ -119,8 +131,8 @@ impl Offers {
 
     /// The reach of each offer that may still sign in a browser.
     pub(super) fn reaches(&self) -> impl Iterator<Item = WebReach> {
-        let is_open = |offer: &&Offer| matches!(offer.stage, Stage::Open | Stage::Asking { .. });
-        self.all.iter().filter(is_open).map(|offer| offer.reach)
+        let open = self.all.iter().filter(|offer| offer.is_open());
+        open.map(|offer| offer.reach)
     }
 
     fn find(&mut self, now: UnixMs, is_meant: impl Fn(&Offer) -> bool) -> Option<&mut Offer> {

@@ -100,8 +100,8 @@ impl Browsers {
         let index = state.records.iter().position(|record| is_meant(&record));
         let record = &mut state.records[index.ok_or(BrowserProblem::SignedOut)?];
         let (id, now) = (record.id.clone(), self.clock.now().unix);
-        if record.last_used_at.0.abs_diff(now.0) >= LAST_USE_MS {
-            record.last_used_at = now;
+        let before = std::mem::replace(&mut record.last_used_at, now);
+        if before.0 / LAST_USE_MS != now.0 / LAST_USE_MS {
             // A full disk must not keep a browser from reading.
             if let Err(failure) = self.services.store.save(&state.records).await {
                 tracing::warn!(why = %failure.in_one_line(), "failed to record a browser's last use");

@@ -109,6 +109,14 @@ impl Browsers {
         Ok(())
     }
 
+    pub(crate) async fn end_codes(&self, client: &Client) -> Result<usize, Failure> {
+        let mut state = self.state().await?;
+        let ended = state.offers.refuse_all();
+        self.changes.send_replace(());
+        self.narrow_port(client, &state).await;
+        Ok(ended)
+    }
+
     /// Uses up a code for a browser.
     pub(crate) async fn redeem(&self, code: &str, agent: &str) -> Result<SignInStep, Failure> {
         let mut state = self.state().await?;

@@ -989,10 +989,17 @@ requests! {
     "web.remove" [Window] WebRemove { browser: String, #[serde(default)] close_invites: bool } -> BrowserView,
     pub fn remove_browser = local.remove_browser(&browser, close_invites);
 
+    /// Ends every code that could still sign in a browser. Returns how many there were.
+    ///
+    /// # Errors
+    /// When the sessions cannot be read.
+    "web.end_codes" [Window] WebEndCodes -> usize,
+    pub fn end_browser_codes = local.stored().browsers()?.end_codes(&local.client());
+
     /// Looks at the port for browsers, its certificate and its public address; `None` if nobody needs it.
     ///
     /// # Errors
-    /// Why the port cannot be opened.
+    /// Why the port cannot be opened, or could not be with these settings.
     "web.check" [] WebCheck -> Option<WebObservation>,
     pub fn check_web = local.check_web();
 

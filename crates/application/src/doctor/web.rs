@@ -15,14 +15,26 @@ pub(super) async fn check(client: &Client) -> Option<Outcome> {
     }
 }
 
+impl WebObservation {
+    /// Whether its certificate or its public address keeps browsers out.
+    pub fn has_obstacle(&self, now: UnixMs) -> bool {
+        self.ended_at(now).is_some() || self.public_url_error.is_some()
+    }
+
+    fn ended_at(&self, now: UnixMs) -> Option<UnixMs> {
+        self.certificate_ends_at.filter(|end| *end < now)
+    }
+}
+
 fn closed(failure: &Failure) -> Outcome {
     let (code, text) = (failure.code.as_str().to_owned(), failure.in_one_line());
     Outcome::fails(Finding::Failed { code, text }).with_cause(Cause::WebClosed)
 }
 
 fn judge(observed: WebObservation, now: UnixMs) -> Outcome {
+    let ended_at = observed.ended_at(now);
     let WebObservation { listen, url, .. } = observed;
-    if let Some(end) = observed.certificate_ends_at.filter(|end| *end < now) {
+    if let Some(end) = ended_at {
         let end = chrono::DateTime::from_timestamp_millis(end.0.cast_signed());
         let date = end.unwrap_or_default().date_naive().to_string();
         Outcome::fails(Finding::CertificateEnded { date }).with_cause(Cause::WebCertificate)

@@ -82,10 +82,12 @@ pub trait WebListener: Send + Sync {
     fn is_configured(&self) -> bool;
 
     /// Opens the port or changes its reach, and serves `client` there. Open connections stay.
+    /// With `may_move`, no session belongs to the port's number, so a taken one is given up.
     ///
     /// # Errors
     /// When the port is taken, the certificate is unusable, or the program has no page.
-    async fn listen(&self, client: &Client, reach: WebReach) -> Result<(), Failure>;
+    async fn listen(&self, client: &Client, reach: WebReach, may_move: bool)
+    -> Result<(), Failure>;
 
     /// Closes the port. Requests that are under way may finish; this does not wait for them.
     async fn close(&self);
@@ -94,7 +96,10 @@ pub trait WebListener: Send + Sync {
     async fn address(&self, reach: WebReach) -> Option<WebAddress>;
 
     /// Looks at the port, the certificate and the public address; `None` while the port is closed.
-    async fn observe(&self) -> Option<WebObservation>;
+    ///
+    /// # Errors
+    /// While the port is closed: the setting that would keep it from opening.
+    async fn observe(&self) -> Result<Option<WebObservation>, Failure>;
 }
 
 /// Why a push message was not delivered.

@@ -63,7 +63,7 @@ impl WebListener for FakeListener {
         false
     }
 
-    async fn listen(&self, _: &Client, reach: WebReach) -> Result<(), Failure> {
+    async fn listen(&self, _: &Client, reach: WebReach, _: bool) -> Result<(), Failure> {
         *lock(&self.0) = Some(reach);
         Ok(())
     }
@@ -80,8 +80,8 @@ impl WebListener for FakeListener {
         })
     }
 
-    async fn observe(&self) -> Option<WebObservation> {
-        None
+    async fn observe(&self) -> Result<Option<WebObservation>, Failure> {
+        Ok(None)
     }
 }
 

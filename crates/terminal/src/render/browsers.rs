@@ -66,8 +66,19 @@ pub fn browsers(list: &BrowsersView, now: UnixMs) -> String {
     format!("{}\n\n{port}", table(&Vec::from_iter(rows)))
 }
 
-/// `kukuri web remove`, with the numbers of the browsers' invites that were closed and that stay open.
-pub fn browsers_removed(removed: &[BrowserView], closed: usize, open: usize) -> String {
+/// The warning of `up` and `web add`.
+pub fn browsers_kept_out() -> String {
+    say!("warning: something keeps browsers out; to see what: kukuri doctor")
+}
+
+/// `kukuri web remove`, with the numbers of the codes that ended, and of the browsers' invites that were closed and
+/// that stay open.
+pub fn browsers_removed(
+    removed: &[BrowserView],
+    codes: usize,
+    closed: usize,
+    open: usize,
+) -> String {
     let line = |browser: &BrowserView| {
         say!(
             "\"{name}\" is signed out",
@@ -77,6 +88,12 @@ pub fn browsers_removed(removed: &[BrowserView], closed: usize, open: usize) -> 
     let mut lines = Vec::from_iter(removed.iter().map(line));
     if lines.is_empty() {
         lines.push(say!("no browser was signed in"));
+    }
+    if codes > 0 {
+        lines.push(say!(
+            "unused codes that have ended now: {count}",
+            count = codes
+        ));
     }
     if closed > 0 {
         lines.push(say!(

@@ -34,6 +34,7 @@ export function browserAnswers() {
     }),
     "web.offer": (): OfferState => ({ state: "waiting" }),
     "web.answer": () => null,
+    "web.end_codes": () => 0,
     "web.list": () => ({ address: browsers.length === 0 ? null : ADDRESS, browsers }),
     "web.rename": ({ browser, name }: { browser: string; name: string }) => {
       browsers = browsers.map((one) => (one.id === browser ? { ...one, name } : one));

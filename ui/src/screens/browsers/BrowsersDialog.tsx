@@ -43,6 +43,8 @@ export function BrowsersDialog({ onClose }: { onClose: () => void }) {
   const endAll = (closesInvites: boolean) =>
     ask(async () => {
       await answer(false);
+      // Also those that a terminal has shown.
+      await ipc.endBrowserCodes();
       // One may have signed in since the list was read.
       for (const { id } of (await ipc.browsers()).browsers) {
         await ipc.removeBrowser(id, closesInvites);

@@ -70,6 +70,9 @@ it("signs out all and ends the code", async () => {
   expect(argsOf(mock, "web.remove")).toEqual([]);
   await press("Sign out all and switch off");
   await waitFor(() => expect(screen.queryByText("Signed-in browsers")).toBeNull());
-  expect(argsOf(mock, "web.remove")).toHaveLength(2);
+  const ending = mock.calls
+    .map(({ name }) => name)
+    .filter((name) => /^web\.(end|remove)/.test(name));
+  expect(ending).toEqual(["web.end_codes", "web.remove", "web.remove"]);
   expect(argsOf(mock, "web.answer")).toEqual([{ id: 1, is_allowed: false }]);
 });

@@ -61,8 +61,8 @@ pub const HELP: Pairs = &[
         "なくしたスマートフォンなどのブラウザーをサインアウトさせる",
     ),
     (
-        "Sign out every browser",
-        "すべてのブラウザーをサインアウトさせる",
+        "Sign out every browser, and end all unused codes",
+        "すべてのブラウザーをサインアウトし、未使用のコードも無効にします",
     ),
     (
         "Also close the invites that it made",
@@ -84,8 +84,20 @@ pub const SAID: Pairs = &[
         "このリンクで、10 分以内にブラウザーを 1 つ、あなたとしてサインインできます:",
     ),
     (
-        "no browser could be started; open the link yourself ({error})",
-        "ブラウザーを起動できませんでした。リンクを自分で開いてください（{error}）",
+        "no browser could be started; open the link yourself",
+        "ブラウザーを起動できませんでした。リンクを自分で開いてください",
+    ),
+    (
+        "for a new code: kukuri web add",
+        "新しいコードを作るには: kukuri web add",
+    ),
+    (
+        "warning: something keeps browsers out; to see what: kukuri doctor",
+        "警告: ブラウザーが接続できない状態です。原因を調べるには: kukuri doctor",
+    ),
+    (
+        "unused codes that have ended now: {count}",
+        "無効にした未使用のコード: {count} 件",
     ),
     (
         "the page at {address} works while this command runs; Ctrl-C stops it",
