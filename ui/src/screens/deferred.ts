@@ -37,7 +37,7 @@ export const EntryPanel = deferred((screens) => screens.EntryPanel);
 export const FirstStart = deferred((screens) => screens.FirstStart);
 export const HomeView = deferred((screens) => screens.HomeView);
 export const InboxPanel = deferred((screens) => screens.InboxPanel);
-/** The shell always holds this one, so the script is read right after the first posts. */
+/** The shell holds this one once it has posts, so the script is read right after the first ones. */
 export const Overlays = deferred((screens) => screens.Overlays);
 export const PostSheet = deferred((screens) => screens.PostSheet);
 export const SearchView = deferred((screens) => screens.SearchView);

@@ -11,6 +11,7 @@ import { useNicknames } from "../../stores/contacts";
 import { useIsPhone } from "../../stores/device";
 import { useEntry } from "../../stores/entry";
 import { useThread } from "../../stores/thread";
+import { useTimeline } from "../../stores/timeline";
 import { useTopic, useTopics } from "../../stores/topics";
 import { useView, WIDE, type Tab } from "../../stores/view";
 import { NodeNotice } from "../browsers/NodeNotice";
@@ -115,6 +116,8 @@ export function Shell({ status }: { status: StatusView }) {
   const page = !isPhone ? undefined : hasPanel ? "panel" : isList ? "list" : "main";
   const hasTabBar =
     isPhone && id === null && !isThreadOpen && screen !== "search" && screen !== "bookmarks";
+  const hasOverlay = useView((view) => view.overlay !== null);
+  const awaitsPosts = useTimeline((store) => id !== null && store.timelines[id]?.isLoaded !== true);
   return (
     <div className={hasPanel && isWide ? beside : "shell"} data-page={page}>
       <div
@@ -171,7 +174,7 @@ export function Shell({ status }: { status: StatusView }) {
       ) : null}
       {hasTabBar ? <TabBar own={own} /> : null}
       <Toasts />
-      <Overlays />
+      {hasOverlay || !awaitsPosts ? <Overlays /> : null}
     </div>
   );
 }
