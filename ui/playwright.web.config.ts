@@ -21,7 +21,8 @@ export default defineConfig({
   },
   expect: { timeout: DEADLINE_MS },
   projects: [
-    { name: "web", testIgnore: /figures\.spec\.ts/ },
+    { name: "web", testIgnore: /(figures|link)\.spec\.ts/ },
     { name: "figures", testMatch: /figures\.spec\.ts/ },
+    { name: "link", testMatch: /link\.spec\.ts/ },
   ],
 });

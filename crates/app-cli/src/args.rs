@@ -78,10 +78,10 @@ pub enum Command {
         #[arg(long, value_name = "N")]
         port: Option<u16>,
         /// Tell a monitoring system what the node does, over HTTP at this ip:port
-        #[arg(long, value_name = "ADDR")]
+        #[arg(long, value_name = "ADDR", value_parser = socket_address)]
         metrics: Option<SocketAddr>,
         /// Serve browsers at this ip:port; 'kukuri web add' signs one in
-        #[arg(long, value_name = "ADDR")]
+        #[arg(long, value_name = "ADDR", value_parser = socket_address)]
         web: Option<SocketAddr>,
     },
     /// Use kukuri in a browser, on this machine or on a phone
@@ -374,6 +374,11 @@ pub enum ConfigCommand {
     Path,
 }
 
+fn socket_address(text: &str) -> Result<SocketAddr, &'static str> {
+    text.parse()
+        .map_err(|_| "expected an IP address and a port, such as 127.0.0.1:4880 or 0.0.0.0:4880")
+}
+
 const UP_EXAMPLES: &str = "\
 The node connects to the members of all your topics. It prints a line when a member comes or goes,
 when the state of a topic changes, and when it has fetched missed posts. Ctrl-C stops it.
@@ -547,6 +552,7 @@ Examples:
   kukuri doctor --json
   kukuri doctor --bundle report.md";
 
+#[cfg(unix)]
 const CONFIG_EXAMPLES: &str = "\
 Examples:
   kukuri config show
@@ -554,6 +560,19 @@ Examples:
   mkdir -p \"$(dirname \"$(kukuri config path)\")\"
   kukuri config show --default > \"$(kukuri config path)\"";
 
+#[cfg(windows)]
+const CONFIG_EXAMPLES: &str = "\
+Examples:
+  kukuri config show
+  kukuri config path
+  notepad (kukuri config path)";
+
+#[cfg(windows)]
+const COMPLETIONS_EXAMPLES: &str = "\
+Examples:
+  kukuri completions powershell | Out-String | Invoke-Expression";
+
+#[cfg(unix)]
 const COMPLETIONS_EXAMPLES: &str = "\
 Examples:
   mkdir -p ~/.local/share/bash-completion/completions ~/.config/fish/completions

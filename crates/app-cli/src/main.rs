@@ -37,6 +37,7 @@ use commands::{
 fn main() -> ExitCode {
     kukuri_node::platform::make_new_files_private();
     kukuri_node::platform::keep_memory_private();
+    kukuri_terminal::console::enable_escape_sequences();
     restore_terminal_on_panic();
     let cli = match parsed() {
         Ok(cli) => cli,

@@ -570,7 +570,7 @@ pub mod tests {
         let flags = offline.iter().chain(settings);
         let flags = flags.map(|flag| (*flag).to_owned()).collect();
         let home = home.expect("a profile");
-        let at_login = AtLogin::in_folder(&folder.path().join("autostart"), &home, None);
+        let at_login = AtLogin::below(folder.path());
         App::new(home, flags, None, None, at_login)
     }
 

@@ -4,7 +4,6 @@
 //! programs. A browser has no other way to hand a link over, so it must leave them soon.
 
 use std::{
-    convert::Infallible,
     fmt,
     io::{self, Read},
     str::FromStr,
@@ -88,7 +87,10 @@ impl Link {
     /// # Errors
     /// When that fails; it never returns otherwise.
     #[cfg(unix)]
-    pub fn leave_arguments(&self, activation_token: Option<&str>) -> io::Result<Infallible> {
+    pub fn leave_arguments(
+        &self,
+        activation_token: Option<&str>,
+    ) -> io::Result<std::convert::Infallible> {
         use std::{io::Write as _, os::unix::process::CommandExt as _, process::Command};
 
         let (reader, mut writer) = io::pipe()?;

@@ -1,20 +1,23 @@
 //! Whether the program starts when its user logs in.
 //!
-//! Owns one file, as the desktop has it
-//! (<https://specifications.freedesktop.org/autostart-spec/latest/>). The desktop's own settings may turn
-//! it off there, so the file is what counts.
+//! The desktop's own settings may turn the entry off, so the entry is what counts.
+
+#[cfg_attr(unix, path = "login/autostart.rs")]
+#[cfg_attr(windows, path = "login/run_key.rs")]
+mod entry;
 
 use std::{
     env,
     ffi::OsString,
-    fs, io,
-    path::{self, Path, PathBuf},
+    io,
+    path::{self, PathBuf},
 };
 
 use kukuri_bridge::AppError;
-use kukuri_node::{Home, home::in_home_folder};
+use kukuri_node::Home;
 
 use crate::settings::not_written;
+use entry::Entry;
 
 /// Has the program begin without a window.
 pub const IN_TRAY: &str = "--in-tray";
@@ -22,10 +25,10 @@ pub const IN_TRAY: &str = "--in-tray";
 /// Linux appends this to the path of a running program whose file was replaced, as by an upgrade.
 const REPLACED: &str = " (deleted)";
 
-/// The entry of one profile.
+/// The start of one profile.
 #[derive(Debug)]
 pub struct AtLogin {
-    file: PathBuf,
+    entry: Entry,
     /// What else the program is started with.
     arguments: Vec<OsString>,
 }
@@ -33,53 +36,21 @@ pub struct AtLogin {
 impl AtLogin {
     /// `folder` is that of a profile which is not in the user's folders.
     pub fn new(home: &Home, folder: Option<PathBuf>) -> Self {
-        let configuration = env::var_os("XDG_CONFIG_HOME").map(PathBuf::from);
-        let configuration = configuration
-            .filter(|path| path.is_absolute())
-            .unwrap_or_else(|| in_home_folder("~/.config".as_ref()));
-        Self::in_folder(&configuration.join("autostart"), home, folder)
+        let (name, arguments) = name_and_arguments(home, folder);
+        let entry = Entry::of_user(&name);
+        Self { entry, arguments }
     }
 
-    /// The same with the folder of the entries given.
-    pub fn in_folder(autostart: &Path, home: &Home, folder: Option<PathBuf>) -> Self {
-        let (name, arguments) = match folder {
-            Some(folder) => {
-                // Several profiles start side by side.
-                let id = blake3::hash(folder.as_os_str().as_encoded_bytes()).to_hex();
-                // A login starts in another working directory.
-                let folder = path::absolute(&folder).unwrap_or(folder);
-                (
-                    format!("kukuri-{}", &id[..8]),
-                    vec!["--home".into(), folder.into()],
-                )
-            }
-            None if home.profile() == "default" => ("kukuri".to_owned(), Vec::new()),
-            None => {
-                let profile = home.profile();
-                let arguments = vec!["--profile".into(), profile.into()];
-                (format!("kukuri-{profile}"), arguments)
-            }
-        };
-        Self {
-            file: autostart.join(name + ".desktop"),
-            arguments,
-        }
+    /// One that the desktop does not see.
+    #[cfg(test)]
+    pub fn below(folder: &path::Path) -> Self {
+        let (entry, arguments) = (Entry::below(folder, "kukuri"), Vec::new());
+        Self { entry, arguments }
     }
 
     /// `None` where kukuri cannot say.
     pub fn is_on(&self) -> Option<bool> {
-        if !cfg!(target_os = "linux") {
-            return None;
-        }
-        let Ok(text) = fs::read_to_string(&self.file) else {
-            return Some(false);
-        };
-        let is_off = |line: &str| {
-            let line: String = line.split_whitespace().collect();
-            let line = line.to_lowercase();
-            line == "hidden=true" || line == "x-gnome-autostart-enabled=false"
-        };
-        Some(!text.lines().any(is_off))
+        self.entry.is_on()
     }
 
     /// Turns it on or off.
@@ -88,42 +59,46 @@ impl AtLogin {
     /// `read_only` or `disk_full`.
     pub fn set(&self, is_on: bool) -> Result<(), AppError> {
         let done = match is_on {
-            true => self.write(),
-            false => match fs::remove_file(&self.file) {
-                Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
-                _ => Ok(()),
-            },
+            true => self
+                .command()
+                .and_then(|command| self.entry.write(&command)),
+            false => self.entry.remove(),
         };
-        done.map_err(|error| not_written(&self.file, &error))
+        done.map_err(|error| not_written(self.entry.place(), &error))
     }
 
-    /// Mends an entry that an earlier release wrote after an upgrade, with a path that does not exist.
+    /// Mends what an earlier release has written wrongly.
     pub fn repair(&self) {
-        // Most profiles have no entry.
-        let text = fs::read_to_string(&self.file).unwrap_or_default();
-        let mended = text.replacen(&format!("{REPLACED}\" "), "\" ", 1);
-        if mended != text
-            && let Err(error) = fs::write(&self.file, mended)
-        {
-            tracing::warn!(%error, "failed to mend the entry for the start at login");
-        }
+        self.entry.repair();
     }
 
-    fn write(&self) -> io::Result<()> {
+    fn command(&self) -> io::Result<Vec<String>> {
         let program = program()?.into_os_string();
         let words = [program].into_iter().chain(self.arguments.iter().cloned());
-        let words = words.chain([IN_TRAY.into()]);
-        let words = words.map(|word| word.into_string().map(|word| quoted(&word)));
-        let words: Result<Vec<String>, OsString> = words.collect();
-        let command = words.map_err(|_| io::Error::other("a path has no text"))?;
-        if let Some(folder) = self.file.parent() {
-            fs::create_dir_all(folder)?;
+        let words = words.chain([IN_TRAY.into()]).map(OsString::into_string);
+        let words: Result<_, _> = words.collect();
+        words.map_err(|_| io::Error::other("a path has no text"))
+    }
+}
+
+fn name_and_arguments(home: &Home, folder: Option<PathBuf>) -> (String, Vec<OsString>) {
+    match folder {
+        Some(folder) => {
+            // Several profiles start side by side.
+            let id = blake3::hash(folder.as_os_str().as_encoded_bytes()).to_hex();
+            // A login starts in another working directory.
+            let folder = path::absolute(&folder).unwrap_or(folder);
+            (
+                format!("kukuri-{}", &id[..8]),
+                vec!["--home".into(), folder.into()],
+            )
         }
-        let text = format!(
-            "[Desktop Entry]\nType=Application\nName=kukuri\nExec={}\nIcon=kukuri\nTerminal=false\n",
-            command.join(" ")
-        );
-        fs::write(&self.file, text)
+        None if home.profile() == "default" => ("kukuri".to_owned(), Vec::new()),
+        None => {
+            let profile = home.profile();
+            let arguments = vec!["--profile".into(), profile.into()];
+            (format!("kukuri-{profile}"), arguments)
+        }
     }
 }
 
@@ -146,93 +121,39 @@ fn after_upgrade(running: PathBuf) -> PathBuf {
     replaced.map(PathBuf::from).unwrap_or(running)
 }
 
-/// A word of a command as the desktop reads it: first the text of the line, then the quotes, then the
-/// places for files.
-fn quoted(word: &str) -> String {
-    let mut quoted = String::from('"');
-    for letter in word.chars() {
-        match letter {
-            '"' | '`' | '$' => quoted.extend(['\\', '\\', letter]),
-            '\\' => quoted.push_str(r"\\\\"),
-            '%' => quoted.push_str("%%"),
-            '\n' => quoted.push_str(r"\n"),
-            letter => quoted.push(letter),
-        }
-    }
-    quoted.push('"');
-    quoted
-}
-
-#[cfg(all(test, target_os = "linux"))]
+#[cfg(test)]
 mod tests {
     use super::*;
 
-    fn entry(folder: &tempfile::TempDir) -> AtLogin {
-        AtLogin {
-            file: folder.path().join("autostart/kukuri.desktop"),
-            arguments: vec!["--home".into(), "/a folder/100%".into()],
-        }
-    }
-
-    #[test]
-    fn the_desktop_has_the_last_word() {
-        let folder = tempfile::tempdir().expect("a temporary folder");
-        let entry = entry(&folder);
-        assert_eq!(entry.is_on(), Some(false));
-        entry.set(false).expect("there is nothing to remove");
-        entry.set(true).expect("it is written");
-        assert_eq!(entry.is_on(), Some(true));
-        let text = fs::read_to_string(&entry.file).expect("it is there");
-        assert!(
-            text.contains(r#""--home" "/a folder/100%%" "--in-tray""#),
-            "{text}"
-        );
-        for off in ["Hidden=true", "X-GNOME-Autostart-enabled = false"] {
-            fs::write(&entry.file, format!("{text}{off}\n")).expect("written");
-            assert_eq!(entry.is_on(), Some(false), "{off}");
-        }
-        entry.set(true).expect("it is written");
-        assert_eq!(entry.is_on(), Some(true));
-        entry.set(false).expect("it is removed");
-        assert!(!entry.file.exists());
-    }
-
     #[test]
     fn an_upgrade_leaves_no_dead_path() {
-        let program = Path::new("/usr/bin/kukuri-desktop");
+        let program = PathBuf::from("/usr/bin/kukuri-desktop");
         let replaced = PathBuf::from("/usr/bin/kukuri-desktop (deleted)");
         assert_eq!(after_upgrade(replaced), program);
-        assert_eq!(after_upgrade(program.to_owned()), program);
-
-        let folder = tempfile::tempdir().expect("a temporary folder");
-        let entry = entry(&folder);
-        entry.repair();
-        assert!(!entry.file.exists());
-        entry.set(true).expect("it is written");
-        let text = |ending| format!("Exec=\"/bin/k{ending}\" \"--in-tray\"\nHidden=true\n");
-        fs::write(&entry.file, text(REPLACED)).expect("written");
-        entry.repair();
-        assert_eq!(fs::read_to_string(&entry.file).expect("read"), text(""));
+        assert_eq!(after_upgrade(program.clone()), program);
     }
 
     #[test]
-    fn a_word_stays_one_word() {
-        assert_eq!(quoted(r#"a "b" $c"#), r#""a \\"b\\" \\$c""#);
-        assert_eq!(quoted(r"a\b"), r#""a\\\\b""#);
-    }
-
-    #[test]
-    fn each_profile_has_its_own_entry() {
+    fn each_profile_has_its_own_entry_and_starts_in_the_tray() {
         let folder = tempfile::tempdir().expect("a temporary folder");
-        let name = |profile: &str, folder: Option<PathBuf>| {
+        let start = |profile: &str, folder: Option<PathBuf>| {
             let home = Home::locate(folder.as_deref(), profile).expect("a profile");
-            let entry = AtLogin::new(&home, folder);
-            let name = entry.file.file_name().expect("a name").to_owned();
-            (name.into_string().expect("text"), entry.arguments.len())
+            let command = AtLogin::new(&home, folder.clone()).command().expect("text");
+            (name_and_arguments(&home, folder).0, command[1..].join(" "))
         };
-        assert_eq!(name("default", None), ("kukuri.desktop".to_owned(), 0));
-        assert_eq!(name("work", None), ("kukuri-work.desktop".to_owned(), 2));
-        let (other, arguments) = name("default", Some(folder.path().to_owned()));
-        assert!(other.starts_with("kukuri-") && arguments == 2, "{other}");
+        assert_eq!(
+            start("default", None),
+            ("kukuri".into(), "--in-tray".into())
+        );
+        assert_eq!(
+            start("work", None),
+            ("kukuri-work".into(), "--profile work --in-tray".into())
+        );
+        let (other, arguments) = start("default", Some(folder.path().to_owned()));
+        assert!(other.starts_with("kukuri-"), "{other}");
+        assert_eq!(
+            arguments,
+            format!("--home {} --in-tray", folder.path().display())
+        );
     }
 }

@@ -20,7 +20,6 @@ mod frame;
 mod link;
 mod login;
 mod news;
-#[cfg_attr(not(target_os = "linux"), path = "notifier/none.rs")]
 mod notifier;
 #[cfg(target_os = "linux")]
 mod painting;
@@ -31,7 +30,6 @@ mod previews;
 mod screen;
 mod secret;
 mod settings;
-#[cfg_attr(not(target_os = "linux"), path = "tray/none.rs")]
 mod tray;
 
 use std::{io, path::PathBuf, process::ExitCode};
@@ -199,6 +197,11 @@ fn run(app: App, launch: &Launch) -> ExitCode {
         // No other window runs, so the token is for this one.
         app.activation.provide(token.clone());
     }
+    #[cfg_attr(target_os = "linux", expect(unused_mut))]
+    let mut context = tauri::generate_context!();
+    // Elsewhere a second start finds the first by this name.
+    #[cfg(not(target_os = "linux"))]
+    context.config_mut().identifier.clone_from(&instance);
     let built = tauri::Builder::default()
         .plugin(
             tauri_plugin_single_instance::Builder::new()
@@ -310,7 +313,7 @@ fn run(app: App, launch: &Launch) -> ExitCode {
             }
             Ok(())
         })
-        .build(tauri::generate_context!());
+        .build(context);
     // A program that runs already would have got the link, and this one would have ended.
     #[cfg(unix)]
     if let (Ok(_), Some(Named::Link(link))) = (&built, argument) {

@@ -102,8 +102,7 @@ pub async fn keep_icon(handle: AppHandle) {
             tauri::async_runtime::spawn(async move { end(&handle).await });
         }
     };
-    let activation = app.activation.clone();
-    app.tray.run(picture, language, activation, act).await;
+    app.tray.run(&handle, picture, language, act).await;
 }
 
 /// Shows the node's alerts on the desktop, and opens what the user clicks there.

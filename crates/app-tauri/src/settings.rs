@@ -41,13 +41,9 @@ pub enum Theme {
 
 /// The language of the environment, as the terminal takes it.
 fn language_of_environment() -> Language {
-    let names = ["LC_ALL", "LC_MESSAGES", "LANG"];
-    let chosen = names
-        .iter()
-        .find_map(|name| std::env::var_os(name).filter(|value| !value.is_empty()));
-    match chosen {
-        Some(value) if value.to_string_lossy().starts_with("ja") => Language::Japanese,
-        _ => Language::English,
+    match kukuri_node::platform::prefers_japanese() {
+        true => Language::Japanese,
+        false => Language::English,
     }
 }
 

@@ -38,6 +38,7 @@ fn a_name_that_is_no_profile_is_refused_before_anything_is_made() {
 }
 
 #[test]
+#[cfg(target_os = "linux")]
 fn without_a_screen_it_says_so() {
     let output = run(&[]);
     assert_eq!(output.status.code(), Some(1));

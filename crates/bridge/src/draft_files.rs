@@ -25,7 +25,7 @@ use kukuri_domain::{
     file::{MediaType, safe_name},
     limits::{PICTURE_BYTES_MAX, POST_FILES_MAX},
 };
-use kukuri_node::{Client, Failure, failure::not_written, home::private_options};
+use kukuri_node::{Client, Failure, failure::not_written, home::create_new_private};
 use serde::{Deserialize, Serialize};
 use tempfile::TempDir;
 
@@ -133,7 +133,7 @@ impl Source {
         fs::create_dir_all(parent)?;
         let folder = tempfile::tempdir_in(parent)?;
         let path = folder.path().join(safe_name(name));
-        let file = private_options().write(true).create_new(true).open(&path)?;
+        let file = create_new_private(&path)?;
         let _folder = Some(folder);
         Ok((Self { path, _folder }, file))
     }

@@ -48,7 +48,9 @@ fn copy(conn: &Connection, part: &Path) -> Result<(), StoreError> {
     };
     let copied = conn.execute("VACUUM INTO ?1", [text]);
     copied.map_err(sqlite_error)?;
-    let synced = fs::File::open(part).and_then(|file| file.sync_all());
+    // Windows syncs only a file that is open for writing.
+    let file = fs::File::options().write(true).open(part);
+    let synced = file.and_then(|file| file.sync_all());
     synced.map_err(file_error)
 }
 

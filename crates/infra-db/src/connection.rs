@@ -235,7 +235,11 @@ mod tests {
     #[test]
     fn an_immutable_file_may_have_any_name() {
         let home = tempfile::tempdir().expect("a temporary folder");
-        let path = home.path().join("100% 天気?mode=memory#1 &.db");
+        // Windows allows no question mark.
+        let mark = if cfg!(unix) { '?' } else { ';' };
+        let path = home
+            .path()
+            .join(format!("100% 天気{mark}mode=memory#1 &.db"));
         prepare_file(&path).expect("a file");
         writer(&path)
             .and_then(|conn| conn.execute_batch("CREATE TABLE a (b); INSERT INTO a VALUES (7)"))

@@ -5,7 +5,7 @@
 //! their clear form goes into the backup by another way.
 
 use std::{
-    fs::{self, File, TryLockError},
+    fs::{self, File},
     io,
     path::{Path, PathBuf},
     sync::mpsc::{self, RecvTimeoutError},
@@ -73,16 +73,15 @@ impl DatabaseCopy {
     fn begin(database: &Path) -> Result<Self, StoreError> {
         let path = beside(database, ".copy");
         connection::prepare_file(&path).map_err(file_error)?;
-        let held = File::options()
+        let file = File::options()
             .write(true)
             .open(&path)
             .map_err(file_error)?;
-        // Elsewhere a lock would keep SQLite out, too.
-        if cfg!(unix) && matches!(held.try_lock(), Err(TryLockError::WouldBlock)) {
+        let Some(held) = hold(&file, &path).map_err(file_error)? else {
             let cause = "another backup of this profile is being made";
             return Err(StoreError::Other(cause.into()));
-        }
-        held.set_len(0).map_err(file_error)?;
+        };
+        file.set_len(0).map_err(file_error)?;
         Ok(Self { path, _held: held })
     }
 
@@ -163,6 +162,35 @@ impl Drop for DatabaseCopy {
         if let Err(error) = fs::remove_file(&self.path) {
             tracing::warn!(%error, copy = %self.path.display(), "a copy of the database stays behind");
         }
+    }
+}
+
+/// Locks the copy until the returned file is dropped. `None` if another has locked it.
+#[cfg(unix)]
+fn hold(copy: &File, _path: &Path) -> io::Result<Option<File>> {
+    match copy.try_lock() {
+        Err(fs::TryLockError::WouldBlock) => Ok(None),
+        // Some network file systems cannot lock.
+        Ok(()) | Err(_) => copy.try_clone().map(Some),
+    }
+}
+
+/// A lock of Windows would keep SQLite out too. So this holds an unshared file beside the copy, which goes with its
+/// handle.
+#[cfg(windows)]
+fn hold(_copy: &File, path: &Path) -> io::Result<Option<File>> {
+    use std::os::windows::fs::OpenOptionsExt as _;
+    const FILE_FLAG_DELETE_ON_CLOSE: u32 = 0x0400_0000;
+    const ERROR_SHARING_VIOLATION: i32 = 32;
+
+    let mut options = File::options();
+    options.write(true).create(true).share_mode(0);
+    match options
+        .custom_flags(FILE_FLAG_DELETE_ON_CLOSE)
+        .open(beside(path, "-lock"))
+    {
+        Err(error) if error.raw_os_error() == Some(ERROR_SHARING_VIOLATION) => Ok(None),
+        opened => opened.map(Some),
     }
 }
 

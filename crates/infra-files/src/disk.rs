@@ -147,9 +147,10 @@ pub(crate) fn free_bytes(folder: &Path) -> Option<u64> {
     Some(disk.f_bavail.saturating_mul(disk.f_frsize))
 }
 
-#[cfg(not(unix))]
-pub(crate) fn free_bytes(_folder: &Path) -> Option<u64> {
-    None
+#[cfg(windows)]
+pub(crate) fn free_bytes(folder: &Path) -> Option<u64> {
+    // A system that does not say is the answer `None`.
+    fs4::available_space(folder).ok()
 }
 
 #[cfg(all(test, unix))]

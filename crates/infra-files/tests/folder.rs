@@ -76,6 +76,8 @@ impl Fixture {
             path.to_string_lossy().replace('\\', "/")
         };
         let mut files = Vec::from_iter(files.map(relative));
+        // Wine keeps the mark of a download as a file of its own.
+        files.retain(|name| !name.ends_with(":Zone.Identifier"));
         files.sort();
         files
     }

@@ -1,7 +1,7 @@
 //! A profile's place on the disk.
 //!
-//! Owns the names of its files, their permissions (folders 0700, files 0600) and the UDP port
-//! that the profile keeps. Must never widen a permission, and never touch what another program
+//! Owns the names of its files, their permissions (folders 0700, files 0600; on Windows an ACL for the user
+//! alone) and the UDP port that the profile keeps. Must never widen a permission, and never touch what another program
 //! put into a folder that a user named.
 
 mod state;
@@ -14,6 +14,7 @@ use std::{
 };
 
 use etcetera::BaseStrategy as _;
+use kukuri_domain::file::safe_name;
 use rand::Rng as _;
 use thiserror::Error;
 
@@ -94,7 +95,10 @@ impl Home {
         let is_plain =
             |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '_';
         let length = profile.chars().count();
-        if length == 0 || length > PROFILE_CHARS_MAX || !profile.chars().all(is_plain) {
+        // Such as `con` and `nul`.
+        let is_device = cfg!(windows) && safe_name(profile) != profile;
+        if length == 0 || length > PROFILE_CHARS_MAX || !profile.chars().all(is_plain) || is_device
+        {
             return Err(HomeError::ProfileName(profile.to_owned()));
         }
         let profile = profile.to_owned();
@@ -170,10 +174,8 @@ impl Home {
     /// [`HomeError::NotAFolder`], [`HomeError::NotWritable`].
     pub fn create(&self) -> Result<(), HomeError> {
         make_folder(&self.data)?;
-        if is_ours(&self.data).map_err(not_writable(&self.data))? {
-            set_owner_only(&self.data)?;
-        }
-        Ok(())
+        let closed = is_ours(&self.data).and_then(|is_ours| close_folder(&self.data, is_ours));
+        closed.map_err(not_writable(&self.data))
     }
 
     /// The UDP port that this profile keeps, drawn at random the first time, so that its peers
@@ -243,8 +245,23 @@ pub fn replace_private(path: &Path, bytes: &[u8]) -> io::Result<()> {
     sync_folder(path)
 }
 
-/// How files of a profile, and files with secrets, are opened: readable by their owner only.
-pub fn private_options() -> OpenOptions {
+/// Creates a file that only its owner can read, in any folder.
+///
+/// # Errors
+/// [`io::ErrorKind::AlreadyExists`], or the system's error.
+pub fn create_new_private(path: &Path) -> io::Result<File> {
+    #[cfg(windows)]
+    return crate::platform::acl::create_new(path);
+    #[cfg(unix)]
+    private_options()
+        .read(true)
+        .write(true)
+        .create_new(true)
+        .open(path)
+}
+
+/// How files in the folder of a profile are opened: readable by their owner only.
+pub(crate) fn private_options() -> OpenOptions {
     #[allow(unused_mut)] // Only Unix has modes.
     let mut options = OpenOptions::new();
     #[cfg(unix)]
@@ -264,7 +281,7 @@ pub fn sync_folder(path: &Path) -> io::Result<()> {
     File::open(folder.unwrap_or(Path::new(".")))?.sync_all()
 }
 
-/// Other systems write the name through by themselves.
+/// Windows cannot sync a folder. NTFS journals names in order, so the next synced file takes them along.
 ///
 /// # Errors
 /// Never.
@@ -283,7 +300,7 @@ pub(crate) fn close_to_others(file: &File) -> io::Result<()> {
     file.set_permissions(fs::Permissions::from_mode(0o600))
 }
 
-/// The user's folders are private on other systems.
+/// On Windows a file inherits the list of the profile's folder.
 #[cfg(not(unix))]
 pub(crate) fn close_to_others(_file: &File) -> io::Result<()> {
     Ok(())
@@ -317,22 +334,17 @@ fn is_ours(folder: &Path) -> io::Result<bool> {
 }
 
 #[cfg(unix)]
-fn set_owner_only(folder: &Path) -> Result<(), HomeError> {
+fn close_folder(folder: &Path, is_ours: bool) -> io::Result<()> {
     use std::os::unix::fs::PermissionsExt as _;
-    let mode = fs::metadata(folder)
-        .map_err(not_writable(folder))?
-        .permissions()
-        .mode();
-    if mode & 0o077 == 0 {
+    if !is_ours || fs::metadata(folder)?.permissions().mode() & 0o077 == 0 {
         return Ok(());
     }
-    fs::set_permissions(folder, fs::Permissions::from_mode(0o700)).map_err(not_writable(folder))
+    fs::set_permissions(folder, fs::Permissions::from_mode(0o700))
 }
 
-#[cfg(not(unix))]
-fn set_owner_only(_folder: &Path) -> Result<(), HomeError> {
-    Ok(())
-}
+/// Our files inherit the list of the folder, so any folder gets it. Others' files keep theirs.
+#[cfg(windows)]
+use crate::platform::acl::close_folder;
 
 fn not_writable(path: &Path) -> impl FnOnce(io::Error) -> HomeError + use<> {
     let path = path.to_owned();

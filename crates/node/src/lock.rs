@@ -5,7 +5,7 @@
 //! behind, but the system has released its lock.
 
 use std::{
-    fs::{File, TryLockError},
+    fs::{File, OpenOptions, TryLockError},
     io::{self, Read as _, Seek as _, Write as _},
     path::{Path, PathBuf},
     time::{Duration, Instant},
@@ -102,21 +102,20 @@ impl ProfileLock {
             path: path.clone(),
             source,
         };
-        let mut file = open(&path).map_err(failed)?;
         let deadline = Instant::now() + patience;
-        loop {
-            match file.try_lock() {
-                Ok(()) => break,
+        let mut file = loop {
+            match try_lock(&path) {
+                Ok(file) => break file,
                 Err(TryLockError::Error(error)) => return Err(failed(error)),
                 Err(TryLockError::WouldBlock) if Instant::now() >= deadline => {
                     return Err(LockError::InUse {
                         profile: home.profile().to_owned(),
-                        holder: holder(&mut file),
+                        holder: Self::holder(home),
                     });
                 }
                 Err(TryLockError::WouldBlock) => std::thread::sleep(RETRY),
             }
-        }
+        };
         note(&mut file, program).map_err(failed)?;
         let program = program.to_owned();
         Ok(Self { file, program })
@@ -157,21 +156,52 @@ impl Drop for ProfileLock {
     }
 }
 
-fn open(path: &Path) -> io::Result<File> {
-    let file = home::private_options()
-        .read(true)
-        .write(true)
-        .create(true)
-        .truncate(false)
-        .open(path)?;
-    home::close_to_others(&file)?;
-    Ok(file)
+fn options() -> OpenOptions {
+    let mut options = home::private_options();
+    options.read(true).write(true).create(true).truncate(false);
+    options
+}
+
+#[cfg(unix)]
+fn try_lock(path: &Path) -> Result<File, TryLockError> {
+    let file = options().open(path).map_err(TryLockError::Error)?;
+    home::close_to_others(&file).map_err(TryLockError::Error)?;
+    file.try_lock().map(|()| file)
+}
+
+/// A lock of Windows would keep others from reading the note. The holder is whoever has the file open for
+/// writing, which it does not share.
+#[cfg(windows)]
+fn try_lock(path: &Path) -> Result<File, TryLockError> {
+    open_without_writers(&mut options(), path)
 }
 
 /// Whether somebody has the lock. Nobody has one that cannot be opened.
 fn is_held(home: &Home) -> bool {
-    let file = File::open(home.lock_file());
-    file.is_ok_and(|file| matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)))
+    #[cfg(unix)]
+    let tried = File::open(home.lock_file())
+        .map_err(TryLockError::Error)
+        .and_then(|file| file.try_lock_shared());
+    #[cfg(windows)]
+    let tried = open_without_writers(File::options().read(true), &home.lock_file());
+    matches!(tried, Err(TryLockError::WouldBlock))
+}
+
+#[cfg(windows)]
+fn open_without_writers(options: &mut OpenOptions, path: &Path) -> Result<File, TryLockError> {
+    use std::os::windows::fs::OpenOptionsExt as _;
+    use windows_sys::Win32::{
+        Foundation::ERROR_SHARING_VIOLATION,
+        Storage::FileSystem::{FILE_SHARE_DELETE, FILE_SHARE_READ},
+    };
+
+    let opened = options
+        .share_mode(FILE_SHARE_READ | FILE_SHARE_DELETE)
+        .open(path);
+    opened.map_err(|error| match error.raw_os_error().map(i32::cast_unsigned) {
+        Some(ERROR_SHARING_VIOLATION) => TryLockError::WouldBlock,
+        _ => TryLockError::Error(error),
+    })
 }
 
 fn note(file: &mut File, program: &str) -> io::Result<()> {
@@ -181,8 +211,7 @@ fn note(file: &mut File, program: &str) -> io::Result<()> {
     file.flush()
 }
 
-/// Who holds the lock, in words. Where the system also locks the content (Windows), or the note
-/// is being written, nobody is named.
+/// Who holds the lock, in words. While the note is being written, nobody is named.
 fn holder(file: &mut File) -> String {
     let mut note = String::new();
     let read = file

@@ -2,14 +2,20 @@
 //!
 //! Must never be called by a rule: time reaches those as an argument.
 
+#[cfg(windows)]
+pub(crate) mod acl;
+mod locale;
 mod process;
+mod signals;
 
 use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 use kukuri_application::ports::Clock;
 use kukuri_domain::{Now, UnixMs};
 
+pub use locale::prefers_japanese;
 pub use process::process;
+pub use signals::{StopSignal, StopSignals};
 
 /// The machine's clocks.
 #[derive(Debug, Clone, Copy)]
@@ -114,7 +120,8 @@ pub fn work_in_background() {
 }
 
 /// From now on every file that this process makes is readable by its owner only, those that
-/// libraries make (the database's write-ahead log) included.
+/// libraries make (the database's write-ahead log) included. On Windows they inherit that from the profile's
+/// folder.
 pub fn make_new_files_private() {
     #[cfg(unix)]
     rustix::process::umask(rustix::fs::Mode::RWXG | rustix::fs::Mode::RWXO);
@@ -164,59 +171,27 @@ async fn is_reader_gone(output: impl std::os::fd::AsFd) -> bool {
     }
 }
 
-/// What asks the process to end.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum StopSignal {
-    /// Ctrl-C.
-    Interrupt,
-    /// The system, or another program; or the terminal is gone.
-    Terminate,
-}
+/// Makes the console the standard input, if the process has one.
+///
+/// # Errors
+/// The system's error if it refuses.
+#[cfg(windows)]
+#[expect(unsafe_code, reason = "no safe crate offers this call")]
+pub fn read_from_console() -> std::io::Result<()> {
+    use std::os::windows::io::IntoRawHandle as _;
+    use windows_sys::Win32::System::Console::{STD_INPUT_HANDLE, SetStdHandle};
 
-/// Signals that ask the process to end.
-#[derive(Debug)]
-pub struct StopSignals {
-    #[cfg(unix)]
-    interrupt: tokio::signal::unix::Signal,
-    #[cfg(unix)]
-    terminate: tokio::signal::unix::Signal,
-    #[cfg(unix)]
-    hang_up: tokio::signal::unix::Signal,
-}
-
-impl StopSignals {
-    /// Takes over the signals; from now on they no longer end the process by themselves.
-    ///
-    /// # Errors
-    /// The system's error if a handler cannot be installed.
-    pub fn listen() -> std::io::Result<Self> {
-        #[cfg(unix)]
-        {
-            use tokio::signal::unix::{SignalKind, signal};
-            Ok(Self {
-                interrupt: signal(SignalKind::interrupt())?,
-                terminate: signal(SignalKind::terminate())?,
-                hang_up: signal(SignalKind::hangup())?,
-            })
-        }
-        #[cfg(not(unix))]
-        Ok(Self {})
-    }
-
-    /// Waits for the next signal. Cancel-safe.
-    pub async fn next(&mut self) -> StopSignal {
-        #[cfg(unix)]
-        tokio::select! {
-            _ = self.interrupt.recv() => StopSignal::Interrupt,
-            _ = self.terminate.recv() => StopSignal::Terminate,
-            _ = self.hang_up.recv() => StopSignal::Terminate,
-        }
-        #[cfg(not(unix))]
-        match tokio::signal::ctrl_c().await {
-            Ok(()) => StopSignal::Interrupt,
-            // Without a handler no signal can come.
-            Err(_) => std::future::pending().await,
-        }
+    let Ok(console) = std::fs::File::options()
+        .read(true)
+        .write(true)
+        .open("CONIN$")
+    else {
+        return Ok(());
+    };
+    // SAFETY: the handle is valid, and stays open until the process ends.
+    match unsafe { SetStdHandle(STD_INPUT_HANDLE, console.into_raw_handle()) } {
+        0 => Err(std::io::Error::last_os_error()),
+        _ => Ok(()),
     }
 }
 

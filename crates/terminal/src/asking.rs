@@ -43,6 +43,9 @@ pub fn take_standard_input() -> io::Result<File> {
 #[cfg(windows)]
 pub fn take_standard_input() -> io::Result<File> {
     let data = std::os::windows::io::AsHandle::as_handle(&io::stdin()).try_clone_to_owned()?;
+    if io::stderr().is_terminal() {
+        kukuri_node::platform::read_from_console()?;
+    }
     Ok(data.into())
 }
 

@@ -117,6 +117,12 @@ impl Console {
     }
 }
 
+/// Has the console of Windows act on escape sequences, as other terminals always do.
+pub fn enable_escape_sequences() {
+    #[cfg(windows)]
+    crossterm::ansi_support::supports_ansi();
+}
+
 /// Says something on standard error.
 pub fn aside(text: &str) {
     // Its reader may have left (`2>&1 | head`), which is no reason to end, or to panic.

@@ -11,7 +11,6 @@ mod views;
 
 use std::{
     collections::HashMap,
-    ffi::OsString,
     fmt::Display,
     sync::{
         OnceLock,
@@ -48,18 +47,11 @@ pub enum Language {
 }
 
 impl Language {
-    /// What the environment asks for: `LC_ALL`, then `LC_MESSAGES`, then `LANG`.
+    /// What the user has chosen for all programs.
     pub fn of_environment() -> Self {
-        Self::of(|name| std::env::var_os(name))
-    }
-
-    fn of(variable: impl Fn(&str) -> Option<OsString>) -> Self {
-        let mut values = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().map(variable);
-        // As for every program, an empty variable is none.
-        let first = values.find_map(|value| value.filter(|value| !value.is_empty()));
-        match first {
-            Some(value) if value.to_string_lossy().starts_with("ja") => Language::Japanese,
-            _ => Language::English,
+        match kukuri_node::platform::prefers_japanese() {
+            true => Language::Japanese,
+            false => Language::English,
         }
     }
 }

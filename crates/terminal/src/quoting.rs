@@ -123,16 +123,26 @@ pub fn quoted(text: &str) -> String {
     }
 }
 
-/// A topic's name as one argument that a POSIX shell does not expand, for the command in a hint.
+/// A topic's name as one argument that the shell does not expand, for the command in a hint. On Windows that
+/// shell is PowerShell.
 pub fn argument(topic: &TopicName) -> String {
     let name = topic.as_str();
-    let is_plain = |c: char| c.is_alphanumeric() || "-_.@".contains(c);
+    let is_plain = |c: char| c.is_alphanumeric() || "-_.".contains(c) || c == '@' && cfg!(unix);
     // With its '#', a name is not taken for a flag.
     let mark = if name.starts_with('-') { "#" } else { "" };
-    match mark.is_empty() && name.chars().all(is_plain) {
-        true => name.to_owned(),
-        false => format!("'{mark}{}'", name.replace('\'', r"'\''")),
+    if mark.is_empty() && name.chars().all(is_plain) {
+        return name.to_owned();
     }
+    let mut quoted = format!("'{mark}");
+    for c in name.chars() {
+        match c {
+            // PowerShell ends a string at a typographic quote too.
+            '\'' | '\u{2018}'..='\u{201b}' if cfg!(windows) => quoted.extend([c, c]),
+            '\'' => quoted.push_str(r"'\''"),
+            c => quoted.push(c),
+        }
+    }
+    quoted + "'"
 }
 
 /// The text in double quotes, on one line.

@@ -334,7 +334,10 @@ mod tests {
             ("東京", "東京"),
             ("two words", "'two words'"),
             ("$(date)", "'$(date)'"),
+            #[cfg(unix)]
             ("it's", r"'it'\''s'"),
+            #[cfg(windows)]
+            ("it's ’@a", "'it''s ’’@a'"),
             ("-x", "'#-x'"),
         ] {
             let topic: TopicName = name.parse().expect("a name");

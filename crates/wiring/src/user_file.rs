@@ -13,7 +13,7 @@ use kukuri_application::catalogue::problems::{UserFileProblem, UserFileRemedy};
 pub(crate) use kukuri_infra_files::is_open_database;
 use kukuri_node::{
     Failure,
-    home::{is_full, private_options, sync_folder},
+    home::{create_new_private, is_full, sync_folder},
 };
 use tempfile::NamedTempFile;
 use tokio::task::spawn_blocking;
@@ -87,7 +87,7 @@ pub fn write(path: &Path, text: &str, may_replace: bool) -> io::Result<()> {
         false if is_stream(path) => fill(open_stream(path)?),
         false => {
             let path = follow_links(path)?;
-            let file = private_options().write(true).create_new(true).open(&path)?;
+            let file = create_new_private(&path)?;
             let written = fill(file).and_then(|()| if_supported(sync_folder(&path)));
             written.inspect_err(|_| discard(&path))
         }
@@ -206,13 +206,11 @@ impl StagedFile {
             return Err(io::ErrorKind::IsADirectory.into());
         }
         let folder = destination.parent().unwrap_or(Path::new("."));
-        let mut options = private_options();
-        options.read(true).write(true).create_new(true);
         let part = tempfile::Builder::new()
             .prefix(".kukuri-")
             .suffix(".part")
             // `tempfile_in` would put the temporary name into its errors.
-            .make_in(folder, |path| options.open(path))?;
+            .make_in(folder, create_new_private)?;
         Ok(Self { part, destination })
     }
 

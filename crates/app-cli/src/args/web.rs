@@ -79,7 +79,7 @@ pub enum WebCommand {
         /// The browser's name, or its id
         #[arg(required_unless_present = "all")]
         browser: Option<String>,
-        /// Sign out every browser
+        /// Sign out every browser, and end all unused codes
         #[arg(long, conflicts_with = "browser")]
         all: bool,
         /// Also close the invites that it made

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::{
     entries::peer_of,
-    program::{Home, Running, Said, run, through_shell},
+    program::{Home, Running, Said, run},
 };
 
 /// A profile whose commands go through a node, or find none.
@@ -333,9 +333,9 @@ fn what_was_read_is_no_longer_unread() {
         node: Some(taro),
     };
     taro.json(&["topic", "join", "lobby"]);
-    let end = std::time::Instant::now() + deadline();
+    let end = Instant::now() + deadline();
     while taro.json(&["topic", "show", "lobby"])["unread"] != 1 {
-        assert!(std::time::Instant::now() < end, "the post did not come");
+        assert!(Instant::now() < end, "the post did not come");
     }
     taro.json(&["read", "lobby"]);
     assert_eq!(taro.json(&["topic", "show", "lobby"])["unread"], 0);
@@ -380,7 +380,10 @@ fn a_node_waits_for_a_command_that_uses_the_profile_for_a_moment() {
         assert!(Instant::now() < end, "the command has no node");
     }
     let with_errors = "exec \"$0\" \"$@\" 2>&1";
-    let mut node = Running::start(&mut through_shell(&home.kukuri(&["up"]), with_errors));
+    let mut node = Running::start(&mut crate::program::through_shell(
+        &home.kukuri(&["up"]),
+        with_errors,
+    ));
     node.wait_for("waiting for process");
     post.signal(rustix::process::Signal::INT);
     post.end().check(130, &[]);

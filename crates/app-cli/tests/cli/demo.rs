@@ -4,7 +4,10 @@ use crate::program::{Home, run};
 
 #[test]
 fn three_nodes_find_each_other_and_hold_the_same_posts() {
-    let home = Home::new();
+    check(&Home::new());
+}
+
+pub fn check(home: &Home) {
     let said = run(&mut home.bare(&["demo"]), "");
     assert!(said.out.contains("by DHT in"), "{said:#?}");
     assert!(said.out.contains("150 posts, 300 deliveries"), "{said:#?}");

@@ -22,6 +22,8 @@ mod family;
 mod faults;
 #[cfg(unix)]
 mod files;
+#[cfg(target_os = "linux")]
+mod foreign;
 mod identity;
 mod key_file;
 #[cfg(target_os = "linux")]
@@ -60,4 +62,5 @@ mod transfer;
 mod twice;
 #[cfg(unix)]
 mod watching;
+#[cfg(unix)]
 mod web;

@@ -1,11 +1,14 @@
 //! `kukuri join` through pipes: each line is a post.
 
+use std::process::Command;
+#[cfg(unix)]
 use std::{
     fs,
     path::Path,
-    process::{Child, Command, ExitStatus, Stdio},
+    process::{Child, ExitStatus, Stdio},
 };
 
+#[cfg(unix)]
 use kukuri_application::testing::eventually_blocking;
 use kukuri_infra_iroh::testnet::PrivateDht;
 

@@ -1,20 +1,16 @@
 //! Starting the program in a throw-away home, and reading what it says while it runs.
 
 use std::{
+    ffi::OsString,
     fs,
     io::{BufRead as _, BufReader, Read, Write as _},
     path::{Path, PathBuf},
     process::{Child, ChildStdin, Command, ExitStatus, Stdio},
-    sync::{Arc, Mutex, mpsc},
+    sync::{Mutex, mpsc},
     time::{Duration, Instant},
 };
 
-use kukuri_application::{
-    ports::EventStore as _,
-    testing::{deadline, eventually_blocking},
-};
-use kukuri_infra_db::{Database, OpenOptions};
-use kukuri_node::platform::SystemClock;
+use kukuri_application::testing::{deadline, eventually_blocking};
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -24,6 +20,8 @@ use crate::key_file;
 pub struct Home {
     folder: TempDir,
     has_cheap_keys: Mutex<bool>,
+    /// The program, after what starts it.
+    program: Vec<OsString>,
 }
 
 impl Home {
@@ -32,9 +30,21 @@ impl Home {
         let home = Self {
             folder: tempfile::tempdir().expect("a temporary folder"),
             has_cheap_keys: Mutex::new(false),
+            program: vec![env!("CARGO_BIN_EXE_kukuri").into()],
         };
         write_private(&home.passphrase(), "correct horse\n");
         home
+    }
+
+    /// The same for the program of another system, which `cargo xtask windows` or `arm` has built.
+    #[cfg(target_os = "linux")]
+    pub fn foreign() -> Self {
+        let program = std::env::var_os("KUKURI_TEST_FOREIGN").expect("xtask names the program");
+        let runner = std::env::var_os("KUKURI_TEST_RUNNER");
+        Self {
+            program: runner.into_iter().chain([program]).collect(),
+            ..Self::new()
+        }
     }
 
     pub fn path(&self) -> PathBuf {
@@ -62,7 +72,8 @@ impl Home {
 
     /// `kukuri` with these arguments in this home, without a keyring and without a passphrase.
     pub fn bare(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kukuri"));
+        let mut command = Command::new(&self.program[0]);
+        command.args(&self.program[1..]);
         for (name, _) in std::env::vars_os() {
             let name = name.to_string_lossy().into_owned();
             if name.starts_with("KUKURI_") || name.starts_with("DHT_") || name == "RUST_LOG" {
@@ -129,9 +140,13 @@ impl Said {
 #[cfg(unix)]
 #[track_caller]
 pub fn check_integrity(folder: &Path) {
+    use kukuri_application::ports::EventStore as _;
+    use kukuri_infra_db::{Database, OpenOptions};
+    use kukuri_node::platform::SystemClock;
+
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     runtime.block_on(async {
-        let clock = Arc::new(SystemClock::start());
+        let clock = std::sync::Arc::new(SystemClock::start());
         let path = folder.join("kukuri.db");
         let database = Database::open(&path, OpenOptions::default(), clock).await;
         let database = database.expect("it opens");

@@ -37,17 +37,16 @@ fn expected(release: &str, name: &str) -> String {
     fs::read_to_string(file).expect("a file of the fixture")
 }
 
-/// An empty home with the passphrase of a fixture.
-fn empty(release: &str) -> Home {
-    let home = Home::new();
+/// Gives an empty home the passphrase of a fixture.
+fn empty(home: Home, release: &str) -> Home {
     let passphrase = fs::read_to_string(fixture(release, "passphrase")).expect("a text");
     write_private(&home.passphrase(), &passphrase);
     home
 }
 
 /// A copy of the profile, as private as its own program made it.
-fn copied(release: &str) -> Home {
-    let home = empty(release);
+fn copied(home: Home, release: &str) -> Home {
+    let home = empty(home, release);
     fs::create_dir(home.path()).expect("made");
     for entry in fs::read_dir(fixture(release, "home")).expect("a folder") {
         let entry = entry.expect("readable");
@@ -137,7 +136,11 @@ fn check_all(home: &Home) {
 
 #[test]
 fn a_profile_of_an_earlier_program_opens_whole() {
-    let home = copied(FIRST);
+    check_first_profile(Home::new());
+}
+
+pub fn check_first_profile(home: Home) {
+    let home = copied(home, FIRST);
     check_all(&home);
 
     // Its secrets open too: a node of its own posts as the same author.
@@ -225,7 +228,11 @@ fn stored_identity() -> Value {
 
 #[test]
 fn the_profile_of_d49ef97_opens_whole_with_and_without_a_node() {
-    let home = copied(SECOND);
+    check_second_profile(Home::new());
+}
+
+pub fn check_second_profile(home: Home) {
+    let home = copied(home, SECOND);
     // Only a running node reports these.
     check_answers(&home, &ANSWERS, &["epoch", "standing", "has_come"]);
     let _node = up(&home);
@@ -242,7 +249,11 @@ fn the_profile_of_d49ef97_opens_whole_with_and_without_a_node() {
 
 #[test]
 fn the_backup_of_d49ef97_is_restored_whole() {
-    let home = empty(SECOND);
+    check_backup(Home::new());
+}
+
+pub fn check_backup(home: Home) {
+    let home = empty(home, SECOND);
     let [backup, passphrase] = [fixture(SECOND, "backup.bin"), home.passphrase()];
     let mut restore = home.kukuri(&["restore"]);
     run(
@@ -273,7 +284,11 @@ fn the_backup_of_d49ef97_is_restored_whole() {
 
 #[test]
 fn the_owner_key_of_d49ef97_gives_its_powers_back() {
-    let home = copied(SECOND);
+    check_owner_key(Home::new());
+}
+
+pub fn check_owner_key(home: Home) {
+    let home = copied(home, SECOND);
     let key = fixture(SECOND, "owner.key");
     said(
         &home,

@@ -1,8 +1,10 @@
 //! Files that a user of the tests has.
 
+#[cfg(unix)]
 use rand::{RngCore as _, SeedableRng as _, rngs::StdRng};
 
 /// Bytes of no known type. Each length gives other ones.
+#[cfg(unix)]
 pub fn noise(bytes: usize) -> Vec<u8> {
     let mut noise = vec![0; bytes];
     StdRng::seed_from_u64(bytes as u64).fill_bytes(&mut noise);

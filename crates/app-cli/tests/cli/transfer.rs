@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::{
     entries::{joined, put},
-    program::{Running, Said, run, until},
+    program::{Said, run},
 };
 
 fn import_of(scene: &crate::commands::Scene, input: &str) -> Said {
@@ -157,6 +157,8 @@ fn an_import_of_many_entries_goes_in_batches() {
 #[test]
 #[cfg(unix)]
 fn an_import_that_is_interrupted_says_how_far_it_came_and_goes_on_later() {
+    use crate::program::{Running, until};
+
     let [_, scene] = joined();
     let lines =
         (0..20_000).map(|n| json!({ "key": format!("k/{n:05}"), "value": "x" }).to_string());

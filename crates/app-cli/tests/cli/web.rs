@@ -270,6 +270,26 @@ fn wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out() {
     }
 }
 
+#[test]
+fn a_push_service_on_this_machine_needs_a_setting() {
+    let home = named("mika");
+    // The keys of the example in RFC 8291.
+    let subscription = json!({ "subscription": {
+        "endpoint": "http://127.0.0.1:1/push",
+        "p256dh": "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4",
+        "auth": "BTBZMqHH6r4Tts7J_aSIgg", "language": "en", "with_text": false,
+    }});
+    for is_set in [false, true] {
+        let setting = format!("web.push_to_loopback={is_set}");
+        let args = ["--set", &setting, "up", "--web", "127.0.0.1:0"];
+        let mut node = Running::start(&mut with_page(&home, &args));
+        node.wait_for("browsers at");
+        let mut phone = Browser::signed_in(&home, &setting);
+        let answer = phone.call("1", "set_push", subscription.clone());
+        assert_eq!(answer["error"].is_null(), is_set, "{answer}");
+    }
+}
+
 /// Asks as a phone would: it prints the certificate's fingerprint, then the answers with and without TLS.
 const PHONE: &str = r#"
 import hashlib, http.client as h, ssl

@@ -4,21 +4,8 @@ use tauri::image::Image;
 
 use kukuri_application::notices::Subject;
 
+use super::Notification;
 use crate::{activation::Activation, app::PageRequest};
-
-/// A notification in plain text.
-#[derive(Debug)]
-#[expect(dead_code, reason = "nobody shows it here")]
-pub struct Notification {
-    /// The first line.
-    pub summary: String,
-    /// The text below it.
-    pub body: String,
-    /// The label of a click.
-    pub action: &'static str,
-    /// What a click opens.
-    pub on_click: PageRequest,
-}
 
 /// Shows nothing.
 pub struct Notifier;

@@ -1,9 +1,6 @@
 //! The picture in the tray, with a count in its corner.
 //!
-//! Owns its sizes and the shapes of the digits: letters of the system would be blurred at this size.
-
-/// Sides of the pictures in points. The desktop takes the one that fits.
-const SIDES: [usize; 3] = [24, 32, 48];
+//! Owns the shapes of the digits: letters of the system would be blurred at this size.
 
 /// The ground of the count and its digits, as the window has them.
 const GROUND: [u8; 4] = [0x16, 0x5e, 0x83, 0xff];
@@ -56,20 +53,13 @@ impl Picture {
         }
     }
 
-    /// The picture in all sizes, each point as opacity, red, green and blue.
-    pub(super) fn with_count(&self, count: u32) -> Vec<(i32, i32, Vec<u8>)> {
-        let pictures = SIDES.iter().map(|&side| {
-            let mut points = self.resized(side);
-            if count > 0 {
-                draw(&mut points, side, count);
-            }
-            for point in points.chunks_exact_mut(4) {
-                point.rotate_right(1);
-            }
-            let side = i32::try_from(side).unwrap_or_default();
-            (side, side, points)
-        });
-        pictures.collect()
+    /// The points of a square picture with this side.
+    pub(super) fn with_count(&self, side: usize, count: u32) -> Vec<u8> {
+        let mut points = self.resized(side);
+        if count > 0 {
+            draw(&mut points, side, count);
+        }
+        points
     }
 
     /// Each point is the mean of those in its place.
@@ -147,14 +137,13 @@ mod tests {
 
     /// The lower right corner of the smallest picture, without its ground.
     fn corner(count: u32) -> String {
-        let picture = Picture::new(2, 2, &[0; 16]).with_count(count);
-        let (side, _, points) = &picture[0];
-        let side = usize::try_from(*side).expect("a side");
+        let side = 24;
+        let points = Picture::new(2, 2, &[0; 16]).with_count(side, count);
         let row = |y: usize| -> String {
             let row = points[y * side * 4..(y + 1) * side * 4].chunks_exact(8);
             row.map(|point| match point[..4] {
                 [0xff, 0xff, 0xff, 0xff] => '#',
-                [0, ..] => ' ',
+                [.., 0] => ' ',
                 _ => '.',
             })
             .collect()
@@ -182,22 +171,14 @@ mod tests {
     }
 
     #[test]
-    fn a_picture_has_all_sizes_and_keeps_its_colour() {
-        let red = [0xff, 0, 0, 0xff].repeat(128 * 128);
-        let pictures = Picture::new(128, 128, &red).with_count(0);
-        let sides: Vec<i32> = pictures.iter().map(|(width, ..)| *width).collect();
-        assert_eq!(sides, [24, 32, 48]);
-        for (width, height, points) in pictures {
+    fn a_picture_keeps_its_colour_at_any_size() {
+        let red = |side: usize| [0xff, 0, 0, 0xff].repeat(side * side);
+        for side in [24, 32, 48] {
             assert_eq!(
-                points.len(),
-                usize::try_from(width * height * 4).expect("a size")
-            );
-            assert!(
-                points
-                    .chunks_exact(4)
-                    .all(|point| point == [0xff, 0xff, 0, 0])
+                Picture::new(128, 128, &red(128)).with_count(side, 0),
+                red(side)
             );
         }
-        assert_eq!(Picture::new(9, 9, &[1, 2]).with_count(0).len(), 3);
+        assert_eq!(Picture::new(9, 9, &[1, 2]).with_count(2, 0), [0; 16]);
     }
 }

@@ -1,6 +1,7 @@
 //! Private topics: the rules against their reference model, any order of arrival, and the form of
 //! statements.
 
+#[cfg(unix)]
 mod cost;
 mod departures;
 mod flood;

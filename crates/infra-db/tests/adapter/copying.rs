@@ -51,7 +51,7 @@ async fn a_copy_is_made_beside_a_writer_and_has_no_sealed_secret() {
     let restored_db = restored.join("kukuri.db");
     let mut out = fs::File::create(&restored_db).expect("made");
     assert_eq!(std::io::copy(&mut file, &mut out).expect("copied"), bytes);
-    drop(copy);
+    drop((file, copy));
     assert!(!home.path().join("kukuri.db.copy").exists());
 
     assert_eq!(

@@ -2,13 +2,18 @@
 
 use std::{fs, path::Path};
 
+#[cfg(target_os = "linux")]
 use futures_util::future::join_all;
+#[cfg(target_os = "linux")]
+use kukuri_application::ports::TopicBook as _;
 use kukuri_application::{
-    ports::{EventLog as _, EventStore as _, Origin, StoreError, TopicBook as _},
+    ports::{EventLog as _, EventStore as _, Origin, StoreError},
     testing::contract,
 };
 
-use crate::{TOPIC, change, count, home, make, open, open_read_only};
+#[cfg(target_os = "linux")]
+use crate::count;
+use crate::{TOPIC, change, home, make, open, open_read_only};
 
 /// Opening must fail with Corrupt, for writing and for reading, and leave the file alone.
 async fn check_corrupt(home: &Path, bytes: &[u8]) {

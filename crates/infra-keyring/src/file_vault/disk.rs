@@ -150,6 +150,8 @@ fn discard(temporary: &Path, error: io::Error) -> VaultError {
 struct Folder {
     #[cfg(unix)]
     handle: File,
+    #[cfg(windows)]
+    _turn: std::sync::MutexGuard<'static, ()>,
 }
 
 #[cfg(unix)]
@@ -173,12 +175,16 @@ impl Folder {
     }
 }
 
-/// Elsewhere a folder cannot be opened; the profile's own lock keeps a second process out, and
-/// the rename is written through by the system.
-#[cfg(not(unix))]
+/// Windows cannot lock a folder. Threads take turns, and the profile's own lock keeps a second process out. NTFS
+/// journals the rename before any later write.
+#[cfg(windows)]
 impl Folder {
     fn lock(_path: &Path) -> io::Result<Self> {
-        Ok(Self {})
+        static TURN: std::sync::Mutex<()> = std::sync::Mutex::new(());
+        let _turn = TURN
+            .lock()
+            .unwrap_or_else(std::sync::PoisonError::into_inner);
+        Ok(Self { _turn })
     }
 
     fn sync(&self) -> io::Result<()> {

@@ -1,6 +1,7 @@
 //! The relay as its clients see it, on loopback addresses with a DHT of its own.
 
 mod http;
+#[cfg(unix)]
 mod program;
 mod protocol;
 mod with_dht;

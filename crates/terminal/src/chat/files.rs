@@ -108,6 +108,10 @@ impl Chat {
         let (post, number) = files::split_number(named)?;
         let chosen = files::of_post(&self.post_called(post, None).await?, number)?;
         let output = match quoting::words(typed) {
+            // There a backslash belongs to the path.
+            _ if cfg!(windows) && !typed.is_empty() => {
+                Some(typed.trim_matches(['"', '\'']).to_owned())
+            }
             Ok(words) if words.len() <= 1 => words.into_iter().next().map(|word| word.text),
             // Nothing follows the path, so it needs no quotes.
             _ => Some(typed.to_owned()),
@@ -176,6 +180,14 @@ fn split_path(typed: &str, is_file: impl Fn(&Path) -> bool) -> Result<(PathBuf, 
             return Ok((path, typed[end..].trim_start()));
         }
     }
+    // There a backslash belongs to the path.
+    if cfg!(windows) {
+        let quoted = ['"', '\''].map(|quote| typed.strip_prefix(quote)?.split_once(quote));
+        let split = quoted.into_iter().flatten().next();
+        let split = split.or_else(|| typed.split_once(char::is_whitespace));
+        let (path, rest) = split.unwrap_or((typed, ""));
+        return Ok((in_home_folder(Path::new(path)), rest.trim_start()));
+    }
     let words = match quoting::words(typed) {
         Ok(words) => words,
         // An apostrophe in the description is no quote.
@@ -203,7 +215,10 @@ mod tests {
             ("my photo.jpg  Aoi's heron", "my photo.jpg", "Aoi's heron"),
             ("'my photo.jpg' Aoi's heron", "my photo.jpg", "Aoi's heron"),
             ("\"my photo.jpg\"", "my photo.jpg", ""),
+            #[cfg(unix)]
             ("my\\ photo.jpg 鷺", "my photo.jpg", "鷺"),
+            #[cfg(windows)]
+            (r#""C:\new folder\a.jpg" 鷺"#, r"C:\new folder\a.jpg", "鷺"),
             ("it's.png\u{3000}鷺", "it's.png", "鷺"),
             ("missing.png a b", "missing.png", "a b"),
         ] {
@@ -213,7 +228,7 @@ mod tests {
                 "{typed}"
             );
         }
-        assert!(split_path("'my photo.jpg", is_file).is_err());
+        assert_eq!(split_path("'my photo.jpg", is_file).is_err(), cfg!(unix));
         let in_home = split_path("'~/a b.png'", is_file).expect("a path").0;
         assert_eq!(in_home, in_home_folder(Path::new("~/a b.png")));
     }

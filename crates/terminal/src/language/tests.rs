@@ -29,34 +29,6 @@ const MADE_ELSEWHERE: [&str; 9] = [
     "{n} topic",
 ];
 
-#[test]
-fn the_environment_is_asked_in_its_order() {
-    let check = |variables: &[(&str, &str)], expected| {
-        let of = |name: &str| {
-            let found = variables.iter().find(|(known, _)| *known == name)?;
-            Some(OsString::from(found.1))
-        };
-        assert_eq!(Language::of(of), expected, "{variables:?}");
-    };
-    check(&[], Language::English);
-    check(&[("LANG", "ja_JP.UTF-8")], Language::Japanese);
-    check(&[("LANG", "ja")], Language::Japanese);
-    check(&[("LANG", "de_DE.UTF-8")], Language::English);
-    check(
-        &[("LANG", "ja_JP.UTF-8"), ("LC_MESSAGES", "en_GB.UTF-8")],
-        Language::English,
-    );
-    check(
-        &[
-            ("LC_ALL", "ja_JP.UTF-8"),
-            ("LC_MESSAGES", "C"),
-            ("LANG", "C"),
-        ],
-        Language::Japanese,
-    );
-    check(&[("LC_ALL", ""), ("LANG", "ja")], Language::Japanese);
-}
-
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).expect("the sources are there") {
         let path = entry.expect("readable").path();

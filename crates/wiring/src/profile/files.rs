@@ -58,6 +58,8 @@ pub(super) fn delete(home: &Home, has_vault: bool) -> Result<Vec<String>, Failur
 
     let settings = home.config_file();
     let mut kept: BTreeSet<PathBuf> = [data, state].into_iter().flat_map(entries).collect();
+    // Some file systems of Windows list a deleted file until its last handle is closed.
+    kept.remove(&home.lock_file());
     // A folder that the user named has the settings too, and stays.
     if settings.parent() != Some(data) {
         remove_if_empty(data);

@@ -51,10 +51,7 @@ impl Staged {
     fn file(&mut self) -> io::Result<&File> {
         let file = match self.file.take() {
             Some(file) => file,
-            None => home::private_options()
-                .write(true)
-                .create_new(true)
-                .open(&self.path)?,
+            None => home::create_new_private(&self.path)?,
         };
         Ok(self.file.insert(file))
     }
@@ -110,6 +107,14 @@ impl StagedDatabase for Staged {
 
 impl Drop for Staged {
     fn drop(&mut self) {
+        // Windows deletes no file that SQLite has open. Closing waits only for threads of the database.
+        #[cfg(windows)]
+        if let Some(database) = &self.database
+            && let Err(error) =
+                futures_executor::block_on(tokio::task::unconstrained(database.close()))
+        {
+            tracing::debug!(%error, "a database that is discarded did not close in order");
+        }
         (self.file, self.database) = (None, None);
         remove(&self.path, &ENDINGS);
         self.files.clear();

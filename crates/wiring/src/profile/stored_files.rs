@@ -72,10 +72,7 @@ impl StagedFiles for Staging {
     fn create(&self, file: FileId) -> io::Result<Box<dyn Write + Send>> {
         let path = self.path_of(file);
         make_folder_of(&path)?;
-        let file = home::private_options()
-            .write(true)
-            .create_new(true)
-            .open(path)?;
+        let file = home::create_new_private(&path)?;
         Ok(Box::new(SyncedOnFlush(file)))
     }
 

@@ -2,9 +2,8 @@
 
 use std::path::Path;
 
-use kukuri_application::{
-    ports::Archives as _,
-    testing::contract_profile::{check_archives, check_pairing_link, check_profiles},
+use kukuri_application::testing::contract_profile::{
+    check_archives, check_pairing_link, check_profiles,
 };
 use kukuri_infra_keyring::{Passphrase, PassphraseSource};
 use kukuri_node::{Code, Home};
@@ -67,6 +66,7 @@ fn files_keep_the_contract() {
     check_archives(&files, file.to_str().expect("a text"));
     #[cfg(unix)]
     for name in ["", "/dev/null"] {
+        use kukuri_application::ports::Archives as _;
         let refused = files.create(name, "a passphrase").err();
         assert_eq!(refused.map(|failure| failure.code), Some(Code::Usage));
     }

@@ -166,6 +166,36 @@ fn effects() -> Vec<Effect> {
 /// Keys whose effect other tests see: the file of the test, its name.
 const ELSEWHERE: &[(&str, &str, &str)] = &[
     (
+        "web.listen",
+        "../app-cli/tests/cli/web.rs",
+        "wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
+    ),
+    (
+        "web.public_url",
+        "../app-cli/tests/cli/web.rs",
+        "wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
+    ),
+    (
+        "web.certificate",
+        "../app-cli/tests/cli/web.rs",
+        "wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
+    ),
+    (
+        "web.key",
+        "../app-cli/tests/cli/web.rs",
+        "wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
+    ),
+    (
+        "web.page",
+        "../app-cli/tests/cli/web.rs",
+        "wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
+    ),
+    (
+        "web.push_to_loopback",
+        "../app-cli/tests/cli/web.rs",
+        "a_push_service_on_this_machine_needs_a_setting",
+    ),
+    (
         "network.ca_file",
         "src/https.rs",
         "a_bad_ca_file_is_an_error_of_the_configuration",

@@ -16,8 +16,7 @@ use zbus::{
     zvariant::{OwnedValue, StructureBuilder, Value},
 };
 
-use super::{Action, MENU_PATH, Said, Shared};
-use kukuri_application::catalogue::Language;
+use super::{Action, MENU_PATH, Shared};
 
 /// The menu, whose children are the lines.
 const ROOT: i32 = 0;
@@ -44,19 +43,6 @@ pub(super) struct Menu {
     revision: AtomicU32,
 }
 
-fn label(action: Action, said: Said) -> String {
-    match (said.language, action, said.count) {
-        (Language::English, Action::Open, 0) => "Open kukuri".to_owned(),
-        (Language::English, Action::Open, count) => format!("Open kukuri ({count} unread)"),
-        (Language::English, Action::Inbox, _) => "Inbox".to_owned(),
-        (Language::English, Action::Quit, _) => "Quit".to_owned(),
-        (Language::Japanese, Action::Open, 0) => "kukuri を開く".to_owned(),
-        (Language::Japanese, Action::Open, count) => format!("kukuri を開く（未読 {count} 件）"),
-        (Language::Japanese, Action::Inbox, _) => "受信箱".to_owned(),
-        (Language::Japanese, Action::Quit, _) => "終了".to_owned(),
-    }
-}
-
 impl Menu {
     pub(super) fn new(shared: Arc<Shared>) -> Self {
         Self {
@@ -81,7 +67,7 @@ impl Menu {
         }
         let (_, action) = LINES.iter().find(|(line, _)| *line == id)?;
         let property = match action {
-            Some(action) => ("label", label(*action, *self.shared.said()).into()),
+            Some(action) => ("label", self.shared.said().label(*action).into()),
             None => ("type", "separator".into()),
         };
         Some(HashMap::from([property]))

@@ -5,9 +5,11 @@ use std::sync::Arc;
 use zbus::{Connection, interface, object_server::SignalEmitter, zvariant::ObjectPath};
 
 use super::{Action, ITEM_PATH, MENU_PATH, Shared};
-use kukuri_application::catalogue::Language;
 
-/// A picture on the bus: width, height, and four bytes for each point.
+/// Sides of the pictures in points. The desktop takes the one that fits.
+const SIDES: [u8; 3] = [24, 32, 48];
+
+/// A picture on the bus: width, height, and each point as opacity, red, green and blue.
 type Pixels = (i32, i32, Vec<u8>);
 
 /// What the desktop shows beside the pointer: the name of an icon, pictures, a title and a text.
@@ -76,17 +78,19 @@ impl Item {
     #[zbus(property)]
     fn icon_pixmap(&self) -> Vec<Pixels> {
         let count = self.shared.said().count;
-        self.shared.picture.with_count(count)
+        let pictures = SIDES.into_iter().map(|side| {
+            let mut points = self.shared.picture.with_count(side.into(), count);
+            for point in points.chunks_exact_mut(4) {
+                point.rotate_right(1);
+            }
+            (side.into(), side.into(), points)
+        });
+        pictures.collect()
     }
 
     #[zbus(property)]
     fn tool_tip(&self) -> ToolTip {
-        let said = *self.shared.said();
-        let text = match (said.count, said.language) {
-            (0, _) => String::new(),
-            (count, Language::English) => format!("{count} unread"),
-            (count, Language::Japanese) => format!("未読 {count} 件"),
-        };
+        let text = self.shared.said().unread();
         (String::new(), Vec::new(), "kukuri".to_owned(), text)
     }
 
