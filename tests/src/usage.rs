@@ -42,7 +42,19 @@ pub fn cpu_seconds(pid: u32) -> anyhow::Result<f64> {
 /// # Errors
 /// When the process has ended.
 pub fn memory_mb(pid: u32, field: &str) -> anyhow::Result<f64> {
-    let status = fs::read_to_string(format!("/proc/{pid}/status"))?;
+    megabytes(&format!("/proc/{pid}/status"), field)
+}
+
+/// The same, with each shared page divided among the processes that map it. Such sizes can be added.
+///
+/// # Errors
+/// When the process has ended.
+pub fn share_mb(pid: u32) -> anyhow::Result<f64> {
+    megabytes(&format!("/proc/{pid}/smaps_rollup"), "Pss")
+}
+
+fn megabytes(file: &str, field: &str) -> anyhow::Result<f64> {
+    let status = fs::read_to_string(file)?;
     let mut lines = status.lines();
     let line = lines.find_map(|line| line.strip_prefix(field)?.strip_prefix(':'));
     let kib: f64 = line
@@ -51,4 +63,20 @@ pub fn memory_mb(pid: u32, field: &str) -> anyhow::Result<f64> {
         .trim_end_matches(" kB")
         .parse()?;
     Ok(kib * 1_024.0 / 1_000_000.0)
+}
+
+/// A process and all its descendants.
+///
+/// # Errors
+/// When one of them ends meanwhile.
+pub fn family(pid: u32) -> anyhow::Result<Vec<u32>> {
+    let mut all = vec![pid];
+    for task in fs::read_dir(format!("/proc/{pid}/task"))? {
+        // A thread may end at any time.
+        let children = fs::read_to_string(task?.path().join("children")).unwrap_or_default();
+        for child in children.split_whitespace() {
+            all.extend(family(child.parse()?)?);
+        }
+    }
+    Ok(all)
 }

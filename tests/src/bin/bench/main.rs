@@ -32,6 +32,8 @@ mod topics;
 mod versus;
 #[cfg(feature = "window")]
 mod window;
+#[cfg(feature = "window")]
+mod window_pictures;
 mod writers;
 
 use std::process::ExitCode;
@@ -265,6 +267,11 @@ enum Figure {
         #[arg(long, default_value_t = 120)]
         seconds: u64,
     },
+    /// The desktop app while it scrolls through small pictures: memory, and each picture until it is shown
+    WindowPictures {
+        #[arg(long, default_value_t = 10_000)]
+        count: usize,
+    },
     /// Every figure
     All {
         /// Few trials of each
@@ -369,7 +376,7 @@ async fn run(figure: Figure) -> anyhow::Result<bool> {
         }
         Figure::Writers { trials } => writers::measure(trials).await?,
         #[cfg(not(feature = "window"))]
-        Figure::Window { .. } => {
+        Figure::Window { .. } | Figure::WindowPictures { .. } => {
             anyhow::bail!("this build cannot drive a window: cargo xtask bench window")
         }
         #[cfg(feature = "window")]
@@ -378,6 +385,8 @@ async fn run(figure: Figure) -> anyhow::Result<bool> {
             events,
             seconds,
         } => window::measure(trials, events, seconds).await?,
+        #[cfg(feature = "window")]
+        Figure::WindowPictures { count } => window_pictures::measure(count).await?,
         Figure::StartNode { database, topic } => {
             store::start_node(&database, &topic).await?;
             return Ok(true);

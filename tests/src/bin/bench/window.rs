@@ -20,7 +20,7 @@ use kukuri_tests::{
     burst,
     node::{NodeOptions, TestNode, fresh_topic},
     stats::{Check, Report, Trials},
-    usage::{TICKS_PER_SECOND, cpu_seconds},
+    usage::{TICKS_PER_SECOND, cpu_seconds, family},
     window::{AppProfile, Screen, UndrivenApp, Window, packaged_program},
 };
 use serde_json::json;
@@ -411,15 +411,10 @@ async fn idle(report: &mut Report, app: u32, period: Duration) -> anyhow::Result
 
 /// Processor time of a process and everything that it started, in seconds, by their names.
 fn cpu_of_all(process: u32) -> anyhow::Result<BTreeMap<String, f64>> {
-    let name = fs::read_to_string(format!("/proc/{process}/comm"))?;
-    let mut all = BTreeMap::from([(name.trim_end().to_owned(), cpu_seconds(process)?)]);
-    for task in fs::read_dir(format!("/proc/{process}/task"))? {
-        let children = fs::read_to_string(task?.path().join("children"))?;
-        for child in children.split_whitespace() {
-            for (name, seconds) in cpu_of_all(child.parse()?)? {
-                *all.entry(name).or_default() += seconds;
-            }
-        }
+    let mut all = BTreeMap::new();
+    for process in family(process)? {
+        let name = fs::read_to_string(format!("/proc/{process}/comm"))?;
+        *all.entry(name.trim_end().to_owned()).or_default() += cpu_seconds(process)?;
     }
     Ok(all)
 }
