@@ -18,6 +18,9 @@ pub const NOWHERE: &str = "/dev/null";
 /// Adds coverage counters to the measured crates.
 pub const INSTRUMENT: &str = "xtask/instrument.sh";
 
+/// Only Linux counts lines, and builds `kukuri-tests` with its namespaces and screens.
+pub const IS_LINUX: bool = cfg!(target_os = "linux");
+
 /// Packages that are built together. Cargo would give the dependencies of any other choice other features, and
 /// build them again.
 #[derive(Debug, Clone, Copy)]
@@ -33,8 +36,13 @@ impl Packages {
     pub fn args(self, workspace: &Workspace) -> Vec<&'static str> {
         match self {
             Self::Product => [
-                &["--workspace", "--exclude", "xtask"],
+                &["--workspace", "--exclude", "xtask"][..],
                 desktop::unless_buildable(workspace),
+                if IS_LINUX {
+                    &[]
+                } else {
+                    &["--exclude", "kukuri-tests"]
+                },
             ]
             .concat(),
             Self::Xtask => vec!["--package", "xtask"],
@@ -59,8 +67,10 @@ pub struct Executable {
 pub fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
     let mut command = workspace.cargo_with(args);
     command.args(Packages::Product.args(workspace));
-    command.env("RUSTC_WORKSPACE_WRAPPER", workspace.root().join(INSTRUMENT));
-    command.env(COUNTERS, NOWHERE);
+    if IS_LINUX {
+        command.env("RUSTC_WORKSPACE_WRAPPER", workspace.root().join(INSTRUMENT));
+        command.env(COUNTERS, NOWHERE);
+    }
     for_one_use(&mut command);
     command
 }

@@ -7,7 +7,7 @@ mod engine;
 
 use std::{
     io::Write as _,
-    path::PathBuf,
+    path::{Path, PathBuf},
     process::{Command, Stdio},
     time::{Duration, Instant},
 };
@@ -16,7 +16,7 @@ use anyhow::{Context as _, bail, ensure};
 use serde_json::Value;
 
 use crate::{
-    built, runner,
+    built, debian, runner,
     workspace::{self, Workspace},
 };
 use engine::Engine;
@@ -40,7 +40,8 @@ const TOPIC: &str = "compose";
 pub fn run(workspace: &Workspace) -> anyhow::Result<()> {
     let programs = built::programs(workspace, PROGRAMS)?;
     let engine = Engine::start(workspace)?;
-    engine::import_debian(workspace, &engine, &base_image(workspace)?)?;
+    let architecture = debian::architecture(workspace)?;
+    engine::import_debian(workspace, &engine, &architecture, &base_image(workspace)?)?;
     let project = Project {
         workspace,
         engine,
@@ -53,6 +54,32 @@ pub fn run(workspace: &Workspace) -> anyhow::Result<()> {
         let _ = project.compose(&["logs", "--tail=40"]);
     }
     told
+}
+
+/// Builds the image for another architecture, and starts a container with a `kukuri` for it.
+///
+/// # Errors
+/// When the image does not build, or its node does not become healthy.
+pub fn try_image(workspace: &Workspace, architecture: &str, program: &Path) -> anyhow::Result<()> {
+    let engine = Engine::start(workspace)?;
+    engine::import_debian(workspace, &engine, architecture, &base_image(workspace)?)?;
+    let docker = |line: &str| engine.docker(workspace, &Vec::from_iter(line.split(' ')));
+    workspace::run(docker(
+        "build --file deploy/Dockerfile --target runtime --tag kukuri .",
+    ))?;
+    let mut start =
+        docker("run --detach --name node --env TOPIC=lobby --health-interval 1s --volume");
+    start.arg(format!("{}:/usr/local/bin/kukuri:ro", program.display()));
+    start.arg("kukuri");
+    workspace::run(start)?;
+    let said = |line| workspace::capture(docker(line)).map_err(anyhow::Error::msg);
+    eventually("the node to be well", || {
+        let health = said("inspect --format {{.State.Health.Status}} node")?;
+        ensure!(health != "unhealthy", "{}", said("logs node")?);
+        Ok((health == "healthy").then_some(()))
+    })?;
+    ensure!(said("exec node dpkg --print-architecture")? == architecture);
+    workspace::run(docker("exec node kukuri topic show lobby"))
 }
 
 /// The image that the Dockerfile builds on.

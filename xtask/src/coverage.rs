@@ -77,7 +77,7 @@ pub fn run(workspace: &Workspace, min: Option<f64>) -> anyhow::Result<()> {
 ///
 /// When a test fails, the counters cannot be read, or a layer is below the gate.
 pub fn test(workspace: &Workspace, only: &[String]) -> anyhow::Result<()> {
-    if !only.is_empty() {
+    if !only.is_empty() || !built::IS_LINUX {
         let tests = Tests::new(Selection::Ordinary, only);
         return tests.run(workspace, |verb| built::cargo(workspace, verb));
     }

@@ -13,6 +13,9 @@ use crate::workspace::{self, Workspace};
 /// Where it lies, below the root.
 const UI: &str = "ui";
 
+/// The command of npm.
+pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
+
 /// The built page, below that.
 const PAGE: &str = "dist/index.html";
 
@@ -90,7 +93,7 @@ fn newest_below(folder: &Path, without: &[&str]) -> anyhow::Result<SystemTime> {
 
 /// A command of npm in the front end.
 pub fn npm(workspace: &Workspace, args: &[&str]) -> Command {
-    let mut command = workspace.program("npm");
+    let mut command = workspace.program(NPM);
     command.args(["--prefix", UI]).args(args);
     command
 }

@@ -7,16 +7,18 @@ use std::process::Command;
 use clap::builder::PossibleValuesParser;
 
 use crate::built::{self, Packages};
+use crate::bundle::Platform;
 use crate::prerequisite::{
-    C_COMPILER, CADDY, CARGO_DENY, CHROMIUM, CJK_FONTS, CLIPPY, COMPOSE, CXX_COMPILER, DBUS,
-    DEBOOTSTRAP, DOCKER, DPKG_DEV, FAKETIME, GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY,
-    LIBTORRENT, NETNS, NGINX, NODE, OPENSSL, PIP, PROMETHEUS, PYTHON, Prerequisite, RPM, RUSTFMT,
-    STRACE, TINYPROXY, WEBDRIVER, WEBKITGTK, XDOTOOL, XVFB,
+    ARM_COMPILER, ARM_STD, BINFMT, C_COMPILER, CADDY, CARGO_DENY, CHROMIUM, CJK_FONTS, CLIPPY,
+    COMPOSE, CXX_COMPILER, DBUS, DEBOOTSTRAP, DOCKER, DPKG_DEV, FAKETIME, GNOME_KEYRING, IPROUTE2,
+    IPTABLES, IROH_RELAY, LIBTORRENT, MINGW, NETNS, NGINX, NODE, NSIS, OPENSSL, PIP, PROMETHEUS,
+    PYTHON, Prerequisite, QEMU, RPM, RUSTFMT, STRACE, TINYPROXY, WEBDRIVER, WEBKITGTK, WINDOWS_STD,
+    XDOTOOL, XVFB,
 };
 use crate::runner::{Selection, Tests};
 use crate::suite::Run;
 use crate::workspace::{self, Workspace};
-use crate::{bundle, compose, coverage, front_end, layers, release, web};
+use crate::{bundle, compose, coverage, cross, front_end, layers, release, web};
 
 /// How many cases each property test of a parser must survive.
 const PARSER_CASES: &str = "100000";
@@ -349,7 +351,85 @@ pub const GROUPS: &[Group] = &[
             NETNS,
         ],
         stage: Stage::Release,
-        run: bundle::trial::run,
+        run: |run| {
+            bundle::trial::run(run, Platform::Desktop)?;
+            bundle::trial::run(run, Platform::Server)
+        },
+    },
+    Group {
+        name: "windows-lint",
+        about: "no compiler or clippy warning in the code for Windows",
+        needs: &[CLIPPY, C_COMPILER, NODE, MINGW, WINDOWS_STD],
+        stage: Stage::Release,
+        run: cross::checks::lint_windows,
+    },
+    Group {
+        name: "windows",
+        about: "under Wine, the ordinary tests pass, and kukuri.exe works with a node on Linux",
+        needs: &[
+            C_COMPILER,
+            NODE,
+            CHROMIUM,
+            MINGW,
+            WINDOWS_STD,
+            DEBOOTSTRAP,
+            NETNS,
+        ],
+        stage: Stage::Release,
+        run: cross::checks::windows,
+    },
+    Group {
+        name: "windows-bundle",
+        about: "under Wine, the installer and the archive install, start and go",
+        needs: &[
+            C_COMPILER,
+            NODE,
+            MINGW,
+            WINDOWS_STD,
+            NSIS,
+            DEBOOTSTRAP,
+            NETNS,
+        ],
+        stage: Stage::Release,
+        run: |run| bundle::trial::run(run, Platform::Windows),
+    },
+    Group {
+        name: "arm",
+        about: "under QEMU, the program for ARM works with a node of this machine, and in its image",
+        needs: &[
+            C_COMPILER,
+            NODE,
+            CHROMIUM,
+            ARM_COMPILER,
+            ARM_STD,
+            QEMU,
+            BINFMT,
+            DOCKER,
+            DEBOOTSTRAP,
+            IPROUTE2,
+            IPTABLES,
+            NETNS,
+        ],
+        stage: Stage::Release,
+        run: cross::checks::arm,
+    },
+    Group {
+        name: "arm-bundle",
+        about: "under QEMU, the packages for ARM install on a clean Debian, and start there",
+        needs: &[
+            C_COMPILER,
+            NODE,
+            DPKG_DEV,
+            ARM_COMPILER,
+            ARM_STD,
+            QEMU,
+            BINFMT,
+            DEBOOTSTRAP,
+            IPROUTE2,
+            NETNS,
+        ],
+        stage: Stage::Release,
+        run: |run| bundle::trial::run(run, Platform::ArmServer),
     },
     Group {
         name: "long-lab",
@@ -510,6 +590,7 @@ mod tests {
             "desktop_",
             "alone_",
             "lab_",
+            "foreign_",
         ];
         let has_group = |name: &String| marks.iter().any(|mark| name.starts_with(mark));
         names.retain(|name| !has_group(name));

@@ -8,6 +8,7 @@ pub mod built;
 pub mod bundle;
 pub mod compose;
 pub mod coverage;
+pub mod cross;
 pub mod debian;
 pub mod desktop;
 pub mod doctor;

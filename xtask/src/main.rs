@@ -37,10 +37,14 @@ enum Command {
     Desktop(launch::Args),
     /// Build kukuri with its front end, and open that in the browser
     Web(launch::Args),
-    /// Make packages that install both programs (.deb, .rpm, .tar.gz), and print their checksums
+    /// Make packages for this machine, for Windows or for ARM, and print their checksums
     Bundle(bundle::Args),
     /// Let nodes in Docker containers talk. Installs what is missing (Debian, root), and runs an engine of its own
     Compose,
+    /// Build for Windows, and test under Wine. Installs what is missing (Debian, root)
+    Windows,
+    /// Build for ARM, and test under QEMU. Installs what is missing (Debian, root)
+    Arm,
     /// Run a private Mainline DHT in the foreground, e.g. `dht --nodes 30 --port 6881`
     #[command(disable_help_flag = true)]
     Dht(Passed),
@@ -86,23 +90,27 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::Desktop(args) => launch::run(&workspace, &desktop::PROGRAM, &args),
         Command::Web(args) => launch::run(&workspace, &web::PROGRAM, &args),
         Command::Bundle(args) => bundle::run(&workspace, &args),
-        Command::Compose => {
-            let args = suite::Args {
-                groups: vec!["compose".to_owned()],
-                ..suite::Args::default()
-            };
-            suite::CI.run(&workspace, &args)
-        }
+        Command::Compose => suite::CI.run(&workspace, &only("compose")),
+        Command::Windows => suite::RELEASE_CHECK.run(&workspace, &only("windows")),
+        Command::Arm => suite::RELEASE_CHECK.run(&workspace, &only("arm")),
         Command::Dht(passed) => workspace.become_test_binary("dht", "", &passed.args),
         Command::Sim(passed) => workspace::become_command(workspace.simulator(&passed.args)),
         Command::Lab(passed) => workspace.become_test_binary("lab", "", &passed.args),
         Command::Bench(passed) => {
-            if passed.args.first().is_some_and(|figure| figure == "window") {
+            let figure = passed.args.first().and_then(|figure| figure.to_str());
+            if figure.is_some_and(|figure| figure.starts_with("window")) {
                 desktop::build_for_bench(&workspace)?;
                 return workspace.become_test_binary("bench", "window", &passed.args);
             }
             workspace.become_test_binary("bench", "", &passed.args)
         }
+    }
+}
+
+fn only(group: &str) -> suite::Args {
+    suite::Args {
+        groups: vec![group.to_owned()],
+        ..suite::Args::default()
     }
 }
 

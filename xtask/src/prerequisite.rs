@@ -4,6 +4,8 @@
 //! for a uid), because that is what the tests will do.
 
 use crate::compose;
+use crate::cross::{ARM_GCC, Target};
+use crate::front_end;
 use crate::workspace::{self, Workspace};
 
 /// Something that a machine has or lacks.
@@ -70,7 +72,10 @@ pub const CLIPPY: Prerequisite = Prerequisite {
 /// A C compiler: it links Rust, and builds SQLite and ring.
 pub const C_COMPILER: Prerequisite = Prerequisite {
     name: "C compiler",
-    check: |workspace| version(workspace, "cc", &["--version"]),
+    check: |workspace| match cfg!(target_env = "msvc") {
+        true => Ok("that of Visual Studio, which has linked xtask".to_owned()),
+        false => version(workspace, "cc", &["--version"]),
+    },
     install: Install::Apt(&["build-essential"]),
 };
 
@@ -255,6 +260,59 @@ pub const RPM: Prerequisite = Prerequisite {
     install: Install::Apt(&["rpm"]),
 };
 
+/// The compiler and linker for Windows.
+pub const MINGW: Prerequisite = Prerequisite {
+    name: "MinGW",
+    check: |workspace| version(workspace, "x86_64-w64-mingw32-gcc", &["--version"]),
+    install: Install::Apt(&["gcc-mingw-w64-x86-64"]),
+};
+
+/// Rust's standard library for Windows.
+pub const WINDOWS_STD: Prerequisite = Prerequisite {
+    name: "Rust for Windows",
+    check: |workspace| Target::Windows.has_std(workspace),
+    install: Install::Command("sh xtask/src/cross/add-target.sh x86_64-pc-windows-gnu"),
+};
+
+/// What makes the installer and the archive for Windows.
+pub const NSIS: Prerequisite = Prerequisite {
+    name: "NSIS and zip",
+    check: |workspace| {
+        version(workspace, "zip", &["-v"])?;
+        version(workspace, "unzip", &["-v"])?;
+        version(workspace, "makensis", &["-VERSION"])
+    },
+    install: Install::Apt(&["nsis", "zip", "unzip"]),
+};
+
+/// The compiler and linker for ARM.
+pub const ARM_COMPILER: Prerequisite = Prerequisite {
+    name: "C compiler for ARM",
+    check: |workspace| version(workspace, ARM_GCC, &["--version"]),
+    install: Install::Apt(&["gcc-aarch64-linux-gnu", "libc6-dev-arm64-cross"]),
+};
+
+/// Rust's standard library for ARM.
+pub const ARM_STD: Prerequisite = Prerequisite {
+    name: "Rust for ARM",
+    check: |workspace| Target::Arm.has_std(workspace),
+    install: Install::Command("sh xtask/src/cross/add-target.sh aarch64-unknown-linux-gnu"),
+};
+
+/// The emulator for ARM.
+pub const QEMU: Prerequisite = Prerequisite {
+    name: "QEMU",
+    check: |workspace| version(workspace, "qemu-aarch64-static", &["--version"]),
+    install: Install::Apt(&["qemu-user-static", "binfmt-support"]),
+};
+
+/// The kernel starts that emulator for each ARM program, also in a chroot or a container.
+pub const BINFMT: Prerequisite = Prerequisite {
+    name: "QEMU in binfmt_misc",
+    check: |workspace| version(workspace, "cat", &["/proc/sys/fs/binfmt_misc/qemu-aarch64"]),
+    install: Install::Command("update-binfmts --enable qemu-aarch64"),
+};
+
 /// Node.js with npm, for the front end.
 pub const NODE: Prerequisite = Prerequisite {
     name: "Node.js",
@@ -265,7 +323,10 @@ pub const NODE: Prerequisite = Prerequisite {
 /// The web view of the desktop app, to build with.
 pub const WEBKITGTK: Prerequisite = Prerequisite {
     name: "WebKitGTK",
-    check: |workspace| version(workspace, "pkg-config", &["--modversion", "webkit2gtk-4.1"]),
+    check: |workspace| match cfg!(target_os = "linux") {
+        true => version(workspace, "pkg-config", &["--modversion", "webkit2gtk-4.1"]),
+        false => Ok("the system has a web view of its own".to_owned()),
+    },
     install: Install::Apt(&["pkg-config", "libwebkit2gtk-4.1-dev"]),
 };
 
@@ -348,7 +409,7 @@ const NODE_MIN: (u32, u32) = (20, 19);
 
 fn node(workspace: &Workspace) -> Result<String, String> {
     let found = version(workspace, "node", &["--version"])?;
-    version(workspace, "npm", &["--version"])?;
+    version(workspace, front_end::NPM, &["--version"])?;
     match version_of(&found) {
         Some(version) if version >= NODE_MIN => Ok(found),
         _ => Err(format!(

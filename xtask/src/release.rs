@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::Context as _;
 
 use crate::suite::Run;
-use crate::workspace::{self, Workspace};
+use crate::workspace::{self, Workspace, emptied};
 use crate::{built, bundle, launch};
 
 /// The released commits, whose programs must go on working with this one.
@@ -61,7 +61,7 @@ pub fn cargo_in(workspace: &Workspace, folder: &str, args: &[&str]) -> anyhow::R
 /// When a build or a scenario fails.
 pub fn long_lab(run: &Run<'_>) -> anyhow::Result<()> {
     let workspace = run.workspace;
-    let packaged = bundle::build(workspace, launch::PACKAGED)?;
+    let packaged = bundle::build(workspace, bundle::Platform::Desktop, launch::PACKAGED)?;
     // The lab starts the `kukuri` that lies beside it.
     let folder = emptied(workspace.target().join("long-lab"))?;
     for (from, name) in [
@@ -157,15 +157,6 @@ fn with_profiles_of(today: &str, older: &str) -> anyhow::Result<String> {
             .context("a manifest has no profile")
     };
     Ok([&older[..start(older)?], &today[start(today)?..]].concat())
-}
-
-fn emptied(folder: PathBuf) -> anyhow::Result<PathBuf> {
-    let failed = || format!("failed to empty {}", folder.display());
-    if folder.exists() {
-        std::fs::remove_dir_all(&folder).with_context(failed)?;
-    }
-    std::fs::create_dir_all(&folder).with_context(failed)?;
-    Ok(folder)
 }
 
 #[cfg(test)]

@@ -130,6 +130,20 @@ pub fn become_command(mut command: Command) -> anyhow::Result<bool> {
     Ok(status.success())
 }
 
+/// Makes a folder, without what it held before.
+///
+/// # Errors
+///
+/// When it cannot be removed or made.
+pub fn emptied(folder: PathBuf) -> anyhow::Result<PathBuf> {
+    let failed = || format!("failed to empty {}", folder.display());
+    if folder.exists() {
+        std::fs::remove_dir_all(&folder).with_context(failed)?;
+    }
+    std::fs::create_dir_all(&folder).with_context(failed)?;
+    Ok(folder)
+}
+
 /// Prints the command and runs it with our own output. Anything but success is an error, which
 /// holds what it printed ([`transcript::Unsuccessful`]).
 pub fn run(command: Command) -> anyhow::Result<()> {

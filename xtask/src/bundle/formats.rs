@@ -1,4 +1,4 @@
-//! The three kinds of packages, each made by the tool of those who install it.
+//! The three kinds of packages for Linux, each made by the tool of those who install it.
 //!
 //! Must never put a name, a time or an order of this machine into a package.
 
@@ -6,10 +6,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail};
 
-use super::{PROGRAMS, UNITS, ZSH, open_to_all};
-use crate::workspace::{self, Workspace};
-
-const VERSION: &str = env!("CARGO_PKG_VERSION");
+use super::{
+    Platform, Source, VERSION,
+    files::{Files, UNITS, ZSH, open_to_all},
+};
+use crate::{cross::DEBIAN_ARM, debian, workspace};
 
 /// Where a distribution puts the units of packages.
 const PACKAGED_UNITS: &str = "lib/systemd/user";
@@ -17,24 +18,40 @@ const PACKAGED_UNITS: &str = "lib/systemd/user";
 /// Where Debian's zsh looks for the completions of packages.
 const DEBIAN_ZSH: &str = "share/zsh/vendor-completions";
 
-/// Makes packages of the same files.
-pub struct Maker<'a> {
-    /// The checkout.
-    pub workspace: &'a Workspace,
-    /// Where the packages go.
-    pub folder: &'a Path,
-    /// The files, as they lie below a prefix.
-    pub files: &'a Path,
-    /// The time of the files, in seconds since 1970.
-    pub time: String,
-    /// To pack soon rather than small.
-    pub is_quick: bool,
+/// The files, as they lie below a prefix.
+const FILES: &str = "work/files";
+
+/// Makes a `.deb`, a `.tar.gz`, and for desktops an `.rpm`.
+pub(super) fn make(source: &Source<'_>) -> anyhow::Result<Vec<PathBuf>> {
+    let files = Files {
+        workspace: source.workspace,
+        platform: source.platform,
+        prefix: source.folder.join(FILES),
+        programs: &source.programs,
+    };
+    files.lay_out()?;
+    let mut packages = vec![source.deb()?, source.tar()?];
+    if source.platform == Platform::Desktop {
+        packages.push(source.rpm()?);
+    }
+    Ok(packages)
 }
 
-impl Maker<'_> {
+/// What Debian calls the architecture of a platform.
+pub(super) fn architecture(
+    workspace: &workspace::Workspace,
+    platform: Platform,
+) -> anyhow::Result<String> {
+    match platform {
+        Platform::ArmServer => Ok(DEBIAN_ARM.to_owned()),
+        _ => debian::architecture(workspace),
+    }
+}
+
+impl Source<'_> {
     /// An archive for any Linux.
-    pub fn tar(&self) -> anyhow::Result<PathBuf> {
-        let name = format!("kukuri-{VERSION}-linux-{}", std::env::consts::ARCH);
+    fn tar(&self) -> anyhow::Result<PathBuf> {
+        let name = self.platform.name();
         let archive = self.folder.join(format!("{name}.tar.gz"));
         let level = if self.is_quick { 1 } else { 9 };
         let mut tar = self.workspace.program("tar");
@@ -46,14 +63,14 @@ impl Maker<'_> {
             .arg("--file")
             .arg(&archive)
             .arg("--directory")
-            .arg(self.files)
+            .arg(self.folder.join(FILES))
             .arg(".");
         workspace::run(tar)?;
         Ok(archive)
     }
 
     /// A package for Fedora, openSUSE and their relatives.
-    pub fn rpm(&self) -> anyhow::Result<PathBuf> {
+    fn rpm(&self) -> anyhow::Result<PathBuf> {
         let files = self.below_usr("rpm", &[(UNITS, PACKAGED_UNITS)])?;
         open_to_all(self.workspace, &files)?;
         let work = self.folder.join("work/rpmbuild");
@@ -88,25 +105,35 @@ impl Maker<'_> {
     }
 
     /// A package for Debian and its relatives.
-    pub fn deb(&self) -> anyhow::Result<PathBuf> {
+    fn deb(&self) -> anyhow::Result<PathBuf> {
         let root = self.below_usr("deb", &[(UNITS, PACKAGED_UNITS), (ZSH, DEBIAN_ZSH)])?;
-        let mut architecture = self.workspace.program("dpkg");
-        architecture.arg("--print-architecture");
-        let architecture = workspace::capture(architecture).map_err(anyhow::Error::msg)?;
+        let (name, architecture) = (
+            self.platform.package(),
+            architecture(self.workspace, self.platform)?,
+        );
+        let (relations, programs) = match self.platform {
+            Platform::Desktop => (
+                "Recommends: fonts-noto-color-emoji, fonts-noto-cjk",
+                "the program for terminals, kukuri, and the one with a\n window, kukuri-desktop",
+            ),
+            _ => (
+                "Conflicts: kukuri",
+                "the program for terminals, kukuri, which also serves\n browsers",
+            ),
+        };
         let control = format!(
-            "Package: kukuri\n\
+            "Package: {name}\n\
              Version: {VERSION}\n\
              Architecture: {architecture}\n\
              Maintainer: the kukuri contributors\n\
              Section: net\n\
              Priority: optional\n\
              Depends: {}\n\
-             Recommends: fonts-noto-color-emoji, fonts-noto-cjk\n\
+             {relations}\n\
              Description: Talk in topics without a server\n \
               Members of a topic find each other by its name, and keep all posts on their own\n \
-              devices. The package has the program for terminals, kukuri, and the one with a\n \
-              window, kukuri-desktop.\n",
-            self.libraries(&root)?
+              devices. The package has {programs}.\n",
+            self.libraries(&root, &architecture)?
         );
         let about = root.join("DEBIAN");
         std::fs::create_dir(&about).context("failed to describe the package")?;
@@ -114,7 +141,7 @@ impl Maker<'_> {
         open_to_all(self.workspace, &root)?;
         let package = self
             .folder
-            .join(format!("kukuri_{VERSION}_{architecture}.deb"));
+            .join(format!("{name}_{VERSION}_{architecture}.deb"));
         let compression: &[&str] = match self.is_quick {
             true => &["-Zgzip", "-z1"],
             false => &["-Zxz"],
@@ -131,15 +158,17 @@ impl Maker<'_> {
     }
 
     /// The packages with the libraries that the programs are linked with.
-    fn libraries(&self, root: &Path) -> anyhow::Result<String> {
+    fn libraries(&self, root: &Path, architecture: &str) -> anyhow::Result<String> {
         // The tool wants to stand in a source package.
         let source = self.folder.join("work/source");
         std::fs::create_dir_all(source.join("debian"))?;
         let control = "Source: kukuri\n\nPackage: kukuri\nArchitecture: any\n";
         std::fs::write(source.join("debian/control"), control)?;
         let mut find = self.workspace.program("dpkg-shlibdeps");
+        let programs = self.platform.programs().iter();
         find.arg("-O")
-            .args(PROGRAMS.iter().map(|name| root.join("usr/bin").join(name)))
+            .args(programs.map(|name| root.join("usr/bin").join(name)))
+            .env("DEB_HOST_ARCH", architecture)
             .current_dir(source);
         let told = workspace::output(find)?;
         match told.trim().strip_prefix("shlibs:Depends=") {
@@ -155,7 +184,9 @@ impl Maker<'_> {
         std::fs::create_dir(&root).with_context(|| format!("failed to make {name}"))?;
         let mut copy = self.workspace.program("cp");
         // Links in place of copies: the programs are large.
-        copy.args(["--archive", "--link"]).arg(self.files).arg(&usr);
+        copy.args(["--archive", "--link"])
+            .arg(self.folder.join(FILES))
+            .arg(&usr);
         workspace::run(copy)?;
         for (from, to) in moved {
             let (from, to) = (usr.join(from), usr.join(to));

@@ -1,47 +1,70 @@
-//! The packages as somebody installs them: the `.deb` and the archive on a clean Debian, of which nothing stays.
+//! The packages as somebody installs them: on a clean Debian, or in a new prefix of Wine. Nothing of either stays.
 //! The `.rpm` is read only.
+
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
 
-use super::{PROGRAMS, Packages, make};
+use super::{Platform, formats, make};
 use crate::{
+    cross::wine::Wine,
     debian, launch,
     suite::Run,
     workspace::{self, Workspace},
 };
 
 /// Makes the clean Debian, installs there, and has a user do what `user.sh` beside it says.
-const SCRIPT: &str = "xtask/src/bundle/trial/root.sh";
+const ON_DEBIAN: &str = "xtask/src/bundle/trial/root.sh";
+
+/// Installs, starts and removes under Wine.
+const ON_WINDOWS: &str = "xtask/src/bundle/trial/windows.sh";
 
 /// Makes the packages as a packager does, and tries them.
 ///
 /// # Errors
 /// When a package lacks something, does not install, or a program does not start.
-pub fn run(run: &Run<'_>) -> anyhow::Result<()> {
-    let packages = make(run.workspace, launch::PACKAGED)?;
-    look_into_rpm(run.workspace, &packages)?;
-    run.with_retry(|_| install(run.workspace, &packages))
+pub fn run(run: &Run<'_>, platform: Platform) -> anyhow::Result<()> {
+    let workspace = run.workspace;
+    let packages = make(workspace, platform, launch::PACKAGED)?;
+    let (installed, others) = packages.split_at(2);
+    for rpm in others {
+        look_into_rpm(workspace, rpm)?;
+    }
+    run.with_retry(|_| match platform {
+        Platform::Windows => on_windows(workspace, installed),
+        _ => on_debian(workspace, platform, installed),
+    })
 }
 
-fn install(workspace: &Workspace, packages: &Packages) -> anyhow::Result<()> {
-    let root = packages.deb.with_file_name("root");
-    std::fs::create_dir_all(&root).context("failed to make the folder of the trial")?;
+fn on_debian(
+    workspace: &Workspace,
+    platform: Platform,
+    packages: &[PathBuf],
+) -> anyhow::Result<()> {
+    let root = tempfile::tempdir().context("failed to make the folder of the trial")?;
+    let architecture = formats::architecture(workspace, platform)?;
     let mut trial = workspace.program("unshare");
     // Whatever happens, the processes and the mounts end with this one.
     trial.args(["--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]);
-    trial.args(["bash", SCRIPT]).arg(&root);
-    trial.arg(debian::archive(workspace)?);
-    trial.args([&packages.deb, &packages.tar]);
-    let tried = workspace::run(trial);
-    std::fs::remove_dir(&root).context("failed to clean up")?;
-    tried
+    trial.args(["bash", ON_DEBIAN]).arg(root.path());
+    trial.arg(debian::archive(workspace, &architecture)?);
+    trial
+        .args([&architecture, platform.package()])
+        .args(packages);
+    workspace::run(trial)
 }
 
-fn look_into_rpm(workspace: &Workspace, packages: &Packages) -> anyhow::Result<()> {
+fn on_windows(workspace: &Workspace, packages: &[PathBuf]) -> anyhow::Result<()> {
+    let wine = Wine::start(workspace)?;
+    let mut trial = workspace.program("bash");
+    wine.surround(trial.arg(ON_WINDOWS).args(packages), "WINE");
+    workspace::run(trial)
+}
+
+fn look_into_rpm(workspace: &Workspace, package: &Path) -> anyhow::Result<()> {
     let told = |question: &str| {
         let mut rpm = workspace.program("rpm");
-        rpm.args(["--query", "--package", question])
-            .arg(&packages.rpm);
+        rpm.args(["--query", "--package", question]).arg(package);
         workspace::output(rpm)
     };
     let about = told("--info")?;
@@ -56,7 +79,10 @@ fn look_into_rpm(workspace: &Workspace, packages: &Packages) -> anyhow::Result<(
         );
     }
     let files = told("--list")?;
-    let expected = PROGRAMS.iter().map(|name| format!("/usr/bin/{name}"));
+    let expected = Platform::Desktop
+        .programs()
+        .iter()
+        .map(|name| format!("/usr/bin/{name}"));
     let others = [
         "/usr/lib/systemd/user/kukuri.service",
         "/usr/lib/systemd/user/kukuri@.service",

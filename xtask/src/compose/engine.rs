@@ -4,7 +4,6 @@
 //! this process ends.
 
 use std::{
-    os::unix::process::CommandExt as _,
     path::PathBuf,
     process::{Child, Command, Stdio},
 };
@@ -48,9 +47,10 @@ impl Engine {
             .args(["-c", SUPERVISOR, "supervisor"])
             .arg(&folder)
             .arg(SCRIPT)
-            .stdin(Stdio::piped())
-            // Ctrl-C is for us. The engine stops its containers after that.
-            .process_group(0);
+            .stdin(Stdio::piped());
+        // Ctrl-C is for us. The engine stops its containers after that.
+        #[cfg(unix)]
+        std::os::unix::process::CommandExt::process_group(&mut command, 0);
         let supervisor = command.spawn().context("failed to start bash")?;
         let mut engine = Self { supervisor, folder };
         eventually("the engine to answer", || {
@@ -96,8 +96,15 @@ impl Drop for Engine {
 ///
 /// # Errors
 /// When debootstrap or the engine fails.
-pub fn import_debian(workspace: &Workspace, engine: &Engine, name: &str) -> anyhow::Result<()> {
+pub fn import_debian(
+    workspace: &Workspace,
+    engine: &Engine,
+    architecture: &str,
+    name: &str,
+) -> anyhow::Result<()> {
     let mut import = engine.docker(workspace, &["import"]);
-    import.arg(debian::archive(workspace)?).arg(name);
+    import
+        .arg(debian::archive(workspace, architecture)?)
+        .arg(name);
     workspace::run(import)
 }

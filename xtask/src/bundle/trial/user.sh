@@ -1,6 +1,7 @@
 # What somebody finds who has installed the package, and what they do first.
 
 set -eu
+name=$1
 cd /home/ken
 export HOME=/home/ken LANG=C.UTF-8 PATH=/usr/local/bin:/usr/bin:/bin NO_AT_BRIDGE=1
 export KUKURI_KEYRING__STORE=file KUKURI_KEYRING__PASSPHRASE_FILE=$HOME/passphrase
@@ -20,26 +21,22 @@ eventually() {
 }
 
 kukuri --version
-kukuri-desktop --version
 
 . /usr/share/bash-completion/completions/kukuri
 complete -p kukuri > /dev/null
 [ -s /usr/share/zsh/vendor-completions/_kukuri ]
 [ -s /usr/share/fish/vendor_completions.d/kukuri.fish ]
-for page in kukuri kukuri-topic-invite kukuri-desktop; do
+for page in kukuri kukuri-topic-invite; do
     man --where "$page" > /dev/null
 done
 step "completions and manual pages are found"
 
-desktop-file-validate /usr/share/applications/kukuri-desktop.desktop
-grep -q '^x-scheme-handler/kukuri=kukuri-desktop.desktop' /usr/share/applications/mimeinfo.cache
-[ -s /usr/share/icons/hicolor/128x128/apps/kukuri.png ]
 [ -s /usr/lib/systemd/user/kukuri.service ]
 [ -s /usr/lib/systemd/user/kukuri@.service ]
-step "links have their program, and the menu its entry"
 
 kukuri up --web 127.0.0.1:4880 > node.log 2>&1 &
 node=$!
+stop_node() { kill "$node" && wait "$node" || fail "the node ended with $?"; }
 eventually kukuri status
 kukuri topic join lobby > /dev/null
 kukuri post lobby 'from a package' > /dev/null
@@ -54,6 +51,24 @@ serves_page() (
 eventually serves_page
 step "it serves the page to browsers"
 
+mkdir unpacked
+tar -xzf /srv/kukuri.tar.gz --strip-components=1 -C unpacked
+[ "$(unpacked/bin/kukuri --version)" = "$(kukuri --version)" ]
+step "the archive has the same program"
+
+if [ "$name" = kukuri-server ]; then
+    stop_node
+    ! dpkg --list | grep -E 'webkit|libgtk' || fail "a server needs no toolkit"
+    step "no toolkit came with it"
+    exit
+fi
+
+man --where kukuri-desktop > /dev/null
+desktop-file-validate /usr/share/applications/kukuri-desktop.desktop
+grep -q '^x-scheme-handler/kukuri=kukuri-desktop.desktop' /usr/share/applications/mimeinfo.cache
+[ -s /usr/share/icons/hicolor/128x128/apps/kukuri.png ]
+step "links have their program, and the menu its entry"
+
 Xvfb -displayfd 3 -nolisten tcp 3> display 2> screen.log &
 eventually [ -s display ]
 DISPLAY=:$(cat display)
@@ -65,14 +80,9 @@ eventually xdotool search --onlyvisible --name '^lobby '
 step "the window shows the topic"
 kill "$window"
 wait "$window" || fail "the window ended with $?"
-kill "$node"
-wait "$node" || fail "the node ended with $?"
+stop_node
 
-mkdir unpacked
-tar -xzf /srv/kukuri.tar.gz --strip-components=1 -C unpacked
-for program in kukuri kukuri-desktop; do
-    [ "$("unpacked/bin/$program" --version)" = "$("$program" --version)" ]
-done
+[ "$(unpacked/bin/kukuri-desktop --version)" = "$(kukuri-desktop --version)" ]
 update-desktop-database unpacked/share/applications
 grep -q '^x-scheme-handler/kukuri=' unpacked/share/applications/mimeinfo.cache
-step "the archive has the same programs, and one command registers its links"
+step "the archive has the desktop app too, and one command registers its links"

@@ -1,0 +1,77 @@
+# The README's tests on three systems. A tag `v*` also makes the packages, and attaches them to a draft release.
+name: checks
+
+on:
+  push:
+    branches: [main]
+    tags: ["v*"]
+  pull_request:
+
+permissions:
+  contents: read
+
+env:
+  # `rust-version` of Cargo.toml.
+  RUSTUP_TOOLCHAIN: "1.95"
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, windows-2025, macos-15]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --component clippy,rustfmt
+      - run: cargo xtask test
+
+  image:
+    if: github.ref_type == 'tag'
+    strategy:
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v4
+      - run: docker build --file deploy/Dockerfile --tag kukuri .
+      - run: docker run --rm kukuri kukuri --version
+
+  packages:
+    if: github.ref_type == 'tag'
+    strategy:
+      matrix:
+        group: [bundle, windows-bundle, arm-bundle]
+    runs-on: ubuntu-24.04
+    # Packages need a system as new as the one that built them. Their trial needs namespaces.
+    container:
+      image: rust:1.95-bookworm
+      options: --privileged
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: cargo xtask release-check ${{ matrix.group }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.group }}
+          path: target/bundle/*/*
+
+  release:
+    needs: [test, image, packages]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          path: packages
+      - run: find packages -type f -exec gh release create "$GITHUB_REF_NAME" --draft --verify-tag {} +
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}

@@ -1,0 +1,86 @@
+//! The groups `windows` and `arm`.
+
+use std::path::Path;
+use std::process::Command;
+
+use super::{DEBIAN_ARM, QEMU_LIBRARIES, Target, wine::Wine};
+use crate::bundle::{self, Platform};
+use crate::runner::{Selection, Tests};
+use crate::suite::Run;
+use crate::{built, compose, front_end, launch, workspace};
+
+/// The packages whose tests run under Wine. Those of `kukuri-tests` make namespaces and screens of Linux.
+const PORTABLE: [&str; 5] = [
+    "--workspace",
+    "--exclude",
+    "xtask",
+    "--exclude",
+    "kukuri-tests",
+];
+
+/// Runs the ordinary tests under Wine, and then `kukuri.exe` beside a node of this machine.
+///
+/// # Errors
+/// When a build or a test fails.
+pub fn windows(run: &Run<'_>) -> anyhow::Result<()> {
+    let workspace = run.workspace;
+    front_end::build(workspace)?;
+    let wine = Wine::start(workspace)?;
+    let folder = workspace
+        .target()
+        .join(Target::Windows.triple())
+        .join("debug");
+    let cargo = |args: &[&str]| {
+        let mut command = Target::Windows.cargo(workspace, args);
+        command.args(PORTABLE);
+        built::for_one_use(&mut command);
+        // The tests of the desktop app load a library that lies beside the programs.
+        command.env("WINEPATH", format!("Z:{}", folder.display()));
+        wine.surround(&mut command, "CARGO_TARGET_X86_64_PC_WINDOWS_GNU_RUNNER");
+        command
+    };
+    run.with_retry(|only| Tests::new(Selection::Ordinary, only).run(workspace, cargo))?;
+    beside_this_machine(run, &folder.join("kukuri.exe"), |tests| {
+        wine.surround(tests, "KUKURI_TEST_RUNNER");
+    })
+}
+
+/// Lints the code as it is compiled for Windows.
+///
+/// # Errors
+/// When there is a warning.
+pub fn lint_windows(run: &Run<'_>) -> anyhow::Result<()> {
+    front_end::build(run.workspace)?;
+    let mut clippy = Target::Windows.cargo(run.workspace, &["clippy", "--all-targets"]);
+    clippy.args(["--workspace", "--exclude", "kukuri-tests", "--keep-going"]);
+    built::for_one_use(clippy.args(["--", "-D", "warnings"]));
+    workspace::run(clippy)
+}
+
+/// Runs the packaged `kukuri` for ARM under QEMU: beside a node of this machine, and in its container image.
+///
+/// # Errors
+/// When a build or a test fails.
+pub fn arm(run: &Run<'_>) -> anyhow::Result<()> {
+    let folder = bundle::build(run.workspace, Platform::ArmServer, launch::PACKAGED)?;
+    let program = folder.join("kukuri");
+    beside_this_machine(run, &program, |tests| {
+        tests.envs([QEMU_LIBRARIES]);
+    })?;
+    run.with_retry(|_| compose::try_image(run.workspace, DEBIAN_ARM, &program))
+}
+
+/// Runs the `foreign_` tests, which this machine's build has, on the program of another system.
+fn beside_this_machine(
+    run: &Run<'_>,
+    program: &Path,
+    surround: impl Fn(&mut Command),
+) -> anyhow::Result<()> {
+    run.with_retry(|_| {
+        Tests::new(Selection::Marked("foreign"), &[]).run(run.workspace, |verb| {
+            let mut command = built::cargo(run.workspace, verb);
+            surround(command.env("KUKURI_TEST_FOREIGN", program));
+            command
+        })
+    })
+}
