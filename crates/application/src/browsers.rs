@@ -126,7 +126,7 @@ impl Browsers {
     /// # Errors
     /// Why it cannot be opened, or could not be with these settings.
     pub(crate) async fn observe(&self, client: &Client) -> Result<Option<WebObservation>, Failure> {
-        let Some(listener) = &self.services.listener else {
+        let Ok(listener) = self.listener() else {
             return Ok(None);
         };
         self.adjust_port(client, &*self.state().await?).await?;

@@ -77,10 +77,11 @@ impl Doctor {
         on_check: impl FnMut(&CheckView) -> Result<(), E>,
     ) -> Result<ChecksView, E> {
         let mut run = Run::new(on_check);
-        let mut node = None;
+        let (mut node, mut is_held) = (None, false);
         let attach = async {
             let outcome;
             (outcome, node) = profile::node(&*self.probe, client).await;
+            is_held = !matches!(outcome.finding, Finding::NoNode | Finding::NodeKilled);
             outcome
         };
         run.check(CheckName::Node, attach).await?;
@@ -96,10 +97,18 @@ impl Doctor {
         run.check(CheckName::Keyring, profile::vault(&*self.probe))
             .await?;
         self.check_network(&mut run, node).await?;
-        if let Some(Node { client, status }) = node {
-            if let Ok(Some(outcome)) = timeout(CHECK_MAX, web::check(client)).await {
-                run.check(CheckName::Web, async { outcome }).await?;
+        let web = async {
+            match node {
+                Some(node) => web::check(&node.client).await,
+                // The port may be that of a node which does not answer.
+                None if is_held => None,
+                None => web::check_settings(&*self.probe).await,
             }
+        };
+        if let Ok(Some(outcome)) = timeout(CHECK_MAX, web).await {
+            run.check(CheckName::Web, async { outcome }).await?;
+        }
+        if let Some(Node { client, status }) = node {
             if let Some(outcome) = members::standing(&status.topics) {
                 let private = members::private(client, outcome);
                 run.check(CheckName::PrivateTopics, private).await?;

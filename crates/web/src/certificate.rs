@@ -10,7 +10,7 @@ use std::{
 
 use kukuri_application::catalogue::problems::BrowserProblem;
 use kukuri_domain::UnixMs;
-use kukuri_node::{Failure, failure::not_written, home::replace_private};
+use kukuri_node::{Failure, config::WebSettings, failure::not_written, home::replace_private};
 use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, KeyPair};
 use rustls::{
     CertificateError, RootCertStore,
@@ -51,8 +51,8 @@ struct Loaded {
 impl Certificate {
     /// The certificate for a port at this address. The loopback needs none. Blocks.
     pub(crate) fn for_address(config: &ServerConfig, ip: IpAddr) -> Result<Option<Self>, Failure> {
-        match &config.settings.certificate {
-            Some((chain, key)) => Self::open(chain, key, false).map(Some),
+        match Self::of_user(&config.settings)? {
+            Some(certificate) => Ok(Some(certificate)),
             None if ip.is_loopback() => Ok(None),
             None => Self::self_signed(
                 &config.folder,
@@ -61,6 +61,14 @@ impl Certificate {
             )
             .map(Some),
         }
+    }
+
+    /// The one that the configuration names. Blocks.
+    pub(crate) fn of_user(settings: &WebSettings) -> Result<Option<Self>, Failure> {
+        let files = settings.certificate.as_ref();
+        files
+            .map(|(chain, key)| Self::open(chain, key, false))
+            .transpose()
     }
 
     fn self_signed(

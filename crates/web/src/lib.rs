@@ -19,7 +19,7 @@ mod server;
 mod session;
 
 pub use commands::{BrowserSession, COMMANDS};
-pub use server::{Server, ServerConfig};
+pub use server::{Server, ServerConfig, check_settings};
 pub use session::SignIn;
 
 /// The self-signed certificate and its key, in [`ServerConfig::folder`].

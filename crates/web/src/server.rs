@@ -138,24 +138,6 @@ impl Server {
         }
     }
 
-    /// Tries what the user has set, while the port is closed.
-    async fn check_settings(&self) -> Result<(), Failure> {
-        let config = self.config.clone();
-        let read = spawn_blocking(move || {
-            let settings = &config.settings;
-            if settings.page.is_some() || settings.listen.is_some() {
-                Page::load(settings.page.as_deref())?;
-            }
-            // For the loopback, only the user's certificate is read, and none is made.
-            Certificate::for_address(&config, Ipv4Addr::LOCALHOST.into())
-        });
-        read.await.map_err(Failure::unexpected)??;
-        if let Some(address) = self.config.settings.listen {
-            self.bind(address.ip(), false).await?;
-        }
-        Ok(())
-    }
-
     async fn address_of(&self, port: &Port, reach: WebReach) -> WebAddress {
         let plain = |ip: IpAddr| WebAddress {
             url: format!("http://{}", SocketAddr::new(ip, port.address.port())),
@@ -259,7 +241,7 @@ impl WebListener for Server {
                 port: Some(port),
             }) = &*open
             else {
-                return self.check_settings().await.map(|()| None);
+                return check_settings(&self.config.settings).await.map(|()| None);
             };
             let address = self.address_of(port, WebReach::Network).await;
             let observed = WebObservation {
@@ -286,6 +268,26 @@ impl Port {
         // The error says that it was aborted.
         let _ = self.accept.await;
     }
+}
+
+/// Tries the page, the certificate and the port that the user has set. No server may have that port open.
+///
+/// # Errors
+/// The failure that a [`Server`] would have.
+pub async fn check_settings(settings: &WebSettings) -> Result<(), Failure> {
+    let (listen, settings) = (settings.listen, settings.clone());
+    let read = spawn_blocking(move || {
+        if settings.page.is_some() || listen.is_some() {
+            Page::load(settings.page.as_deref())?;
+        }
+        Certificate::of_user(&settings)
+    });
+    read.await.map_err(Failure::unexpected)??;
+    if let Some(address) = listen {
+        let bound = TcpListener::bind(address).await;
+        bound.map_err(|error| not_served(address, &error))?;
+    }
+    Ok(())
 }
 
 fn loopback_like(ip: IpAddr) -> IpAddr {

@@ -62,8 +62,8 @@ impl Cause {
                 "kukuri が使うポートを、ほかのプログラムが使っています"
             ),
             Cause::WebClosed => words!(
-                "browsers are signed in, and the node cannot serve them",
-                "サインイン中のブラウザーがありますが、ノードは接続を受け付けられません"
+                "the node cannot serve browsers",
+                "ノードはブラウザーからの接続を受け付けられません"
             ),
             Cause::WebCertificate => words!(
                 "the certificate has ended, and browsers refuse the page",

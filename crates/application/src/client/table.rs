@@ -124,19 +124,18 @@ macro_rules! requests {
             /// # Errors
             /// Those of the request's method.
             pub async fn call(&self, request: Request) -> Result<serde_json::Value, Failure> {
-                // This future has those of all use cases in it, too much for the stack.
-                Box::pin(async move {
-                    match request {$(
-                        Request::$variant $({ $($field),+ })? $(($query))? => requests!(
+                let answer = match request {$(
+                    Request::$variant $({ $($field),+ })? $(($query))? => $crate::client::table::boxed(|| async move {
+                        requests!(
                             @run self $local $($client)?,
                             Ok(serde_json::json!($use_case.await?)),
                             remote => {
                                 remote.call(Request::$variant $({ $($field),+ })? $(($query))?).await
                             }
-                        ),
-                    )+}
-                })
-                .await
+                        )
+                    }),
+                )+};
+                answer.await
             }
 
             $(
@@ -162,3 +161,11 @@ macro_rules! requests {
 }
 
 pub(super) use {argument, owned, requests, topics};
+
+/// Makes a future in a frame of its own, and moves it to the heap. One frame with the futures of all use cases
+/// would overflow the stack of an unoptimised program.
+pub(super) fn boxed<'a, F: Future + Send + 'a>(
+    make: impl FnOnce() -> F,
+) -> futures_util::future::BoxFuture<'a, F::Output> {
+    Box::pin(make())
+}

@@ -151,6 +151,7 @@ impl RemoteNode for LonelyNode {
                     "relay": { "enabled": true, "connected": false },
                 },
             }),
+            Request::WebCheck => json!(null),
             _ => panic!("a check made a request that may change something"),
         })
     }

@@ -3,7 +3,9 @@
 use kukuri_domain::UnixMs;
 
 use super::Outcome;
-use crate::{Client, Code, Failure, causes::Cause, findings::Finding, views::WebObservation};
+use crate::{
+    Client, Code, Failure, causes::Cause, findings::Finding, ports::Probe, views::WebObservation,
+};
 
 /// `None` if no browser needs the port.
 pub(super) async fn check(client: &Client) -> Option<Outcome> {
@@ -13,6 +15,11 @@ pub(super) async fn check(client: &Client) -> Option<Outcome> {
         Err(failure) if failure.code == Code::Request => None,
         Err(failure) => Some(closed(&failure)),
     }
+}
+
+/// The same without a node. `None` if nothing would stop one.
+pub(super) async fn check_settings(probe: &dyn Probe) -> Option<Outcome> {
+    probe.web_settings().await.err().as_ref().map(closed)
 }
 
 impl WebObservation {

@@ -50,6 +50,12 @@ pub trait Probe: Send + Sync {
     /// The failure that a start would have.
     async fn vault(&self) -> Result<VaultState, Failure>;
 
+    /// Tries the page, the certificate and the port that the configuration names for browsers.
+    ///
+    /// # Errors
+    /// The failure that a node would have.
+    async fn web_settings(&self) -> Result<(), Failure>;
+
     /// Whether the system's clock follows a time server; `None` if the system does not say.
     fn is_clock_synchronised(&self) -> Option<bool>;
 

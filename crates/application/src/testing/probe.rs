@@ -155,6 +155,10 @@ impl Probe for FakeProbe {
         self.answer("vault", &self.vault).await
     }
 
+    async fn web_settings(&self) -> Result<(), Failure> {
+        Ok(())
+    }
+
     fn is_clock_synchronised(&self) -> Option<bool> {
         self.is_clock_synchronised
     }

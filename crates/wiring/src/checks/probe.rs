@@ -97,6 +97,10 @@ impl Probe for SystemProbe {
         Ok(self.open_database().await?.check_integrity().await?)
     }
 
+    async fn web_settings(&self) -> Result<(), Failure> {
+        kukuri_web::check_settings(&self.0.settings.web).await
+    }
+
     async fn files(&self) -> Result<Option<FileRoom>, Failure> {
         let path = self.0.home.database();
         if !path.exists() {

@@ -99,8 +99,8 @@ remedies! {
             "install a package, or build the page with the program",
             "パッケージをインストールするか、ページを含めてビルドしてください";
         MoveWeb =>
-            "choose another address, with web.listen or with kukuri up --web",
-            "web.listen または kukuri up --web で別のアドレスを指定してください";
+            "choose another address for browsers (web.listen)",
+            "ブラウザー用に別のアドレスを指定してください（web.listen）";
         CheckCertificate =>
             "web.certificate and web.key name PEM files that belong together, and that this user can read",
             "web.certificate と web.key には、対になっていてこのユーザーが読める PEM ファイルを指定してください";
