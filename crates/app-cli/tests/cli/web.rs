@@ -325,6 +325,6 @@ fn netns_a_phone_gets_the_page_with_the_shown_certificate_and_never_without_tls(
         PHONE,
     ]);
     let fingerprint = offer["fingerprint"].as_str().expect("self-signed");
-    let expected = format!("{fingerprint}\n200 <p>the page\n307 https://192.0.2.1:4880\n");
+    let expected = format!("{fingerprint}\n200 <p>the page\n307 https://192.0.2.1:4880");
     assert_eq!(run(&mut phone, "").out, expected);
 }
