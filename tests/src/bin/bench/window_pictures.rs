@@ -7,7 +7,6 @@ use std::{path::Path, time::Duration};
 
 use anyhow::{Context as _, ensure};
 use image::{Rgb, RgbImage};
-use kukuri_domain::limits::POST_FILES_MAX;
 use kukuri_tests::{
     node::fresh_topic,
     stats::{Check, Report, Trials},
@@ -21,6 +20,9 @@ const MEMORY_MB_MAX: f64 = 524.0;
 
 /// From a step of scrolling until a picture that came into view is loaded.
 const PREVIEW_MAX: Duration = Duration::from_millis(100);
+
+/// The most pictures that a post shows without a click.
+const PER_POST: usize = 5;
 
 /// Noise of this size makes a JPEG of about 30 kB.
 const SIZE: (u32, u32) = (240, 180);
@@ -63,7 +65,7 @@ pub(crate) async fn measure(count: usize) -> anyhow::Result<Report> {
     let window = Window::open_program(&screen, &profile, &program).await?;
     window.find(".timeline textarea").await?;
     let folder = tempfile::tempdir()?;
-    for (number, pictures) in Vec::from_iter(0..count).chunks(POST_FILES_MAX).enumerate() {
+    for (number, pictures) in Vec::from_iter(0..count).chunks(PER_POST).enumerate() {
         let mut post = profile.kukuri(&["post", topic.as_str(), &format!("post {number}.")])?;
         for picture in pictures {
             let path = folder.path().join(format!("{picture}.jpg"));
