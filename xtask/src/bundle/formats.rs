@@ -10,7 +10,10 @@ use super::{
     Platform, Source, VERSION,
     files::{Files, UNITS, ZSH, open_to_all},
 };
-use crate::{cross::DEBIAN_ARM, debian, workspace};
+use crate::{
+    cross::{DEBIAN_ARM, QEMU_LIBRARIES},
+    debian, workspace,
+};
 
 /// Where a distribution puts the units of packages.
 const PACKAGED_UNITS: &str = "lib/systemd/user";
@@ -165,6 +168,9 @@ impl Source<'_> {
         let control = "Source: kukuri\n\nPackage: kukuri\nArchitecture: any\n";
         std::fs::write(source.join("debian/control"), control)?;
         let mut find = self.workspace.program("dpkg-shlibdeps");
+        if self.platform == Platform::ArmServer {
+            find.arg(format!("-l{}/lib", QEMU_LIBRARIES.1));
+        }
         let programs = self.platform.programs().iter();
         find.arg("-O")
             .args(programs.map(|name| root.join("usr/bin").join(name)))
@@ -172,7 +178,8 @@ impl Source<'_> {
             .current_dir(source);
         let told = workspace::output(find)?;
         match told.trim().strip_prefix("shlibs:Depends=") {
-            Some(libraries) => Ok(libraries.to_owned()),
+            // The packages of a cross compiler are named after those that they copy.
+            Some(libraries) => Ok(libraries.replace(&format!("-{architecture}-cross"), "")),
             None => bail!("dpkg-shlibdeps found no library: {told:?}"),
         }
     }
