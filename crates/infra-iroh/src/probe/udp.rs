@@ -23,6 +23,12 @@ const NO_QUIC_VERSION: [u8; 4] = [0x1a, 0x2a, 0x3a, 0x4a];
 /// After so long the question is asked once more: a packet may get lost.
 const ASK_AGAIN: Duration = Duration::from_millis(700);
 
+/// How Unix and Windows report ICMP's "port unreachable".
+const PORT_UNREACHABLE: [io::ErrorKind; 2] = [
+    io::ErrorKind::ConnectionRefused,
+    io::ErrorKind::ConnectionReset,
+];
+
 /// Whether packets get through to one of these: it answers, or its machine says that nobody listens
 /// there.
 ///
@@ -76,11 +82,16 @@ async fn asked(socket: &UdpSocket, question: &[u8]) -> io::Result<()> {
             socket.send(question).await?;
             socket.recv(&mut answer).await
         };
-        match timeout(ASK_AGAIN, heard).await {
-            Err(_elapsed) => {}
+        let error = match timeout(ASK_AGAIN, heard).await {
             Ok(Ok(_)) => return Ok(()),
-            Ok(Err(error)) if error.kind() == io::ErrorKind::ConnectionRefused => return Ok(()),
-            Ok(Err(error)) => return Err(error),
+            Ok(Err(error)) => Some(error),
+            // Not every system wakes a reader for an error.
+            Err(_elapsed) => socket.take_error()?,
+        };
+        match error {
+            None => {}
+            Some(error) if PORT_UNREACHABLE.contains(&error.kind()) => return Ok(()),
+            Some(error) => return Err(error),
         }
     }
 }
