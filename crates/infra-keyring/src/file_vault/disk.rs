@@ -26,12 +26,21 @@ pub(super) enum Replaced {
 
 /// The content of the file, or `None` when it definitely does not exist.
 pub(super) fn read(path: &Path) -> Result<Option<Vec<u8>>, VaultError> {
+    // Windows does not promise that a name stays visible while its file is replaced.
+    #[cfg(windows)]
+    let _folder = Folder::lock(path).map_err(access)?;
+    read_unlocked(path)
+}
+
+fn read_unlocked(path: &Path) -> Result<Option<Vec<u8>>, VaultError> {
     let metadata = match fs::metadata(path) {
         Ok(metadata) => metadata,
         // A link that leads nowhere is a vault on a disk that is not there, not a missing one.
         Err(error) if error.kind() == ErrorKind::NotFound => {
             return match fs::symlink_metadata(path) {
                 Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+                // A writer has created it just now.
+                Ok(found) if found.is_file() => read_unlocked(path),
                 _ => Err(access(error)),
             };
         }
@@ -64,7 +73,7 @@ pub(super) fn replace(
     content: &[u8],
 ) -> Result<Replaced, VaultError> {
     let folder = Folder::lock(path).map_err(access)?;
-    if read(path)?.as_deref() != seen {
+    if read_unlocked(path)?.as_deref() != seen {
         return Ok(Replaced::Changed);
     }
     let temporary = temporary_path(path);
@@ -90,7 +99,7 @@ pub(super) fn replace(
 /// the disk.
 pub(super) fn remove(path: &Path, seen: &[u8]) -> Result<Replaced, VaultError> {
     let folder = Folder::lock(path).map_err(access)?;
-    if read(path)?.as_deref() != Some(seen) {
+    if read_unlocked(path)?.as_deref() != Some(seen) {
         return Ok(Replaced::Changed);
     }
     fs::remove_file(path).map_err(access)?;
