@@ -79,7 +79,11 @@ fn delete_window_data(data: &Path) -> Result<(), Failure> {
     if !has_webview || !files.iter().any(|file| file.is_file()) {
         return Ok(());
     }
-    fs::remove_dir_all(&webview).map_err(|error| not_erased(&webview, &error))?;
+    match fs::remove_dir_all(&webview) {
+        // On Windows an open window locks these files, and deletes them when it ends. The database must go now.
+        Err(error) if cfg!(windows) => tracing::debug!(%error, "the window's files stay"),
+        removed => removed.map_err(|error| not_erased(&webview, &error))?,
+    }
     files.iter().try_for_each(|file| remove_file(file))
 }
 
@@ -175,6 +179,25 @@ pub(super) fn not_erased(path: &Path, error: &io::Error) -> Failure {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    #[cfg(windows)]
+    fn an_open_window_does_not_save_the_database() {
+        use std::os::windows::fs::OpenOptionsExt as _;
+
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let home = Home::locate(Some(folder.path()), "default").expect("a home");
+        let webview = folder.path().join("webview");
+        fs::create_dir(&webview).expect("made");
+        for file in [home.database(), folder.path().join("size.json")] {
+            fs::write(file, "").expect("written");
+        }
+        let mut unshared = fs::File::options();
+        unshared.write(true).create_new(true).share_mode(0);
+        let _open = unshared.open(webview.join("lockfile")).expect("made");
+        let kept = delete(&home, false).expect("erased");
+        assert_eq!(kept, [webview.display().to_string()]);
+    }
 
     #[test]
     fn only_our_own_copies_of_the_database_count() {
