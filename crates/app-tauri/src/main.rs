@@ -413,6 +413,10 @@ fn on_event(handle: &tauri::AppHandle, event: RunEvent) {
     {
         dropping::on_event(handle, drag);
     }
+    // When its user signs out, Windows ends the program after this event, without a request before it.
+    if cfg!(windows) && matches!(event, RunEvent::Exit) {
+        tauri::async_runtime::block_on(handle.state::<App>().close());
+    }
     if let RunEvent::ExitRequested { api, code, .. } = event
         && code.is_none()
     {
