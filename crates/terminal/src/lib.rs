@@ -14,6 +14,7 @@ pub mod failure;
 pub mod files;
 pub mod heard;
 pub mod input;
+pub mod keyboard;
 pub mod language;
 pub mod newcomer;
 pub mod qr;

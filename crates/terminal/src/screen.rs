@@ -15,17 +15,14 @@ use std::{
 
 use crossterm::{
     cursor,
-    event::{
-        self, DisableBracketedPaste, EnableBracketedPaste, Event, KeyCode, KeyEvent, KeyEventKind,
-        KeyModifiers,
-    },
+    event::{DisableBracketedPaste, EnableBracketedPaste, Event, KeyCode, KeyEvent, KeyModifiers},
     execute, terminal,
 };
 use kukuri_domain::encoding::NotText;
 use tokio::sync::mpsc;
 use tracing_subscriber::fmt::MakeWriter;
 
-use crate::{language::say, render, text};
+use crate::{keyboard, language::say, render, text};
 use line::Line;
 
 pub use whole::{Key, WholeScreen};
@@ -121,7 +118,7 @@ impl Screen {
         let screen = self.clone();
         std::thread::spawn(move || {
             loop {
-                let typed = match event::read() {
+                let typed = match keyboard::read() {
                     Ok(event) => screen.state().apply(event),
                     Err(_terminal_is_gone) => Some(Typed::End),
                 };
@@ -199,7 +196,7 @@ impl Drop for Shared {
 impl State {
     fn apply(&mut self, event: Event) -> Option<Typed> {
         let typed = match event {
-            Event::Key(key) if key.kind != KeyEventKind::Release => self.apply_key(key),
+            Event::Key(key) => self.apply_key(key),
             Event::Paste(text) => {
                 let text = text.trim_end_matches(['\r', '\n']);
                 if !self.line.insert(text) {
@@ -378,12 +375,9 @@ pub fn read_hidden(prompt: &str) -> io::Result<Option<zeroize::Zeroizing<String>
 fn hidden_keys() -> io::Result<Option<zeroize::Zeroizing<String>>> {
     let mut secret = zeroize::Zeroizing::new(String::new());
     loop {
-        let Event::Key(key) = event::read()? else {
+        let Event::Key(key) = keyboard::read()? else {
             continue;
         };
-        if key.kind == KeyEventKind::Release {
-            continue;
-        }
         let control = key.modifiers.contains(KeyModifiers::CONTROL);
         match key.code {
             KeyCode::Enter => return Ok(Some(secret)),

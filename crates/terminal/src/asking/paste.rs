@@ -2,16 +2,13 @@
 //!
 //! Must never echo the text, and never leave a line of it for the next question or the shell.
 
-use std::{
-    io::{self, Read as _},
-    time::Duration,
-};
+use std::{io, time::Duration};
 
 use crossterm::terminal;
 use kukuri_domain::roster::SECRET_TEXT_BYTES_MAX;
 use zeroize::Zeroizing;
 
-use crate::language::say;
+use crate::{keyboard, language::say};
 
 /// A paste has ended when nothing follows a line end for this long.
 const QUIET: Duration = Duration::from_millis(300);
@@ -48,9 +45,17 @@ fn read_lines(is_incomplete: impl Fn(&str) -> bool) -> io::Result<Zeroizing<Stri
     // Allocate once: a growing buffer would leave copies of the secret behind.
     let mut bytes = Zeroizing::new(Vec::with_capacity(SECRET_TEXT_BYTES_MAX + 1));
     let mut buffer = Zeroizing::new([0; READ_BYTES]);
-    let mut has_new_text = false;
+    let text_of = |bytes: &[u8]| Zeroizing::new(String::from_utf8_lossy(bytes).into_owned());
+    let (mut has_new_text, mut timeout) = (false, None);
     loop {
-        let count = io::stdin().read(&mut *buffer)?;
+        let Some(count) = read_keys(&mut *buffer, timeout.take())? else {
+            let text = text_of(&bytes);
+            if !std::mem::take(&mut has_new_text) || !is_incomplete(&text) {
+                return Ok(text);
+            }
+            eprint!("\r\n{}", say!("paste the rest, or press Enter: "));
+            continue;
+        };
         let keys = &buffer[..count];
         for &key in keys {
             match key {
@@ -63,28 +68,43 @@ fn read_lines(is_incomplete: impl Fn(&str) -> bool) -> io::Result<Zeroizing<Stri
             }
         }
         has_new_text |= keys.iter().any(u8::is_ascii_graphic);
-        let is_closed = matches!(keys.last(), None | Some(&CTRL_D));
-        let is_line_end = matches!(keys.last(), Some(b'\r' | b'\n'));
-        if is_closed || (is_line_end && !is_more_coming()?) {
-            let text = Zeroizing::new(String::from_utf8_lossy(&bytes).into_owned());
-            if is_closed || !std::mem::take(&mut has_new_text) || !is_incomplete(&text) {
-                return Ok(text);
-            }
-            eprint!("\r\n{}", say!("paste the rest, or press Enter: "));
+        match keys.last() {
+            None | Some(&CTRL_D) => return Ok(text_of(&bytes)),
+            Some(b'\r' | b'\n') => timeout = Some(QUIET),
+            Some(_) => {}
         }
     }
 }
 
+/// Reads the next keys, and returns the number of their bytes; `None` if none came within `timeout`.
 #[cfg(unix)]
-fn is_more_coming() -> io::Result<bool> {
-    let has_input = || rustix::io::ioctl_fionread(io::stdin()).map(|bytes| bytes > 0);
-    if !has_input()? {
-        std::thread::sleep(QUIET);
-    }
-    Ok(has_input()?)
+fn read_keys(buffer: &mut [u8], timeout: Option<Duration>) -> io::Result<Option<usize>> {
+    let has_input = || Ok(rustix::io::ioctl_fionread(io::stdin())? > 0);
+    let read = || io::Read::read(&mut io::stdin(), buffer);
+    keyboard::comes_within(timeout, has_input)?
+        .then(read)
+        .transpose()
 }
 
-#[cfg(not(unix))]
-fn is_more_coming() -> io::Result<bool> {
-    crossterm::event::poll(QUIET)
+/// The same from the console's events, since [`io::stdin`] cannot tell there whether a read would block.
+#[cfg(windows)]
+fn read_keys(buffer: &mut [u8], timeout: Option<Duration>) -> io::Result<Option<usize>> {
+    use crossterm::event::{KeyCode, KeyModifiers};
+
+    while let Some(event) = keyboard::read_within(timeout)? {
+        let Some(key) = event.as_key_event() else {
+            continue;
+        };
+        let typed = match key.code {
+            KeyCode::Enter => '\r',
+            KeyCode::Tab => '\t',
+            KeyCode::Backspace => BACKSPACE.into(),
+            KeyCode::Char(c) if !key.modifiers.contains(KeyModifiers::CONTROL) => c,
+            // The control code of a letter is its place in the alphabet.
+            KeyCode::Char(c) => (c as u8 & 0x1F).into(),
+            _ => continue,
+        };
+        return Ok(Some(typed.encode_utf8(buffer).len()));
+    }
+    Ok(None)
 }

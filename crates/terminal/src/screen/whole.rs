@@ -10,12 +10,14 @@ use std::{
 
 use crossterm::{
     cursor,
-    event::{self, Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers},
+    event::{Event, KeyCode, KeyEvent, KeyModifiers},
     execute,
     terminal::{self, EnterAlternateScreen, LeaveAlternateScreen},
 };
 use ratatui::{Frame, Terminal, backend::CrosstermBackend};
 use tokio::sync::mpsc;
+
+use crate::keyboard;
 
 /// Keys that wait to be taken. Nobody types faster; when it is full, typing waits.
 const KEYS_CAPACITY: usize = 16;
@@ -78,7 +80,7 @@ impl WholeScreen {
         let (sender, receiver) = mpsc::channel(KEYS_CAPACITY);
         std::thread::spawn(move || {
             loop {
-                let key = match event::read() {
+                let key = match keyboard::read() {
                     Ok(event) => key_of(&event),
                     Err(_terminal_is_gone) => Some(Key::End),
                 };
@@ -108,14 +110,12 @@ pub(super) fn leave() {
 
 fn key_of(event: &Event) -> Option<Key> {
     const PAGE: isize = 10;
-    let key = match event {
-        Event::Resize(..) => return Some(Key::Resize),
-        Event::Key(key) if key.kind != KeyEventKind::Release => key,
-        _ => return None,
-    };
+    if event.is_resize() {
+        return Some(Key::Resize);
+    }
     let KeyEvent {
         code, modifiers, ..
-    } = *key;
+    } = event.as_key_event()?;
     let is_control = modifiers.contains(KeyModifiers::CONTROL);
     match code {
         KeyCode::Char('c' | 'd') if is_control => Some(Key::End),
