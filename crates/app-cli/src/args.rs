@@ -4,6 +4,21 @@ use std::{net::SocketAddr, path::PathBuf};
 
 use clap::{Args, Parser, Subcommand};
 
+/// Chooses a part of an example by the system's usual shell.
+#[cfg(unix)]
+macro_rules! by_shell {
+    (posix: $posix:literal, powershell: $powershell:literal) => {
+        $posix
+    };
+}
+
+#[cfg(windows)]
+macro_rules! by_shell {
+    (posix: $posix:literal, powershell: $powershell:literal) => {
+        $powershell
+    };
+}
+
 /// How long `sync` and `kv get --fresh` look for a member by default.
 pub const SYNC_WAIT_SECS: u64 = 30;
 
@@ -400,7 +415,7 @@ Examples:
   kukuri topic join lobby
   kukuri post lobby 'hello both'
   kukuri post lobby 'so do I' --reply-to last
-  uptime | kukuri post lobby -
+  whoami | kukuri post lobby -
   kukuri post lobby look --attach heron.jpg --alt 'A heron on the weir'
   kukuri post lobby --attach heron.jpg --original --attach manual.pdf
   kukuri post --json lobby hi";
@@ -478,7 +493,7 @@ you has left it, or they ask to begin anew.
 Examples:
   kukuri talk henrik
   kukuri talk 7e7e9c42
-  kukuri join @henrik";
+  kukuri join '@henrik'";
 
 const SEARCH_EXAMPLES: &str = "\
 kukuri finds a Japanese word inside a sentence, but an English word only as a whole. It ignores the
@@ -515,7 +530,8 @@ in at least one of the topics, and 5 if it met none.
 Examples:
   kukuri topic join lobby
   kukuri sync
-  kukuri sync lobby --wait 60 && kukuri read lobby
+  kukuri sync lobby --wait 60
+  kukuri read lobby
   kukuri sync --json";
 
 const PEERS_EXAMPLES: &str = "\
@@ -529,14 +545,18 @@ Examples:
   kukuri status
   kukuri status --json";
 
-const TOP_EXAMPLES: &str = "\
+const TOP_EXAMPLES: &str = concat!(
+    "\
 Keys: q ends, s changes the order of the topics, r reverses it, the arrows move in a long list.
 
 Examples:
-  kukuri up &
+  ",
+    by_shell!(posix: "kukuri up &", powershell: "Start-Process kukuri up"),
+    "
   kukuri top
   kukuri top --once
-  kukuri top --json";
+  kukuri top --json"
+);
 
 const EXPLAIN_EXAMPLES: &str = "\
 Examples:
@@ -583,7 +603,8 @@ const MAN_EXAMPLES: &str = "\
 Examples:
   kukuri man ~/.local/share/man/man1";
 
-const JOIN_EXAMPLES: &str = "\
+const JOIN_EXAMPLES: &str = concat!(
+    "\
 In the chat, /help lists the commands, such as /reply, /react and /search. To post a line that
 begins with /, type //. Ctrl-C or Ctrl-D ends the chat, and you stay a member. /leave, or kukuri
 topic leave, leaves the topic. If standard input is a pipe, each line becomes a post.
@@ -591,8 +612,11 @@ topic leave, leaves the topic. If standard input is a pipe, each line becomes a 
 Examples:
   kukuri join lobby
   kukuri join '#weaving'
-  tail -f sensor.log | kukuri join sensors
-  KUKURI_KEYRING__PASSPHRASE_FILE=~/.kukuri-passphrase kukuri join lobby < lines.txt";
+  ",
+    by_shell!(posix: "tail -f", powershell: "Get-Content -Wait"),
+    " sensor.log | kukuri join sensors
+  cat lines.txt | kukuri --set keyring.passphrase_file=~/.kukuri-passphrase join lobby"
+);
 
 const DEMO_EXAMPLES: &str = "\
 The demo needs no internet: it runs a private DHT, and uses only the loopback interface.

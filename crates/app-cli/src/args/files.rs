@@ -188,7 +188,8 @@ Examples:
   kukuri file show lobby last
   kukuri file show lobby last/1 --json";
 
-const GET_EXAMPLES: &str = "\
+const GET_EXAMPLES: &str = concat!(
+    "\
 Without /N, kukuri saves all files of the post. A file appears only when it is whole and checked.
 After Ctrl-C or a crash, the same command fetches only the rest. The exit code is 5 if no member who
 has the file can be reached.
@@ -197,8 +198,12 @@ Examples:
   kukuri topic join lobby
   kukuri post lobby --attach heron.jpg --attach manual.pdf
   kukuri file get lobby last/1 -o copy.jpg
-  kukuri file get lobby last/2 -o - | wc -c
-  mkdir saved && kukuri file get lobby last -o saved";
+  kukuri file get lobby last/2 -o ",
+    by_shell!(posix: "- | wc -c", powershell: "copy.pdf"),
+    "
+  mkdir saved
+  kukuri file get lobby last -o saved"
+);
 
 const KEEP_EXAMPLES: &str = "\
 When files reach storage.files_bytes_max, kukuri removes those that you have not looked at for the

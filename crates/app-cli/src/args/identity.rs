@@ -17,7 +17,7 @@ Examples:
   kukuri identity show --json
   kukuri identity name Mika
   kukuri identity export > me.ncryptsec
-  kukuri identity import - < me.ncryptsec
+  cat me.ncryptsec | kukuri identity import -
   kukuri identity move --to file";
 
 const SHOW_EXAMPLES: &str = "\
@@ -50,8 +50,8 @@ The key may be nsec1..., ncryptsec1... or 64 hexadecimal digits. The profile kee
 
 Examples:
   kukuri identity import
-  kukuri identity import - < me.ncryptsec
-  kukuri identity import - --yes --passphrase-file ~/.export-passphrase < me.ncryptsec";
+  cat me.ncryptsec | kukuri identity import -
+  cat me.ncryptsec | kukuri identity import - --yes --passphrase-file ~/.export-passphrase";
 
 const MOVE_EXAMPLES: &str = "\
 kukuri writes the keys to the new store, reads them back, and only then removes them from the old

@@ -117,5 +117,5 @@ ends at the first command that fails, with the exit code of that command.
 Examples:
   kukuri topic join lobby
   kukuri shell lobby
-  kukuri shell lobby < commands.txt
+  cat commands.txt | kukuri shell lobby
   echo 'get config/colour' | kukuri --json shell lobby";

@@ -1,6 +1,6 @@
 //! The command line as a whole, and its page in the reference.
 
-use std::{fmt::Write as _, fs, path::Path};
+use std::fmt::Write as _;
 
 use clap::CommandFactory as _;
 
@@ -74,8 +74,12 @@ impl HideGlobalOptions for clap::Command {
     }
 }
 
+/// The page has the examples for a POSIX shell.
 #[test]
+#[cfg(unix)]
 fn the_page_of_the_reference_is_what_the_program_says() {
+    use std::{fs, path::Path};
+
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference/cli.md");
     let page = reference();
     if std::env::var_os("KUKURI_TEST_WRITE").is_some() {
@@ -105,6 +109,26 @@ fn every_command_has_examples() {
         }
     }
     assert!(without.is_empty(), "no examples: {without:?}");
+}
+
+#[test]
+#[cfg(windows)]
+fn the_examples_suit_windows_powershell() {
+    let page = reference();
+    let examples = page.split("Examples:\n").skip(1);
+    for line in examples.flat_map(|rest| rest.lines().take_while(|line| line.starts_with("  "))) {
+        let words = Vec::from_iter(line.split_whitespace());
+        let is_posix = |word: &&str| ["<", "&", "&&"].contains(word) || word.starts_with('@');
+        assert!(!words.iter().any(is_posix), "{line}");
+        for command in words.split(|word| *word == "|") {
+            let is_cmdlet = command[0].contains('-') && !command[0].contains('=');
+            let is_known = [
+                "kukuri", "cat", "echo", "hostname", "mkdir", "notepad", "whoami",
+            ]
+            .contains(&command[0]);
+            assert!(is_cmdlet || is_known, "{line}");
+        }
+    }
 }
 
 #[test]

@@ -330,7 +330,7 @@ online, your node asks again whenever it runs.
 Examples:
   kukuri topic accept family.ticket
   kukuri topic accept family.ticket --as in-laws
-  kukuri topic accept --yes - < family.ticket
+  cat family.ticket | kukuri topic accept --yes -
   kukuri topic accept --request 3f3f3f3f";
 
 const INVITES_EXAMPLES: &str = "\

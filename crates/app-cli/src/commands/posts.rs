@@ -23,6 +23,7 @@ use kukuri_terminal::{
     console::{self, Console},
     delivery::Delivery,
     input,
+    keyboard::END_OF_INPUT,
     language::say,
     references::{author_of, learn, post_ref, with_quote},
     render::{self, Render, Rest},
@@ -109,7 +110,10 @@ fn too_long(bytes: u64) -> Failure {
 /// The whole standard input, without the line's end.
 fn text_of_input() -> Result<String, Failure> {
     if io::stdin().is_terminal() {
-        console::aside(&say!("type the text, then press Ctrl-D:"));
+        console::aside(&say!(
+            "type the text, then press {key}:",
+            key = END_OF_INPUT
+        ));
     }
     let failed = |error: io::Error| {
         Failure::new(

@@ -99,7 +99,7 @@ async fn read_key(options: &ImportArgs) -> Result<SecretBytes, Failure> {
         Some(_) => {
             return Err(Failure::new(Code::Usage, "kukuri takes no secret key as an argument")
                 .detail("other programs can read arguments, and the shell remembers them")
-                .hint("give it on standard input (kukuri identity import - < FILE), or type it when kukuri asks; if this was your key, others may know it now"));
+                .hint("give it on standard input (cat FILE | kukuri identity import -), or type it when kukuri asks; if this was your key, others may know it now"));
         }
         None if asking::has_terminal() => {
             blocking(|| {
@@ -111,7 +111,7 @@ async fn read_key(options: &ImportArgs) -> Result<SecretBytes, Failure> {
         None => {
             return Err(
                 Failure::new(Code::Usage, "kukuri needs a terminal to ask for the key")
-                    .hint("give it on standard input: kukuri identity import - < FILE"),
+                    .hint("give it on standard input: cat FILE | kukuri identity import -"),
             );
         }
     };

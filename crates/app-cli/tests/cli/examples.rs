@@ -63,7 +63,7 @@ const NOT_HERE: [(&str, &str); 30] = [
     ("kukuri talk", "it needs another person"),
     ("kukuri sync", "it needs another member"),
     (" --fresh", "it needs another member"),
-    ("join @henrik", "it needs another person"),
+    ("@henrik", "it needs another person"),
     ("--from family", "it needs another member"),
     ("--request 3f3f3f3f", "it needs somebody who invites"),
 ];

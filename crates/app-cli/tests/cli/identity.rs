@@ -178,7 +178,8 @@ fn a_key_is_never_an_argument_and_never_repeated() {
         said.check(2, &[part]);
         assert!(input.is_empty() || !mentions(&said, input), "{said:#?}");
     }
-    run(&mut home.kukuri(&["identity", "import"]), NSEC).check(2, &["import - <"]);
+    run(&mut home.kukuri(&["identity", "import"]), NSEC)
+        .check(2, &["cat FILE | kukuri identity import -"]);
     assert!(!home.path().join("vault").exists());
 }
 
@@ -197,7 +198,9 @@ fn the_key_in_the_clear_takes_a_yes() {
     run(&mut home.kukuri(&["identity", "export"]), "").check(6, &["--passphrase-file"]);
 }
 
+/// Other systems always have a keyring.
 #[test]
+#[cfg(target_os = "linux")]
 fn without_a_keyring_the_keys_stay_where_they_are() {
     let home = used();
     let before = fs::read(home.path().join("vault")).expect("made");

@@ -89,7 +89,8 @@ fn a_pipe_in_another_encoding_is_refused_as_a_whole() {
             err.contains("standard input is UTF-16 text"),
             "{args:?}: {err}"
         );
-        assert!(err.contains("iconv"), "{args:?}: {err}");
+        let converter = if cfg!(unix) { "iconv" } else { "Set-Content" };
+        assert!(err.contains(converter), "{args:?}: {err}");
     }
     let read = run(&mut home.kukuri(&["--json", "read", "lobby"]), "");
     let read: Value = serde_json::from_str(&read.out).expect("JSON");

@@ -18,7 +18,9 @@ use kukuri_node::{
     Code, Failure,
     client::{EntryForm, EntryWrite, WRITES_MAX},
 };
-use kukuri_terminal::{console, input, language::say, render, stopping::StopGuard};
+use kukuri_terminal::{
+    console, input, keyboard::END_OF_INPUT, language::say, render, stopping::StopGuard,
+};
 use kukuri_wiring::{Access, Need};
 use serde_json::json;
 
@@ -52,7 +54,10 @@ pub(super) async fn import(
         }
         _ => {
             if io::stdin().is_terminal() {
-                console::aside(&say!("type JSON lines, then press Ctrl-D:"));
+                console::aside(&say!(
+                    "type JSON lines, then press {key}:",
+                    key = END_OF_INPUT
+                ));
             }
             lines::read(io::stdin().lock(), input::STANDARD_INPUT)?
         }

@@ -49,7 +49,7 @@ impl KvTopic<'_> {
             _ if console.is_json => console.json(&self.with_topic(&entry))?,
             None => self.print_value(&entry, is_line)?,
             Some(file) if console.is_terminal => console.text(&say!(
-                "a file of {size}; to save it: kukuri kv get {topic} {key} > FILE",
+                "a file of {size}; to save it: kukuri file get {topic} --key {key} -o FILE",
                 size = size_text(file.size),
                 topic = argument(&self.topic.name),
                 key = quoted(entry.key.as_str())
@@ -71,15 +71,21 @@ impl KvTopic<'_> {
             }
             return console.bytes(&bytes);
         }
-        match &entry.value {
-            Some(value) => console.text(&text::lines(value).join("\n")),
-            None => console.text(&say!(
-                "{n} bytes that are not text; to save them: kukuri kv get {topic} {key} > FILE",
-                n = render::grouped(bytes.len() as u64),
-                topic = argument(&self.topic.name),
-                key = quoted(key.as_str())
-            )),
+        if let Some(value) = &entry.value {
+            return console.text(&text::lines(value).join("\n"));
         }
+        console.text(&say!(
+            "{n} bytes that are not text; to save them: kukuri kv get {topic} {key} > FILE",
+            n = render::grouped(bytes.len() as u64),
+            topic = argument(&self.topic.name),
+            key = quoted(key.as_str())
+        ))?;
+        if cfg!(windows) {
+            console.remark(&say!(
+                "run that in cmd: PowerShell before 7.4 damages bytes"
+            ));
+        }
+        Ok(())
     }
 
     /// Prints a page of entries, or all where a program may read them: it would not see that there

@@ -15,7 +15,9 @@ use kukuri_domain::{
     limits::{ENTRY_VALUE_BYTES_MAX, FILE_BYTES_MAX},
 };
 use kukuri_node::{Code, Failure, client::EntryWrite};
-use kukuri_terminal::{console, files, input, language::say, stopping::StopGuard};
+use kukuri_terminal::{
+    console, files, input, keyboard::END_OF_INPUT, language::say, stopping::StopGuard,
+};
 use kukuri_wiring::user_file;
 use tempfile::TempDir;
 
@@ -105,7 +107,10 @@ async fn of_file(args: &ProfileArgs, key: &EntryKey, path: &Path) -> Result<Sour
 /// `is_named` says that the command line has a `-` for standard input.
 async fn of_input(args: &ProfileArgs, key: &EntryKey, is_named: bool) -> Result<Source, Failure> {
     if io::stdin().is_terminal() {
-        console::aside(&say!("type the value, then press Ctrl-D:"));
+        console::aside(&say!(
+            "type the value, then press {key}:",
+            key = END_OF_INPUT
+        ));
     }
     let source = read(args, key, io::stdin(), input::STANDARD_INPUT).await?;
     let bytes = match &source {

@@ -16,6 +16,7 @@ use kukuri_terminal::{
     asking::{has_terminal, read_pasted},
     console::aside,
     input::STANDARD_INPUT,
+    keyboard::END_OF_INPUT,
     language::say,
 };
 pub use kukuri_wiring::secret_file::write_new;
@@ -50,7 +51,10 @@ pub fn read_ticket(from: Option<&Path>) -> Result<Zeroizing<String>, Failure> {
         }
         None => {
             if io::stdin().is_terminal() {
-                aside(&say!("paste the ticket, then press Ctrl-D:"));
+                aside(&say!(
+                    "paste the ticket, then press {key}:",
+                    key = END_OF_INPUT
+                ));
             }
             (STANDARD_INPUT.to_owned(), read_text(io::stdin().lock()))
         }

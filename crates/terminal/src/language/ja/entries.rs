@@ -260,8 +260,8 @@ pub const SAID: Pairs = &[
     ),
     (", {n} expired", "、{n} 件は期限切れ"),
     (
-        "type the value, then press Ctrl-D:",
-        "値を入力し、Ctrl-D で終えてください:",
+        "type the value, then press {key}:",
+        "値を入力し、{key} で終えてください:",
     ),
     (
         "kukuri read {n} bytes from standard input; if you meant this, add - to the command",
@@ -280,12 +280,16 @@ pub const SAID: Pairs = &[
         "貼り付けませんでした。{n} バイトあり、一行に入るのは {most} バイトまでです",
     ),
     (
-        "type JSON lines, then press Ctrl-D:",
-        "一行に一つの JSON を入力し、Ctrl-D で終えてください:",
+        "type JSON lines, then press {key}:",
+        "一行に一つの JSON を入力し、{key} で終えてください:",
     ),
     (
         "{n} bytes that are not text; to save them: kukuri kv get {topic} {key} > FILE",
         "文字ではない {n} バイトです。保存するには: kukuri kv get {topic} {key} > FILE",
+    ),
+    (
+        "run that in cmd: PowerShell before 7.4 damages bytes",
+        "cmd で実行してください。7.4 より前の PowerShell ではバイト列が壊れます",
     ),
     ("no entries in #{topic}", "#{topic} に値はありません"),
     (

@@ -142,12 +142,12 @@ pub const FAILURES: &[(&str, &str)] = &[
         "パスフレーズで封じた写しにするなら --nsec を外し、このまま続けるなら --yes を付けてください",
     ),
     (
-        "give it on standard input (kukuri identity import - < FILE), or type it when kukuri asks; if this was your key, others may know it now",
-        "標準入力で渡すか（kukuri identity import - < FILE）、尋ねられたときに入力してください。これが本当の鍵なら、もうほかの人に知られているかもしれません",
+        "give it on standard input (cat FILE | kukuri identity import -), or type it when kukuri asks; if this was your key, others may know it now",
+        "標準入力で渡すか（cat FILE | kukuri identity import -）、尋ねられたときに入力してください。これが本当の鍵なら、もうほかの人に知られているかもしれません",
     ),
     (
-        "give it on standard input: kukuri identity import - < FILE",
-        "標準入力で渡してください: kukuri identity import - < FILE",
+        "give it on standard input: cat FILE | kukuri identity import -",
+        "標準入力で渡してください: cat FILE | kukuri identity import -",
     ),
     (
         "give the digits that `kukuri read` shows before a post, or a time such as 2026-11-21T09:00:00Z",

@@ -299,8 +299,8 @@ pub const SAID: Pairs = &[
         "{done}。ノードが動いているときにメンバーに伝わります: kukuri up",
     ),
     (
-        "a file of {size}; to save it: kukuri kv get {topic} {key} > FILE",
-        "{size} のファイルです。保存するには: kukuri kv get {topic} {key} > FILE",
+        "a file of {size}; to save it: kukuri file get {topic} --key {key} -o FILE",
+        "{size} のファイルです。保存するには: kukuri file get {topic} --key {key} -o FILE",
     ),
     (
         "entries that hold a file: {n}. The lines only name the files; to save them too, add --files DIR",

@@ -406,8 +406,8 @@ pub const SAID: Pairs = &[
     ),
     ("paste the ticket: ", "招待券を貼り付けてください: "),
     (
-        "paste the ticket, then press Ctrl-D:",
-        "招待券を貼り付けて、Ctrl-D を押してください:",
+        "paste the ticket, then press {key}:",
+        "招待券を貼り付けて、{key} を押してください:",
     ),
     (
         "closed: {n}; nobody can join by them",

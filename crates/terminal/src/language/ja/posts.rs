@@ -232,8 +232,8 @@ pub const SAID: Pairs = &[
         "{state}。ほかの参加者がオンラインになると送られます",
     ),
     (
-        "type the text, then press Ctrl-D:",
-        "本文を入力し、最後に Ctrl-D を押してください:",
+        "type the text, then press {key}:",
+        "本文を入力し、最後に {key} を押してください:",
     ),
     ("no posts in #{topic}", "#{topic} に投稿はありません"),
     (
