@@ -1,6 +1,7 @@
 //! Pictures and files: what one profile does with them. The files below have the ways between members.
 
 mod members;
+#[cfg(unix)]
 mod resuming;
 mod values;
 
@@ -8,11 +9,12 @@ use std::{fs, process::Command};
 
 use serde_json::{Value, json};
 
+#[cfg(unix)]
+use crate::terminal::Terminal;
 use crate::{
     family::{Node, create, named, ok},
     program::{Home, Running, Said, run, until},
     samples::{LOCATION, heic, noise, picture},
-    terminal::Terminal,
 };
 
 /// `kukuri` in the folder of the user's files. The arguments are separated by spaces.
@@ -190,6 +192,7 @@ fn wrong_input_is_refused_and_posts_nothing() {
         ("post lobby --attach a --alt x --alt y", 2, "--alt twice"),
         ("post lobby --attach a --attach missing", 8, "missing"),
         ("post lobby --attach home", 8, "home"),
+        #[cfg(unix)]
         ("post lobby --attach /dev/stdin", 8, "/dev/stdin"),
         ("post lobby --attach empty", 9, "empty"),
         ("post lobby --attach huge", 9, "4 GiB"),
@@ -243,6 +246,9 @@ fn a_place_leaves_only_with_consent() {
     let unchanged = "post lobby --attach here.png --original";
     says(&mika, unchanged).check(9, &["says where it was taken", "--with-location"]);
     says(&mika, "post lobby --attach phone.heic").check(9, &["phone.heic: ", "JPEG", "says where"]);
+    #[cfg(windows)]
+    json(&mika, &format!("{unchanged} --with-location"));
+    #[cfg(unix)]
     for (answer, code) in [("n\r", 9), ("y\r", 0)] {
         assert_eq!(json(&mika, "read lobby")["posts"][1], Value::Null);
         let mut terminal = Terminal::start(&mut command(&mika, unchanged));
@@ -256,6 +262,7 @@ fn a_place_leaves_only_with_consent() {
 }
 
 #[test]
+#[cfg(unix)]
 fn the_chat_attaches_and_saves() {
     let mika = in_lobby("mika");
     let notes = give(&mika, "my notes.bin", noise(1_000));

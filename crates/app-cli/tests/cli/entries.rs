@@ -132,11 +132,12 @@ fn keys_and_values_have_their_limits() {
             said.check(0, &[]);
             assert_eq!(said.out.contains("\"file\":{"), is_file, "{bytes}");
         }
-        let error = scene.error(
-            &["kv", "put", "lobby", "big", &"x".repeat(64 * 1024 + 1)],
-            9,
-        );
-        assert_eq!(error["code"], "too_long");
+        // A command line of Windows has at most 32,767 characters.
+        if cfg!(unix) {
+            let value = "x".repeat(64 * 1024 + 1);
+            let error = scene.error(&["kv", "put", "lobby", "big", &value], 9);
+            assert_eq!(error["code"], "too_long");
+        }
         let file = scene.home.beside("big");
         fs::write(&file, vec![0xff; 64 * 1024 + 1]).expect("written");
         let args = [

@@ -113,7 +113,9 @@ fn a_configured_port_that_is_taken_is_5() {
     );
 }
 
+/// Other systems always have a keyring.
 #[test]
+#[cfg(target_os = "linux")]
 fn no_keyring_is_6_and_names_the_settings() {
     let home = Home::new();
     let said = run(&mut home.bare(&["join", "a"]), "hello\n");

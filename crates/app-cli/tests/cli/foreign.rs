@@ -4,16 +4,14 @@ use std::{fs, os::unix::fs::PermissionsExt as _, path::Path, process::Command};
 
 use crate::{
     demo,
-    family::{accept, create, ok, pair, texts, ticket, up_near, up_with, with_backup},
-    program::{Home, Running, json_of, says, until, up},
+    family::{
+        accept, create, named, ok, owner, pair, texts, ticket, up_near, up_with, with_backup,
+    },
+    program::{Home, Running, append, json_of, says, until, up, write_private},
     released,
     samples::{noise, picture},
+    terminal::Terminal,
 };
-
-fn named(home: Home, name: &str) -> Home {
-    ok(&home, &["identity", "name", name]);
-    home
-}
 
 #[track_caller]
 fn await_text(home: &Home, topic: &str, text: &str) {
@@ -33,6 +31,13 @@ fn pass(from: &Home, to: &Home, name: &str, bytes: &[u8]) -> Vec<u8> {
     await_text(to, "family", name);
     ok(to, &["file", "get", "family", "last", "-o", &copy]);
     fs::read(copy).expect("it was saved")
+}
+
+/// Starts a command on a controlling terminal, from which Wine makes a console.
+fn on_console(command: &Command) -> Terminal {
+    let mut session = Command::new("setsid");
+    append(session.args(["--ctty", "--wait"]), command);
+    Terminal::start(&mut session)
 }
 
 /// Wine turns an access control list into a mode, in which the user's group has what the user has.
@@ -60,7 +65,8 @@ fn foreign_program_opens_what_the_releases_have_stored() {
 #[test]
 #[ignore = "needs Wine or QEMU: cargo xtask windows, cargo xtask arm"]
 fn foreign_node_meets_chats_and_shares_files_and_its_page() {
-    let (mika, ken) = (named(Home::new(), "mika"), named(Home::foreign(), "健"));
+    let (mika, ken) = (named("mika"), Home::foreign());
+    ok(&ken, &["identity", "name", "健"]);
     for home in [&mika, &ken] {
         ok(home, &["topic", "join", "読書会"]);
     }
@@ -100,7 +106,7 @@ fn foreign_node_meets_chats_and_shares_files_and_its_page() {
 #[ignore = "needs Wine or QEMU: cargo xtask windows, cargo xtask arm"]
 fn foreign_device_pairs_and_backups_cross_both_ways() {
     let pubkey = |home: &Home| json_of(home, &["identity", "show"])["pubkey"].take();
-    let (laptop, other) = (named(Home::new(), "mika"), Home::foreign());
+    let (laptop, other) = (named("mika"), Home::foreign());
     create(&laptop, "family");
     ok(&laptop, &["post", "family", "at six", "--wait", "0"]);
     with_backup(&laptop, &["backup"], &laptop);
@@ -134,4 +140,34 @@ fn foreign_device_pairs_and_backups_cross_both_ways() {
     for path in [there.path(), there.beside("backup"), invite] {
         check_private(&path);
     }
+}
+
+#[test]
+#[ignore = "needs Wine or QEMU: cargo xtask windows, cargo xtask arm"]
+fn foreign_console_takes_a_ticket_a_passphrase_a_post_and_ctrl_c() {
+    const TYPED: &str = "猫 @ é 😀";
+    let ((mika, _mika), ken) = (owner(), Home::foreign());
+    write_private(&ken.passphrase(), TYPED);
+    ok(&ken, &["identity", "name", "ken"]);
+
+    let ticket = ticket(&mika, &[]);
+    let (start, rest) = ticket.split_at(ticket.len() / 2);
+    let mut accepting = on_console(&ken.kukuri(&["topic", "accept", "--yes"]));
+    accepting.wait_for("ticket:");
+    accepting.press(&format!("Dear Ken,\r\r{start}\r{rest}\r"));
+    assert_eq!(accepting.exit_code(), Some(0));
+
+    let mut chat = on_console(&ken.bare(&["join", "family"]));
+    chat.wait_for("passphrase:");
+    chat.press(&format!("{TYPED}\r"));
+    chat.wait_for("private");
+    chat.press(&format!("{TYPED}\r"));
+    await_text(&mika, "family", TYPED);
+    chat.press("\x04");
+    assert_eq!(chat.exit_code(), Some(0));
+
+    let mut node = on_console(&ken.kukuri(&["up"]));
+    node.wait_for("Ctrl-C");
+    node.press("\x03");
+    assert_eq!(node.exit_code(), Some(0));
 }

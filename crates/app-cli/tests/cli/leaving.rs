@@ -2,10 +2,11 @@
 
 use serde_json::json;
 
+#[cfg(unix)]
+use crate::terminal::Terminal;
 use crate::{
     family::{Node, accept, create, named, ok, pair, texts, topics},
     program::{Home, json_of, says, until, up},
-    terminal::Terminal,
 };
 
 /// Moves the owner key of `topic` into a new file, and returns its path.
@@ -89,6 +90,7 @@ fn a_topic_that_was_left_can_be_read_until_it_is_erased() {
 }
 
 #[test]
+#[cfg(unix)]
 fn a_terminal_erases_only_after_a_yes() {
     let home = named("mika");
     ok(&home, &["topic", "join", "lobby"]);
@@ -121,6 +123,7 @@ fn a_backup_has_the_owner_key_of_a_topic_that_was_left() {
 }
 
 #[test]
+#[cfg(unix)]
 fn a_terminal_asks_first_and_warns_the_owner_and_the_last_admin() {
     let (mika, ken, aoi) = (named("mika"), named("ken"), named("aoi"));
     create(&mika, "family");

@@ -3,7 +3,6 @@
 //! Every program that is started here has a home of its own and listens on the loopback address
 //! only, without LAN discovery and port mapping.
 
-#[cfg(unix)]
 mod attachments;
 mod backup;
 #[cfg(unix)]
@@ -29,7 +28,6 @@ mod key_file;
 #[cfg(target_os = "linux")]
 mod keyring;
 mod language;
-#[cfg(unix)]
 mod leaving;
 mod life_cycle;
 mod losses;
@@ -60,7 +58,5 @@ mod terminal;
 mod tickets;
 mod transfer;
 mod twice;
-#[cfg(unix)]
 mod watching;
-#[cfg(unix)]
 mod web;

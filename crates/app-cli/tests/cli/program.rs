@@ -263,6 +263,17 @@ impl Running {
         rustix::process::kill_process(pid, signal).expect("it runs");
     }
 
+    /// Ends it by Ctrl-C. On Windows that would reach all programs of the console, so it is killed.
+    #[track_caller]
+    #[cfg_attr(unix, expect(unused_mut))]
+    pub fn stop(mut self) -> Said {
+        #[cfg(unix)]
+        self.signal(rustix::process::Signal::INT);
+        #[cfg(windows)]
+        self.child.kill().expect("it runs");
+        self.end()
+    }
+
     /// Closes its standard input and waits for its end.
     #[track_caller]
     pub fn end(mut self) -> Said {

@@ -1,10 +1,8 @@
 //! Files that a user of the tests has.
 
-#[cfg(unix)]
 use rand::{RngCore as _, SeedableRng as _, rngs::StdRng};
 
 /// Bytes of no known type. Each length gives other ones.
-#[cfg(unix)]
 pub fn noise(bytes: usize) -> Vec<u8> {
     let mut noise = vec![0; bytes];
     StdRng::seed_from_u64(bytes as u64).fill_bytes(&mut noise);
@@ -37,7 +35,6 @@ pub fn picture(has_location: bool) -> Vec<u8> {
 }
 
 /// The beginning of a HEIC that says where it was taken.
-#[cfg(unix)]
 pub fn heic() -> Vec<u8> {
     [b"\0\0\0\x18ftypheic\0\0\0\0mif1heic", LOCATION.as_bytes()].concat()
 }

@@ -118,23 +118,29 @@ impl Terminal {
         rustix::process::kill_process(pid, signal).expect("it runs");
     }
 
-    /// Waits for the end; the terminal must be as it was.
+    /// Waits for the end.
     #[track_caller]
-    pub fn end(mut self) -> Option<i32> {
+    pub fn exit_code(&mut self) -> Option<i32> {
         let end = Instant::now() + deadline();
-        let status = loop {
+        loop {
             match self.child.try_wait().expect("a child") {
-                Some(status) => break status,
+                Some(status) => return status.code(),
                 None if Instant::now() > end => panic!("it did not end: {:?}", self.seen),
                 None => std::thread::sleep(Duration::from_millis(10)),
             }
-        };
+        }
+    }
+
+    /// Waits for the end; the terminal must be as it was.
+    #[track_caller]
+    pub fn end(mut self) -> Option<i32> {
+        let code = self.exit_code();
         let modes = tcgetattr(&self.slave).expect("a terminal").local_modes;
         assert!(
             modes.contains(LocalModes::ICANON | LocalModes::ECHO),
             "the terminal was left raw"
         );
-        status.code()
+        code
     }
 }
 

@@ -10,10 +10,12 @@ use std::{
 use kukuri_application::testing::deadline;
 use serde_json::{Value, json};
 
+#[cfg(unix)]
+use crate::program::through_shell;
 use crate::{
     commands::Scene,
     entries::put,
-    program::{Running, run, through_shell},
+    program::{Running, run},
 };
 
 #[test]
@@ -85,6 +87,7 @@ fn what_is_watched_is_told_line_by_line() {
 }
 
 #[test]
+#[cfg(unix)]
 fn without_current_only_what_changes_is_told() {
     let scene = Scene::with_node();
     scene.json(&["topic", "join", "lobby"]);

@@ -7,13 +7,15 @@ use std::{
     process::Command,
 };
 
+#[cfg(unix)]
 use rustix::process::Signal;
 use serde_json::{Value, json};
 
+#[cfg(unix)]
+use crate::terminal::Terminal;
 use crate::{
     family::{create, named, ok},
-    program::{Home, Running, append, json_of, run, says},
-    terminal::Terminal,
+    program::{Home, Running, json_of, run, says},
 };
 
 /// A command whose program has a page, however it was built.
@@ -110,6 +112,7 @@ impl Browser {
 }
 
 #[test]
+#[cfg(unix)]
 fn the_user_compares_three_words_and_allows_or_refuses() {
     let home = named("mika");
     let _node = serve(&home);
@@ -144,13 +147,13 @@ fn a_session_and_its_posts_outlive_a_crash_until_it_is_removed() {
     let home = named("mika");
     create(&home, "family");
     says(&home, &["web", "add", "--yes"]).check(5, &["kukuri up"]);
-    let mut node = serve(&home);
+    let node = serve(&home);
     let mut phone = Browser::signed_in(&home, "phone");
     let post = json!({ "topic": "family", "text": "at six" });
     let first = phone.call("1", "post", post.clone());
     phone.call("2", "topic.invite", json!({ "topic": "family" }));
-    node.signal(Signal::KILL);
-    node.wait();
+    // This kills it.
+    drop(node);
 
     let node = serve(&home);
     phone.follow(&home);
@@ -172,6 +175,7 @@ fn a_session_and_its_posts_outlive_a_crash_until_it_is_removed() {
 }
 
 #[test]
+#[cfg(unix)]
 fn without_a_setting_the_port_opens_for_this_machine_and_keeps_its_number() {
     let home = named("mika");
     assert!(!home.path().join("web").exists());
@@ -291,6 +295,7 @@ fn a_push_service_on_this_machine_needs_a_setting() {
 }
 
 /// Asks as a phone would: it prints the certificate's fingerprint, then the answers with and without TLS.
+#[cfg(target_os = "linux")]
 const PHONE: &str = r#"
 import hashlib, http.client as h, ssl
 tls = h.HTTPSConnection("192.0.2.1", 4880, context=ssl._create_unverified_context())
@@ -303,6 +308,7 @@ for way in tls, h.HTTPConnection("192.0.2.1", 4880):
 "#;
 
 #[test]
+#[cfg(target_os = "linux")]
 #[ignore = "needs root, iproute2 and Python"]
 fn netns_a_phone_gets_the_page_with_the_shown_certificate_and_never_without_tls() {
     let home = named("mika");
@@ -310,7 +316,7 @@ fn netns_a_phone_gets_the_page_with_the_shown_certificate_and_never_without_tls(
         && ip address add 192.0.2.1/24 dev lan && ip link set lan up && exec \"$@\"";
     let mut unshare = Command::new("unshare");
     unshare.args(["--net", "sh", "-c", network, "sh"]);
-    append(&mut unshare, &with_page(&home, &["up"]));
+    crate::program::append(&mut unshare, &with_page(&home, &["up"]));
     let mut node = Running::start(&mut unshare);
     node.wait_for("Ctrl-C");
     let offer = json_of(&home, &["web", "add", "--yes"]);

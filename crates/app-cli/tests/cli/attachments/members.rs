@@ -55,8 +55,7 @@ fn who_comes_after_the_author_has_gone_gets_the_files_from_another_member() {
 
     // Scripts that read these streams know no such lines.
     for stream in [followed, kens_node] {
-        stream.signal(rustix::process::Signal::INT);
-        let lines = stream.end().out;
+        let lines = stream.stop().out;
         assert!(
             lines.contains("goodbye") && !lines.contains("{\"type\":\"file\""),
             "{lines}"

@@ -7,7 +7,6 @@ use crate::{
     family::{member, ok, owner},
     program::{Running, run},
     samples::noise,
-    terminal::Terminal,
 };
 
 #[test]
@@ -38,9 +37,14 @@ fn a_large_value_comes_to_another_member_byte_for_byte() {
         written["value"],
         says(&ken, "kv get family manual --reference").out
     );
-    let mut terminal = Terminal::start(&mut command(&ken, "kv get family manual"));
-    terminal.wait_for("a file of 586 KiB; to save it: kukuri kv get family manual > FILE");
-    assert_eq!(terminal.end(), Some(0));
+    #[cfg(unix)]
+    {
+        let mut terminal =
+            crate::terminal::Terminal::start(&mut command(&ken, "kv get family manual"));
+        terminal
+            .wait_for("a file of 586 KiB; to save it: kukuri file get family --key manual -o FILE");
+        assert_eq!(terminal.end(), Some(0));
+    }
     assert_eq!(
         json(&ken, "kv get family manual")["file"]["state"],
         "absent"
@@ -71,7 +75,8 @@ fn an_export_takes_its_files_along_or_says_that_it_does_not() {
     );
     says(&mika, "kv import shed lines").check(2, &["'m' holds a file", "nothing was written"]);
     let import = "kv import shed lines --files out --wait 0";
-    says(&mika, import).check(8, &["the file of 'm' is not at out/"]);
+    let missing = format!("the file of 'm' is not at out{}", std::path::MAIN_SEPARATOR);
+    says(&mika, import).check(8, &[&missing]);
 
     assert_eq!(says(&mika, "kv export lobby --files out").err, "");
     let imported = says(&mika, import);
