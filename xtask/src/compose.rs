@@ -4,10 +4,11 @@
 //! and `tests/compose.yml` says what else differs from what an operator starts.
 
 mod engine;
+pub mod image;
 
 use std::{
     io::Write as _,
-    path::{Path, PathBuf},
+    path::PathBuf,
     process::{Command, Stdio},
     time::{Duration, Instant},
 };
@@ -56,36 +57,14 @@ pub fn run(workspace: &Workspace) -> anyhow::Result<()> {
     told
 }
 
-/// Builds the image for another architecture, and starts a container with a `kukuri` for it.
-///
-/// # Errors
-/// When the image does not build, or its node does not become healthy.
-pub fn try_image(workspace: &Workspace, architecture: &str, program: &Path) -> anyhow::Result<()> {
-    let engine = Engine::start(workspace)?;
-    engine::import_debian(workspace, &engine, architecture, &base_image(workspace)?)?;
-    let docker = |line: &str| engine.docker(workspace, &Vec::from_iter(line.split(' ')));
-    workspace::run(docker(
-        "build --file deploy/Dockerfile --target runtime --tag kukuri .",
-    ))?;
-    let mut start =
-        docker("run --detach --name node --env TOPIC=lobby --health-interval 1s --volume");
-    start.arg(format!("{}:/usr/local/bin/kukuri:ro", program.display()));
-    start.arg("kukuri");
-    workspace::run(start)?;
-    let said = |line| workspace::capture(docker(line)).map_err(anyhow::Error::msg);
-    eventually("the node to be well", || {
-        let health = said("inspect --format {{.State.Health.Status}} node")?;
-        ensure!(health != "unhealthy", "{}", said("logs node")?);
-        Ok((health == "healthy").then_some(()))
-    })?;
-    ensure!(said("exec node dpkg --print-architecture")? == architecture);
-    workspace::run(docker("exec node kukuri topic show lobby"))
+fn dockerfile(workspace: &Workspace) -> anyhow::Result<String> {
+    let path = workspace.root().join("deploy/Dockerfile");
+    std::fs::read_to_string(path).context("failed to read the Dockerfile")
 }
 
 /// The image that the Dockerfile builds on.
 fn base_image(workspace: &Workspace) -> anyhow::Result<String> {
-    let path = workspace.root().join("deploy/Dockerfile");
-    let dockerfile = std::fs::read_to_string(path).context("failed to read the Dockerfile")?;
+    let dockerfile = dockerfile(workspace)?;
     let name = dockerfile
         .lines()
         .find_map(|line| line.strip_prefix("FROM ")?.strip_suffix(" AS runtime"));

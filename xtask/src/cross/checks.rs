@@ -63,11 +63,15 @@ pub fn lint_windows(run: &Run<'_>) -> anyhow::Result<()> {
 /// When a build or a test fails.
 pub fn arm(run: &Run<'_>) -> anyhow::Result<()> {
     let folder = bundle::build(run.workspace, Platform::ArmServer, launch::PACKAGED)?;
-    let program = folder.join("kukuri");
-    beside_this_machine(run, &program, |tests| {
+    beside_this_machine(run, &folder.join("kukuri"), |tests| {
         tests.envs([QEMU_LIBRARIES]);
     })?;
-    run.with_retry(|_| compose::try_image(run.workspace, DEBIAN_ARM, &program))
+    // With `kukuri-cli` selected too, the relay uses the libraries that are built already.
+    let mut relay = Target::Arm.cargo(run.workspace, &["build", "--profile", launch::PACKAGED]);
+    relay.args(["--package=kukuri-cli", "--package=kukuri-pkarr-relay"]);
+    relay.arg("--bin=kukuri-pkarr-relay");
+    workspace::run(relay)?;
+    run.with_retry(|_| compose::image::check(run.workspace, DEBIAN_ARM, &folder))
 }
 
 /// Runs the `foreign_` tests, which this machine's build has, on the program of another system.
