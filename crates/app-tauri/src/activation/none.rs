@@ -4,7 +4,7 @@ use tauri::WebviewWindow;
 
 /// Holds no token.
 #[derive(Debug, Clone, Default)]
-pub struct Activation;
+pub struct Activation(());
 
 impl Activation {
     /// Returns false: there is no token.
