@@ -77,6 +77,9 @@ impl From<HomeError> for Failure {
                 let chars_max = PROFILE_CHARS_MAX;
                 FileProblem::InvalidProfileName { name, chars_max }.into()
             }
+            HomeError::DeviceName(ref name) => {
+                Self::from(HomeError::ProfileName(name.clone())).detail(error.to_string())
+            }
             HomeError::NotAFolder { path } => {
                 let path = path.display().to_string();
                 FileProblem::NotAFolder { path }.into()

@@ -46,6 +46,9 @@ pub enum HomeError {
         "'{0}' is not a profile name: use 1 to {PROFILE_CHARS_MAX} letters a-z, digits, '-' or '_'"
     )]
     ProfileName(String),
+    /// The profile's name is that of a device, such as `con` or `nul`.
+    #[error("Windows reserves the name '{0}' for a device")]
+    DeviceName(String),
     /// There is something else where the folder should be.
     #[error("{} is not a folder", path.display())]
     NotAFolder {
@@ -90,16 +93,16 @@ impl Home {
     /// user's homes for data, configuration and state.
     ///
     /// # Errors
-    /// [`HomeError::ProfileName`], [`HomeError::NoHomeDirectory`].
+    /// [`HomeError::ProfileName`], [`HomeError::DeviceName`], [`HomeError::NoHomeDirectory`].
     pub fn locate(folder: Option<&Path>, profile: &str) -> Result<Self, HomeError> {
         let is_plain =
             |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '_';
         let length = profile.chars().count();
-        // Such as `con` and `nul`.
-        let is_device = cfg!(windows) && safe_name(profile) != profile;
-        if length == 0 || length > PROFILE_CHARS_MAX || !profile.chars().all(is_plain) || is_device
-        {
+        if length == 0 || length > PROFILE_CHARS_MAX || !profile.chars().all(is_plain) {
             return Err(HomeError::ProfileName(profile.to_owned()));
+        }
+        if cfg!(windows) && safe_name(profile) != profile {
+            return Err(HomeError::DeviceName(profile.to_owned()));
         }
         let profile = profile.to_owned();
         if let Some(folder) = folder {

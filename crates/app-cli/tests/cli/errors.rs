@@ -33,6 +33,8 @@ fn wrong_usage_is_2() {
     run(&mut home.kukuri(&["join", "a\u{7}b"]), "").check(2, &["U+0007"]);
     run(&mut home.kukuri(&["join", &"x".repeat(65)]), "").check(2, &["at most 64"]);
     run(&mut home.kukuri(&["--profile", "../x", "join", "a"]), "").check(2, &["profile name"]);
+    #[cfg(windows)]
+    run(&mut home.kukuri(&["--profile", "con", "join", "a"]), "").check(2, &["Windows reserves"]);
     run(&mut home.kukuri(&["--set", "nonsense", "join", "a"]), "").check(2, &["KEY=VALUE"]);
     run(&mut home.kukuri(&["--log", "loud", "join", "a"]), "").check(2, &["'loud'"]);
     assert!(
