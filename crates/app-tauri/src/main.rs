@@ -120,7 +120,7 @@ fn main() -> ExitCode {
         args.named = match Link::read(io::stdin()) {
             Ok(link) => Some(Named::Link(link)),
             Err(error) => {
-                eprintln!("error: the link was not read: {error}");
+                report(&format!("the link was not read: {error}"));
                 return ExitCode::FAILURE;
             }
         };
@@ -136,9 +136,22 @@ fn main() -> ExitCode {
         Err(error) => {
             let failure = kukuri_node::Failure::from(error);
             let hint = failure.hint.as_deref().unwrap_or_default();
-            eprintln!("error: {failure}\n  do: {hint}");
+            report(&format!("{failure}\n  do: {hint}"));
             ExitCode::from(2)
         }
+    }
+}
+
+/// Says why the program ends: on standard error, or in a message box where Windows has given it none.
+fn report(error: &str) {
+    eprintln!("error: {error}");
+    #[cfg(windows)]
+    if std::os::windows::io::AsRawHandle::as_raw_handle(&io::stderr()).is_null() {
+        rfd::MessageDialog::new()
+            .set_title("kukuri")
+            .set_level(rfd::MessageLevel::Error)
+            .set_description(error)
+            .show();
     }
 }
 
@@ -146,7 +159,7 @@ fn print_manual() -> ExitCode {
     match clap_mangen::Man::new(Args::command()).render(&mut io::stdout()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("error: {error}");
+            report(&error.to_string());
             ExitCode::FAILURE
         }
     }
@@ -158,7 +171,7 @@ fn run(app: App, launch: &Launch) -> ExitCode {
     let runtime = match background() {
         Ok(runtime) => runtime,
         Err(error) => {
-            eprintln!("error: the program has no threads: {error}");
+            report(&format!("the program has no threads: {error}"));
             return ExitCode::FAILURE;
         }
     };
@@ -169,12 +182,9 @@ fn run(app: App, launch: &Launch) -> ExitCode {
         let _entered = runtime.enter();
         app.begin_opening()
     });
-    if let Err(why) = has_screen() {
-        eprintln!("error: the window could not be opened: {why}");
-        eprintln!(
-            "  do: start it in a desktop session; in a terminal, kukuri join TOPIC does the same"
-        );
+    if let Err(why) = check_toolkit() {
         runtime.shutdown_background();
+        report(&format!("the window could not be opened: {why}"));
         return ExitCode::FAILURE;
     }
     #[cfg(target_os = "linux")]
@@ -328,13 +338,15 @@ fn run(app: App, launch: &Launch) -> ExitCode {
             if handle.state::<App>().starts_over()
                 && let Err(error) = start_again()
             {
-                eprintln!("error: the profile is erased, but kukuri did not start again: {error}");
+                report(&format!(
+                    "the profile is erased, but kukuri did not start again: {error}"
+                ));
                 return ExitCode::FAILURE;
             }
             ExitCode::from(u8::try_from(code).unwrap_or(1))
         }
         Err(error) => {
-            eprintln!("error: the window could not be opened: {error}");
+            report(&format!("the window could not be opened: {error}"));
             ExitCode::FAILURE
         }
     }
@@ -375,9 +387,12 @@ const CURSOR_BLINK_MS: i32 = 4 * 24 * 60 * 60 * 1_000;
 
 /// Whether there is a screen to open a window on. The toolkit would end the program otherwise.
 #[cfg(target_os = "linux")]
-fn has_screen() -> Result<(), String> {
+fn check_toolkit() -> Result<(), &'static str> {
     use gtk::prelude::GtkSettingsExt as _;
-    gtk::init().map_err(|_| "there is no screen here".to_owned())?;
+    gtk::init().map_err(|_| {
+        "there is no screen here\n  \
+         do: start it in a desktop session; in a terminal, kukuri join TOPIC does the same"
+    })?;
     // The toolkit's own fields stop blinking after ten seconds, those of the web view never do:
     // left in the composer, the cursor would have the window drawn anew twice a second for ever.
     // Told not to blink at all, WebKitGTK (2.50) asks anew in every frame whether it still may not,
@@ -389,10 +404,14 @@ fn has_screen() -> Result<(), String> {
     Ok(())
 }
 
-/// Whether there is a screen to open a window on.
+/// Whether there is a web view. Without one, Tauri would panic while the node runs.
 #[cfg(not(target_os = "linux"))]
-fn has_screen() -> Result<(), String> {
-    Ok(())
+fn check_toolkit() -> Result<(), &'static str> {
+    match cfg!(windows) && tauri::webview_version().is_err() {
+        true => Err("Microsoft's WebView2 Runtime is not installed\n  \
+             do: install it, or use kukuri in your browser: kukuri web --open"),
+        false => Ok(()),
+    }
 }
 
 /// The node ends before the program does.

@@ -35,6 +35,12 @@ kukuri read lobby | grep -q 'from a package'
 "$WINE" "$folder/kukuri-desktop.exe" --version | grep '^kukuri-desktop '
 step "both programs start, with the keys in the Credential Manager"
 
+status=0
+timeout 60 "$WINE" "$folder/kukuri-desktop.exe" 2> window.log || status=$?
+expect "$status" 1
+grep -q 'WebView2 Runtime is not installed' window.log || fail "$(cat window.log)"
+step "without WebView2, the desktop app says so and ends"
+
 mkfifo typed
 "$WINE" "$folder/kukuri.exe" join lobby < typed > chat.log 2>&1 &
 chat=$!
