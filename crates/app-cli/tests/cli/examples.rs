@@ -260,7 +260,7 @@ impl Reader {
             command = command.replace(shown, came);
         }
         // A file that the page shows is the reader's.
-        if let Some(name) = command.strip_prefix("cat ") {
+        if let Some(name) = command.strip_prefix("cat ").filter(|it| !it.contains('|')) {
             let text = example.shown.join("\n");
             write_private(&self.home.beside(name), &format!("{text}\n"));
         }
