@@ -90,9 +90,11 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::Desktop(args) => launch::run(&workspace, &desktop::PROGRAM, &args),
         Command::Web(args) => launch::run(&workspace, &web::PROGRAM, &args),
         Command::Bundle(args) => bundle::run(&workspace, &args),
-        Command::Compose => suite::CI.run(&workspace, &only("compose")),
-        Command::Windows => suite::RELEASE_CHECK.run(&workspace, &only("windows")),
-        Command::Arm => suite::RELEASE_CHECK.run(&workspace, &only("arm")),
+        Command::Compose => suite::CI.run(&workspace, &only(&["compose"])),
+        Command::Windows => {
+            suite::RELEASE_CHECK.run(&workspace, &only(&["windows-tests", "windows-scenario"]))
+        }
+        Command::Arm => suite::RELEASE_CHECK.run(&workspace, &only(&["arm"])),
         Command::Dht(passed) => workspace.become_test_binary("dht", "", &passed.args),
         Command::Sim(passed) => workspace::become_command(workspace.simulator(&passed.args)),
         Command::Lab(passed) => workspace.become_test_binary("lab", "", &passed.args),
@@ -107,9 +109,9 @@ fn run(command: Command) -> anyhow::Result<bool> {
     }
 }
 
-fn only(group: &str) -> suite::Args {
+fn only(groups: &[&str]) -> suite::Args {
     suite::Args {
-        groups: vec![group.to_owned()],
+        groups: groups.iter().map(ToString::to_string).collect(),
         ..suite::Args::default()
     }
 }

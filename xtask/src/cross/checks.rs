@@ -1,13 +1,14 @@
-//! The groups `windows` and `arm`.
+//! The groups that test the programs for Windows and ARM.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::{DEBIAN_ARM, QEMU_LIBRARIES, Target, wine::Wine};
 use crate::bundle::{self, Platform};
 use crate::runner::{Selection, Tests};
 use crate::suite::Run;
-use crate::{built, compose, front_end, launch, workspace};
+use crate::workspace::{self, Workspace};
+use crate::{built, compose, front_end, launch};
 
 /// The packages whose tests run under Wine. Those of `kukuri-tests` make namespaces and screens of Linux.
 const PORTABLE: [&str; 5] = [
@@ -18,29 +19,32 @@ const PORTABLE: [&str; 5] = [
     "kukuri-tests",
 ];
 
-/// Runs the ordinary tests under Wine, and then `kukuri.exe` beside a node of this machine.
+/// Runs the ordinary tests under Wine.
 ///
 /// # Errors
 /// When a build or a test fails.
-pub fn windows(run: &Run<'_>) -> anyhow::Result<()> {
+pub fn windows_tests(run: &Run<'_>) -> anyhow::Result<()> {
     let workspace = run.workspace;
-    front_end::build(workspace)?;
+    let folder = build_for_wine(workspace)?;
     let wine = Wine::start(workspace)?;
-    let folder = workspace
-        .target()
-        .join(Target::Windows.triple())
-        .join("debug");
     let cargo = |args: &[&str]| {
-        let mut command = Target::Windows.cargo(workspace, args);
-        command.args(PORTABLE);
-        built::for_one_use(&mut command);
+        let mut command = cargo_for_wine(workspace, args);
         // The tests of the desktop app load a library that lies beside the programs.
         command.env("WINEPATH", format!("Z:{}", folder.display()));
         wine.surround(&mut command, "CARGO_TARGET_X86_64_PC_WINDOWS_GNU_RUNNER");
         command
     };
-    run.with_retry(|only| Tests::new(Selection::Ordinary, only).run(workspace, cargo))?;
-    beside_this_machine(run, &folder.join("kukuri.exe"), |tests| {
+    run.with_retry(|only| Tests::new(Selection::Ordinary, only).run(workspace, cargo))
+}
+
+/// Runs `kukuri.exe` under Wine, beside a node of this machine.
+///
+/// # Errors
+/// When a build or a test fails.
+pub fn windows_scenario(run: &Run<'_>) -> anyhow::Result<()> {
+    let program = build_for_wine(run.workspace)?.join("kukuri.exe");
+    let wine = Wine::start(run.workspace)?;
+    beside_this_machine(run, &program, "all()", |tests| {
         wine.surround(tests, "KUKURI_TEST_RUNNER");
     })
 }
@@ -63,7 +67,9 @@ pub fn lint_windows(run: &Run<'_>) -> anyhow::Result<()> {
 /// When a build or a test fails.
 pub fn arm(run: &Run<'_>) -> anyhow::Result<()> {
     let folder = bundle::build(run.workspace, Platform::ArmServer, launch::PACKAGED)?;
-    beside_this_machine(run, &folder.join("kukuri"), |tests| {
+    // The QEMU of Debian 12 lacks the ioctl TCGETS2, which raw mode needs.
+    let within = "not test(foreign_console_)";
+    beside_this_machine(run, &folder.join("kukuri"), within, |tests| {
         tests.envs([QEMU_LIBRARIES]);
     })?;
     // With `kukuri-cli` selected too, the relay uses the libraries that are built already.
@@ -74,14 +80,33 @@ pub fn arm(run: &Run<'_>) -> anyhow::Result<()> {
     run.with_retry(|_| compose::image::check(run.workspace, DEBIAN_ARM, &folder))
 }
 
+/// Builds the tests and the programs for Windows, and returns the folder of the programs.
+fn build_for_wine(workspace: &Workspace) -> anyhow::Result<PathBuf> {
+    front_end::build(workspace)?;
+    workspace::run(cargo_for_wine(workspace, &["test", "--no-run"]))?;
+    let folder = workspace.target().join(Target::Windows.triple());
+    Ok(folder.join("debug"))
+}
+
+fn cargo_for_wine(workspace: &Workspace, args: &[&str]) -> Command {
+    let mut command = Target::Windows.cargo(workspace, args);
+    built::for_one_use(command.args(PORTABLE));
+    command
+}
+
 /// Runs the `foreign_` tests, which this machine's build has, on the program of another system.
 fn beside_this_machine(
     run: &Run<'_>,
     program: &Path,
+    within: &str,
     surround: impl Fn(&mut Command),
 ) -> anyhow::Result<()> {
-    run.with_retry(|_| {
-        Tests::new(Selection::Marked("foreign"), &[]).run(run.workspace, |verb| {
+    run.with_retry(|only| {
+        let tests = Tests {
+            within,
+            ..Tests::new(Selection::Marked("foreign"), only)
+        };
+        tests.run(run.workspace, |verb| {
             let mut command = built::cargo(run.workspace, verb);
             surround(command.env("KUKURI_TEST_FOREIGN", program));
             command

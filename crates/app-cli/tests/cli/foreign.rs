@@ -143,7 +143,7 @@ fn foreign_device_pairs_and_backups_cross_both_ways() {
 }
 
 #[test]
-#[ignore = "needs Wine or QEMU: cargo xtask windows, cargo xtask arm"]
+#[ignore = "needs Wine: cargo xtask windows"]
 fn foreign_console_takes_a_ticket_a_passphrase_a_post_and_ctrl_c() {
     const TYPED: &str = "猫 @ é 😀";
     let ((mika, _mika), ken) = (owner(), Home::foreign());
