@@ -72,7 +72,7 @@ pub fn arm(run: &Run<'_>) -> anyhow::Result<()> {
     beside_this_machine(run, &folder.join("kukuri"), within, |tests| {
         tests.envs([QEMU_LIBRARIES]);
     })?;
-    // With `kukuri-cli` selected too, the relay uses the libraries that are built already.
+    // The Dockerfile selects both packages, which decides the features of their libraries.
     let mut relay = Target::Arm.cargo(run.workspace, &["build", "--profile", launch::PACKAGED]);
     relay.args(["--package=kukuri-cli", "--package=kukuri-pkarr-relay"]);
     relay.arg("--bin=kukuri-pkarr-relay");
