@@ -62,8 +62,10 @@ pub enum FileFrame {
     Keep(Vec<FileId>),
     /// Request: the opener now has these files whole.
     Got(Vec<FileId>),
-    /// The answer to `Keep` and `Got`.
+    /// The answer to `Keep`, `Got` and `Dropped`.
     Done,
+    /// Request: the opener no longer has these files, which may be none. Earlier releases end the stream at it.
+    Dropped(Vec<FileId>),
 }
 
 /// Why a request is not served.
@@ -132,6 +134,7 @@ impl FileFrame {
                 is_agent(agent)
             }
             Self::Ask(files) | Self::Got(files) => (1..=FILES_PER_ASK_MAX).contains(&files.len()),
+            Self::Dropped(files) => files.len() <= FILES_PER_ASK_MAX,
             Self::Keep(files) => (1..=FILES_PER_KEEP_MAX).contains(&files.len()),
             Self::State(states) => {
                 (1..=FILES_PER_ASK_MAX).contains(&states.len())
@@ -234,6 +237,8 @@ mod tests {
             (FileFrame::Keep(vec![file]), format!("010901{id}")),
             (FileFrame::Got(vec![file]), format!("010a01{id}")),
             (FileFrame::Done, "010b".to_owned()),
+            (FileFrame::Dropped(vec![file]), format!("010c01{id}")),
+            (FileFrame::Dropped(Vec::new()), "010c00".to_owned()),
         ] {
             assert_eq!(hex::encode(frame.encode()), bytes);
             assert_eq!(FileFrame::decode(&frame.encode()), Ok(frame));
@@ -246,6 +251,7 @@ mod tests {
         for frame in [
             FileFrame::Ask(Vec::new()),
             FileFrame::Keep(vec![file; 17]),
+            FileFrame::Dropped(vec![file; 65]),
             FileFrame::Get {
                 file,
                 first: 2,
@@ -276,7 +282,7 @@ mod tests {
     proptest! {
         #[test]
         fn parser_file_frames_survive_any_bytes(
-            kind in 0..13_u8,
+            kind in 0..14_u8,
             body in prop::collection::vec(any::<u8>(), 0..80),
         ) {
             if let Ok(frame) = FileFrame::decode(&[&[FILES_VERSION, kind], body.as_slice()].concat()) {
