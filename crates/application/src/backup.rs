@@ -1,7 +1,8 @@
 //! Backup and restore: a profile goes into one sealed file, and comes out of it on another machine.
 //!
 //! Owns the steps of a backup: copy the database, seal it with the secrets and the files, read the
-//! archive back, and only then give it its name. Must never put a ticket into a backup.
+//! archive back, and only then give it its name. Must never put a ticket into a backup, and never
+//! replace a backup by one that lacks some of its files, unless the user allows that.
 
 mod files;
 mod lacks;
@@ -10,9 +11,9 @@ mod restore;
 #[cfg(test)]
 mod tests;
 
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
 
-use kukuri_domain::{AuthorId, DeviceId, UnixMs};
+use kukuri_domain::{AuthorId, DeviceId, FileId, UnixMs};
 
 use crate::{
     catalogue::problems::BackupProblem,
@@ -21,12 +22,23 @@ use crate::{
     keys::{ProfileKeys, load_keys},
     operations::Progress,
     ports::{ArchiveWriter, BackupContents, Clock, GroupSecretName, ProfileFiles},
-    views::{BackupView, MissingKeyView},
+    size::size_text,
+    views::{BackupView, FileTotal, MissingKeyView},
 };
 
+use files::Inventory;
 pub(crate) use lacks::lacks;
 use packing::{Packer, Unpacker};
 pub use restore::{Replace, Restore, check_restorable};
+
+/// What the user has chosen for a backup.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Options {
+    /// Include everybody's files, not only the own and the kept ones.
+    pub all_files: bool,
+    /// Replace an earlier backup even if it has files that the new one lacks.
+    pub allow_fewer_files: bool,
+}
 
 /// Makes a backup of a profile, whether its node runs or not.
 ///
@@ -35,6 +47,7 @@ pub use restore::{Replace, Restore, check_restorable};
 pub async fn make(
     profile: Arc<dyn ProfileFiles>,
     mut archive: Box<dyn ArchiveWriter>,
+    options: Options,
     clock: Arc<dyn Clock>,
     progress: &Progress,
 ) -> Result<BackupView, Failure> {
@@ -54,9 +67,18 @@ pub async fn make(
     });
     let steps = move |progress: &Progress| {
         archive.begin()?;
+        let required = match options.allow_fewer_files {
+            true => BTreeSet::new(),
+            false => replaced_files(archive.as_ref(), progress)?,
+        };
+        let plan = Plan {
+            made_at: clock.now().unix,
+            all_files: options.all_files,
+            required,
+        };
         let made = BackupView {
             missing_keys,
-            ..write(profile.as_ref(), &keys, archive, clock.now().unix, progress)?
+            ..write(profile.as_ref(), &keys, archive, &plan, progress)?
         };
         tracing::info!(made.file_bytes, "a backup was made");
         profile.record_backup(&made);
@@ -75,27 +97,63 @@ async fn missing_keys(
     devices::missing_keys(book.as_ref(), person).await
 }
 
+/// The files in the backup that `archive` would replace.
+fn replaced_files(
+    archive: &dyn ArchiveWriter,
+    progress: &Progress,
+) -> Result<BTreeSet<FileId>, Failure> {
+    let mut unpacker = Unpacker::checking();
+    // Nobody can restore a damaged backup, so it has no file to lose.
+    Ok(match archive.read_replaced(&mut unpacker, progress)? {
+        true => unpacker.finish().unwrap_or_default(),
+        false => BTreeSet::new(),
+    })
+}
+
+/// What is decided before a backup is written.
+struct Plan {
+    made_at: UnixMs,
+    all_files: bool,
+    /// The files without which the backup must not get its name.
+    required: BTreeSet<FileId>,
+}
+
+impl Plan {
+    fn check(&self, files: &BTreeSet<FileId>, file: &str) -> Result<(), Failure> {
+        match FileTotal::of(self.required.difference(files)) {
+            FileTotal { count: 0, .. } => Ok(()),
+            FileTotal { count, bytes } => {
+                let (file, size) = (file.to_owned(), size_text(bytes));
+                Err(BackupProblem::BackupHasMoreFiles { file, count, size }.into())
+            }
+        }
+    }
+}
+
 fn write(
     profile: &dyn ProfileFiles,
     keys: &ProfileKeys,
     mut archive: Box<dyn ArchiveWriter>,
-    made_at: UnixMs,
+    plan: &Plan,
     progress: &Progress,
 ) -> Result<BackupView, Failure> {
-    let mut snapshot = profile.snapshot(&keys.database_key, progress)?;
+    let author = AuthorId(profile.public_key(&keys.identity_secret)?);
+    let mut snapshot = profile.snapshot(&keys.database_key, author, progress)?;
     for group in &mut snapshot.groups {
         // A ticket would let a finder of the file in, and is of no use in a restored profile.
         let secrets = &mut group.secrets;
         secrets.retain(|secret| !matches!(secret.name, GroupSecretName::Ticket(_)));
     }
     let contents = BackupContents {
-        made_at,
+        made_at: plan.made_at,
         device: DeviceId(profile.public_key(&keys.device_key)?),
         identity: keys.identity_secret.clone(),
         groups: snapshot.groups,
     };
     let file = archive.name();
-    let mut packer = Packer::new(profile, files::to_back_up(&snapshot.files));
+    let inventory = Inventory::new(&snapshot.files, &snapshot.own_uses);
+    let mut packer = Packer::new(profile, inventory.to_back_up(plan.all_files));
+    plan.check(packer.waiting(), &file)?;
     let packed_bytes = packer.bytes();
     let file_bytes = archive.write(
         &contents,
@@ -106,6 +164,8 @@ fn write(
     // Free the room of the copy before the slow check.
     drop(snapshot.database);
     let (included, mut unpacker) = (packer.finish(), Unpacker::checking());
+    // A file may have turned out to be damaged.
+    plan.check(&included, &file)?;
     let read = archive.read_back(&mut unpacker, progress)?;
     if read.is_some_and(|read| read != contents || unpacker.finish().as_ref() != Some(&included)) {
         return Err(BackupProblem::BackupNotKept { file }.into());
@@ -114,8 +174,8 @@ fn write(
     Ok(BackupView {
         file,
         file_bytes,
-        made_at,
+        made_at: plan.made_at,
         missing_keys: Vec::new(),
-        files: files::summary(&snapshot.files, &included),
+        files: inventory.summary(&included),
     })
 }

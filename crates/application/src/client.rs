@@ -18,6 +18,7 @@ mod entries;
 mod events;
 mod files;
 mod front_end;
+mod last_copies;
 mod leaving;
 mod local;
 mod members;

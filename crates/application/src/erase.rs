@@ -12,8 +12,10 @@ use crate::{
     catalogue::problems::BackupProblem,
     failure::Failure,
     keys::of_vault,
+    last_copies,
     ports::{GroupSecretName, ProfileFiles, SecretName, SecretVault},
     topic_names::founded_name,
+    views::FileTotal,
 };
 
 /// What goes with a profile.
@@ -24,6 +26,9 @@ pub struct ErasePreview {
     pub author: Option<AuthorId>,
     /// The topics, joined or left, whose owner keys it holds. `None` if its database does not open.
     pub owner_keys: Option<Vec<TopicName>>,
+    /// The files that no other device is known to have. `None` if its database does not open.
+    #[serde(default)]
+    pub files_only_here: Option<FileTotal>,
 }
 
 /// A profile that was erased.
@@ -41,22 +46,23 @@ pub struct ErasedView {
 pub async fn preview(profile: &dyn ProfileFiles) -> Result<ErasePreview, Failure> {
     check_exists(profile).await?;
     let state = profile.state()?;
-    let owner_keys = match state.has_database {
-        true => owner_keys(profile).await,
-        false => Ok(Vec::new()),
-    };
-    let owner_keys = match owner_keys {
-        Ok(topics) => Some(topics),
-        // A damaged database must not keep anybody from erasing.
-        Err(failure) => {
-            tracing::info!(why = %failure.in_one_line(), "failed to list the owner keys");
-            None
-        }
+    let (owner_keys, records) = match state.has_database {
+        true => (owner_keys(profile).await, profile.file_records().await),
+        false => (Ok(Vec::new()), Ok(Vec::new())),
     };
     Ok(ErasePreview {
         author: state.author,
-        owner_keys,
+        owner_keys: if_readable(owner_keys),
+        files_only_here: if_readable(records).map(|all| last_copies::only_here(&all, None)),
     })
+}
+
+/// A damaged database must not keep anybody from erasing.
+fn if_readable<T>(read: Result<T, Failure>) -> Option<T> {
+    let log = |failure: &Failure| {
+        tracing::info!(why = %failure.in_one_line(), "failed to see what goes with the profile");
+    };
+    read.inspect_err(log).ok()
 }
 
 /// Deletes a profile and its secrets. The user has agreed, and the caller holds the profile's lock.

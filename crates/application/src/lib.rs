@@ -24,6 +24,7 @@ pub mod files;
 pub mod findings;
 pub mod invitations;
 pub mod keys;
+mod last_copies;
 pub mod members;
 pub mod membership;
 pub mod meters;

@@ -13,12 +13,15 @@ use std::{
     time::Duration,
 };
 
-use kukuri_application::ports::{FileRecord, GroupSecret, SecretBytes, StoreError};
-use kukuri_domain::topic::GroupId;
+use kukuri_application::ports::{
+    FileRecord, FileUse, FileUseQuery, GroupSecret, SecretBytes, StoreError,
+};
+use kukuri_domain::{AuthorId, UnixMs, topic::GroupId};
 use rusqlite::Connection;
 
 use crate::{
     connection::{self, beside},
+    convert::to_column,
     error::{file_error, sqlite_error},
     files, groups, migrations,
     sealing::Sealer,
@@ -133,17 +136,23 @@ impl DatabaseCopy {
         Ok(opened)
     }
 
-    /// The records of files in the copy. Blocks.
+    /// The records of files in the copy, and the uses by `author` that have not expired at `now`. Blocks.
     ///
     /// # Errors
     /// [`StoreError`].
-    pub fn file_records(&self) -> Result<Vec<FileRecord>, StoreError> {
+    pub fn files(
+        &self,
+        author: AuthorId,
+        now: UnixMs,
+    ) -> Result<(Vec<FileRecord>, Vec<FileUse>), StoreError> {
         let conn = connection::reader(&self.path, true).map_err(sqlite_error)?;
         let schema = migrations::check(migrations::header(&conn).map_err(sqlite_error)?)?;
-        match schema < SCHEMA_WITH_FILES {
-            true => Ok(Vec::new()),
-            false => files::records::all(&conn, None).map_err(sqlite_error),
+        if schema < SCHEMA_WITH_FILES {
+            return Ok(Default::default());
         }
+        let records = files::records::all(&conn, None).map_err(sqlite_error)?;
+        let uses = files::uses(&conn, FileUseQuery::By(author), to_column(now.0));
+        Ok((records, uses.map_err(sqlite_error)?))
     }
 
     /// The copy, from its start, and its length.

@@ -244,6 +244,11 @@ impl<R: Read> SealedBackup<R> {
         self.rest.file_bytes
     }
 
+    /// Whether it holds any file.
+    pub fn has_files(&self) -> bool {
+        self.bound[MAGIC.len()] != VERSION_WITHOUT_FILES
+    }
+
     /// Opens the secrets; a person is asked for the passphrase as often as is worth it.
     ///
     /// # Errors
@@ -254,8 +259,7 @@ impl<R: Read> SealedBackup<R> {
             let opened = key.decrypt(&self.nonce, &self.bound, &self.secrets);
             opened.ok_or(VaultError::WrongPassphrase)
         })?;
-        let has_files = self.bound[MAGIC.len()] != VERSION_WITHOUT_FILES;
-        let decoded = contents::decode(&secrets, has_files);
+        let decoded = contents::decode(&secrets, self.has_files());
         let (contents, data_key, files_bytes) = decoded.ok_or(BackupError::Damaged)?;
         let database = self.sealed_bytes.checked_sub(sealed_bytes(files_bytes));
         let database = database.and_then(|sealed| Pieces::of_sealed_database(&data_key, sealed));

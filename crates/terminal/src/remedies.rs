@@ -81,6 +81,10 @@ fn backup(remedy: &BackupRemedy) -> Spelling {
             ", or add --yes to replace this one",
             "。--yes を付けると上書きします",
         ),
+        KeepEarlierBackup => Append(
+            ". If it was made with --all-files, add that again. To give up its files, add --allow-fewer-files",
+            "。--all-files で作ったものなら、今回も付けてください。そのファイルを手放すなら --allow-fewer-files を付けてください",
+        ),
         NameBackup => Instead(
             "name a file that `kukuri backup` made",
             "`kukuri backup` で作ったファイルを指定してください",

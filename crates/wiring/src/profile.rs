@@ -19,12 +19,13 @@ use kukuri_application::{
     membership::Me,
     operations::Progress,
     ports::{
-        BackupGroup, EventStore, ProfileFiles, ProfileState, SecretBytes, SecretName, SecretVault,
-        Snapshot, StagedDatabase, StoreError, TopicBook, VaultError,
+        BackupGroup, Clock as _, EventStore, FileIndex as _, FileRecord, ProfileFiles,
+        ProfileState, SecretBytes, SecretName, SecretVault, Snapshot, StagedDatabase, StoreError,
+        TopicBook, VaultError,
     },
     views::{BackupView, Step},
 };
-use kukuri_domain::FileId;
+use kukuri_domain::{AuthorId, FileId};
 use kukuri_infra_db::DatabaseCopy;
 use kukuri_infra_keyring::{FileVault, PassphraseSource};
 use kukuri_node::{Failure, IdentityFile, config::KeyringStore, home, platform::SystemClock};
@@ -97,11 +98,16 @@ impl ProfileFiles for Place {
         self.home.last_backup()
     }
 
-    fn snapshot(&self, key: &SecretBytes, progress: &Progress) -> Result<Snapshot, Failure> {
+    fn snapshot(
+        &self,
+        key: &SecretBytes,
+        author: AuthorId,
+        progress: &Progress,
+    ) -> Result<Snapshot, Failure> {
         let copy = || {
             let go_on = |done, total| progress.report(Step::Copying, done, total).is_ok();
             let (copy, secrets) = DatabaseCopy::make(&self.home.database(), key, &go_on)?;
-            let files = copy.file_records()?;
+            let (files, own_uses) = copy.files(author, SystemClock::start().now().unix)?;
             let (file, bytes) = copy.open().map_err(store_error)?;
             let group = |(group, secrets)| BackupGroup { group, secrets };
             Ok(Snapshot {
@@ -109,6 +115,7 @@ impl ProfileFiles for Place {
                 bytes,
                 groups: secrets.into_iter().map(group).collect(),
                 files,
+                own_uses,
             })
         };
         copy().map_err(|error| match error {
@@ -146,6 +153,13 @@ impl ProfileFiles for Place {
             database.unlock(key);
         }
         Ok(database)
+    }
+
+    async fn file_records(&self) -> Result<Vec<FileRecord>, Failure> {
+        let database = start::open_database(self, true, Arc::new(SystemClock::start())).await?;
+        let records = database.all_file_records(None).await;
+        database.close().await?;
+        Ok(records?)
     }
 
     fn keyring(&self) -> Result<Option<Arc<dyn SecretVault>>, Failure> {

@@ -103,7 +103,9 @@ export type AuthorView = {
 export type BackupFilesView = {
   /** The own and kept files in the backup. */
   included: FileTotal;
-  /** The other files that were on the device. No backup holds them. */
+  /** The other files in the backup; absent if it has none. */
+  others?: FileTotal;
+  /** The other files that were on the device, and are not in the backup. */
   left_out: FileTotal;
   /** The own and kept files that the backup lacks, because they were not on the device, or damaged. */
   missing: FileTotal;
@@ -2909,8 +2911,11 @@ export type Channels = {
 export type Requests = {
   /** What a backup that was made at this time lacks. */
   "backup.lacks": { args: { since: UnixMs }; result: BackupLacks };
-  /** Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters. */
-  "backup.start": { args: { file: string; passphrase: string }; result: OperationView };
+  /**
+   * Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters.
+   * With `all_files` it holds everybody's files, not only the own and the kept ones.
+   */
+  "backup.start": { args: { file: string; passphrase: string; all_files: boolean }; result: OperationView };
   /** Keeps a post for the reader. Returns whether it was not kept before. */
   "bookmark.add": { args: { topic: TopicRef; id: EventId }; result: boolean };
   /** The posts that the reader keeps, in all topics, the newest bookmark first. */
@@ -2960,6 +2965,13 @@ export type Requests = {
    * events follow. Files that no event names are left out.
    */
   "file.look": { args: { topic: TopicRef; files: Array<FileId> }; result: Array<FileProgress> };
+  /**
+   * The files that no other device is known to have, and that would go with a topic, or without `topic`
+   * with the profile. The topic may be one that was left.
+   */
+  "file.only_here": { args: { topic: TopicRef | null }; result: FileTotal };
+  /** This person's files that are not here, and that no device but this other one is known to have. */
+  "file.only_on": { args: { peer_id: PeerId }; result: FileTotal };
   /** Stops fetching a file. Its pieces stay. */
   "file.stop": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
   /** Lets a forgotten file be fetched again. Returns whether it was forgotten. */
@@ -3182,6 +3194,8 @@ export const METHODS: readonly string[] = [
   "file.keep",
   "file.list",
   "file.look",
+  "file.only_here",
+  "file.only_on",
   "file.stop",
   "file.unforget",
   "file.usage",

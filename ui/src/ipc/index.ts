@@ -246,8 +246,8 @@ export const withOwnerKey = (topic: TopicId, file: string, act: OwnerAct, person
   call("use_owner_key", { topic: ref(topic), file, act, person });
 export const chooseFile = (title: string, purpose: FilePurpose, suggested: string) =>
   call("choose_file", { title, purpose, suggested });
-export const startBackup = (file: string, passphrase: string) =>
-  call("backup.start", { file, passphrase });
+export const startBackup = (file: string, passphrase: string, allFiles = false) =>
+  call("backup.start", { file, passphrase, all_files: allFiles });
 export const openBackup = (file: string, passphrase: string) =>
   call("open_backup", { file, passphrase });
 export const restoreBackup = (lost: string[], loss: Loss) => call("restore_backup", { lost, loss });

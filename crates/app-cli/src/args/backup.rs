@@ -7,15 +7,15 @@ use std::path::PathBuf;
 use clap::Args;
 
 pub(super) const BACKUP_EXAMPLES: &str = "\
-The file holds your identity, the keys of your private topics, the whole database, and the files that
-you posted from this device or keep. A passphrase seals it. You can make a backup while your node
-runs. kukuri reads the file back before it says that it is done, names each key that the file lacks,
-and counts the files that it leaves out. The file does not hold config.toml.
+The file holds your identity, the keys of your private topics, the whole database, and those files on
+this device that you posted from any device or keep. A passphrase seals it. You can make a backup while
+your node runs. kukuri reads the file back before it says that it is done, names each key that the file
+lacks, and counts the files that it leaves out. The file does not hold config.toml.
 
 Examples:
   kukuri backup /media/usb/kukuri.backup
   kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase
-  kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase --yes";
+  kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase --yes --all-files";
 
 pub(super) const RESTORE_EXAMPLES: &str = "\
 kukuri never replaces a profile: the profile that you name must be a new one. It gets the identity, the
@@ -37,6 +37,12 @@ pub struct BackupArgs {
     /// Replace the file if it exists, without a question
     #[arg(long)]
     pub yes: bool,
+    /// Include everybody's files that are on this device, not only your own and the kept ones
+    #[arg(long)]
+    pub all_files: bool,
+    /// Replace an earlier backup even if it holds files that the new one lacks
+    #[arg(long)]
+    pub allow_fewer_files: bool,
     /// File whose first line is the passphrase of the backup; without it, kukuri asks on the terminal
     #[arg(long, value_name = "FILE")]
     pub passphrase_file: Option<PathBuf>,

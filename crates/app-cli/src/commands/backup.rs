@@ -48,8 +48,12 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
     let archive = Box::new(BackupOutput::new(&place.home, file, may_replace, source));
     let (profile, clock) = (Arc::new(place), Arc::new(SystemClock::start()));
+    let chosen = backup::Options {
+        all_files: options.all_files,
+        allow_fewer_files: options.allow_fewer_files,
+    };
     let made = watched(console, &StopGuard::watch()?, async |progress| {
-        backup::make(profile, archive, clock, progress).await
+        backup::make(profile, archive, chosen, clock, progress).await
     })
     .await?;
     let words = |made: &BackupView| {
@@ -71,6 +75,9 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     }
     if let Some(warning) = render::missing_keys(&made.missing_keys) {
         console.remark(&warning);
+    }
+    if !options.all_files && made.files.is_some_and(|files| files.left_out.count > 0) {
+        console.remark(&say!("To have the other files in it too, add --all-files."));
     }
     console.remark(&say!(
         "Keep it on another disk, and keep its passphrase: without it nobody can open the file."

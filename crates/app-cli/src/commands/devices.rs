@@ -124,6 +124,11 @@ async fn remove(
     with_node(args, async |access, console| {
         let client = access.client();
         let (peer_id, shown) = to_remove(device, &client.own_devices().await?)?;
+        // A node of an earlier version cannot count them, which must not delay a removal.
+        let only_there = client.files_only_on(peer_id).await.ok();
+        if let Some(warning) = render::files_only_on(&shown, only_there) {
+            console.remark(&warning);
+        }
         if !is_agreed {
             confirm_removal(&shown).await?;
         }
@@ -135,6 +140,7 @@ async fn remove(
         let own = client.own_devices().await?;
         let mut answer = json!(removed);
         answer["heard"] = json!(heard.json());
+        answer["files_only_there"] = json!(only_there);
         answer["checklist"] = json!(own.checklist);
         console.answer(&answer, |_| {
             render::device_removed(&shown, &removed, &heard, &own)

@@ -354,3 +354,31 @@ fn a_backup_of_the_first_version_opens_whole() {
     let owner = home.beside("owner.key");
     says(&home, &["topic", "owner", "family", "--to", path(&owner)]).check(0, &[]);
 }
+
+#[test]
+fn erasing_a_topic_counts_its_files_and_the_backup_that_has_them_stays() {
+    let home = Home::new();
+    says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
+    let photo = home.beside("photo.bin");
+    fs::write(&photo, bytes(3_000)).expect("written");
+    let post = ["post", "family", "--wait", "0", "--attach", path(&photo)];
+    says(&home, &post).check(0, &[]);
+    let file = back_up(&home, &[]);
+    let before = fs::read(&file).expect("read");
+    says(&home, &["topic", "leave", "family", "--yes"]).check(0, &[]);
+    says(&home, &["topic", "erase", "family"]).check(2, &["as far as it knows: 1 (3 KiB)"]);
+    let erased = json_of(&home, &["topic", "erase", "family", "--yes"]);
+    let expected = json!({ "count": 1, "bytes": 3_000 });
+    assert_eq!(erased["files_only_here"], expected);
+
+    let other = home.beside("other-passphrase");
+    write_private(&other, "another long passphrase\n");
+    for (passphrase, why) in [(home.passphrase(), "1 (3 KiB)"), (other, "cannot see")] {
+        let backup = ["backup", path(&file), "--yes", "--passphrase-file"];
+        let backup = [&backup[..], &[path(&passphrase)]].concat();
+        says(&home, &backup).check(2, &[why, "it is not replaced"]);
+    }
+    assert!(fs::read(&file).expect("read") == before);
+    back_up(&home, &["--yes", "--allow-fewer-files"]);
+    assert!(fs::read(&file).expect("read") != before);
+}

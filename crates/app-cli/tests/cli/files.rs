@@ -370,7 +370,14 @@ mod locks {
         let source = PassphraseSource::File(home.passphrase());
         let archive = BackupOutput::new(&place.home, home.beside("backup"), false, source);
         let (profile, clock) = (Arc::new(place.clone()), Arc::new(SystemClock::start()));
-        let made = backup::make(profile, Box::new(archive), clock, &Progress::default()).await;
+        let made = backup::make(
+            profile,
+            Box::new(archive),
+            Default::default(),
+            clock,
+            &Progress::default(),
+        )
+        .await;
         made.expect("a backup");
         check("a backup");
         let found = checks::run(&place, |_| Ok(())).await.expect("checks");

@@ -144,7 +144,9 @@ pub(super) mod tests {
     /// Makes a backup as the page does.
     pub(in crate::app) async fn back_up(app: &App, file: &str) -> BackupView {
         let client = app.client().await.expect("it is open");
-        let started = client.start_backup(file, "correct horse battery").await;
+        let started = client
+            .start_backup(file, "correct horse battery", false)
+            .await;
         match result(&client, started.expect("it starts").id).await {
             OperationResult::Backup { backup } => backup,
             other => panic!("expected a backup: {other:?}"),

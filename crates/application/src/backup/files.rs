@@ -1,34 +1,53 @@
-//! Which files a backup holds: those that were posted from this device, and the kept ones.
+//! Which files a backup holds: those that the user posted from any device, and the kept ones.
 //!
-//! Other files can be fetched again, and would make a backup as large as the ceiling for files.
+//! Other files can be fetched again, and would make a backup as large as the ceiling for files. They
+//! are in it only if the user asks for all.
 
 use std::collections::BTreeSet;
 
 use kukuri_domain::{FileId, file::PieceSet};
 
 use crate::{
-    ports::{FileChange, FileKey, FileRecord, FileStatus},
+    last_copies::{files_where, own_files},
+    ports::{FileChange, FileKey, FileRecord, FileStatus, FileUse},
     views::{BackupFilesView, FileTotal},
 };
 
-/// The files that belong into a backup.
-pub(super) fn to_back_up(records: &[FileRecord]) -> BTreeSet<FileId> {
-    files_where(records, |one| one.is_whole() && is_own_or_kept(one))
+/// The files of a profile, as a backup sorts them.
+pub(super) struct Inventory {
+    /// Whether they are here or not.
+    own_or_kept: BTreeSet<FileId>,
+    whole: BTreeSet<FileId>,
 }
 
-/// What a backup with the files `included` holds and lacks. `None` if there is nothing to say.
-pub(super) fn summary(
-    records: &[FileRecord],
-    included: &BTreeSet<FileId>,
-) -> Option<BackupFilesView> {
-    let own_or_kept = files_where(records, is_own_or_kept);
-    let whole = files_where(records, FileRecord::is_whole);
-    let summary = BackupFilesView {
-        included: total(included),
-        left_out: total(whole.difference(&own_or_kept)),
-        missing: total(own_or_kept.difference(included)),
-    };
-    (summary != BackupFilesView::default()).then_some(summary)
+impl Inventory {
+    /// `own_uses` are the uses by the user's author.
+    pub(super) fn new(records: &[FileRecord], own_uses: &[FileUse]) -> Self {
+        Self {
+            own_or_kept: &own_files(records, own_uses) | &files_where(records, |one| one.is_kept),
+            whole: files_where(records, FileRecord::is_whole),
+        }
+    }
+
+    /// The files that belong into a backup.
+    pub(super) fn to_back_up(&self, all_files: bool) -> BTreeSet<FileId> {
+        match all_files {
+            true => self.whole.clone(),
+            false => &self.whole & &self.own_or_kept,
+        }
+    }
+
+    /// What a backup with the files `included` holds and lacks. `None` if there is nothing to say.
+    pub(super) fn summary(&self, included: &BTreeSet<FileId>) -> Option<BackupFilesView> {
+        let others = FileTotal::of(included.difference(&self.own_or_kept));
+        let summary = BackupFilesView {
+            included: FileTotal::of(included.intersection(&self.own_or_kept)),
+            others: (others.count > 0).then_some(others),
+            left_out: FileTotal::of((&self.whole - &self.own_or_kept).difference(included)),
+            missing: FileTotal::of(self.own_or_kept.difference(included)),
+        };
+        (summary != BackupFilesView::default()).then_some(summary)
+    }
 }
 
 /// The changes after which the records claim no bytes but those of `included`.
@@ -47,21 +66,4 @@ pub(super) fn changes_after_restore(
         }
     };
     records.iter().filter_map(change).collect()
-}
-
-fn is_own_or_kept(record: &FileRecord) -> bool {
-    record.is_own || record.is_kept
-}
-
-fn files_where(records: &[FileRecord], is_meant: impl Fn(&FileRecord) -> bool) -> BTreeSet<FileId> {
-    let meant = records.iter().filter(|record| is_meant(record));
-    meant.map(|record| record.key.file).collect()
-}
-
-fn total<'a>(files: impl IntoIterator<Item = &'a FileId>) -> FileTotal {
-    let add = |total: FileTotal, file: &FileId| FileTotal {
-        count: total.count + 1,
-        bytes: total.bytes + file.size(),
-    };
-    files.into_iter().fold(FileTotal::default(), add)
 }

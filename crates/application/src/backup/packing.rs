@@ -87,6 +87,11 @@ impl<'a> Packer<'a> {
         }
     }
 
+    /// The files that are yet to be read.
+    pub(super) fn waiting(&self) -> &BTreeSet<FileId> {
+        &self.waiting
+    }
+
     /// The length of the stream, as long as nothing was read.
     pub(super) fn bytes(&self) -> u64 {
         let packed = |file: &FileId| HEADER_BYTES as u64 + file.size() + 1;

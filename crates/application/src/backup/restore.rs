@@ -14,7 +14,10 @@ use kukuri_domain::{
     topic::{GroupId, Visibility},
 };
 
-use super::{files, packing::Unpacker};
+use super::{
+    files::{self, Inventory},
+    packing::Unpacker,
+};
 use crate::{
     catalogue::problems::BackupProblem,
     devices::{device_names, record_lost},
@@ -24,7 +27,7 @@ use crate::{
     membership::{Me, Membership},
     operations::Progress,
     ports::{
-        ArchiveReader, BackupContents, Clock, EventStore, GroupChange, ProfileFiles,
+        ArchiveReader, BackupContents, Clock, EventStore, FileUseQuery, GroupChange, ProfileFiles,
         StagedDatabase, StoreError, StoredGroup, TopicBook,
     },
     views::{AuthorView, BackupView, EarlierDeviceView, Loss, OpenedBackupView, RestoredView},
@@ -113,6 +116,7 @@ impl Restore {
         }
         let (store, book) = database.open().await?;
         let records = store.all_file_records(None).await?;
+        let own_uses = store.file_uses(FileUseQuery::By(author)).await?;
         let changes = files::changes_after_restore(&records, &included);
         store.change_files(changes).await?;
         let joined = book.joined().await?;
@@ -128,7 +132,7 @@ impl Restore {
                 file_bytes,
                 made_at: contents.made_at,
                 missing_keys: Vec::new(),
-                files: files::summary(&records, &included),
+                files: Inventory::new(&records, &own_uses).summary(&included),
             },
             contents,
             author,

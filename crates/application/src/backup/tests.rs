@@ -48,7 +48,8 @@ async fn back_up(
     progress: &Progress,
 ) -> Result<BackupView, Failure> {
     let (archive, clock) = (archives.create(FILE, PASSPHRASE)?, profile.clock.clone());
-    make(Arc::new(profile.clone()), archive, clock, progress).await
+    let options = Options::default();
+    make(Arc::new(profile.clone()), archive, options, clock, progress).await
 }
 
 /// Restores, and reports every earlier device as lost.
@@ -106,7 +107,10 @@ fn code<T>(result: Result<T, Failure>) -> Option<Code> {
 #[tokio::test]
 async fn the_fakes_keep_the_contract() {
     let [first, second] = [(); 2].map(|()| Arc::new(FakeProfile::default()));
-    check_archives(&first.archives(), FILE);
+    let archives = first.archives();
+    check_archives(&archives, FILE, |passphrase| {
+        archives.replace(FILE, passphrase)
+    });
     check_profiles(first, second).await;
 }
 
@@ -116,15 +120,15 @@ async fn a_request_makes_a_backup_from_which_a_new_device_replaces_the_lost_one(
     let client = &node.client;
     let mut events = client.subscribe_all().await.expect("subscribed");
     assert_eq!(
-        code(client.start_backup(FILE, "short").await),
+        code(client.start_backup(FILE, "short", false).await),
         Some(Code::Usage)
     );
     let id = client
-        .start_backup(FILE, PASSPHRASE)
+        .start_backup(FILE, PASSPHRASE, false)
         .await
         .expect("it starts")
         .id;
-    let second = client.start_backup("another", PASSPHRASE).await;
+    let second = client.start_backup("another", PASSPHRASE, false).await;
     assert_eq!(code(second), Some(Code::Busy));
     assert_eq!(client.operation_result(id).await, Ok(None));
     let finished = loop {
@@ -144,7 +148,7 @@ async fn a_request_makes_a_backup_from_which_a_new_device_replaces_the_lost_one(
         Some(Code::NotFound)
     );
     assert_eq!(
-        code(client.start_backup(FILE, PASSPHRASE).await),
+        code(client.start_backup(FILE, PASSPHRASE, false).await),
         Some(Code::Usage)
     );
 
@@ -190,6 +194,7 @@ async fn own_and_kept_files_come_back_and_the_others_are_counted() {
     let total = |count, bytes| FileTotal { count, bytes };
     let expected = Some(BackupFilesView {
         included: total(2, 3),
+        others: None,
         left_out: total(1, 4),
         missing: total(2, 72),
     });
@@ -224,6 +229,45 @@ async fn own_and_kept_files_come_back_and_the_others_are_counted() {
         ]
     );
     assert_eq!(records[4].pieces, PieceSet::empty(begun));
+}
+
+#[tokio::test]
+async fn a_backup_with_fewer_files_replaces_another_only_if_that_is_allowed() {
+    let profile = stopped_laptop().await;
+    let own = add_file(&profile, 1, 1, &[complete(true)]).await;
+    let other = add_file(&profile, 1, 2, &[complete(false)]).await;
+    let archives = profile.archives();
+    let replace = async |all_files, allow_fewer_files| {
+        let options = Options {
+            all_files,
+            allow_fewer_files,
+        };
+        let (archive, clock) = (archives.replace(FILE, PASSPHRASE), profile.clock.clone());
+        let (profile, progress) = (Arc::new(profile.clone()), Progress::default());
+        let made = make(profile, archive, options, clock, &progress).await;
+        made.map(|made| made.files.expect("it has files"))
+    };
+    let lacks = |count| {
+        let (file, size) = (FILE.to_owned(), "1 KiB".to_owned());
+        Err(BackupProblem::BackupHasMoreFiles { file, count, size }.into())
+    };
+    assert_eq!(replace(false, false).await.expect("made").others, None);
+    let all = replace(true, false).await.expect("it has more");
+    assert_eq!(all.others, Some(FileTotal::of([&other])));
+    assert_eq!(all.left_out, FileTotal::default());
+    assert_eq!(replace(false, false).await, lacks(1));
+
+    // As many files as before are not the same files, and damage shows only while a file is read.
+    add_file(&profile, 1, 4, &[complete(true)]).await;
+    profile.files().damage(own);
+    assert_eq!(replace(true, false).await, lacks(1));
+    let new = FakeProfile::default();
+    let restored = restore(&new, &archives, Replace::Never).await;
+    assert_eq!(restored.expect("restored").files, Some(all));
+    assert!(new.files().bytes_of(own).is_some() && new.files().bytes_of(other).is_some());
+
+    let fewer = replace(true, true).await.expect("it is allowed");
+    assert_eq!(fewer.missing, FileTotal::of([&own]));
 }
 
 #[tokio::test]

@@ -189,6 +189,14 @@ impl Stored {
         Ok(is_left_public.then_some(id))
     }
 
+    /// The topic that an erasure of `topic` would delete.
+    pub(super) async fn erasable_id(&self, topic: &TopicRef) -> Result<TopicId, Failure> {
+        match self.left_public(topic).await? {
+            Some(id) => Ok(id),
+            None => Ok(self.find_erasable(topic).await?.id),
+        }
+    }
+
     /// Like [`find_kept`](Self::find_kept), but never guesses among several topics that were left.
     async fn find_erasable(&self, topic: &TopicRef) -> Result<Kept, Failure> {
         let kept = self.find_kept(topic).await?;

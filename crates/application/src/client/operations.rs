@@ -26,6 +26,7 @@ impl Local {
         &self,
         file: &str,
         passphrase: Zeroizing<String>,
+        all_files: bool,
     ) -> Result<OperationView, Failure> {
         let node = self.node()?;
         let services = &node.services;
@@ -35,8 +36,12 @@ impl Local {
         let archive = archives.create(file, &passphrase)?;
         archive.check()?;
         let clock = node.stored.clock.clone();
+        let options = backup::Options {
+            all_files,
+            ..backup::Options::default()
+        };
         let work = |progress| async move {
-            let backup = backup::make(profile, archive, clock, &progress).await?;
+            let backup = backup::make(profile, archive, options, clock, &progress).await?;
             Ok(OperationResult::Backup { backup })
         };
         node.operations.start(OperationKind::Backup, work)

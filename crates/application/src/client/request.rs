@@ -30,13 +30,13 @@ use crate::{
     views::{
         AuthorView, BackupLacks, BackupView, BookmarkView, BrowserOffer, BrowserView, BrowsersView,
         ChecksView, ContactView, DeviceKind, DeviceRemovedView, EntryView, ExplainView,
-        FileDetails, FileProgress, FileUsage, ForgottenView, FoundView, FoundedView, HeardView,
-        InboxItemView, InspectedFile, InviteView, InvitedView, LeavePreview, LeftTopicView,
-        LogView, Loss, MembersView, NotificationView, NotifyLevel, OfferState, OperationResult,
-        OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView, PersonView,
-        PhotosView, PostView, PresenceView, ProfileView, ReceiptsView, RemovalView, RequestView,
-        SentView, StatusView, SyncView, TicketPreview, TicketView, TopicPreferences, TopicView,
-        UnreadView, WebObservation, WebReach,
+        FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView, FoundView, FoundedView,
+        HeardView, InboxItemView, InspectedFile, InviteView, InvitedView, LeavePreview,
+        LeftTopicView, LogView, Loss, MembersView, NotificationView, NotifyLevel, OfferState,
+        OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView,
+        PersonView, PhotosView, PostView, PresenceView, ProfileView, ReceiptsView, RemovalView,
+        RequestView, SentView, StatusView, SyncView, TicketPreview, TicketView, TopicPreferences,
+        TopicView, UnreadView, WebObservation, WebReach,
     },
 };
 
@@ -753,6 +753,21 @@ requests! {
     "file.usage" [Window, Browser] FileUsage -> FileUsage,
     pub fn file_usage = local.stored().file_usage();
 
+    /// The files that no other device is known to have, and that would go with a topic, or without `topic`
+    /// with the profile. The topic may be one that was left.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`] if nothing of the topic is here; [`Code::Ambiguous`], [`Code::Database`].
+    "file.only_here" [Window] FileOnlyHere { #[serde(default)] topic: Option<TopicRef> } -> FileTotal,
+    pub fn files_only_here = local.stored().files_only_here(topic.as_ref());
+
+    /// This person's files that are not here, and that no device but this other one is known to have.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    "file.only_on" [Window] FileOnlyOn { peer_id: PeerId } -> FileTotal,
+    pub fn files_only_on = local.stored().files_only_on(peer_id);
+
     /// The photos of people and private topics that are here. A `read` event with `changed: "photos"` says
     /// when to ask again.
     ///
@@ -878,12 +893,13 @@ requests! {
     // Long operations
 
     /// Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters.
+    /// With `all_files` it holds everybody's files, not only the own and the kept ones.
     ///
     /// # Errors
     /// [`Code::Usage`] for a short passphrase or a file that exists; [`Code::Busy`] while another backup
     /// runs; [`Code::NoNode`], [`Code::ReadOnly`].
-    "backup.start" [Window] BackupStart { file: String, passphrase: String } -> OperationView,
-    pub fn start_backup = local.start_backup(&file, Zeroizing::new(passphrase));
+    "backup.start" [Window] BackupStart { file: String, passphrase: String, #[serde(default)] all_files: bool } -> OperationView,
+    pub fn start_backup = local.start_backup(&file, Zeroizing::new(passphrase), all_files);
 
     /// The last backup that was made of this profile, or from which it was restored.
     ///

@@ -64,6 +64,13 @@ pub trait ArchiveWriter: Send {
     /// If there is no passphrase, or the output does not open.
     fn begin(&mut self) -> Result<(), Failure>;
 
+    /// Writes the packed files of the backup that `publish` would replace. Comes after `begin`. Returns
+    /// `false` if there is no such backup, or it has no files, or it is damaged.
+    ///
+    /// # Errors
+    /// If that backup may have files and does not open, or `progress` is cancelled.
+    fn read_replaced(&self, files: &mut dyn Write, progress: &Progress) -> Result<bool, Failure>;
+
     /// Seals the contents, the database and the packed files, each given with its length. The files may
     /// be empty. Returns the size of the archive.
     ///

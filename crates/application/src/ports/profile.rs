@@ -8,7 +8,7 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{AuthorId, FileId};
 
-use super::{BackupGroup, EventStore, FileRecord, SecretBytes, SecretVault, TopicBook};
+use super::{BackupGroup, EventStore, FileRecord, FileUse, SecretBytes, SecretVault, TopicBook};
 use crate::{
     failure::Failure, keys::ProfileKeys, membership::Me, operations::Progress, views::BackupView,
 };
@@ -64,11 +64,17 @@ pub trait ProfileFiles: Send + Sync {
     /// The backup that was recorded last.
     fn last_backup(&self) -> Option<BackupView>;
 
-    /// Copies the database as of this moment, also while a node writes to it. Blocks.
+    /// Copies the database as of this moment, also while a node writes to it. `author` is the user's.
+    /// Blocks.
     ///
     /// # Errors
     /// If the disk fails, or `progress` is cancelled.
-    fn snapshot(&self, key: &SecretBytes, progress: &Progress) -> Result<Snapshot, Failure>;
+    fn snapshot(
+        &self,
+        key: &SecretBytes,
+        author: AuthorId,
+        progress: &Progress,
+    ) -> Result<Snapshot, Failure>;
 
     /// Opens the bytes of a whole file, unchecked. `None` if they cannot be opened, or have another
     /// length. Blocks.
@@ -92,6 +98,12 @@ pub trait ProfileFiles: Send + Sync {
     /// # Errors
     /// If there is no database, or no node of this version has migrated it yet.
     async fn read_book(&self, key: Option<&SecretBytes>) -> Result<Arc<dyn TopicBook>, Failure>;
+
+    /// Reads the records of all files, also while a node writes to them.
+    ///
+    /// # Errors
+    /// Those of [`read_book`](Self::read_book).
+    async fn file_records(&self) -> Result<Vec<FileRecord>, Failure>;
 
     /// The vault outside the folder that holds the profile's secrets, if there is one.
     ///
@@ -138,6 +150,8 @@ pub struct Snapshot {
     pub groups: Vec<BackupGroup>,
     /// The records of files in the copy.
     pub files: Vec<FileRecord>,
+    /// The uses of files by the user's author in the copy.
+    pub own_uses: Vec<FileUse>,
 }
 
 /// A database that the profile does not use yet. It is empty, unless a [`Snapshot`] is written into it.

@@ -17,9 +17,9 @@ use crate::{
     keys::{import_identity, load_identity},
     operations::Progress,
     ports::{
-        Archives, BackupContents, BackupGroup, FileChange, FileKey, GroupSecret, GroupSecretName,
-        JoinedTopic, NetworkError, PairingLink, ProfileFiles, ProfileState, SecretBytes,
-        SecretName, StagedDatabase,
+        ArchiveWriter, Archives, BackupContents, BackupGroup, FileChange, FileKey, GroupSecret,
+        GroupSecretName, JoinedTopic, NetworkError, PairingLink, ProfileFiles, ProfileState,
+        SecretBytes, SecretName, StagedDatabase,
     },
     views::Step,
 };
@@ -97,13 +97,15 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
     let reader = first.read_book(None).await.expect("it opens");
     assert_eq!(reader.joined().await.expect("read").len(), 2);
     drop(reader);
+    let records = first.file_records().await.expect("read");
+    assert_eq!(Vec::from_iter(records.iter().map(|one| one.key)), [key]);
     assert!(book.leave(garden.id).await.expect("written"));
     store.close().await.expect("closed");
 
     let (mut staged, source) = (second.stage_database(), first.clone());
     let database_key = keys.database_key.clone();
     let copying = tokio::task::spawn_blocking(move || {
-        let snapshot = source.snapshot(&database_key, &Progress::default());
+        let snapshot = source.snapshot(&database_key, me.person, &Progress::default());
         let mut snapshot = snapshot.expect("copied");
         let records = snapshot.files.iter().map(|one| (one.key, one.is_own));
         assert_eq!(Vec::from_iter(records), [(key, true)]);
@@ -139,11 +141,16 @@ fn stage_file(staged: &dyn StagedDatabase, bytes: &[u8]) -> FileId {
     id_of(bytes)
 }
 
-/// Checks the promises of [`Archives`] with a file that does not exist yet. Blocks.
+/// Checks the promises of [`Archives`] with a file that does not exist yet. `replacing` makes a writer
+/// with this passphrase that may replace the file. Blocks.
 ///
 /// # Panics
 /// When a promise is broken.
-pub fn check_archives(archives: &dyn Archives, file: &str) {
+pub fn check_archives(
+    archives: &dyn Archives,
+    file: &str,
+    replacing: impl Fn(&str) -> Box<dyn ArchiveWriter>,
+) {
     const PASSPHRASE: &str = "correct horse battery";
     let code = |failure: crate::Failure| failure.code;
     let secrets = vec![GroupSecret {
@@ -174,6 +181,13 @@ pub fn check_archives(archives: &dyn Archives, file: &str) {
         Ok((archive, bytes))
     };
     let missing = || archives.open(file, PASSPHRASE).err().map(code);
+    let replaced = |passphrase| {
+        let (mut archive, mut files) = (replacing(passphrase), Vec::new());
+        archive.begin()?;
+        let has_files = archive.read_replaced(&mut files, &Progress::default())?;
+        Ok(has_files.then_some(files))
+    };
+    assert_eq!(replaced(PASSPHRASE), Ok(None));
 
     let progress = Progress::default();
     progress.cancel();
@@ -204,6 +218,10 @@ pub fn check_archives(archives: &dyn Archives, file: &str) {
     assert_eq!(extracted, Ok(contents));
     assert!(read_files == files, "the files come back as they were");
     assert!(read == database, "the database comes back as it was");
+
+    assert!(replaced(PASSPHRASE) == Ok(Some(files.clone())));
+    let unseen = replaced("another long passphrase");
+    assert_eq!(unseen.map_err(code), Err(Code::Usage));
 }
 
 /// Checks the promises of [`PairingLink`].

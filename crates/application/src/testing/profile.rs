@@ -35,9 +35,9 @@ use crate::{
     operations::Progress,
     ports::{
         ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup, Clock, EventStore,
-        FileIndex as _, GroupChange, Identity as _, KeyStore, PeerSource, ProfileFiles,
-        ProfileState, SecretBytes, SecretVault, Snapshot, StagedDatabase, StagedFiles, StoreError,
-        TopicBook,
+        FileIndex as _, FileRecord, FileUseQuery, GroupChange, Identity as _, KeyStore, PeerSource,
+        ProfileFiles, ProfileState, SecretBytes, SecretVault, Snapshot, StagedDatabase,
+        StagedFiles, StoreError, TopicBook,
     },
     views::{BackupView, Step},
 };
@@ -411,12 +411,17 @@ impl ProfileFiles for FakeProfile {
         lock(&self.folder).last_backup.clone()
     }
 
-    fn snapshot(&self, _: &SecretBytes, progress: &Progress) -> Result<Snapshot, Failure> {
+    fn snapshot(
+        &self,
+        _: &SecretBytes,
+        author: AuthorId,
+        progress: &Progress,
+    ) -> Result<Snapshot, Failure> {
         self.pass(Fault::Snapshot)?;
         report(progress, Step::Copying)?;
         let database = self.database().expect("the profile has a database");
         let (copy, mut groups) = (database.fork(&self.clock), Vec::new());
-        let files = Handle::current().block_on(async {
+        let (files, own_uses) = Handle::current().block_on(async {
             for stored in copy.book.groups().await? {
                 let (group, secrets) = (stored.group, stored.secrets);
                 let change = GroupChange {
@@ -426,13 +431,15 @@ impl ProfileFiles for FakeProfile {
                 copy.book.change_group(change).await?;
                 groups.push(BackupGroup { group, secrets });
             }
-            Ok::<_, Failure>(copy.store.all_file_records(None).await?)
+            let own_uses = copy.store.file_uses(FileUseQuery::By(author)).await?;
+            Ok::<_, Failure>((copy.store.all_file_records(None).await?, own_uses))
         })?;
         Ok(Snapshot {
             bytes: size_of::<u64>() as u64,
             database: Box::new(OpenCopy::new(copy)),
             groups,
             files,
+            own_uses,
         })
     }
 
@@ -464,6 +471,14 @@ impl ProfileFiles for FakeProfile {
         let database = self.database();
         let database = database.ok_or(FileProblem::EmptyProfile { profile, folder })?;
         Ok(database.book)
+    }
+
+    async fn file_records(&self) -> Result<Vec<FileRecord>, Failure> {
+        self.read_book(None).await?;
+        // The store of a profile without a node is closed.
+        let store = self.store().fork(self.clock.clone());
+        store.reopen();
+        Ok(store.all_file_records(None).await?)
     }
 
     fn keyring(&self) -> Result<Option<Arc<dyn SecretVault>>, Failure> {
@@ -587,6 +602,7 @@ struct Archive {
     archives: FakeArchives,
     file: String,
     passphrase: String,
+    may_replace: bool,
     sealed: Option<Sealed>,
 }
 
@@ -602,11 +618,19 @@ impl FakeArchives {
         Some(lock(&self.files).get(file)?.contents.clone())
     }
 
+    /// Prepares to write an archive that may replace an existing one.
+    pub fn replace(&self, file: &str, passphrase: &str) -> Box<dyn ArchiveWriter> {
+        let mut archive = self.archive(file, passphrase);
+        archive.may_replace = true;
+        archive
+    }
+
     fn archive(&self, file: &str, passphrase: &str) -> Box<Archive> {
         Box::new(Archive {
             archives: self.clone(),
             file: file.to_owned(),
             passphrase: passphrase.to_owned(),
+            may_replace: false,
             sealed: lock(&self.files).get(file).cloned(),
         })
     }
@@ -645,13 +669,24 @@ impl ArchiveWriter for Archive {
     fn check(&self) -> Result<(), Failure> {
         let file = self.file.clone();
         match self.archives.contents(&file) {
-            Some(_) => Err(BackupProblem::BackupExists { file }.into()),
-            None => Ok(()),
+            Some(_) if !self.may_replace => Err(BackupProblem::BackupExists { file }.into()),
+            _ => Ok(()),
         }
     }
 
     fn begin(&mut self) -> Result<(), Failure> {
         self.archives.profile.pass(Fault::Begin)
+    }
+
+    fn read_replaced(&self, files: &mut dyn Write, _: &Progress) -> Result<bool, Failure> {
+        let Some(replaced) = self.sealed.as_ref().filter(|one| !one.files.is_empty()) else {
+            return Ok(false);
+        };
+        if replaced.passphrase != self.passphrase {
+            let (file, cause) = (self.file.clone(), "the passphrase is wrong".to_owned());
+            return Err(BackupProblem::BackupNotCompared { file, cause }.into());
+        }
+        self.copy_files(files).map(|()| true)
     }
 
     fn write(

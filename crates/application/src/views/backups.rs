@@ -1,6 +1,6 @@
 //! Backups, and what came out of one.
 
-use kukuri_domain::{DeviceId, PeerId, TopicName, UnixMs};
+use kukuri_domain::{DeviceId, FileId, PeerId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, json};
@@ -33,7 +33,11 @@ pub struct BackupView {
 pub struct BackupFilesView {
     /// The own and kept files in the backup.
     pub included: FileTotal,
-    /// The other files that were on the device. No backup holds them.
+    /// The other files in the backup; absent if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub others: Option<FileTotal>,
+    /// The other files that were on the device, and are not in the backup.
     pub left_out: FileTotal,
     /// The own and kept files that the backup lacks, because they were not on the device, or damaged.
     pub missing: FileTotal,
@@ -48,6 +52,17 @@ pub struct FileTotal {
     /// The sum of their sizes.
     #[cfg_attr(feature = "typescript", ts(type = "number"))]
     pub bytes: u64,
+}
+
+impl FileTotal {
+    /// Adds up these files.
+    pub fn of<'a>(files: impl IntoIterator<Item = &'a FileId>) -> Self {
+        let add = |total: Self, file: &FileId| Self {
+            count: total.count + 1,
+            bytes: total.bytes + file.size(),
+        };
+        files.into_iter().fold(Self::default(), add)
+    }
 }
 
 /// A key that is not on the device that made a backup.

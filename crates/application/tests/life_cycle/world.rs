@@ -218,7 +218,14 @@ impl World {
         let archives = profile.archives();
         let archive = archives.create("backup", PASSPHRASE)?;
         let (clock, progress) = (self.clock.clone(), Progress::default());
-        let made = backup::make(Arc::new(profile), archive, clock, &progress).await?;
+        let made = backup::make(
+            Arc::new(profile),
+            archive,
+            Default::default(),
+            clock,
+            &progress,
+        )
+        .await?;
         self.backups.insert(id, archives);
         Ok(made)
     }

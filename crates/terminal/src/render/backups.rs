@@ -36,6 +36,13 @@ pub fn backup_files(files: Option<&BackupFilesView>) -> Option<String> {
             size = size
         )
     });
+    let others = files.others.and_then(figures).map(|(count, size)| {
+        say!(
+            "other files in the backup: {count} ({size})",
+            count = count,
+            size = size
+        )
+    });
     let left_out = figures(files.left_out).map(|(count, size)| {
         say!(
             "other files, not in the backup: {count} ({size}); members who still have them can give them again",
@@ -50,8 +57,29 @@ pub fn backup_files(files: Option<&BackupFilesView>) -> Option<String> {
             size = size
         )
     });
-    let lines = Vec::from_iter([included, left_out, missing].into_iter().flatten());
+    let lines = Vec::from_iter([included, others, left_out, missing].into_iter().flatten());
     (!lines.is_empty()).then(|| lines.join("\n"))
+}
+
+/// The warning about files that an erasure would leave on no device, if there are any.
+pub fn files_only_here(files: Option<FileTotal>) -> Option<String> {
+    let (count, size) = figures(files?)?;
+    Some(say!(
+        "Files that exist only on this device, as far as it knows: {count} ({size}). To save them first: kukuri backup FILE --all-files",
+        count = count,
+        size = size
+    ))
+}
+
+/// The warning about the user's files that may be lost with another device, if there are any.
+pub fn files_only_on(device: &str, files: Option<FileTotal>) -> Option<String> {
+    let (count, size) = figures(files?)?;
+    Some(say!(
+        "Your files that may exist only on {device}: {count} ({size}). This device lacks them, and knows of no other that has them.",
+        device = device,
+        count = count,
+        size = size
+    ))
 }
 
 /// The number and the size of some files; `None` for no file.
@@ -107,6 +135,7 @@ pub fn erase_warning(profile: &str, folder: &str, preview: &ErasePreview) -> Str
             "kukuri cannot open the profile to see which owner keys go with it."
         )),
     }
+    lines.extend(files_only_here(preview.files_only_here));
     lines.join("\n")
 }
 
@@ -222,6 +251,7 @@ mod tests {
         let total = |count, bytes| FileTotal { count, bytes };
         let files = BackupFilesView {
             included: total(2, 300),
+            others: None,
             left_out: total(0, 0),
             missing: total(1, 40),
         };

@@ -98,6 +98,41 @@ impl ArchiveWriter for BackupOutput {
         Ok(())
     }
 
+    fn read_replaced(
+        &self,
+        mut files: &mut dyn Write,
+        progress: &Progress,
+    ) -> Result<bool, Failure> {
+        let Some((Output::File(_), passphrase)) = &self.open else {
+            return Ok(false);
+        };
+        if !self.path.is_file() || user_file::is_open_database(&self.path) {
+            return Ok(false);
+        }
+        let mut read = || {
+            let file = File::open(&self.path)?;
+            let bytes = file.metadata()?.len();
+            let sealed = SealedBackup::read(BufReader::new(file), Some(bytes))?;
+            if !sealed.has_files() {
+                return Ok(false);
+            }
+            let open = sealed.unlock(&PassphraseSource::Given(passphrase.clone()))?;
+            let total = open.data_bytes();
+            let report = &mut |done| progress.report(Step::Checking, done, total);
+            open.copy_data(&mut io::sink(), &mut files, report)?;
+            Ok(true)
+        };
+        read().or_else(|error| match error {
+            BackupError::NotABackup | BackupError::Damaged | BackupError::CutShort { .. } => {
+                Ok(false)
+            }
+            error => {
+                let (file, cause) = (self.name(), error.to_string());
+                Err(BackupProblem::BackupNotCompared { file, cause }.into())
+            }
+        })
+    }
+
     fn write(
         &mut self,
         contents: &BackupContents,

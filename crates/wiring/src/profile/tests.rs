@@ -9,7 +9,10 @@ use kukuri_infra_keyring::{Passphrase, PassphraseSource};
 use kukuri_node::{Code, Home};
 
 use super::*;
-use crate::{Person, Reason, archive::BackupFiles};
+use crate::{
+    Person, Reason,
+    archive::{BackupFiles, BackupOutput},
+};
 
 /// Knows the vault's passphrase, or types it when prompted.
 #[derive(Debug)]
@@ -63,7 +66,10 @@ fn files_keep_the_contract() {
     let folder = folder();
     let files = BackupFiles(place(&folder, false).home);
     let file = folder.path().join("kukuri.backup");
-    check_archives(&files, file.to_str().expect("a text"));
+    check_archives(&files, file.to_str().expect("a text"), |passphrase| {
+        let source = PassphraseSource::Given(Passphrase::new(passphrase).expect("not empty"));
+        Box::new(BackupOutput::new(&files.0, file.clone(), true, source))
+    });
     #[cfg(unix)]
     for name in ["", "/dev/null"] {
         use kukuri_application::ports::Archives as _;

@@ -231,6 +231,8 @@ export function fileAnswers(world: World): Answers {
       advance(world, file, ABSENT);
       return files.forgotten.delete(file);
     },
+    "file.only_here": () => ({ count: 0, bytes: 0 }),
+    "file.only_on": () => ({ count: 0, bytes: 0 }),
     "file.usage": () => {
       const here = named().filter(({ file }) => stateOf(world, file.id).state === "here");
       const own = here.filter(({ post }) => post.event.pubkey === world.own.pubkey);

@@ -308,7 +308,7 @@ describe("a backup", () => {
     await user.type(page.getByLabelText("The same again"), " battery{Enter}");
     await page.findByText("made today");
     expect(called(mock, "backup.start")).toEqual([
-      { file: "~/Documents/kukuri.backup", passphrase: "correct horse battery" },
+      { file: "~/Documents/kukuri.backup", passphrase: "correct horse battery", all_files: false },
     ]);
   });
 

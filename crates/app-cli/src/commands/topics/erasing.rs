@@ -44,6 +44,16 @@ pub(super) async fn erase(args: &ProfileArgs, topic: &str, is_agreed: bool) -> R
         };
         let heard = Heard::wait(client, &by, Duration::ZERO).await;
         let warning = render::leaving::erasure(&topic, posts, has_owner_key, &heard);
+        // A node of an earlier version cannot count them, which must not keep anybody from erasing.
+        let only_here = client.files_only_here(Some(by.clone())).await.ok();
+        let warning = match render::files_only_here(only_here) {
+            Some(files) if is_agreed => {
+                console.remark(&files);
+                warning
+            }
+            Some(files) => format!("{warning}\n{files}"),
+            None => warning,
+        };
         confirm(console, &topic, &warning, is_agreed).await?;
         client.erase_topic(&by).await?;
         let erased = json!({
@@ -51,6 +61,7 @@ pub(super) async fn erase(args: &ProfileArgs, topic: &str, is_agreed: bool) -> R
             "id": topic.id,
             "name": topic.name,
             "had_owner_key": has_owner_key,
+            "files_only_here": only_here,
         });
         console.answer(&erased, |_| match has_owner_key {
             true => say!(

@@ -13,6 +13,16 @@ problems! {
             "{file} is there already",
             "{file} はすでにあります",
             remedy = BackupRemedy::NameNewFileOrReplace;
+        BackupHasMoreFiles { file: String, count: usize, size: String } => Usage,
+            "{file} holds files that the new backup would lack: {count} ({size})",
+            "{file} には、新しいバックアップに入らないファイルがあります: {count} 件（{size}）",
+            remedy = BackupRemedy::KeepEarlierBackup,
+            note = ("it is not replaced", "上書きはしません");
+        BackupNotCompared { file: String, cause: String } => Usage,
+            "kukuri cannot see whether {file} holds files that the new backup would lack: {cause}",
+            "{file} に、新しいバックアップに入らないファイルがあるかどうかを確かめられません: {cause}",
+            remedy = BackupRemedy::KeepEarlierBackup,
+            note = ("it is not replaced", "上書きはしません");
         PartOfProfile { file: String } => Usage,
             "{file} is a part of the profile itself",
             "{file} はプロファイル自身のファイルです",
@@ -102,6 +112,9 @@ remedies! {
     BackupRemedy {
         ExportKey => "copy your key alone", "鍵だけを書き出してください";
         NameNewFileOrReplace => "name a new file", "新しいファイルを指定してください";
+        KeepEarlierBackup =>
+            "keep that backup and name a new file",
+            "そのバックアップは残して、新しいファイルを指定してください";
         NameFileOrPipe => "name a file, or use a pipe", "ファイルを指定するか、パイプを使ってください";
         MakeRoomForCopy =>
             "make room on the disk of the profile: a backup needs as much as the database for a moment",

@@ -28,9 +28,15 @@ impl Device {
         let (archives, profile) = (self.profile.archives(), self.profile.clone());
         let archive = archives.create(FILE, PASSPHRASE).expect("created");
         let (clock, progress) = (profile.clock.clone(), Progress::default());
-        make(Arc::new(profile), archive, clock, &progress)
-            .await
-            .expect("made");
+        make(
+            Arc::new(profile),
+            archive,
+            Default::default(),
+            clock,
+            &progress,
+        )
+        .await
+        .expect("made");
         archives
     }
 

@@ -20,6 +20,14 @@ pub const HELP: Pairs = &[
         "ファイルがあれば、尋ねずに置き換える",
     ),
     (
+        "Include everybody's files that are on this device, not only your own and the kept ones",
+        "自分のファイルと残すファイルだけでなく、この端末にある全員のファイルを入れる",
+    ),
+    (
+        "Replace an earlier backup even if it holds files that the new one lacks",
+        "新しいバックアップに入らないファイルが以前のバックアップにあっても、置き換える",
+    ),
+    (
         "File whose first line is the passphrase of the backup; without it, kukuri asks on the terminal",
         "最初の行がバックアップのパスフレーズであるファイル。省略すると端末で尋ねる",
     ),
@@ -48,13 +56,14 @@ pub const HELP: Pairs = &[
         "バックアップのファイル。- は標準入力",
     ),
     (
-        "The file holds your identity, the keys of your private topics, the whole database, and the files that\n\
-         you posted from this device or keep. A passphrase seals it. You can make a backup while your node\n\
-         runs. kukuri reads the file back before it says that it is done, names each key that the file lacks,\n\
-         and counts the files that it leaves out. The file does not hold config.toml.",
-        "バックアップには、あなたの身元、非公開のトピックの鍵、データベース全体と、この端末から投稿したファイル、\n\
-         残すと決めたファイルが入り、パスフレーズで封じられます。ノードが動いている間も作れます。kukuri は読み返して\n\
-         から、できたと伝えます。入っていない鍵と、入れなかったファイルの数も知らせます。config.toml は入りません。",
+        "The file holds your identity, the keys of your private topics, the whole database, and those files on\n\
+         this device that you posted from any device or keep. A passphrase seals it. You can make a backup while\n\
+         your node runs. kukuri reads the file back before it says that it is done, names each key that the file\n\
+         lacks, and counts the files that it leaves out. The file does not hold config.toml.",
+        "バックアップには、あなたの身元、非公開のトピックの鍵、データベース全体と、この端末にあるファイルのうち\n\
+         自分が投稿したもの（どの端末からでも）と残すと決めたものが入り、パスフレーズで封じられます。ノードが動いて\n\
+         いる間も作れます。kukuri は読み返してから、できたと伝えます。入っていない鍵と、入れなかったファイルの数も\n\
+         知らせます。config.toml は入りません。",
     ),
     (
         "kukuri never replaces a profile: the profile that you name must be a new one. It gets the identity, the\n\
@@ -191,6 +200,22 @@ pub const SAID: Pairs = &[
     (
         "your own and kept files: {count} ({size})",
         "自分のファイルと残すファイル: {count} 件（{size}）",
+    ),
+    (
+        "other files in the backup: {count} ({size})",
+        "バックアップに入っているほかのファイル: {count} 件（{size}）",
+    ),
+    (
+        "To have the other files in it too, add --all-files.",
+        "ほかのファイルも入れるには --all-files を付けてください。",
+    ),
+    (
+        "Files that exist only on this device, as far as it knows: {count} ({size}). To save them first: kukuri backup FILE --all-files",
+        "この端末の知るかぎり、ここにしかないファイル: {count} 件（{size}）。先に保存するには: kukuri backup FILE --all-files",
+    ),
+    (
+        "Your files that may exist only on {device}: {count} ({size}). This device lacks them, and knows of no other that has them.",
+        "{device} にしかないかもしれない自分のファイル: {count} 件（{size}）。この端末にはなく、ほかに持っている端末も分かりません。",
     ),
     (
         "other files, not in the backup: {count} ({size}); members who still have them can give them again",
