@@ -196,8 +196,9 @@ fn open(handle: &AppHandle, folder: std::path::PathBuf) -> Answer<()> {
 /// From now on the window is told what happens, until it or the node is gone.
 #[tauri::command]
 pub async fn subscribe(app: State<'_, App>, channel: Channel<NewsBatch>) -> Answer<()> {
-    let events = app.client().await?.subscribe_all().await?;
+    let client = app.client().await?;
+    let events = client.subscribe_all().await?;
     let named = app.page_requests();
-    tauri::async_runtime::spawn(news::tell(events, named, channel));
+    tauri::async_runtime::spawn(news::tell(client, events, named, channel));
     Ok(())
 }

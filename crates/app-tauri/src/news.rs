@@ -1,7 +1,7 @@
 //! Hands the window what happens in the topics, and what the desktop asks it to show.
 
 use kukuri_bridge::news::{Batches, NewsBatch};
-use kukuri_node::client::NodeEvents;
+use kukuri_node::{Client, client::NodeEvents};
 use tauri::ipc::Channel;
 use tokio::sync::broadcast::{self, error::RecvError};
 
@@ -10,12 +10,13 @@ use crate::app::PageRequest;
 /// Hands on what happens, and the desktop's requests, until the window or the node is
 /// gone. Then it says so.
 pub async fn tell(
+    client: Client,
     events: NodeEvents,
     named: broadcast::Receiver<PageRequest>,
     window: Channel<NewsBatch>,
 ) {
     tokio::select! {
-        () = forward(events, &window) => {}
+        () = forward(events, |batch| batch.without_deleted(&client), &window) => {}
         () = forward_requests(named, &window) => {}
     }
     let end = NewsBatch {
@@ -50,10 +51,14 @@ async fn forward_requests(
     }
 }
 
-async fn forward(events: NodeEvents, window: &Channel<NewsBatch>) {
+async fn forward<F: Future<Output = NewsBatch>>(
+    events: NodeEvents,
+    checked: impl Fn(NewsBatch) -> F,
+    window: &Channel<NewsBatch>,
+) {
     let mut batches = Batches::new(events);
     while let Some(batch) = batches.next().await {
-        if let Err(error) = window.send(batch) {
+        if let Err(error) = window.send(checked(batch).await) {
             tracing::debug!(%error, "the window listens no more");
             return;
         }
@@ -74,7 +79,7 @@ mod tests {
         let gone = Channel::new(|_| Err(tauri::Error::WebviewNotFound));
         let event = NodeEvent::without_topic(TopicEvent::Read);
         sender.send(event).expect("somebody listens");
-        let forwarding = forward(NodeEvents::local(receiver), &gone);
+        let forwarding = forward(NodeEvents::local(receiver), std::future::ready, &gone);
         let ended = tokio::time::timeout(Duration::from_secs(1), forwarding).await;
         ended.expect("it ends though more may happen");
         assert_eq!(sender.receiver_count(), 0);

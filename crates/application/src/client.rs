@@ -18,6 +18,7 @@ mod entries;
 mod events;
 mod files;
 mod front_end;
+mod keeping;
 mod last_copies;
 mod leaving;
 mod local;
@@ -30,6 +31,7 @@ mod posts;
 mod preferences;
 mod presence;
 mod quotes;
+mod redaction;
 mod remote;
 mod request;
 mod running;
@@ -71,6 +73,7 @@ pub use events::{NodeEvents, TopicEvents};
 pub use front_end::FrontEnd;
 pub use members::best_addresses;
 pub(crate) use members::{add_addresses, is_on_loopback};
+pub use redaction::redact_deleted;
 pub use remote::{RemoteEvents, RemoteNode, parse_answer};
 pub use request::Request;
 pub use running::Services;
@@ -327,6 +330,14 @@ impl Client {
         text: &str,
     ) -> Result<PostView, Failure> {
         self.publish(topic, text, Some(to), Vec::new()).await
+    }
+
+    /// A topic for a caller that only reads: a joined one, or one that was left and is not erased.
+    ///
+    /// # Errors
+    /// Those of [`read`](Self::read).
+    pub async fn readable_topic(&self, topic: impl Into<TopicRef>) -> Result<TopicView, Failure> {
+        Ok(self.read(ReadQuery::newest(topic, 0)).await?.topic)
     }
 
     /// What happens in the topic from now on.

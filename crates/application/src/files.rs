@@ -14,6 +14,7 @@
 mod attaching;
 mod download;
 mod fetching;
+mod keeping;
 mod library;
 mod links;
 mod members;

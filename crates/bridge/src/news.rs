@@ -4,12 +4,18 @@
 //! more than 500 events at a time: the page is then told to read again, which costs it the same
 //! however many there are.
 
-use std::time::Duration;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
-use kukuri_application::views::{NodeEvent, TopicEvent};
-use kukuri_domain::{EventId, TopicId, TopicName};
-use kukuri_node::client::NodeEvents;
-use serde::Serialize;
+use kukuri_application::{
+    client::redact_deleted,
+    views::{NodeEvent, TopicEvent},
+};
+use kukuri_domain::{EventId, TopicId, TopicName, TopicRef};
+use kukuri_node::{Client, client::NodeEvents};
+use serde::{Serialize, Serializer, ser::Error as _};
 use tokio::time::{Instant, timeout_at};
 
 /// Events of one batch. If there are more, the page reads its newest page in place of them.
@@ -30,6 +36,8 @@ const FLOOD_PACE: Duration = Duration::from_millis(500);
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct NewsBatch {
     /// What happened.
+    #[serde(serialize_with = "redacted")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<NodeEvent>"))]
     pub events: Vec<NodeEvent>,
     /// The program was started again with this topic, which the window should show.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -71,6 +79,40 @@ impl NewsBatch {
     /// The batch that tells the page to read again.
     pub fn resync() -> Self {
         Self::of(vec![resync()])
+    }
+
+    /// Leaves out the posts that are deleted by now: a deletion may arrive before its post, or with it.
+    pub async fn without_deleted(mut self, client: &Client) -> Self {
+        let mut arrived: BTreeMap<TopicId, Vec<EventId>> = BTreeMap::new();
+        for (topic, id) in self.events.iter().filter_map(post_of) {
+            arrived.entry(topic).or_default().push(id);
+        }
+        let mut deleted = BTreeSet::new();
+        for (topic, ids) in arrived {
+            let by_id = TopicRef::IdPrefix(topic.to_string());
+            let Ok(mut posts) = client.posts(by_id, ids).await else {
+                // The page meets the failure when it reads.
+                return Self::resync();
+            };
+            posts.retain(|post| post.deleted_at.is_some());
+            deleted.extend(posts.iter().map(|post| (topic, post.event.id())));
+        }
+        self.events
+            .retain(|event| post_of(event).is_none_or(|post| !deleted.contains(&post)));
+        self
+    }
+
+    /// The ids of the posts whose text it carries.
+    pub fn posts(&self) -> impl Iterator<Item = EventId> {
+        self.events.iter().filter_map(post_of).map(|(_, id)| id)
+    }
+
+    /// The ids of the posts that it reports as changed.
+    pub fn changed_posts(&self) -> impl Iterator<Item = EventId> {
+        self.events.iter().filter_map(|news| match news.event {
+            TopicEvent::PostChanged { id } => Some(id),
+            _ => None,
+        })
     }
 
     fn of(events: Vec<NodeEvent>) -> Self {
@@ -117,6 +159,19 @@ impl Batches {
             false => NewsBatch::of(batch),
         })
     }
+}
+
+fn post_of(news: &NodeEvent) -> Option<(TopicId, EventId)> {
+    match &news.event {
+        TopicEvent::Post { post, .. } => Some((news.topic_id?, post.event.id())),
+        _ => None,
+    }
+}
+
+fn redacted<S: Serializer>(events: &[NodeEvent], serializer: S) -> Result<S::Ok, S::Error> {
+    let mut json = serde_json::to_value(events).map_err(S::Error::custom)?;
+    redact_deleted(&mut json);
+    json.serialize(serializer)
 }
 
 fn resync() -> NodeEvent {

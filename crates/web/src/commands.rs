@@ -7,6 +7,7 @@ use kukuri_application::{
     browsers::RequestKey,
     catalogue::problems::NodeProblem,
     causes::Cause,
+    client::redact_deleted,
     ports::Crop,
     views::{BrowserId, BrowserView, PushForm},
 };
@@ -161,7 +162,11 @@ async fn run(
             match drafts.post_by(files, publish).await {
                 Ok(post) => post,
                 // The first try of a repeated request has used the files up.
-                Err(error) => json!(client.posted(&key).await?.ok_or(error)?),
+                Err(error) => {
+                    let mut post = json!(client.posted(&key).await?.ok_or(error)?);
+                    redact_deleted(&mut post);
+                    post
+                }
             }
         }
         Command::Rotate { topic } => json!(client.rotate(topic).await?),

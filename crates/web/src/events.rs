@@ -3,7 +3,12 @@
 //! All streams read one short log. A browser that comes back gets what it missed from there, or is told to read
 //! again. The log exists only while a browser listens, and for a few minutes more.
 
-use std::{collections::VecDeque, convert::Infallible, sync::Arc, time::Duration};
+use std::{
+    collections::{BTreeSet, VecDeque},
+    convert::Infallible,
+    sync::Arc,
+    time::Duration,
+};
 
 use axum::{
     Extension,
@@ -16,6 +21,7 @@ use axum::{
 };
 use futures_util::{StreamExt as _, stream};
 use kukuri_bridge::news::{Batches, NewsBatch};
+use kukuri_domain::EventId;
 use kukuri_node::Failure;
 use tokio::{
     sync::{Mutex, watch},
@@ -43,7 +49,8 @@ pub(crate) struct News(Mutex<Option<watch::Sender<Log>>>);
 /// The latest batches as JSON. The id of a position is the log's name and the number of batches before it.
 struct Log {
     name: String,
-    batches: VecDeque<String>,
+    /// Each with the ids of the posts that it carries.
+    batches: VecDeque<(String, Vec<EventId>)>,
     /// The position of the oldest batch.
     start: u64,
     bytes: usize,
@@ -63,15 +70,26 @@ impl Log {
         self.start + self.batches.len() as u64
     }
 
-    fn push(&mut self, batch: String) {
-        while self.bytes > LOG_BYTES_MAX
-            && let Some(oldest) = self.batches.pop_front()
-        {
-            self.bytes -= oldest.len();
-            self.start += 1;
+    fn push(&mut self, batch: String, posts: Vec<EventId>) {
+        while self.bytes > LOG_BYTES_MAX {
+            self.drop_oldest(1);
         }
         self.bytes += batch.len();
-        self.batches.push_back(batch);
+        self.batches.push_back((batch, posts));
+    }
+
+    /// Drops the batches up to the last one that carries any of these posts.
+    fn forget(&mut self, posts: &BTreeSet<EventId>) {
+        let mut batches = self.batches.iter();
+        let last = batches.rposition(|(_, ids)| ids.iter().any(|id| posts.contains(id)));
+        self.drop_oldest(last.map_or(0, |last| last + 1));
+    }
+
+    fn drop_oldest(&mut self, count: usize) {
+        for (batch, _) in self.batches.drain(..count) {
+            self.bytes -= batch.len();
+            self.start += 1;
+        }
     }
 
     /// The position that an id names; `None` for one of another log.
@@ -83,7 +101,7 @@ impl Log {
     fn read(&self, position: Option<u64>) -> Option<(String, u64)> {
         match position.filter(|position| (self.start..=self.end()).contains(position)) {
             Some(position) => {
-                let batch = self.batches.get((position - self.start) as usize)?;
+                let (batch, _) = self.batches.get((position - self.start) as usize)?;
                 Some((batch.clone(), position + 1))
             }
             None => Some((json(&NewsBatch::resync()), self.end())),
@@ -115,7 +133,13 @@ async fn subscribe(site: &Arc<Site>) -> Result<watch::Receiver<Log>, Failure> {
 async fn keep_log(site: Arc<Site>, mut batches: Batches, log: watch::Sender<Log>) {
     let write = async {
         while let Some(batch) = batches.next().await {
-            log.send_modify(|log| log.push(json(&batch)));
+            let batch = batch.without_deleted(&site.client).await;
+            let changed = BTreeSet::from_iter(batch.changed_posts());
+            log.send_modify(|log| {
+                // The change may be a deletion, and then no browser may get the post again.
+                log.forget(&changed);
+                log.push(json(&batch), batch.posts().collect());
+            });
         }
         site.news.0.lock().await
     };
@@ -192,10 +216,20 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_post_that_has_changed_is_not_replayed() {
+        let (mut log, [first, second]) = (Log::new(), [1, 2].map(|n| EventId([n; 32])));
+        log.push("first".to_owned(), vec![first]);
+        log.push("second".to_owned(), vec![second]);
+        log.forget(&BTreeSet::from([first]));
+        assert_eq!(log.read(Some(0)), Some((json(&NewsBatch::resync()), 2)));
+        assert_eq!(log.read(Some(1)), Some(("second".to_owned(), 2)));
+    }
+
+    #[test]
     fn the_log_is_bounded_and_a_gap_is_a_resync() {
         let mut log = Log::new();
         for digit in ["0", "1", "2", "3"] {
-            log.push(digit.repeat(LOG_BYTES_MAX / 2));
+            log.push(digit.repeat(LOG_BYTES_MAX / 2), Vec::new());
         }
         let read = |position| {
             log.read(position)

@@ -2,7 +2,10 @@
 
 use std::path::PathBuf;
 
-use clap::{Arg, ArgAction, ArgMatches, Args, Command, FromArgMatches, Subcommand, value_parser};
+use clap::{
+    Arg, ArgAction, ArgMatches, Args, Command, FromArgMatches, Id, Subcommand, builder::Resettable,
+    value_parser,
+};
 
 /// How long a command waits by default for the next piece of a file, or for a member to fetch one.
 pub const FILE_WAIT_SECS: u64 = 30;
@@ -28,8 +31,8 @@ pub enum FileCommand {
     /// Save a file; fetch it first if it is not here
     #[command(alias = "save", after_help = GET_EXAMPLES)]
     Get(FileGetArgs),
-    /// Keep a file on this device when kukuri makes room, and in backups
-    #[command(after_help = KEEP_EXAMPLES)]
+    /// Keep a file, or all files of a topic, on this device when kukuri makes room, and in backups
+    #[command(after_help = KEEP_EXAMPLES, mut_arg("post", optional_post))]
     Keep {
         /// Which.
         #[command(flatten)]
@@ -71,6 +74,11 @@ pub struct WhichFiles {
     /// The file that this key holds, instead of a post's
     #[arg(long, value_name = "KEY", conflicts_with = "post")]
     pub key: Option<String>,
+}
+
+/// `file keep` without a post means the whole topic.
+fn optional_post(post: Arg) -> Arg {
+    post.required_unless_present(Resettable::<Id>::Reset)
 }
 
 /// What `kukuri file get` takes.
@@ -209,11 +217,15 @@ const KEEP_EXAMPLES: &str = "\
 When files reach storage.files_bytes_max, kukuri removes those that you have not looked at for the
 longest time, but never a kept one. If the file is not here, your node fetches it.
 
+Without a post, kukuri keeps all files that the topic has now, except those of muted people. For the files
+that come later, run it again.
+
 Examples:
   kukuri topic join lobby
   kukuri post lobby --attach manual.pdf
   kukuri file keep lobby last
-  kukuri file keep lobby last --undo";
+  kukuri file keep lobby last --undo
+  kukuri file keep lobby";
 
 const FORGET_EXAMPLES: &str = "\
 It stays forgotten, whoever posts it again. Other members keep their copies, and the post stays.

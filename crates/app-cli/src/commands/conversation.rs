@@ -37,7 +37,7 @@ pub async fn thread(args: &ProfileArgs, topic: &str, id: &str) -> Result<(), Fai
         let named = id.found(client, &topic, None).await?;
         let posts = whole_thread(client, &topic, named).await?;
         if console.is_json {
-            let topic = client.topic(&topic).await?;
+            let topic = client.readable_topic(&topic).await?;
             return console.json(&json!({ "topic": topic, "posts": posts }));
         }
         show_thread(client, console, &topic, &posts).await

@@ -191,13 +191,13 @@ pub struct KvTopic<'a> {
 
 impl<'a> KvTopic<'a> {
     /// # Errors
-    /// [`Failure`] if the topic is not joined.
+    /// [`Failure`] if nothing of the topic is here. A write also needs it to be joined.
     pub async fn open(
         client: &'a Client,
         console: Console,
         topic: &TopicRef,
     ) -> Result<Self, Failure> {
-        let topic = client.topic(topic).await?.named();
+        let topic = client.readable_topic(topic).await?.named();
         Ok(Self {
             client,
             console,

@@ -8,7 +8,10 @@ pub mod photos;
 
 use std::time::Duration;
 
-use kukuri_application::views::{FileState, FileView, ForgottenView, NamedTopic};
+use kukuri_application::{
+    size::size_text,
+    views::{FileState, FileView, ForgottenView, NamedTopic},
+};
 use kukuri_domain::{AuthorId, TopicRef};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
@@ -43,6 +46,9 @@ pub async fn run(args: &ProfileArgs, command: &FileCommand) -> Result<(), Failur
         } => list(args, topic, *limit, before.as_deref()).await,
         FileCommand::Show(which) => show(args, which).await,
         FileCommand::Get(options) => get(args, options).await,
+        FileCommand::Keep { which, undo } if which.post.is_none() && which.key.is_none() => {
+            keep_topic(args, &which.topic, !undo).await
+        }
         FileCommand::Keep { which, undo } => keep(args, which, !undo).await,
         FileCommand::Forget {
             which, undo: true, ..
@@ -89,7 +95,7 @@ impl Chosen {
             }
         };
         Ok(Self {
-            topic: client.topic(&topic).await?.named(),
+            topic: client.readable_topic(&topic).await?.named(),
             author: post.author.pubkey,
             files: files::of_post(&post, number)?,
         })
@@ -126,7 +132,7 @@ async fn list(
             None => None,
         };
         let posts = client.posts_with_files(&topic, limit, before).await?;
-        let topic = client.topic(&topic).await?.named();
+        let topic = client.readable_topic(&topic).await?.named();
         if console.is_json {
             return console.json(&json!({ "topic": topic.name, "posts": posts }));
         }
@@ -232,6 +238,48 @@ async fn keep(args: &ProfileArgs, which: &WhichFiles, is_kept: bool) -> Result<(
                 ),
             }
         })
+    })
+    .await
+}
+
+async fn keep_topic(args: &ProfileArgs, topic: &str, is_kept: bool) -> Result<(), Failure> {
+    let topic: TopicRef = topic.parse()?;
+    with_client(args, Need::Note, async |access, console| {
+        let client = access.client();
+        let topic = client.readable_topic(&topic).await?.named();
+        let kept = client.keep_topic_files(&topic, is_kept).await?;
+        let is_joined = client.topic(&topic).await.is_ok();
+        let (files, size) = (render::counted(kept.count, "file"), size_text(kept.bytes));
+        console.answer(&kept, |_| match (is_kept, kept.count) {
+            (true, 0) => say!("no files in #{topic}", topic = topic),
+            (false, 0) => say!("no file of #{topic} was kept", topic = topic),
+            (true, _) => say!(
+                "keeping {files} of #{topic} on this device ({size})",
+                files = files,
+                topic = topic,
+                size = size
+            ),
+            (false, _) => say!(
+                "no longer keeping {files} of #{topic} ({size})",
+                files = files,
+                topic = topic,
+                size = size
+            ),
+        })?;
+        if is_kept && kept.missing > 0 && !console.is_json {
+            let n = render::grouped(kept.missing);
+            console.remark(&match is_joined {
+                true => say!(
+                    "not here yet: {n}; your node fetches them while it runs",
+                    n = n
+                ),
+                false => say!(
+                    "not here: {n}; your node fetches nothing in a topic that you have left",
+                    n = n
+                ),
+            });
+        }
+        Ok(())
     })
     .await
 }

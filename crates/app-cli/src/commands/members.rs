@@ -251,8 +251,8 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
             console.remark(&render.member_warning(warning));
         }
         // Everybody else has no such key, and two people need no admin.
-        let view = client.topic(topic).await?;
-        if view.talk.is_none() && client.owner_key(topic).await.is_ok() {
+        let view = client.readable_topic(topic).await?;
+        if view.talk.is_none() && view.standing != Some(Standing::Left) && client.owner_key(topic).await.is_ok() {
             for advice in render.advice_for_owner(&view.name, &members.members) {
                 console.remark(&advice);
             }
@@ -267,6 +267,8 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
     let since = options.since.as_deref().map(statement_ref).transpose()?;
     with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
+        // The members of a topic that was left can be read, but not removed.
+        client.topic(topic).await?;
         let view = client.members(topic).await?;
         let people = view.members.into_iter().map(|member| member.author);
         let person = person_among(client, people.chain(view.left), topic, &options.person)?;
@@ -345,7 +347,7 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
     with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
         if let Some(key) = key {
-            let was_in = client.members(topic).await.is_ok();
+            let was_in = client.topic(topic).await.is_ok_and(|view| view.standing.is_some());
             client.take_owner_key(topic, &key).await?;
             if !was_in {
                 console.remark(&say!(

@@ -78,6 +78,8 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "file show family last"),
     (Keeps, "file get family last -o saved.png"),
     (Keeps, "file keep family last"),
+    (Keeps, "file keep family"),
+    (Keeps, "file keep family --undo"),
     (Keeps, "file forget family last --yes"),
     (Keeps, "file forgotten --undo all"),
     (Keeps, "identity photo heron.png"),

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use kukuri_domain::{EventId, TopicRef};
 use serde_json::{Value, json};
 
-use super::{Client, FileForm, FrontEnd, Local, Request, Way, browsers::by_id};
+use super::{Client, FileForm, FrontEnd, Local, Request, Way, browsers::by_id, redact_deleted};
 #[cfg(doc)]
 use crate::Code;
 use crate::{
@@ -116,6 +116,7 @@ impl Client {
             Some(key) => self.sessions()?.once(key, work).await,
             None => work.await,
         }
+        .map(for_page)
     }
 
     /// Like [`publish`](Self::publish), but at most once for a key, also across a crash. The caller must let
@@ -139,7 +140,7 @@ impl Client {
             let post = node.publish(topic, text, reply_to, files, Some(key));
             Ok(json!(post.await?))
         });
-        self.sessions()?.once(key, work).await
+        self.sessions()?.once(key, work).await.map(for_page)
     }
 
     /// The post that was stored for a key, if any.
@@ -190,4 +191,9 @@ impl Client {
     fn sessions(&self) -> Result<&Browsers, Failure> {
         self.local()?.stored().browsers()
     }
+}
+
+fn for_page(mut answer: Value) -> Value {
+    redact_deleted(&mut answer);
+    answer
 }

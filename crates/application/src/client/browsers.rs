@@ -102,7 +102,10 @@ impl Local {
         let mut open = Vec::new();
         for topic in BTreeSet::from_iter(made.iter().map(|(topic, _)| *topic)) {
             // In a topic that was left, this device can close nothing.
-            let invites = node.invites(&by_id(topic), false).await.unwrap_or_default();
+            if node.handle(&by_id(topic)).await.is_err() {
+                continue;
+            }
+            let invites = self.invites(&by_id(topic), false).await.unwrap_or_default();
             open.extend(invites.iter().map(|invite| (topic, invite.id)));
         }
         open.retain(|invite| made.contains(invite));

@@ -516,7 +516,7 @@ impl Stored {
         Ok(files.find(|file| file.id == named.key.file))
     }
 
-    fn library(&self) -> Result<&Library, Failure> {
+    pub(super) fn library(&self) -> Result<&Library, Failure> {
         self.library
             .as_deref()
             .ok_or_else(|| AttachmentProblem::NoFilesHere.into())

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::{
     BookmarkQuery, Client, EntryQuery, FindQuery, InboxQuery, Local, ReadQuery, Request, Way,
+    redact_deleted,
 };
 use crate::{
     Code, Failure,
@@ -66,13 +67,15 @@ impl Query for BookmarkQuery {
 }
 
 impl Client {
-    /// Makes a request for a front end, and returns the answer as JSON.
+    /// Makes a request for a front end, and returns the answer as JSON, without what deleted posts said.
     ///
     /// # Errors
     /// [`Code::Refused`] if the front end may not make it; those of the request's method.
     pub async fn call_as(&self, front_end: FrontEnd, request: Request) -> Result<Value, Failure> {
         self.check_request(front_end, &request).await?;
-        self.call(request).await
+        let mut answer = self.call(request).await?;
+        redact_deleted(&mut answer);
+        Ok(answer)
     }
 
     pub(super) async fn check_request(

@@ -6,16 +6,16 @@
 use std::collections::HashMap;
 
 use kukuri_domain::{
-    AuthorId, PeerAddress, TopicName, TopicRef, UnixMs,
+    AuthorId, PeerAddress, TopicId, TopicName, TopicRef, UnixMs,
     limits::TICKET_ADDRESSES_MAX,
     peer::PeerSpec,
     roster::{Act, Ticket},
     topic::Visibility,
 };
 
-use super::{Local, Running, apart, names::check_name, safety_words};
+use super::{Local, Running, Stored, apart, names::check_name, safety_words};
 use crate::{
-    Failure,
+    Code, Failure,
     catalogue::problems::TalkProblem,
     causes::{Cause, Conclusion},
     engine::{GroupHandle, PrivateError, Roster, TopicHandle},
@@ -56,6 +56,77 @@ impl Local {
         // Without a log, as on a device that still awaits admission, no removal is known.
         let removals = roster.map(|roster| members::removals(&roster, stored.profile.peer_id));
         Ok(Some(removals.unwrap_or_default()))
+    }
+
+    pub(super) async fn invites(
+        &self,
+        topic: &TopicRef,
+        all: bool,
+    ) -> Result<Vec<InviteView>, Failure> {
+        let mut invites = members::invites(&self.readable_roster(topic).await?.1);
+        let mut names = NameCache::of(self.stored());
+        invites.retain(|invite| all || !invite.is_closed);
+        let preferences = self.stored().preferences().await?;
+        for invite in &mut invites {
+            invite.label = preferences.invite_label(invite.id).await?;
+            names.fill(&mut invite.by).await?;
+            for author in &mut invite.used_by {
+                names.fill(author).await?;
+            }
+        }
+        Ok(invites)
+    }
+
+    pub(super) async fn members(&self, topic: &TopicRef) -> Result<MembersView, Failure> {
+        let ((id, roster), me) = (self.readable_roster(topic).await?, &self.stored().profile);
+        let mut view = members::members(&roster);
+        view.access = Some(members::access(&roster, me.author, me.peer_id));
+        let seen = self.node()?.engine.presence().last_seen_in(id);
+        for device in view.members.iter_mut().flat_map(|it| &mut it.devices) {
+            device.last_seen = device.last_seen.max(seen.get(&device.peer_id).copied());
+        }
+        let mut names = NameCache::of(self.stored());
+        let members = view.members.iter_mut().map(|member| &mut member.author);
+        for author in members.chain(&mut view.left) {
+            names.fill(author).await?;
+        }
+        for warning in &mut view.warnings {
+            let named = match warning {
+                MemberWarning::OverQuota { member } => std::slice::from_mut(member),
+                MemberWarning::InviteReused { members } => members,
+                MemberWarning::Stranger { .. } => continue,
+            };
+            for author in named {
+                names.fill(author).await?;
+            }
+        }
+        Ok(view)
+    }
+
+    pub(super) async fn topic_log(&self, topic: &TopicRef) -> Result<LogView, Failure> {
+        let mut view = members::log(&self.readable_roster(topic).await?.1);
+        let mut names = NameCache::of(self.stored());
+        for entry in &mut view.log {
+            let other = match &mut entry.what {
+                LogWhat::NamedAdmin { member } | LogWhat::Removed { member } => member.as_mut(),
+                _ => None,
+            };
+            for author in entry.by.as_mut().into_iter().chain(other) {
+                names.fill(author).await?;
+            }
+        }
+        Ok(view)
+    }
+
+    /// The id and the roster of a private topic, joined or left.
+    async fn readable_roster(&self, topic: &TopicRef) -> Result<(TopicId, Roster), Failure> {
+        let not_joined = match self.node()?.handle(topic).await {
+            Ok(joined) => return Ok((joined.keys().id, group_of(&joined)?.roster().await?)),
+            Err(failure) if failure.code == Code::NotJoined => failure,
+            Err(failure) => return Err(failure),
+        };
+        let id = self.stored().find_readable(topic).await?.id;
+        Ok((id, self.roster(id).await?.ok_or(not_joined)?))
     }
 }
 
@@ -151,53 +222,6 @@ impl Running {
         is_on_loopback(self.network.as_ref()).await
     }
 
-    pub(super) async fn invites(
-        &self,
-        topic: &TopicRef,
-        all: bool,
-    ) -> Result<Vec<InviteView>, Failure> {
-        let topic = self.handle(topic).await?;
-        let mut invites = members::invites(&group_of(&topic)?.roster().await?);
-        let mut names = NameCache::of(self);
-        invites.retain(|invite| all || !invite.is_closed);
-        let preferences = self.stored.preferences().await?;
-        for invite in &mut invites {
-            invite.label = preferences.invite_label(invite.id).await?;
-            names.fill(&mut invite.by).await?;
-            for author in &mut invite.used_by {
-                names.fill(author).await?;
-            }
-        }
-        Ok(invites)
-    }
-
-    pub(super) async fn members(&self, topic: &TopicRef) -> Result<MembersView, Failure> {
-        let topic = self.handle(topic).await?;
-        let (roster, me) = (group_of(&topic)?.roster().await?, &self.stored.profile);
-        let mut view = members::members(&roster);
-        view.access = Some(members::access(&roster, me.author, me.peer_id));
-        let seen = self.engine.presence().last_seen_in(topic.keys().id);
-        for device in view.members.iter_mut().flat_map(|it| &mut it.devices) {
-            device.last_seen = device.last_seen.max(seen.get(&device.peer_id).copied());
-        }
-        let mut names = NameCache::of(self);
-        let members = view.members.iter_mut().map(|member| &mut member.author);
-        for author in members.chain(&mut view.left) {
-            names.fill(author).await?;
-        }
-        for warning in &mut view.warnings {
-            let named = match warning {
-                MemberWarning::OverQuota { member } => std::slice::from_mut(member),
-                MemberWarning::InviteReused { members } => members,
-                MemberWarning::Stranger { .. } => continue,
-            };
-            for author in named {
-                names.fill(author).await?;
-            }
-        }
-        Ok(view)
-    }
-
     /// Why a topic is connected the way it is. Only the log says whether a private one has anybody to find.
     pub(super) async fn explain_topic(&self, topic: &TopicRef) -> Result<ExplainView, Failure> {
         let mut explained = self.explain(topic).await?;
@@ -208,22 +232,6 @@ impl Running {
             explained.conclusion = Conclusion::of([Cause::KnowsNobody.into()]);
         }
         Ok(explained)
-    }
-
-    pub(super) async fn topic_log(&self, topic: &TopicRef) -> Result<LogView, Failure> {
-        let topic = self.handle(topic).await?;
-        let mut view = members::log(&group_of(&topic)?.roster().await?);
-        let mut names = NameCache::of(self);
-        for entry in &mut view.log {
-            let other = match &mut entry.what {
-                LogWhat::NamedAdmin { member } | LogWhat::Removed { member } => member.as_mut(),
-                _ => None,
-            };
-            for author in entry.by.as_mut().into_iter().chain(other) {
-                names.fill(author).await?;
-            }
-        }
-        Ok(view)
     }
 }
 
@@ -295,14 +303,14 @@ fn is_private(ip: std::net::IpAddr) -> bool {
 
 /// A cache of authors' names.
 struct NameCache<'a> {
-    node: &'a Running,
+    stored: &'a Stored,
     known: HashMap<AuthorId, Option<String>>,
 }
 
 impl<'a> NameCache<'a> {
-    fn of(node: &'a Running) -> Self {
+    fn of(stored: &'a Stored) -> Self {
         let known = HashMap::new();
-        Self { node, known }
+        Self { stored, known }
     }
 
     async fn fill(&mut self, author: &mut AuthorView) -> Result<(), Failure> {
@@ -310,7 +318,7 @@ impl<'a> NameCache<'a> {
             author.name.clone_from(name);
             return Ok(());
         }
-        *author = self.node.stored.profile_of(author.pubkey).await?.author;
+        *author = self.stored.profile_of(author.pubkey).await?.author;
         self.known.insert(author.pubkey, author.name.clone());
         Ok(())
     }

@@ -20,7 +20,7 @@ impl Stored {
         topic: &TopicRef,
         thread: Option<EventId>,
     ) -> Result<Option<String>, Failure> {
-        let topic = self.find(topic).await?.id;
+        let topic = self.find_readable(topic).await?.id;
         self.preferences().await?.draft(topic, thread).await
     }
 

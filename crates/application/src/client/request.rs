@@ -4,6 +4,9 @@
 //! parameters, the type of the answer, the method of [`Client`], and the use case. The control socket may
 //! call every method. Must never lose or rename a method or a parameter: programs of others rely on both.
 //!
+//! A request that only reads resolves its topic with `find_readable`, and so works in a topic that was left.
+//! `topic.show` does not: it tells whether a topic is joined.
+//!
 //! A use case that takes `(client)` consists of other requests. It runs in the caller's process, so it also
 //! works with the node of an earlier release.
 
@@ -31,7 +34,7 @@ use crate::{
         AuthorView, BackupLacks, BackupView, BookmarkView, BrowserOffer, BrowserView, BrowsersView,
         ChecksView, ContactView, DeviceKind, DeviceRemovedView, EntryView, ExplainView,
         FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView, FoundView, FoundedView,
-        HeardView, InboxItemView, InspectedFile, InviteView, InvitedView, LeavePreview,
+        HeardView, InboxItemView, InspectedFile, InviteView, InvitedView, KeptFiles, LeavePreview,
         LeftTopicView, LogView, Loss, MembersView, NotificationView, NotifyLevel, OfferState,
         OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView,
         PersonView, PhotosView, PostView, PresenceView, ProfileView, ReceiptsView, RemovalView,
@@ -220,7 +223,7 @@ requests! {
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
     "topic.invites" [Window, Browser] TopicInvites { topic: TopicRef, #[serde(default)] all: bool } -> Vec<InviteView>,
-    pub fn list_invites = local.node()?.invites(&topic, all);
+    pub fn list_invites = local.invites(&topic, all);
 
     /// Whether another member has heard of this device's latest removal, invite or leave.
     ///
@@ -253,7 +256,7 @@ requests! {
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
     "topic.members" [Window, Browser] TopicMembers { topic: TopicRef } -> MembersView,
-    pub fn members = local.node()?.members(&topic);
+    pub fn members = local.members(&topic);
 
     /// Removes somebody from a private topic and closes all its invites. The others get a new secret.
     /// With `since`, what they did as an admin after that statement is void.
@@ -321,7 +324,7 @@ requests! {
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
     "topic.log" [Window, Browser] TopicLog { topic: TopicRef } -> LogView,
-    pub fn topic_log = local.node()?.topic_log(&topic);
+    pub fn topic_log = local.topic_log(&topic);
 
     /// The people who were removed from a private topic; `None` for a public topic.
     ///
@@ -694,6 +697,14 @@ requests! {
     /// its kin.
     "file.keep" [Window, Browser] FileKeep { topic: TopicRef, file: FileId, is_kept: bool } -> FileProgress,
     pub fn keep_file = local.keep_file(&topic, file, is_kept);
+
+    /// Keeps and fetches the files that a topic's posts and entries have now, or keeps none of them any longer.
+    /// It leaves out forgotten files and the posts of muted authors.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::DiskFull`] and its kin.
+    "file.keep_topic" [] FileKeepTopic { topic: TopicRef, is_kept: bool } -> KeptFiles,
+    pub fn keep_topic_files = local.keep_topic_files(&topic, is_kept);
 
     /// Removes a file from this device, which never fetches, shows or serves it again, whoever posts it.
     ///

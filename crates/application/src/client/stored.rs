@@ -6,8 +6,8 @@
 use std::{cmp::Reverse, collections::BTreeSet, sync::Arc};
 
 use kukuri_domain::{
-    AuthorId, ClockView, Epoch, EventId, EventOrder, EventRef, TopicId, TopicKeys, TopicRef,
-    UnixMs, event, search::SearchQuery, topic::Visibility,
+    AuthorId, ClockView, Epoch, EventId, EventOrder, EventRef, TopicId, TopicKeys, TopicName,
+    TopicRef, UnixMs, event, search::SearchQuery, topic::Visibility,
 };
 
 use super::{
@@ -31,6 +31,9 @@ pub const PAGE_POSTS_MAX: u32 = 1_000;
 
 /// Most posts that the error for an ambiguous id lists.
 const MATCHES_MAX: u32 = 5;
+
+/// How many of a topic's newest events are searched for its name.
+const NAMING_EVENTS_MAX: u32 = 64;
 
 /// Page size and page limit of the search for mentions. It is bounded because a name may be a common word.
 const MENTIONS_PAGE: u32 = 100;
@@ -78,16 +81,31 @@ impl Stored {
             return Ok(left);
         }
         // The book forgets a topic that was left. The id of a public one follows from its name.
-        let TopicRef::Name(name) = topic else {
-            return Err(not_joined);
+        let names = match topic {
+            TopicRef::Name(name) => vec![name.clone(), name.current()],
+            TopicRef::IdPrefix(digits) => Vec::from_iter(self.public_name(digits).await?),
         };
-        for name in [name.clone(), name.current()] {
+        for name in names {
             let keys = TopicKeys::public(name);
             if self.store.count(keys.id).await? > 0 {
                 return Ok(JoinedTopic::of(&keys, UnixMs(0)));
             }
         }
         Err(not_joined)
+    }
+
+    /// The name of the public topic with this whole id, as its events tell it.
+    async fn public_name(&self, digits: &str) -> Result<Option<TopicName>, Failure> {
+        let Ok(id) = digits.parse::<TopicId>() else {
+            return Ok(None);
+        };
+        let events = self.store.newest(id, NAMING_EVENTS_MAX, None).await?;
+        let tags = events.iter().flat_map(|stored| stored.event.tags());
+        let mut names = tags.filter_map(|tag| match tag {
+            [kind, name, ..] if kind == event::TOPIC_TAG => TopicName::kept(name).ok(),
+            _ => None,
+        });
+        Ok(names.find(|name| TopicKeys::public(name.clone()).id == id))
     }
 
     /// The private topic or talk that had this name last, and is not joined and not erased.

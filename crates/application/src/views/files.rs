@@ -238,6 +238,17 @@ impl FileUsage {
     }
 }
 
+/// The files of a topic that are kept now, or are kept no longer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeptFiles {
+    /// How many.
+    pub count: u64,
+    /// Their size.
+    pub bytes: u64,
+    /// How many of them are not here.
+    pub missing: u64,
+}
+
 /// A file that was forgotten.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

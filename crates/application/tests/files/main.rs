@@ -3,6 +3,7 @@
 #![cfg(feature = "testing")]
 
 mod access;
+mod keeping;
 mod photos;
 mod posting;
 mod room;

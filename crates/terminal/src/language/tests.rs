@@ -17,7 +17,8 @@ use kukuri_domain::{PeerId, peer::SourceKind};
 use super::*;
 
 /// Texts of the catalogue that the code makes at run time, or other crates do.
-const MADE_ELSEWHERE: [&str; 9] = [
+const MADE_ELSEWHERE: [&str; 10] = [
+    "{n} file",
     "{n} post",
     "{n} older post",
     "{n} other post",

@@ -1,5 +1,6 @@
 //! The real server on the loopback, in front of a node on fake ports.
 
+mod deleted;
 mod events;
 mod guards;
 mod site;

@@ -73,8 +73,14 @@ pub const HELP: Pairs = &[
          つながらなければ終了コードは 5 になる。",
     ),
     (
-        "Keep a file on this device when kukuri makes room, and in backups",
-        "ファイルを保持する。空きを作るときも消さず、バックアップにも入れる",
+        "Keep a file, or all files of a topic, on this device when kukuri makes room, and in backups",
+        "ファイル、またはトピックの全ファイルを保持する。空きを作るときも消さず、バックアップにも入れる",
+    ),
+    (
+        "Without a post, kukuri keeps all files that the topic has now, except those of muted people. For the files\n\
+         that come later, run it again.",
+        "投稿を指定しないと、トピックに今あるファイルをすべて保持する（ミュートした人のものは除く）。後から\n\
+         届くファイルも保持するには、もう一度実行する。",
     ),
     ("Keep it no longer", "保持をやめる"),
     (
@@ -260,6 +266,26 @@ pub const SAID: Pairs = &[
     (
         "an /attach or a /save was not finished",
         "終わっていない /attach か /save がありました",
+    ),
+    (
+        "no file of #{topic} was kept",
+        "#{topic} に保持しているファイルはありません",
+    ),
+    (
+        "keeping {files} of #{topic} on this device ({size})",
+        "#{topic} の{files}（{size}）をこの端末に保持します",
+    ),
+    (
+        "no longer keeping {files} of #{topic} ({size})",
+        "#{topic} の{files}（{size}）の保持をやめました",
+    ),
+    (
+        "not here yet: {n}; your node fetches them while it runs",
+        "{n} 件はまだこの端末にありません。ノードが動いている間に取得します",
+    ),
+    (
+        "not here: {n}; your node fetches nothing in a topic that you have left",
+        "{n} 件はこの端末にありません。抜けたトピックのファイルは取得できません",
     ),
     (
         "{name} stays on this device",

@@ -96,6 +96,7 @@ pub const SAID: Pairs = &[
     ("< 1 ms", "1 ミリ秒未満"),
     ("{time} ago", "{time}前"),
     ("never", "なし"),
+    ("{n} file", "ファイル {n} 件"),
     ("{n} post", "投稿 {n} 件"),
     ("{n} missed post", "未取得の投稿 {n} 件"),
     ("{n} member", "参加者 {n} 人"),

@@ -1,0 +1,49 @@
+//! Removes what deleted posts said from the JSON that a page gets.
+//!
+//! A signed event cannot lose its text, so the control socket and `--json` carry it whole. A page checks no
+//! signature, and needs only the place of a deleted post.
+
+use serde_json::{Map, Value, json};
+
+/// The tags that a deleted post keeps: the milliseconds of its time, which order it.
+const PLACE_TAG: &str = "ms";
+
+/// The tag in which a quote carries a post of another topic.
+const QUOTED_TAG: &str = "quoted";
+
+/// Empties every deleted post in an answer or an event. Every quote loses its copy of the quoted post, which may
+/// be deleted; the page shows `quote.post`.
+pub fn redact_deleted(json: &mut Value) {
+    match json {
+        Value::Array(items) => items.iter_mut().for_each(redact_deleted),
+        Value::Object(fields) => {
+            redact_post(fields);
+            fields.values_mut().for_each(redact_deleted);
+        }
+        _ => {}
+    }
+}
+
+/// Does nothing unless these are the fields of a [`PostView`](crate::views::PostView).
+fn redact_post(post: &mut Map<String, Value>) {
+    let is_deleted = post.get("deleted_at").is_some_and(|at| !at.is_null());
+    let words = post.get("quote").and_then(|quote| quote.get("words"));
+    let content = match words {
+        _ if is_deleted => json!(""),
+        Some(words) => words.clone(),
+        None => return,
+    };
+    let Some(Value::Object(event)) = post.get_mut("event") else {
+        return;
+    };
+    event.insert("content".to_owned(), content);
+    if let Some(Value::Array(tags)) = event.get_mut("tags") {
+        tags.retain(|tag| match is_deleted {
+            true => tag[0] == PLACE_TAG,
+            false => tag[0] != QUOTED_TAG,
+        });
+    }
+    if is_deleted {
+        post.extend(["edited", "quote"].map(|field| (field.to_owned(), Value::Null)));
+    }
+}

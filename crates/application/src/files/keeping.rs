@@ -1,0 +1,52 @@
+//! Keeps many files at once, or ends that.
+
+use std::collections::BTreeSet;
+
+use super::{Files, Library};
+use crate::{
+    Failure,
+    ports::{FileChange, FileKey, FileRecord},
+};
+
+impl Library {
+    /// Wants and keeps those of the files that are not forgotten, and returns them.
+    pub(crate) async fn keep_all(&self, mut keys: Vec<FileKey>) -> Result<Vec<FileKey>, Failure> {
+        let _adding = self.gate.read().await;
+        let (forgotten, now) = (self.forgotten_among(&keys).await?, self.now());
+        keys.retain(|key| !forgotten.contains(&key.file.hash()));
+        let keep =
+            |key: &FileKey| [FileChange::Want(now), FileChange::Keep(true)].map(|it| (*key, it));
+        self.change(keys.iter().flat_map(keep).collect()).await?;
+        Ok(keys)
+    }
+
+    /// Keeps the files no longer, and returns those that were kept. Other people's files that have not come yet
+    /// lose their records, so that the policy decides on them again.
+    pub(crate) async fn unkeep_all(&self, keys: Vec<FileKey>) -> Result<Vec<FileKey>, Failure> {
+        let _removing = self.gate.write().await;
+        let mut kept = self.index.file_records(keys).await?;
+        kept.retain(|record| record.is_kept);
+        let changes = kept
+            .iter()
+            .map(|record| (record.key, FileChange::Keep(false)));
+        self.change(changes.collect()).await?;
+        let missing = kept
+            .iter()
+            .filter(|record| !record.is_whole() && !record.is_own);
+        let missing = Vec::from_iter(missing.map(|record| record.key));
+        self.discard(&missing, FileChange::Remove).await?;
+        Ok(kept.iter().map(|record| record.key).collect())
+    }
+}
+
+impl Files {
+    /// Fetches in the background what the records want, ends the transfers of the keys without one, and tells the
+    /// listeners.
+    pub(crate) async fn follow_records(&self, keys: &[FileKey], records: &[FileRecord]) {
+        let recorded = BTreeSet::from_iter(records.iter().map(|record| record.key));
+        let removed = keys.iter().filter(|key| !recorded.contains(key));
+        removed.for_each(|key| self.queue.cancel(key));
+        records.iter().for_each(|record| self.queue.resume(record));
+        self.announce(keys).await;
+    }
+}
