@@ -276,7 +276,7 @@ pub enum Command {
     /// Join, leave and list topics; make private ones and decide who belongs to them
     #[command(subcommand, after_help = topics::TOPIC_EXAMPLES)]
     Topic(TopicCommand),
-    /// Meet a member, exchange posts and values, and end
+    /// Meet a member, exchange posts, values and files, and end
     #[command(after_help = SYNC_EXAMPLES)]
     Sync {
         /// Only in this topic

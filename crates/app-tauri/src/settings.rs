@@ -52,8 +52,10 @@ fn language_of_environment() -> Language {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum FetchSetting {
-    /// Small files, depending on the topic, the author and the connection.
+    /// What the topic, the author, the size and the connection allow.
     Auto,
+    /// The same, and everything of private topics.
+    Private,
     /// Everything but the files of muted authors.
     All,
     /// Nothing.
@@ -64,6 +66,7 @@ impl FetchSetting {
     fn of(fetch: Fetch) -> Self {
         match fetch {
             Fetch::Auto => Self::Auto,
+            Fetch::Private => Self::Private,
             Fetch::All => Self::All,
             Fetch::Asked => Self::Asked,
         }
@@ -73,6 +76,7 @@ impl FetchSetting {
     fn code(self) -> &'static str {
         match self {
             Self::Auto => "auto",
+            Self::Private => "private",
             Self::All => "all",
             Self::Asked => "asked",
         }

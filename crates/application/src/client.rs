@@ -235,7 +235,14 @@ impl Client {
     ) -> Self {
         let stored = Stored {
             browsers: browsers.map(|browsers| Arc::new(Browsers::new(browsers, clock.clone()))),
-            library: files.map(|files| Arc::new(Library::new(store.clone(), clock.clone(), files))),
+            library: files.map(|files| {
+                Arc::new(Library::new(
+                    store.clone(),
+                    book.clone(),
+                    clock.clone(),
+                    files,
+                ))
+            }),
             store,
             book,
             clock,

@@ -5,6 +5,7 @@
 //! ```text
 //! wanting (policy) -> queue -> fetching (download) -> links ~~> serving -> library
 //! attaching -> library -> replication --------------> links
+//!              library <- holders (claims) <--------> links
 //! ```
 //!
 //! Must never give a file unless the asker is in the topic, an event of that topic names the file, and the
@@ -12,8 +13,11 @@
 //! public topic and have everybody hand it out.
 
 mod attaching;
+mod claims;
 mod download;
 mod fetching;
+mod holders;
+mod inventory;
 mod keeping;
 mod library;
 mod links;
@@ -26,6 +30,7 @@ mod room;
 mod serving;
 mod settings;
 mod slots;
+mod syncing;
 mod wanting;
 
 use std::{
@@ -46,13 +51,16 @@ use crate::{
     ports::{FileKey, FileNetwork, FileStore, Metering, Pictures},
     views::{Availability, FileProgress, Standing, TopicEvent},
 };
+use holders::Holders;
 use links::Links;
 use members::Directory;
-use policy::DailyBudget;
 use queue::Queue;
 use replication::Replication;
+use wanting::Arrivals;
 
 pub use attaching::FileForm;
+pub(crate) use claims::Claims;
+pub use inventory::measure;
 pub(crate) use library::Library;
 pub use settings::{Fetch, FileSettings};
 
@@ -90,7 +98,8 @@ pub(crate) struct Files {
     directory: Directory,
     queue: Queue,
     replication: Replication,
-    budget: Mutex<DailyBudget>,
+    holders: Holders,
+    arrivals: tokio::sync::Mutex<Arrivals>,
     /// Notified when the photos may have changed.
     photos_changed: Arc<Notify>,
     /// Held while own photos are published.
@@ -115,7 +124,8 @@ impl Files {
             metering,
             queue: Queue::default(),
             replication: Replication::default(),
-            budget: Mutex::default(),
+            holders: Holders::default(),
+            arrivals: tokio::sync::Mutex::default(),
             photos_changed: Arc::default(),
             publishing_photos: tokio::sync::Mutex::default(),
         }
@@ -137,7 +147,8 @@ impl Files {
                     Box::pin(self.follow_arrivals()),
                     Box::pin(self.follow_neighbours()),
                     Box::pin(self.follow_photos()),
-                    Box::pin(self.follow_evictions()),
+                    Box::pin(self.follow_drops()),
+                    Box::pin(self.follow_holders()),
                     Box::pin(self.replicate()),
                     Box::pin(self.sweep()),
                 )
@@ -190,26 +201,25 @@ impl Files {
         self.library.recover().await?;
         let mut records = self.ports.store.all_file_records(None).await?;
         records.sort_by_key(|record| (record.used_at, record.key));
-        for record in records {
-            self.queue.resume(&record);
-            self.replication.resume(&record);
+        for record in &records {
+            self.queue.resume(record);
+            self.holders.watch(record.key.topic);
         }
-        Ok(())
+        self.library.tidy_claims(&records).await
     }
 
-    /// Asks each new neighbour for everything that is wanted, and offers it the own files.
+    /// Asks each new neighbour for everything that is wanted.
     async fn follow_neighbours(&self) {
         let joined = self.woken_by(|_, event| matches!(event, TopicEvent::PeerJoined { .. }));
         loop {
             let mut topics = self.queue.topics();
-            topics.extend(self.replication.topics());
+            topics.extend(self.holders.topics());
             let topics = topics.iter().filter_map(|id| self.engine.topic(id));
             join_all(topics.map(|topic| async move {
                 let id = topic.keys().id;
                 for peer in self.directory.new_neighbours(&topic).await {
                     self.links.reset(id, peer);
                     self.queue.met(id, peer);
-                    self.replication.met(id, peer);
                 }
             }))
             .await;
@@ -217,16 +227,23 @@ impl Files {
         }
     }
 
-    async fn follow_evictions(&self) {
+    /// Tells the members of each file that goes, and the listeners of each eviction.
+    async fn follow_drops(&self) {
         loop {
-            self.cancel(&self.library.room.evicted().await).await;
+            let dropped = self.library.room.dropped().await;
+            self.holders
+                .tell(&Vec::from_iter(dropped.iter().map(|(key, _)| *key)));
+            let evicted = dropped.iter().filter(|(_, is_evicted)| *is_evicted);
+            self.cancel(&Vec::from_iter(evicted.map(|(key, _)| *key)))
+                .await;
         }
     }
 
     /// Removes the files of deleted and expired events.
     async fn sweep(&self) {
-        let changed = self.woken_by(|_, event| {
-            matches!(event, TopicEvent::PostChanged { .. } | TopicEvent::Resync)
+        let changed = self.woken_by(|_, event| match event {
+            TopicEvent::Entry { entry } => entry.value.is_none() && entry.value_base64.is_none(),
+            event => matches!(event, TopicEvent::PostChanged { .. } | TopicEvent::Resync),
         });
         // The events of a device that is out of a private topic may be set aside, and come back.
         let grace_ms = |id| {
@@ -235,10 +252,8 @@ impl Files {
                     .group()
                     .is_none_or(|group| group.standing() == Standing::In)
             };
-            match self.engine.topic(&id).is_some_and(is_in) {
-                true => OWN_GRACE.as_millis() as u64,
-                false => policy::DAY_MS,
-            }
+            let is_in = self.engine.topic(&id).is_some_and(is_in);
+            is_in.then_some(OWN_GRACE.as_millis() as u64)
         };
         loop {
             let mut period = SWEEP_PERIOD;

@@ -7,7 +7,12 @@ use std::net::IpAddr;
 use kukuri_domain::TopicName;
 use serde::{Deserialize, Serialize};
 
-use crate::{causes::Cause, reasons::Reason, views::Standing};
+use crate::{
+    causes::Cause,
+    reasons::Reason,
+    size::size_text,
+    views::{FileUsage, Standing},
+};
 
 /// What a check found, or why nothing was looked at. Sizes and times are texts such as "1.2 MiB" and
 /// "58 min", which are the same in every language.
@@ -90,12 +95,21 @@ pub enum Finding {
         /// Their ceiling, if they have one.
         most: Option<String>,
     },
-    /// The files that are never removed leave too little room below the ceiling.
+    /// Own, kept and private files are about to fill the ceiling, or have.
     FilesAtCeiling {
         /// What files take.
         size: String,
         /// Their ceiling.
         most: String,
+        /// What the user's own take.
+        #[serde(default)]
+        own: String,
+        /// What the kept ones take.
+        #[serde(default)]
+        kept: String,
+        /// What the others of private topics take.
+        #[serde(default)]
+        private: String,
     },
     /// The disk has too little room to fetch files.
     FilesDiskLow {
@@ -304,4 +318,17 @@ pub struct TopicRoom {
     pub stored: String,
     /// What it may take.
     pub most: String,
+}
+
+impl Finding {
+    /// The warning for files that are near their ceiling; `None` while they have room.
+    pub fn of_files(usage: &FileUsage) -> Option<Self> {
+        Some(Self::FilesAtCeiling {
+            most: size_text(usage.ceiling_bytes.filter(|_| usage.is_nearly_full)?),
+            size: size_text(usage.bytes),
+            own: size_text(usage.own_bytes),
+            kept: size_text(usage.kept_bytes),
+            private: size_text(usage.private_bytes),
+        })
+    }
 }

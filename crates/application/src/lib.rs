@@ -13,6 +13,7 @@ pub mod catalogue;
 pub mod causes;
 pub mod client;
 mod confirmations;
+mod contacts;
 mod devices;
 pub mod diagnosis;
 pub mod discovery;

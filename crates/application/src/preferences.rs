@@ -1,4 +1,4 @@
-//! Drafts, the preferences of topics, nicknames, the labels of invites, and the read marks of the inbox.
+//! Drafts, the preferences of topics, nicknames, whose pictures are shown, the labels of invites, and the read marks of the inbox.
 //!
 //! They are entries in the devices' topic, in the forms that released windows read. While this device cannot
 //! write there, a change waits among the profile's notes and overrides the shared entry. What concerns only
@@ -8,6 +8,7 @@ mod drafts;
 mod inbox;
 mod labels;
 mod names;
+mod shown;
 mod topics;
 
 use std::{collections::BTreeMap, sync::Arc};
@@ -33,11 +34,12 @@ pub(crate) use names::{Named, Nickname};
 const PENDING: &str = "pending/";
 
 /// The prefixes of the shared entries that outlast their devices' topic.
-const COPIED: [&str; 4] = [
+const COPIED: [&str; 5] = [
     "topic-draft/",
     topics::MUTED,
     "invite-label/",
     names::PREFIX,
+    shown::PREFIX,
 ];
 
 /// Entries that are read at once.
@@ -67,7 +69,7 @@ pub(crate) struct Writer {
 pub(crate) fn changed_by(key: &str) -> Option<Changed> {
     if key == inbox::SHARED {
         Some(Changed::Inbox)
-    } else if key.starts_with(topics::MUTED) {
+    } else if key.starts_with(topics::MUTED) || key.starts_with(shown::PREFIX) {
         Some(Changed::Preferences)
     } else if key.starts_with(names::PREFIX) {
         Some(Changed::Names)

@@ -64,7 +64,7 @@ pub use discovery::{
 pub use entries::{EntryView, Outcome};
 pub use files::{
     Availability, FileDetails, FileProgress, FileState, FileUsage, FileView, ForgottenView,
-    InspectedFile, KeptFiles, PersonPhoto, PhotosView, TopicFile, TopicPhoto,
+    InspectedFile, KeptFiles, MissingFiles, PersonPhoto, PhotosView, TopicFile, TopicPhoto,
 };
 pub use flow::{FlowView, ProcessView, TrafficView};
 pub use inbox::{FoundedView, InboxItemView, InvitedView, RequestView, TalkView};

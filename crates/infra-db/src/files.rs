@@ -1,20 +1,23 @@
 //! The index of files: queries for uses and photos here, records and forgotten files in submodules.
 //!
-//! Must never return the use of an event that has expired: its row stays as long as the event does.
+//! Must never return the use of an event that has expired, nor that of a deleted value: its row stays as long as the
+//! event does.
 
 pub(crate) mod forgotten;
 pub(crate) mod records;
+pub(crate) mod values;
 
 use kukuri_application::ports::{FileKey, FileUse, FileUseQuery, UsedBy};
 use kukuri_domain::{
     Attachment, AuthorId, EventId, EventOrder, FileId, SignedEvent, TopicId, file::FileHash,
 };
-use rusqlite::{Connection, Row, params};
+use rusqlite::{Connection, Params, Row, params};
 
 use crate::{
     convert::{EVENT, EVENT_COLUMNS, event_order, number, place_of, signed_event, to_column},
     sql::{self, damaged},
 };
+use values::Values;
 
 /// Whether `e`, a row of `events`, has an `imeta` tag. Tags are stored as JSON without blanks.
 macro_rules! has_file_tag {
@@ -36,7 +39,7 @@ macro_rules! uses {
     };
 }
 
-const AFTER: &str = uses!("seq > ?2 ORDER BY seq LIMIT ?3");
+const AFTER: &str = uses!("seq > ?2 ORDER BY seq");
 
 const OF_FILE: &str =
     uses!("topic = ?2 AND hash = ?3 AND size = ?4 ORDER BY created_at, ms, id, seq");
@@ -66,23 +69,34 @@ pub(crate) fn uses(
     now: i64,
 ) -> rusqlite::Result<Vec<FileUse>> {
     match query {
-        FileUseQuery::After { sequence, limit } => sql::rows(
-            conn,
-            AFTER,
-            params![now, to_column(sequence), limit],
-            file_use,
-        ),
+        FileUseQuery::After { sequence, limit } => {
+            undeleted(conn, AFTER, params![now, to_column(sequence)], limit)
+        }
         FileUseQuery::Of(FileKey { topic, file }) => {
             let values = params![now, topic.0, file.hash().0, to_column(file.size())];
-            sql::rows(conn, OF_FILE, values, file_use)
+            undeleted(conn, OF_FILE, values, u32::MAX)
         }
-        FileUseQuery::By(author) => sql::rows(conn, BY_AUTHOR, params![now, author.0], file_use),
+        FileUseQuery::By(author) => undeleted(conn, BY_AUTHOR, params![now, author.0], u32::MAX),
         FileUseQuery::Posts {
             topic,
             before,
             limit,
         } => of_posts(conn, topic, before, limit, now),
     }
+}
+
+/// The first `limit` uses of a query that are not those of deleted values.
+fn undeleted(
+    conn: &Connection,
+    query: &str,
+    parameters: impl Params,
+    limit: u32,
+) -> rusqlite::Result<Vec<FileUse>> {
+    let (mut values, mut statement) = (Values::new(conn), conn.prepare_cached(query)?);
+    let rows = statement.query_map(parameters, file_use)?;
+    rows.filter_map(|row| row.and_then(|named| values.judge(named)).transpose())
+        .take(limit as usize)
+        .collect()
 }
 
 fn of_posts(
@@ -145,6 +159,7 @@ fn file_use(row: &Row<'_>) -> rusqlite::Result<FileUse> {
         sequence: number(row, 6)?,
         author: AuthorId(row.get(7)?),
         by: by.ok_or_else(|| damaged(format!("'{used_by}' is no use of a file")))?,
+        is_overwritten: false,
     })
 }
 

@@ -95,6 +95,7 @@ mod tests {
             files::QUERIES,
             files::records::QUERIES,
             files::forgotten::QUERIES,
+            files::values::QUERIES,
             first_seen::QUERIES,
             &writer::queries(),
         ]

@@ -9,7 +9,7 @@ use kukuri_application::{
 use kukuri_domain::{EventId, TopicRef};
 use kukuri_node::Client;
 
-use crate::language::say;
+use crate::{language::say, render::with_doubt};
 
 /// How far an own event has come, in devices and in people.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -70,6 +70,7 @@ pub fn mark(delivery: DeliveryView) -> String {
         }
         (Reach::Everybody, _) => say!("everybody has it"),
     };
+    let who = with_doubt(who, delivery.files_unconfirmed_since);
     format!("{} · {who}", say!("stored here"))
 }
 
@@ -105,5 +106,17 @@ mod tests {
                 format!("stored here{expected}")
             );
         }
+    }
+
+    #[test]
+    fn an_old_claim_says_since_when_it_is_unconfirmed() {
+        let delivery = DeliveryView {
+            // The middle of June 2026, in every time zone.
+            files_unconfirmed_since: Some(kukuri_domain::UnixMs(1_781_524_800_000)),
+            ..DeliveryView::private(2, 2)
+        };
+        let said = mark(delivery);
+        let expected = "stored here · everybody has it (not confirmed since 2026-06-1";
+        assert!(said.starts_with(expected), "{said}");
     }
 }

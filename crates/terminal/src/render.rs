@@ -54,7 +54,10 @@ pub use devices::{
 pub use entries::{bytes_of, entries_counted, entry_written, imported};
 pub use figures::{counted, grouped, seconds};
 pub(crate) use figures::{duration, milliseconds};
-pub use files::{copying, fetching, file_line, forgotten_files, only_here, saved, saving};
+pub(crate) use files::with_doubt;
+pub use files::{
+    copying, fetching, file_line, files_warning, forgotten_files, only_here, saved, saving,
+};
 pub use layout::{Layout, Rest};
 pub use lost::LostBy;
 pub use members::{

@@ -834,6 +834,7 @@ export const entries: Entries[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
+          "unconfirmed_since": null,
           "is_kept": false,
           "is_hidden": false
         },
@@ -927,6 +928,7 @@ export const entries: Entries[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
+          "unconfirmed_since": null,
           "is_kept": false,
           "is_hidden": false
         },
@@ -1021,6 +1023,7 @@ export const entryView: EntryView[] = [
       "is_wanted": false,
       "providers": 0,
       "held_by": 0,
+      "unconfirmed_since": null,
       "is_kept": false,
       "is_hidden": false
     },
@@ -1719,6 +1722,7 @@ export const foundView: FoundView[] = [
         "is_wanted": false,
         "providers": 0,
         "held_by": 0,
+        "unconfirmed_since": null,
         "is_kept": false,
         "is_hidden": false
       }
@@ -1738,7 +1742,8 @@ export const foundView: FoundView[] = [
     "delivery": {
       "reach": "somebody",
       "confirmed": null,
-      "people": null
+      "people": null,
+      "files_unconfirmed_since": null
     },
     "matches": [
       [
@@ -1907,6 +1912,7 @@ export const inboxItemView: InboxItemView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
+          "unconfirmed_since": null,
           "is_kept": false,
           "is_hidden": false
         }
@@ -1926,7 +1932,8 @@ export const inboxItemView: InboxItemView[] = [
       "delivery": {
         "reach": "somebody",
         "confirmed": null,
-        "people": null
+        "people": null,
+        "files_unconfirmed_since": null
       }
     },
     "id": "0a0a0a0a0a0a0a0a",
@@ -2085,6 +2092,7 @@ export const inboxItemView: InboxItemView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
+          "unconfirmed_since": null,
           "is_kept": false,
           "is_hidden": false
         }
@@ -2104,7 +2112,8 @@ export const inboxItemView: InboxItemView[] = [
       "delivery": {
         "reach": "somebody",
         "confirmed": null,
-        "people": null
+        "people": null,
+        "files_unconfirmed_since": null
       }
     },
     "id": "0a0a0a0a0a0a0a0a",
@@ -2263,6 +2272,7 @@ export const inboxItemView: InboxItemView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
+          "unconfirmed_since": null,
           "is_kept": false,
           "is_hidden": false
         }
@@ -2282,7 +2292,8 @@ export const inboxItemView: InboxItemView[] = [
       "delivery": {
         "reach": "somebody",
         "confirmed": null,
-        "people": null
+        "people": null,
+        "files_unconfirmed_since": null
       }
     },
     "id": "0a0a0a0a0a0a0a0a",
@@ -2441,6 +2452,7 @@ export const inboxItemView: InboxItemView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
+          "unconfirmed_since": null,
           "is_kept": false,
           "is_hidden": false
         }
@@ -2460,7 +2472,8 @@ export const inboxItemView: InboxItemView[] = [
       "delivery": {
         "reach": "somebody",
         "confirmed": null,
-        "people": null
+        "people": null,
+        "files_unconfirmed_since": null
       }
     },
     "id": "0a0a0a0a0a0a0a0a",
@@ -2620,6 +2633,7 @@ export const inboxItemView: InboxItemView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
+          "unconfirmed_since": null,
           "is_kept": false,
           "is_hidden": false
         }
@@ -2639,7 +2653,8 @@ export const inboxItemView: InboxItemView[] = [
       "delivery": {
         "reach": "somebody",
         "confirmed": null,
-        "people": null
+        "people": null,
+        "files_unconfirmed_since": null
       }
     },
     "id": "0a0a0a0a0a0a0a0a",
@@ -2802,6 +2817,7 @@ export const bookmarkView: BookmarkView[] = [
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
+          "unconfirmed_since": null,
           "is_kept": false,
           "is_hidden": false
         }
@@ -2821,7 +2837,8 @@ export const bookmarkView: BookmarkView[] = [
       "delivery": {
         "reach": "somebody",
         "confirmed": null,
-        "people": null
+        "people": null,
+        "files_unconfirmed_since": null
       }
     }
   }
@@ -3115,581 +3132,422 @@ export const membersView: MembersView = {
 export const newsBatch: NewsBatch = {
   "events": [
     {
-      "topic": "lobby",
-      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "post",
+      "arrival": "local",
+      "author": {
+        "name": null,
+        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+      },
+      "bookmarked_at": "2026-11-21T09:26:41.114Z",
+      "deleted_at": "2026-11-21T09:26:41.114Z",
+      "delivery": {
+        "confirmed": null,
+        "files_unconfirmed_since": null,
+        "people": null,
+        "reach": "somebody"
+      },
+      "edited": null,
       "event": {
-        "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "content": "",
         "created_at": 1795253201,
+        "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
         "kind": 1,
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b",
         "tags": [
-          [
-            "t",
-            "lobby"
-          ],
           [
             "ms",
             "114"
           ]
-        ],
-        "content": "words",
-        "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b"
+        ]
       },
-      "author": {
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-        "name": null
+      "external_files": [
+        "a url"
+      ],
+      "files": [
+        {
+          "alt": "words",
+          "blurhash": null,
+          "have": 0,
+          "height": 1,
+          "held_by": 0,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "is_hidden": false,
+          "is_kept": false,
+          "is_wanted": false,
+          "kind": "picture",
+          "n": 1,
+          "name": "a name",
+          "providers": 0,
+          "size": 1,
+          "state": "absent",
+          "type": "image/jpeg",
+          "unconfirmed_since": null,
+          "url": "a url",
+          "width": 1
+        }
+      ],
+      "parent": {
+        "author": {
+          "name": null,
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+        },
+        "line": "words",
+        "state": "here"
       },
+      "quote": null,
+      "reactions": [
+        {
+          "by": [
+            {
+              "name": null,
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+            }
+          ],
+          "content": "+",
+          "count": 1,
+          "own": null
+        },
+        {
+          "by": [
+            {
+              "name": null,
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+            }
+          ],
+          "content": "+",
+          "count": 1,
+          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+        }
+      ],
       "received_at": "2026-11-21T09:26:41.114Z",
-      "state": {
-        "stored": true,
-        "sent_to": 1,
-        "held_by": 1
-      },
-      "reply": {
-        "root": "0404040404040404040404040404040404040404040404040404040404040404",
-        "parent": "0505050505050505050505050505050505050505050505050505050505050505"
-      },
       "replies": {
         "count": 1,
         "last_at": "2026-11-21T09:26:41.114Z",
         "last_by": {
-          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "name": null,
           "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-          "name": null
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
         }
       },
-      "reactions": [
-        {
-          "content": "+",
-          "count": 1,
-          "own": null,
-          "by": [
-            {
-              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-              "name": null
-            }
-          ]
-        },
-        {
-          "content": "+",
-          "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606",
-          "by": [
-            {
-              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-              "name": null
-            }
-          ]
-        }
-      ],
-      "deleted_at": "2026-11-21T09:26:41.114Z",
-      "edited": {
-        "id": "0707070707070707070707070707070707070707070707070707070707070707",
-        "text": "other words",
-        "at": "2026-11-21T09:26:41.114Z"
+      "reply": {
+        "parent": "0505050505050505050505050505050505050505050505050505050505050505",
+        "root": "0404040404040404040404040404040404040404040404040404040404040404"
       },
-      "bookmarked_at": "2026-11-21T09:26:41.114Z",
-      "quote": {
-        "id": "0909090909090909090909090909090909090909090909090909090909090909",
-        "words": "words",
-        "from": "cats",
-        "post": {
-          "event": {
-            "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
-            "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-            "created_at": 1795253201,
-            "kind": 1,
-            "tags": [
-              [
-                "t",
-                "lobby"
-              ],
-              [
-                "ms",
-                "114"
-              ]
-            ],
-            "content": "words",
-            "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b"
-          },
-          "author": {
-            "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-            "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-            "name": null
-          },
-          "received_at": "2026-11-21T09:26:41.114Z",
-          "state": {
-            "stored": true,
-            "sent_to": 1,
-            "held_by": 1
-          },
-          "reply": null,
-          "replies": {
-            "count": 0,
-            "last_at": null,
-            "last_by": null
-          },
-          "reactions": [],
-          "deleted_at": null,
-          "edited": null,
-          "bookmarked_at": null,
-          "quote": null
-        },
-        "is_muted": false
+      "state": {
+        "held_by": 1,
+        "sent_to": 1,
+        "stored": true
       },
-      "files": [
-        {
-          "n": 1,
-          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
-          "url": "a url",
-          "name": "a name",
-          "type": "image/jpeg",
-          "kind": "picture",
-          "size": 1,
-          "width": 1,
-          "height": 1,
-          "blurhash": null,
-          "alt": "words",
-          "state": "absent",
-          "have": 0,
-          "is_wanted": false,
-          "providers": 0,
-          "held_by": 0,
-          "is_kept": false,
-          "is_hidden": false
-        }
-      ],
-      "external_files": [
-        "a url"
-      ],
-      "parent": {
-        "state": "here",
-        "author": {
-          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-          "name": null
-        },
-        "line": "words"
-      },
-      "delivery": {
-        "reach": "somebody",
-        "confirmed": null,
-        "people": null
-      },
-      "arrival": "local"
-    },
-    {
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "post",
+      "type": "post"
+    },
+    {
+      "arrival": "live",
+      "author": {
+        "name": null,
+        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+      },
+      "bookmarked_at": "2026-11-21T09:26:41.114Z",
+      "deleted_at": "2026-11-21T09:26:41.114Z",
+      "delivery": {
+        "confirmed": null,
+        "files_unconfirmed_since": null,
+        "people": null,
+        "reach": "somebody"
+      },
+      "edited": null,
       "event": {
-        "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "content": "",
         "created_at": 1795253201,
+        "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
         "kind": 1,
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b",
         "tags": [
-          [
-            "t",
-            "lobby"
-          ],
           [
             "ms",
             "114"
           ]
-        ],
-        "content": "words",
-        "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b"
+        ]
       },
-      "author": {
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-        "name": null
+      "external_files": [
+        "a url"
+      ],
+      "files": [
+        {
+          "alt": "words",
+          "blurhash": null,
+          "have": 0,
+          "height": 1,
+          "held_by": 0,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "is_hidden": false,
+          "is_kept": false,
+          "is_wanted": false,
+          "kind": "picture",
+          "n": 1,
+          "name": "a name",
+          "providers": 0,
+          "size": 1,
+          "state": "absent",
+          "type": "image/jpeg",
+          "unconfirmed_since": null,
+          "url": "a url",
+          "width": 1
+        }
+      ],
+      "parent": {
+        "author": {
+          "name": null,
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+        },
+        "line": "words",
+        "state": "here"
       },
+      "quote": null,
+      "reactions": [
+        {
+          "by": [
+            {
+              "name": null,
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+            }
+          ],
+          "content": "+",
+          "count": 1,
+          "own": null
+        },
+        {
+          "by": [
+            {
+              "name": null,
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+            }
+          ],
+          "content": "+",
+          "count": 1,
+          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+        }
+      ],
       "received_at": "2026-11-21T09:26:41.114Z",
-      "state": {
-        "stored": true,
-        "sent_to": 1,
-        "held_by": 1
-      },
-      "reply": {
-        "root": "0404040404040404040404040404040404040404040404040404040404040404",
-        "parent": "0505050505050505050505050505050505050505050505050505050505050505"
-      },
       "replies": {
         "count": 1,
         "last_at": "2026-11-21T09:26:41.114Z",
         "last_by": {
-          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "name": null,
           "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-          "name": null
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
         }
       },
-      "reactions": [
-        {
-          "content": "+",
-          "count": 1,
-          "own": null,
-          "by": [
-            {
-              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-              "name": null
-            }
-          ]
-        },
-        {
-          "content": "+",
-          "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606",
-          "by": [
-            {
-              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-              "name": null
-            }
-          ]
-        }
-      ],
-      "deleted_at": "2026-11-21T09:26:41.114Z",
-      "edited": {
-        "id": "0707070707070707070707070707070707070707070707070707070707070707",
-        "text": "other words",
-        "at": "2026-11-21T09:26:41.114Z"
+      "reply": {
+        "parent": "0505050505050505050505050505050505050505050505050505050505050505",
+        "root": "0404040404040404040404040404040404040404040404040404040404040404"
       },
-      "bookmarked_at": "2026-11-21T09:26:41.114Z",
-      "quote": {
-        "id": "0909090909090909090909090909090909090909090909090909090909090909",
-        "words": "words",
-        "from": "cats",
-        "post": {
-          "event": {
-            "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
-            "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-            "created_at": 1795253201,
-            "kind": 1,
-            "tags": [
-              [
-                "t",
-                "lobby"
-              ],
-              [
-                "ms",
-                "114"
-              ]
-            ],
-            "content": "words",
-            "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b"
-          },
-          "author": {
-            "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-            "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-            "name": null
-          },
-          "received_at": "2026-11-21T09:26:41.114Z",
-          "state": {
-            "stored": true,
-            "sent_to": 1,
-            "held_by": 1
-          },
-          "reply": null,
-          "replies": {
-            "count": 0,
-            "last_at": null,
-            "last_by": null
-          },
-          "reactions": [],
-          "deleted_at": null,
-          "edited": null,
-          "bookmarked_at": null,
-          "quote": null
-        },
-        "is_muted": false
+      "state": {
+        "held_by": 1,
+        "sent_to": 1,
+        "stored": true
       },
-      "files": [
-        {
-          "n": 1,
-          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
-          "url": "a url",
-          "name": "a name",
-          "type": "image/jpeg",
-          "kind": "picture",
-          "size": 1,
-          "width": 1,
-          "height": 1,
-          "blurhash": null,
-          "alt": "words",
-          "state": "absent",
-          "have": 0,
-          "is_wanted": false,
-          "providers": 0,
-          "held_by": 0,
-          "is_kept": false,
-          "is_hidden": false
-        }
-      ],
-      "external_files": [
-        "a url"
-      ],
-      "parent": {
-        "state": "here",
-        "author": {
-          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-          "name": null
-        },
-        "line": "words"
-      },
-      "delivery": {
-        "reach": "somebody",
-        "confirmed": null,
-        "people": null
-      },
-      "arrival": "live"
-    },
-    {
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "post",
+      "type": "post"
+    },
+    {
+      "arrival": "fetched",
+      "author": {
+        "name": null,
+        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+      },
+      "bookmarked_at": "2026-11-21T09:26:41.114Z",
+      "deleted_at": "2026-11-21T09:26:41.114Z",
+      "delivery": {
+        "confirmed": null,
+        "files_unconfirmed_since": null,
+        "people": null,
+        "reach": "somebody"
+      },
+      "edited": null,
       "event": {
-        "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "content": "",
         "created_at": 1795253201,
+        "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
         "kind": 1,
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b",
         "tags": [
-          [
-            "t",
-            "lobby"
-          ],
           [
             "ms",
             "114"
           ]
-        ],
-        "content": "words",
-        "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b"
+        ]
       },
-      "author": {
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-        "name": null
+      "external_files": [
+        "a url"
+      ],
+      "files": [
+        {
+          "alt": "words",
+          "blurhash": null,
+          "have": 0,
+          "height": 1,
+          "held_by": 0,
+          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+          "is_hidden": false,
+          "is_kept": false,
+          "is_wanted": false,
+          "kind": "picture",
+          "n": 1,
+          "name": "a name",
+          "providers": 0,
+          "size": 1,
+          "state": "absent",
+          "type": "image/jpeg",
+          "unconfirmed_since": null,
+          "url": "a url",
+          "width": 1
+        }
+      ],
+      "parent": {
+        "author": {
+          "name": null,
+          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+        },
+        "line": "words",
+        "state": "here"
       },
+      "quote": null,
+      "reactions": [
+        {
+          "by": [
+            {
+              "name": null,
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+            }
+          ],
+          "content": "+",
+          "count": 1,
+          "own": null
+        },
+        {
+          "by": [
+            {
+              "name": null,
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+            }
+          ],
+          "content": "+",
+          "count": 1,
+          "own": "0606060606060606060606060606060606060606060606060606060606060606"
+        }
+      ],
       "received_at": "2026-11-21T09:26:41.114Z",
-      "state": {
-        "stored": true,
-        "sent_to": 1,
-        "held_by": 1
-      },
-      "reply": {
-        "root": "0404040404040404040404040404040404040404040404040404040404040404",
-        "parent": "0505050505050505050505050505050505050505050505050505050505050505"
-      },
       "replies": {
         "count": 1,
         "last_at": "2026-11-21T09:26:41.114Z",
         "last_by": {
-          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+          "name": null,
           "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-          "name": null
+          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
         }
       },
-      "reactions": [
-        {
-          "content": "+",
-          "count": 1,
-          "own": null,
-          "by": [
-            {
-              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-              "name": null
-            }
-          ]
-        },
-        {
-          "content": "+",
-          "count": 1,
-          "own": "0606060606060606060606060606060606060606060606060606060606060606",
-          "by": [
-            {
-              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-              "name": null
-            }
-          ]
-        }
-      ],
-      "deleted_at": "2026-11-21T09:26:41.114Z",
-      "edited": {
-        "id": "0707070707070707070707070707070707070707070707070707070707070707",
-        "text": "other words",
-        "at": "2026-11-21T09:26:41.114Z"
+      "reply": {
+        "parent": "0505050505050505050505050505050505050505050505050505050505050505",
+        "root": "0404040404040404040404040404040404040404040404040404040404040404"
       },
-      "bookmarked_at": "2026-11-21T09:26:41.114Z",
-      "quote": {
-        "id": "0909090909090909090909090909090909090909090909090909090909090909",
-        "words": "words",
-        "from": "cats",
-        "post": {
-          "event": {
-            "id": "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a",
-            "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-            "created_at": 1795253201,
-            "kind": 1,
-            "tags": [
-              [
-                "t",
-                "lobby"
-              ],
-              [
-                "ms",
-                "114"
-              ]
-            ],
-            "content": "words",
-            "sig": "0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b"
-          },
-          "author": {
-            "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-            "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-            "name": null
-          },
-          "received_at": "2026-11-21T09:26:41.114Z",
-          "state": {
-            "stored": true,
-            "sent_to": 1,
-            "held_by": 1
-          },
-          "reply": null,
-          "replies": {
-            "count": 0,
-            "last_at": null,
-            "last_by": null
-          },
-          "reactions": [],
-          "deleted_at": null,
-          "edited": null,
-          "bookmarked_at": null,
-          "quote": null
-        },
-        "is_muted": false
+      "state": {
+        "held_by": 1,
+        "sent_to": 1,
+        "stored": true
       },
-      "files": [
-        {
-          "n": 1,
-          "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
-          "url": "a url",
-          "name": "a name",
-          "type": "image/jpeg",
-          "kind": "picture",
-          "size": 1,
-          "width": 1,
-          "height": 1,
-          "blurhash": null,
-          "alt": "words",
-          "state": "absent",
-          "have": 0,
-          "is_wanted": false,
-          "providers": 0,
-          "held_by": 0,
-          "is_kept": false,
-          "is_hidden": false
-        }
-      ],
-      "external_files": [
-        "a url"
-      ],
-      "parent": {
-        "state": "here",
-        "author": {
-          "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-          "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-          "name": null
-        },
-        "line": "words"
-      },
-      "delivery": {
-        "reach": "somebody",
-        "confirmed": null,
-        "people": null
-      },
-      "arrival": "fetched"
-    },
-    {
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "post_changed",
-      "id": "0404040404040404040404040404040404040404040404040404040404040404"
+      "type": "post"
     },
     {
+      "id": "0404040404040404040404040404040404040404040404040404040404040404",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "profile",
+      "type": "post_changed"
+    },
+    {
       "author": {
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "name": "a name",
         "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-        "name": "a name"
-      }
-    },
-    {
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+      },
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "post_state",
+      "type": "profile"
+    },
+    {
       "id": "0404040404040404040404040404040404040404040404040404040404040404",
       "state": {
-        "stored": true,
+        "held_by": 0,
         "sent_to": 0,
-        "held_by": 0
-      }
-    },
-    {
+        "stored": true
+      },
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "peer_joined",
-      "peer": "0202020202020202020202020202020202020202020202020202020202020202",
+      "type": "post_state"
+    },
+    {
+      "after_ms": 1,
       "found_by": "dht",
-      "after_ms": 1
-    },
-    {
+      "peer": "0202020202020202020202020202020202020202020202020202020202020202",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "peer_author",
-      "peer": "0202020202020202020202020202020202020202020202020202020202020202",
+      "type": "peer_joined"
+    },
+    {
       "author": {
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "name": null,
         "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-        "name": null
-      }
-    },
-    {
-      "topic": "lobby",
-      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "peer_left",
-      "peer": "0202020202020202020202020202020202020202020202020202020202020202"
-    },
-    {
-      "topic": "lobby",
-      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "sync",
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+      },
       "peer": "0202020202020202020202020202020202020202020202020202020202020202",
-      "new": 1
-    },
-    {
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "progress",
+      "type": "peer_author"
+    },
+    {
       "peer": "0202020202020202020202020202020202020202020202020202020202020202",
+      "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
+      "type": "peer_left"
+    },
+    {
+      "new": 1,
+      "peer": "0202020202020202020202020202020202020202020202020202020202020202",
+      "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
+      "type": "sync"
+    },
+    {
       "fetched": 1,
-      "of": 2
-    },
-    {
+      "of": 2,
+      "peer": "0202020202020202020202020202020202020202020202020202020202020202",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "storage",
-      "stalled": null
+      "type": "progress"
+    },
+    {
+      "stalled": null,
+      "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
+      "type": "storage"
     },
     {
       "topic": "lobby",
@@ -3697,46 +3555,47 @@ export const newsBatch: NewsBatch = {
       "type": "read"
     },
     {
-      "topic": "lobby",
-      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "file",
       "file": {
-        "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
-        "state": "no_room",
         "have": 0,
+        "held_by": 0,
+        "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+        "is_hidden": false,
+        "is_kept": false,
         "is_wanted": false,
         "providers": 0,
-        "held_by": 0,
-        "is_kept": false,
-        "is_hidden": false
-      }
-    },
-    {
-      "topic": "lobby",
-      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "member",
-      "author": {
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-        "name": "a name"
+        "state": "no_room",
+        "unconfirmed_since": null
       },
-      "change": "came"
-    },
-    {
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "invited",
+      "type": "file"
+    },
+    {
       "author": {
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+        "name": "a name",
         "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-        "name": "a name"
-      }
-    },
-    {
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+      },
+      "change": "came",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "standing",
-      "standing": "in"
+      "type": "member"
+    },
+    {
+      "author": {
+        "name": "a name",
+        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+      },
+      "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
+      "type": "invited"
+    },
+    {
+      "standing": "in",
+      "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
+      "type": "standing"
     },
     {
       "topic": "lobby",
@@ -3754,170 +3613,171 @@ export const newsBatch: NewsBatch = {
       "type": "resync"
     },
     {
-      "topic": "lobby",
-      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "entry",
-      "key": "config/colour",
-      "value": "indigo",
-      "file": {
-        "n": 1,
-        "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
-        "url": "a url",
+      "author": {
         "name": "a name",
-        "type": "image/jpeg",
-        "kind": "picture",
-        "size": 1,
-        "width": 1,
-        "height": 1,
-        "blurhash": null,
-        "alt": "words",
-        "state": "absent",
-        "have": 0,
-        "is_wanted": false,
-        "providers": 0,
-        "held_by": 0,
-        "is_kept": false,
-        "is_hidden": false
-      },
-      "revision": "0404040404040404040404040404040404040404040404040404040404040404",
-      "author": {
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
         "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-        "name": "a name"
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
       },
       "clock": {
-        "ms": 1795253201114,
-        "counter": 1
+        "counter": 1,
+        "ms": 1795253201114
       },
-      "written_at": "2026-11-21T09:26:41.114Z",
       "expires_at": "2026-11-21T09:26:41.114Z",
-      "received_at": "2026-11-21T09:26:41.114Z",
-      "state": {
-        "stored": true,
-        "sent_to": 0,
-        "held_by": 0
+      "file": {
+        "alt": "words",
+        "blurhash": null,
+        "have": 0,
+        "height": 1,
+        "held_by": 0,
+        "id": "0808080808080808080808080808080808080808080808080808080808080808-1",
+        "is_hidden": false,
+        "is_kept": false,
+        "is_wanted": false,
+        "kind": "picture",
+        "n": 1,
+        "name": "a name",
+        "providers": 0,
+        "size": 1,
+        "state": "absent",
+        "type": "image/jpeg",
+        "unconfirmed_since": null,
+        "url": "a url",
+        "width": 1
       },
-      "outcome": "won"
-    },
-    {
+      "key": "config/colour",
+      "outcome": "won",
+      "received_at": "2026-11-21T09:26:41.114Z",
+      "revision": "0404040404040404040404040404040404040404040404040404040404040404",
+      "state": {
+        "held_by": 0,
+        "sent_to": 0,
+        "stored": true
+      },
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "entry",
+      "value": "indigo",
+      "written_at": "2026-11-21T09:26:41.114Z"
+    },
+    {
+      "author": {
+        "name": "a name",
+        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+      },
+      "clock": {
+        "counter": 1,
+        "ms": 1795253201114
+      },
+      "expires_at": null,
       "key": "config/colour",
+      "outcome": "lost",
+      "received_at": "2026-11-21T09:26:41.114Z",
+      "revision": "0404040404040404040404040404040404040404040404040404040404040404",
+      "state": {
+        "held_by": 0,
+        "sent_to": 0,
+        "stored": true
+      },
+      "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
+      "type": "entry",
       "value_base64": "/wA=",
-      "revision": "0404040404040404040404040404040404040404040404040404040404040404",
-      "author": {
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-        "name": "a name"
-      },
-      "clock": {
-        "ms": 1795253201114,
-        "counter": 1
-      },
-      "written_at": "2026-11-21T09:26:41.114Z",
-      "expires_at": null,
-      "received_at": "2026-11-21T09:26:41.114Z",
-      "state": {
-        "stored": true,
-        "sent_to": 0,
-        "held_by": 0
-      },
-      "outcome": "lost"
+      "written_at": "2026-11-21T09:26:41.114Z"
     },
     {
+      "author": {
+        "name": "a name",
+        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101"
+      },
+      "clock": {
+        "counter": 1,
+        "ms": 1795253201114
+      },
+      "expires_at": null,
+      "key": "config/colour",
+      "outcome": "deleted",
+      "received_at": "2026-11-21T09:26:41.114Z",
+      "revision": "0404040404040404040404040404040404040404040404040404040404040404",
+      "state": {
+        "held_by": 0,
+        "sent_to": 0,
+        "stored": true
+      },
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
       "type": "entry",
-      "key": "config/colour",
-      "revision": "0404040404040404040404040404040404040404040404040404040404040404",
-      "author": {
-        "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
-        "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
-        "name": "a name"
-      },
-      "clock": {
-        "ms": 1795253201114,
-        "counter": 1
-      },
-      "written_at": "2026-11-21T09:26:41.114Z",
-      "expires_at": null,
-      "received_at": "2026-11-21T09:26:41.114Z",
-      "state": {
-        "stored": true,
-        "sent_to": 0,
-        "held_by": 0
-      },
-      "outcome": "deleted"
+      "written_at": "2026-11-21T09:26:41.114Z"
     },
     {
+      "state": "starting",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "state",
-      "state": "starting"
+      "type": "state"
     },
     {
+      "state": "listening",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "state",
-      "state": "listening"
+      "type": "state"
     },
     {
+      "state": "discovering",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "state",
-      "state": "discovering"
+      "type": "state"
     },
     {
+      "state": "connecting",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "state",
-      "state": "connecting"
+      "type": "state"
     },
     {
+      "state": "joined",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "state",
-      "state": "joined"
+      "type": "state"
     },
     {
+      "state": "syncing",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "state",
-      "state": "syncing"
+      "type": "state"
     },
     {
+      "state": "alone",
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "state",
-      "state": "alone"
+      "type": "state"
     },
     {
-      "topic": "lobby",
-      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "storage",
       "stalled": {
         "reason": "disk_full",
         "since": "2026-11-21T09:26:41.114Z"
-      }
-    },
-    {
+      },
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "storage",
+      "type": "storage"
+    },
+    {
       "stalled": {
         "reason": "read_only",
         "since": "2026-11-21T09:26:41.114Z"
-      }
-    },
-    {
+      },
       "topic": "lobby",
       "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
-      "type": "storage",
+      "type": "storage"
+    },
+    {
       "stalled": {
         "reason": "database",
         "since": "2026-11-21T09:26:41.114Z"
-      }
+      },
+      "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
+      "type": "storage"
     },
     {
       "topic": null,
@@ -4410,6 +4270,7 @@ export const posts: Posts = {
           "is_wanted": false,
           "providers": 0,
           "held_by": 0,
+          "unconfirmed_since": null,
           "is_kept": false,
           "is_hidden": false
         }
@@ -4429,7 +4290,8 @@ export const posts: Posts = {
       "delivery": {
         "reach": "somebody",
         "confirmed": null,
-        "people": null
+        "people": null,
+        "files_unconfirmed_since": null
       }
     }
   ]
@@ -4491,7 +4353,8 @@ export const receiptsView: ReceiptsView = {
   "delivery": {
     "reach": "somebody",
     "confirmed": 1,
-    "people": 2
+    "people": 2,
+    "files_unconfirmed_since": null
   },
   "recipients": [
     {

@@ -457,6 +457,11 @@ export type DeliveryView = {
   confirmed: number | null;
   /** All other members; `None` in a public topic. */
   people: number | null;
+  /**
+   * Since when somebody who is counted has not confirmed that they still have the post's files; `None` if all
+   * have within ten minutes.
+   */
+  files_unconfirmed_since: string | null;
 };
 
 /** What a device may do for its person. */
@@ -676,7 +681,7 @@ export type ExplainView = {
 };
 
 /** Which files are fetched without being asked. */
-export type FetchSetting = "auto" | "all" | "asked";
+export type FetchSetting = "auto" | "private" | "all" | "asked";
 
 /** A file of a draft, and how the user wants it sent. */
 export type FileChoice = {
@@ -707,11 +712,13 @@ export type FileProgress = {
   providers: number;
   /** How many other devices have said that they have it. */
   held_by: number;
+  /** Since when one of those devices has not confirmed that; `None` if all have within ten minutes. */
+  unconfirmed_since: string | null;
   /** Whether it stays when room is made. */
   is_kept: boolean;
   /**
-   * Whether it is a newcomer's file that this device only carries for others. It has no preview until
-   * `file.fetch` asks for it.
+   * Whether it came unasked in a public topic. It has no preview until `file.fetch` asks for it, or `file.look`
+   * finds that its author is no stranger.
    */
   is_hidden: boolean;
 };
@@ -736,16 +743,22 @@ export type FileUsage = {
   files: number;
   /** All bytes: of files, parts and previews. */
   bytes: number;
-  /** Of those, the files that were posted from this device. */
+  /** Of those, the files that the user has posted. */
   own_bytes: number;
   /** Of those, the other files that are kept. */
   kept_bytes: number;
+  /** Of those, the other files of private topics. */
+  private_bytes: number;
+  /** Of those, the other files of public topics. */
+  public_bytes: number;
   /** Of those, the previews. */
   preview_bytes: number;
   /** The most that they may take; `None` for no ceiling. */
   ceiling_bytes: number | null;
   /** Own files that no other device is known to have. */
   only_here: number;
+  /** Whether own, kept and private files take 80 % of the ceiling, or leave no room for one that is missing. */
+  is_nearly_full: boolean;
 };
 
 /** A file of a post or of an entry. */
@@ -782,11 +795,13 @@ export type FileView = {
   providers: number;
   /** How many other devices have said that they have it. */
   held_by: number;
+  /** Since when one of those devices has not confirmed that; `None` if all have within ten minutes. */
+  unconfirmed_since: string | null;
   /** Whether it stays when room is made. */
   is_kept: boolean;
   /**
-   * Whether it is a newcomer's file that this device only carries for others. It has no preview until
-   * `file.fetch` asks for it.
+   * Whether it came unasked in a public topic. It has no preview until `file.fetch` asks for it, or `file.look`
+   * finds that its author is no stranger.
    */
   is_hidden: boolean;
 };
@@ -893,6 +908,12 @@ export type Finding =
     size: string;
     /** Their ceiling. */
     most: string;
+    /** What the user's own take. */
+    own: string;
+    /** What the kept ones take. */
+    kept: string;
+    /** What the others of private topics take. */
+    private: string;
   }
   | {
     "kind": "files_disk_low";
@@ -2952,7 +2973,10 @@ export type Requests = {
   "file.fetch": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
   /** Removes a file from this device, which never fetches, shows or serves it again, whoever posts it. */
   "file.forget": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
-  /** Forgets all files that an author has posted so far. Returns how many they are. */
+  /**
+   * Forgets the files that an author has posted so far, except those that are kept or that somebody else has
+   * posted too. Returns how many they are.
+   */
   "file.forget_author": { args: { author: AuthorId }; result: number };
   /** The forgotten files, the last forgotten first. */
   "file.forgotten": { args: Record<string, never>; result: Array<ForgottenView> };
@@ -2972,6 +2996,10 @@ export type Requests = {
   "file.only_here": { args: { topic: TopicRef | null }; result: FileTotal };
   /** This person's files that are not here, and that no device but this other one is known to have. */
   "file.only_on": { args: { peer_id: PeerId }; result: FileTotal };
+  /** Sets whether `file.look` fetches and shows the pictures of an author who is no contact, on all devices. */
+  "file.show_always": { args: { author: AuthorId; is_shown: boolean }; result: null };
+  /** The authors for whom `file.show_always` is set. */
+  "file.shown_authors": { args: Record<string, never>; result: Array<AuthorView> };
   /** Stops fetching a file. Its pieces stay. */
   "file.stop": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
   /** Lets a forgotten file be fetched again. Returns whether it was forgotten. */
@@ -3196,6 +3224,8 @@ export const METHODS: readonly string[] = [
   "file.look",
   "file.only_here",
   "file.only_on",
+  "file.show_always",
+  "file.shown_authors",
   "file.stop",
   "file.unforget",
   "file.usage",
@@ -3309,6 +3339,8 @@ export const BROWSER_METHODS: readonly string[] = [
   "file.keep",
   "file.list",
   "file.look",
+  "file.show_always",
+  "file.shown_authors",
   "file.stop",
   "file.unforget",
   "file.usage",

@@ -79,7 +79,7 @@ pub enum ShellCommand {
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=1000))]
         limit: u32,
     },
-    /// Meet a member of the topic, and exchange posts and values
+    /// Meet a member of the topic, and exchange posts, values and files
     Sync {
         /// Seconds to look for members and to exchange, at most
         #[arg(long, value_name = "SECS", default_value_t = super::SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]

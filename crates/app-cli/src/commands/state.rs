@@ -33,8 +33,10 @@ pub async fn show_status(client: &Client, console: Console) -> Result<(), Failur
     let status = client.status().await?;
     // A node of an earlier release cannot tell, and the rest of the status still helps.
     let unheard = client.unheard().await.ok();
+    let files = client.file_usage().await.ok();
     if console.is_json {
         let mut form = json!(status);
+        form["files"] = json!(files);
         form["heard"] = json!(unheard.as_ref().map(Vec::is_empty));
         form["unheard"] = json!(unheard.unwrap_or_default());
         return console.json(&form);
@@ -44,6 +46,7 @@ pub async fn show_status(client: &Client, console: Console) -> Result<(), Failur
         false => Vec::new(),
     };
     let mut lines = vec![render::node_status(&status, &peers, client.now())];
+    lines.extend(files.as_ref().and_then(render::files_warning));
     for view in unheard.iter().flatten() {
         lines.extend(heard::status_line(client, view).await);
     }

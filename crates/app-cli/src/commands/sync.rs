@@ -29,7 +29,7 @@ pub async fn show(
     topic: Option<TopicRef>,
     wait: Duration,
 ) -> Result<(), Failure> {
-    let topics = sync(client, console, topic, wait).await?;
+    let topics = sync(client, console, topic, wait, Extent::WithFiles).await?;
     let met = has_met(&topics);
     console.answer(&json!({ "met": met, "topics": topics }), |_| {
         let lines: Vec<String> = topics.iter().map(render::synced).collect();
@@ -51,7 +51,7 @@ pub async fn before_read(
     topic: &TopicRef,
     wait: Duration,
 ) -> Result<(), Failure> {
-    let topics = sync(client, console, Some(topic.clone()), wait).await?;
+    let topics = sync(client, console, Some(topic.clone()), wait, Extent::Events).await?;
     if !has_met(&topics) {
         return Err(nobody_answered());
     }
@@ -74,7 +74,7 @@ pub async fn before_write(
     let met = match client.topic(topic).await?.state {
         // The node has just asked everybody, so a script of many writes does not wait at each.
         Some(ConnectionState::Alone) => false,
-        _ => match sync(client, console, Some(topic.clone()), wait).await {
+        _ => match sync(client, console, Some(topic.clone()), wait, Extent::Events).await {
             Ok(topics) => has_met(&topics),
             // A node of an earlier release has no such request, and syncs by itself while it runs.
             Err(failure) if failure.code == Code::Request => return Ok(false),
@@ -89,14 +89,22 @@ pub async fn before_write(
     Ok(met)
 }
 
+/// What a sync waits for.
+#[derive(PartialEq)]
+enum Extent {
+    Events,
+    WithFiles,
+}
+
 async fn sync(
     client: &Client,
     console: Console,
     topic: Option<TopicRef>,
     wait: Duration,
+    extent: Extent,
 ) -> Result<Vec<SyncView>, Failure> {
     let timeout_ms = u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
-    let synced = client.sync(topic, timeout_ms);
+    let synced = client.sync_topics(topic, timeout_ms, extent == Extent::Events);
     // Cron mails whatever a job prints on standard error.
     match console.is_terminal {
         true => waiting::announced(console, waiting::looking_for_member(wait), synced).await,

@@ -94,9 +94,15 @@ impl Finding {
                 size,
                 most: Some(most),
             } => words!("{size} of at most {most}", "{size}（上限 {most}）"),
-            Finding::FilesAtCeiling { size, most } => words!(
-                "{size} of at most {most}, and no room to fetch more: keep fewer files, or raise storage.files_bytes_max",
-                "{size}（上限 {most}）。これ以上は取得できません。残すファイルを減らすか、storage.files_bytes_max を増やしてください"
+            Finding::FilesAtCeiling {
+                size,
+                most,
+                own,
+                kept,
+                private,
+            } => words!(
+                "{size}, and the ceiling is {most}: {own} are yours, {kept} kept, {private} from others in private topics. At the ceiling, files of others are removed or not fetched; yours and kept ones stay. Raise storage.files_bytes_max, or keep fewer files",
+                "{size}（上限 {most}）。自分のファイルが {own}、残すファイルが {kept}、非公開トピックのほかの人のファイルが {private} です。上限に達すると、ほかの人のファイルは削除されるか、取得されなくなります。自分のファイルと残すファイルは消えません。storage.files_bytes_max を増やすか、残すファイルを減らしてください"
             ),
             Finding::FilesDiskLow { size, free, least } => words!(
                 "{size}; fetching waits, as the disk has {free} free and {least} must stay free: make room, or lower storage.disk_free_min",

@@ -7,15 +7,14 @@ use kukuri_domain::{AuthorId, search::push_index_terms};
 use super::Running;
 use crate::{
     Failure,
-    invitations::all_talks,
-    members,
+    contacts::known_people,
     preferences::{Named, Nickname},
     views::ContactView,
 };
 
 impl Running {
     pub(super) async fn contacts(&self) -> Result<Vec<ContactView>, Failure> {
-        let known = self.known_people().await?;
+        let known = known_people(&self.engine, self.stored.store.as_ref()).await?;
         let names = self.stored.preferences().await?.names().await?;
         let mut people: BTreeSet<AuthorId> = names.people().chain(known.clone()).collect();
         people.remove(&self.stored.profile.author);
@@ -42,25 +41,6 @@ impl Running {
     ) -> Result<(), Failure> {
         self.set_name(Named::Person(author), Nickname::new(nickname)?)
             .await
-    }
-
-    /// The members of the private topics that this device is in, and the people of its talks.
-    async fn known_people(&self) -> Result<BTreeSet<AuthorId>, Failure> {
-        let mut known = BTreeSet::new();
-        for topic in self.engine.all_topics().await {
-            // A topic that has ended meanwhile has no roster.
-            if let Some(group) = topic.group()
-                && let Ok(roster) = group.roster().await
-                && roster.is_in
-            {
-                let members = members::members(&roster).members.into_iter();
-                known.extend(members.map(|member| member.author.pubkey));
-            }
-        }
-        let talks = all_talks(self.stored.store.as_ref()).await?.into_iter();
-        let joined = talks.filter(|talk| self.engine.topic(&talk.topic).is_some());
-        known.extend(joined.map(|talk| talk.person));
-        Ok(known)
     }
 }
 

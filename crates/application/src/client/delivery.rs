@@ -14,6 +14,7 @@ use super::{Running, Stored};
 use crate::{
     Failure,
     engine::Roster,
+    files::Claims,
     invitations::{Talk, all_talks},
     members,
     ports::{FileKey, Receipt, StoredGroup},
@@ -30,6 +31,29 @@ pub(super) struct Deliveries<'a> {
     groups: OnceCell<Vec<StoredGroup>>,
     talks: OnceCell<Vec<Talk>>,
     own_devices: OnceCell<BTreeSet<PeerId>>,
+    claims: OnceCell<Claims>,
+}
+
+/// The receipts of an event.
+#[derive(Default)]
+struct Held {
+    receipts: Vec<Receipt>,
+    /// Since when each of these devices has not confirmed that it still has the event's files.
+    unconfirmed: BTreeMap<PeerId, UnixMs>,
+}
+
+impl Held {
+    /// Whether one of these holders is confirmed, or else since when none is. `None` without a holder.
+    fn confirmation(&self, holders: impl Iterator<Item = PeerId>) -> Option<Result<(), UnixMs>> {
+        let mut latest = None;
+        for holder in holders {
+            match self.unconfirmed.get(&holder) {
+                Some(since) => latest = latest.max(Some(*since)),
+                None => return Some(Ok(())),
+            }
+        }
+        latest.map(Err)
+    }
 }
 
 /// The other people of a private topic, each with their endpoints.
@@ -43,6 +67,7 @@ impl<'a> Deliveries<'a> {
             groups: OnceCell::new(),
             talks: OnceCell::new(),
             own_devices: OnceCell::new(),
+            claims: OnceCell::new(),
         }
     }
 
@@ -61,8 +86,8 @@ impl<'a> Deliveries<'a> {
             Some(_) => u32::MAX,
             None => PUBLIC_RECEIPTS_MAX,
         };
-        for (id, receipts) in self.receipts_of(topic, &events, limit).await? {
-            deliveries.insert(id, self.count(recipients.as_ref(), &receipts).await?);
+        for (id, held) in self.receipts_of(topic, &events, limit).await? {
+            deliveries.insert(id, self.count(recipients.as_ref(), &held).await?);
         }
         Ok(deliveries)
     }
@@ -70,7 +95,7 @@ impl<'a> Deliveries<'a> {
     /// The delivery of an event that was written a moment ago.
     pub(super) async fn unconfirmed(&self, topic: TopicId) -> Result<DeliveryView, Failure> {
         let recipients = self.recipients(topic).await?;
-        self.count(recipients.as_ref(), &[]).await
+        self.count(recipients.as_ref(), &Held::default()).await
     }
 
     /// Who has an event.
@@ -83,17 +108,17 @@ impl<'a> Deliveries<'a> {
         let stored = self.stored.store.get(topic, vec![id]).await?;
         let events = Vec::from_iter(stored.into_iter().map(|stored| stored.event));
         let mut receipts = self.receipts_of(topic, &events, u32::MAX).await?;
-        let Some(receipts) = receipts.remove(&id) else {
+        let Some(held) = receipts.remove(&id) else {
             return Ok(ReceiptsView {
                 delivery: None,
                 recipients: Vec::new(),
             });
         };
         let people = self.recipients(topic).await?;
-        let delivery = Some(self.count(people.as_ref(), &receipts).await?);
+        let delivery = Some(self.count(people.as_ref(), &held).await?);
         let mut recipients = Vec::new();
         for (person, endpoints) in people.unwrap_or_default() {
-            let first = first_receipt(&receipts, &endpoints);
+            let first = first_receipt(&held.receipts, &endpoints);
             recipients.push(RecipientView {
                 author: self.stored.profile_of(person).await?.author,
                 has_it: first.is_some(),
@@ -113,40 +138,37 @@ impl<'a> Deliveries<'a> {
         topic: TopicId,
         events: &[SignedEvent],
         limit: u32,
-    ) -> Result<BTreeMap<EventId, Vec<Receipt>>, Failure> {
-        let store = &self.stored.store;
-        let mut all = store
-            .receipts(topic, events.iter().map(SignedEvent::id).collect(), limit)
-            .await?;
+    ) -> Result<BTreeMap<EventId, Held>, Failure> {
+        let (store, now) = (&self.stored.store, self.stored.now());
+        let ids = events.iter().map(SignedEvent::id).collect();
+        let mut receipts = store.receipts(topic, ids, limit).await?;
+        let mut all = BTreeMap::new();
         for event in events {
-            let keys = Vec::from_iter(event.files().iter().map(|file| FileKey {
-                topic,
-                file: file.id,
-            }));
-            let Some(receipts) = all.get_mut(&event.id()).filter(|_| !keys.is_empty()) else {
+            let Some(receipts) = receipts.remove(&event.id()) else {
                 continue;
             };
-            let records = store.file_records(keys).await?;
-            let Some(first) = records.first() else {
+            let files = event.files().into_iter().map(|file| file.id);
+            let keys = BTreeSet::from_iter(files.map(|file| FileKey { topic, file }));
+            let mut held = Held::default();
+            let Some(library) = self.stored.library.as_ref().filter(|_| !keys.is_empty()) else {
+                held.receipts = receipts;
+                all.insert(event.id(), held);
                 continue;
             };
-            // Whoever has a file has its event.
-            let holders = first
-                .holders
-                .iter()
-                .filter(|peer| records.iter().all(|it| it.holders.contains(peer)));
-            let at = |peer| {
-                receipts
-                    .iter()
-                    .find(|receipt| receipt.peer == peer)
-                    .and_then(|receipt| receipt.at)
-            };
-            *receipts = holders
-                .map(|peer| Receipt {
-                    peer: *peer,
-                    at: at(*peer),
-                })
-                .collect();
+            let records = store.file_records(keys.iter().copied().collect()).await?;
+            let claims = self.claims.get_or_try_init(|| library.claims()).await?;
+            // Nobody is known to have a file that has no record here. Whoever has a file has its event.
+            if let Some(first) = records.first().filter(|_| records.len() == keys.len()) {
+                let has_all = |peer: &&PeerId| records.iter().all(|it| it.holders.contains(peer));
+                for &peer in first.holders.iter().filter(has_all) {
+                    let receipt = receipts.iter().find(|receipt| receipt.peer == peer);
+                    let at = receipt.and_then(|receipt| receipt.at);
+                    held.receipts.push(Receipt { peer, at });
+                    let since = claims.unconfirmed_since(first, peer, now);
+                    held.unconfirmed.extend(since.map(|since| (peer, since)));
+                }
+            }
+            all.insert(event.id(), held);
         }
         Ok(all)
     }
@@ -154,23 +176,33 @@ impl<'a> Deliveries<'a> {
     async fn count(
         &self,
         recipients: Option<&Recipients>,
-        receipts: &[Receipt],
+        held: &Held,
     ) -> Result<DeliveryView, Failure> {
-        Ok(match recipients {
+        let devices = held.receipts.iter().map(|receipt| receipt.peer);
+        let (view, counted) = match recipients {
             Some(people) => {
-                let confirmed = people
-                    .iter()
-                    .filter_map(|(_, endpoints)| first_receipt(receipts, endpoints));
-                DeliveryView::private(confirmed.count(), people.len())
+                let of = |theirs: &BTreeSet<PeerId>| {
+                    held.confirmation(devices.clone().filter(|peer| theirs.contains(peer)))
+                };
+                let counted = Vec::from_iter(people.iter().filter_map(|(_, theirs)| of(theirs)));
+                (DeliveryView::private(counted.len(), people.len()), counted)
             }
-            None if receipts.is_empty() => DeliveryView::public(false),
+            None if held.receipts.is_empty() => (DeliveryView::public(false), Vec::new()),
             None => {
                 let own = self
                     .own_devices
                     .get_or_try_init(|| self.read_own_devices())
                     .await?;
-                DeliveryView::public(receipts.iter().any(|one| !own.contains(&one.peer)))
+                let others = held.confirmation(devices.filter(|peer| !own.contains(peer)));
+                (
+                    DeliveryView::public(others.is_some()),
+                    Vec::from_iter(others),
+                )
             }
+        };
+        Ok(DeliveryView {
+            files_unconfirmed_since: counted.into_iter().filter_map(Result::err).min(),
+            ..view
         })
     }
 

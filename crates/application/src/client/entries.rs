@@ -170,7 +170,11 @@ impl Running {
         if handle.keys().is_of_devices() && !writes.iter().all(is_preference) {
             return Err(FrontEndProblem::DevicesTopic.into());
         }
+        let has_deletion = writes.iter().any(|write| write.value.is_none());
         let posted = handle.write_entries(writes).await?;
+        if let Some(files) = self.files.as_ref().filter(|_| has_deletion) {
+            Box::pin(files.release(handle.keys().id)).await;
+        }
         Ok(self.written(&handle, posted))
     }
 

@@ -18,7 +18,7 @@ use crate::{
     catalogue::problems::{AttachmentProblem, UserFileProblem},
     files::{Files, Library},
     members,
-    ports::{Crop, FileChange, FileKey, FileUse, FileUseQuery, PreviewSize},
+    ports::{Crop, FileChange, FileKey, FileUse, FileUseQuery, PreviewSize, UsedBy},
     views::{
         Availability, EntryView, FileDetails, FileProgress, FileUsage, FileView, ForgottenView,
         InspectedFile, PhotosView, PostView, TopicEvent,
@@ -111,6 +111,9 @@ impl Local {
     ) -> Result<FileDetails, Failure> {
         let (stored, (key, mut file)) =
             (self.stored(), self.stored().find_file(topic, file).await?);
+        if let Some(files) = self.files() {
+            Box::pin(files.ask_holders(key)).await?;
+        }
         stored
             .add_availability(self.running(), key.topic, vec![&mut file])
             .await?;
@@ -242,12 +245,22 @@ impl Local {
 
     pub(super) async fn forget_files_of(&self, author: AuthorId) -> Result<usize, Failure> {
         let (stored, mut files) = (self.stored(), BTreeMap::new());
-        let mut uses = stored.store.file_uses(FileUseQuery::By(author)).await?;
-        // Otherwise somebody could repost the user's files to have them removed.
-        let records = stored.store.all_file_records(None).await?;
-        let precious = records.iter().filter(|record| record.is_own);
-        let precious = BTreeSet::from_iter(precious.map(|record| record.key.file.hash()));
-        uses.retain(|named| !precious.contains(&named.key.file.hash()));
+        let all = stored.store.file_uses(FileUseQuery::ALL).await?;
+        let (mut uses, others): (Vec<_>, Vec<_>) =
+            all.into_iter().partition(|named| named.author == author);
+        // Otherwise somebody could repost the files of others to have them removed.
+        let muted = stored.store.muted().await?;
+        let shared = others.iter().filter(|named| !muted.contains(&named.author));
+        // The node keeps each photo by itself.
+        let photos = uses.iter().filter(|named| named.by == UsedBy::Photo);
+        let photos = BTreeSet::from_iter(photos.map(|named| named.key));
+        let records = stored.store.all_file_records(None).await?.into_iter();
+        let precious = records.filter(|it| it.is_own || it.is_kept && !photos.contains(&it.key));
+        let spared = precious
+            .map(|it| it.key)
+            .chain(shared.map(|named| named.key));
+        let spared = BTreeSet::from_iter(spared.map(|key| key.file.hash()));
+        uses.retain(|named| !spared.contains(&named.key.file.hash()));
         for named in &uses {
             files.extend(
                 stored

@@ -1,13 +1,13 @@
 //! The requests for drafts, the preferences of topics, names, and the read marks of the inbox.
 
-use kukuri_domain::{EventId, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, EventId, TopicRef, UnixMs};
 
 use super::{InboxQuery, Running, Stored};
 use crate::{
     Failure,
     engine::TopicHandle,
     preferences::{InviteLabel, Named, Nickname, Reader, Writer},
-    views::{NotifyLevel, TopicPreferences},
+    views::{AuthorView, NotifyLevel, TopicPreferences},
 };
 
 impl Stored {
@@ -26,6 +26,14 @@ impl Stored {
 
     pub(super) async fn topic_preferences(&self) -> Result<Vec<TopicPreferences>, Failure> {
         self.preferences().await?.topics().await
+    }
+
+    pub(super) async fn shown_authors(&self) -> Result<Vec<AuthorView>, Failure> {
+        let mut authors = Vec::new();
+        for author in self.preferences().await?.shown_authors().await? {
+            authors.push(self.profile_of(author).await?.author);
+        }
+        Ok(authors)
     }
 }
 
@@ -96,6 +104,15 @@ impl Running {
     ) -> Result<(), Failure> {
         let (shared, writer) = (self.shared().await?, &self.devices.preferences);
         Box::pin(writer.set_name(shared.as_ref(), named, name)).await
+    }
+
+    pub(super) async fn show_files_of(
+        &self,
+        author: AuthorId,
+        is_shown: bool,
+    ) -> Result<(), Failure> {
+        let (shared, writer) = (self.shared().await?, &self.devices.preferences);
+        Box::pin(writer.set_shown(shared.as_ref(), author, is_shown)).await
     }
 
     async fn shared(&self) -> Result<Option<TopicHandle>, Failure> {

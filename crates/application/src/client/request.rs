@@ -91,12 +91,17 @@ requests! {
     "topic.erase" [Window] TopicErase { topic: TopicRef } -> (),
     pub fn erase_topic = local.erase_topic(&topic);
 
-    /// Looks for members of one topic or of all, and exchanges events with them for at most `timeout_ms`.
+    /// Looks for members of one topic or of all, and exchanges events with them for at most `timeout_ms`. Unless
+    /// `without_files` is set, it then waits for the files that are on their way.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`]. To meet nobody is no error.
-    "topic.sync" [] TopicSync { #[serde(default)] topic: Option<TopicRef>, timeout_ms: u64 } -> Vec<SyncView>,
-    pub fn sync = local.node()?.sync(topic.as_ref(), timeout_ms);
+    "topic.sync" [] TopicSync {
+        #[serde(default)] topic: Option<TopicRef>,
+        timeout_ms: u64,
+        #[serde(default)] without_files: bool,
+    } -> Vec<SyncView>,
+    pub fn sync_topics = local.node()?.sync(topic.as_ref(), timeout_ms, without_files);
 
     /// The joined topics, by name. Private topics and talks have their last post.
     ///
@@ -675,6 +680,20 @@ requests! {
     "file.look" [Window, Browser] FileLook { topic: TopicRef, files: Vec<FileId> } -> Vec<FileProgress>,
     pub fn look_at_files = local.look_at_files(&topic, files);
 
+    /// Sets whether `file.look` fetches and shows the pictures of an author who is no contact, on all devices.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    "file.show_always" [Window, Browser] FileShowAlways { author: AuthorId, is_shown: bool } -> (),
+    pub fn show_files_of = local.node()?.show_files_of(author, is_shown);
+
+    /// The authors for whom `file.show_always` is set.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    "file.shown_authors" [Window, Browser] FileShownAuthors -> Vec<AuthorView>,
+    pub fn shown_authors = local.stored().shown_authors();
+
     /// Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a
     /// restart, until the file is here or `file.stop` is called. A hidden file is hidden no longer.
     ///
@@ -713,7 +732,8 @@ requests! {
     "file.forget" [Window, Browser] FileForget { topic: TopicRef, file: FileId } -> FileProgress,
     pub fn forget_file = local.forget_file(&topic, file);
 
-    /// Forgets all files that an author has posted so far. Returns how many they are.
+    /// Forgets the files that an author has posted so far, except those that are kept or that somebody else has
+    /// posted too. Returns how many they are.
     ///
     /// # Errors
     /// [`Code::DiskFull`] and its kin.

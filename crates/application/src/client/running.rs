@@ -80,10 +80,14 @@ impl Running {
         tasks.spawn(devices.clone().run());
         let confirmations = Confirmations::new(engine.clone(), ports.clone());
         tasks.spawn(confirmations.clone().run());
-        let library = services
-            .files
-            .clone()
-            .map(|files| Library::new(ports.store.clone(), ports.clock.clone(), files));
+        let library = services.files.clone().map(|files| {
+            Library::new(
+                ports.store.clone(),
+                ports.book.clone(),
+                ports.clock.clone(),
+                files,
+            )
+        });
         let library = library.map(Arc::new);
         let talks = Talks::new(engine.clone(), ports.clone(), library.clone());
         tasks.spawn(talks.clone().run());

@@ -11,29 +11,48 @@ use futures_util::{StreamExt as _, future::try_join_all, stream::FuturesUnordere
 use kukuri_domain::{PeerId, TopicRef};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
-use super::Running;
+use super::{Client, Running};
 use crate::{
     Failure,
     engine::{Comparison, TopicHandle},
+    files::Files,
     members,
     ports::StoreError,
-    views::{Standing, SyncView},
+    views::{MissingFiles, Standing, SyncView},
 };
 
 /// Pause between two comparisons. It doubles up to the maximum, because a history takes time to fetch.
 const PAUSE: Duration = Duration::from_millis(50);
 const PAUSE_MAX: Duration = Duration::from_secs(1);
 
+impl Client {
+    /// Exchanges the events and files of one topic, or of all: [`sync_topics`](Self::sync_topics) with files.
+    ///
+    /// # Errors
+    /// Those of [`sync_topics`](Self::sync_topics).
+    pub async fn sync(
+        &self,
+        topic: Option<TopicRef>,
+        timeout_ms: u64,
+    ) -> Result<Vec<SyncView>, Failure> {
+        self.sync_topics(topic, timeout_ms, false).await
+    }
+}
+
 impl Running {
     pub(super) async fn sync(
         &self,
         topic: Option<&TopicRef>,
         timeout_ms: u64,
+        without_files: bool,
     ) -> Result<Vec<SyncView>, Failure> {
         // Unlike an addition, this cannot overflow.
         let end = sleep(Duration::from_millis(timeout_ms)).deadline();
+        let files = self.files.as_deref().filter(|_| !without_files);
         if let Some(topic) = topic {
-            return Ok(vec![sync_until(&self.handle(topic).await?, end).await?]);
+            return Ok(vec![
+                sync_until(&self.handle(topic).await?, files, end).await?,
+            ]);
         }
         for joined in self.stored.book.joined().await? {
             self.engine.resume(joined.id).await?;
@@ -42,24 +61,37 @@ impl Running {
         let (hidden, shown): (Vec<_>, Vec<_>) =
             topics.partition(|topic| topic.keys().is_of_devices());
         hidden.iter().for_each(TopicHandle::look_at);
-        let views = try_join_all(shown.iter().map(|topic| sync_until(topic, end))).await?;
+        let views = try_join_all(shown.iter().map(|topic| sync_until(topic, files, end))).await?;
         // The other devices are often off, so only those that are connected by now are waited for.
         for topic in &hidden {
             let members = connected_members(topic).await;
             if members.is_some_and(|members| !members.is_empty()) {
-                sync_until(topic, end).await?;
+                sync_until(topic, None, end).await?;
             }
         }
         Ok(views)
     }
 }
 
-async fn sync_until(topic: &TopicHandle, end: Instant) -> Result<SyncView, StoreError> {
+async fn sync_until(
+    topic: &TopicHandle,
+    files: Option<&Files>,
+    end: Instant,
+) -> Result<SyncView, Failure> {
     let mut best = Comparison::Unanswered;
     // At the timeout, `best` says how far it came.
     let exchanged = timeout_at(end, exchange(topic, &mut best)).await;
     exchanged.unwrap_or(Ok(()))?;
+    let mut missing = MissingFiles::default();
+    if let Some(files) = files {
+        if best != Comparison::Unanswered {
+            let exchanged = timeout_at(end, Box::pin(files.exchange(topic))).await;
+            exchanged.unwrap_or(Ok(()))?;
+        }
+        missing = files.count_missing(topic.keys().id).await?;
+    }
     Ok(SyncView {
+        missing,
         topic: topic.name(),
         topic_id: topic.keys().id,
         met: best != Comparison::Unanswered,

@@ -79,9 +79,8 @@ pub(super) fn files(room: &FileRoom) -> Option<Outcome> {
         let (free, least) = (size_text(free), size_text(room.free_bytes_min));
         return Some(Outcome::warn(Finding::FilesDiskLow { size, free, least }));
     }
-    if let Some(most) = ceiling.filter(|most| room.pinned_bytes + wanted > *most) {
-        let most = size_text(most);
-        return Some(Outcome::warn(Finding::FilesAtCeiling { size, most }));
+    if let Some(finding) = Finding::of_files(&room.usage) {
+        return Some(Outcome::warn(finding));
     }
     let most = ceiling.map(size_text);
     (room.usage.bytes > 0).then(|| Outcome::ok(Finding::FilesFit { size, most }))

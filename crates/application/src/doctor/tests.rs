@@ -281,14 +281,12 @@ async fn files_show_their_room_and_what_stops_fetching() {
     type Change = fn(&mut FileRoom);
     type Expected = Option<(CheckResult, &'static str)>;
     #[rustfmt::skip]
-    let table: [(Change, Expected); 8] = [
+    let table: [(Change, Expected); 7] = [
         (|r| r.usage.bytes = 0, None),
         (|_| {}, Some((Fine, "3 MiB of at most 4 MiB"))),
         (|r| r.usage.ceiling_bytes = None, Some((Fine, "3 MiB, without a ceiling"))),
-        // The node removes others to make room.
-        (|r| r.wanted_bytes = 2 << 20, Some((Fine, "3 MiB of at most 4 MiB"))),
-        (|r| r.wanted_bytes = 3 << 20, Some((Warn, "storage.files_bytes_max"))),
-        (|r| r.pinned_bytes = 4 << 20, Some((Warn, "storage.files_bytes_max"))),
+        (|r| r.usage.is_nearly_full = true, Some((Warn, "2 MiB are yours, 0 KiB kept, 1 MiB from others"))),
+        (|r| r.usage.is_nearly_full = true, Some((Warn, "storage.files_bytes_max"))),
         (|r| r.free_bytes = Some(5 << 20), Some((Warn, "has 5 MiB free and 1 GiB must stay free"))),
         (|r| (r.free_bytes, r.wanted_bytes) = (Some(1_025 << 20), 2 << 20), Some((Warn, "storage.disk_free_min"))),
     ];
@@ -296,10 +294,11 @@ async fn files_show_their_room_and_what_stops_fetching() {
         let mut room = FileRoom {
             usage: FileUsage {
                 bytes: 3 << 20,
+                own_bytes: 2 << 20,
+                private_bytes: 1 << 20,
                 ceiling_bytes: Some(4 << 20),
                 ..FileUsage::default()
             },
-            pinned_bytes: 2 << 20,
             free_bytes_min: 1 << 30,
             ..FileRoom::default()
         };

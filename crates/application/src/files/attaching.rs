@@ -14,7 +14,10 @@ use kukuri_domain::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Files, Library, room::Pin};
+use super::{
+    Files, Library,
+    room::{Need, Pin},
+};
 use crate::{
     Failure,
     catalogue::problems::{AttachmentProblem, UserFileProblem},
@@ -278,7 +281,7 @@ impl Library {
         } = prepared;
         self.recover().await?;
         self.check_disk(file.size).await?;
-        let _reservation = self.reserve(None, file.size).await?;
+        let _reservation = self.reserve(Need::of_new_file(topic, file.size)).await?;
         let staged = self
             .store
             .stage(source)
@@ -370,7 +373,7 @@ impl Files {
         let published = Box::pin(published).await;
         match &published {
             Ok(_) => {
-                keys.iter().for_each(|key| self.replication.add(*key, &[]));
+                keys.iter().for_each(|key| self.hand_out(*key));
                 self.cancel(&keys).await;
             }
             Err(_) if keys.is_empty() => {}

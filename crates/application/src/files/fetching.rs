@@ -20,15 +20,15 @@ use super::{
     Files,
     download::{Download, Input, Request},
     links::Answer,
-    policy::RELAYED_BYTES_MAX,
-    queue::{Outcome, Priority, Turn},
-    room::Reservation,
+    policy::{RELAYED_BYTES_MAX, is_archived},
+    queue::{LARGE_BYTES, Outcome, Priority, Turn},
+    room::{Need, Reservation},
 };
 use crate::{
     Code, Failure,
     engine::TopicHandle,
-    ports::{FileKey, FileStatus, FileUseQuery, UsedBy},
-    views::FileState,
+    ports::{FileChange, FileKey, FileStatus, FileUseQuery, UsedBy},
+    views::{Availability, FileState},
 };
 
 /// How often an attempt looks at its clocks, and tells its progress.
@@ -92,8 +92,12 @@ impl Files {
         };
         let mut uses = index.file_uses(FileUseQuery::Of(key)).await?;
         if turn.priority != Priority::Asked {
-            let muted = index.muted().await?;
-            uses.retain(|named| !muted.contains(&named.author));
+            if !record.is_kept && !uses.is_empty() && uses.iter().all(|it| it.is_overwritten) {
+                let _removing = self.library.gate.write().await;
+                self.library.discard(&[key], FileChange::Remove).await?;
+                return Ok(Outcome::Over);
+            }
+            self.remove_muted(&mut uses).await?;
         }
         let Some(named) = uses.first() else {
             return Ok(Outcome::Over);
@@ -107,9 +111,17 @@ impl Files {
                 Outcome::Over
             });
         };
-        self.library
-            .check_room(key.file.size(), record.pieces.bytes())
-            .await?;
+        self.holders.watch(key.topic);
+        // The user may have left the Wi-Fi since a video was wanted.
+        if turn.priority != Priority::Asked
+            && key.file.size() > LARGE_BYTES
+            && !record.is_kept
+            && !is_archived(&self.library.settings, topic.group().is_some())
+            && self.is_metered().await
+        {
+            return Ok(Outcome::Later(Availability::from(&record).state));
+        }
+        self.library.check_room(&record).await?;
 
         let members = self.directory.members(&topic).await;
         let candidates = members.candidates(named.author, &record.holders);
@@ -120,6 +132,7 @@ impl Files {
             files: self,
             topic: &topic,
             key,
+            is_own: record.is_own,
             download: Download::new(key.file, record.pieces.clone(), candidates, seed, 0),
             outline: Outline::verify(key.file, Vec::new()),
             requests: FuturesUnordered::new(),
@@ -233,6 +246,7 @@ struct Attempt<'a> {
     files: &'a Files,
     topic: &'a TopicHandle,
     key: FileKey,
+    is_own: bool,
     download: Download,
     outline: Option<Outline>,
     /// Each with its member, and that member's generation.
@@ -348,11 +362,8 @@ impl Attempt<'_> {
     async fn write(&mut self, index: u32, bytes: Vec<u8>) -> Result<(), Failure> {
         let library = &self.files.library;
         if self.reservation.is_none() {
-            self.reservation = Some(
-                library
-                    .reserve(Some(self.key), self.key.file.size())
-                    .await?,
-            );
+            let need = Need::of(self.key, self.key.file.size(), self.is_own);
+            self.reservation = Some(library.reserve(need).await?);
         }
         Ok(library.store.write_piece(self.key, index, bytes).await?)
     }

@@ -14,15 +14,22 @@ use kukuri_domain::{
     file::{FileHash, MediaKind, MediaType, Outline, PieceSet, with_ending},
     limits::PICTURE_BYTES_MAX,
 };
-use tokio::sync::{OnceCell, RwLock, Semaphore};
+use serde::{Serialize, de::DeserializeOwned};
+use tokio::sync::{Mutex, OnceCell, RwLock, Semaphore};
 
-use super::{FileServices, FileSettings, photos::NO_TOPIC, policy::DAY_MS, room::Room};
+use super::{
+    FileServices, FileSettings,
+    inventory::{self, Inventory},
+    photos::NO_TOPIC,
+    room::{Need, Room},
+};
 use crate::{
     Failure,
     catalogue::problems::AttachmentProblem,
     ports::{
         Clock, EventStore, FileChange, FileError, FileKey, FileRecord, FileStatus, FileStore,
-        FileUseQuery, ForgottenFile, NoPicture, Pictures, PreviewSize, StagedFile,
+        FileUseQuery, ForgottenFile, NoPicture, Pictures, PreviewSize, RecordChanges, StagedFile,
+        TopicBook,
     },
     views::{Availability, FileState, FileUsage},
 };
@@ -35,6 +42,7 @@ const DECODES_MAX: usize = 2;
 
 pub(crate) struct Library {
     pub(super) index: Arc<dyn EventStore>,
+    book: Arc<dyn TopicBook>,
     pub(super) store: Arc<dyn FileStore>,
     pub(super) pictures: Arc<dyn Pictures>,
     pub(super) clock: Arc<dyn Clock>,
@@ -43,6 +51,8 @@ pub(crate) struct Library {
     /// Held for reading while bytes and their record are added, and for writing while they are removed.
     pub(super) gate: RwLock<()>,
     decoding: Semaphore,
+    /// Held while a record of the profile is changed.
+    updating: Mutex<()>,
     recovered: OnceCell<()>,
 }
 
@@ -56,6 +66,7 @@ pub(super) struct Sweep {
 impl Library {
     pub(crate) fn new(
         index: Arc<dyn EventStore>,
+        book: Arc<dyn TopicBook>,
         clock: Arc<dyn Clock>,
         services: FileServices,
     ) -> Self {
@@ -66,6 +77,7 @@ impl Library {
         } = services;
         Self {
             index,
+            book,
             store,
             pictures,
             clock,
@@ -73,6 +85,7 @@ impl Library {
             room: Room::default(),
             gate: RwLock::default(),
             decoding: Semaphore::new(DECODES_MAX),
+            updating: Mutex::default(),
             recovered: OnceCell::new(),
         }
     }
@@ -92,8 +105,14 @@ impl Library {
         let forgotten = self
             .forgotten_among(&Vec::from_iter(unknown.copied()))
             .await?;
+        let (claims, now) = (self.claims().await?, self.now());
         let of = |key: &FileKey| match records.get(key) {
-            Some(record) => Availability::from(*record),
+            Some(record) => Availability {
+                unconfirmed_since: (record.holders.iter())
+                    .filter_map(|holder| claims.unconfirmed_since(record, *holder, now))
+                    .min(),
+                ..Availability::from(*record)
+            },
             None if forgotten.contains(&key.file.hash()) => Availability {
                 state: FileState::Forgotten,
                 ..Availability::default()
@@ -104,12 +123,16 @@ impl Library {
     }
 
     pub(crate) async fn usage(&self) -> Result<FileUsage, Failure> {
-        let records = self.index.all_file_records(None).await?;
-        Ok(FileUsage::of(
-            &records,
-            self.store.preview_bytes().await?,
-            self.settings.bytes_max,
-        ))
+        Ok(self.inventory().await?.usage(self.settings.bytes_max))
+    }
+
+    pub(super) async fn inventory(&self) -> Result<Inventory, Failure> {
+        let preview_bytes = self.store.preview_bytes().await?;
+        Inventory::read(self.index.as_ref(), self.book.as_ref(), preview_bytes).await
+    }
+
+    pub(super) async fn private_topics(&self) -> Result<BTreeSet<TopicId>, Failure> {
+        inventory::private_topics(self.book.as_ref()).await
     }
 
     /// Records that the user wants a file, and whether it is to be kept.
@@ -154,14 +177,20 @@ impl Library {
 
     /// Removes the files of a topic that no event names, after the user has deleted something there.
     pub(crate) async fn release(&self, topic: TopicId) -> Result<Vec<FileKey>, Failure> {
-        let grace_ms = |of| if of == topic { 0 } else { DAY_MS };
-        Ok(self.remove_unused(grace_ms).await?.removed)
+        let grace_ms = |of| (of == topic).then_some(0);
+        let removed = self.remove_unused(grace_ms).await?.removed;
+        if !removed.is_empty() {
+            self.tidy_claims(&self.index.all_file_records(None).await?)
+                .await?;
+        }
+        Ok(removed)
     }
 
-    /// Removes the files that no event names. Own ones first stay for the grace period of their topic.
+    /// Removes the files that no event names. Own ones first stay for the grace period of their topic, and for good
+    /// where it has none.
     pub(super) async fn remove_unused(
         &self,
-        grace_ms: impl Fn(TopicId) -> u64,
+        grace_ms: impl Fn(TopicId) -> Option<u64>,
     ) -> Result<Sweep, Failure> {
         let (now, mut due, mut noticed) = (self.now(), Vec::new(), Vec::new());
         for FileRecord {
@@ -171,11 +200,12 @@ impl Library {
             ..
         } in self.index.unused_file_records().await?
         {
-            match unused_since {
+            match (grace_ms(key.topic), unused_since) {
                 _ if key.topic == NO_TOPIC || self.room.is_pinned(&key) => {}
-                _ if !is_own || grace_ms(key.topic) == 0 => due.push(key),
-                Some(since) => due.extend((now.0 >= since.0 + grace_ms(key.topic)).then_some(key)),
-                None => noticed.push((key, FileChange::Unused(Some(now)))),
+                (grace, _) if !is_own || grace == Some(0) => due.push(key),
+                (None, _) => {}
+                (Some(grace), Some(since)) => due.extend((now.0 >= since.0 + grace).then_some(key)),
+                (Some(_), None) => noticed.push((key, FileChange::Unused(Some(now)))),
             }
         }
         let has_noticed = !noticed.is_empty();
@@ -251,7 +281,9 @@ impl Library {
             bytes.extend(self.store.read_piece(key.file, index).await?);
         }
         let picture = self.pictures.preview(bytes.into(), size).await?;
-        let reservation = self.reserve(Some(key), picture.bytes.len() as u64).await;
+        let reservation = self
+            .reserve(Need::of(key, picture.bytes.len() as u64, false))
+            .await;
         if reservation.is_err() {
             // What is here must be shown all the same.
             self.store.clear_previews().await?;
@@ -401,6 +433,7 @@ impl Library {
             return self.checkpoint(key, sound).await.map(|()| false);
         }
         self.store.complete(key, outline).await?;
+        self.open_claims(key.topic, holders).await?;
         let holders = holders.iter().map(|peer| FileChange::Holder(*peer));
         let changes = holders.chain([FileChange::Complete {
             at: self.now(),
@@ -447,9 +480,36 @@ impl Library {
             {
                 self.store.remove(key.file).await?;
             }
-            self.room.freed();
+            self.room.freed(*key, change == FileChange::Evict);
         }
         Ok(())
+    }
+
+    /// A record of the profile. One that is missing or does not parse is the default.
+    pub(super) async fn profile_record<T: Default + DeserializeOwned>(
+        &self,
+        name: &str,
+    ) -> Result<T, Failure> {
+        let bytes = self.book.records().await?.remove(name).unwrap_or_default();
+        Ok(serde_json::from_slice(&bytes).unwrap_or_default())
+    }
+
+    /// Changes a record of the profile. It writes only what differs.
+    pub(super) async fn update_profile_record<T: Default + Serialize + DeserializeOwned, R>(
+        &self,
+        name: &str,
+        change: impl FnOnce(&mut T) -> R,
+    ) -> Result<R, Failure> {
+        let _one_at_a_time = self.updating.lock().await;
+        let mut value: T = self.profile_record(name).await?;
+        let before = serde_json::to_vec(&value).map_err(Failure::unexpected)?;
+        let result = change(&mut value);
+        let after = serde_json::to_vec(&value).map_err(Failure::unexpected)?;
+        if after != before {
+            let changes = RecordChanges::from([(name.to_owned(), Some(after))]);
+            self.book.change_records(changes).await?;
+        }
+        Ok(result)
     }
 
     pub(super) fn now(&self) -> UnixMs {

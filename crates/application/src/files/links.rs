@@ -102,6 +102,30 @@ impl Links {
         }
     }
 
+    /// Sends requests on a stream of their own, so that a release that does not know them ends no transfer. Returns
+    /// whether the member has answered each with `Done`.
+    pub(super) async fn send_apart(
+        &self,
+        topic: &TopicHandle,
+        peer: PeerId,
+        requests: Vec<FileFrame>,
+    ) -> bool {
+        let sending = async {
+            let swarm = topic.swarm().filter(|_| topic.admits(peer))?;
+            let mut stream = self.network.open_files(swarm, peer).await.ok()?;
+            for request in requests {
+                stream.outgoing.send(request).await.ok()?;
+                stream
+                    .incoming
+                    .next()
+                    .await
+                    .filter(|answer| *answer == FileFrame::Done)?;
+            }
+            Some(())
+        };
+        timeout(FRAME_TIMEOUT, sending).await == Ok(Some(()))
+    }
+
     /// Sends later requests over a new stream: the member may have restarted.
     pub(super) fn reset(&self, topic: TopicId, peer: PeerId) {
         lock(&self.state).open.remove(&(topic, peer));

@@ -229,8 +229,7 @@ impl Files {
                     &events,
                 )
                 .await?;
-                key.into_iter()
-                    .for_each(|key| self.replication.add(key, &[]));
+                key.into_iter().for_each(|key| self.hand_out(key));
             }
         }
         Ok(())

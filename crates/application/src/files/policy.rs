@@ -1,18 +1,18 @@
-//! Which files are fetched, and which are shown, without being asked for.
+//! Which files are fetched without being asked for.
 //!
-//! Pure. Must never let a stranger in a public topic fill the disk, nor use a connection that costs money
-//! for more than a glance.
+//! Pure. Must never put a stranger's file on the disk, nor use a connection that costs money for more than a
+//! glance, unless the user has made the device an archive.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 
 use kukuri_domain::{AuthorId, UnixMs};
+use serde::{Deserialize, Serialize};
 
 use super::{Fetch, FileSettings};
 
 const KIB: u64 = 1 << 10;
 const MIB: u64 = 1 << 20;
 
-/// How long an author of a public topic is a newcomer, and the period of the budget.
 pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// The largest file that members are asked to carry.
@@ -21,9 +21,8 @@ pub(super) const CARRIED_BYTES_MAX: u64 = 5 * MIB;
 /// The largest file that goes over a relay. Public relays are others' property.
 pub(super) const RELAYED_BYTES_MAX: u64 = 8 * MIB;
 
-/// What is fetched unasked in a day in public topics: of one author, of all newcomers, and in all.
+/// What is fetched unasked in a day in public topics: of one author, and in all.
 const AUTHOR_BYTES_MAX: u64 = 50 * MIB;
-const NEWCOMER_BYTES_MAX: u64 = 50 * MIB;
 const PUBLIC_BYTES_MAX: u64 = 500 * MIB;
 
 /// Why a file is considered.
@@ -37,82 +36,77 @@ pub(super) enum Trigger {
     Keep,
 }
 
-/// Where a file comes from.
+/// Who has posted a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Origin {
-    /// A private topic.
-    Private,
-    /// An author of a public topic who was first seen more than a day ago.
-    Known,
-    /// Any other author of a public topic.
-    Newcomer,
+    /// The user, on another device.
+    Own,
+    /// A member of the private topic in which it is posted.
+    Member,
+    /// In a public topic, somebody with whom the user shares a private topic or a talk.
+    Contact,
+    /// In a public topic, somebody else whose pictures the user always wants to see.
+    Shown,
+    /// Anybody else.
+    Stranger,
 }
 
-/// The largest file that is fetched unasked; 0 for none. `is_costly` says that the connection is metered,
-/// or only a relay.
+/// What the rule needs to know of a topic.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Conditions {
+    pub(super) is_private: bool,
+    /// Whether the connection is metered, or only a relay.
+    pub(super) is_costly: bool,
+}
+
+/// Whether the user has asked for all files of such a topic.
+pub(super) fn is_archived(settings: &FileSettings, is_private: bool) -> bool {
+    settings.fetch == Fetch::All || settings.fetch == Fetch::Private && is_private
+}
+
+/// The largest file that is fetched unasked; 0 for none.
 pub(super) fn size_max(
     settings: &FileSettings,
     trigger: Trigger,
     origin: Origin,
-    is_costly: bool,
+    topic: Conditions,
 ) -> u64 {
     use {Origin::*, Trigger::*};
 
-    match (settings.fetch, trigger, origin) {
-        (Fetch::Asked, ..) => 0,
-        (Fetch::All, ..) => u64::MAX,
-        (_, View, Private) if is_costly => 256 * KIB,
-        _ if is_costly => 0,
-        (_, Arrival | View, Private) => 10 * MIB,
-        (_, View, Known) => 4 * MIB,
-        (_, Keep, Private | Known) if settings.carry => CARRIED_BYTES_MAX,
-        (_, Keep, Newcomer) if settings.carry => MIB,
+    match (trigger, origin) {
+        _ if settings.fetch == Fetch::Asked => 0,
+        _ if is_archived(settings, topic.is_private) => u64::MAX,
+        (View, _) if topic.is_costly && topic.is_private => 256 * KIB,
+        _ if topic.is_costly => 0,
+        (_, Own) => u64::MAX,
+        (_, Member) => 100 * MIB,
+        (View, Contact | Shown) => 4 * MIB,
+        (Keep, Contact) if settings.carry => CARRIED_BYTES_MAX,
         _ => 0,
     }
 }
 
-/// Whether a file that came unasked waits for a click before it is decoded or shown. Otherwise a stranger could
-/// put any picture on the screen by asking members to carry it.
-pub(super) fn is_hidden(origin: Origin) -> bool {
-    origin == Origin::Newcomer
-}
-
 /// What was fetched unasked in public topics during the present day.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct DailyBudget {
     day: u64,
-    by_author: HashMap<AuthorId, u64>,
-    newcomers: u64,
-    total: u64,
+    by_author: BTreeMap<AuthorId, u64>,
 }
 
 impl DailyBudget {
     /// Charges a file, if it fits.
-    pub(super) fn charge(
-        &mut self,
-        author: AuthorId,
-        origin: Origin,
-        bytes: u64,
-        now: UnixMs,
-    ) -> bool {
+    pub(super) fn charge(&mut self, author: AuthorId, bytes: u64, now: UnixMs) -> bool {
         let day = now.0 / DAY_MS;
         if day != self.day {
-            *self = Self {
-                day,
-                ..Self::default()
-            };
+            (self.day, self.by_author) = (day, BTreeMap::new());
         }
         // Each file costs a record and a block, however small it is.
         let bytes = bytes.max(16 * KIB);
         let of_author = self.by_author.get(&author).unwrap_or(&0) + bytes;
-        let newcomers = self.newcomers + if origin == Origin::Newcomer { bytes } else { 0 };
-        let total = self.total + bytes;
         let fits = of_author <= AUTHOR_BYTES_MAX
-            && newcomers <= NEWCOMER_BYTES_MAX
-            && total <= PUBLIC_BYTES_MAX;
+            && self.by_author.values().sum::<u64>() + bytes <= PUBLIC_BYTES_MAX;
         if fits {
             self.by_author.insert(author, of_author);
-            (self.newcomers, self.total) = (newcomers, total);
         }
         fits
     }
@@ -122,70 +116,87 @@ impl DailyBudget {
 mod tests {
     use super::{Origin::*, Trigger::*, *};
 
-    fn table(settings: FileSettings, is_costly: bool) -> [[u64; 3]; 3] {
-        let row = |origin| {
-            [Arrival, View, Keep].map(|trigger| size_max(&settings, trigger, origin, is_costly))
+    const ANY: [u64; 3] = [u64::MAX; 3];
+    const NONE: [u64; 3] = [0; 3];
+
+    /// The limits on arrival, in view and when asked to carry: for the user and a member in a private topic, then
+    /// for the user, a contact, a shown person and a stranger in a public one.
+    fn table(fetch: Fetch, carry: bool, is_costly: bool) -> [[u64; 3]; 6] {
+        let settings = FileSettings {
+            fetch,
+            carry,
+            ..FileSettings::default()
         };
-        [Private, Known, Newcomer].map(row)
+        let rows = [
+            (true, Own),
+            (true, Member),
+            (false, Own),
+            (false, Contact),
+            (false, Shown),
+            (false, Stranger),
+        ];
+        rows.map(|(is_private, origin)| {
+            let topic = Conditions {
+                is_private,
+                is_costly,
+            };
+            [Arrival, View, Keep].map(|trigger| size_max(&settings, trigger, origin, topic))
+        })
     }
 
     #[test]
     fn the_rule_depends_on_topic_author_and_connection() {
-        let auto = FileSettings::default();
-        assert_eq!(
-            table(auto, false),
-            [
-                [10 * MIB, 10 * MIB, 5 * MIB],
-                [0, 4 * MIB, 5 * MIB],
-                [0, 0, MIB]
-            ]
-        );
-        assert_eq!(table(auto, true), [[0, 256 * KIB, 0], [0; 3], [0; 3]]);
-        assert_eq!(
-            table(
-                FileSettings {
-                    carry: false,
-                    ..auto
-                },
-                false
-            )
-            .map(|row| row[2]),
-            [0; 3]
-        );
-        assert_eq!(
-            table(
-                FileSettings {
-                    fetch: Fetch::Asked,
-                    ..auto
-                },
-                false
+        let (video, glance) = ([100 * MIB; 3], [0, 256 * KIB, 0]);
+        let (seen, carried) = ([0, 4 * MIB, 0], [0, 4 * MIB, 5 * MIB]);
+        for (fetch, carry, is_costly, expected) in [
+            (
+                Fetch::Auto,
+                true,
+                false,
+                [ANY, video, ANY, carried, seen, NONE],
             ),
-            [[0; 3]; 3]
-        );
-        assert_eq!(
-            table(
-                FileSettings {
-                    fetch: Fetch::All,
-                    ..auto
-                },
-                true
+            (
+                Fetch::Auto,
+                false,
+                false,
+                [ANY, video, ANY, seen, seen, NONE],
             ),
-            [[u64::MAX; 3]; 3]
-        );
+            (
+                Fetch::Auto,
+                true,
+                true,
+                [glance, glance, NONE, NONE, NONE, NONE],
+            ),
+            (
+                Fetch::Private,
+                true,
+                false,
+                [ANY, ANY, ANY, carried, seen, NONE],
+            ),
+            (
+                Fetch::Private,
+                true,
+                true,
+                [ANY, ANY, NONE, NONE, NONE, NONE],
+            ),
+            (Fetch::All, true, true, [ANY; 6]),
+            (Fetch::Asked, true, false, [NONE; 6]),
+        ] {
+            assert_eq!(table(fetch, carry, is_costly), expected, "{fetch:?}");
+        }
     }
 
     #[test]
-    fn a_day_has_a_budget_for_each_author_for_newcomers_and_for_all() {
+    fn a_day_has_a_budget_for_each_author_and_for_all() {
         let mut budget = DailyBudget::default();
-        let mut charged = |authors: std::ops::Range<u8>, origin, at| {
+        let mut charged = |authors: std::ops::Range<u8>, at| {
             let files = authors.flat_map(|author| [AuthorId([author; 32]); 60]);
             files
-                .filter(|author| budget.charge(*author, origin, MIB, UnixMs(at)))
+                .filter(|author| budget.charge(*author, MIB, UnixMs(at)))
                 .count()
         };
-        assert_eq!(charged(0..1, Known, 0), 50);
-        assert_eq!(charged(1..9, Newcomer, 1), 50);
-        assert_eq!(charged(9..30, Known, 2), 400);
-        assert_eq!(charged(0..1, Known, DAY_MS), 50);
+        assert_eq!(charged(0..1, 0), 50);
+        assert_eq!(charged(1..30, 2), 450);
+        assert_eq!(charged(0..1, DAY_MS), 50);
     }
 }

@@ -33,10 +33,13 @@ const BACKGROUND_MAX: usize = 6;
 
 /// How many of them may be larger than [`LARGE_BYTES`].
 const LARGE_MAX: usize = 3;
-const LARGE_BYTES: u64 = 10 << 20;
+pub(super) const LARGE_BYTES: u64 = 10 << 20;
 
 /// Seconds until members are asked again after each attempt in vain. The last one repeats.
 const BACKOFF_SECONDS: [u64; 5] = [2, 10, 30, 120, 600];
+
+/// The least time between two attempts of files that found no room: thousands may wait at a full ceiling.
+const RETRY_PACE: Duration = Duration::from_millis(200);
 
 /// Who waits for a file, the most urgent first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -171,6 +174,13 @@ impl Queue {
         {
             running.met.push(peer);
         }
+        drop(state);
+        self.retry(topic);
+    }
+
+    /// Ends the wait of every file of a topic.
+    pub(super) fn retry(&self, topic: TopicId) {
+        let mut state = lock(&self.state);
         let waiting = state.waiting.iter().map(|(_, key)| *key);
         for key in Vec::from_iter(waiting.filter(|key| key.topic == topic)) {
             state.make_ready(key);
@@ -221,7 +231,9 @@ impl Queue {
             Outcome::Later(trouble) => {
                 let backoff = BACKOFF_SECONDS[job.failures.min(BACKOFF_SECONDS.len() - 1)];
                 let delay = match trouble {
-                    FileState::NoRoom | FileState::NotStored => RETRY_DELAY,
+                    FileState::NoRoom | FileState::NotStored => {
+                        RETRY_DELAY.max(RETRY_PACE * state.jobs.len() as u32)
+                    }
                     _ => Duration::from_secs(backoff),
                 };
                 (job.due, job.failures) = (Some(Instant::now() + delay), job.failures + 1);
@@ -257,6 +269,13 @@ impl Queue {
             .jobs
             .get(key)
             .map(|job| job.transfer.clone())
+    }
+
+    /// Whether a file of a topic is being fetched, or waits only for its turn.
+    pub(super) fn is_busy(&self, topic: TopicId) -> bool {
+        let state = lock(&self.state);
+        let mut jobs = state.jobs.iter();
+        jobs.any(|(key, job)| key.topic == topic && job.due.is_none())
     }
 
     /// The topics in which something is wanted.

@@ -1,20 +1,17 @@
-//! Sees to it that others have the own files, and learns who does.
+//! Sees to it that others have the own files.
 //!
 //! A file that only its author has is lost when they close the lid. So the author asks members to carry a small
-//! one until three have it. Must never go on asking while nothing changes.
+//! one until three have it. Must never go on asking while nothing changes, nor let the work of a round grow with
+//! the number of files.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::{BTreeMap, BTreeSet, VecDeque},
     sync::Mutex,
     time::Duration,
 };
 
 use futures_util::future::join_all;
-use kukuri_domain::{
-    FileId, PeerId, TopicId,
-    limits::{FILES_PER_ASK_MAX, FILES_PER_KEEP_MAX},
-    wire::{FileFrame, Holding},
-};
+use kukuri_domain::{FileId, PeerId, TopicId, limits::FILES_PER_KEEP_MAX, wire::FileFrame};
 use tokio::{
     sync::Notify,
     time::{Instant, timeout, timeout_at},
@@ -24,88 +21,55 @@ use super::{Files, lock, policy::CARRIED_BYTES_MAX};
 use crate::{
     Failure,
     engine::TopicHandle,
-    ports::{FileChange, FileKey, FileRecord, FileUseQuery, UsedBy},
-    views::TopicEvent,
+    ports::{FileKey, FileRecord},
 };
 
 /// How many others should have a file.
-const COPIES: usize = 3;
+pub(super) const COPIES: usize = 3;
+
+/// The most files of a topic that are handed out at once: the newest.
+pub(super) const HANDED_OUT_MAX: usize = 256;
 
 /// The time that a post gets to reach the neighbours before the first round. It doubles with each round.
 const FIRST_DELAY: Duration = Duration::from_millis(250);
 
-/// The rounds after a post or a new neighbour: about four minutes.
+/// The rounds after a post or a new member: about four minutes.
 const ROUNDS_MAX: u32 = 10;
 
 /// How long a round waits for a member's answer.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
+pub(super) const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The own files that somebody may still lack.
+/// The own files that are being handed out.
 #[derive(Default)]
 pub(super) struct Replication {
     topics: Mutex<BTreeMap<TopicId, Topic>>,
     changed: Notify,
 }
 
-#[derive(Default)]
 struct Topic {
-    files: BTreeMap<FileId, Copies>,
+    /// The oldest first, each with the members who have agreed to carry it.
+    files: VecDeque<(FileId, BTreeSet<PeerId>)>,
     /// When the next round is due, and its number.
-    round: Option<(Instant, u32)>,
-}
-
-#[derive(Default)]
-struct Copies {
-    holders: BTreeSet<PeerId>,
-    /// The members who have agreed to carry it.
-    carriers: BTreeSet<PeerId>,
-}
-
-impl Topic {
-    fn schedule(&mut self, number: u32) {
-        let next = (Instant::now() + FIRST_DELAY * (1 << number), number);
-        self.round = Some(
-            self.round
-                .map_or(next, |(at, earlier)| (at.min(next.0), earlier.min(number))),
-        );
-    }
+    due: Instant,
+    round: u32,
 }
 
 impl Replication {
-    /// Adds a file that was just posted.
-    pub(super) fn add(&self, key: FileKey, holders: &[PeerId]) {
-        let mut topics = lock(&self.topics);
-        let topic = topics.entry(key.topic).or_default();
-        topic
-            .files
-            .entry(key.file)
-            .or_default()
-            .holders
-            .extend(holders);
-        topic.schedule(0);
+    /// Adds a file that was just posted, or that a new member lacks, and begins the rounds anew.
+    pub(super) fn add(&self, key: FileKey) {
+        let (mut topics, due) = (lock(&self.topics), Instant::now() + FIRST_DELAY);
+        let topic = topics.entry(key.topic).or_insert(Topic {
+            files: VecDeque::new(),
+            due,
+            round: 0,
+        });
+        (topic.due, topic.round) = (topic.due.min(due), 0);
+        topic.files.retain(|(file, _)| *file != key.file);
+        if topic.files.len() == HANDED_OUT_MAX {
+            topic.files.pop_front();
+        }
+        topic.files.push_back((key.file, BTreeSet::new()));
         self.changed.notify_one();
-    }
-
-    /// Adds a file that an earlier process posted.
-    pub(super) fn resume(&self, record: &FileRecord) {
-        if record.is_own && record.is_whole() {
-            self.add(record.key, &record.holders);
-        }
-    }
-
-    /// Begins the rounds anew for a new neighbour.
-    pub(super) fn met(&self, topic: TopicId, peer: PeerId) {
-        if let Some(topic) = lock(&self.topics).get_mut(&topic) {
-            for copies in topic.files.values_mut() {
-                copies.carriers.remove(&peer);
-            }
-            topic.schedule(0);
-            self.changed.notify_one();
-        }
-    }
-
-    pub(super) fn topics(&self) -> Vec<TopicId> {
-        lock(&self.topics).keys().copied().collect()
     }
 
     /// Waits for rounds that are due, and returns each with its number.
@@ -113,22 +77,17 @@ impl Replication {
         loop {
             let next = {
                 let (mut topics, now) = (lock(&self.topics), Instant::now());
-                topics.retain(|_, topic| !topic.files.is_empty());
-                let due = topics.iter_mut().filter_map(|(id, topic)| {
-                    let (_, number) = topic.round.take_if(|(at, _)| *at <= now)?;
-                    if number + 1 < ROUNDS_MAX {
-                        topic.schedule(number + 1);
-                    }
-                    Some((*id, number))
-                });
-                let due = Vec::from_iter(due);
+                topics.retain(|_, topic| !topic.files.is_empty() && topic.round < ROUNDS_MAX);
+                let mut due = Vec::new();
+                for (id, topic) in topics.iter_mut().filter(|(_, topic)| topic.due <= now) {
+                    due.push((*id, topic.round));
+                    topic.round += 1;
+                    topic.due = now + FIRST_DELAY * (1 << topic.round);
+                }
                 if !due.is_empty() {
                     return due;
                 }
-                topics
-                    .values()
-                    .filter_map(|topic| Some(topic.round?.0))
-                    .min()
+                topics.values().map(|topic| topic.due).min()
             };
             match next {
                 Some(at) => drop(timeout_at(at, self.changed.notified()).await),
@@ -140,7 +99,7 @@ impl Replication {
     fn with<T: Default>(
         &self,
         topic: TopicId,
-        change: impl FnOnce(&mut BTreeMap<FileId, Copies>) -> T,
+        change: impl FnOnce(&mut VecDeque<(FileId, BTreeSet<PeerId>)>) -> T,
     ) -> T {
         lock(&self.topics)
             .get_mut(&topic)
@@ -150,6 +109,12 @@ impl Replication {
 }
 
 impl Files {
+    /// Hands out a file that was just posted.
+    pub(super) fn hand_out(&self, key: FileKey) {
+        self.holders.watch(key.topic);
+        self.replication.add(key);
+    }
+
     pub(super) async fn replicate(&self) {
         loop {
             let due = self.replication.due().await.into_iter();
@@ -161,187 +126,94 @@ impl Files {
         }
     }
 
-    /// Records that a member has these files, as far as they have records.
-    pub(super) async fn record_holder(
-        &self,
-        peer: PeerId,
-        keys: Vec<FileKey>,
-    ) -> Result<(), Failure> {
-        let mut records = self.ports.store.file_records(keys).await?;
-        for FileRecord { key, .. } in &records {
-            self.replication.with(key.topic, |files| {
-                files.get_mut(&key.file).map(|it| it.holders.insert(peer))
-            });
-        }
-        let change = FileChange::Holder(peer);
-        records.retain(|record| {
-            FileRecord::changed(Some(record.clone()), record.key, &change).as_ref() != Some(record)
-        });
-        self.library
-            .change(
-                records
-                    .iter()
-                    .map(|record| (record.key, change.clone()))
-                    .collect(),
-            )
-            .await?;
-        let own = Vec::from_iter(
-            records
-                .iter()
-                .filter(|record| record.is_own)
-                .map(|record| record.key),
-        );
-        self.announce(&own).await;
-        // A post counts as delivered only with its files.
-        for key in own {
-            let uses = self.ports.store.file_uses(FileUseQuery::Of(key)).await?;
-            for named in uses.iter().filter(|named| named.by == UsedBy::Post) {
-                if named.author == self.ports.identity.author() {
-                    self.emit(key.topic, TopicEvent::PostChanged { id: named.event.id });
-                }
-            }
-        }
-        Ok(())
-    }
-
     async fn round(&self, topic: &TopicHandle, number: u32) -> Result<(), Failure> {
-        let (id, local) = (topic.keys().id, self.ports.network.local_peer());
-        let mut peers = BTreeSet::from_iter(
-            self.directory
-                .members(topic)
-                .await
-                .neighbours
-                .keys()
-                .copied(),
-        );
-        if let Some(group) = topic.group() {
-            // The author wants to see that everybody has it, and members may come later.
-            let (people, endpoints) = (
-                self.engine.presence().view().await?.people,
-                group.endpoints(),
-            );
-            let online = people.into_iter().flat_map(|person| person.online_devices);
-            peers.extend(online.filter(|peer| *peer != local && endpoints.contains(peer)));
-        } else {
-            self.replication.with(id, |files| {
-                files.retain(|_, copies| copies.holders.len() < COPIES)
-            });
-        }
-        let mut peers = Vec::from_iter(peers);
-        let lacks = |copies: &Copies| peers.iter().any(|peer| !copies.holders.contains(peer));
-        let open: Vec<FileKey> = self.replication.with(id, |files| {
-            let open = files.iter().filter(|(_, copies)| lacks(copies));
-            open.map(|(file, _)| FileKey {
-                topic: id,
-                file: *file,
-            })
-            .collect()
-        });
+        let id = topic.keys().id;
+        let mut peers = Vec::from_iter(self.reachable(topic).await?.into_keys());
         // Somebody who always refuses must not always be first.
         let first = (number as usize).checked_rem(peers.len()).unwrap_or(0);
         peers.rotate_left(first);
-        for keys in open.chunks(FILES_PER_ASK_MAX) {
-            let records = self.ports.store.file_records(keys.to_vec()).await?;
-            let is_whole = |key: &FileKey| {
-                records
-                    .iter()
-                    .any(|record| record.key == *key && record.is_whole())
+
+        let records = &self.still_lacking(topic, &peers).await?;
+        let ask = |peer: PeerId| async move {
+            let lacked = records.iter().filter(|it| !it.holders.contains(&peer));
+            let keys = Vec::from_iter(lacked.map(|record| record.key));
+            // The next round asks again.
+            let asked = timeout(ANSWER_TIMEOUT, self.ask_about(topic, peer, &keys)).await;
+            Ok::<_, Failure>(asked.unwrap_or(Ok(false))?.then_some(peer))
+        };
+        let answers = join_all(peers.iter().copied().map(ask)).await;
+        let answered: Result<Vec<_>, _> = answers.into_iter().collect();
+
+        let records = self.still_lacking(topic, &peers).await?;
+        let mut agreed = BTreeMap::<FileId, usize>::new();
+        for peer in answered?.into_iter().flatten() {
+            let is_due = |record: &&FileRecord| {
+                let file = record.key.file;
+                file.size() <= CARRIED_BYTES_MAX
+                    && record.holders.len() + agreed.get(&file).unwrap_or(&0) < COPIES
+                    && !record.holders.contains(&peer)
+                    && self.replication.with(id, |files| {
+                        files.iter().any(|it| it.0 == file && !it.1.contains(&peer))
+                    })
             };
-            let (keys, gone): (Vec<FileKey>, Vec<FileKey>) =
-                keys.iter().partition(|key| is_whole(key));
-            self.replication.with(id, |files| {
-                gone.iter().for_each(|key| drop(files.remove(&key.file)))
-            });
-            let answers = join_all(
-                peers
-                    .iter()
-                    .map(|peer| self.ask_for_copies(topic, *peer, &keys)),
-            )
-            .await;
-            let mut answers = answers
-                .into_iter()
-                .collect::<Result<Vec<bool>, Failure>>()?
-                .into_iter();
-            peers.retain(|_| answers.next().unwrap_or(false));
-            self.ask_to_carry(topic, &peers, &keys).await;
+            let due = Vec::from_iter(records.iter().filter(is_due).map(|it| it.key.file));
+            for chunk in due.chunks(FILES_PER_KEEP_MAX) {
+                if !self.ask_to_carry(topic, peer, chunk).await {
+                    continue;
+                }
+                self.replication.with(id, |files| {
+                    for (file, carriers) in files.iter_mut().filter(|it| chunk.contains(&it.0)) {
+                        *agreed.entry(*file).or_default() += 1;
+                        carriers.insert(peer);
+                    }
+                });
+            }
         }
         Ok(())
     }
 
-    /// Learns which of these files a member has. Returns whether it has answered.
-    async fn ask_for_copies(
+    /// The records of the files that are handed out and that one of these members should still get. The other files
+    /// leave the rounds.
+    async fn still_lacking(
+        &self,
+        topic: &TopicHandle,
+        peers: &[PeerId],
+    ) -> Result<Vec<FileRecord>, Failure> {
+        let id = topic.keys().id;
+        let keys: Vec<FileKey> = self.replication.with(id, |files| {
+            let files = files.iter().map(|(file, _)| *file);
+            files.map(|file| FileKey { topic: id, file }).collect()
+        });
+        let mut records = self.ports.store.file_records(keys.clone()).await?;
+        records.retain(|record| peers.iter().any(|peer| should_get(topic, record, *peer)));
+        let mut done = BTreeSet::from_iter(keys.iter().map(|key| key.file));
+        for record in &records {
+            done.remove(&record.key.file);
+        }
+        self.replication
+            .with(id, |files| files.retain(|(file, _)| !done.contains(file)));
+        Ok(records)
+    }
+
+    /// Returns whether the member has all of these files, or will fetch them.
+    pub(super) async fn ask_to_carry(
         &self,
         topic: &TopicHandle,
         peer: PeerId,
-        keys: &[FileKey],
-    ) -> Result<bool, Failure> {
-        let keys = self.select(keys, |_, copies| !copies.holders.contains(&peer));
-        if keys.is_empty() {
-            return Ok(true);
-        }
-        let ask = FileFrame::Ask(keys.iter().map(|key| key.file).collect());
-        let Some(FileFrame::State(states)) = self.call_briefly(topic, peer, ask).await else {
-            return Ok(false);
-        };
-        let held = keys
-            .into_iter()
-            .zip(states)
-            .filter(|(_, state)| state.holding == Holding::All);
-        self.record_holder(peer, held.map(|(key, _)| key).collect())
-            .await?;
-        Ok(true)
+        files: &[FileId],
+    ) -> bool {
+        let call = self
+            .links
+            .call(topic, peer, FileFrame::Keep(files.to_vec()));
+        matches!(timeout(ANSWER_TIMEOUT, call).await, Ok(Some(answer)) if answer.frame == FileFrame::Done)
     }
+}
 
-    /// Asks as many more members to carry each small file as copies are missing.
-    async fn ask_to_carry(&self, topic: &TopicHandle, peers: &[PeerId], keys: &[FileKey]) {
-        let mut agreed = BTreeMap::<FileId, usize>::new();
-        for peer in peers {
-            let wanted = self.select(keys, |file, copies| {
-                file.size() <= CARRIED_BYTES_MAX
-                    && copies.holders.len() + agreed.get(&file).unwrap_or(&0) < COPIES
-                    && !copies.holders.contains(peer)
-                    && !copies.carriers.contains(peer)
-            });
-            for keys in wanted.chunks(FILES_PER_KEEP_MAX) {
-                let keep = FileFrame::Keep(keys.iter().map(|key| key.file).collect());
-                if self.call_briefly(topic, *peer, keep).await != Some(FileFrame::Done) {
-                    continue;
-                }
-                for key in keys {
-                    *agreed.entry(key.file).or_default() += 1;
-                    self.replication.with(key.topic, |files| {
-                        files.get_mut(&key.file).map(|it| it.carriers.insert(*peer))
-                    });
-                }
-            }
-        }
-    }
-
-    fn select(
-        &self,
-        keys: &[FileKey],
-        is_wanted: impl Fn(FileId, &Copies) -> bool,
-    ) -> Vec<FileKey> {
-        let is_selected = |key: &FileKey| {
-            self.replication.with(key.topic, |files| {
-                files
-                    .get(&key.file)
-                    .is_some_and(|it| is_wanted(key.file, it))
-            })
-        };
-        keys.iter().copied().filter(is_selected).collect()
-    }
-
-    async fn call_briefly(
-        &self,
-        topic: &TopicHandle,
-        peer: PeerId,
-        request: FileFrame,
-    ) -> Option<FileFrame> {
-        // The next round asks again.
-        let answer = timeout(ANSWER_TIMEOUT, self.links.call(topic, peer, request))
-            .await
-            .ok()??;
-        Some(answer.frame)
-    }
+/// Whether this is an own file that a member is not known to have, and should. In a private topic the author wants
+/// to see that everybody has it.
+pub(super) fn should_get(topic: &TopicHandle, record: &FileRecord, peer: PeerId) -> bool {
+    record.is_own
+        && record.is_whole()
+        && !record.holders.contains(&peer)
+        && (topic.group().is_some() || record.holders.len() < COPIES)
 }

@@ -1,7 +1,7 @@
 //! The ceiling for files, and the room that they leave on the disk.
 //!
-//! Must never evict a kept file, nor an own one that fewer than two others have, and nothing at all for a file that
-//! would not fit afterwards.
+//! Must never evict a file of a private topic for a public one, nor for a file that would not fit afterwards. Must
+//! never refuse an own file because of the ceiling.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -10,16 +10,19 @@ use std::{
     time::Duration,
 };
 
-use kukuri_domain::{FileId, UnixMs};
+use kukuri_domain::TopicId;
 use tokio::{sync::Notify, time::Instant};
 
-use super::{Library, lock, policy::DAY_MS};
+use super::{
+    Library,
+    inventory::{Item, Rank},
+    lock,
+};
 use crate::{
     Failure,
     catalogue::problems::AttachmentProblem,
-    ports::{FileChange, FileKey, FileRecord, FileStatus},
+    ports::{FileChange, FileKey, FileRecord},
     size::size_text,
-    views::FileUsage,
 };
 
 /// Eviction frees this share of the ceiling more than is needed, so that not each new file reads all records.
@@ -33,20 +36,51 @@ pub(super) struct Room {
     state: Mutex<State>,
     /// Held while room is made.
     making: tokio::sync::Mutex<()>,
-    has_evicted: Notify,
+    has_dropped: Notify,
 }
 
 #[derive(Default)]
 struct State {
     /// At least the bytes that are stored or reserved; `None` until they were counted.
     used: Option<u64>,
-    /// The most that could be freed when that was too little, and when.
-    obtainable: Option<(u64, Instant)>,
+    /// The most that could be freed for a topic when that was too little, and when.
+    obtainable: BTreeMap<TopicId, (u64, Instant)>,
     reservations: Vec<(Option<FileKey>, u64)>,
     /// Own files whose events are about to be stored.
     pins: Vec<FileKey>,
-    /// What was evicted since the last [`Room::evicted`].
-    evicted: Vec<FileKey>,
+    /// What was removed since the last [`Room::dropped`], and whether it was evicted.
+    dropped: Vec<(FileKey, bool)>,
+}
+
+/// Bytes that need room.
+#[derive(Clone, Copy)]
+pub(super) struct Need {
+    topic: TopicId,
+    key: Option<FileKey>,
+    bytes: u64,
+    is_own: bool,
+}
+
+impl Need {
+    /// For a file that is fetched, including its part, or for a preview of it.
+    pub(super) fn of(key: FileKey, bytes: u64, is_own: bool) -> Self {
+        Self {
+            topic: key.topic,
+            key: Some(key),
+            bytes,
+            is_own,
+        }
+    }
+
+    /// For an own file whose hash is not known yet.
+    pub(super) fn of_new_file(topic: TopicId, bytes: u64) -> Self {
+        Self {
+            topic,
+            key: None,
+            bytes,
+            is_own: true,
+        }
+    }
 }
 
 /// Room for bytes that are being written. Their file is not evicted meanwhile.
@@ -65,15 +99,24 @@ impl Room {
         lock(&self.state).pins.contains(key)
     }
 
-    /// Waits until files were evicted, and returns them.
-    pub(super) async fn evicted(&self) -> Vec<FileKey> {
-        self.has_evicted.notified().await;
-        mem::take(&mut lock(&self.state).evicted)
+    /// Waits until files were removed, and returns each with whether it was evicted.
+    pub(super) async fn dropped(&self) -> Vec<(FileKey, bool)> {
+        self.has_dropped.notified().await;
+        mem::take(&mut lock(&self.state).dropped)
     }
 
-    /// Something was removed.
-    pub(super) fn freed(&self) {
-        lock(&self.state).obtainable = None;
+    /// A file was removed.
+    pub(super) fn freed(&self, key: FileKey, is_evicted: bool) {
+        let mut state = lock(&self.state);
+        state.obtainable.clear();
+        state.dropped.push((key, is_evicted));
+        self.has_dropped.notify_one();
+    }
+
+    /// Whether a recent look has shown that so many bytes do not fit.
+    fn is_full(&self, topic: TopicId, bytes: u64) -> bool {
+        let obtainable = lock(&self.state).obtainable.get(&topic).copied();
+        obtainable.is_some_and(|(most, at)| bytes > most && at.elapsed() < FULL_PERIOD)
     }
 }
 
@@ -96,18 +139,15 @@ fn remove_one<T: PartialEq>(items: &mut Vec<T>, item: &T) {
 }
 
 impl Library {
-    /// Fails if a file of which `have` bytes are here is known not to fit. It evicts nothing.
-    pub(super) async fn check_room(&self, size: u64, have: u64) -> Result<(), Failure> {
-        let recent = lock(&self.room.state)
-            .obtainable
-            .filter(|(_, at)| at.elapsed() < FULL_PERIOD);
-        match self.settings.bytes_max {
-            Some(ceiling)
-                if size > ceiling || recent.is_some_and(|(bytes, _)| size - have > bytes) =>
-            {
+    /// Fails if the rest of a file is known not to fit. It evicts nothing.
+    pub(super) async fn check_room(&self, record: &FileRecord) -> Result<(), Failure> {
+        let size = record.key.file.size();
+        let rest = size - record.pieces.bytes();
+        match self.settings.bytes_max.filter(|_| !record.is_own) {
+            Some(ceiling) if size > ceiling || self.room.is_full(record.key.topic, rest) => {
                 Err(ceiling_reached(ceiling))
             }
-            _ => self.check_disk(size - have).await,
+            _ => self.check_disk(rest).await,
         }
     }
 
@@ -126,30 +166,28 @@ impl Library {
         }
     }
 
-    /// Makes room below the ceiling. For a file that is fetched, `bytes` include its part.
-    pub(super) async fn reserve(
-        &self,
-        key: Option<FileKey>,
-        bytes: u64,
-    ) -> Result<Reservation<'_>, Failure> {
+    /// Makes room below the ceiling. An own file may pass it.
+    pub(super) async fn reserve(&self, need: Need) -> Result<Reservation<'_>, Failure> {
         let _one_at_a_time = self.room.making.lock().await;
         let (reservation, used) = {
-            let mut state = lock(&self.room.state);
-            state.reservations.push((key, bytes));
-            state.used = state.used.map(|used| used + bytes);
-            (Reservation(&self.room, (key, bytes)), state.used)
+            let (mut state, reserved) = (lock(&self.room.state), (need.key, need.bytes));
+            state.reservations.push(reserved);
+            state.used = state.used.map(|used| used + need.bytes);
+            (Reservation(&self.room, reserved), state.used)
         };
-        match self.settings.bytes_max {
-            Some(ceiling) if used.is_none_or(|used| used > ceiling) => {
-                self.make_room(ceiling, bytes).await?
+        let is_passed = |ceiling: &u64| used.is_none_or(|used| used > *ceiling);
+        if let Some(ceiling) = self.settings.bytes_max.filter(is_passed) {
+            let is_known_full = need.is_own && self.room.is_full(need.topic, need.bytes);
+            if !is_known_full && !self.make_room(ceiling, need).await? && !need.is_own {
+                return Err(ceiling_reached(ceiling));
             }
-            _ => {}
         }
         Ok(reservation)
     }
 
-    /// Counts what is stored and reserved, and evicts what is above the ceiling. `bytes` are the latest reservation.
-    async fn make_room(&self, ceiling: u64, bytes: u64) -> Result<(), Failure> {
+    /// Counts what is stored and reserved, and evicts what is above the ceiling. `need` is the latest reservation.
+    /// Returns whether it fits.
+    async fn make_room(&self, ceiling: u64, need: Need) -> Result<bool, Failure> {
         let _removing = self.gate.write().await;
         let (reserved, busy) = {
             let state = lock(&self.room.state);
@@ -167,34 +205,41 @@ impl Library {
                 BTreeSet::from_iter(busy),
             )
         };
-        let mut records = self.index.all_file_records(None).await?;
-        records.retain(|record| record.is_whole() || !busy.contains(&record.key));
-        let previews = self.store.preview_bytes().await?;
-        let mut used = FileUsage::of(&records, previews, None).bytes + reserved;
-        if used > ceiling {
-            let victims = victims(&records, &busy, self.now());
-            let evictable = previews + victims.iter().map(|(bytes, _)| bytes).sum::<u64>();
-            if used - evictable > ceiling {
-                let obtainable = (ceiling + evictable + bytes).saturating_sub(used);
-                lock(&self.room.state).obtainable = Some((obtainable, Instant::now()));
-                return Err(ceiling_reached(ceiling));
-            }
+        let mut inventory = self.inventory().await?;
+        inventory
+            .records
+            .retain(|record| record.is_whole() || !busy.contains(&record.key));
+        let mut used = inventory.usage(None).bytes + reserved;
+        let mut victims = inventory.victims(&busy, self.now());
+        if !inventory.is_private(need.topic) {
+            victims.retain(|item| item.rank <= Rank::Public);
+        }
+        let evictable = inventory.preview_bytes + victims.iter().map(Item::bytes).sum::<u64>();
+        let (fits, obtainable) = (
+            used - evictable <= ceiling,
+            (ceiling + evictable + need.bytes).saturating_sub(used),
+        );
+        if used > ceiling && (fits || need.is_own) {
             self.store.clear_previews().await?;
-            used -= previews;
+            used -= inventory.preview_bytes;
             let mut evicted = Vec::new();
-            for (bytes, keys) in victims {
-                if used <= ceiling - ceiling / SLACK_DIVISOR {
+            for item in victims {
+                if used <= ceiling - ceiling / SLACK_DIVISOR || !fits && item.rank == Rank::Private
+                {
                     break;
                 }
-                used -= bytes;
-                evicted.extend(keys);
+                used -= item.bytes();
+                evicted.extend(item.records.iter().map(|record| record.key));
             }
             self.discard(&evicted, FileChange::Evict).await?;
-            lock(&self.room.state).evicted.extend(evicted);
-            self.room.has_evicted.notify_one();
         }
-        lock(&self.room.state).used = Some(used);
-        Ok(())
+        let mut state = lock(&self.room.state);
+        state.used = Some(used);
+        if !fits {
+            let full = (obtainable, Instant::now());
+            state.obtainable.insert(need.topic, full);
+        }
+        Ok(fits)
     }
 }
 
@@ -203,44 +248,4 @@ fn ceiling_reached(ceiling: u64) -> Failure {
         ceiling: size_text(ceiling),
     }
     .into()
-}
-
-/// What may be evicted, each with its bytes and its records: the files of others before own ones, and of each the one
-/// first that was looked at longest ago.
-fn victims(
-    records: &[FileRecord],
-    busy: &BTreeSet<FileKey>,
-    now: UnixMs,
-) -> Vec<(u64, Vec<FileKey>)> {
-    let may_go = |record: &FileRecord| {
-        let is_awaited = record.status == FileStatus::Wanted && now.0 < record.used_at.0 + DAY_MS;
-        !record.is_pinned() && !is_awaited && !busy.contains(&record.key)
-    };
-    // A whole file is stored once for all topics, a part for each.
-    let mut stored = BTreeMap::<(FileId, Option<FileKey>), Vec<&FileRecord>>::new();
-    for record in records.iter().filter(|record| !record.pieces.is_empty()) {
-        let part = (!record.is_whole()).then_some(record.key);
-        stored
-            .entry((record.key.file, part))
-            .or_default()
-            .push(record);
-    }
-    let mut victims = Vec::from_iter(
-        stored
-            .into_values()
-            .filter(|records| records.iter().all(|it| may_go(it))),
-    );
-    victims.sort_by_cached_key(|records| {
-        (
-            records.iter().any(|it| it.is_own),
-            records.iter().map(|it| it.used_at).max(),
-        )
-    });
-    let victim = |records: Vec<&FileRecord>| {
-        (
-            records[0].pieces.bytes(),
-            records.iter().map(|it| it.key).collect(),
-        )
-    };
-    victims.into_iter().map(victim).collect()
 }

@@ -9,7 +9,7 @@ use futures_util::{StreamExt as _, stream::BoxStream};
 use kukuri_domain::{
     FileId, PeerId,
     file::{Outline, PieceSet},
-    limits::{FILE_REQUESTS_MAX, HOLDERS_NAMED_MAX},
+    limits::{FILE_REQUESTS_MAX, FILES_PER_ASK_MAX, HOLDERS_NAMED_MAX},
     wire::{FileFrame, FileRefusal, FileState, Holding, PieceBytes},
 };
 use tokio::{
@@ -27,7 +27,7 @@ use super::{
 use crate::{
     Failure,
     engine::TopicHandle,
-    ports::{AcceptedFileStream, FileError, FileKey, FileUse, FileUseQuery, FrameSender},
+    ports::{AcceptedFileStream, FileError, FileKey, FrameSender},
 };
 
 /// Open streams, and those of them on which pieces are sent.
@@ -125,19 +125,6 @@ impl Files {
             });
         }
     }
-
-    /// The uses of these files by authors who are not muted, the first of each.
-    pub(super) async fn unmuted_uses(&self, keys: &[FileKey]) -> Result<Vec<FileUse>, Failure> {
-        let (muted, mut found) = (self.ports.store.muted().await?, Vec::new());
-        for key in keys {
-            let uses = self.ports.store.file_uses(FileUseQuery::Of(*key)).await?;
-            found.extend(
-                uses.into_iter()
-                    .find(|named| !muted.contains(&named.author)),
-            );
-        }
-        Ok(found)
-    }
 }
 
 impl<'a> Session<'a> {
@@ -152,8 +139,13 @@ impl<'a> Session<'a> {
     }
 
     async fn answer(&mut self, request: FileFrame) -> Result<(), Ended> {
-        if let FileFrame::Ask(files) | FileFrame::Keep(files) | FileFrame::Got(files) = &request {
-            self.pace_lookups(files.len()).await;
+        match &request {
+            FileFrame::Ask(files) | FileFrame::Got(files) | FileFrame::Dropped(files) => {
+                self.pace_lookups(files.len()).await;
+            }
+            // It looks up the user's contacts too.
+            FileFrame::Keep(_) => self.pace_lookups(FILES_PER_ASK_MAX).await,
+            _ => {}
         }
         let answer = match request {
             _ if !self.topic.admits(self.peer) => Ok(NOT_HERE),
@@ -174,9 +166,12 @@ impl<'a> Session<'a> {
             }
             FileFrame::Keep(files) => self.carry(&files).await,
             FileFrame::Got(files) => {
-                let recorded = self.files.record_holder(self.peer, self.keys(&files)).await;
-                recorded.map(|()| FileFrame::Done)
+                self.files
+                    .holders
+                    .has_fetched(self.topic.keys().id, self.peer);
+                self.record_holder(&files, true).await
             }
+            FileFrame::Dropped(files) => self.record_holder(&files, false).await,
             _ => return Err(Ended),
         };
         self.send(answer.unwrap_or_else(failed)).await
@@ -288,13 +283,19 @@ impl<'a> Session<'a> {
 
     /// Refuses unless it will have all of them, so that the author asks somebody else.
     async fn carry(&self, files: &[FileId]) -> Result<FileFrame, Failure> {
-        let uses = self.files.unmuted_uses(&self.keys(files)).await?;
-        let heeded = self.files.consider(uses, Trigger::Keep).await?;
-        Ok(if heeded == files.len() {
-            FileFrame::Done
-        } else {
-            NOT_HERE
+        let keys = self.keys(files);
+        let uses = self.files.unmuted_uses(&keys).await?;
+        let heeded = self.files.consider(uses, Trigger::Keep).await?.heeded;
+        Ok(match keys.iter().all(|key| heeded.contains(key)) {
+            true => FileFrame::Done,
+            false => NOT_HERE,
         })
+    }
+
+    async fn record_holder(&self, files: &[FileId], has_them: bool) -> Result<FileFrame, Failure> {
+        let has = files.iter().map(|file| (self.key(*file), has_them));
+        self.files.record_holder(self.peer, has.collect()).await?;
+        Ok(FileFrame::Done)
     }
 
     async fn authorise(&mut self, file: FileId) -> Result<Option<Grant>, Failure> {

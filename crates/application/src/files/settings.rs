@@ -20,8 +20,10 @@ pub struct FileSettings {
 /// What is fetched without being asked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fetch {
-    /// Small files, depending on the topic, the author and the connection.
+    /// What the topic, the author, the size and the connection allow.
     Auto,
+    /// The same, and everything of private topics, also of muted authors.
+    Private,
     /// Everything but the files of muted authors.
     All,
     /// Nothing.

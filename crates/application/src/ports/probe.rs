@@ -164,9 +164,7 @@ pub struct TopicUsage {
 pub struct FileRoom {
     /// What they take, and their ceiling.
     pub usage: FileUsage,
-    /// The bytes of the files that are never removed to make room.
-    pub pinned_bytes: u64,
-    /// The size of the largest other file that is to be fetched; 0 without one.
+    /// The size of the largest file that is to be fetched; 0 without one.
     pub wanted_bytes: u64,
     /// The free bytes of the disk; `None` if the system does not say.
     pub free_bytes: Option<u64>,

@@ -164,6 +164,7 @@ struct Node {
     is_closed: bool,
     is_unplugged: bool,
     is_relayed: bool,
+    is_silent_about_drops: bool,
     requests: Vec<Request>,
 }
 
@@ -744,7 +745,10 @@ impl TopicNetwork for FakeNetwork {
         let path = |peer| match is_neighbour(&peer) && !state.is_unplugged(self.peer) {
             true => PeerPath {
                 peer,
-                kind: PathKind::Lan,
+                kind: match state.is_relayed([self.peer, peer]) {
+                    true => PathKind::Relay,
+                    false => PathKind::Lan,
+                },
                 rtt_ms: Some(1),
                 clock_skew_ms: None,
                 addresses: vec![address_of(peer)],

@@ -29,6 +29,11 @@ pub struct DeliveryView {
     pub confirmed: Option<usize>,
     /// All other members; `None` in a public topic.
     pub people: Option<usize>,
+    /// Since when somebody who is counted has not confirmed that they still have the post's files; `None` if all
+    /// have within ten minutes.
+    #[serde(default, with = "json::time_option")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
+    pub files_unconfirmed_since: Option<UnixMs>,
 }
 
 impl DeliveryView {
@@ -41,6 +46,7 @@ impl DeliveryView {
             },
             confirmed: None,
             people: None,
+            files_unconfirmed_since: None,
         }
     }
 
@@ -54,6 +60,7 @@ impl DeliveryView {
             },
             confirmed: Some(confirmed),
             people: Some(people),
+            files_unconfirmed_since: None,
         }
     }
 }

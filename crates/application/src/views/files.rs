@@ -1,7 +1,5 @@
 //! Files as they are shown.
 
-use std::collections::BTreeMap;
-
 use kukuri_domain::{Attachment, AuthorId, FileId, SignedEvent, TopicId, UnixMs, file::MediaKind};
 use serde::{Deserialize, Serialize};
 
@@ -82,10 +80,14 @@ pub struct Availability {
     pub providers: usize,
     /// How many other devices have said that they have it.
     pub held_by: usize,
+    /// Since when one of those devices has not confirmed that; `None` if all have within ten minutes.
+    #[serde(default, with = "json::time_option")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
+    pub unconfirmed_since: Option<UnixMs>,
     /// Whether it stays when room is made.
     pub is_kept: bool,
-    /// Whether it is a newcomer's file that this device only carries for others. It has no preview until
-    /// `file.fetch` asks for it.
+    /// Whether it came unasked in a public topic. It has no preview until `file.fetch` asks for it, or `file.look`
+    /// finds that its author is no stranger.
     #[serde(default)]
     pub is_hidden: bool,
 }
@@ -116,6 +118,7 @@ impl From<&FileRecord> for Availability {
             is_wanted: record.status == FileStatus::Wanted,
             providers: 0,
             held_by: record.holders.len(),
+            unconfirmed_since: None,
             is_kept: record.is_kept,
             is_hidden: record.is_hidden,
         }
@@ -195,47 +198,37 @@ pub struct FileUsage {
     pub files: u64,
     /// All bytes: of files, parts and previews.
     pub bytes: u64,
-    /// Of those, the files that were posted from this device.
+    /// Of those, the files that the user has posted.
     pub own_bytes: u64,
     /// Of those, the other files that are kept.
     pub kept_bytes: u64,
+    /// Of those, the other files of private topics.
+    #[serde(default)]
+    pub private_bytes: u64,
+    /// Of those, the other files of public topics.
+    #[serde(default)]
+    pub public_bytes: u64,
     /// Of those, the previews.
     pub preview_bytes: u64,
     /// The most that they may take; `None` for no ceiling.
     pub ceiling_bytes: Option<u64>,
     /// Own files that no other device is known to have.
     pub only_here: u64,
+    /// Whether own, kept and private files take 80 % of the ceiling, or leave no room for one that is missing.
+    #[serde(default)]
+    pub is_nearly_full: bool,
 }
 
-impl FileUsage {
-    /// Adds up the records. A whole file counts once, in however many topics it is.
-    pub fn of(records: &[FileRecord], preview_bytes: u64, ceiling_bytes: Option<u64>) -> Self {
-        let mut usage = Self {
-            bytes: preview_bytes,
-            preview_bytes,
-            ceiling_bytes,
-            ..Self::default()
-        };
-        let mut whole = BTreeMap::<FileId, Vec<&FileRecord>>::new();
-        for record in records {
-            match record.is_whole() {
-                true => whole.entry(record.key.file).or_default().push(record),
-                false => usage.bytes += record.pieces.bytes(),
-            }
-        }
-        for (file, records) in whole {
-            usage.files += 1;
-            usage.bytes += file.size();
-            if records.iter().any(|record| record.is_own) {
-                usage.own_bytes += file.size();
-                usage.only_here +=
-                    u64::from(records.iter().all(|record| record.holders.is_empty()));
-            } else if records.iter().any(|record| record.is_kept) {
-                usage.kept_bytes += file.size();
-            }
-        }
-        usage
-    }
+/// The files of a topic that have not moved.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct MissingFiles {
+    /// Those that this device has yet to fetch.
+    #[serde(default)]
+    pub files_not_here: usize,
+    /// Own ones that no other device is known to have.
+    #[serde(default)]
+    pub files_only_here: usize,
 }
 
 /// The files of a topic that are kept now, or are kept no longer.

@@ -87,6 +87,9 @@ pub struct SyncView {
     pub met: bool,
     /// Whether that member and this device hold the same events now.
     pub complete: bool,
+    /// The files that have not moved.
+    #[serde(flatten)]
+    pub missing: super::MissingFiles,
 }
 
 /// The placeholder for an id that a node of an earlier version does not send.

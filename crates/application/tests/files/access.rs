@@ -72,7 +72,7 @@ async fn a_private_file_is_not_given_in_a_public_topic_that_names_it() {
         .expect("stored");
     assert_eq!(
         world.request(&bob, FileFrame::Keep(vec![file])).await,
-        Some(FileFrame::Done)
+        NOT_HERE
     );
     bob.fetch_until(lobby(), file, FileState::Nobody).await;
     assert_withheld(&world, &bob, file).await;

@@ -3,10 +3,12 @@
 #![cfg(feature = "testing")]
 
 mod access;
+mod holders;
 mod keeping;
 mod photos;
 mod posting;
 mod room;
 mod support;
+mod syncing;
 mod transfer;
 mod unasked;

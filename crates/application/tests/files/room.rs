@@ -4,8 +4,9 @@ use kukuri_application::{
     Code,
     files::{Fetch, FileSettings},
     testing::store::StoreFault,
-    views::{FileState, TopicEvent},
+    views::{FileState, Reach, TopicEvent},
 };
+use kukuri_domain::FileId;
 use tokio::time::{sleep, timeout};
 
 use crate::support::*;
@@ -66,17 +67,115 @@ async fn what_cannot_fit_evicts_nothing() {
     let large = ann.post(lobby(), &bytes(2, 3 * MIB)).await.files[0].id;
     settle().await;
     assert_eq!(bob.state(lobby(), large).await, FileState::NoRoom);
-    let own = bob
-        .client
-        .publish(
-            lobby(),
-            "",
-            None,
-            vec![bob.form("more", &bytes(3, 3 * MIB))],
-        )
-        .await;
-    assert_eq!(own.expect_err("no room").code, Code::DiskFull);
     assert!(bob.has(small));
+}
+
+/// The settings of a family that has changed only the ceiling.
+fn family_ceiling(mib: usize) -> FileSettings {
+    FileSettings {
+        fetch: Fetch::Auto,
+        ..with_ceiling(mib)
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn own_files_stay_above_the_ceiling_and_only_the_reserve_refuses_one() {
+    let world = World::default();
+    let settings = FileSettings {
+        disk_free_min: MIB as u64,
+        ..family_ceiling(3)
+    };
+    let [ann, bob, cat] = world.family(settings).await;
+    let (mut posts, mut warnings) = (Vec::new(), Vec::new());
+    for seed in 0..4 {
+        posts.push(ann.post(home(), &bytes(seed, 900_000)).await);
+        settle().await;
+        warnings.push(
+            bob.client
+                .file_usage()
+                .await
+                .expect("counted")
+                .is_nearly_full,
+        );
+    }
+    assert_eq!(warnings, [false, false, true, true]);
+    let usage = bob.client.file_usage().await.expect("counted");
+    assert_eq!((usage.private_bytes, usage.own_bytes), (2_700_000, 0));
+    let first = posts[0].files[0].id;
+    assert!(posts.iter().all(|post| ann.has(post.files[0].id)));
+    assert!(!bob.has(first) && !cat.has(first));
+    assert_eq!(ann.delivery(&posts[0]).await.reach, Reach::Waiting);
+    assert_eq!(ann.delivery(&posts[3]).await.reach, Reach::Everybody);
+    assert_eq!(ann.client.file_usage().await.expect("counted").only_here, 1);
+
+    let second = world.pair(&ann).await;
+    settle().await;
+    assert!(posts.iter().all(|post| second.has(post.files[0].id)));
+
+    ann.files().set_room(Some(MIB as u64));
+    let form = ann.form("more", &bytes(9, KIB));
+    let refused = ann.client.publish(home(), "", None, vec![form]).await;
+    assert_eq!(refused.expect_err("no room").code, Code::DiskFull);
+}
+
+#[tokio::test(start_paused = true)]
+async fn public_files_go_first_and_never_evict_a_private_one() {
+    let world = World::default();
+    let [ann, bob] = world.family(family_ceiling(4)).await;
+    let post = async |topic, seed| {
+        let file = ann.post(topic, &bytes(seed, 1_000_000)).await.files[0].id;
+        settle().await;
+        file
+    };
+    let private = post(home(), 0).await;
+    let (seen, unseen) = (post(lobby(), 1).await, post(lobby(), 2).await);
+    let looked = bob.client.look_at_files(lobby(), vec![seen]).await;
+    assert!(!looked.expect("looked")[0].availability.is_hidden);
+    let here = |files: &[FileId]| Vec::from_iter(files.iter().map(|file| bob.has(*file)));
+    post(home(), 3).await;
+    assert_eq!(here(&[private, seen, unseen]), [true; 3]);
+    post(home(), 4).await;
+    assert_eq!(here(&[private, seen, unseen]), [true, true, false]);
+    post(home(), 5).await;
+    assert_eq!(here(&[private, seen]), [true, false]);
+
+    let late = post(lobby(), 6).await;
+    assert_eq!(bob.state(lobby(), late).await, FileState::NoRoom);
+    bob.post(lobby(), &bytes(7, 1_000_000)).await;
+    assert!(bob.has(private), "not for an own public file either");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_own_value_may_go_once_it_is_overwritten() {
+    let world = World::default();
+    let [ann] = world.family(family_ceiling(3)).await;
+    let mut values = Vec::new();
+    for seed in 0..5 {
+        values.push(ann.put("scan", &bytes(seed, 1_000_000)).await);
+        sleep(SECOND).await;
+    }
+    let here = Vec::from_iter(values.iter().map(|file| ann.has(*file)));
+    assert_eq!(here, [false, false, true, true, true]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn forgetting_an_author_spares_what_is_kept_or_posted_by_others() {
+    let world = World::default();
+    let [ann, bob, cat] = world.family(FileSettings::default()).await;
+    let contents = [1, 2, 3].map(|seed| bytes(seed, KIB));
+    for content in &contents {
+        ann.post(home(), content).await;
+    }
+    cat.post(home(), &contents[1]).await;
+    settle().await;
+    let files = contents.map(|content| id_of(&content));
+    bob.client
+        .keep_file(home(), files[0], true)
+        .await
+        .expect("kept");
+    let forgotten = bob.client.forget_files_of(ann.client.author()).await;
+    assert_eq!(forgotten.expect("forgotten"), 1);
+    assert_eq!(files.map(|file| bob.has(file)), [true, true, false]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -17,7 +17,7 @@ use kukuri_application::{
         pairing::FakeLink,
         profile::{FakeNode, FakeProfile},
     },
-    views::{Availability, FileState, PostView, Standing},
+    views::{Availability, DeliveryView, FileState, PostView, Standing},
 };
 use kukuri_domain::{FileId, PeerId, TopicKeys, TopicName, file::Digest, wire::FileFrame};
 use tokio::time::{Instant, sleep, timeout};
@@ -229,6 +229,20 @@ impl Device {
             .publish(topic, "", None, vec![self.form("file", bytes)])
             .await;
         posted.expect("posted")
+    }
+
+    /// Writes a file as the value of a key in `home`.
+    pub async fn put(&self, key: &str, bytes: &[u8]) -> FileId {
+        let (key, path) = (key.parse().expect("a key"), self.form("value", bytes).path);
+        let written = self.client.write_file_entry(home(), key, &path, None, None);
+        written.await.expect("written");
+        id_of(bytes)
+    }
+
+    /// Who has an own post in `home`.
+    pub async fn delivery(&self, post: &PostView) -> DeliveryView {
+        let receipts = self.client.receipts(home(), post.event.id()).await;
+        receipts.expect("read").delivery.expect("own")
     }
 
     pub async fn availability(&self, topic: TopicName, file: FileId) -> Availability {

@@ -101,7 +101,7 @@ async fn misbehave(mut stream: FileStream, digest: Digest, fault: Fault) -> Opti
     let (mut is_asked, mut pieces) = (false, 0);
     while let Some(request) = stream.incoming.next().await {
         // The author hears who has got the file, even if it has lied.
-        is_asked |= !matches!(request, FileFrame::Got(_));
+        is_asked |= !matches!(request, FileFrame::Got(_) | FileFrame::Dropped(_));
         let answer = match (request, fault) {
             (FileFrame::Ask(files), _) => FileFrame::State(vec![
                 wire::FileState {

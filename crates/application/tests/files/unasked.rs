@@ -2,24 +2,31 @@
 
 use kukuri_application::{
     Code,
+    engine::EntryWrite,
     files::{Fetch, FileSettings},
     ports::PreviewSize,
-    testing::profile::FakeProfile,
     views::{FileState, Reach},
 };
-use kukuri_domain::{FileId, TopicName, UnixMs};
+use kukuri_domain::{FileId, TopicName};
 use rstest::rstest;
 use tokio::time::sleep;
 
 use crate::support::*;
 
+fn fetching(fetch: Fetch) -> FileSettings {
+    FileSettings {
+        fetch,
+        ..FileSettings::default()
+    }
+}
+
 #[tokio::test(start_paused = true)]
-async fn in_a_private_topic_small_files_come_at_once_and_the_mark_waits_for_large_ones() {
+async fn in_a_private_topic_a_video_comes_at_once_and_the_mark_waits_for_a_larger_file() {
     let world = World::default();
     let [ann, bob, cat] = world.family(FileSettings::default()).await;
     let (small, large) = (
-        ann.post(home(), &picture(1, MIB)).await,
-        ann.post(home(), &bytes(2, 11 * MIB)).await,
+        ann.post(home(), &bytes(1, 16_000_000)).await,
+        ann.post(home(), &bytes(2, 100 * MIB + 1)).await,
     );
     let reach = async |id| {
         ann.client
@@ -55,13 +62,16 @@ async fn in_a_private_topic_small_files_come_at_once_and_the_mark_waits_for_larg
 
     let second = world.pair(&ann).await;
     settle().await;
-    assert!(second.has(small.files[0].id), "on the other device too");
+    assert!(
+        second.has(small.files[0].id) && second.has(large.files[0].id),
+        "own files of any size"
+    );
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_author_leaves_and_three_members_carry_the_picture() {
+async fn the_author_leaves_and_three_contacts_carry_the_picture() {
     let world = World::default();
-    let mut all = world.crowd(6, FileSettings::default()).await;
+    let mut all = Vec::from(world.family::<6>(FileSettings::default()).await);
     let file = all[0].post(lobby(), &picture(1, 400_000)).await.files[0].id;
     sleep(10 * SECOND).await;
     assert_eq!(all[0].availability(lobby(), file).await.held_by, 3);
@@ -75,23 +85,29 @@ async fn the_author_leaves_and_three_members_carry_the_picture() {
 }
 
 #[rstest]
-#[case::carried(FileSettings::default(), MIB, true)]
-#[case::too_large_for_a_newcomer(FileSettings::default(), MIB + 1, false)]
-#[case::switched_off(FileSettings { carry: false, ..FileSettings::default() }, KIB, false)]
-#[case::metered(FileSettings { is_metered: Some(true), ..FileSettings::default() }, KIB, false)]
-#[case::archive(FileSettings { fetch: Fetch::All, ..FileSettings::default() }, 11 * MIB, true)]
+#[case::carried(FileSettings::default(), true, 5 * MIB, true)]
+#[case::too_large(FileSettings::default(), true, 5 * MIB + 1, false)]
+#[case::of_a_stranger(FileSettings::default(), false, KIB, false)]
+#[case::switched_off(FileSettings { carry: false, ..FileSettings::default() }, true, KIB, false)]
+#[case::metered(FileSettings { is_metered: Some(true), ..FileSettings::default() }, true, KIB, false)]
+#[case::private_archive(fetching(Fetch::Private), false, KIB, false)]
+#[case::archive(fetching(Fetch::All), false, 11 * MIB, true)]
 #[tokio::test(start_paused = true)]
 async fn a_member_who_comes_later_heeds_their_settings(
     #[case] settings: FileSettings,
+    #[case] is_contact: bool,
     #[case] size: usize,
     #[case] is_fetched: bool,
 ) {
     let world = World::default();
-    let ann = world.person(asked(), &[]).await;
+    let [ann] = world.family(asked()).await;
     let file = ann.post(lobby(), &bytes(1, size)).await.files[0].id;
     let ann = world.start(ann.stop().await).await;
     sleep(1_000 * SECOND).await;
     let bob = world.person(settings, &[&ann]).await;
+    if is_contact {
+        ann.invite(&bob).await;
+    }
     settle().await;
     assert_eq!(
         bob.state(lobby(), file).await == FileState::Here,
@@ -100,45 +116,114 @@ async fn a_member_who_comes_later_heeds_their_settings(
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_picture_in_view_comes_only_once_its_author_is_known_for_a_day() {
+async fn a_video_that_was_posted_over_a_relay_comes_with_the_direct_path() {
     let world = World::default();
-    let all = world
-        .crowd(
-            2,
-            FileSettings {
-                carry: false,
-                ..FileSettings::default()
-            },
-        )
-        .await;
-    let file = all[0].post(lobby(), &picture(1, MIB)).await.files[0].id;
+    let [ann, bob] = world.family(FileSettings::default()).await;
+    world.hub.set_relayed(bob.peer(), true);
     settle().await;
-    let is_wanted = async |device: &Device| {
-        let seen = device
+    let video = ann.post(home(), &bytes(1, 6 * MIB)).await.files[0].id;
+    settle().await;
+    assert!(!bob.has(video));
+    world.hub.set_relayed(bob.peer(), false);
+    settle().await;
+    assert!(bob.has(video));
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_archive_of_private_topics_fetches_and_serves_for_somebody_who_is_muted() {
+    let world = World::default();
+    let [ann, cat] = world.family(asked()).await;
+    let server = world.person(fetching(Fetch::Private), &[&ann, &cat]).await;
+    ann.invite(&server).await;
+    server
+        .client
+        .mute(ann.client.author())
+        .await
+        .expect("muted");
+    let file = ann.post(home(), &bytes(1, MIB)).await.files[0].id;
+    settle().await;
+    ann.stop().await;
+    cat.fetch(home(), file).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_file_of_a_deleted_value_goes_and_an_overwritten_one_is_not_fetched() {
+    let world = World::default();
+    let [ann, bob] = world.family(FileSettings::default()).await;
+    let (deleted, old) = (
+        ann.put("scan", &bytes(1, KIB)).await,
+        ann.put("list", &bytes(2, KIB)).await,
+    );
+    settle().await;
+    assert!(bob.has(deleted) && bob.has(old));
+    let new = ann.put("list", &bytes(3, KIB)).await;
+    let deletion = EntryWrite {
+        key: "scan".parse().expect("a key"),
+        value: None,
+        ttl_ms: None,
+        only_if: None,
+    };
+    let written = ann.client.write_entries(home(), vec![deletion]).await;
+    written.expect("deleted");
+    assert!(!ann.has(deleted));
+    settle().await;
+    assert!(!bob.has(deleted));
+
+    let cat = world.person(FileSettings::default(), &[&ann]).await;
+    ann.invite(&cat).await;
+    assert_eq!(
+        [deleted, old, new].map(|it| cat.has(it)),
+        [false, false, true]
+    );
+    cat.fetch(home(), old).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_strangers_picture_in_view_comes_only_once_their_pictures_are_always_shown() {
+    let world = World::default();
+    let all = world.crowd(2, FileSettings::default()).await;
+    let (ann, bob) = (&all[0], &all[1]);
+    let file = ann.post(lobby(), &picture(1, MIB)).await.files[0].id;
+    settle().await;
+    let is_wanted = async |file| {
+        let seen = bob
             .client
-            .look_at_files(lobby(), vec![file, id_of(b"unnamed")])
-            .await
-            .expect("looked");
+            .look_at_files(lobby(), vec![file, id_of(b"unnamed")]);
+        let seen = seen.await.expect("looked");
         assert_eq!(seen.len(), 1);
         seen[0].availability.is_wanted
     };
-    assert!(!is_wanted(&all[1]).await);
+    assert!(!is_wanted(file).await && !bob.has(file));
 
-    let mut stopped: Vec<FakeProfile> = Vec::new();
-    let tomorrow = UnixMs(all[0].client.now().0 + 24 * 3_600_000);
-    for device in all {
-        stopped.push(device.stop().await);
+    let author = ann.client.author();
+    bob.client.show_files_of(author, true).await.expect("set");
+    let shown = bob.client.shown_authors().await.expect("listed");
+    assert_eq!(Vec::from_iter(shown.iter().map(|it| it.pubkey)), [author]);
+    assert!(is_wanted(file).await);
+    let later = ann.post(lobby(), &picture(2, MIB)).await.files[0].id;
+    settle().await;
+    assert!(!is_hidden(bob, lobby(), file).await);
+    assert!(!bob.has(later), "it is not carried");
+
+    bob.client.show_files_of(author, false).await.expect("set");
+    assert!(!is_wanted(later).await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_daily_budget_survives_a_restart() {
+    let world = World::default();
+    let [ann, mut bob] = world.family(FileSettings::default()).await;
+    let mut carried = 0;
+    for seed in 0..12 {
+        if seed == 6 {
+            bob = world.start(bob.stop().await).await;
+            settle().await;
+        }
+        let file = ann.post(lobby(), &bytes(seed, 5 * MIB)).await.files[0].id;
+        settle().await;
+        carried += usize::from(bob.has(file));
     }
-    sleep(24 * 3_600 * SECOND).await;
-    let (_ann, bob) = (
-        world.start(stopped.remove(0)).await,
-        world.start(stopped.remove(0)).await,
-    );
-    settle().await;
-    assert!(bob.client.now() >= tomorrow && !bob.has(file));
-    assert!(is_wanted(&bob).await);
-    settle().await;
-    assert!(bob.has(file));
+    assert_eq!(carried, 10);
 }
 
 /// Whether the file is hidden, by its state in view and by its preview alike.
@@ -155,21 +240,22 @@ async fn is_hidden(device: &Device, topic: TopicName, file: FileId) -> bool {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_newcomers_carried_picture_is_hidden_until_the_user_asks_or_posts_it() {
+async fn a_strangers_picture_in_an_archive_is_hidden_until_the_user_asks_or_posts_it() {
     let world = World::default();
-    let [ann, bob] = world.family(FileSettings::default()).await;
+    let all = world.crowd(2, fetching(Fetch::All)).await;
+    let Ok([ann, bob]) = <[Device; 2]>::try_from(all) else {
+        unreachable!("there are two");
+    };
     let pictures = [1, 2, 3].map(|seed| picture(seed, KIB));
     for bytes in &pictures {
         ann.post(lobby(), bytes).await;
     }
     let [clicked, posted, left] = pictures.each_ref().map(|bytes| id_of(bytes));
-    ann.post(home(), &pictures[2]).await;
     settle().await;
     for file in [clicked, posted, left] {
         assert!(is_hidden(&bob, lobby(), file).await);
         assert!(!is_hidden(&ann, lobby(), file).await, "her own");
     }
-    assert!(!is_hidden(&bob, home(), left).await, "in a private topic");
 
     bob.fetch(lobby(), clicked).await;
     bob.post(lobby(), &pictures[1]).await;
@@ -178,22 +264,4 @@ async fn a_newcomers_carried_picture_is_hidden_until_the_user_asks_or_posts_it()
     for (file, expected) in [(clicked, false), (posted, false), (left, true)] {
         assert_eq!(is_hidden(&bob, lobby(), file).await, expected);
     }
-}
-
-#[tokio::test(start_paused = true)]
-async fn carried_pictures_show_once_their_author_is_known_for_a_day() {
-    let world = World::default();
-    let mut all = world.crowd(2, FileSettings::default()).await;
-    let early = all[0].post(lobby(), &picture(1, KIB)).await.files[0].id;
-    settle().await;
-    assert!(is_hidden(&all[1], lobby(), early).await);
-
-    let (ann, bob) = (all.remove(0).stop().await, all.remove(0).stop().await);
-    sleep(24 * 3_600 * SECOND).await;
-    let (ann, bob) = (world.start(ann).await, world.start(bob).await);
-    settle().await;
-    let late = ann.post(lobby(), &picture(2, KIB)).await.files[0].id;
-    settle().await;
-    assert!(bob.has(late) && !bob.availability(lobby(), late).await.is_hidden);
-    assert!(!is_hidden(&bob, lobby(), early).await);
 }

@@ -2,6 +2,8 @@
 //!
 //! Owns the rows of `file_records`. Must never decide what a change does: that is [`FileRecord::changed`].
 
+use std::collections::BTreeSet;
+
 use kukuri_application::ports::{FileChange, FileKey, FileRecord, FileStatus};
 use kukuri_domain::{
     PeerId, UnixMs,
@@ -9,7 +11,7 @@ use kukuri_domain::{
 };
 use rusqlite::{Connection, Row, params};
 
-use super::file_key;
+use super::{OF_FILE, Values, file_key, file_use};
 use crate::{
     convert::{from_column, number, to_column},
     sql::{self, damaged},
@@ -21,11 +23,12 @@ const OF_HASH: &str = "SELECT * FROM file_records WHERE hash = ?1";
 
 const ALL: &str = "SELECT * FROM file_records record";
 
+/// The records that no post and no photo names.
 const UNUSED: &str = "
     SELECT * FROM file_records record
     WHERE NOT EXISTS (SELECT 1 FROM file_uses u
         WHERE u.topic = record.topic AND u.hash = record.hash AND u.size = record.size
-            AND (u.expires_at IS NULL OR u.expires_at > ?1))";
+            AND u.used_by <> 'entry' AND (u.expires_at IS NULL OR u.expires_at > ?1))";
 
 const PUT: &str = "
     INSERT OR REPLACE INTO file_records
@@ -52,7 +55,21 @@ pub(crate) fn all(conn: &Connection, hash: Option<FileHash>) -> rusqlite::Result
 
 /// See `FileIndex::unused_file_records`.
 pub(crate) fn unused(conn: &Connection, now: i64) -> rusqlite::Result<Vec<FileRecord>> {
-    sql::rows(conn, UNUSED, [now], record)
+    let mut records = sql::rows(conn, UNUSED, [now], record)?;
+    let (mut values, mut used) = (Values::new(conn), BTreeSet::new());
+    for FileRecord { key, .. } in &records {
+        let parameters = params![
+            now,
+            key.topic.0,
+            key.file.hash().0,
+            to_column(key.file.size())
+        ];
+        for named in sql::rows(conn, OF_FILE, parameters, file_use)? {
+            used.extend(values.judge(named)?.map(|named| named.key));
+        }
+    }
+    records.retain(|record| !used.contains(&record.key));
+    Ok(records)
 }
 
 /// Applies changes in order. One that changes nothing writes nothing, and so waits for no disk.

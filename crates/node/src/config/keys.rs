@@ -186,7 +186,7 @@ pub const KEYS: &[Key] = &[
         "files.fetch",
         Kind::Text,
         "\"auto\"",
-        "which files kukuri fetches without being asked: `auto` (small ones), `all` or `asked` (none)",
+        "which files kukuri fetches without being asked: `auto`, `private` (also all of private topics), `all` or `asked` (none)",
     ),
     key(
         "files.metered",

@@ -480,6 +480,7 @@ fn read_files(r: &mut Reader) -> Result<FileSettings, ConfigError> {
     let default = FileSettings::default();
     let fetch = [
         ("auto", Fetch::Auto),
+        ("private", Fetch::Private),
         ("all", Fetch::All),
         ("asked", Fetch::Asked),
     ];

@@ -80,7 +80,7 @@ fn the_keys_of_files_have_their_words_and_limits() {
     };
     assert_eq!(load_from(file, &[], &[]).expect("valid").files, expected);
     for (flag, part) in [
-        ("files.fetch=never", "auto or all or asked"),
+        ("files.fetch=never", "auto or private or all or asked"),
         ("files.metered=true", "auto or yes or no"),
         ("files.upload_max=100", "from 65536"),
         ("storage.files_bytes_max=5GB", "or 0 for no ceiling"),

@@ -4,9 +4,10 @@
 
 use std::path::Path;
 
-use chrono::TimeZone;
-use kukuri_application::views::{
-    Availability, FileDetails, FileState, FileView, ForgottenView, PostView,
+use chrono::{Local, TimeZone};
+use kukuri_application::{
+    findings::Finding,
+    views::{Availability, FileDetails, FileState, FileUsage, FileView, ForgottenView, PostView},
 };
 use kukuri_domain::{UnixMs, file::MediaKind};
 use kukuri_node::size::size_text;
@@ -15,7 +16,10 @@ use super::{
     PERSON_COLUMNS, Render,
     figures::{bar, duration, table},
 };
-use crate::{language::say, text};
+use crate::{
+    language::{is_japanese, say},
+    text,
+};
 
 /// Columns of a file's name in a line of progress.
 const NAME_COLUMNS: usize = 20;
@@ -168,6 +172,29 @@ pub fn only_here(files: &[FileView]) -> Option<String> {
     })
 }
 
+/// A statement about copies, with the time since which their holders have not confirmed it, if there is one.
+pub(crate) fn with_doubt(claim: String, unconfirmed_since: Option<UnixMs>) -> String {
+    let Some(since) = unconfirmed_since else {
+        return claim;
+    };
+    let since = Local.timestamp_millis_opt(i64::try_from(since.0).unwrap_or(0));
+    let time = since
+        .single()
+        .map(|at| at.format("%Y-%m-%d %H:%M").to_string());
+    say!(
+        "{claim} (not confirmed since {time})",
+        claim = claim,
+        time = time.unwrap_or_default()
+    )
+}
+
+/// The warning of `kukuri status` for files that are near their ceiling.
+pub fn files_warning(usage: &FileUsage) -> Option<String> {
+    let words = Finding::of_files(usage)?.words();
+    let finding = if is_japanese() { words.ja } else { words.en };
+    Some(say!("files take {finding}", finding = finding))
+}
+
 /// `kukuri file forgotten`
 pub fn forgotten_files(files: &[ForgottenView], now: UnixMs) -> String {
     let mut rows = vec![[
@@ -209,7 +236,10 @@ impl<Tz: TimeZone> Render<Tz> {
                     size_text(file.size),
                     self.name_of(&post.author),
                     state_or_absent(file),
-                    file.availability.held_by.to_string(),
+                    with_doubt(
+                        file.availability.held_by.to_string(),
+                        file.availability.unconfirmed_since,
+                    ),
                 ]
             }));
         }
@@ -244,7 +274,7 @@ impl<Tz: TimeZone> Render<Tz> {
         if !names.is_empty() {
             holders = format!("{holders}: {}", names.join(", "));
         }
-        lines.push(holders);
+        lines.push(with_doubt(holders, file.availability.unconfirmed_since));
         lines.join("\n  ")
     }
 }

@@ -1,17 +1,37 @@
 //! The lines of `kukuri sync`.
 
-use kukuri_application::views::SyncView;
+use kukuri_application::views::{MissingFiles, SyncView};
 
 use crate::language::say;
 
 /// What came of one topic's sync.
 pub fn synced(view: &SyncView) -> String {
-    match (view.met, view.complete) {
-        (true, true) => say!("#{topic}: in step with a member", topic = view.topic),
+    let (topic, missing) = (&view.topic, view.missing);
+    let mut lines = vec![match (view.met, view.complete) {
+        (true, true) if missing == MissingFiles::default() => {
+            say!("#{topic}: in step with a member", topic = topic)
+        }
+        (true, true) => say!(
+            "#{topic}: exchanged all posts and entries with a member, but not all files",
+            topic = topic
+        ),
         (true, false) => say!(
             "#{topic}: met a member, but the exchange is not complete",
-            topic = view.topic
+            topic = topic
         ),
-        (false, _) => say!("#{topic}: no member answered", topic = view.topic),
+        (false, _) => say!("#{topic}: no member answered", topic = topic),
+    }];
+    if missing.files_only_here > 0 {
+        lines.push(say!(
+            "files of yours that no other device has: {n}",
+            n = missing.files_only_here
+        ));
     }
+    if missing.files_not_here > 0 {
+        lines.push(say!(
+            "files that have not come yet: {n}",
+            n = missing.files_not_here
+        ));
+    }
+    lines.join("\n  ")
 }

@@ -11,13 +11,12 @@ use std::{
 use async_trait::async_trait;
 use kukuri_application::{
     catalogue::problems::FileProblem,
+    files::measure,
     ports::{
-        Clock as _, DatabaseFile, FileIndex as _, FileRecord, FileRoom, FileStatus, KeyStore,
-        NodeState, Probe, RelayError, RelayKind, StoreError, Timeline as _, TopicBook as _,
-        TopicUsage, UdpTarget, VaultError, VaultState,
+        Clock as _, DatabaseFile, FileRoom, KeyStore, NodeState, Probe, RelayError, RelayKind,
+        StoreError, Timeline as _, TopicBook as _, TopicUsage, UdpTarget, VaultError, VaultState,
     },
     reasons::Reason,
-    views::FileUsage,
 };
 use kukuri_domain::AuthorId;
 use kukuri_infra_db::{Database, check_room};
@@ -107,26 +106,10 @@ impl Probe for SystemProbe {
             return Ok(None);
         }
         let files = start::file_services(&path, &self.0.settings);
-        let records = self.open_database().await?.all_file_records(None).await?;
-        // Previews that cannot be listed only make the sum smaller.
-        let preview_bytes = files.store.preview_bytes().await.unwrap_or(0);
-        let usage = FileUsage::of(&records, preview_bytes, files.settings.bytes_max);
-        let wanted = records
-            .iter()
-            .filter(|record| record.status == FileStatus::Wanted);
-        let wanted_bytes = wanted
-            .map(|record| record.key.file.size())
-            .max()
-            .unwrap_or(0);
-        let is_pinned = |record: &FileRecord| record.is_whole() && record.is_pinned();
-        let pinned: Vec<FileRecord> = records.into_iter().filter(is_pinned).collect();
-        Ok(Some(FileRoom {
-            usage,
-            pinned_bytes: FileUsage::of(&pinned, 0, None).bytes,
-            wanted_bytes,
-            free_bytes: files.store.free_bytes().await,
-            free_bytes_min: files.settings.disk_free_min,
-        }))
+        let database = self.open_database().await?;
+        Ok(Some(
+            measure(database.as_ref(), database.as_ref(), &files).await?,
+        ))
     }
 
     async fn vault(&self) -> Result<VaultState, Failure> {
@@ -244,7 +227,7 @@ mod tests {
     use std::path::Path;
 
     use kukuri_application::{
-        ports::{FileChange, FileKey},
+        ports::{FileChange, FileIndex as _, FileKey},
         testing::contract_probe::{self, Hosts},
     };
     use kukuri_domain::{FileId, TopicId, UnixMs, file::FileHash};
@@ -334,7 +317,11 @@ mod tests {
         database.change_files(changes).await.expect("stored");
         let room = probe.files().await.expect("it reads").expect("a database");
         assert_eq!(
-            (room.usage.bytes, room.pinned_bytes, room.wanted_bytes),
+            (
+                room.usage.bytes,
+                room.usage.own_bytes + room.usage.kept_bytes,
+                room.wanted_bytes
+            ),
             (1_200, 1_000, 30)
         );
         assert_eq!(

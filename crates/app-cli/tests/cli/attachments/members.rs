@@ -8,7 +8,7 @@ use super::{
     shown,
 };
 use crate::{
-    family::{member, owner, standing, up_near},
+    family::{create, member, named, owner, standing, up_near},
     program::{Running, until, up},
     samples::{noise, picture},
 };
@@ -71,7 +71,9 @@ fn a_post_without_a_node_waits_until_a_member_has_its_file() {
     let posted = says(&ken, "--json post family --attach data.bin");
     posted.check(0, &[]);
     assert!(
-        posted.out.contains("\"held_by\":1,\"is_kept\""),
+        posted
+            .out
+            .contains("\"held_by\":1,\"unconfirmed_since\":null"),
         "{posted:#?}"
     );
     assert_eq!(shown(&mika, "family last")["state"], "here");
@@ -123,4 +125,34 @@ fn a_file_without_room_is_refused_and_comes_once_there_is_room() {
     says(&ken, &full).check(7, &["there is no room for data.bin"]);
     says(&ken, "file get family last").check(0, &[]);
     check_file(&ken, "data.bin", &data);
+}
+
+#[test]
+fn at_a_common_ceiling_the_author_keeps_each_file_and_learns_who_has_dropped_it() {
+    let ceiling = "[storage]\nfiles_bytes_max = 3145728\n";
+    let mika = named("mika");
+    create(&mika, "family");
+    configure(&mika, ceiling);
+    let _node = up(&mika);
+    let ken = member(&mika, "ken");
+    configure(&ken, ceiling);
+    let _kens_node = up(&ken);
+    for n in 0..4 {
+        give(&mika, "video.bin", noise(900_000 + n));
+        json(&mika, "post family --attach video.bin");
+        json(&mika, "sync family");
+        assert_eq!(shown(&ken, "family last")["size"], 900_000 + n);
+        assert_eq!(shown(&ken, "family last")["state"], "here");
+    }
+    until("mika knows that ken has made room", || {
+        json(&mika, "status")["files"]["only_here"] == 1
+    });
+    assert_eq!(json(&mika, "status")["files"]["files"], 4);
+    let synced = says(&mika, "sync family");
+    synced.check(0, &[]);
+    assert!(synced.out.contains("no other device has: 1"), "{synced:#?}");
+    for command in ["status", "doctor"] {
+        let said = says(&ken, command).out;
+        assert!(said.contains("Raise storage.files_bytes_max"), "{said}");
+    }
 }

@@ -41,8 +41,8 @@ problems! {
             "このファイルは、この端末で破棄されています",
             remedy = AttachmentRemedy::UnforgetFile;
         PictureHidden => Refused,
-            "this device only carries the picture for others, and shows it once you ask for it",
-            "この画像はほかの人のために預かっているだけなので、自分で取得するまで表示しません";
+            "this picture came unasked, and is shown once you ask for it",
+            "この画像は自動で届いたものなので、自分で開くまで表示しません";
         NotOpened { name: String } => Refused,
             "{name} is no picture, video, sound, PDF or plain text, so it can only be saved",
             "{name} は画像、動画、音声、PDF、テキストのどれでもないため、保存だけができます";

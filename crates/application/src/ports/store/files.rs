@@ -13,7 +13,7 @@ pub const HOLDERS_MAX: usize = 128;
 
 /// The index. The uses follow from the events: [`EventLog::commit`](super::EventLog::commit) and whatever
 /// removes an event change them in the same transaction. An event that was deleted, has expired or was
-/// set aside names no file. Muting changes nothing here.
+/// set aside names no file, nor does a write to an entry that a later write has deleted. Muting changes nothing here.
 #[async_trait]
 pub trait FileIndex: Send + Sync {
     /// The uses that match a query.
@@ -109,6 +109,8 @@ pub struct FileUse {
     pub author: AuthorId,
     /// What kind of event it is.
     pub by: UsedBy,
+    /// Whether it is a write to an entry that has lost to another value.
+    pub is_overwritten: bool,
 }
 
 /// What kind of event names a file.
@@ -116,7 +118,7 @@ pub struct FileUse {
 pub enum UsedBy {
     /// A post.
     Post,
-    /// A write to an entry, whether it counts or has lost.
+    /// A write to an entry.
     Entry,
     /// The photo of a person or a topic.
     Photo,
@@ -158,6 +160,14 @@ pub enum FileUseQuery {
     },
 }
 
+impl FileUseQuery {
+    /// All uses in all topics.
+    pub const ALL: Self = Self::After {
+        sequence: 0,
+        limit: u32::MAX,
+    };
+}
+
 /// What this device has of a file in a topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FileRecord {
@@ -167,13 +177,13 @@ pub struct FileRecord {
     pub status: FileStatus,
     /// The pieces that are on the disk: all if it is whole.
     pub pieces: PieceSet,
-    /// Whether it was posted from this device.
+    /// Whether the user has posted it, from any of their devices.
     pub is_own: bool,
     /// Whether the user wants it to stay when room is made.
     pub is_kept: bool,
-    /// Whether it is only carried for others, and is neither decoded nor shown until the user asks for it.
+    /// Whether it came unasked in a public topic and nobody has looked at it. It is neither decoded nor shown.
     pub is_hidden: bool,
-    /// When it was last wanted, stored or looked at.
+    /// When it was last asked for or looked at; the time of its event if it came unasked.
     pub used_at: UnixMs,
     /// When it was first noticed that no event names it.
     pub unused_since: Option<UnixMs>,
@@ -220,6 +230,8 @@ pub enum FileChange {
     Lose,
     /// Remove the record.
     Remove,
+    /// An event of the user names it.
+    Own,
     /// Set whether it is kept.
     Keep(bool),
     /// Somebody looked at it.
@@ -228,6 +240,8 @@ pub enum FileChange {
     Unused(Option<UnixMs>),
     /// This endpoint has all of it. Beyond [`HOLDERS_MAX`] it changes nothing.
     Holder(PeerId),
+    /// This endpoint no longer has it.
+    Dropped(PeerId),
 }
 
 impl FileChange {
@@ -265,10 +279,12 @@ impl FileRecord {
             (FileChange::Progress(pieces), Wanted | Stopped) => record.pieces = pieces.clone(),
             (FileChange::Complete { at, is_own }, _) => {
                 (record.status, record.pieces) = (Whole, PieceSet::full(key.file));
-                (record.used_at, record.unused_since) = (*at, None);
-                record.is_own |= is_own;
-                record.is_hidden &= !is_own;
+                record.unused_since = None;
+                if *is_own {
+                    (record.used_at, record.is_own, record.is_hidden) = (*at, true, false);
+                }
             }
+            (FileChange::Own, _) => (record.is_own, record.is_hidden) = (true, false),
             (FileChange::Stop, Wanted) => record.status = Stopped,
             (FileChange::WantHidden(_) | FileChange::Progress(_) | FileChange::Stop, _) => {}
             (FileChange::Evict, _) => {
@@ -286,6 +302,7 @@ impl FileRecord {
                     record.holders.push(*peer);
                 }
             }
+            (FileChange::Dropped(peer), _) => record.holders.retain(|holder| holder != peer),
         }
         Some(record)
     }
@@ -293,11 +310,6 @@ impl FileRecord {
     /// Whether it is here.
     pub fn is_whole(&self) -> bool {
         self.status == FileStatus::Whole
-    }
-
-    /// Whether it stays when room is made: it is kept, or it is an own file that fewer than two others have.
-    pub fn is_pinned(&self) -> bool {
-        self.is_kept || (self.is_own && self.holders.len() < 2)
     }
 
     fn wanted(key: FileKey, at: UnixMs) -> Self {

@@ -39,6 +39,7 @@ where
     posts_entries_and_photos_use_files(&*store().await).await;
     posts_with_files_are_paged(&*store().await).await;
     a_deletion_ends_uses_whenever_it_comes(&*store().await).await;
+    a_later_write_overwrites_or_deletes_a_value(&*store().await).await;
     what_expired_uses_nothing(&*store().await).await;
     a_withdrawn_write_uses_nothing(&*store().await).await;
     the_latest_photo_counts(&*store().await).await;
@@ -306,6 +307,40 @@ async fn a_deletion_ends_uses_whenever_it_comes(store: &impl EventStore) {
         1,
         "no number is given twice"
     );
+}
+
+async fn a_later_write_overwrites_or_deletes_a_value(store: &impl EventStore) {
+    let write_at = async |picture: Option<u8>, second| {
+        let draft = match picture {
+            Some(n) => write(n, at(second), None),
+            None => {
+                let (key, ms) = (EntryKey::new("manual").expect("a key"), at(second).0);
+                Draft::entry(&lobby(), &key, None, Hlc { ms, counter: 0 }, None)
+            }
+        };
+        let who = if picture.is_some() { 1 } else { 2 };
+        put(store, TOPIC, &[signed(who, draft)], Origin::Peer).await;
+        let all = uses_after(store, 0).await.into_iter();
+        Vec::from_iter(all.map(|found| (found.key.file, found.is_overwritten)))
+    };
+    assert_eq!(write_at(Some(1), 1).await, [(file(1), false)]);
+    let want = vec![(key(TOPIC, 1), FileChange::Want(BASE))];
+    store.change_files(want).await.expect("changed");
+    let unused = async || store.unused_file_records().await.expect("unused").len();
+    assert_eq!(
+        write_at(Some(2), 3).await,
+        [(file(1), true), (file(2), false)]
+    );
+    assert_eq!(unused().await, 0);
+
+    assert_eq!(write_at(None, 4).await, []);
+    assert_eq!(write_at(Some(3), 2).await, [], "it comes late");
+    assert_eq!(write_at(Some(4), 5).await, [(file(4), false)]);
+    assert_used(store, TOPIC, &[4]).await;
+    assert_eq!(unused().await, 1);
+    let (sequence, limit) = (0, 1);
+    let page = uses(store, FileUseQuery::After { sequence, limit }).await;
+    assert_eq!(page.len(), 1, "deleted values do not count towards a page");
 }
 
 async fn what_expired_uses_nothing(store: &impl EventStore) {

@@ -5,16 +5,32 @@ use futures_util::{StreamExt as _, stream};
 use kukuri_domain::{PeerId, SwarmId, wire::FileFrame};
 use tokio::sync::mpsc;
 
-use super::{FakeNetwork, Hub, Reach};
+use super::{FakeNetwork, Hub, Reach, State};
 use crate::ports::{AcceptedFileStream, FileNetwork, FileStream, FrameSender, NetworkError};
 
 /// Frames in flight, and streams that wait to be served.
 const CAPACITY: usize = 32;
 
+impl State {
+    pub(super) fn is_relayed(&self, ends: [PeerId; 2]) -> bool {
+        ends.iter()
+            .any(|peer| self.nodes.get(peer).is_some_and(|node| node.is_relayed))
+    }
+}
+
 impl Hub {
-    /// Whether files streams from and to `peer` run over a relay.
+    /// Whether the paths from and to `peer` run over a relay.
     pub fn set_relayed(&self, peer: PeerId, is_relayed: bool) {
         self.lock().nodes.entry(peer).or_default().is_relayed = is_relayed;
+    }
+
+    /// Makes `peer` like a release that neither sends nor understands [`FileFrame::Dropped`].
+    pub fn set_silent_about_drops(&self, peer: PeerId) {
+        self.lock()
+            .nodes
+            .entry(peer)
+            .or_default()
+            .is_silent_about_drops = true;
     }
 
     /// Opens a files stream to a member as if `from`, who need not exist, had proved the topic; `None` if it is not
@@ -87,7 +103,15 @@ impl FrameSender for Sender {
     async fn send(&mut self, frame: FileFrame) -> Result<(), NetworkError> {
         let is_cut = {
             let state = self.hub.lock();
-            state.nodes.contains_key(&self.to) && state.reach(self.from, self.to) != Reach::Open
+            let is_silent = |peer| {
+                state
+                    .nodes
+                    .get(peer)
+                    .is_some_and(|it| it.is_silent_about_drops)
+            };
+            matches!(frame, FileFrame::Dropped(_)) && [self.from, self.to].iter().any(is_silent)
+                || state.nodes.contains_key(&self.to)
+                    && state.reach(self.from, self.to) != Reach::Open
         };
         match is_cut {
             true => Err(NetworkError::Closed),
@@ -100,9 +124,6 @@ impl FrameSender for Sender {
     }
 
     fn is_relayed(&self) -> bool {
-        let state = self.hub.lock();
-        [self.from, self.to]
-            .iter()
-            .any(|peer| state.nodes.get(peer).is_some_and(|node| node.is_relayed))
+        self.hub.lock().is_relayed([self.from, self.to])
     }
 }

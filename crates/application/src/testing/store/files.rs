@@ -1,9 +1,11 @@
 //! The fake's index of files. It computes the uses from the events at each query.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::{cell::LazyCell, cmp::Reverse, collections::BTreeMap};
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, SignedEvent, TopicId, UnixMs, file::FileHash};
+use kukuri_domain::{
+    AuthorId, EntryKey, SignedEvent, TopicId, UnixMs, entry::EntryRank, file::FileHash,
+};
 
 use super::{MemoryStore, Row, State, Topic};
 use crate::ports::{
@@ -19,17 +21,37 @@ impl Topic {
             None => !row.has_expired(self.now) && deleted_at.is_none(),
         }
     }
+
+    /// Of each key, the rank of its last write and of its last deletion.
+    fn last_writes(&self) -> BTreeMap<EntryKey, (Option<EntryRank>, Option<EntryRank>)> {
+        let mut last = BTreeMap::<EntryKey, (Option<EntryRank>, Option<EntryRank>)>::new();
+        for entry in self.rows.values().filter_map(|row| row.event.entry()) {
+            let (write, deletion) = last.entry(entry.key).or_default();
+            *write = Some(entry.rank).max(*write);
+            *deletion = entry.value.is_none().then_some(entry.rank).max(*deletion);
+        }
+        last
+    }
 }
 
 impl State {
     fn uses(&self) -> Vec<FileUse> {
         let mut uses = Vec::new();
         for (topic, state) in &self.topics {
+            let last_writes = LazyCell::new(|| state.last_writes());
             for row in state
                 .rows
                 .values()
                 .filter(|row| !row.files.is_empty() && state.counts(row))
             {
+                let mut is_overwritten = false;
+                if let Some(entry) = row.event.entry() {
+                    let (write, deletion) = last_writes[&entry.key];
+                    if deletion > Some(entry.rank) {
+                        continue;
+                    }
+                    is_overwritten = write > Some(entry.rank);
+                }
                 uses.extend(row.files.iter().map(|(sequence, file)| FileUse {
                     sequence: *sequence,
                     key: FileKey {
@@ -39,6 +61,7 @@ impl State {
                     event: row.event.order(),
                     author: row.event.author(),
                     by: UsedBy::of(&row.event),
+                    is_overwritten,
                 }));
             }
         }

@@ -209,6 +209,23 @@ pub const SAID: Pairs = &[
         "no other device is known to have it",
         "持っていると分かっている端末は、ほかにありません",
     ),
+    (
+        "{claim} (not confirmed since {time})",
+        "{claim}（{time} 以降は未確認）",
+    ),
+    ("files take {finding}", "ファイルの使用量は {finding}"),
+    (
+        "#{topic}: exchanged all posts and entries with a member, but not all files",
+        "#{topic}: 投稿とエントリーは参加者と同じになりましたが、届いていないファイルがあります",
+    ),
+    (
+        "files of yours that no other device has: {n}",
+        "ほかのどの端末にもない自分のファイル: {n} 件",
+    ),
+    (
+        "files that have not come yet: {n}",
+        "まだ届いていないファイル: {n} 件",
+    ),
     ("1 other device has it", "ほかの端末 1 台が持っています"),
     (
         "{n} other devices have it",

@@ -9,12 +9,12 @@ pub const HELP: Pairs = &[
         "参加者をどう見つけたか、何を試して何がうまくいかなかったか",
     ),
     (
-        "Meet a member, exchange posts and values, and end",
-        "参加者に会い、投稿と値を交換して終了する",
+        "Meet a member, exchange posts, values and files, and end",
+        "参加者に会い、投稿、値、ファイルを交換して終了する",
     ),
     (
-        "Meet a member of the topic, and exchange posts and values",
-        "トピックの参加者に会い、投稿と値を交換する",
+        "Meet a member of the topic, and exchange posts, values and files",
+        "トピックの参加者に会い、投稿、値、ファイルを交換する",
     ),
     (
         "Seconds to look for members and to exchange, at most",

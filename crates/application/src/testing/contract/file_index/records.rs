@@ -33,6 +33,9 @@ pub(super) async fn changes_apply_in_order(store: &impl EventStore) {
         FileChange::Want(UnixMs(1)),
         FileChange::Progress(PieceSet::from_bitmap(file, &[0b101, 0b100])),
         FileChange::Stop,
+        FileChange::Holder(PeerId([1; 32])),
+        FileChange::Dropped(PeerId([1; 32])),
+        FileChange::Own,
         FileChange::Unused(Some(UnixMs(2))),
         FileChange::Complete {
             at: UnixMs(3),

@@ -1,0 +1,105 @@
+//! When each member last confirmed the files that it claims to have.
+//!
+//! A record names its holders, and one time for each topic and member says how old all its claims are. So a
+//! confirmation is one small write, however many files there are. Must never let an old claim pass for a fresh one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{PeerId, TopicId, UnixMs};
+use serde::{Deserialize, Serialize};
+
+use super::Library;
+use crate::{Failure, ports::FileRecord};
+
+/// The profile's record of the [`Claims`].
+const RECORD: &str = "files/claims";
+
+/// How long a confirmation holds.
+const CONFIRMED_FOR_MS: u64 = 10 * 60 * 1_000;
+
+/// The time of each member's last confirmation, by topic.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Claims(BTreeMap<TopicId, BTreeMap<PeerId, UnixMs>>);
+
+impl Claims {
+    /// Since when a holder has not confirmed a file; `None` while its confirmation holds.
+    pub(crate) fn unconfirmed_since(
+        &self,
+        record: &FileRecord,
+        holder: PeerId,
+        now: UnixMs,
+    ) -> Option<UnixMs> {
+        match self.0.get(&record.key.topic).and_then(|of| of.get(&holder)) {
+            Some(at) => is_old(*at, now).then_some(*at),
+            // Earlier releases stored no time.
+            None => Some(record.used_at),
+        }
+    }
+
+    /// The members of each topic whose confirmation no longer holds.
+    pub(super) fn old(&self, now: UnixMs) -> BTreeSet<(TopicId, PeerId)> {
+        let all = self.0.iter().flat_map(|(topic, members)| {
+            let old = members.iter().filter(move |(_, at)| is_old(**at, now));
+            old.map(|(peer, _)| (*topic, *peer))
+        });
+        all.collect()
+    }
+}
+
+/// A time in the future is as doubtful as an old one: the clock was set back.
+fn is_old(at: UnixMs, now: UnixMs) -> bool {
+    now.0.abs_diff(at.0) > CONFIRMED_FOR_MS
+}
+
+impl Library {
+    pub(crate) async fn claims(&self) -> Result<Claims, Failure> {
+        self.profile_record(RECORD).await
+    }
+
+    /// Records that all claims of a member in a topic were true at a time, if it has any.
+    pub(super) async fn confirm_claims(
+        &self,
+        topic: TopicId,
+        peer: PeerId,
+        at: UnixMs,
+    ) -> Result<(), Failure> {
+        self.update_profile_record(RECORD, |Claims(all)| {
+            if let Some(time) = all.get_mut(&topic).and_then(|of| of.get_mut(&peer)) {
+                *time = at;
+            }
+        })
+        .await
+    }
+
+    /// Records the present as the time of members who claim a file of a topic for the first time.
+    pub(super) async fn open_claims(
+        &self,
+        topic: TopicId,
+        peers: &[PeerId],
+    ) -> Result<(), Failure> {
+        let now = self.now();
+        self.update_profile_record(RECORD, |Claims(all)| {
+            for peer in peers {
+                all.entry(topic).or_default().entry(*peer).or_insert(now);
+            }
+        })
+        .await
+    }
+
+    /// Leaves a time for exactly those members that the records name as holders.
+    pub(super) async fn tidy_claims(&self, records: &[FileRecord]) -> Result<(), Failure> {
+        self.update_profile_record(RECORD, |Claims(all)| {
+            let before = std::mem::take(all);
+            for record in records {
+                for peer in &record.holders {
+                    let known = before.get(&record.key.topic).and_then(|of| of.get(peer));
+                    let at = *known.unwrap_or(&record.used_at);
+                    let of_topic = all.entry(record.key.topic).or_default();
+                    let time = of_topic.entry(*peer).or_insert(at);
+                    *time = at.min(*time);
+                }
+            }
+        })
+        .await
+    }
+}

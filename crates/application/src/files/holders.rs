@@ -1,0 +1,380 @@
+//! Learns who has which file, and keeps that true.
+//!
+//! A task follows each member who can be reached. When they meet, it asks about every file that the member claims
+//! or should get. From then on, each side tells the other what it drops, and the answer to that renews the claims.
+//! An earlier release tells nothing, so the task asks it again from time to time, and after it has fetched a file,
+//! for which it may have made room. Must never confirm a claim because a member is merely connected.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem,
+    sync::{Arc, Mutex},
+    time::Duration,
+};
+
+use futures_util::future::join_all;
+use kukuri_domain::{
+    FileId, PeerId, TopicId, UnixMs,
+    limits::FILES_PER_ASK_MAX,
+    wire::{FileFrame, Holding},
+};
+use tokio::{
+    sync::Notify,
+    task::{AbortHandle, JoinSet},
+    time::{Instant, sleep, timeout},
+};
+
+use super::{
+    Files, lock,
+    replication::{ANSWER_TIMEOUT, HANDED_OUT_MAX, should_get},
+};
+use crate::{
+    Failure,
+    engine::TopicHandle,
+    ports::{FileChange, FileKey, FileRecord, FileUseQuery, UsedBy},
+    views::TopicEvent,
+};
+
+const SECOND: Duration = Duration::from_secs(1);
+
+/// How often the node looks who is online, and whose claims have become old.
+const TICK: Duration = Duration::from_secs(60);
+
+/// How often a member who tells what it drops renews its claims: twice while a confirmation holds.
+const RENEWAL: Duration = Duration::from_secs(5 * 60);
+
+/// How often such a member is asked about all files all the same.
+const FULL_CHECK: Duration = Duration::from_secs(24 * 60 * 60);
+
+/// Any other member is asked after a [`TICK`], or after this time for each file if that is longer. That is about
+/// 30 MB a day at most.
+const PAUSE_PER_FILE: Duration = Duration::from_millis(500);
+
+/// How many times shorter that pause is after the member has fetched a file.
+const HASTE: u32 = 30;
+
+/// The longest pause after a member did not answer.
+const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
+
+/// The newest posts whose listeners hear that claims have become old, or fresh again.
+const ANNOUNCED_POSTS: u32 = 100;
+
+/// The members who are followed.
+#[derive(Default)]
+pub(super) struct Holders {
+    /// The topics that have or had files here.
+    topics: Mutex<BTreeSet<TopicId>>,
+    members: Mutex<BTreeMap<(TopicId, PeerId), Arc<Member>>>,
+    /// Notified when the topics, their neighbours or the claims have changed.
+    changed: Arc<Notify>,
+}
+
+#[derive(Default)]
+struct Member {
+    /// The files that this device has dropped, and of which the member has not heard.
+    untold: Mutex<BTreeSet<FileId>>,
+    has_untold: Notify,
+    has_fetched: Notify,
+}
+
+impl Holders {
+    /// Follows the members of a topic from now on.
+    pub(super) fn watch(&self, topic: TopicId) {
+        if lock(&self.topics).insert(topic) {
+            self.changed.notify_one();
+        }
+    }
+
+    pub(super) fn topics(&self) -> BTreeSet<TopicId> {
+        lock(&self.topics).clone()
+    }
+
+    /// Tells the members who can be reached that this device no longer has these files. The others ask when they
+    /// come.
+    pub(super) fn tell(&self, dropped: &[FileKey]) {
+        for ((topic, _), member) in lock(&self.members).iter() {
+            for key in dropped.iter().filter(|key| key.topic == *topic) {
+                lock(&member.untold).insert(key.file);
+                member.has_untold.notify_one();
+            }
+        }
+    }
+
+    /// A member says that it has fetched a file.
+    pub(super) fn has_fetched(&self, topic: TopicId, peer: PeerId) {
+        if let Some(member) = lock(&self.members).get(&(topic, peer)) {
+            member.has_fetched.notify_one();
+        }
+    }
+}
+
+impl Files {
+    /// Runs a task for each member who can be reached, and a new one each time it comes back.
+    pub(super) async fn follow_holders(self: &Arc<Self>) {
+        self.engine.notify_on(
+            |_, event| {
+                matches!(
+                    event,
+                    TopicEvent::PeerJoined { .. } | TopicEvent::PeerLeft { .. }
+                )
+            },
+            &self.holders.changed,
+        );
+        let mut followed = BTreeMap::<(TopicId, PeerId), (Option<UnixMs>, AbortHandle)>::new();
+        let (mut tasks, mut old) = (JoinSet::new(), None);
+        loop {
+            let (topics, mut present) = (self.holders.topics(), BTreeMap::new());
+            for topic in topics.iter().filter_map(|id| self.engine.topic(id)) {
+                // A node that cannot read its records cannot store what it would learn.
+                for (peer, since) in self.reachable(&topic).await.unwrap_or_default() {
+                    present.insert((topic.keys().id, peer), (topic.clone(), since));
+                }
+            }
+            followed.retain(|key, (since, task)| {
+                let stays = present.get(key).is_some_and(|(_, now)| now == since);
+                if !stays {
+                    task.abort();
+                    lock(&self.holders.members).remove(key);
+                }
+                stays
+            });
+            while tasks.try_join_next().is_some() {}
+            for (key, (topic, since)) in present {
+                followed.entry(key).or_insert_with(|| {
+                    let (files, member) = (self.clone(), Arc::<Member>::default());
+                    lock(&self.holders.members).insert(key, member.clone());
+                    let follow = async move {
+                        Box::pin(files.follow_member(&topic, key.1, since.is_some(), &member)).await
+                    };
+                    (since, tasks.spawn(follow))
+                });
+            }
+            if topics.is_empty() {
+                self.holders.changed.notified().await;
+                continue;
+            }
+            if let Err(failure) = self.announce_old_claims(&mut old).await {
+                tracing::debug!(why = %failure.in_one_line(), "failed to read the claims");
+            }
+            // Either way it is time.
+            let _ = timeout(TICK, self.holders.changed.notified()).await;
+        }
+    }
+
+    /// The neighbours, each with the time since which it is one, and in a private topic also the other members who
+    /// are online.
+    pub(super) async fn reachable(
+        &self,
+        topic: &TopicHandle,
+    ) -> Result<BTreeMap<PeerId, Option<UnixMs>>, Failure> {
+        let mut peers = BTreeMap::new();
+        if let Some(group) = topic.group() {
+            let people = self.engine.presence().view().await?.people;
+            let (endpoints, local) = (group.endpoints(), self.ports.network.local_peer());
+            let online = people.into_iter().flat_map(|person| person.online_devices);
+            let online = online.filter(|peer| *peer != local && endpoints.contains(peer));
+            peers.extend(online.map(|peer| (peer, None)));
+        }
+        // A topic that was left has no neighbours.
+        let neighbours = topic.peers().await.unwrap_or_default().into_iter();
+        peers.extend(neighbours.map(|peer| (peer.id, Some(peer.connected_at))));
+        Ok(peers)
+    }
+
+    async fn follow_member(
+        &self,
+        topic: &TopicHandle,
+        peer: PeerId,
+        is_neighbour: bool,
+        member: &Member,
+    ) {
+        // When the member last answered about all files, and how long that holds unless it tells what it drops.
+        let mut checked: Option<(Instant, Duration)> = None;
+        let (mut retry, mut is_first) = (SECOND, true);
+        loop {
+            let began = self.library.now();
+            // Only of a neighbour does this node notice a restart, which loses what it had yet to tell.
+            let tells = self.tell_dropped(topic, peer, member).await && is_neighbour;
+            let holds = |pause| if tells { FULL_CHECK } else { pause };
+            checked.take_if(|(at, pause)| at.elapsed() >= holds(*pause));
+            let confirming = async {
+                if checked.is_none() {
+                    let asked = self.ask_about_all(topic, peer, is_first).await?;
+                    let pause = |files| TICK.max(PAUSE_PER_FILE * files as u32);
+                    checked = asked.map(|files| (Instant::now(), pause(files)));
+                } else if !tells {
+                    return Ok(());
+                }
+                if checked.is_some() {
+                    let id = topic.keys().id;
+                    self.library.confirm_claims(id, peer, began).await?;
+                    self.holders.changed.notify_one();
+                }
+                Ok::<_, Failure>(())
+            };
+            if let Err(failure) = confirming.await {
+                tracing::debug!(why = %failure.in_one_line(), "failed to record a member's files");
+            }
+            let wait = match checked {
+                Some(_) if tells => RENEWAL,
+                Some((at, pause)) => pause.saturating_sub(at.elapsed()).min(RENEWAL),
+                None => retry,
+            };
+            is_first &= checked.is_none();
+            retry = checked.map_or(RETRY_MAX.min(retry * 2), |_| SECOND);
+            tokio::select! {
+                biased;
+                () = member.has_untold.notified() => {}
+                () = member.has_fetched.notified(), if !tells || checked.is_none() => {
+                    sleep(checked.take().map_or(SECOND, |(_, pause)| pause / HASTE)).await;
+                }
+                () = sleep(wait) => {}
+            }
+        }
+    }
+
+    /// Tells a member what this device has dropped, even if that is nothing. Returns whether it has understood.
+    async fn tell_dropped(&self, topic: &TopicHandle, peer: PeerId, member: &Member) -> bool {
+        let untold = Vec::from_iter(mem::take(&mut *lock(&member.untold)));
+        let mut frames = Vec::from_iter(untold.chunks(FILES_PER_ASK_MAX).map(<[_]>::to_vec));
+        frames.resize(frames.len().max(1), Vec::new());
+        let frames = frames.into_iter().map(FileFrame::Dropped).collect();
+        let is_told = self.links.send_apart(topic, peer, frames).await;
+        if !is_told {
+            lock(&member.untold).extend(untold);
+        }
+        is_told
+    }
+
+    /// Asks a member about each file that it claims or should get. Returns how many those are, or `None` if it has
+    /// not answered. With `hands_out`, the newest of those that it should get are handed out.
+    pub(super) async fn ask_about_all(
+        &self,
+        topic: &TopicHandle,
+        peer: PeerId,
+        hands_out: bool,
+    ) -> Result<Option<usize>, Failure> {
+        let mut records = self.records_of(topic.keys().id).await?;
+        records.retain(|it| it.holders.contains(&peer) || should_get(topic, it, peer));
+        records.sort_by_key(|record| std::cmp::Reverse(record.used_at));
+        let lacked = records
+            .iter()
+            .filter(|it| hands_out && !it.holders.contains(&peer));
+        for record in Vec::from_iter(lacked.take(HANDED_OUT_MAX))
+            .into_iter()
+            .rev()
+        {
+            self.replication.add(record.key);
+        }
+        let keys = Vec::from_iter(records.into_iter().map(|record| record.key));
+        let has_answered = self.ask_about(topic, peer, &keys).await?;
+        Ok(has_answered.then_some(keys.len()))
+    }
+
+    /// Asks the holders of a file who can be reached whether they still have it.
+    pub(crate) async fn ask_holders(&self, key: FileKey) -> Result<(), Failure> {
+        let (Some(topic), Some(record)) = (
+            self.engine.topic(&key.topic),
+            self.library.record(key).await?,
+        ) else {
+            return Ok(());
+        };
+        let mut holders = record.holders;
+        holders.retain(|peer| lock(&self.holders.members).contains_key(&(key.topic, *peer)));
+        let (topic, keys) = (&topic, &[key]);
+        let asked = holders.into_iter().map(|peer| async move {
+            // The claim of a member who does not answer becomes old.
+            let asked = timeout(ANSWER_TIMEOUT, self.ask_about(topic, peer, keys)).await;
+            asked.unwrap_or(Ok(false)).map(drop)
+        });
+        join_all(asked).await.into_iter().collect()
+    }
+
+    /// Learns which of these files a member has. Returns whether it has answered about all.
+    pub(super) async fn ask_about(
+        &self,
+        topic: &TopicHandle,
+        peer: PeerId,
+        keys: &[FileKey],
+    ) -> Result<bool, Failure> {
+        for keys in keys.chunks(FILES_PER_ASK_MAX) {
+            let ask = FileFrame::Ask(keys.iter().map(|key| key.file).collect());
+            let states = match self.links.call(topic, peer, ask).await.map(|it| it.frame) {
+                Some(FileFrame::State(states)) if states.len() == keys.len() => states,
+                _ => return Ok(false),
+            };
+            let has = states.iter().map(|state| state.holding == Holding::All);
+            self.record_holder(peer, keys.iter().copied().zip(has).collect())
+                .await?;
+        }
+        Ok(true)
+    }
+
+    /// Records whether a member has each of these files of one topic, as far as they have records.
+    pub(super) async fn record_holder(
+        &self,
+        peer: PeerId,
+        has: BTreeMap<FileKey, bool>,
+    ) -> Result<(), Failure> {
+        let keys = has.keys().copied().collect();
+        let mut records = self.ports.store.file_records(keys).await?;
+        let change = |record: &FileRecord| match has[&record.key] {
+            true => FileChange::Holder(peer),
+            false => FileChange::Dropped(peer),
+        };
+        records.retain(|record| {
+            FileRecord::changed(Some(record.clone()), record.key, &change(record)).as_ref()
+                != Some(record)
+        });
+        if let Some(held) = records.iter().find(|record| has[&record.key]) {
+            self.library.open_claims(held.key.topic, &[peer]).await?;
+        }
+        let changes = records.iter().map(|record| (record.key, change(record)));
+        self.library.change(changes.collect()).await?;
+        let own = records.iter().filter(|record| record.is_own);
+        self.announce_holders(&Vec::from_iter(own.map(|record| record.key)))
+            .await
+    }
+
+    /// Tells the listeners of the newest own files of each topic in which claims have become old, or fresh again.
+    async fn announce_old_claims(
+        &self,
+        before: &mut Option<BTreeSet<(TopicId, PeerId)>>,
+    ) -> Result<(), Failure> {
+        let old = self.library.claims().await?.old(self.library.now());
+        let changed = before.iter().flat_map(|it| it.symmetric_difference(&old));
+        for topic in BTreeSet::from_iter(changed.map(|(topic, _)| *topic)) {
+            let newest = FileUseQuery::Posts {
+                topic,
+                before: None,
+                limit: ANNOUNCED_POSTS,
+            };
+            let mut uses = self.ports.store.file_uses(newest).await?;
+            uses.retain(|named| named.author == self.ports.identity.author());
+            self.announce_holders(&Vec::from_iter(uses.iter().map(|named| named.key)))
+                .await?;
+        }
+        *before = Some(old);
+        Ok(())
+    }
+
+    /// Tells the listeners who has these own files, and so their posts.
+    async fn announce_holders(&self, keys: &[FileKey]) -> Result<(), Failure> {
+        self.announce(keys).await;
+        for key in keys {
+            let uses = self.ports.store.file_uses(FileUseQuery::Of(*key)).await?;
+            for named in uses.iter().filter(|named| named.by == UsedBy::Post) {
+                if named.author == self.ports.identity.author() {
+                    self.emit(key.topic, TopicEvent::PostChanged { id: named.event.id });
+                }
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) async fn records_of(&self, topic: TopicId) -> Result<Vec<FileRecord>, Failure> {
+        let mut records = self.ports.store.all_file_records(None).await?;
+        records.retain(|record| record.key.topic == topic);
+        Ok(records)
+    }
+}

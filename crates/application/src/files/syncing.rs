@@ -1,0 +1,93 @@
+//! Waits until the files of a topic have moved as far as the rules take them, for `kukuri sync`.
+//!
+//! Must never wait for a file that nobody is going to fetch, nor leave one out of the count of what is missing.
+
+use std::{collections::BTreeSet, time::Duration};
+
+use futures_util::future::{join_all, try_join_all};
+use kukuri_domain::{FileId, PeerId, TopicId};
+use tokio::time::sleep;
+
+use super::{Files, replication::HANDED_OUT_MAX};
+use crate::{
+    Failure,
+    engine::TopicHandle,
+    ports::{FileKey, FileStatus, FileUseQuery},
+    views::MissingFiles,
+};
+
+/// The pause between two looks at the transfers.
+const PAUSE: Duration = Duration::from_millis(250);
+
+impl Files {
+    /// Returns when this device fetches nothing more in a topic, and no member is about to fetch an own file that
+    /// nobody has. The caller limits the time.
+    pub(crate) async fn exchange(&self, topic: &TopicHandle) -> Result<(), Failure> {
+        let id = topic.keys().id;
+        self.consider_arrivals().await?;
+        self.queue.retry(id);
+        let peers = Vec::from_iter(self.reachable(topic).await?.into_keys());
+        let asked = peers
+            .iter()
+            .map(|peer| self.ask_about_all(topic, *peer, false));
+        try_join_all(asked).await?;
+        let mut lone = self.missing(id).await?.1;
+        // An earlier release agrees to carry a large file only once it has come to its event, so it is asked twice.
+        let mut was_quiet = false;
+        loop {
+            let mut records = self.ports.store.file_records(lone).await?;
+            records.retain(|record| record.is_whole() && record.holders.is_empty());
+            lone = records.into_iter().map(|record| record.key).collect();
+            let offered = peers.iter().map(|peer| self.takes_any(topic, *peer, &lone));
+            let is_quiet = !join_all(offered).await.contains(&true) && !self.queue.is_busy(id);
+            if is_quiet && (was_quiet || lone.is_empty()) {
+                return Ok(());
+            }
+            was_quiet = is_quiet;
+            sleep(PAUSE).await;
+        }
+    }
+
+    /// How many files of a topic have not moved.
+    pub(crate) async fn count_missing(&self, topic: TopicId) -> Result<MissingFiles, Failure> {
+        let (not_here, only_here) = self.missing(topic).await?;
+        Ok(MissingFiles {
+            files_not_here: not_here.len(),
+            files_only_here: only_here.len(),
+        })
+    }
+
+    /// The files that this device has yet to fetch, and the own ones that no other device has.
+    async fn missing(&self, topic: TopicId) -> Result<(BTreeSet<FileId>, Vec<FileKey>), Failure> {
+        let mut not_here = self.postponed(topic).await;
+        let records = self.records_of(topic).await?;
+        if records.is_empty() {
+            return Ok((not_here, Vec::new()));
+        }
+        let mut uses = self.ports.store.file_uses(FileUseQuery::ALL).await?;
+        uses.retain(|named| named.key.topic == topic && !named.is_overwritten);
+        self.remove_muted(&mut uses).await?;
+        let current = BTreeSet::from_iter(uses.iter().map(|named| named.key));
+        let mut only_here = Vec::new();
+        for record in records.iter().filter(|it| current.contains(&it.key)) {
+            not_here.remove(&record.key.file);
+            if record.status == FileStatus::Wanted {
+                not_here.insert(record.key.file);
+            } else if record.is_own && record.is_whole() && record.holders.is_empty() {
+                only_here.push(record.key);
+            }
+        }
+        Ok((not_here, only_here))
+    }
+
+    /// Whether a member says that it will fetch one of these files. One request for each, since it refuses all
+    /// files of a request for the sake of one.
+    async fn takes_any(&self, topic: &TopicHandle, peer: PeerId, keys: &[FileKey]) -> bool {
+        for key in keys.iter().take(HANDED_OUT_MAX) {
+            if self.ask_to_carry(topic, peer, &[key.file]).await {
+                return true;
+            }
+        }
+        false
+    }
+}

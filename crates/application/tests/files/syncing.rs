@@ -1,0 +1,52 @@
+//! `topic.sync` waits for the files that are on their way, and counts the others.
+
+use kukuri_application::files::FileSettings;
+use kukuri_domain::TopicName;
+use tokio::time::Instant;
+
+use crate::support::*;
+
+/// Returns the files that are only here and those that are not here, and whether it took all its time.
+async fn sync(device: &Device, topic: TopicName, seconds: u32) -> (usize, usize, bool) {
+    let (began, timeout_ms) = (Instant::now(), u64::from(seconds) * 1_000);
+    let views = device.client.sync(Some(topic.into()), timeout_ms).await;
+    let view = views.expect("synced").remove(0);
+    assert!(view.complete);
+    let is_late = began.elapsed() >= seconds * SECOND;
+    (
+        view.missing.files_only_here,
+        view.missing.files_not_here,
+        is_late,
+    )
+}
+
+#[tokio::test(start_paused = true)]
+async fn it_waits_until_files_have_moved_or_says_how_many_have_not() {
+    let world = World::default();
+    let slow = FileSettings {
+        upload_max: Some(MIB as u64),
+        ..FileSettings::default()
+    };
+    let [ann, bob] = world.family(slow).await;
+    let mut files = Vec::new();
+    for (seed, key) in [(1, "a"), (2, "b"), (3, "c")] {
+        files.push(ann.put(key, &bytes(seed, 9_000_000)).await);
+    }
+    assert_eq!(sync(&ann, home(), 2).await, (3, 0, true));
+    assert_eq!(sync(&bob, home(), 2).await, (0, 3, true));
+    assert_eq!(sync(&ann, home(), 100).await, (0, 0, false));
+    assert!(files.iter().all(|file| bob.has(*file)));
+
+    let late = ann.put("d", &bytes(4, 9_000_000)).await;
+    assert_eq!(sync(&bob, home(), 100).await, (0, 0, false));
+    assert!(bob.has(late));
+}
+
+#[tokio::test(start_paused = true)]
+async fn it_does_not_wait_for_a_file_that_nobody_will_fetch() {
+    let world = World::default();
+    let all = world.crowd(2, FileSettings::default()).await;
+    all[0].post(lobby(), &bytes(1, KIB)).await;
+    assert_eq!(sync(&all[0], lobby(), 100).await, (1, 0, false));
+    assert_eq!(sync(&all[1], lobby(), 100).await, (0, 0, false));
+}
