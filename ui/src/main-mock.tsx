@@ -46,6 +46,7 @@ if (wanted.has("family")) {
   keep(`reminded.${topicId(FAMILY)}`, true);
 }
 if (wanted.has("album")) addAlbum(mock.world);
+if (wanted.has("full")) mock.world.settings.files_bytes_max = 36 * 2 ** 20;
 if (wanted.has("sealed")) {
   const vault = "/home/aya/.local/share/kukuri/default/vault";
   mock.world.scene.keys = { kind: "type_passphrase", vault, passphrase_file: null };

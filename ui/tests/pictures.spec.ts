@@ -418,6 +418,31 @@ const PICTURES: readonly Picture[] = [
   { name: "photo-light", query: "family&album", size: NARROW, steps: inOrder(album, cropping) },
   { name: "large-view", query: "family&album", size: NARROW, steps: inOrder(album, largeView) },
   {
+    name: "left-gallery-dark",
+    query: "family&album&theme=dark",
+    size: NARROW,
+    steps: inOrder(album, async (page) => {
+      await page.locator(".head-topic [aria-haspopup=menu]").click();
+      await page.getByRole("menuitem").last().click();
+      await page.locator(".dialog-foot .button-danger").click();
+      await page.locator(".row-fold").click();
+      await page.locator(".row-fold + ul .row").click();
+      await page.getByRole("button", { name: "Pictures and files" }).click();
+      await page.locator(".gallery .picture img").first().waitFor();
+      await page.locator(".toast").waitFor({ state: "detached" });
+      await page.mouse.move(640, 10);
+    }),
+  },
+  {
+    name: "files-full-light",
+    query: "family&album&full",
+    steps: inOrder(album, async (page) => {
+      await page.locator(".reminder", { hasText: "Files take" }).click();
+      await page.locator(".main .notice-warn").waitFor();
+      await page.mouse.move(640, 10);
+    }),
+  },
+  {
     name: "settings-files-light-ja",
     query: "family&album&lang=ja",
     size: NARROW,

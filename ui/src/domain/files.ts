@@ -103,7 +103,8 @@ export function boxOf(pictures: readonly FileView[]): { width: number; height: n
   return { width: Math.round(width), height: Math.round(width / ratio) };
 }
 
-/** What the window shows of a file. It is `offered` if it comes or shows only after a click. */
+/** What the window shows of a file. It is `offered` if it comes or shows only after a click, and `left` if
+ * it cannot come because the user has left its topic. */
 export type Phase =
   | "here"
   | "fetching"
@@ -113,9 +114,12 @@ export type Phase =
   | "not_stored"
   | "evicted"
   | "forgotten"
+  | "left"
   | "offered";
 
-export function phaseOf(file: FileView, { state, is_wanted, is_hidden }: Availability): Phase {
+export function phaseOf(file: FileView, availability: Availability, isLeft = false): Phase {
+  const { state, is_wanted, is_hidden } = availability;
+  if (isLeft && state !== "here" && state !== "forgotten") return "left";
   if (is_hidden && isPicture(file)) return "offered";
   if (state === "absent" || state === "partly") return is_wanted ? "fetching" : "offered";
   return state === "evicted" && is_wanted ? "fetching" : state;

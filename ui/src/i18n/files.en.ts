@@ -42,6 +42,7 @@ export const filesEn = {
   // In a post.
   withoutText: "A picture or file",
   showPicture: "Show picture",
+  showAlways: "Always show this person’s pictures",
   morePictures: (n: number) => `${grouped(n)} more`,
   progress: (have: string, size: string) => `${have} of ${size}`,
   from: (n: number) => `from ${grouped(n)} ${n === 1 ? "member" : "members"}`,
@@ -52,6 +53,7 @@ export const filesEn = {
     no_room: "There is no room for it on this device.",
     not_stored: "Storing it failed. The log says why.",
     evicted: "Not here any more.",
+    left: "Not here, and you have left the topic.",
     forgotten: "Forgotten here.",
   },
   external: "A file on another server",
@@ -66,6 +68,7 @@ export const filesEn = {
   },
   heldBy: (n: number) =>
     n === 0 ? "only here" : `on ${grouped(n)} other ${n === 1 ? "device" : "devices"}`,
+  unconfirmed: (claim: string, since: string) => `${claim} (not confirmed since ${since})`,
   fetch: "Fetch",
   stop: "Stop",
   open: "Open",
@@ -85,6 +88,8 @@ export const filesEn = {
   forgetMeans:
     "This device removes it, and never fetches, shows or passes it on again, whoever posts it. Others keep their copies. You can allow it again in the settings.",
   onlyCopy: "No other device is known to have it. It may be gone for good.",
+  maybeOnlyCopy: (since: string) =>
+    `The copies on other devices are not confirmed since ${since}. It may be gone for good.`,
   forgetTheirs: "Forget their files",
   forgotOf: (n: number, name: string) =>
     n === 0 ? `There are no files of ${name} to forget.` : `Forgot ${files(n)} of ${name}.`,
@@ -122,8 +127,18 @@ export const filesEn = {
     notChanged: "The photo was not changed",
   },
 
+  only: {
+    here: (n: number, size: string) =>
+      `No other device is known to have ${files(n)} (${size}). Unless a backup has ${n === 1 ? "it, it is" : "them, they are"} gone for good.`,
+    there: (n: number, size: string) =>
+      `${files(n)} of yours (${size}) may exist only on that device. If you still have it, make a backup on it first.`,
+    unknown: "kukuri cannot tell which files have no other copy.",
+  },
+
   backup: {
-    help: "A backup holds the files that you posted from this device and those that you keep. Other files are fetched again from members who still have them.",
+    help: "A backup holds your own files and those that you keep, as far as they are on this device. Unless you add everybody’s, the others come back only from members who still have them.",
+    all: "Add everybody’s pictures and files",
+    others: (n: number, size: string) => `Other files in the backup: ${grouped(n)} (${size})`,
     included: (n: number, size: string) => `Your own and kept files: ${grouped(n)} (${size})`,
     left_out: (n: number, size: string) =>
       `Other files, not in the backup: ${grouped(n)} (${size})`,
@@ -135,23 +150,44 @@ export const filesEn = {
     room: "Room on this device",
     used: (n: number, size: string, ceiling: string | null) =>
       `${size}${ceiling === null ? "" : ` of ${ceiling}`}, in ${files(n)}`,
-    parts: (own: string, kept: string, previews: string) =>
-      `Yours: ${own}. Kept: ${kept}. Previews: ${previews}.`,
+    parts: {
+      own: (size: string) => `Yours: ${size}`,
+      kept: (size: string) => `Kept: ${size}`,
+      private: (size: string) => `Others in private topics: ${size}`,
+      public: (size: string) => `Others in public topics: ${size}`,
+      preview: (size: string) => `Previews: ${size}`,
+    },
+    nearlyFullSign: (size: string, ceiling: string) =>
+      `Files take ${size} of ${ceiling}. See what you can do.`,
+    nearlyFull:
+      "Files are near the ceiling. At the ceiling, kukuri removes other people’s files from this device, also those of private topics. Raise the ceiling below, make a backup with everybody’s files, or forget large files that you do not need.",
+    nearlyFullOnNode:
+      "Files are near the ceiling. At the ceiling, your node removes other people’s files, also those of private topics. On its device, raise storage.files_bytes_max or run kukuri backup with --all-files. Or forget large files that you do not need.",
     onlyHere: (n: number) => `No other device is known to have ${files(n)} of yours.`,
     ceiling: "Ceiling",
     noCeiling: "None",
     ceilingHelp:
-      "At the ceiling, the files that you looked at longest ago go first. Kept files stay, and so do yours until two other devices have them.",
+      "At the ceiling, previews go first, then other people’s files of public topics, and last those of private topics. Your own and kept files always stay.",
     fetch: "Fetch without asking",
-    modes: { auto: "Small files", all: "Everything", asked: "Nothing" },
+    modes: {
+      auto: "Up to a limit",
+      private: "All of private topics",
+      all: "Everything",
+      asked: "Nothing",
+    },
     modeHelp: {
-      auto: "Up to 10 MiB in private topics. In public topics up to 4 MiB when you see the post, but not from newcomers. Less on a metered connection.",
-      all: "For an archive. Never the files of muted people.",
+      auto: "Up to 100 MiB in private topics. In public topics up to 4 MiB when you see the post, and only from your contacts. Less through a relay or on a metered connection.",
+      private:
+        "Makes this device an archive of your private topics, also of muted people’s files. Public topics keep their limit.",
+      all: "Also strangers’ files in public topics. Never the files of muted people.",
       asked: "Each picture and file waits for your click.",
     },
     carry: "Hold small files for others",
     carryHelp:
-      "Then a picture still arrives after its author has gone. This device may hold and pass on files that you never looked at.",
+      "Then a picture still arrives after its author has gone. This device may hold and pass on files of your contacts that you never looked at.",
+    shown: "People whose pictures always show",
+    shownHelp:
+      "In public topics, their pictures come without a click, as those of your contacts do.",
     forgotten: "Forgotten files",
     forgottenHelp: "This device never fetches, shows or passes them on.",
     noneForgotten: "None.",

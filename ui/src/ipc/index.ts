@@ -179,6 +179,12 @@ export const forgetFilesOf = (author: string) => call("file.forget_author", { au
 export const forgottenFiles = () => call("file.forgotten", {});
 export const unforgetFile = (file: FileId) => call("file.unforget", { file });
 export const fileUsage = () => call("file.usage", {});
+export const showFilesOf = (author: string, is_shown: boolean) =>
+  call("file.show_always", { author, is_shown });
+export const shownAuthors = () => call("file.shown_authors", {});
+export const filesOnlyHere = (topic: TopicId | null) =>
+  call("file.only_here", { topic: refOrAll(topic) });
+export const filesOnlyOn = (peer_id: string) => call("file.only_on", { peer_id });
 export const openFile = (topic: TopicId, file: FileId) =>
   call("open_file", { topic: ref(topic), file });
 export const saveFile = (topic: TopicId, file: FileId, title: string) =>
@@ -246,8 +252,8 @@ export const withOwnerKey = (topic: TopicId, file: string, act: OwnerAct, person
   call("use_owner_key", { topic: ref(topic), file, act, person });
 export const chooseFile = (title: string, purpose: FilePurpose, suggested: string) =>
   call("choose_file", { title, purpose, suggested });
-export const startBackup = (file: string, passphrase: string, allFiles = false) =>
-  call("backup.start", { file, passphrase, all_files: allFiles });
+export const startBackup = (file: string, passphrase: string, all_files: boolean) =>
+  call("backup.start", { file, passphrase, all_files });
 export const openBackup = (file: string, passphrase: string) =>
   call("open_backup", { file, passphrase });
 export const restoreBackup = (lost: string[], loss: Loss) => call("restore_backup", { lost, loss });

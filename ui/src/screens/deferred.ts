@@ -35,6 +35,7 @@ export const ConnectionView = deferred((screens) => screens.ConnectionView);
 export const EntriesView = deferred((screens) => screens.EntriesView);
 export const EntryPanel = deferred((screens) => screens.EntryPanel);
 export const FirstStart = deferred((screens) => screens.FirstStart);
+export const Gallery = deferred((screens) => screens.Gallery);
 export const HomeView = deferred((screens) => screens.HomeView);
 export const InboxPanel = deferred((screens) => screens.InboxPanel);
 /** The shell holds this one once it has posts, so the script is read right after the first ones. */

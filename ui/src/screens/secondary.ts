@@ -5,6 +5,7 @@ export { AdvicePanel } from "./connection/AdvicePanel";
 export { ConnectionView } from "./connection/ConnectionView";
 export { EntriesView } from "./entries/EntriesView";
 export { EntryPanel } from "./entries/EntryPanel";
+export { Gallery } from "./files/Gallery";
 export { Tiles } from "./files/Tiles";
 export { HomeView } from "./home/HomeView";
 export { InboxPanel } from "./inbox/InboxPanel";

@@ -156,6 +156,13 @@ export const forgetFilesOf = (author: AuthorView) =>
     },
   );
 
+/** Sets whether a person's pictures in public topics come and show without a click. */
+export const showFilesOf = (author: AuthorView, isShown: boolean) =>
+  attempt(
+    (t) => t.notSaved,
+    () => ipc.showFilesOf(author.pubkey, isShown),
+  ).finally(refreshFiles);
+
 // Opening and saving check the bytes first, and the node drops a damaged file.
 export const openFile = (topic: TopicId, id: FileId) =>
   attempt(

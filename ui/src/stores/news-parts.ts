@@ -51,7 +51,12 @@ export type NewsParts = {
 };
 
 /** The delivery of a post that was written on this device just now. */
-const WAITING = { reach: "waiting", confirmed: null, people: null } as const;
+const WAITING = {
+  reach: "waiting",
+  confirmed: null,
+  people: null,
+  files_unconfirmed_since: null,
+} as const;
 
 export const noNews = (): TopicNews => ({
   posts: [],

@@ -29,6 +29,7 @@ import { loadPreferences } from "./preferences";
 import { applyOperations } from "./operations";
 import { usePresence } from "./presence";
 import { useRequests } from "./requests";
+import { useRoom } from "./room";
 import { useRoster } from "./roster";
 import { showWaitingInvite } from "./secrets";
 import { collectStale, hasOtherHolders } from "./stale";
@@ -99,6 +100,7 @@ export async function begin(
     useLeft.getState().refresh();
     useUnheard.getState().refresh();
     useDevices.getState().refresh();
+    useRoom.getState().refresh();
   }, LOOK_AFTER_MS);
 }
 
@@ -144,6 +146,9 @@ export function applyBatch(batch: NewsBatch): void {
   let touchesPosts = parts.resync.size > 0;
   for (const [topic, news] of parts.byTopic) {
     applyProgress(topic, [...news.files.values()]);
+    if (news.files.size > 0 || news.posts.some((post) => post.files !== undefined)) {
+      useRoom.getState().refresh();
+    }
     collectStale(topic, news);
     if (touchesLastPost(topic, news)) useTopics.getState().refresh();
     if (news.entries.length > 0) useHasEntries.getState().note(topic);
@@ -260,6 +265,7 @@ async function resync(): Promise<void> {
       }
     }
     refreshFiles();
+    useRoom.getState().refresh();
     if (asked.has(null) || asked.has(useGallery.getState().topic)) useGallery.getState().reload();
     await useThread.getState().reload();
     if (useView.getState().screen === "home") await useHome.getState().open();

@@ -28,7 +28,10 @@ function heldIn(topic: string): PostView[] {
 /** Whether the mark of an own post may have changed with who has its files. */
 export const hasOtherHolders = ({ delivery, files = [] }: PostView, news: TopicNews): boolean =>
   delivery !== undefined &&
-  files.some(({ id, held_by }) => (news.files.get(id)?.held_by ?? held_by) !== held_by);
+  files.some((file) => {
+    const now = news.files.get(file.id) ?? file;
+    return now.held_by !== file.held_by || now.unconfirmed_since !== file.unconfirmed_since;
+  });
 
 /** Call it after the stores have applied the news. */
 export function collectStale(topic: string, news: TopicNews): void {

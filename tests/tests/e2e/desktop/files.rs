@@ -71,8 +71,7 @@ async fn desktop_pictures_are_pasted_chosen_dropped_and_shown() -> anyhow::Resul
     has_images(&aya, ".picture img", "picture:", 3).await?;
     keep(&aya, "files-posted-en.png").await?;
 
-    // Aya's mark says that Ren's node carries the files. She is a newcomer, so each picture needs a click.
-    aya.find(".post .reach-somebody").await?;
+    // Aya is no contact of Ren's, so each picture and file needs a click.
     for shown in 0..3 {
         ren.wait_for(&format!(
             "return document.querySelectorAll('.picture img').length === {shown}
@@ -81,12 +80,15 @@ async fn desktop_pictures_are_pasted_chosen_dropped_and_shown() -> anyhow::Resul
         ))
         .await?;
         if shown == 0 {
-            ren.find(".file-card[data-state=here]").await?;
+            ren.find(".file-card[data-state=offered]").await?;
             keep(&ren, "files-hidden-ja.png").await?;
         }
         ren.find("button.picture-pill").await?.click().await?;
     }
     has_images(&ren, ".picture img", "picture:", 3).await?;
+    ren.find(".file-card button").await?.click().await?;
+    ren.find(".file-card[data-state=here]").await?;
+    aya.find(".post .reach-somebody").await?;
     keep(&ren, "files-shown-ja.png").await?;
     ren.find(".picture-open").await?.click().await?;
     ren.wait_for(

@@ -3,7 +3,8 @@ import { useRef, useState } from "react";
 import { Ellipsis } from "lucide-react";
 import { isWaiting, sizeOf, sizesOf } from "../../domain/files";
 import { cleanText, isolated } from "../../domain/names";
-import { useText } from "../../i18n";
+import { useLanguage, useText } from "../../i18n";
+import { withUnconfirmed } from "../../i18n/unconfirmed";
 import type { FileView } from "../../ipc/bindings";
 import { IconButton } from "../Button";
 import { ContextMenu, pointOf, type Point } from "../ContextMenu";
@@ -24,20 +25,24 @@ type FileCardProps = {
 export function FileCard({ topic, file, isOwn, items = [] }: FileCardProps) {
   const text = useText();
   const t = text.files;
+  const language = useLanguage();
   const card = useRef<HTMLDivElement>(null);
   const [menu, setMenu] = useState<Point | null>(null);
   const { availability, phase } = useFile(topic, file, card);
-  const { have, providers, held_by, is_kept } = availability;
+  const { have, providers, held_by, unconfirmed_since, is_kept } = availability;
   const isPartial = phase !== "here" && have > 0;
   const size =
     isPartial || phase === "fetching" ? t.progress(...sizesOf(have, file.size)) : sizeOf(file.size);
-  const hasReason = isWaiting(phase) || phase === "evicted" || phase === "forgotten";
+  const hasReason =
+    isWaiting(phase) || phase === "evicted" || phase === "forgotten" || phase === "left";
   const facts = [
     hasReason || phase === "fetching" ? null : t.kinds[file.kind],
     size,
     hasReason ? t.why[phase] : null,
     phase === "fetching" && providers > 0 ? t.from(providers) : null,
-    phase === "here" && isOwn ? t.heldBy(held_by) : null,
+    phase === "here" && isOwn
+      ? withUnconfirmed(t.heldBy(held_by), unconfirmed_since, text, language)
+      : null,
     is_kept ? t.kept : null,
   ].filter((fact) => fact !== null);
   const name = isolated(file.name);

@@ -8,7 +8,9 @@ import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, FileView } from "../../ipc/bindings";
 import { ownAuthor, useApp } from "../../stores/app";
-import { fetchFile, stopFile } from "../../stores/files";
+import { useContacts } from "../../stores/contacts";
+import { fetchFile, showFilesOf, stopFile } from "../../stores/files";
+import { useTopics } from "../../stores/topics";
 import { moveFocus } from "../focus";
 import { useFile } from "./useFile";
 
@@ -136,6 +138,7 @@ function State(props: PictureProps & { phase: Phase; have: number }) {
   const isOwn = useApp(({ state }) => ownAuthor(state)?.pubkey === author.pubkey);
   if (phase === "fetching") return <Progress topic={topic} file={file} have={props.have} />;
   if (phase === "forgotten") return <Pill icon={<EyeOff {...ICON} />} words={t.why.forgotten} />;
+  if (phase === "left") return <Pill icon={<ImageOff {...ICON} />} words={t.why.left} />;
   if (isWaiting(phase)) {
     const waitsForAuthor = phase === "nobody" && !isOwn;
     return (
@@ -164,7 +167,30 @@ function State(props: PictureProps & { phase: Phase; have: number }) {
         <span className="picture-words">{words}</span>
       </button>
       {phase === "evicted" ? <span className="picture-note">{t.why.evicted}</span> : null}
+      {phase === "offered" && !isOwn ? <ShowAlways topic={topic} author={author} /> : null}
     </>
+  );
+}
+
+/** Offered for a stranger in a public topic. The pictures of others wait only for their size. */
+function ShowAlways({ topic, author }: { topic: string; author: AuthorView }) {
+  const t = useText().files;
+  const isPublic = useTopics(({ topics }) =>
+    topics.some(({ id, visibility }) => id === topic && visibility === "public"),
+  );
+  const isContact = useContacts(({ contacts }) => contacts?.get(author.pubkey)?.is_known === true);
+  if (!isPublic || isContact) return null;
+  return (
+    <button
+      type="button"
+      className="picture-note picture-always"
+      onClick={(event) => {
+        passFocus(event.currentTarget);
+        void showFilesOf(author, true);
+      }}
+    >
+      {t.showAlways}
+    </button>
   );
 }
 

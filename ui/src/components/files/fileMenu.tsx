@@ -21,6 +21,7 @@ import {
   saveFile,
   stopFile,
 } from "../../stores/files";
+import { leftTopic } from "../../stores/left";
 import { useView } from "../../stores/view";
 import type { MenuItem } from "../Menu";
 
@@ -33,8 +34,8 @@ function item(key: string, label: string, Icon: LucideIcon, run: () => unknown):
 
 /** Fetch, Stop, or Open and Save as: the next steps for the file as it is now. */
 export function stepsOf(topic: string, file: FileView, { files: t }: Text): FileItem[] {
-  const phase = phaseOf(file, availabilityOf(topic, file));
-  if (phase === "forgotten") return [];
+  const phase = phaseOf(file, availabilityOf(topic, file), leftTopic(topic) !== undefined);
+  if (phase === "forgotten" || phase === "left") return [];
   if (phase === "fetching" || isWaiting(phase)) {
     return [item("stop", t.stop, X, () => stopFile(topic, file.id))];
   }

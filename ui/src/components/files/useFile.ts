@@ -3,6 +3,7 @@ import { useEffect, useRef, type RefObject } from "react";
 import { phaseOf } from "../../domain/files";
 import type { FileView } from "../../ipc/bindings";
 import { useAvailability, watchFile } from "../../stores/files";
+import { useLeftTopic } from "../../stores/left";
 import { useInView } from "../useInView";
 
 export function useFile(topic: string, file: FileView, element: RefObject<Element | null>) {
@@ -16,6 +17,6 @@ export function useFile(topic: string, file: FileView, element: RefObject<Elemen
     [isInView, topic, file.id],
   );
   const availability = known ?? file;
-  const phase = phaseOf(file, availability);
+  const phase = phaseOf(file, availability, useLeftTopic(topic) !== undefined);
   return { availability, phase, isKnown: known !== undefined, isInView };
 }

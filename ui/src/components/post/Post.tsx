@@ -249,7 +249,9 @@ export const Post = memo(function Post(props: PostProps) {
       className={Object.entries(classes)
         .flatMap(([name, isOn]) => (isOn === true ? [name] : []))
         .join(" ")}
-      aria-label={delivery === undefined ? label : t.postBy(label, deliveryWords(delivery, t))}
+      aria-label={
+        delivery === undefined ? label : t.postBy(label, deliveryWords(delivery, t, language))
+      }
       {...(props.position === undefined
         ? {}
         : { "aria-posinset": props.position, "aria-setsize": -1 })}

@@ -125,10 +125,11 @@ type DeliveryProps = { topic: string; post: PostView; delivery: DeliveryView; on
 
 function Delivery({ topic, post, delivery, onOpen }: DeliveryProps) {
   const t = useText();
+  const language = useLanguage();
   const recipients = useRecipients(topic, post.event.id, delivery);
   const lacking = recipients === "failed" ? [] : recipients.filter((one) => !one.has_it);
   const names = lacking.slice(0, NAMED_MAX).map((one) => isolated(nameOf(one.author)));
-  const words = deliveryWords(delivery, t);
+  const words = deliveryWords(delivery, t, language);
   return (
     <button type="button" className="menu-item sheet-delivery" onClick={onOpen}>
       <span aria-hidden="true">

@@ -46,6 +46,7 @@ export function useRecipients(topic: string, id: string, { confirmed, people }: 
 export function Receipts({ topic, post, delivery, anchor, align, onClose }: ReceiptsProps) {
   const t = useText();
   const c = t.conversation;
+  const language = useLanguage();
   const { reach, people } = delivery;
   const recipients = useRecipients(topic, post.event.id, delivery);
 
@@ -67,7 +68,7 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
       className="receipts"
       onClose={onClose}
     >
-      <p className="receipts-title">{deliveryWords(delivery, t)}</p>
+      <p className="receipts-title">{deliveryWords(delivery, t, language)}</p>
       {listed.length === 0 ? null : (
         <ul>
           {listed.map((recipient) => (

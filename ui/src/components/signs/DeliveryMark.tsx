@@ -1,8 +1,12 @@
 // Who has an own post: a ring waits, a ring with a check has reached somebody, a filled knot everybody.
-import { useText, type Text } from "../../i18n";
-import type { DeliveryView, Reach } from "../../ipc/bindings";
+import { useLanguage, useText, type Text } from "../../i18n";
+import { withUnconfirmed } from "../../i18n/unconfirmed";
+import type { DeliveryView, Language, Reach } from "../../ipc/bindings";
 
-export function deliveryWords({ reach, confirmed, people }: DeliveryView, t: Text): string {
+export const deliveryWords = (delivery: DeliveryView, t: Text, language: Language): string =>
+  withUnconfirmed(reachWords(delivery, t), delivery.files_unconfirmed_since, t, language);
+
+function reachWords({ reach, confirmed, people }: DeliveryView, t: Text): string {
   const c = t.conversation;
   if (reach !== "somebody") return reach === "waiting" ? c.waiting : c.everybodyHasIt;
   return confirmed === null || people === null ? c.somebodyHasIt : c.someHaveIt(confirmed, people);
@@ -11,8 +15,9 @@ export function deliveryWords({ reach, confirmed, people }: DeliveryView, t: Tex
 /** Draws nothing without a delivery: only the device that wrote a post knows who has it. */
 export function DeliveryMark({ delivery }: { delivery: DeliveryView | undefined }) {
   const t = useText();
+  const language = useLanguage();
   if (delivery === undefined) return null;
-  return <ReachSign reach={delivery.reach} label={deliveryWords(delivery, t)} />;
+  return <ReachSign reach={delivery.reach} label={deliveryWords(delivery, t, language)} />;
 }
 
 export function ReachSign({ reach, label }: { reach: Reach; label: string }) {

@@ -3,6 +3,7 @@ import type { Availability } from "../../domain/files";
 import type { AuthorView, FileView } from "../bindings";
 import { FAMILY, familyOf, KEN_TALK } from "./family";
 import { advance, fileOf, pictureOf, userFile, withExternalFile, withFiles } from "./files";
+import { PRIYA } from "./people";
 import { made } from "./posts";
 import type { World } from "./world";
 
@@ -12,7 +13,7 @@ const at = (day: string, clock: string) => Date.parse(`2026-${day}T${clock}:00+0
 export function addAlbum(world: World): void {
   const say = (en: string, ja: string) => (world.scene.language === "ja" ? ja : en);
   const aya = world.own;
-  const { ken, grandpa, yui, mika, otherMika } = familyOf(world);
+  const { ken, grandpa, yui, mika } = familyOf(world);
   const having = (file: FileView, state: Partial<Availability>) => {
     advance(world, file.id, state);
     return file;
@@ -85,7 +86,7 @@ export function addAlbum(world: World): void {
       "https://media.example/2026/box-of-film.jpg",
     ),
     post(
-      otherMika,
+      PRIYA,
       at("12-26", "15:05"),
       say("Yes, at the shrine.", "神社で撮りました。"),
       pictureOf("lanterns", { size: 380_000, height: 1024 }),

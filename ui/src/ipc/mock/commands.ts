@@ -53,6 +53,7 @@ export function answersOf(world: World): Answers {
     topic(name);
     return name;
   };
+  const readable = (name: string) => (world.left.has(name) ? name : joined(name));
   const own = (name: string) => world.posts.get(name) ?? [];
   const find = (name: string, id: string): PostView => {
     const index = name === "global" ? generatedIndex(id) : null;
@@ -289,12 +290,12 @@ export function answersOf(world: World): Answers {
       return null;
     },
     "kv.list": (query) => {
-      topic(query.topic);
+      readable(query.topic);
       return pageOfEntries(world, query);
     },
-    "kv.get": ({ topic: name, key }) => writesTo(world, joined(name), key)[0] ?? null,
+    "kv.get": ({ topic: name, key }) => writesTo(world, readable(name), key)[0] ?? null,
     "kv.history": ({ topic: name, key, limit }) =>
-      writesTo(world, joined(name), key).slice(0, limit),
+      writesTo(world, readable(name), key).slice(0, limit),
     "kv.write": ({ topic: name, writes }) => writes.map((one) => write(world, joined(name), one)),
     mark_read: ({ topic: name }) => {
       if (!world.left.has(name)) world.topics.set(name, { ...topic(name), unread: 0 });

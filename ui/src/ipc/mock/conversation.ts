@@ -44,14 +44,19 @@ function holdersOf(world: World, post: PostView): number {
 function receiptsOf(world: World, key: string, post: PostView): ReceiptsView {
   if (post.event.pubkey !== world.own.pubkey) return { delivery: null, recipients: [] };
   const others = othersIn(world, key);
+  const times = (currentFiles(world, post).files ?? []).map((file) => file.unconfirmed_since);
+  const files_unconfirmed_since = times.find((since) => since != null) ?? null;
   if (others === null) {
     const reach = holdersOf(world, post) > 0 ? "somebody" : "waiting";
-    return { delivery: { reach, confirmed: null, people: null }, recipients: [] };
+    return {
+      delivery: { reach, confirmed: null, people: null, files_unconfirmed_since },
+      recipients: [],
+    };
   }
   const confirmed = Math.min(holdersOf(world, post), others.length);
   const reach = confirmed === 0 ? "waiting" : confirmed < others.length ? "somebody" : "everybody";
   return {
-    delivery: { reach, confirmed, people: others.length },
+    delivery: { reach, confirmed, people: others.length, files_unconfirmed_since },
     recipients: others.map((author, at) => ({
       author,
       has_it: at < confirmed,

@@ -1,15 +1,17 @@
 // Files in the invented world: drafts, fetching, forgetting and photos. A fetch advances only by `advance`.
 import type { Availability } from "../../domain/files";
-import { filesOf, postFilesOf } from "../../domain/files";
+import { filesOf, isPicture, postFilesOf } from "../../domain/files";
 import { compared } from "../../domain/post";
 import type {
   Attached,
   DraftFile,
   FileChoice,
   FileProgress,
+  FileTotal,
   FileView,
   ForgottenView,
   PostView,
+  Visibility,
 } from "../bindings";
 import type { Calls } from "../transport";
 import { blurhashOf, drawingOf, type DrawingName } from "./drawings";
@@ -24,6 +26,10 @@ export type FileWorld = {
   /** By the id of a file; absent if there is none. */
   states: Map<string, Availability>;
   forgotten: Map<string, ForgottenView>;
+  /** The people whose pictures always show, by key. */
+  shown: Set<string>;
+  /** The files that only the other device has. */
+  elsewhere: FileTotal;
   /** What the next dialog, drop or paste gives. */
   offered: UserFile[];
   drafted: Map<number, UserFile>;
@@ -35,6 +41,8 @@ export type FileWorld = {
 export const newFileWorld = (): FileWorld => ({
   states: new Map(),
   forgotten: new Map(),
+  shown: new Set(),
+  elsewhere: { count: 0, bytes: 0 },
   offered: [],
   drafted: new Map(),
   lastNumber: 0,
@@ -47,6 +55,7 @@ const ABSENT: Availability = {
   is_wanted: false,
   providers: 0,
   held_by: 0,
+  unconfirmed_since: null,
   is_kept: false,
   is_hidden: false,
 };
@@ -211,7 +220,33 @@ export function fileAnswers(world: World): Answers {
         .slice(from, from + limit)
         .map((post) => ({ ...post, ...currentFiles(world, post) }));
     },
-    "file.look": ({ files: ids }) => ids.map((id) => ({ id, ...stateOf(world, id) })),
+    "file.look": ({ files: ids }) => {
+      for (const { post, file } of named()) {
+        if (isPicture(file) && ids.includes(file.id) && files.shown.has(post.event.pubkey)) {
+          const is_wanted = stateOf(world, file.id).state !== "here";
+          advance(world, file.id, { is_wanted, is_hidden: false });
+        }
+      }
+      return ids.map((id) => ({ id, ...stateOf(world, id) }));
+    },
+    "file.show_always": ({ author, is_shown }) => {
+      if (is_shown) files.shown.add(author);
+      else files.shown.delete(author);
+      return null;
+    },
+    "file.shown_authors": () =>
+      [...files.shown].flatMap(
+        (key) => named().find(({ post }) => post.event.pubkey === key)?.post.author ?? [],
+      ),
+    "file.only_here": ({ topic }) => {
+      const all = topic === null ? named() : postFilesOf(world.posts.get(topic) ?? []);
+      const only = all.filter(({ file }) => {
+        const { state, held_by } = stateOf(world, file.id);
+        return state === "here" && held_by === 0;
+      });
+      return { count: only.length, bytes: bytesOf(only) };
+    },
+    "file.only_on": () => files.elsewhere,
     "file.fetch": ({ file }) => {
       const is_wanted = stateOf(world, file).state !== "here";
       return advance(world, file, { is_wanted, is_hidden: false });
@@ -231,18 +266,27 @@ export function fileAnswers(world: World): Answers {
       advance(world, file, ABSENT);
       return files.forgotten.delete(file);
     },
-    "file.only_here": () => ({ count: 0, bytes: 0 }),
-    "file.only_on": () => ({ count: 0, bytes: 0 }),
     "file.usage": () => {
       const here = named().filter(({ file }) => stateOf(world, file.id).state === "here");
       const own = here.filter(({ post }) => post.event.pubkey === world.own.pubkey);
+      const kept = here.filter(({ file }) => stateOf(world, file.id).is_kept);
+      const ofOthers = (visibility: Visibility) =>
+        [...world.topics]
+          .filter(([, topic]) => topic.visibility === visibility)
+          .flatMap(([key]) => postFilesOf(world.posts.get(key) ?? []))
+          .filter(({ post }) => post.event.pubkey !== world.own.pubkey);
+      const ceiling = world.settings.files_bytes_max;
+      const lasting = bytesOf(named()) - bytesOf(ofOthers("public"));
       return {
         files: here.length,
         bytes: bytesOf(named()),
         own_bytes: bytesOf(own),
-        kept_bytes: bytesOf(here.filter(({ file }) => stateOf(world, file.id).is_kept)),
+        kept_bytes: bytesOf(kept),
+        private_bytes: bytesOf(ofOthers("private")),
+        public_bytes: bytesOf(ofOthers("public")),
+        is_nearly_full: ceiling > 0 && lasting >= 0.8 * ceiling,
         preview_bytes: 0,
-        ceiling_bytes: world.settings.files_bytes_max || null,
+        ceiling_bytes: ceiling || null,
         only_here: own.filter(({ file }) => stateOf(world, file.id).held_by === 0).length,
       };
     },

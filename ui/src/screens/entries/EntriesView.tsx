@@ -19,6 +19,7 @@ import { useText } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
 import { useEntry } from "../../stores/entry";
 import { useEntries } from "../../stores/entries";
+import { useIsReadOnly } from "../../stores/topics";
 import { useView } from "../../stores/view";
 import { Placeholders } from "../timeline/Placeholders";
 import { EntryTable } from "./EntryTable";
@@ -49,6 +50,7 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
   const t = useText();
   const { id } = topic;
   const store = useEntries();
+  const isReadOnly = useIsReadOnly(id);
   const chosen = useEntry((entry) => (entry.topic === id ? entry.key : null));
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -130,13 +132,15 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
           </button>
         )}
         <span className="grow" />
-        <Button
-          look="main"
-          icon={<Plus size={14} strokeWidth={2} aria-hidden="true" />}
-          onClick={add}
-        >
-          {t.entries.add}
-        </Button>
+        {isReadOnly ? null : (
+          <Button
+            look="main"
+            icon={<Plus size={14} strokeWidth={2} aria-hidden="true" />}
+            onClick={add}
+          >
+            {t.entries.add}
+          </Button>
+        )}
       </div>
       {error === null || !isHere ? null : (
         <div className="entries-error">
@@ -154,7 +158,7 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
       {!isLoaded ? (
         <Placeholders isShown={error === null} />
       ) : rows.length === 0 && !hasMore ? (
-        <Nothing name={titleOf(topic)} prefix={list.prefix} onAdd={add} />
+        <Nothing name={titleOf(topic)} prefix={list.prefix} onAdd={isReadOnly ? null : add} />
       ) : (
         <EntryTable
           key={`${id}\n${list.prefix}`}
@@ -232,7 +236,9 @@ function Beginnings({ rows, prefix, isComplete, onChoose }: BeginningsProps) {
   );
 }
 
-function Nothing({ name, prefix, onAdd }: { name: string; prefix: string; onAdd: () => void }) {
+type NothingProps = { name: string; prefix: string; onAdd: (() => void) | null };
+
+function Nothing({ name, prefix, onAdd }: NothingProps) {
   const t = useText();
   const isFiltered = prefix !== "";
   return (
@@ -252,7 +258,7 @@ function Nothing({ name, prefix, onAdd }: { name: string; prefix: string; onAdd:
           >
             {t.entries.clearFilter}
           </Button>
-        ) : (
+        ) : onAdd === null ? null : (
           <Button onClick={onAdd}>{t.entries.addFirst}</Button>
         )}
       </div>

@@ -17,6 +17,7 @@ import { lanesOfWrites } from "../../domain/writes";
 import { useLanguage, useText } from "../../i18n";
 import type { EntryView, TopicView } from "../../ipc/bindings";
 import { change, holds, useEntry } from "../../stores/entry";
+import { useIsReadOnly } from "../../stores/topics";
 import { EntryKey } from "./EntryKey";
 import { focusTable } from "./EntriesView";
 import { clockInFull, clockSaid, fateOf, moment, whyOf } from "./sentences";
@@ -31,6 +32,7 @@ const LONG_KEY = 32;
 export function EntryPanel({ topic, entryKey, own }: PanelProps) {
   const t = useText();
   const { writes, hasMore, isLoading, error, wantsFocus } = useEntry();
+  const isReadOnly = useIsReadOnly(topic.id);
   const head = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (!wantsFocus) return;
@@ -57,10 +59,15 @@ export function EntryPanel({ topic, entryKey, own }: PanelProps) {
             <Copy size={18} strokeWidth={1.75} />
           </IconButton>
         ) : null}
-        <IconButton label={t.entries.edit} onClick={() => void change("entry", topic.id, entryKey)}>
-          <Pencil size={18} strokeWidth={1.75} />
-        </IconButton>
-        {isHolding ? (
+        {isReadOnly ? null : (
+          <IconButton
+            label={t.entries.edit}
+            onClick={() => void change("entry", topic.id, entryKey)}
+          >
+            <Pencil size={18} strokeWidth={1.75} />
+          </IconButton>
+        )}
+        {isHolding && !isReadOnly ? (
           <IconButton
             label={t.entries.remove}
             onClick={() => void change("delete-entry", topic.id, entryKey)}

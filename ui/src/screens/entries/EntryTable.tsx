@@ -19,7 +19,7 @@ import { useEntries } from "../../stores/entries";
 import { EntryKey } from "./EntryKey";
 import { brief, moment } from "./sentences";
 import { inOneLine } from "./Value";
-import { useTopicName } from "../../stores/topics";
+import { useIsReadOnly, useTopicName } from "../../stores/topics";
 
 const rowHeight = () => (isTouch() ? 44 : 40);
 /** The names of the columns, which stay in sight. */
@@ -42,6 +42,7 @@ type TableProps = {
 export function EntryTable(props: TableProps) {
   const { topic, rows, chosen, hasMore } = props;
   const topicName = useTopicName(topic);
+  const isReadOnly = useIsReadOnly(topic);
   const t = useText();
   const scroller = useRef<HTMLDivElement>(null);
   const [active, setActive] = useState<string | null>(chosen);
@@ -120,8 +121,8 @@ export function EntryTable(props: TableProps) {
     const to = moves[event.key];
     if (to !== undefined) focus(to);
     else if (event.key === "Enter") void useEntry.getState().open(topic, held, true);
-    else if (event.key === "F2") void change("entry", topic, held);
-    else if (event.key === "Delete") void change("delete-entry", topic, held);
+    else if (event.key === "F2" && !isReadOnly) void change("entry", topic, held);
+    else if (event.key === "Delete" && !isReadOnly) void change("delete-entry", topic, held);
     else if (event.key === "/") props.onFilter();
     else return;
     event.preventDefault();

@@ -7,8 +7,8 @@ import type { BackupFilesView } from "../../ipc/bindings";
 export function BackupFiles({ files }: { files: BackupFilesView | null | undefined }) {
   const t = useText().files.backup;
   if (files == null) return null;
-  return (["included", "left_out", "missing"] as const).map((part) => {
-    const { count, bytes } = files[part];
+  return (["included", "others", "left_out", "missing"] as const).map((part) => {
+    const { count, bytes } = files[part] ?? { count: 0, bytes: 0 };
     const words = t[part](count, storage(bytes));
     if (count === 0) return null;
     return part === "missing" ? (

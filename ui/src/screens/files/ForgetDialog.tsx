@@ -3,7 +3,8 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { FileName } from "../../components/files/FileName";
 import { Notice } from "../../components/Notice";
-import { useText } from "../../i18n";
+import { useLanguage, useText } from "../../i18n";
+import { sinceWords } from "../../i18n/unconfirmed";
 import type { FileView } from "../../ipc/bindings";
 import { forgetFile, useAvailability } from "../../stores/files";
 
@@ -11,7 +12,14 @@ type ForgetDialogProps = { topic: string; file: FileView; onClose: () => void };
 
 export function ForgetDialog({ topic, file, onClose }: ForgetDialogProps) {
   const { files: t, cancel } = useText();
-  const { state, held_by } = useAvailability(topic, file.id) ?? file;
+  const language = useLanguage();
+  const { state, held_by, unconfirmed_since: since } = useAvailability(topic, file.id) ?? file;
+  const warning =
+    held_by === 0
+      ? t.onlyCopy
+      : since == null
+        ? null
+        : t.maybeOnlyCopy(sinceWords(since, language));
   return (
     <Dialog
       title={t.forget}
@@ -36,7 +44,7 @@ export function ForgetDialog({ topic, file, onClose }: ForgetDialogProps) {
     >
       <FileName name={file.name} />
       <p className="dialog-text">{t.forgetMeans}</p>
-      {state === "here" && held_by === 0 ? <Notice kind="warn">{t.onlyCopy}</Notice> : null}
+      {state === "here" && warning !== null ? <Notice kind="warn">{warning}</Notice> : null}
     </Dialog>
   );
 }

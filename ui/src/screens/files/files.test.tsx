@@ -3,14 +3,18 @@ import { describe, expect, it } from "vitest";
 import { MIDDLE } from "../../domain/crop";
 import { topicId, type Mock, type World } from "../../ipc/mock";
 import { addAlbum } from "../../ipc/mock/album";
+import { OTHER_DEVICE } from "../../ipc/mock/devices";
 import { written } from "../../ipc/mock/entries";
 import { FAMILY, familyOf, KEN_TALK } from "../../ipc/mock/family";
 import { advance, fileOf, pictureOf, userFile, withFiles } from "../../ipc/mock/files";
 import { made } from "../../ipc/mock/posts";
 import { DRAG_ENTERED, DRAG_LEFT } from "../../stores/attachments";
 import { GALLERY_PAGE, useGallery } from "../../stores/gallery";
+import { useLeft } from "../../stores/left";
+import { useRoom } from "../../stores/room";
 import { DROPPED } from "../../stores/secrets";
-import { useView } from "../../stores/view";
+import { useTopics } from "../../stores/topics";
+import { useView, type Overlay } from "../../stores/view";
 import { argsOf, composer, holdBack, openFamily, postWith } from "../../testing/app";
 
 const FILM = "film photography";
@@ -217,6 +221,27 @@ describe("a post", () => {
     expect(argsOf(mock, "file.fetch")).toHaveLength(1);
   });
 
+  it("always shows a person's pictures after a click, until the settings undo that", async () => {
+    const { user, mock } = await openAlbum(FILM);
+    const author = mock.world.posts.get(FILM)?.at(-1)?.event.pubkey;
+    await user.click(await screen.findByRole("button", { name: /^Always show/ }));
+    await waitFor(() => {
+      expect(document.querySelector(".picture")).toHaveAttribute("data-state", "fetching");
+    });
+    expect(screen.queryByRole("button", { name: /^Always show/ })).toBeNull();
+    act(() => {
+      useView.getState().openSettings("files");
+    });
+    await user.click(await screen.findByRole("button", { name: /^Undo/ }));
+    await called(mock, "file.show_always", [
+      { author, is_shown: true },
+      { author, is_shown: false },
+    ]);
+    await waitFor(() => {
+      expect(screen.queryByText("People whose pictures always show")).toBeNull();
+    });
+  });
+
   it("names a file on another server, with its URL once and as text", async () => {
     await openAlbum(FILM);
     const post = postWith(/tried this film/);
@@ -267,6 +292,18 @@ describe("a post", () => {
     advance(mock.world, lastFiles(mock, FAMILY)[0]?.id ?? "", { held_by: 4 });
     await within(postWith("For Sunday")).findByRole("button", { name: /Everybody has it/ });
     screen.getByText(/on 4 other devices/);
+  });
+
+  it("says since when the copies of its file are not confirmed", async () => {
+    const { user, mock } = await openAlbum();
+    const unconfirmed_since = "2024-03-05T12:00:00.000Z";
+    advance(mock.world, lastFiles(mock, FAMILY)[0]?.id ?? "", { unconfirmed_since });
+    const post = postWith("For Sunday");
+    await within(post).findByRole("button", { name: /2 of 4 have it .not confirmed since .*2024/ });
+    within(post).getByText(/on 2 other devices .not confirmed since .*2024/);
+    await user.click(button(/^More.*Train/));
+    await user.click(screen.getByRole("menuitem", { name: "Forget this file here" }));
+    screen.getByText(/not confirmed since .*2024. It may be gone for good/);
   });
 });
 
@@ -441,6 +478,78 @@ it("the settings show the room, and change what is fetched", async () => {
   await user.click(screen.getByRole("switch"));
   const changed = { files_bytes_max: 0, files_fetch: "asked", files_carry: false };
   expect(mock.world.settings).toMatchObject(changed);
+});
+
+it("warns below the topics when files near the ceiling, and leads to what helps", async () => {
+  const { user, mock } = await openAlbum();
+  await act(useRoom.getState().load);
+  expect(screen.queryByRole("button", { name: /^Files take/ })).toBeNull();
+  mock.world.settings.files_bytes_max = 2 ** 22;
+  useRoom.getState().refresh.cancel();
+  advance(mock.world, lastFiles(mock, FAMILY)[0]?.id ?? "", { held_by: 3 });
+  await user.click(await screen.findByRole("button", { name: /^Files take .* of 4\sMiB/ }));
+  await screen.findByText(/Others in private topics: [\d.]+\sMiB/);
+  screen.getByText(/Raise the ceiling below, make a backup/);
+});
+
+it("a topic that was left shows its pictures, files and entries, and changes none", async () => {
+  const { user, mock } = await openAlbum(FAMILY, (world) => {
+    world.writes.set(FAMILY, [written("door", world.own, 1000, "1234")]);
+  });
+  await act(async () => {
+    await useTopics.getState().leave(topicId(FAMILY));
+    await useLeft.getState().load();
+    useView.getState().openTopic(topicId(FAMILY));
+  });
+  await screen.findByText(/You have left this topic/);
+  await user.click(button("Pictures and files"));
+  await waitFor(() => {
+    expect(document.querySelectorAll(".gallery .picture img").length).toBeGreaterThan(5);
+  });
+  await screen.findByText("Not here, and you have left the topic.");
+  await user.click(button(/^Files/));
+  await user.click(button(/^More.*Train/));
+  await user.click(screen.getByRole("menuitem", { name: /timeline/ }));
+  await screen.findByText(/You have left this topic/);
+
+  await user.click(await screen.findByRole("button", { name: "Entries" }));
+  await user.click(await screen.findByText("1234"));
+  await within(await screen.findByRole("complementary")).findAllByText("1234");
+  expect(screen.queryByRole("button", { name: /^(New entry|Change|Edit|Delete)/ })).toBeNull();
+  document.querySelector<HTMLElement>(".entry-row")?.focus();
+  await user.keyboard("{F2}{Delete}");
+  expect(argsOf(mock, "kv.get")).toEqual([]);
+});
+
+describe("files without another copy", () => {
+  const open = (overlay: Overlay) => {
+    act(() => {
+      useView.getState().setOverlay(overlay);
+    });
+  };
+
+  it("are counted before a topic or the profile is erased", async () => {
+    const { mock } = await openAlbum();
+    for (const id of mock.world.files.states.keys()) advance(mock.world, id, { held_by: 1 });
+    advance(mock.world, lastFiles(mock, FAMILY)[0]?.id ?? "", { held_by: 0 });
+    const warning = /No other device is known to have 1 file .180\sKiB/;
+    open({ kind: "erase", topic: topicId(FAMILY) });
+    await screen.findByText(warning);
+    open({ kind: "erase-profile" });
+    await screen.findByText(warning);
+    const asked = [{ topic: FAMILY }, { topic: null }];
+    expect(argsOf(mock, "file.only_here")).toEqual(asked);
+  });
+
+  it("are counted before a device is removed, or the dialog says that it cannot tell", async () => {
+    const { mock } = await openAlbum();
+    mock.world.files.elsewhere = { count: 3, bytes: 2 ** 21 };
+    open({ kind: "remove-device", peer: OTHER_DEVICE.peer_id });
+    await screen.findByText(/3 files of yours .2\sMiB. may exist only on that device/);
+    mock.failNext("file.only_here", "database");
+    open({ kind: "erase-profile" });
+    await screen.findByText("kukuri cannot tell which files have no other copy.");
+  });
 });
 
 it("an entry that holds a file shows its card, and not its URL", async () => {

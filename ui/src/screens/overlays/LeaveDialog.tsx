@@ -14,6 +14,7 @@ import { useDrafts } from "../../stores/drafts";
 import { useToasts } from "../../stores/toasts";
 import { useTopics } from "../../stores/topics";
 import { useUnheard } from "../../stores/unheard";
+import { OnlyCopies, useOnlyHere } from "../files/OnlyCopies";
 
 export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const t = useText();
@@ -67,6 +68,7 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
           {t.leaveErase}
         </Tick>
       )}
+      {erases ? <FilesAtStake topic={id} /> : null}
       {preview?.has_owner_key === false ? <Notice kind="info">{p.cannot}</Notice> : null}
       {preview?.is_owner === true && (others > 0 || !preview.has_owner_key) ? (
         <Notice kind="warn">{p.owner(others)}</Notice>
@@ -78,6 +80,10 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       {error === null ? null : <ErrorNotice error={error} title={t.notLeft} />}
     </Dialog>
   );
+}
+
+function FilesAtStake({ topic }: { topic: string }) {
+  return <OnlyCopies count={useOnlyHere(topic)} where="here" />;
 }
 
 async function erase(topic: TopicView): Promise<void> {

@@ -14,6 +14,7 @@ import { hasOwnerKey } from "../../stores/left";
 import { useToasts } from "../../stores/toasts";
 import { useTopics } from "../../stores/topics";
 import { useUnheard } from "../../stores/unheard";
+import { OnlyCopies, useOnlyHere } from "../files/OnlyCopies";
 import { LockedTitle } from "./LockedTitle";
 
 export function EraseDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
@@ -24,6 +25,7 @@ export function EraseDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   const [isOwner, setOwner] = useState<boolean | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<AppError | null>(null);
+  const onlyHere = useOnlyHere(id);
   const isUnheard = useUnheard((store) => store.topics.some((one) => one.topic_id === id));
   useEffect(() => {
     hasOwnerKey(id).then(setOwner, (thrown: unknown) => {
@@ -54,7 +56,7 @@ export function EraseDialog({ topic, onClose }: { topic: TopicView; onClose: () 
           </Button>
           <Button
             look="danger"
-            disabled={isOwner === null}
+            disabled={isOwner === null || onlyHere === null}
             aria-busy={isBusy}
             onClick={() => void erase()}
           >
@@ -65,6 +67,7 @@ export function EraseDialog({ topic, onClose }: { topic: TopicView; onClose: () 
     >
       <p className="dialog-text">{p.text}</p>
       {isOwner === true ? <Notice kind="warn">{p.ownerKey(name)}</Notice> : null}
+      <OnlyCopies count={onlyHere} where="here" />
       {isUnheard ? <Notice kind="warn">{p.unheard}</Notice> : null}
       {error === null ? null : <ErrorNotice error={error} title={p.failed} />}
     </Dialog>

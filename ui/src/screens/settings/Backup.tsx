@@ -5,6 +5,7 @@ import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { NewPassphrase, SecretField } from "../../components/SecretField";
+import { Tick } from "../../components/Tick";
 import { useAsking } from "../../components/useAsking";
 import { useOperation } from "../../components/useOperation";
 import { Working } from "../../components/Working";
@@ -101,6 +102,7 @@ export function Backup() {
       {isMaking ? (
         <MakeBackup
           suggested={backups?.suggested ?? ""}
+          hadAllFiles={last?.files?.others !== undefined}
           onEnd={() => {
             setMaking(false);
             void load();
@@ -111,11 +113,14 @@ export function Backup() {
   );
 }
 
-function MakeBackup({ suggested, onEnd }: { suggested: string; onEnd: () => void }) {
+type MakeBackupProps = { suggested: string; hadAllFiles: boolean; onEnd: () => void };
+
+function MakeBackup({ suggested, hadAllFiles, onEnd }: MakeBackupProps) {
   const t = useText();
   const { isBusy, error, ask, forget } = useAsking();
   const { progress, run, cancel } = useOperation();
   const [file, setFile] = useState(suggested);
+  const [hasAllFiles, setAllFiles] = useState(hadAllFiles);
   const [passphrase, setPassphrase] = useState("");
   const [again, setAgain] = useState("");
   const [isDifferent, setDifferent] = useState(false);
@@ -126,7 +131,7 @@ function MakeBackup({ suggested, onEnd }: { suggested: string; onEnd: () => void
       return;
     }
     const failed = await ask(async () => {
-      await run(ipc.startBackup(file.trim(), passphrase).then(({ id }) => id));
+      await run(ipc.startBackup(file.trim(), passphrase, hasAllFiles).then(({ id }) => id));
       useToasts.getState().show({ kind: "done", text: (text) => text.devices.done });
     });
     if (failed === null || failed.code === "interrupted") onEnd();
@@ -167,6 +172,9 @@ function MakeBackup({ suggested, onEnd }: { suggested: string; onEnd: () => void
           setDifferent(false);
         }}
       />
+      <Tick isOn={hasAllFiles} onChange={setAllFiles}>
+        {t.files.backup.all}
+      </Tick>
       {error === null || isWeak ? null : <ErrorNotice error={error} title={t.devices.notMade} />}
       <div className="device-buttons">
         <Button look="main" type="submit" aria-busy={isBusy} disabled={passphrase === ""}>

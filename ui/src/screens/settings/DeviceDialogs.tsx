@@ -15,6 +15,7 @@ import * as ipc from "../../ipc";
 import { useDevices } from "../../stores/devices";
 import { useToasts } from "../../stores/toasts";
 import { useUnheard } from "../../stores/unheard";
+import { OnlyCopies, useOnlyOn } from "../files/OnlyCopies";
 import { Fact } from "../private/RemoveDialog";
 import { CHECKLIST_ID } from "./Checklist";
 
@@ -78,6 +79,7 @@ export function RemoveDeviceDialog({ peer, onClose }: DeviceProps) {
   const { view, load } = useDevices();
   const name = ownDeviceName(peer, view, t);
   const isLimited = view?.devices.find((one) => one.peer_id === peer)?.kind === "limited";
+  const onlyThere = useOnlyOn(peer);
   const [loss, setLoss] = useState(WORST_LOSS);
   const { isBusy, error, ask } = useAsking();
   const remove = () =>
@@ -112,6 +114,7 @@ export function RemoveDeviceDialog({ peer, onClose }: DeviceProps) {
         {loss.is_wiped ? null : <Fact icon={Archive}>{p.keeps}</Fact>}
         {isLimited || view?.is_closed === true ? null : <Fact icon={Unlink}>{p.closes}</Fact>}
       </ul>
+      <OnlyCopies count={onlyThere} where="there" />
       <LossQuestions loss={loss} onChange={setLoss} />
       {error === null ? null : <ErrorNotice error={error} title={p.notRemoved} />}
     </Dialog>

@@ -2,29 +2,34 @@
 import { useCallback, useEffect, useId, useState } from "react";
 import { Button } from "../../components/Button";
 import { FileName } from "../../components/files/FileName";
-import { ErrorNotice } from "../../components/Notice";
-import { isolated } from "../../domain/names";
+import { Name, NameKey } from "../../components/Name";
+import { ErrorNotice, Notice } from "../../components/Notice";
+import { isolated, nameOf } from "../../domain/names";
 import { shortDay, storage } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AppError, FileUsage, ForgottenView } from "../../ipc/bindings";
-import { attempt } from "../../stores/files";
+import type { AppError, AuthorView, FileUsage, ForgottenView } from "../../ipc/bindings";
+import { attempt, showFilesOf } from "../../stores/files";
+import { useRoom } from "../../stores/room";
 import { useSettings } from "../../stores/settings";
 import { Choice, Group, Restart, Switch, useIsFixed } from "./fields";
 
 const CEILINGS = [1, 2, 5, 10, 20, 50, 100].map((gibibytes) => gibibytes * 2 ** 30);
+const PARTS = ["own", "kept", "private", "public", "preview"] as const;
 /** Forgotten files listed at first, and with each press. */
 const FORGOTTEN_PAGE = 50;
 
 export function Files() {
   const text = useText();
-  const [usage, setUsage] = useState<FileUsage | null>(null);
+  const usage = useRoom((store) => store.usage);
+  const [shown, setShown] = useState<readonly AuthorView[]>([]);
   const [forgotten, setForgotten] = useState<readonly ForgottenView[] | null>(null);
   const [error, setError] = useState<AppError | null>(null);
   const load = useCallback(async () => {
     try {
-      setUsage(await ipc.fileUsage());
+      await useRoom.getState().load();
       setForgotten(await ipc.forgottenFiles());
+      setShown(await ipc.shownAuthors());
     } catch (thrown) {
       setError(ipc.errorOf(thrown));
     }
@@ -36,6 +41,7 @@ export function Files() {
       {error === null ? null : <ErrorNotice error={error} />}
       {usage === null ? null : <Usage usage={usage} />}
       {ipc.isBrowser() ? null : <Configuration />}
+      <Shown authors={shown} onChanged={load} />
       {forgotten === null ? null : <Forgotten files={forgotten} onChanged={load} />}
     </Group>
   );
@@ -44,7 +50,7 @@ export function Files() {
 function Configuration() {
   const t = useText().files.settings;
   const { settings, change } = useSettings();
-  const modes = (["auto", "all", "asked"] as const).map((value) => ({
+  const modes = (["auto", "private", "all", "asked"] as const).map((value) => ({
     value,
     label: t.modes[value],
     help: t.modeHelp[value],
@@ -71,7 +77,8 @@ function Configuration() {
 }
 
 function Usage({ usage }: { usage: FileUsage }) {
-  const t = useText().files.settings;
+  const text = useText();
+  const t = text.files.settings;
   const { bytes, ceiling_bytes: ceiling } = usage;
   return (
     <div className="setting">
@@ -81,9 +88,12 @@ function Usage({ usage }: { usage: FileUsage }) {
         <progress className="meter meter-room" aria-label={t.room} value={bytes} max={ceiling} />
       )}
       <p className="help">
-        {t.parts(storage(usage.own_bytes), storage(usage.kept_bytes), storage(usage.preview_bytes))}
+        {PARTS.map((part) => t.parts[part](storage(usage[`${part}_bytes`]))).join(text.between)}
       </p>
       {usage.only_here === 0 ? null : <p className="help">{t.onlyHere(usage.only_here)}</p>}
+      {usage.is_nearly_full ? (
+        <Notice kind="warn">{ipc.isBrowser() ? t.nearlyFullOnNode : t.nearlyFull}</Notice>
+      ) : null}
     </div>
   );
 }
@@ -122,6 +132,36 @@ function Ceiling() {
       <p id={`${id}-help`} className="help">
         {isFixed ? text.fixedByEnvironment : t.ceilingHelp}
       </p>
+    </div>
+  );
+}
+
+type ShownProps = { authors: readonly AuthorView[]; onChanged: () => Promise<void> };
+
+function Shown({ authors, onChanged }: ShownProps) {
+  const text = useText();
+  const t = text.files.settings;
+  if (authors.length === 0) return null;
+  return (
+    <div className="setting">
+      <h3 className="setting-label">{t.shown}</h3>
+      <p className="help">{t.shownHelp}</p>
+      <ul>
+        {authors.map((author) => (
+          <li key={author.pubkey} className="person">
+            <Name author={author} />
+            <NameKey author={author} />
+            <span className="grow" />
+            <Button
+              size="small"
+              aria-label={text.files.of(text.undo, isolated(nameOf(author)))}
+              onClick={() => void showFilesOf(author, false).then(onChanged)}
+            >
+              {text.undo}
+            </Button>
+          </li>
+        ))}
+      </ul>
     </div>
   );
 }

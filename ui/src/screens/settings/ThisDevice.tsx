@@ -17,6 +17,7 @@ import { useDevices } from "../../stores/devices";
 import { useToasts } from "../../stores/toasts";
 import { useUnheard } from "../../stores/unheard";
 import { useView } from "../../stores/view";
+import { OnlyCopies, useOnlyHere } from "../files/OnlyCopies";
 import { Fact } from "../private/RemoveDialog";
 
 export function ThisDevice() {
@@ -116,6 +117,7 @@ export function EraseProfileDialog({ onClose }: { onClose: () => void }) {
   const p = t.devices.erase;
   const [atStake, setAtStake] = useState<AtStake | null>(null);
   const [unread, setUnread] = useState<AppError | null>(null);
+  const onlyHere = useOnlyHere(null);
   const [isSure, setSure] = useState(false);
   const unheard = useUnheard((store) => store.topics);
   const { isBusy, error, ask } = useAsking();
@@ -142,7 +144,7 @@ export function EraseProfileDialog({ onClose }: { onClose: () => void }) {
           </Button>
           <Button
             look="danger"
-            disabled={atStake === null || !isSure}
+            disabled={atStake === null || onlyHere === null || !isSure}
             aria-busy={isBusy}
             onClick={() => void ask(useApp.getState().erase)}
           >
@@ -165,6 +167,7 @@ export function EraseProfileDialog({ onClose }: { onClose: () => void }) {
           <Fact icon={KeyRound}>{p.ownerKeys(atStake.ownerKeys)}</Fact>
         )}
       </ul>
+      <OnlyCopies count={onlyHere} where="here" />
       <Tick isOn={isSure} onChange={setSure}>
         {p.sure}
       </Tick>

@@ -305,10 +305,11 @@ describe("a backup", () => {
     await user.type(page.getByLabelText("The same again"), "correct horse{Enter}");
     await page.findByText("The two are not the same.");
     expect(called(mock, "backup.start")).toEqual([]);
+    await user.click(page.getByRole("checkbox", { name: /^Add everybody/ }));
     await user.type(page.getByLabelText("The same again"), " battery{Enter}");
     await page.findByText("made today");
     expect(called(mock, "backup.start")).toEqual([
-      { file: "~/Documents/kukuri.backup", passphrase: "correct horse battery", all_files: false },
+      { file: "~/Documents/kukuri.backup", passphrase: "correct horse battery", all_files: true },
     ]);
   });
 

@@ -1,10 +1,12 @@
 // Below the topic list: what the user must not forget before they close the lid.
-import { Hourglass, TriangleAlert } from "lucide-react";
+import { HardDrive, Hourglass, TriangleAlert } from "lucide-react";
 import { usePoll } from "../../components/usePoll";
 import { openSteps } from "../../domain/checklist";
 import { isolated } from "../../domain/names";
+import { storage } from "../../domain/time";
 import { useText } from "../../i18n";
 import { useDevices } from "../../stores/devices";
+import { useRoom } from "../../stores/room";
 import { useTopicName, useTopics } from "../../stores/topics";
 import { useReminded, useUnheard } from "../../stores/unheard";
 import { useView } from "../../stores/view";
@@ -61,6 +63,25 @@ export function Reminders() {
           {t.private.heard.sign(isolated(title || first.topic), topics.length - 1)}
         </button>
       )}
+      <RoomReminder />
     </div>
+  );
+}
+
+function RoomReminder() {
+  const t = useText().files.settings;
+  const usage = useRoom((store) => store.usage);
+  if (usage?.is_nearly_full !== true || usage.ceiling_bytes === null) return null;
+  return (
+    <button
+      type="button"
+      className="reminder"
+      onClick={() => {
+        useView.getState().openSettings("files");
+      }}
+    >
+      <HardDrive {...ICON} />
+      {t.nearlyFullSign(storage(usage.bytes), storage(usage.ceiling_bytes))}
+    </button>
   );
 }

@@ -31,9 +31,10 @@ import {
   WaitingView,
 } from "../deferred";
 import { TimelineView } from "../timeline/TimelineView";
+import { LeftTopic } from "./LeftTopic";
 import { ListButton } from "./ListButton";
 import { TabBar } from "./TabBar";
-import { LeftHeader, TopicHeader } from "./TopicHeader";
+import { TopicHeader } from "./TopicHeader";
 import { TopicList } from "./TopicList";
 import { useTitle } from "./useTitle";
 import { useKeys } from "./useKeys";
@@ -97,9 +98,12 @@ export function Shell({ status }: { status: StatusView }) {
   useTitle();
   useNetworkWatch(id);
   const isJoined = useTopics((store) => store.topics.some((one) => one.id === id));
-  const isThere = topic !== undefined && isJoined && groupOf(topic) !== "invites";
-  const hasPanel = isInboxOpen || (screen === "topic" && isThere && isPanelOpen && !isThreadOpen);
   const entryKey = useEntry((entry) => (entry.topic === id ? entry.key : null));
+  // A topic that was left has a panel only for an entry.
+  const isThere =
+    topic !== undefined &&
+    (isJoined ? groupOf(topic) !== "invites" : tab === "entries" && entryKey !== null);
+  const hasPanel = isInboxOpen || (screen === "topic" && isThere && isPanelOpen && !isThreadOpen);
   const isEntry = hasPanel && !isInboxOpen && tab === "entries" && entryKey !== null;
   const hasWidePanel = isEntry || isInboxOpen;
   /** Whether two lists have room side by side. */
@@ -199,15 +203,7 @@ function TopicScreen({ topic, isJoined, tab, isWide, own }: TopicScreenProps) {
       kind="timeline"
     />
   );
-  if (!isJoined) {
-    return (
-      <div className="topic">
-        <LeftHeader topic={topic} />
-        <NodeNotice />
-        <div className="topic-view">{timeline}</div>
-      </div>
-    );
-  }
+  if (!isJoined) return <LeftTopic key={topic.id} topic={topic} own={own} timeline={timeline} />;
   if (groupOf(topic) === "invites") {
     return (
       <div className="topic">

@@ -1,6 +1,14 @@
 // The head of the topic on screen: picture, name, who is online, and tools. It opens the panel.
-import { useState, type ReactNode } from "react";
-import { ArrowLeft, Ellipsis, Lock, PanelRight, Search } from "lucide-react";
+import { useEffect, useState, type ReactNode } from "react";
+import {
+  ArrowLeft,
+  Ellipsis,
+  Images,
+  Lock,
+  PanelRight,
+  Search,
+  TableProperties,
+} from "lucide-react";
 import { IconButton } from "../../components/Button";
 import { Menu } from "../../components/Menu";
 import { NameKey } from "../../components/Name";
@@ -12,6 +20,7 @@ import type { TopicView } from "../../ipc/bindings";
 import { useHasNamesake } from "../../stores/contacts";
 import { useIsPhone } from "../../stores/device";
 import { useEntry } from "../../stores/entry";
+import { useHasEntries } from "../../stores/has-entries";
 import { useSearch } from "../../stores/search";
 import { useView, type Tab } from "../../stores/view";
 import { useAsOf } from "../browsers/NodeNotice";
@@ -52,17 +61,7 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
   return (
     <header className="head head-topic" data-arrows="1">
       <ListButton />
-      {tab === "timeline" || isPhone ? null : (
-        <IconButton
-          className="head-back"
-          label={t.frame.backToPosts}
-          onClick={() => {
-            useView.getState().openTab("timeline");
-          }}
-        >
-          <ArrowLeft {...TOOL} />
-        </IconButton>
-      )}
+      {tab === "timeline" ? null : <BackToPosts />}
       <Title topic={topic} note={notes[tab]} onPress={togglePanel} />
       <SearchButton topic={topic.id} />
       {isPhone ? null : <More topic={topic} />}
@@ -75,15 +74,51 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
   );
 }
 
-/** The head of a topic that was left, which has only its posts. */
-export function LeftHeader({ topic }: { topic: TopicView }) {
+/** The head of a topic that was left. It has no panel, so the ways to its files and entries are here. */
+export function LeftHeader({ topic, onGallery }: { topic: TopicView; onGallery: () => void }) {
   const t = useText();
+  const { id } = topic;
+  const isAtEntries = useView((store) => store.tab === "entries");
+  const hasEntries = useHasEntries((store) => store.byTopic[id] === true);
+  useEffect(() => {
+    void useHasEntries.getState().load(id);
+  }, [id]);
   return (
     <header className="head head-topic" data-arrows="1">
       <ListButton />
-      <Title topic={topic} note={t.private.title} />
-      <SearchButton topic={topic.id} />
+      {isAtEntries ? <BackToPosts /> : null}
+      <Title topic={topic} note={isAtEntries ? t.entriesTab : t.private.title} />
+      <IconButton label={t.files.title} onClick={onGallery}>
+        <Images {...TOOL} />
+      </IconButton>
+      {hasEntries && !isAtEntries ? (
+        <IconButton
+          label={t.entriesTab}
+          onClick={() => {
+            useView.getState().openTab("entries");
+          }}
+        >
+          <TableProperties {...TOOL} />
+        </IconButton>
+      ) : null}
+      <SearchButton topic={id} />
     </header>
+  );
+}
+
+/** A phone has its own way back. */
+function BackToPosts() {
+  const t = useText();
+  return useIsPhone() ? null : (
+    <IconButton
+      className="head-back"
+      label={t.frame.backToPosts}
+      onClick={() => {
+        useView.getState().openTab("timeline");
+      }}
+    >
+      <ArrowLeft {...TOOL} />
+    </IconButton>
   );
 }
 

@@ -10,7 +10,8 @@ import { filesOf } from "../../domain/files";
 import { isMember } from "../../domain/groups";
 import { isolated, titleOf } from "../../domain/names";
 import { reachesNewest } from "../../domain/window";
-import { useText } from "../../i18n";
+import { useLanguage, useText } from "../../i18n";
+import { withUnconfirmed } from "../../i18n/unconfirmed";
 import * as ipc from "../../ipc";
 import type { AuthorView, PostView, TopicView } from "../../ipc/bindings";
 import { toggleBookmark } from "../../stores/bookmarks";
@@ -120,10 +121,16 @@ export function TimelineView({ topic, own }: TimelineProps) {
     () => unansweredIn(hasNewest ? posts : NONE, own.pubkey),
     [hasNewest, posts, own.pubkey],
   );
+  const language = useLanguage();
   const deliveryNotes = new Map<string, string>();
   if (topic.talk?.is_over === false) {
     const { arrived, waiting } = unanswered;
-    if (arrived !== null) deliveryNotes.set(arrived, t.conversation.personHasIt(isolated(title)));
+    if (arrived !== null) {
+      const { delivery } = posts.findLast((post) => post.event.id === arrived) ?? {};
+      const claim = t.conversation.personHasIt(isolated(title));
+      const since = delivery?.files_unconfirmed_since;
+      deliveryNotes.set(arrived, withUnconfirmed(claim, since, t, language));
+    }
     if (waiting !== null) deliveryNotes.set(waiting, t.conversation.waitsFor(isolated(title)));
   }
   // With somebody online, absence is not why a post waits. Nor is it in a topic without other members.

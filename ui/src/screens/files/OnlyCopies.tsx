@@ -1,0 +1,33 @@
+// Warns of the files that would be gone for good with a topic, a profile or a device.
+import { useEffect, useState } from "react";
+import { Notice } from "../../components/Notice";
+import { storage } from "../../domain/time";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { FileTotal, TopicId } from "../../ipc/bindings";
+
+/** Null until the node has answered. */
+type Count = FileTotal | "unknown" | null;
+
+function useCount<T>(ask: (of: T) => Promise<FileTotal>, of: T): Count {
+  const [count, setCount] = useState<Count>(null);
+  useEffect(() => {
+    ask(of).then(setCount, () => {
+      setCount("unknown");
+    });
+  }, [ask, of]);
+  return count;
+}
+
+/** The files of a topic, or with null of the profile, that only this device has. */
+export const useOnlyHere = (topic: TopicId | null) => useCount(ipc.filesOnlyHere, topic);
+
+/** The user's files that only another device of theirs has. */
+export const useOnlyOn = (peer: string) => useCount(ipc.filesOnlyOn, peer);
+
+export function OnlyCopies({ count, where }: { count: Count; where: "here" | "there" }) {
+  const t = useText().files.only;
+  if (count === "unknown") return <Notice kind="warn">{t.unknown}</Notice>;
+  if (count === null || count.count === 0) return null;
+  return <Notice kind="warn">{t[where](count.count, storage(count.bytes))}</Notice>;
+}
