@@ -167,7 +167,10 @@ async fn show(args: &ProfileArgs, which: &WhichFiles) -> Result<(), Failure> {
         for file in chosen.files {
             let mut details = client.file(&chosen.topic, file.id).await?;
             // An earlier event may give the same bytes another name.
-            details.file = file;
+            details.file = FileView {
+                availability: details.file.availability,
+                ..file
+            };
             details.holders.iter().for_each(|who| render.seen.name(who));
             blocks.push(render.file_details(&details));
             let mut form = json!(details.file);

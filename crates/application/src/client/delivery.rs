@@ -165,6 +165,8 @@ impl<'a> Deliveries<'a> {
                     let at = receipt.and_then(|receipt| receipt.at);
                     held.receipts.push(Receipt { peer, at });
                     let since = claims.unconfirmed_since(first, peer, now);
+                    // The holder's last confirmation of all its files may be older than this one.
+                    let since = since.map(|since| since.max(event.order().at()));
                     held.unconfirmed.extend(since.map(|since| (peer, since)));
                 }
             }
