@@ -42,7 +42,7 @@ use futures_util::future::join_all;
 use kukuri_domain::TopicId;
 use tokio::{
     sync::Notify,
-    time::{sleep, timeout},
+    time::{Instant, sleep, timeout},
 };
 
 use crate::{
@@ -69,6 +69,9 @@ const RETRY_DELAY: Duration = Duration::from_secs(20);
 
 /// The least time between two looks for files that no event names.
 const SWEEP_PAUSE: Duration = Duration::from_secs(1);
+
+/// The pause is at least so many times as long as the look, which reads every record.
+const SWEEP_PAUSE_FACTOR: u32 = 50;
 
 /// The most time between them: events also expire.
 const SWEEP_PERIOD: Duration = Duration::from_secs(60 * 60);
@@ -257,7 +260,10 @@ impl Files {
         };
         loop {
             let mut period = SWEEP_PERIOD;
-            match self.library.remove_unused(grace_ms).await {
+            let began = Instant::now();
+            let swept = self.library.remove_unused(grace_ms).await;
+            let pause = SWEEP_PAUSE.max(began.elapsed() * SWEEP_PAUSE_FACTOR);
+            match swept {
                 Ok(sweep) => {
                     self.cancel(&sweep.removed).await;
                     if sweep.has_noticed {
@@ -269,7 +275,7 @@ impl Files {
                     tracing::debug!(why = %failure.in_one_line(), "failed to remove unused files")
                 }
             }
-            sleep(SWEEP_PAUSE).await;
+            sleep(pause).await;
             // Either way it is time.
             let _ = timeout(period, changed.notified()).await;
         }
