@@ -192,6 +192,7 @@ impl Engine {
             .retain(|kind| kinds.contains(kind));
         let (store, identity) = (ports.store.clone(), ports.identity.clone());
         let own = identity.author();
+        store.set_user(own);
         let audience = Arc::new(Audience::new(own));
         let presence = Arc::new(PresenceBoard::new(&ports, audience.clone()));
         let notes = Notes::new(store, identity, ports.clock.clone());

@@ -57,12 +57,12 @@ pub use source::{
     SourceError,
 };
 pub use store::{
-    BookmarkRecord, COMPLETE_SHOWN_MAX, Commit, DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited,
-    EntryPage, EntryStore, EventLog, EventStore, InboxItem, InboxReason, LastReply, Origin, Page,
-    PostState, PreferenceStore, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX, REPLIES_COUNTED_MAX,
-    ReactionCount, Receipt, ReconcileError, ReplySummary, SearchHit, StoreError, StoreTrouble,
-    StoredBookmark, StoredEntry, StoredEvent, StoredPost, StoredProfile, StoredQuote, Timeline,
-    TopicSummary, horizon_max, kept_bytes,
+    AuthorBehind, BookmarkRecord, COMPLETE_SHOWN_MAX, Commit, DELETED_SHOWN_MS, EDITS_DELETED_MAX,
+    Edited, EntryPage, EntryStore, EventLog, EventStore, InboxItem, InboxReason, LastReply, Origin,
+    Page, PostState, PreferenceStore, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX,
+    REPLIES_COUNTED_MAX, ReactionCount, Receipt, ReconcileError, ReplySummary, SearchHit,
+    StoreError, StoreTrouble, StoredBookmark, StoredEntry, StoredEvent, StoredPost, StoredProfile,
+    StoredQuote, Timeline, TopicSummary, horizon_max, kept_bytes, spared_authors,
 };
 pub use store::{
     FileChange, FileIndex, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, ForgottenFile,

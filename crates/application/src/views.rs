@@ -774,7 +774,13 @@ pub struct TopicView {
     /// About how much room the events take.
     #[serde(default)]
     pub stored_bytes: u64,
-    /// The most that they may take; `None` for no ceiling.
+    /// The part of `stored_bytes` that is kept from before `complete_since`.
+    #[serde(default)]
+    pub spared_bytes: u64,
+    /// The part of `stored_bytes` that is current entries, profiles and statements.
+    #[serde(default)]
+    pub current_bytes: u64,
+    /// The most that the rest, the recent events, may take; `None` for no ceiling.
     #[serde(default)]
     pub ceiling_bytes: Option<u64>,
     /// Fingerprint of the topic's sync set at the last cut that was told to the neighbours; `None`

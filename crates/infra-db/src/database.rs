@@ -12,7 +12,7 @@ use kukuri_application::{
     meters::{TimeMeter, Times},
     ports::{Clock, StoreError},
 };
-use kukuri_domain::{TopicId, UnixMs};
+use kukuri_domain::{AuthorId, TopicId, UnixMs};
 use rusqlite::{Connection, Row};
 use tokio::{sync::oneshot, task::spawn_blocking};
 
@@ -208,6 +208,14 @@ impl Database {
         committed.await.map_err(|_| StoreError::Closed)?
     }
 
+    /// Tells the writer who the user is, if there is a writer.
+    pub(crate) fn tell_user(&self, user: AuthorId) {
+        let write_access = self.write_access.lock();
+        if let WriteAccess::Open(intake) = &*write_access.expect("no holder of the lock panics") {
+            intake.tell_user(user);
+        }
+    }
+
     /// What `read` finds, on a thread where it may wait for the disk. Whatever it asks for beyond the
     /// first statement costs no further way to that thread.
     pub(crate) async fn read<T: Send + 'static>(
@@ -264,8 +272,12 @@ fn shown(ceiling: Option<u64>) -> Option<u64> {
 }
 
 // A topic with more room than when its horizon moved gets back what others still have.
-const LET_BACK: &str =
-    "UPDATE topic_totals SET horizon = 0 WHERE horizon > 0 AND horizon_ceiling < ?1";
+const LET_BACK: [&str; 2] = [
+    "DELETE FROM spared WHERE topic IN (
+        SELECT topic FROM topic_totals WHERE horizon > 0 AND horizon_ceiling < ?1)",
+    "UPDATE topic_totals SET horizon = 0, counted_until = 0, swept_until = 0, spared_bytes = 0
+    WHERE horizon > 0 AND horizon_ceiling < ?1",
+];
 
 const HORIZONS: &str =
     "SELECT totals.topic, totals.horizon FROM topic_totals totals WHERE totals.horizon > 0";
@@ -284,9 +296,17 @@ fn prepared(path: &Path, ceiling: Option<u64>) -> Result<Connection, StoreError>
         migrations::migrate(&mut conn)?;
     }
     if let Some(ceiling) = ceiling {
-        sql::execute(&conn, LET_BACK, [to_column(ceiling)]).map_err(sqlite_error)?;
+        let_back(&mut conn, ceiling).map_err(sqlite_error)?;
     }
     Ok(conn)
+}
+
+fn let_back(conn: &mut Connection, ceiling: u64) -> rusqlite::Result<()> {
+    let transaction = conn.transaction()?;
+    for statement in LET_BACK {
+        transaction.execute(statement, [to_column(ceiling)])?;
+    }
+    transaction.commit()
 }
 
 /// Notes from when on topics keep what was written.

@@ -1,8 +1,9 @@
 //! When the first event of each author came for a topic.
 //!
-//! Must never forget it because old events go: the author would count as a newcomer again.
+//! A public topic spares its authors in this order. Must never forget an author who still has a post or
+//! a profile, and never keep one who has none: throw-away keys would fill the table.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{AuthorId, TopicId, UnixMs};
 use rusqlite::{Connection, params};
@@ -18,8 +19,13 @@ const MOVE: &str = "UPDATE OR REPLACE first_seen SET topic = ?2 WHERE topic = ?1
 
 const WAS_SEEN: &str = "SELECT 1 FROM first_seen WHERE topic = ?1 AND author = ?2 AND at <= ?3";
 
+const FORGET: &str = "
+    DELETE FROM first_seen WHERE topic = ?1 AND author = ?2
+        AND NOT EXISTS (SELECT 1 FROM author_posts WHERE topic = ?1 AND author = ?2)
+        AND NOT EXISTS (SELECT 1 FROM places WHERE topic = ?1 AND author = ?2)";
+
 #[cfg(test)]
-pub(crate) const QUERIES: &[&str] = &[MOVE, WAS_SEEN];
+pub(crate) const QUERIES: &[&str] = &[FORGET, MOVE, WAS_SEEN];
 
 /// Notes that events of these authors came.
 pub(crate) fn note(
@@ -32,6 +38,18 @@ pub(crate) fn note(
     }
     for ((topic, author), at) in first {
         sql::execute(conn, NOTE, params![topic.0, author.0, to_column(at.0)])?;
+    }
+    Ok(())
+}
+
+/// Forgets those of these authors who have no post or profile left in the topic.
+pub(crate) fn forget_gone(
+    conn: &Connection,
+    topic: TopicId,
+    authors: BTreeSet<AuthorId>,
+) -> rusqlite::Result<()> {
+    for author in authors {
+        sql::execute(conn, FORGET, [topic.0, author.0])?;
     }
     Ok(())
 }

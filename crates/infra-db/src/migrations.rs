@@ -19,6 +19,7 @@ mod m0012_private_names;
 mod m0013_records;
 mod m0014_receipt_times;
 mod m0015_files;
+mod m0016_spared;
 
 use kukuri_application::ports::StoreError;
 use rusqlite::Connection;
@@ -29,7 +30,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 15] {
+fn all() -> [M<'static>; 16] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -58,6 +59,7 @@ fn all() -> [M<'static>; 15] {
         M::up_with_hook(m0015_files::SQL, |conn| {
             Ok(m0015_files::note_earlier(conn)?)
         }),
+        M::up(m0016_spared::SQL),
     ]
 }
 
@@ -112,6 +114,7 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     // The newest first: an older file lacks a longer start of the list.
     const ADDED: &[&str] = &[
+        m0016_spared::VIEW,
         m0015_files::EMPTY,
         m0014_receipt_times::VIEW,
         m0013_records::EMPTY,
@@ -122,15 +125,16 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        15 => 0,
-        14 => 1,
-        13 => 2,
-        12 => 3,
-        10 | 11 => 4,
-        9 => 5,
-        8 => 6,
-        7 => 7,
-        6 => 8,
+        16 => 0,
+        15 => 1,
+        14 => 2,
+        13 => 3,
+        12 => 4,
+        10 | 11 => 5,
+        9 => 6,
+        8 => 7,
+        7 => 8,
+        6 => 9,
         _ => return None,
     };
     Some(&ADDED[..missing])

@@ -22,6 +22,8 @@ pub(crate) mod quotes;
 pub(crate) mod reading;
 mod removal;
 mod retention;
+mod sizes;
+mod sweep;
 mod withdrawal;
 
 use std::{
@@ -116,6 +118,8 @@ pub(crate) enum Write {
     },
     /// Records of the profile changed.
     Records(RecordChanges),
+    /// Whose profile this is. Nothing of it is stored.
+    User(AuthorId),
     /// A topic was erased.
     Erase(TopicId),
     /// A topic was joined.
@@ -193,6 +197,7 @@ impl Write {
             | Write::Complete { .. }
             | Write::Contact { .. }
             | Write::DhtNodes(_)
+            | Write::User(_)
             | Write::Read { .. } => false,
         }
     }
@@ -236,6 +241,8 @@ pub(crate) fn queries() -> Vec<&'static str> {
         membership::QUERIES,
         removal::QUERIES,
         retention::QUERIES,
+        sizes::QUERIES,
+        sweep::QUERIES,
         withdrawal::QUERIES,
     ]
     .concat()
@@ -249,7 +256,7 @@ struct Job {
     write: Write,
     reply: Reply,
     /// Its place in the queue, free again once the job is taken.
-    _room: OwnedSemaphorePermit,
+    _room: Option<OwnedSemaphorePermit>,
 }
 
 /// The way to the writer, which ends when nobody has one any more.
@@ -274,10 +281,21 @@ impl Intake {
             write,
             reply,
             // Nothing closes the semaphore.
-            _room: room.map_err(|_| StoreError::Closed)?,
+            _room: Some(room.map_err(|_| StoreError::Closed)?),
         };
         self.jobs.send(job).map_err(|_| StoreError::Closed)?;
         Ok(outcome)
+    }
+
+    /// Tells the writer who the user is. A node does so once, so the job needs no place in the queue.
+    pub(crate) fn tell_user(&self, user: AuthorId) {
+        let job = Job {
+            write: Write::User(user),
+            reply: oneshot::channel().0,
+            _room: None,
+        };
+        // A writer that has ended removes nothing.
+        let _ = self.jobs.send(job);
     }
 }
 
@@ -609,6 +627,11 @@ impl Writer {
     }
 
     fn try_commit(&mut self, writes: &[Write]) -> rusqlite::Result<Vec<Written>> {
+        for write in writes {
+            if let Write::User(user) = write {
+                self.retention.set_user(*user);
+            }
+        }
         let is_normal = !writes.iter().any(Write::is_promised);
         let apply = |conn: &Connection| apply::all(conn, writes, &self.sets);
         let applied = self.access.transact(is_normal, apply)?;
@@ -637,6 +660,7 @@ impl Writer {
         self.sets.forget(topic);
         self.sets.forget_before(topic, UnixMs(0));
         self.entry_clocks.forget(&topic);
+        self.retention.forget(topic);
         // Its texts may be among those that are being split.
         self.splitting = None;
     }

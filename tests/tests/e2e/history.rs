@@ -154,7 +154,8 @@ async fn members_with_different_ceilings_agree_on_what_both_keep_and_rest() -> a
     small.join_and_meet(&topic, deadline()).await?;
     let kept = || async {
         let topic = small.client().topic(&topic).await?;
-        let fits = topic.stored_bytes <= 600_000 && topic.complete_since.is_some();
+        let recent = topic.stored_bytes - topic.spared_bytes - topic.current_bytes;
+        let fits = recent <= 600_000 && topic.complete_since.is_some();
         Ok(fits.then_some(topic.complete_since).flatten())
     };
     eventually(deadline(), kept).await?;
@@ -181,10 +182,15 @@ async fn members_with_different_ceilings_agree_on_what_both_keep_and_rest() -> a
     );
     anyhow::ensure!(after.complete_since == Some(since) && after.posts == before.posts);
     anyhow::ensure!(member.client().topic(&topic).await?.posts == HISTORY);
+    let mut spared = 0;
     for event in &events {
-        let is_kept = event.order().at() >= since;
-        anyhow::ensure!(small.holds(&topic, event.id()).await? == is_kept);
+        let is_held = small.holds(&topic, event.id()).await?;
+        match event.order().at() >= since {
+            true => anyhow::ensure!(is_held),
+            false => spared += u64::from(is_held),
+        }
     }
+    anyhow::ensure!(spared * 512 <= 600_000 / 4, "{spared} posts are spared");
     let live = small.post(&topic, "and now?").await?;
     member.wait_for_event(&topic, live.id, deadline()).await?;
     shutdown_all([member, small]).await

@@ -560,6 +560,9 @@ export const en = {
   keptAll: "kukuri has removed nothing to stay below it.",
   keptAllUnbounded: "kukuri removes nothing for lack of room.",
   keptFrom: (day: string) => `It is complete since ${day}. This device keeps nothing from before.`,
+  keptSomeFrom: (day: string) =>
+    `It is complete since ${day}. This device keeps only some posts from before.`,
+  keptBeside: (size: string) => `Entries, profiles and older posts take another ${size}.`,
   attemptsTable: "Attempts",
   attemptHead: { source: "Way", who: "Who", at: "At", took: "Took", result: "Result" },
   results: {

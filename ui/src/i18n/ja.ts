@@ -528,6 +528,9 @@ export const ja: Text = {
   keptAll: "上限のために消したものはありません。",
   keptAllUnbounded: "容量のために消すことはありません。",
   keptFrom: (day) => `${day}以降はすべて揃っています。それより前のものは保存されていません。`,
+  keptSomeFrom: (day) =>
+    `${day}以降はすべて揃っています。それより前の投稿は一部だけ保存されています。`,
+  keptBeside: (size) => `ほかに、エントリ、プロフィール、古い投稿が ${size} を使っています。`,
   attemptsTable: "試行の一覧",
   attemptHead: { source: "方法", who: "相手", at: "開始", took: "時間", result: "結果" },
   results: {

@@ -49,6 +49,8 @@ const STOPPED: Omit<TopicView, "id" | "name"> = {
   last_post_at: null,
   complete_since: null,
   stored_bytes: 0,
+  spared_bytes: 0,
+  current_bytes: 0,
   ceiling_bytes: null,
   fingerprint: null,
   complete_with: null,

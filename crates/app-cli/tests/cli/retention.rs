@@ -3,10 +3,13 @@
 use std::sync::Arc;
 
 use kukuri_application::{
-    ports::{EventLog as _, EventStore as _, Identity as _, Origin, SecretBytes},
-    testing::deadline,
+    ports::{
+        EventLog as _, EventStore as _, Identity as _, Origin, PreferenceStore as _, SecretBytes,
+        Timeline as _,
+    },
+    testing::eventually,
 };
-use kukuri_domain::{TopicKeys, UnixMs, event::Draft};
+use kukuri_domain::{AuthorId, TopicKeys, UnixMs, event::Draft};
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_infra_keyring::LocalIdentity;
 use kukuri_node::platform::SystemClock;
@@ -42,6 +45,9 @@ async fn fill(home: &Home) -> String {
     let database = Database::open(&path, options, clock).await;
     let database = database.expect("it opens");
     let author = LocalIdentity::from_secret(&SecretBytes::new([9; 32])).expect("a key");
+    // The author is muted, so that none of the posts is spared.
+    database.mute(author.author()).await.expect("muted");
+    database.set_user(AuthorId([1; 32]));
     let keys = TopicKeys::public("lobby".parse().expect("a name"));
     let now = std::time::SystemTime::now();
     let now = now.duration_since(std::time::UNIX_EPOCH).expect("later");
@@ -54,15 +60,17 @@ async fn fill(home: &Home) -> String {
         let stored = database.commit(keys.id, vec![event], Origin::Peer).await;
         stored.expect("stored");
     }
-    let mut horizon = database.horizon(keys.id).await.expect("readable");
-    let moved = horizon.wait_for(|horizon| horizon.0 > now - POSTS * HOUR_MS);
-    let moved = tokio::time::timeout(deadline(), moved).await;
-    moved.expect("in time").expect("open");
+    eventually("the oldest posts are gone", async || {
+        let summary = database.summary(keys.id, author.author()).await;
+        let summary = summary.expect("readable");
+        (summary.bytes <= CEILING && summary.spared_bytes == 0).then_some(())
+    })
+    .await;
+    database.unmute(author.author()).await.expect("unmuted");
     database.close().await.expect("closed");
-    // It may have moved again before that.
     let day = |line: &str| {
         line.split_once("nothing from before ")
-            .map(|(_, day)| day.to_owned())
+            .map(|(_, day)| day[..10].to_owned())
     };
     let status = with_ceiling(home, &["status"], "C.UTF-8");
     status.out.lines().find_map(day).expect("a day")

@@ -378,6 +378,8 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         last_post_at: is_known.then_some(AT),
         complete_since: is_known.then_some(AT),
         stored_bytes: 1,
+        spared_bytes: 0,
+        current_bytes: 0,
         ceiling_bytes: is_known.then_some(1),
         fingerprint: is_known.then(|| "ab".to_owned()),
         complete_with: is_known.then_some(1),

@@ -421,6 +421,8 @@ impl Stored {
             neighbours: 0,
             complete_since: summary.complete_since(),
             stored_bytes: summary.bytes,
+            spared_bytes: summary.spared_bytes,
+            current_bytes: summary.current_bytes,
             ceiling_bytes: summary.bytes_max,
             fingerprint: None,
             complete_with: None,

@@ -33,6 +33,8 @@ pub(crate) fn alone() -> ExplainView {
         last_post_at: None,
         complete_since: None,
         stored_bytes: 0,
+        spared_bytes: 0,
+        current_bytes: 0,
         ceiling_bytes: None,
         fingerprint: None,
         complete_with: Some(0),

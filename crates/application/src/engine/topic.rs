@@ -608,6 +608,8 @@ impl TopicHandle {
             last_post_at: summary.last_post_at,
             complete_since: summary.complete_since(),
             stored_bytes: summary.bytes,
+            spared_bytes: summary.spared_bytes,
+            current_bytes: summary.current_bytes,
             ceiling_bytes: summary.bytes_max,
             fingerprint: snapshot.summary.map(|ours| hex(&ours.fingerprint)),
             complete_with: Some(snapshot.agreements.len() as u64),

@@ -21,8 +21,8 @@ pub use files::{
     HOLDERS_MAX, UsedBy,
 };
 pub use log::{
-    COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError, StoredEvent,
-    horizon_max, kept_bytes,
+    AuthorBehind, COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError,
+    StoredEvent, horizon_max, kept_bytes, spared_authors,
 };
 pub use preferences::{BookmarkRecord, PreferenceStore, StoredBookmark};
 pub use timeline::{

@@ -8,6 +8,7 @@ mod files;
 mod log;
 mod preferences;
 mod quotes;
+mod retention;
 mod timeline;
 
 use std::{
@@ -68,6 +69,7 @@ struct State {
     /// When it was looked at last; each topic knows it too.
     now: UnixMs,
     topics: HashMap<TopicId, Topic>,
+    user: Option<AuthorId>,
     muted: BTreeSet<AuthorId>,
     profiles: HashMap<AuthorId, StoredProfile>,
     files: BTreeMap<FileKey, FileRecord>,
@@ -107,6 +109,8 @@ struct Topic {
     read_up_to: Option<EventOrder>,
     bookmarks: BTreeMap<EventId, BookmarkRecord>,
     horizon: watch::Sender<UnixMs>,
+    is_private: bool,
+    first_seen: BTreeMap<AuthorId, UnixMs>,
     /// Events that came so far.
     arrived: u64,
     /// Authors whose events do not belong here, and those events.
@@ -178,6 +182,8 @@ impl Topic {
             read_up_to: self.read_up_to,
             bookmarks: self.bookmarks.clone(),
             horizon: watch::Sender::new(self.horizon()),
+            is_private: self.is_private,
+            first_seen: self.first_seen.clone(),
             arrived: self.arrived,
             shut_out: self.shut_out.clone(),
         }
@@ -201,6 +207,7 @@ impl Topic {
         if is_new {
             let own = (origin == Origin::Local).then(Own::default);
             self.places.insert(id, event.order());
+            self.first_seen.entry(event.author()).or_insert(received_at);
             let event = event.into_signed();
             self.arrived += 1;
             let files = event.files().into_iter();
@@ -346,6 +353,7 @@ impl MemoryStore {
     ) -> Result<bool, StoreError> {
         let received_at = self.clock.now().unix;
         self.write(change.group.local_id(), |t| {
+            t.is_private = true;
             for statement in statements {
                 t.put(statement, Origin::Peer, received_at);
             }
@@ -456,11 +464,12 @@ mod tests {
 
     #[tokio::test]
     async fn the_fake_keeps_to_its_ceiling() {
-        contract::event_store_with_ceiling(|ceiling| async move {
-            Box::new(match ceiling {
-                Some(bytes) => store().with_ceiling(bytes),
-                None => store(),
-            })
+        contract::event_store_with_ceiling(|ceiling, clock| async move {
+            let store = Arc::new(match ceiling {
+                Some(bytes) => MemoryStore::new(clock).with_ceiling(bytes),
+                None => MemoryStore::new(clock),
+            });
+            (store.clone(), Box::new(MemoryBook::beside(store)))
         })
         .await;
     }

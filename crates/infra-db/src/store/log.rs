@@ -14,7 +14,7 @@ use kukuri_application::{
     sync_set::{Step, SyncSet},
 };
 use kukuri_domain::{
-    EventId, EventOrder, PeerId, TopicId, UnixMs, VerifiedEvent, wire::SetSummary,
+    AuthorId, EventId, EventOrder, PeerId, TopicId, UnixMs, VerifiedEvent, wire::SetSummary,
 };
 use rusqlite::{Connection, Row, params};
 use tokio::sync::watch;
@@ -126,6 +126,10 @@ fn receipt(row: &Row<'_>) -> rusqlite::Result<Receipt> {
 
 #[async_trait]
 impl EventLog for Database {
+    fn set_user(&self, user: AuthorId) {
+        self.tell_user(user);
+    }
+
     async fn commit(
         &self,
         topic: TopicId,

@@ -38,7 +38,7 @@ pub(super) const LAST_POST: &str = concat!(
 
 // The counter knows no authors: the reader's and the muted ones' are subtracted.
 pub(super) const TOTALS: &str = "
-    SELECT s.events, s.posts, s.bytes, s.horizon, s.unread
+    SELECT s.events, s.posts, s.bytes, s.horizon, s.spared_bytes, s.current_bytes, s.unread
         - (SELECT COUNT(*) FROM author_posts p
             WHERE p.topic = s.topic AND p.author = ?2
                 AND (p.created_at, p.ms, p.id) > (s.read_at, s.read_ms, s.read_id))
@@ -211,8 +211,10 @@ fn summary(
         Ok(TopicSummary {
             events: number(row, 0)?,
             posts: number(row, 1)?,
-            unread: number(row, 4)?,
+            unread: number(row, 6)?,
             bytes: number(row, 2)?,
+            spared_bytes: number(row, 4)?,
+            current_bytes: number(row, 5)?,
             bytes_max: None,
             horizon: UnixMs(number(row, 3)?),
             last_post_at: None,

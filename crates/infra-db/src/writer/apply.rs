@@ -100,6 +100,7 @@ pub(super) fn all(
                 records::change(conn, None, changes)?;
                 Written::Done
             }
+            Write::User(_) => Written::Done,
             Write::Erase(topic) => {
                 erasure::erase(conn, *topic)?;
                 Written::Done

@@ -40,6 +40,7 @@ const TABLES: &[&str] = &[
     "receipts",
     "records",
     "shut_out",
+    "spared",
     "statements",
     "taken_back",
     "topic_events",

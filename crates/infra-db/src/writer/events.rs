@@ -14,9 +14,10 @@ use super::{
     Write, aside, file_uses,
     membership::{self, Change, Fresh},
     reading::{self, Total},
+    sizes,
 };
 use crate::{
-    convert::{place_of, tags_column, to_column},
+    convert::{ids_column, place_of, tags_column, to_column},
     first_seen, migrations,
     sets::SyncSets,
 };
@@ -70,6 +71,13 @@ pub(super) fn insert(
     first_seen::note(conn, arrivals)?;
     let members = fresh.iter().map(|c| Fresh::of_verified(c.topic, c.event));
     let changes = membership::note(conn, &members.collect::<Vec<_>>())?;
+    sizes::note_current(conn, &changes)?;
+    // Of a peer's events, none behind the horizon is taken.
+    for new in fresh.iter().filter(|c| c.is_promised) {
+        if new.event.order().at() < sets.horizon(&new.topic) && !new.event.member().is_keyed() {
+            sizes::add_late(conn, new.topic, &ids_column(&[new.event.id()]))?;
+        }
+    }
     let totals = reading::count(conn, gains)?;
     if candidates.iter().any(|c| c.is_promised) && fresh.len() < candidates.len() {
         // An event that is promised now may have come without a promise before. A transaction

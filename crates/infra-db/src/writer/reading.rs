@@ -49,14 +49,14 @@ pub(super) fn bytes_of(kind: u16, tags: usize, content: usize) -> u64 {
 /// What a topic has come to.
 pub(super) struct Total {
     pub(super) topic: TopicId,
-    /// How much room it takes.
+    /// How much of it counts towards the ceiling.
     pub(super) bytes: u64,
     /// The greatest clock of all its entries, if some came.
     pub(super) clock: Option<Hlc>,
 }
 
 impl Total {
-    /// The total of a row with `bytes`, `entry_ms` and `entry_counter`.
+    /// The total of a row with that size, `entry_ms` and `entry_counter`.
     pub(super) fn of(topic: TopicId, row: &Row<'_>) -> rusqlite::Result<Self> {
         let bytes: i64 = row.get(0)?;
         let clock = Hlc {
@@ -173,7 +173,9 @@ const GAIN: &str = "
             THEN excluded.entry_counter ELSE entry_counter END";
 
 // For `RETURNING` SQLite would make a temporary table in each commit.
-const TOTAL: &str = "SELECT bytes, entry_ms, entry_counter FROM topic_totals WHERE topic = ?1";
+const TOTAL: &str = "
+    SELECT bytes - current_bytes - spared_bytes, entry_ms, entry_counter
+    FROM topic_totals WHERE topic = ?1";
 
 const MARK: &str = "SELECT read_at, read_ms, read_id FROM topic_totals WHERE topic = ?1";
 

@@ -14,10 +14,11 @@ use rusqlite::{Connection, Params, params};
 use super::{
     entries, index,
     reading::{bytes_of, read_mark},
+    sizes,
 };
 use crate::{
     convert::{event_id, ids_column, mark_of, place_of, tags_column, to_column},
-    sql,
+    first_seen, sql,
 };
 
 /// Removes these events from a topic, with all that hangs on them.
@@ -174,6 +175,7 @@ pub(super) const QUERIES: &[&str] = &[
 
 impl Removal<'_> {
     fn forget(&self) -> rusqlite::Result<()> {
+        sizes::subtract(self.conn, self.topic, &self.ids)?;
         self.unindex()?;
         self.forget_answers()?;
         self.of_topic(FORGET_REACTIONS, &self.ids)?;
@@ -187,6 +189,8 @@ impl Removal<'_> {
         self.of_topic(FORGET_TOPIC_EVENTS, &self.ids)?;
         self.run(FORGET_EVENTS, [&self.ids])?;
         self.forget_endings()?;
+        let authors = self.events.iter().map(SignedEvent::author);
+        first_seen::forget_gone(self.conn, self.topic, authors.collect())?;
         self.count()
     }
 

@@ -25,7 +25,7 @@ fn job(write: Write) -> (Job, oneshot::Receiver<Result<Written, StoreError>>) {
         Job {
             write,
             reply,
-            _room: room,
+            _room: Some(room),
         },
         outcome,
     )

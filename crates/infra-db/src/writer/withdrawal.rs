@@ -15,7 +15,7 @@ use super::{
     entries::{self, Neighbours, Written},
     membership::{self, Change},
     reading::Total,
-    removal,
+    removal, sizes,
 };
 use crate::{
     convert::{EVENT, EVENT_COLUMNS, signed_event, to_column},
@@ -41,7 +41,7 @@ const SET_CLOCK: &str = "
         entry_counter = COALESCE((SELECT w.counter FROM entry_writes w WHERE w.topic = ?1
             ORDER BY w.ms DESC, w.counter DESC LIMIT 1), 0)
     WHERE topic = ?1
-    RETURNING bytes, entry_ms, entry_counter";
+    RETURNING bytes - current_bytes - spared_bytes, entry_ms, entry_counter";
 
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[WRITTEN_AFTER, CAME_AFTER, EVENT];
@@ -149,5 +149,7 @@ fn restore(
     }
     membership::set(conn, topic, member)?;
     let was = Some(was);
-    Ok(Some(Change { topic, member, was }))
+    let change = Change { topic, member, was };
+    sizes::note_current(conn, &[change])?;
+    Ok(Some(change))
 }

@@ -86,7 +86,7 @@ async fn the_database_of_a_newer_program_is_refused() {
     let home = home();
     make(home.path()).await;
     let path = home.path().join("kukuri.db");
-    change(&path, "PRAGMA user_version = 16");
+    change(&path, "PRAGMA user_version = 17");
     let bytes = fs::read(&path).expect("readable");
     for opened in [open(home.path()).await, open_read_only(home.path()).await] {
         let error = opened.err().expect("it is refused");
@@ -94,8 +94,8 @@ async fn the_database_of_a_newer_program_is_refused() {
             matches!(
                 error,
                 StoreError::NewerSchema {
-                    found: 16,
-                    known: 15
+                    found: 17,
+                    known: 16
                 }
             ),
             "{error}"

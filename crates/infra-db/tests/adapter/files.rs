@@ -21,8 +21,14 @@ use rusqlite::{Connection, params};
 
 use crate::{NOW, TOPIC, change, home, indexed, number, open, private_topics::KEY};
 
-/// Removes what schema 15 added.
+/// Removes what later schemas added.
 pub(crate) const AS_IN_SCHEMA_14: &str = "
+    DROP TABLE spared;
+    DROP INDEX topic_events_replaced;
+    ALTER TABLE topic_totals DROP COLUMN current_bytes;
+    ALTER TABLE topic_totals DROP COLUMN spared_bytes;
+    ALTER TABLE topic_totals DROP COLUMN counted_until;
+    ALTER TABLE topic_totals DROP COLUMN swept_until;
     DROP TABLE file_uses;
     DROP TABLE photos;
     DROP TABLE file_records;

@@ -33,9 +33,14 @@ async fn open(home: &Path) -> Result<Database, StoreError> {
     Database::open(&home.join("kukuri.db"), OpenOptions::default(), clock).await
 }
 
-/// Opens it with a ceiling for each topic.
+/// Opens it with a ceiling for each topic, for the user with the number 9.
 async fn open_with(home: &Path, ceiling: u64) -> Database {
-    let clock = Arc::new(ManualClock::new(NOW));
+    let db = open_without_user(home, ceiling, Arc::new(ManualClock::new(NOW))).await;
+    db.set_user(contract::event(9, "", NOW).author());
+    db
+}
+
+async fn open_without_user(home: &Path, ceiling: u64, clock: Arc<ManualClock>) -> Database {
     let options = OpenOptions {
         read_only: false,
         topic_bytes_max: Some(ceiling),
@@ -116,10 +121,12 @@ async fn the_store_keeps_the_contract_of_preferences() {
 
 #[tokio::test]
 async fn the_store_keeps_to_its_ceiling() {
-    contract::event_store_with_ceiling(|ceiling| async move {
+    contract::event_store_with_ceiling(|ceiling, clock| async move {
         let home = home();
-        let db = open_with(home.path(), ceiling.unwrap_or(u64::MAX)).await;
-        Fixture { db, _home: home }
+        let db = open_without_user(home.path(), ceiling.unwrap_or(u64::MAX), clock).await;
+        db.unlock(&SecretBytes::new(private_topics::KEY));
+        let store = Shared(Arc::new(Fixture { db, _home: home }));
+        (store.clone(), store)
     })
     .await;
 }

@@ -1,23 +1,25 @@
 //! Ceilings on real files: nothing is left in any table, a kill at any moment leaves what is true,
 //! and a higher ceiling lets back what others still have.
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use kukuri_application::{
-    ports::{EventLog as _, EventStore as _, Identity as _, Origin, Timeline as _},
-    testing::{contract, vault::FakeIdentity},
+    ports::{
+        EventLog as _, EventStore as _, Identity as _, Origin, PreferenceStore as _, Timeline as _,
+    },
+    testing::{clock::ManualClock, contract, vault::FakeIdentity},
     testing::{deadline, eventually},
 };
 use kukuri_domain::{AuthorId, UnixMs, VerifiedEvent, event::Draft};
 use kukuri_infra_db::Database;
 use tokio::time::{Instant, sleep};
 
-use crate::{NOW, TOPIC, change, home, indexed, number, open, open_with};
+use crate::{NOW, TOPIC, change, home, indexed, number, open, open_with, open_without_user};
 
 /// Room for about 180 of the posts.
 const CEILING: u64 = 100_000;
 
-/// One an hour, the last of them an hour ago.
+/// One an hour, the last of them an hour ago. Each of their authors has too many to be spared.
 fn posts(n: u64) -> Vec<VerifiedEvent> {
     let at = |i| UnixMs(NOW.0 - (n - i) * 3_600_000);
     (0..n)
@@ -48,7 +50,7 @@ async fn settled(db: &Database) {
     let end = Instant::now() + deadline();
     loop {
         let summary = db.summary(TOPIC, reader()).await.expect("summary");
-        if summary.horizon > UnixMs(0) && summary.bytes <= CEILING {
+        if summary.horizon > UnixMs(0) && summary.bytes <= CEILING && summary.spared_bytes == 0 {
             return;
         }
         assert!(Instant::now() < end, "{summary:?}");
@@ -92,6 +94,9 @@ async fn nothing_is_left_of_what_went() {
 
     // The room is used again: as many more posts do not make the file larger.
     let db = open_with(home.path(), CEILING).await;
+    for author in posts.iter().take(3).map(VerifiedEvent::author) {
+        db.mute(author).await.expect("muted");
+    }
     let more: Vec<VerifiedEvent> = (0..300)
         .map(|n| contract::event(4, &format!("more{n}"), UnixMs(NOW.0 - 3_000_000 + n)))
         .collect();
@@ -258,4 +263,44 @@ async fn a_higher_ceiling_lets_back_what_others_have() {
     let cut = UnixMs(NOW.0 + 1_000);
     let got = db.sync_summary(TOPIC, cut, UnixMs(0)).await.expect("a set");
     assert_eq!((got.count, got.since), (600, UnixMs(0)));
+}
+
+#[tokio::test]
+async fn nothing_goes_before_the_user_is_known() {
+    let home = home();
+    let db = open_without_user(home.path(), CEILING, Arc::new(ManualClock::new(NOW))).await;
+    let stored = db.commit(TOPIC, posts(600), Origin::Peer).await;
+    stored.expect("stored");
+    // The writer indexes only when it has nothing to remove.
+    indexed(&db).await;
+    assert_eq!(db.count(TOPIC).await.expect("count"), 600);
+    db.set_user(reader());
+    settled(&db).await;
+}
+
+#[tokio::test]
+async fn throw_away_keys_leave_no_rows_and_a_higher_ceiling_no_sums() {
+    let home = home();
+    let db = open_with(home.path(), CEILING).await;
+    let at = |n: u64| UnixMs(NOW.0 - (400 - n) * 3_600_000);
+    let flood = (0..400).map(|n| contract::event(10 + n, "", at(n)));
+    let stored = db.commit(TOPIC, flood.collect(), Origin::Peer).await;
+    stored.expect("stored");
+    indexed(&db).await;
+    let summary = db.summary(TOPIC, reader()).await.expect("summary");
+    assert!((CEILING / 4 - 600..=CEILING / 4).contains(&summary.spared_bytes));
+    assert!(summary.events < 230, "{summary:?}");
+    db.close().await.expect("close");
+    let rows = |sql| number(&home.path().join("kukuri.db"), sql).unsigned_abs();
+    assert_eq!(rows("SELECT COUNT(*) FROM first_seen"), summary.events);
+    assert_eq!(rows("SELECT SUM(bytes) FROM spared"), summary.spared_bytes);
+
+    let db = open_with(home.path(), 2 * CEILING).await;
+    let raised = db.summary(TOPIC, reader()).await.expect("summary");
+    assert_eq!(
+        (raised.recent_bytes(), raised.spared_bytes),
+        (summary.bytes, 0)
+    );
+    db.close().await.expect("close");
+    assert_eq!(rows("SELECT COUNT(*) FROM spared"), 0);
 }

@@ -2,7 +2,7 @@
 //! when that does not work.
 //!
 //! `fixtures/schema-N.db` was made by the program whose schema was N, with the same content in
-//! each; those of schemas 12 to 14 are the one before after that migration. To add a schema, check
+//! each; those of schemas 12 to 15 are the one before after that migration. To add a schema, check
 //! in a file of the one before it.
 
 use std::{
@@ -34,7 +34,7 @@ const CONVERSATION: TopicId = TopicId([4; 32]);
 const EDITS: TopicId = TopicId([5; 32]);
 
 /// The newest schema, of which there is no fixture.
-const KNOWN: i64 = 15;
+const KNOWN: i64 = 16;
 
 fn fixture_of(schema: i64) -> PathBuf {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
@@ -121,6 +121,19 @@ async fn it_takes_the_room_of_a_new_file(db: &Database) {
     let got = db.summary(CONVERSATION, reader).await.expect("summary");
     assert!(expected.bytes > 0);
     assert_eq!(got.bytes, expected.bytes);
+    assert!(expected.current_bytes > 0);
+    assert_eq!(got.current_bytes, expected.current_bytes);
+}
+
+/// Entries could move the horizon of an earlier program.
+#[tokio::test]
+async fn horizons_of_earlier_schemas_are_reset() {
+    let home = home_of(15);
+    let moved = "UPDATE topic_totals SET horizon = 1000, horizon_ceiling = 1000000";
+    change(&home.path().join("kukuri.db"), moved);
+    let db = open(home.path()).await.expect("opens");
+    let horizon = db.horizon(TOPIC).await.expect("a horizon");
+    assert_eq!(*horizon.borrow(), UnixMs(0));
 }
 
 /// What the program says of a schema after `known`.

@@ -343,7 +343,8 @@ pub(super) fn headline(topic: &TopicView) -> String {
 
 /// How much of the topic is here.
 pub(super) fn kept(topic: &TopicView) -> String {
-    let stored = size_text(topic.stored_bytes);
+    let others = topic.spared_bytes + topic.current_bytes;
+    let stored = size_text(topic.stored_bytes.saturating_sub(others));
     let used = match topic.ceiling_bytes {
         Some(most) => say!(
             "{stored} of at most {most}",
@@ -352,14 +353,25 @@ pub(super) fn kept(topic: &TopicView) -> String {
         ),
         None => stored,
     };
-    match topic.complete_since {
+    let mut parts = vec![match topic.complete_since {
+        Some(since) if topic.spared_bytes > 0 => say!(
+            "kept here: {used}, and {spared} of posts from before {date}",
+            used = used,
+            spared = size_text(topic.spared_bytes),
+            date = utc_date(since)
+        ),
         Some(since) => say!(
             "kept here: {used}, nothing from before {date}",
             used = used,
             date = utc_date(since)
         ),
         None => say!("kept here: {used}", used = used),
+    }];
+    if topic.current_bytes > 0 {
+        let size = size_text(topic.current_bytes);
+        parts.push(say!("entries and profiles: {size}", size = size));
     }
+    parts.join("; ")
 }
 
 /// Above the posts of a page with room for so many: `None` where older ones are here, or nothing
@@ -372,11 +384,20 @@ pub fn begin_of(page: &Posts, limit: u32) -> Option<String> {
 /// Below the oldest posts that are here; `None` where everything is.
 pub(super) fn not_kept(topic: &TopicView) -> Option<String> {
     let since = topic.complete_since?;
-    Some(say!(
-        "this machine keeps no posts from before {date}: storage.topic_bytes_max is {most}",
-        date = utc_date(since),
-        most = topic.ceiling_bytes.map_or_else(|| say!("none"), size_text)
-    ))
+    let date = utc_date(since);
+    let most = topic.ceiling_bytes.map_or_else(|| say!("none"), size_text);
+    Some(match topic.spared_bytes {
+        0 => say!(
+            "this machine keeps no posts from before {date}: storage.topic_bytes_max is {most}",
+            date = date,
+            most = most
+        ),
+        _ => say!(
+            "this machine keeps only some posts from before {date}: storage.topic_bytes_max is {most}",
+            date = date,
+            most = most
+        ),
+    })
 }
 
 /// The store began to refuse what others hold, or takes it again.

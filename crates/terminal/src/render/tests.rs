@@ -428,6 +428,8 @@ pub(crate) fn topic() -> TopicView {
         last_post_at: None,
         complete_since: None,
         stored_bytes: 1_234_567,
+        spared_bytes: 0,
+        current_bytes: 0,
         ceiling_bytes: Some(1 << 30),
         fingerprint: None,
         complete_with: None,

@@ -101,6 +101,8 @@ export function topicOf(name: string, change: Partial<TopicView> = {}): TopicVie
     last_post_at: null,
     complete_since: null,
     stored_bytes: 0,
+    spared_bytes: 0,
+    current_bytes: 0,
     ceiling_bytes: 1_073_741_824,
     fingerprint: null,
     complete_with: null,

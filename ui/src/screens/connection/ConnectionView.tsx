@@ -95,8 +95,11 @@ function Clock({ clock }: { clock: ClockView }) {
 function Kept({ topic }: { topic: TopicView }) {
   const t = useText();
   const language = useLanguage();
-  const stored = storage(topic.stored_bytes);
   const ceiling = topic.ceiling_bytes;
+  // Spared posts, entries and profiles do not count towards the ceiling.
+  const uncounted = ceiling === null ? 0 : topic.spared_bytes + topic.current_bytes;
+  const stored = storage(topic.stored_bytes - uncounted);
+  const keptFrom = topic.spared_bytes > 0 ? t.keptSomeFrom : t.keptFrom;
   const since = topic.complete_since;
   return (
     <section className="kept">
@@ -105,11 +108,12 @@ function Kept({ topic }: { topic: TopicView }) {
         {ceiling === null ? t.keptUnbounded(stored) : t.keptOf(stored, storage(ceiling))}
         {language === "ja" ? "" : " "}
         {since !== null
-          ? t.keptFrom(shortDay(Date.parse(since), Date.now(), language))
+          ? keptFrom(shortDay(Date.parse(since), Date.now(), language))
           : ceiling === null
             ? t.keptAllUnbounded
             : t.keptAll}
       </p>
+      {uncounted > 0 ? <p>{t.keptBeside(storage(uncounted))}</p> : null}
     </section>
   );
 }

@@ -1,10 +1,13 @@
 //! The event log: what a topic holds, who has received own events, and the sync set.
 
-use std::{collections::BTreeMap, ops::Range};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+};
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
+    AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
     limits::EVENT_FUTURE_MS_MAX, wire::SetSummary,
 };
 use thiserror::Error;
@@ -16,13 +19,22 @@ use crate::sync_set::{MalformedMessage, Step};
 /// The events of each topic, as peers exchange them. An event may be in several topics. Muting has
 /// no effect here: a node keeps a muted author's events for the other members.
 ///
-/// A store may have a size ceiling per topic. When a topic exceeds it, the horizon moves forward and
-/// older events are removed with everything derived from them. The exceptions are the latest version
-/// of each replaceable event ([`kukuri_domain::event::membership::Member::is_behind`]), unsent own
-/// events, and bookmarked posts with their edits. The horizon moves back only when the store is
-/// opened with a higher ceiling.
+/// A store may have a size ceiling per topic. When the recent events of a topic exceed it, the horizon
+/// moves forward and older events are removed with everything derived from them. The horizon moves back
+/// only when the store is opened with a higher ceiling.
+///
+/// Two kinds of events stay, and do not count towards the ceiling:
+/// - *Current* ones: the latest version of each replaceable event, and statements
+///   ([`kukuri_domain::event::membership::Member::is_behind`]).
+/// - *Spared* ones, which are readable but outside the sync set: unsent own events; bookmarked posts, posts
+///   with a kept file, and the user's posts with files in private topics, each with its edits; and in a
+///   public topic the events of the [`spared_authors`].
 #[async_trait]
 pub trait EventLog: Send + Sync {
+    /// Names the user, whose events may have been written on any device. Until then no horizon moves, and
+    /// nothing behind one is removed.
+    fn set_user(&self, user: AuthorId);
+
     /// Stores events in one transaction and returns, in the same order, which were new. When it
     /// returns, they are committed; with [`Origin::Local`] they also survive a power cut.
     /// Storing an event again changes nothing, and neither does one of a peer that lies behind
@@ -244,6 +256,38 @@ const KEPT_PERCENT: u64 = 90;
 /// How many bytes of a topic are kept when it has reached its ceiling.
 pub fn kept_bytes(ceiling: u64) -> u64 {
     ceiling / 100 * KEPT_PERCENT
+}
+
+/// An author with events behind the horizon of a public topic, who is not muted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct AuthorBehind {
+    /// The author.
+    pub author: AuthorId,
+    /// The size of these events, without profiles and entries.
+    pub bytes: u64,
+    /// When the author's first event came. Forgotten with the author's last post and profile.
+    pub first_seen: Option<UnixMs>,
+}
+
+/// The authors whose events stay behind the horizon of a public topic: the user, and then the earliest
+/// authors, each if all of the author's events still fit into a quarter of the ceiling.
+pub fn spared_authors(
+    mut authors: Vec<AuthorBehind>,
+    user: AuthorId,
+    ceiling: u64,
+) -> BTreeSet<AuthorId> {
+    authors.sort_by_key(|it| {
+        let first_seen = it.first_seen.unwrap_or(UnixMs(u64::MAX));
+        (it.author != user, first_seen, it.author)
+    });
+    let (mut room, mut spared) = (ceiling / 4, BTreeSet::new());
+    for AuthorBehind { author, bytes, .. } in authors {
+        if bytes <= room {
+            room -= bytes;
+            spared.insert(author);
+        }
+    }
+    spared
 }
 
 /// The latest possible horizon. No event written now lies before it, even with the greatest allowed

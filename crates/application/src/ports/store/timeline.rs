@@ -370,13 +370,23 @@ pub struct TopicSummary {
     pub last_post_at: Option<UnixMs>,
     /// Approximate size of the events and their indexes.
     pub bytes: u64,
-    /// The ceiling for `bytes`, if there is one.
+    /// The part of `bytes` that stays behind the horizon.
+    pub spared_bytes: u64,
+    /// The part of `bytes` that is current entries, profiles and statements.
+    pub current_bytes: u64,
+    /// The ceiling for the [recent events](Self::recent_bytes), if there is one.
     pub bytes_max: Option<u64>,
     /// Events before this time were dropped; 0 while all are kept.
     pub horizon: UnixMs,
 }
 
 impl TopicSummary {
+    /// The part of `bytes` that counts towards the ceiling.
+    pub fn recent_bytes(&self) -> u64 {
+        self.bytes
+            .saturating_sub(self.spared_bytes + self.current_bytes)
+    }
+
     /// The horizon; `None` while everything is kept.
     pub fn complete_since(&self) -> Option<UnixMs> {
         (self.horizon > UnixMs(0)).then_some(self.horizon)

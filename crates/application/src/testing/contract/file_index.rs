@@ -437,6 +437,8 @@ async fn authors_are_known_by_their_arrival(store: &impl EventStore) {
 }
 
 async fn uses_go_behind_the_horizon(store: &impl EventStore) {
+    store.set_user(author(7));
+    store.mute(author(1)).await.expect("muted");
     let hours_ago = |hours: u64| UnixMs(BASE.0 - hours * HOUR_MS);
     let drafts = [
         post(&[1], hours_ago(900)),

@@ -88,6 +88,7 @@ pub(super) async fn found(store: &impl EventStore, query: &str) -> Vec<String> {
 pub(super) async fn summary(store: &impl EventStore, reader: u64) -> TopicSummary {
     TopicSummary {
         bytes: 0,
+        current_bytes: 0,
         ..store.summary(TOPIC, author(reader)).await.expect("summary")
     }
 }

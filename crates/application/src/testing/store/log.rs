@@ -7,7 +7,7 @@ use std::{
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    EventId, EventOrder, PeerId, TopicId, UnixMs, VerifiedEvent,
+    AuthorId, EventId, EventOrder, PeerId, TopicId, UnixMs, VerifiedEvent,
     event::{
         Meaning,
         membership::{Member, deleted_at, is_deletable, replaces},
@@ -20,13 +20,17 @@ use super::{MemoryStore, Row, State, StoreFault, Topic};
 use crate::{
     ports::{
         COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError,
-        StoreError, StoredEvent, horizon_max, kept_bytes,
+        StoreError, StoredEvent,
     },
     sync_set::{Step, SyncSet},
 };
 
 #[async_trait]
 impl EventLog for MemoryStore {
+    fn set_user(&self, user: AuthorId) {
+        self.state().user = Some(user);
+    }
+
     async fn commit(
         &self,
         topic: TopicId,
@@ -45,14 +49,14 @@ impl EventLog for MemoryStore {
             *room = left.ok_or_else(|| StoreFault::DiskFull.error())?;
         }
         let received_at = self.clock.now().unix;
-        self.write(topic, |t| {
+        let commits = self.write(topic, |t| {
             let events = events.into_iter();
-            let commits = events.map(|e| t.put(e, origin, received_at)).collect();
-            if let Some(ceiling) = self.ceiling {
-                t.forget_old(ceiling, received_at);
-            }
-            commits
-        })
+            events.map(|e| t.put(e, origin, received_at)).collect()
+        })?;
+        if let Some(ceiling) = self.ceiling {
+            self.state().keep_to(ceiling, topic);
+        }
+        Ok(commits)
     }
 
     async fn newest(
@@ -250,7 +254,7 @@ impl Topic {
     }
 
     /// A row as the set sees it, with what others did to it.
-    fn member(&self, row: &Row) -> Member {
+    pub(super) fn member(&self, row: &Row) -> Member {
         let event = &row.event;
         let mut member = event.member();
         let at = member.order.at();
@@ -291,45 +295,6 @@ impl Topic {
         *self.horizon.borrow()
     }
 
-    /// About how much room the events take.
-    pub(super) fn bytes(&self) -> u64 {
-        self.rows.values().map(bytes_of).sum()
-    }
-
-    /// Keeps to the ceiling.
-    pub(super) fn forget_old(&mut self, ceiling: u64, now: UnixMs) {
-        if self.bytes() <= ceiling {
-            return;
-        }
-        let (mut bytes, mut horizon) = (self.bytes(), self.horizon());
-        for row in self.rows.values() {
-            let at = row.event.order().at();
-            if bytes <= kept_bytes(ceiling) || at >= horizon_max(now) {
-                break;
-            }
-            let after = UnixMs(at.0 + 1);
-            if self.is_behind(row, after) {
-                bytes -= bytes_of(row);
-                horizon = horizon.max(after);
-            }
-        }
-        self.horizon.send_replace(horizon);
-        let gone = self
-            .rows
-            .values()
-            .filter(|row| self.is_behind(row, horizon));
-        let gone: Vec<_> = gone.map(|row| row.event.order()).collect();
-        for order in gone {
-            self.rows.remove(&order);
-            self.places.remove(&order.id);
-        }
-    }
-
-    fn is_behind(&self, row: &Row, horizon: UnixMs) -> bool {
-        let is_unsent = row.own.as_ref().is_some_and(|own| own.sent_to == 0);
-        !is_unsent && !self.is_bookmarked(row) && self.member(row).is_behind(horizon)
-    }
-
     pub(super) fn record_synced(
         &mut self,
         peer: PeerId,
@@ -348,13 +313,4 @@ impl Topic {
         grown.truncate(COMPLETE_SHOWN_MAX);
         grown
     }
-}
-
-/// What an event takes beside its texts, about.
-const ROW_BYTES: u64 = 512;
-
-fn bytes_of(row: &Row) -> u64 {
-    let tags = row.event.tags().flatten();
-    let tags: usize = tags.map(|text| text.len()).sum();
-    ROW_BYTES + (tags + row.event.content().len()) as u64
 }

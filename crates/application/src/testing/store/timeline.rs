@@ -279,9 +279,8 @@ impl State {
             posts: t.rows.values().filter(|r| r.is_post_at(t.now)).count() as u64,
             unread: self.shown(topic).filter(is_unread).count() as u64,
             last_post_at: self.shown(topic).next().map(|row| row.event.order().at()),
-            bytes: t.bytes(),
-            bytes_max: None,
             horizon: t.horizon(),
+            ..t.sizes()
         }
     }
 

@@ -163,6 +163,18 @@ pub const SAID: Pairs = &[
     ),
     ("kept here: {used}", "保存量: {used}"),
     (
+        "kept here: {used}, and {spared} of posts from before {date}",
+        "保存量: {used}、ほかに {date} より前の投稿が {spared}",
+    ),
+    (
+        "entries and profiles: {size}",
+        "エントリとプロフィール: {size}",
+    ),
+    (
+        "this machine keeps only some posts from before {date}: storage.topic_bytes_max is {most}",
+        "{date} より前の投稿は、このマシンには一部だけ保存されています（storage.topic_bytes_max は {most}）",
+    ),
+    (
         "kept here: {used}, nothing from before {date}",
         "保存量: {used}、{date} より前は保存していません",
     ),

@@ -42,6 +42,19 @@ fn a_topic_says_since_when_it_is_complete_and_how_much_room_it_takes() {
 }
 
 #[test]
+fn only_recent_events_are_shown_against_the_ceiling() {
+    let mut topic = topic();
+    topic.complete_since = Some(UnixMs(1_772_366_400_000));
+    (topic.stored_bytes, topic.spared_bytes, topic.current_bytes) = (9 << 20, 1 << 20, 5 << 20);
+    assert_eq!(
+        kept(&topic),
+        "kept here: 3 MiB of at most 1 GiB, and 1 MiB of posts from before 2026-03-01; entries and profiles: 5 MiB"
+    );
+    let remark = not_kept(&topic).expect("something is not kept");
+    assert!(remark.starts_with("this machine keeps only some posts from before 2026-03-01"));
+}
+
+#[test]
 fn a_topic_says_with_whom_it_is_complete() {
     let mut topic = topic();
     topic.in_step = vec![InStepView {

@@ -1,0 +1,142 @@
+//! Removing what lies behind a topic's horizon, and choosing what is spared.
+//!
+//! Must never remove the latest event of a place, an own post that nobody was sent yet, a bookmarked
+//! post, a post with a kept file, or a post with a file that the user wrote in a private topic.
+
+use std::collections::BTreeSet;
+
+use kukuri_application::ports::{AuthorBehind, spared_authors};
+use kukuri_domain::{AuthorId, SignedEvent, TopicId, UnixMs};
+use rusqlite::{Connection, Row, params};
+
+use super::{membership::optional_time, removal, retention::BATCH};
+use crate::{
+    bookmarks::is_kept,
+    convert::{BEFORE_ALL, EVENT, Mark, event_order, mark_of, number, signed_event, to_column},
+    sql,
+};
+
+/// Events that are looked at in one transaction. Most of them may be spared.
+const PAGE: u32 = 2_048;
+
+const REPLACED: &str = "
+    SELECT e.* FROM topic_events t INDEXED BY topic_events_replaced
+    CROSS JOIN events e ON e.id = t.id
+    WHERE t.topic = ?1 AND t.replaced_at < ?2
+    LIMIT ?3";
+
+const IS_PRIVATE: &str = "SELECT 1 FROM private_topics WHERE topic = ?1";
+
+// Goes through all authors of a topic who have something behind its horizon.
+const AUTHORS: &str = "
+    SELECT s.author, s.bytes, f.at FROM spared s
+    LEFT JOIN first_seen f ON f.topic = s.topic AND f.author = s.author
+    WHERE s.topic = ?1 AND s.author NOT IN (SELECT author FROM muted)";
+
+/// Events behind the horizon with their authors, and whether they stay whoever is spared. An edit stays
+/// with its post. `?6` is the user in a private topic, and null in a public one.
+const BEHIND: &str = concat!(
+    "
+    SELECT t.created_at, t.ms, t.id, e.author, t.keyed OR o.sent_to IS 0 OR ",
+    is_kept!(),
+    " OR EXISTS (SELECT 1 FROM file_uses u INDEXED BY file_uses_by_id
+            WHERE u.topic = t.topic AND u.author = e.author AND u.used_by = 'post'
+                AND u.id = COALESCE(
+                    (SELECT c.target FROM edits c INDEXED BY edits_by_id
+                        WHERE c.topic = t.topic AND c.id = t.id), t.id)
+                AND (u.author = ?6 OR EXISTS (SELECT 1 FROM file_records r
+                    WHERE r.hash = u.hash AND r.size = u.size AND r.topic = u.topic AND r.is_kept)))
+    FROM topic_events t
+    CROSS JOIN events e ON e.id = t.id
+    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    WHERE t.topic = ?1 AND (t.created_at, t.ms, t.id) > (?2, ?3, ?4)
+        AND (t.created_at, t.ms) < (?5 / 1000, ?5 % 1000)
+    ORDER BY t.created_at, t.ms, t.id
+    LIMIT ?7"
+);
+
+const SET_SWEPT: &str = "UPDATE topic_totals SET swept_until = ?2 WHERE topic = ?1";
+
+#[cfg(test)]
+pub(super) const QUERIES: &[&str] = &[REPLACED, IS_PRIVATE, BEHIND];
+
+/// Removes the next profiles and entries that were replaced before the horizon. Returns whether there
+/// were any.
+pub(super) fn remove_replaced(
+    conn: &Connection,
+    topic: TopicId,
+    horizon: UnixMs,
+) -> rusqlite::Result<bool> {
+    let values = params![topic.0, to_column(horizon.0), BATCH];
+    let events = sql::rows(conn, REPLACED, values, signed_event)?;
+    if !events.is_empty() {
+        removal::remove(conn, topic, &events)?;
+    }
+    Ok(!events.is_empty())
+}
+
+/// One pass over the events behind a horizon that stand in no place.
+pub(super) struct Sweep {
+    topic: TopicId,
+    horizon: UnixMs,
+    /// The user, if the topic is private.
+    user: Option<AuthorId>,
+    spared: BTreeSet<AuthorId>,
+    after: Mark,
+}
+
+impl Sweep {
+    /// Chooses the authors who are spared. All events behind the horizon must have been counted.
+    pub(super) fn begin(
+        conn: &Connection,
+        (topic, horizon): (TopicId, UnixMs),
+        user: AuthorId,
+        ceiling: u64,
+    ) -> rusqlite::Result<Self> {
+        let is_private = sql::first(conn, IS_PRIVATE, [topic.0], |_| Ok(()))?.is_some();
+        let read = |row: &Row<'_>| {
+            Ok(AuthorBehind {
+                author: AuthorId(row.get(0)?),
+                bytes: number(row, 1)?,
+                first_seen: optional_time(row, 2)?,
+            })
+        };
+        let spared = match is_private {
+            true => BTreeSet::new(),
+            false => spared_authors(sql::rows(conn, AUTHORS, [topic.0], read)?, user, ceiling),
+        };
+        Ok(Self {
+            topic,
+            horizon,
+            user: is_private.then_some(user),
+            spared,
+            after: BEFORE_ALL,
+        })
+    }
+
+    /// Removes the next events, with all that hangs on them. Returns whether the pass has ended.
+    pub(super) fn advance(&mut self, conn: &Connection) -> rusqlite::Result<bool> {
+        let (created_at, ms, id) = self.after.clone();
+        let (horizon, user) = (to_column(self.horizon.0), self.user.map(|user| user.0));
+        let values = params![self.topic.0, created_at, ms, id, horizon, user, PAGE];
+        let mut statement = conn.prepare_cached(BEHIND)?;
+        let mut rows = statement.query(values)?;
+        let (mut seen, mut events) = (0, Vec::<SignedEvent>::new());
+        while events.len() < BATCH as usize
+            && let Some(row) = rows.next()?
+        {
+            let (order, stays) = (event_order(row)?, row.get::<_, bool>(4)?);
+            (seen, self.after) = (seen + 1, mark_of(order));
+            if !stays && !self.spared.contains(&AuthorId(row.get(3)?)) {
+                events.extend(sql::first(conn, EVENT, [order.id.0], signed_event)?);
+            }
+        }
+        drop(rows);
+        removal::remove(conn, self.topic, &events)?;
+        let has_ended = seen < PAGE && events.len() < BATCH as usize;
+        if has_ended {
+            sql::execute(conn, SET_SWEPT, params![self.topic.0, horizon])?;
+        }
+        Ok(has_ended)
+    }
+}
