@@ -39,6 +39,11 @@ pub async fn hold(args: &ProfileArgs, place: &Place) -> Result<ProfileLock, Fail
     access::hold(place).await
 }
 
+/// Lets a command that leaves or erases a topic start on a full disk.
+pub async fn use_spare_room(args: &ProfileArgs) -> Result<(), Failure> {
+    access::use_spare_room(&place_of(args)?).await
+}
+
 /// Starts the log of a command that works beside a node, if it was asked for.
 pub fn log_beside(args: &ProfileArgs, place: &Place) -> Result<(), Failure> {
     match args.log {

@@ -138,6 +138,8 @@ causes! {
     OldProgram = "old_program",
     /// The database cannot be used.
     Database = "database",
+    /// The disk is below its reserve.
+    DiskLow = "disk_low",
 
     /// The keyring is locked.
     KeyringLocked = "keyring_locked",

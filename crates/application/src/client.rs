@@ -203,6 +203,22 @@ impl Client {
         }
     }
 
+    /// Checks that a front end may write so many more bytes into the profile's folder. Only a node in this
+    /// process can tell.
+    ///
+    /// # Errors
+    /// [`Code::DiskFull`] if they would take from the disk's reserve.
+    pub async fn check_disk(&self, bytes: u64) -> Result<(), Failure> {
+        let node = match &self.way {
+            Way::Local(local) => local.running(),
+            Way::Remote(_) => None,
+        };
+        match node.and_then(|node| node.engine.reserve()) {
+            Some(reserve) => reserve.check(bytes).await,
+            None => Ok(()),
+        }
+    }
+
     /// The client of a node in this process. It spawns the tasks that sync a person's devices,
     /// keep their talks, collect receipts, move files and notify browsers into `tasks`.
     pub fn start(

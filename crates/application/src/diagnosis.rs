@@ -48,6 +48,7 @@ pub fn of_topic(
 fn storage(topic: &TopicView) -> Option<Cause> {
     Some(match topic.stalled?.reason {
         StoreTrouble::DiskFull => Cause::DiskFull,
+        StoreTrouble::DiskLow => Cause::DiskLow,
         StoreTrouble::ReadOnly => Cause::ReadOnly,
         StoreTrouble::Database => Cause::Database,
     })

@@ -24,7 +24,7 @@ mod topic;
 use std::{
     collections::HashMap,
     sync::{
-        Arc, Mutex, PoisonError,
+        Arc, Mutex, OnceLock, PoisonError,
         atomic::{AtomicBool, Ordering},
     },
     time::Duration,
@@ -53,6 +53,7 @@ use crate::{
         Clock, EventStore, Identity, JoinedTopic, NetworkError, PeerSource, StoreError,
         StoredEvent, StoredGroup, TopicBook, TopicLink, TopicNetwork,
     },
+    reserve::DiskReserve,
     schedule::Schedule,
     topic_names,
     views::{NodeEvent, TopicEvent},
@@ -160,6 +161,7 @@ struct Inner {
     schedule: Arc<Mutex<Schedule>>,
     notes: Arc<Notes>,
     attempts: Arc<AttemptMeter>,
+    reserve: OnceLock<DiskReserve>,
     /// Only one join, leave or mute at a time, so that a topic is never joined twice.
     changing: tokio::sync::Mutex<()>,
     /// Held for writing while the noted topics are joined.
@@ -200,6 +202,7 @@ impl Engine {
             inner: Arc::new(Inner {
                 notes: Arc::new(notes),
                 attempts: Arc::default(),
+                reserve: OnceLock::new(),
                 ports,
                 settings,
                 topics: Mutex::default(),
@@ -214,6 +217,16 @@ impl Engine {
                 cancel: CancellationToken::new(),
             }),
         }
+    }
+
+    /// Public topics that are joined from now on store nothing of others below this reserve.
+    pub(crate) fn keep_reserve(&self, reserve: DiskReserve) {
+        self.inner.reserve.get_or_init(|| reserve);
+    }
+
+    /// The disk's reserve, if the node has one.
+    pub(crate) fn reserve(&self) -> Option<&DiskReserve> {
+        self.inner.reserve.get()
     }
 
     /// The meter of the attempts to find members, in all topics.
@@ -373,6 +386,7 @@ impl Engine {
                 last_own_at,
                 notes: self.inner.notes.clone(),
                 attempts: self.attempts(),
+                reserve: self.reserve().filter(|_| group_link.is_none()).cloned(),
                 group: group_link,
             },
             self.inner.audience.clone(),

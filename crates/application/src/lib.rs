@@ -36,6 +36,7 @@ pub mod ports;
 mod preferences;
 mod presence;
 pub mod reasons;
+mod reserve;
 pub mod safeguard;
 pub mod schedule;
 pub mod session;

@@ -179,6 +179,7 @@ impl DraftFiles {
             let mebibytes = PICTURE_BYTES_MAX >> 20;
             return Err(AppError::of(FrontEndProblem::PasteTooLarge { mebibytes }));
         }
+        client.check_disk(bytes.len() as u64).await?;
         let folder = self.folder.clone();
         let name = format!("picture.{}", MediaType::sniff(&bytes).ending);
         let written = tokio::task::spawn_blocking(move || {

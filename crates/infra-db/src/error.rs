@@ -49,6 +49,7 @@ pub(crate) fn write_error(path: &Path, error: rusqlite::Error) -> WriteError {
 }
 
 /// Why a group of changes was not written.
+#[derive(Debug)]
 pub(crate) struct WriteError {
     error: Arc<rusqlite::Error>,
     /// Whether there is no room, though SQLite does not say so.

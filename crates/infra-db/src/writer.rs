@@ -14,6 +14,7 @@ pub(crate) mod entries;
 mod erasure;
 mod events;
 pub(crate) mod file_uses;
+mod full_disk;
 mod groups;
 pub(crate) mod index;
 pub(crate) mod membership;
@@ -56,6 +57,7 @@ use crate::{
     clocks::EntryClocks, connection, error::write_error, groups::SealedSecret, search::WAITING,
     sets::SyncSets, sql,
 };
+use full_disk::{Room, erased};
 use retention::{Outcome, Retention};
 
 /// Events in one group, unless a single commit has more: bounds how long the first waits for
@@ -437,7 +439,7 @@ fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
         let (writes, replies) = group(first, jobs);
         let events: usize = writes.iter().map(Write::events).sum();
         let began = Instant::now();
-        let committed = writer.commit(&writes);
+        let committed = writer.commit_group(&writes);
         commits.note(began.elapsed());
         match committed {
             Ok(results) => {
@@ -447,7 +449,6 @@ fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
                 }
             }
             Err(error) => {
-                let error = write_error(&writer.access.path, error);
                 for reply in replies {
                     // As above.
                     let _ = reply.send(Err(error.told()));
@@ -617,8 +618,8 @@ impl Writer {
     }
 
     /// All changes in one transaction, or none.
-    fn commit(&mut self, writes: &[Write]) -> rusqlite::Result<Vec<Written>> {
-        let result = self.try_commit(writes);
+    fn commit(&mut self, writes: &[Write], room: Room) -> rusqlite::Result<Vec<Written>> {
+        let result = self.try_commit(writes, room);
         match &result {
             Ok(written) => self.unindexed += written.iter().map(Written::new_events).sum::<u64>(),
             Err(_) => self.access.give_up(),
@@ -626,14 +627,14 @@ impl Writer {
         result
     }
 
-    fn try_commit(&mut self, writes: &[Write]) -> rusqlite::Result<Vec<Written>> {
+    fn try_commit(&mut self, writes: &[Write], room: Room) -> rusqlite::Result<Vec<Written>> {
         for write in writes {
             if let Write::User(user) = write {
                 self.retention.set_user(*user);
             }
         }
         let is_normal = !writes.iter().any(Write::is_promised);
-        let apply = |conn: &Connection| apply::all(conn, writes, &self.sets);
+        let apply = |conn: &Connection| apply::all(conn, writes, &self.sets, room);
         let applied = self.access.transact(is_normal, apply)?;
         self.shows_secrets |= writes.iter().any(Write::forgets);
         self.sets.note(&applied.changes);
@@ -642,15 +643,13 @@ impl Writer {
                 self.entry_clocks.note(total.topic, clock);
             }
         }
-        let room = applied
+        let sizes = applied
             .totals
             .iter()
             .map(|total| (total.topic, total.bytes));
-        self.retention.note(room, self.clock.now().unix);
-        for write in writes {
-            if let Write::Erase(topic) = write {
-                self.forget(*topic);
-            }
+        self.retention.note(sizes, self.clock.now().unix);
+        for topic in erased(writes) {
+            self.forget(topic);
         }
         Ok(applied.written)
     }

@@ -69,6 +69,17 @@ pub async fn hold(place: &Place) -> Result<ProfileLock, Failure> {
     }
 }
 
+/// Frees the profile's spare room if its disk is full, for a command that leaves or erases a topic. Even
+/// the lock needs room.
+///
+/// # Errors
+/// [`Failure`] only after a panic.
+pub async fn use_spare_room(place: &Place) -> Result<(), Failure> {
+    let database = place.home.database();
+    let freed = tokio::task::spawn_blocking(move || kukuri_infra_db::use_spare_room(&database));
+    freed.await.map_err(Failure::unexpected)
+}
+
 /// What this process is to a profile, which decides what it logs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Role {

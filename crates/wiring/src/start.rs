@@ -103,11 +103,25 @@ pub async fn start_profile(
     })
     .await?;
     match running.serve(place, is_brief).await {
-        Ok(()) => Ok(running),
+        Ok(()) => {
+            keep_spare_room(place).await;
+            Ok(running)
+        }
         Err(failure) => {
             running.shutdown().await?;
             Err(failure)
         }
+    }
+}
+
+async fn keep_spare_room(place: &Place) {
+    let database = place.home.database();
+    let disk = file_services(&database, &place.settings).store;
+    // A disk that does not say what is free may have room.
+    let free_bytes = disk.free_bytes().await.unwrap_or(u64::MAX);
+    let keep = move || kukuri_infra_db::keep_spare_room(&database, free_bytes);
+    if let Err(panic) = tokio::task::spawn_blocking(keep).await {
+        tracing::warn!(%panic, "no room was set aside");
     }
 }
 

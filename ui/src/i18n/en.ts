@@ -430,6 +430,7 @@ export const en = {
   // Trouble with the network, the disk or the clock.
   stalled: {
     disk_full: "The disk is full: kukuri fetches no posts",
+    disk_low: "The disk is nearly full: kukuri fetches no posts in public topics",
     read_only: "The database cannot be written: kukuri fetches no posts",
     database: "The database fails: kukuri fetches no posts",
   },

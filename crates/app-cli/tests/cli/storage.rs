@@ -14,7 +14,7 @@ use crate::{
     commands::Scene,
     entries::peer_of,
     metrics,
-    program::{Home, check_integrity, run, until},
+    program::{Home, Running, check_integrity, run, until},
 };
 
 /// Less than the posts need, more than an empty profile does.
@@ -80,6 +80,14 @@ impl Disk {
         mount.args(["-o", &format!("remount,{options}")]);
         mount.arg(self.home.path());
         run(&mut self.inside(&mount), "").check(0, &[]);
+    }
+
+    /// Takes all that is free, as another program would.
+    fn fill(&self) {
+        let mut fill = Command::new("sh");
+        fill.args(["-c", "cat /dev/zero >> \"$1\"", "sh"])
+            .arg(self.home.path().join("ballast"));
+        run(&mut self.inside(&fill), "").check(1, &[]);
     }
 
     fn join(&self) -> Command {
@@ -258,15 +266,13 @@ fn netns_a_node_is_not_ready_while_its_disk_is_full() {
     let kukuri = |args: &[&str]| disk.inside(&disk.home.kukuri(args));
     member.json(&["topic", "join", "lobby"]);
     let mut up = kukuri(metrics::UP);
+    up.env("KUKURI_STORAGE__DISK_FREE_MIN", "0");
     let (_node, addr) = metrics::serving(up.env("KUKURI_NETWORK__PEERS", peer_of(&member)));
     run(&mut kukuri(&["topic", "join", "lobby"]), "").check(0, &[]);
     let get = |path: &str| metrics::ask(addr, "GET", path, "localhost", "*/*");
     assert!(get("/readyz").starts_with("HTTP/1.1 200"));
 
-    let mut fill = Command::new("cp");
-    fill.args(["--sparse=never", "/dev/zero"])
-        .arg(disk.home.path().join("ballast"));
-    run(&mut disk.inside(&fill), "").check(1, &[]);
+    disk.fill();
     let explained = run(&mut kukuri(&["explain", "lobby"]), "");
     assert!(explained.out.contains("the disk is full"), "{explained:?}");
     member.json(&["post", "lobby", &"weave ".repeat(6_500)]);
@@ -279,4 +285,45 @@ fn netns_a_node_is_not_ready_while_its_disk_is_full() {
 
     disk.remount("size=64m");
     until("it is ready", || get("/readyz").starts_with("HTTP/1.1 200"));
+}
+
+#[test]
+#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+fn netns_topics_are_left_and_erased_on_a_full_disk() {
+    for has_node in [false, true] {
+        let disk = Disk::new();
+        disk.remount("size=64m");
+        let kukuri = |args: &[&str]| disk.inside(&disk.home.kukuri(args));
+        let say = |args: &[&str]| run(&mut kukuri(args), "");
+        let flood = format!("{}\n", "weave ".repeat(6_500)).repeat(POSTS);
+        run(&mut disk.join(), &flood).check(0, &[]);
+        // On a smaller disk, the next start sets less aside than the topic takes.
+        let mut remove = Command::new("rm");
+        remove.arg(disk.home.path().join("kukuri.db-spare"));
+        run(&mut disk.inside(&remove), "").check(0, &[]);
+        disk.remount("size=16m");
+        say(&["topic", "create", "family", "--private"]).check(0, &[]);
+        say(&["post", "family", "stays", "--wait", "0"]).check(0, &[]);
+        let _node = has_node.then(|| {
+            let mut node = Running::start(&mut kukuri(&["up"]));
+            node.wait_for("Ctrl-C stops the node");
+            node
+        });
+        disk.fill();
+        say(&["post", "family", &flood[..39_000], "--wait", "0"]).check(7, &[]);
+
+        say(&["topic", "leave", "lobby"]).check(0, &[]);
+        say(&["topic", "erase", "lobby", "--yes"]).check(0, &[]);
+        let mut size = Command::new("stat");
+        size.args(["-c", "%s"])
+            .arg(disk.home.path().join("kukuri.db"));
+        let size = run(&mut disk.inside(&size), "").out;
+        assert!(
+            size.trim().parse::<u32>().expect("a size") < 1 << 20,
+            "{size}"
+        );
+        say(&["post", "family", "room again", "--wait", "0"]).check(0, &[]);
+        assert!(say(&["read", "family"]).out.contains("stays"));
+        disk.check_integrity();
+    }
 }

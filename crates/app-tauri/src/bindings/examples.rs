@@ -816,6 +816,7 @@ fn events() -> Vec<NodeEvent> {
     events.extend(states.map(|state| TopicEvent::State { state }));
     let troubles = [
         StoreTrouble::DiskFull,
+        StoreTrouble::DiskLow,
         StoreTrouble::ReadOnly,
         StoreTrouble::Database,
     ];

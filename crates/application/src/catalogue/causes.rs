@@ -13,6 +13,10 @@ impl Cause {
                 "the disk is full, and kukuri can store nothing",
                 "ディスクに空きがなく、何も保存できません"
             ),
+            Cause::DiskLow => words!(
+                "the disk is nearly full, so kukuri stores no posts of others in public topics",
+                "ディスクの空きが少ないため、公開トピックのほかの人の投稿を保存していません"
+            ),
             Cause::ReadOnly => words!(
                 "the database cannot be written",
                 "データベースに書き込めません"
@@ -231,6 +235,10 @@ impl Cause {
             Cause::DiskFull => words!(
                 "make room on this disk; kukuri goes on by itself",
                 "ディスクに空きを作ってください。kukuri は自動で続けます"
+            ),
+            Cause::DiskLow => words!(
+                "make room on this disk, or lower storage.disk_free_min",
+                "ディスクに空きを作るか、storage.disk_free_min を小さくしてください"
             ),
             Cause::ReadOnly => words!(
                 "make the profile's folder and files writable for this user",

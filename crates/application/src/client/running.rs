@@ -18,6 +18,7 @@ use crate::{
     files::{FileForm, FileServices, Files, Library},
     operations::Operations,
     ports::{Archives, FileNetwork, Metering, PairingLink, PeerSource, ProfileFiles, TopicNetwork},
+    reserve::DiskReserve,
     talks::Talks,
     views::{
         DiscoveryView, ExplainView, PeerView, PostView, ProcessView, SentView, StatusView,
@@ -76,6 +77,9 @@ impl Running {
         services: Services,
         tasks: &mut JoinSet<()>,
     ) -> Self {
+        if let Some(files) = &services.files {
+            engine.keep_reserve(DiskReserve::of(files));
+        }
         let devices = Devices::new(engine.clone(), ports.clone(), services.host_name.as_deref());
         tasks.spawn(devices.clone().run());
         let confirmations = Confirmations::new(engine.clone(), ports.clone());

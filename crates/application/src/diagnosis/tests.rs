@@ -237,6 +237,7 @@ fn what_is_wrong_on_this_machine_comes_first() {
         })
     };
     check(&stalled(StoreTrouble::DiskFull), Some(Cause::DiskFull));
+    check(&stalled(StoreTrouble::DiskLow), Some(Cause::DiskLow));
     check(&stalled(StoreTrouble::ReadOnly), Some(Cause::ReadOnly));
     check(&stalled(StoreTrouble::Database), Some(Cause::Database));
 

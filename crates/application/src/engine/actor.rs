@@ -47,6 +47,7 @@ use crate::{
         Candidate, NetworkEvent, PostState, Priority, StoreError, StoreTrouble, SyncRequest,
         TopicLink,
     },
+    reserve::DiskReserve,
     schedule::Schedule,
     session::{self, PostRefused, PostToken, Session, Writers},
     views::{Arrival, Standing, TopicEvent},
@@ -88,6 +89,8 @@ pub(super) struct Setup {
     pub(super) last_own_at: u64,
     pub(super) notes: Arc<Notes>,
     pub(super) attempts: Arc<AttemptMeter>,
+    /// Below it, the topic stores nothing of others.
+    pub(super) reserve: Option<DiskReserve>,
     /// Who belongs to a private topic.
     pub(super) group: Option<GroupLink>,
 }
@@ -111,6 +114,7 @@ pub(super) struct Actor {
     round: u64,
     /// Ends what discovery does under the present keys.
     keys_over: CancellationToken,
+    reserve: Option<DiskReserve>,
     group: Option<GroupLink>,
     link: TopicLink,
     horizon: watch::Receiver<UnixMs>,
@@ -163,6 +167,7 @@ impl Actor {
             last_own_at,
             notes,
             attempts,
+            reserve,
             group,
         } = topic;
         let (commands_tx, commands) = mpsc::channel(COMMANDS_CAPACITY);
@@ -194,6 +199,7 @@ impl Actor {
             seed,
             round: 0,
             keys_over: CancellationToken::new(),
+            reserve,
             group,
             ports,
             keys,
@@ -465,6 +471,16 @@ impl Actor {
                 }
                 self.advance_intake();
             }
+            Ok(Done::BelowReserve { commit, events }) => {
+                self.intake.end_commit(events);
+                if self.session.stalled().is_none() {
+                    let topic = self.keys.id.short();
+                    tracing::warn!(%topic, "the disk is nearly full: events were not stored");
+                }
+                let trouble = StoreTrouble::DiskLow;
+                self.tell_session(session::Input::CommitFailed { commit, trouble });
+                self.advance_intake();
+            }
             Ok(Done::Rejoined(link)) => self.rejoined(link),
             Ok(Done::Entries(events)) => {
                 self.is_showing_written = false;
@@ -544,7 +560,16 @@ impl Actor {
             } => {
                 let store = self.ports.store.clone();
                 self.intake.begin_commit(events.len());
+                let own = self.ports.identity.author();
+                let is_of_others = events.iter().any(|event| event.author() != own);
+                let reserve = self.reserve.clone().filter(|_| is_of_others);
                 self.tasks.spawn(async move {
+                    if let Some(reserve) = reserve
+                        && reserve.check(0).await.is_err()
+                    {
+                        let events = events.len();
+                        return Done::BelowReserve { commit, events };
+                    }
                     Done::Stored {
                         commit,
                         events: events.len(),

@@ -60,6 +60,11 @@ pub(super) enum Done {
         events: usize,
         outcome: Result<Vec<Commit>, StoreError>,
     },
+    /// Events of others were not stored, because the disk is below its reserve.
+    BelowReserve {
+        commit: session::CommitToken,
+        events: usize,
+    },
     /// The topic is joined anew; without a link the network is closed.
     Rejoined(Option<TopicLink>),
     /// What follows from events for those who listen.

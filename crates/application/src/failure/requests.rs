@@ -129,7 +129,7 @@ impl From<GroupError> for Failure {
             GroupError::Refused(refused) => refused.into(),
             GroupError::NotStored(trouble) => {
                 Self::from(FileProblem::NotStored).code(match trouble {
-                    StoreTrouble::DiskFull => Code::DiskFull,
+                    StoreTrouble::DiskFull | StoreTrouble::DiskLow => Code::DiskFull,
                     StoreTrouble::ReadOnly => Code::ReadOnly,
                     StoreTrouble::Database => Code::Database,
                 })

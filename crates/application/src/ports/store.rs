@@ -85,6 +85,8 @@ pub enum StoreError {
 pub enum StoreTrouble {
     /// [`StoreError::DiskFull`].
     DiskFull,
+    /// Less than `storage.disk_free_min` is free. Only public topics stop at that.
+    DiskLow,
     /// [`StoreError::ReadOnly`].
     ReadOnly,
     /// Anything else; the log says more.

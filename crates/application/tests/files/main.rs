@@ -7,6 +7,7 @@ mod holders;
 mod keeping;
 mod photos;
 mod posting;
+mod reserve;
 mod room;
 mod support;
 mod syncing;

@@ -10,7 +10,9 @@ use kukuri_domain::{EventId, PeerId, TopicId, TopicName, UnixMs, topic::Visibili
 use rusqlite::{Connection, Row, params};
 
 use super::{
-    Write, Written, aside, bookmarks, conversation, erasure, events, groups,
+    Write, Written, aside, bookmarks, conversation, erasure, events,
+    full_disk::Room,
+    groups,
     membership::Change,
     peers,
     reading::{self, Total},
@@ -38,6 +40,7 @@ pub(super) fn all(
     conn: &Connection,
     writes: &[Write],
     sets: &SyncSets,
+    room: Room,
 ) -> rusqlite::Result<Applied> {
     let mut inserted = events::insert(conn, writes, sets)?;
     let mut commits = inserted.commits.into_iter();
@@ -102,7 +105,7 @@ pub(super) fn all(
             }
             Write::User(_) => Written::Done,
             Write::Erase(topic) => {
-                erasure::erase(conn, *topic)?;
+                erasure::erase(conn, *topic, room)?;
                 Written::Done
             }
             Write::Join(topic) => join(conn, topic)?,

@@ -6,7 +6,7 @@
 use kukuri_domain::TopicId;
 use rusqlite::{Connection, params};
 
-use super::{aside, removal};
+use super::{aside, full_disk::Room, removal};
 use crate::{convert::signed_event, sql};
 
 /// Events that are removed at a time.
@@ -15,6 +15,16 @@ const PAGE: u32 = 256;
 const EVENTS: &str = "
     SELECT e.* FROM topic_events t CROSS JOIN events e ON e.id = t.id
     WHERE t.topic = ?1 ORDER BY t.created_at, t.ms, t.id LIMIT ?2";
+
+// The log of a private topic stays whole until the topic goes.
+const EVENTS_BUT_STATEMENTS: &str = "
+    SELECT e.* FROM topic_events t CROSS JOIN events e ON e.id = t.id
+    WHERE t.topic = ?1
+        AND NOT EXISTS (SELECT 1 FROM statements s WHERE s.topic = t.topic AND s.id = t.id)
+    ORDER BY t.created_at, t.ms, t.id LIMIT ?2";
+
+/// Pages of the search index that are merged at a time.
+const MERGED_PAGES: i64 = 32;
 
 /// The tables with a column `topic`, except `private_names`, `indexed`, whose rows go with their terms,
 /// and `file_records`, whose rows go with their bytes.
@@ -49,20 +59,65 @@ const TABLES: &[&str] = &[
     "unindexed",
 ];
 
-/// Deletes the topic and the one beside it. SQLite overwrites what it frees meanwhile.
-pub(super) fn erase(conn: &Connection, topic: TopicId) -> rusqlite::Result<()> {
-    conn.pragma_update(None, "secure_delete", true)?;
+/// Deletes the topic and the one beside it. SQLite overwrites what it frees meanwhile. Where room is
+/// scarce it overwrites events only in pages that it writes anyway, and the terms are left to
+/// [`merge_some_terms`].
+pub(super) fn erase(conn: &Connection, topic: TopicId, room: Room) -> rusqlite::Result<()> {
     for topic in [topic, aside::beside(topic)] {
-        remove_events(conn, topic)?;
+        overwriting(conn, room == Room::Enough, || remove_events(conn, topic))?;
         for table in TABLES {
-            conn.execute(&format!("DELETE FROM {table} WHERE topic = ?1"), [topic.0])?;
+            let delete = format!("DELETE FROM {table} WHERE topic = ?1");
+            overwriting(conn, true, || conn.execute(&delete, [topic.0]))?;
         }
     }
-    conn.execute("DELETE FROM topics WHERE id = ?1", [topic.0])?;
-    // FTS5 keeps deleted terms until it merges their segments.
-    conn.execute("INSERT INTO terms (terms) VALUES ('optimize')", [])?;
+    overwriting(conn, true, || {
+        conn.execute("DELETE FROM topics WHERE id = ?1", [topic.0])?;
+        if room == Room::Enough {
+            // FTS5 keeps deleted terms until it merges their segments.
+            conn.execute("INSERT INTO terms (terms) VALUES ('optimize')", [])?;
+        }
+        Ok(())
+    })
+}
+
+/// Removes up to so many events of a topic that is being erased. Returns whether there were any.
+pub(super) fn remove_some(conn: &Connection, topic: TopicId, limit: u32) -> rusqlite::Result<bool> {
+    let values = params![topic.0, limit];
+    let events = sql::rows(conn, EVENTS_BUT_STATEMENTS, values, signed_event)?;
+    overwriting(conn, true, || removal::remove(conn, topic, &events))?;
+    Ok(!events.is_empty())
+}
+
+/// Does a part of what `optimize` does (<https://www.sqlite.org/fts5.html#the_optimize_command>).
+/// Returns whether there was anything to do.
+pub(super) fn merge_some_terms(
+    conn: &Connection,
+    is_first: bool,
+    overwrites: bool,
+) -> rusqlite::Result<bool> {
+    let pages = if is_first {
+        -MERGED_PAGES
+    } else {
+        MERGED_PAGES
+    };
+    let merge = "INSERT INTO terms (terms, rank) VALUES ('merge', ?1)";
+    let before = conn.total_changes();
+    overwriting(conn, overwrites, || conn.execute(merge, [pages]))?;
+    Ok(conn.total_changes() - before >= 2)
+}
+
+/// Runs `delete` while SQLite overwrites what it frees: all of it, or what costs no further write.
+fn overwriting<T>(
+    conn: &Connection,
+    is_thorough: bool,
+    delete: impl FnOnce() -> rusqlite::Result<T>,
+) -> rusqlite::Result<T> {
+    let level = if is_thorough { "ON" } else { "FAST" };
+    conn.pragma_update(None, "secure_delete", level)?;
+    let deleted = delete()?;
     // An error ends the connection, and this setting with it.
-    conn.pragma_update(None, "secure_delete", false)
+    conn.pragma_update(None, "secure_delete", false)?;
+    Ok(deleted)
 }
 
 fn remove_events(conn: &Connection, topic: TopicId) -> rusqlite::Result<()> {

@@ -64,7 +64,7 @@ fn execute(writer: &Writer, text: &str) {
 }
 
 fn store(writer: &mut Writer, events: Vec<VerifiedEvent>, origin: Origin) {
-    let stored = writer.commit(&[commit(events, origin)]);
+    let stored = writer.commit_group(&[commit(events, origin)]);
     stored.expect("they are stored");
 }
 
@@ -143,7 +143,7 @@ fn the_group_decides_how_durable_its_commit_is() {
         ),
         (vec![Write::Leave(TOPIC)], full),
     ] {
-        writer.commit(&writes).expect("commit");
+        writer.commit_group(&writes).expect("commit");
         let level = sql::integer(conn(&writer), "PRAGMA synchronous");
         assert_eq!(level.expect("a level"), expected);
     }
@@ -206,12 +206,12 @@ fn after_a_failure_the_next_group_succeeds() {
 
     assert!(
         writer
-            .commit(&[commit(events.clone(), Origin::Local)])
+            .commit_group(&[commit(events.clone(), Origin::Local)])
             .is_err()
     );
     // The limit went with the connection, as when a disk has room again.
     let written = writer
-        .commit(&[commit(events.clone(), Origin::Local)])
+        .commit_group(&[commit(events.clone(), Origin::Local)])
         .expect("commit");
     let [Written::Commits(commits)] = &written[..] else {
         panic!("one outcome")

@@ -424,6 +424,7 @@ pub(super) fn stalled(topic: &TopicView, now: UnixMs) -> Option<String> {
 fn trouble(reason: StoreTrouble) -> String {
     match reason {
         StoreTrouble::DiskFull => say!("the disk is full"),
+        StoreTrouble::DiskLow => say!("the disk has less free room than storage.disk_free_min"),
         StoreTrouble::ReadOnly => say!("the database cannot be written"),
         StoreTrouble::Database => say!("the database fails (the log says more)"),
     }

@@ -21,7 +21,7 @@ use kukuri_bridge::{
     draft_files::{DraftFiles, Source},
 };
 use kukuri_domain::{file::safe_name, limits::FILE_BYTES_MAX};
-use kukuri_node::{failure::not_written, size::size_text};
+use kukuri_node::{Client, failure::not_written, size::size_text};
 use serde::Deserialize;
 use serde_json::json;
 use tokio::{io::AsyncWriteExt as _, time::timeout};
@@ -34,6 +34,9 @@ use crate::{
 
 /// How long a file waits for its post. The page uploads it again if it comes later.
 const DRAFT_TTL: Duration = Duration::from_secs(6 * 60 * 60);
+
+/// An upload looks at the disk's reserve again after so many bytes: others write too.
+const CHECKED_BYTES: u64 = 1 << 20;
 
 /// The files of each browser's drafts.
 pub(crate) struct Uploads {
@@ -89,7 +92,7 @@ pub(crate) async fn upload(
         site.uploads.of(&browser),
         safe_name(&name),
     );
-    let source = receive(drafts.folder(), &name, body).await?;
+    let source = receive(&client, drafts.folder(), &name, body).await?;
     drafts.make_room();
     let added = match purpose {
         Purpose::Post => drafts
@@ -112,7 +115,12 @@ pub(crate) async fn upload(
     Ok(reply(added, &headers))
 }
 
-async fn receive(folder: &Path, name: &str, body: Body) -> Result<Source, Refusal> {
+async fn receive(
+    client: &Client,
+    folder: &Path,
+    name: &str,
+    body: Body,
+) -> Result<Source, Refusal> {
     let check_size = |bytes: u64| {
         let (name, limit) = (name.to_owned(), size_text(FILE_BYTES_MAX));
         let problem = AttachmentProblem::FileTooLarge { name, limit };
@@ -126,7 +134,10 @@ async fn receive(folder: &Path, name: &str, body: Body) -> Result<Source, Refusa
         let failure = not_written(Path::new(name), &error.kind().into());
         Refusal::new(StatusCode::INSUFFICIENT_STORAGE, failure)
     };
-    check_size(hyper::body::Body::size_hint(&body).lower())?;
+    let announced = hyper::body::Body::size_hint(&body).lower();
+    check_size(announced)?;
+    check_disk(client, announced).await?;
+    let mut checked_until = announced.min(CHECKED_BYTES);
     let (source, file) = Source::create(folder, name).map_err(unwritten)?;
     let (mut file, mut chunks, mut received) =
         (tokio::fs::File::from(file), body.into_data_stream(), 0);
@@ -137,8 +148,18 @@ async fn receive(folder: &Path, name: &str, body: Body) -> Result<Source, Refusa
         let chunk = chunk.map_err(Refusal::malformed)?;
         received += chunk.len() as u64;
         check_size(received)?;
+        if received > checked_until {
+            let to_come = announced.saturating_sub(received);
+            check_disk(client, chunk.len() as u64 + to_come).await?;
+            checked_until = received + CHECKED_BYTES;
+        }
         file.write_all(&chunk).await.map_err(unwritten)?;
     }
     file.flush().await.map_err(unwritten)?;
     Ok(source)
+}
+
+async fn check_disk(client: &Client, bytes: u64) -> Result<(), Refusal> {
+    let checked = client.check_disk(bytes).await;
+    checked.map_err(|failure| Refusal::new(StatusCode::INSUFFICIENT_STORAGE, failure))
 }

@@ -3,10 +3,15 @@
 use kukuri_application::{
     client::{FrontEnd, Method as Row, Params, Request},
     keys::open_or_create_keys,
+    testing::eventually,
 };
 use kukuri_domain::{FileId, file::FileHash};
 use reqwest::{Method, RequestBuilder, header};
 use serde_json::{Map, Value, json};
+use tokio::{
+    io::{AsyncReadExt as _, AsyncWriteExt as _},
+    net::TcpStream,
+};
 
 use crate::site::{Browser, Site, family, json_of};
 
@@ -218,4 +223,51 @@ async fn what_is_too_large_or_too_often_is_refused() {
         assert!(tries.next().is_some(), "never refused");
     }
     assert_eq!(status(site.request(Method::GET, "/", &browser)).await, 200);
+}
+
+#[tokio::test]
+async fn an_upload_leaves_the_disks_reserve() {
+    const MIB: usize = 1 << 20;
+    let site = Site::start().await;
+    let browser = site.sign_in().await;
+    let reserve = site.profile.file_settings.disk_free_min;
+    let set_room = |bytes: usize| site.profile.files().set_room(Some(reserve + bytes as u64));
+    let upload = || site.request(Method::PUT, "/api/files?name=a&purpose=post", &browser);
+    let folder = site.folder.path().join("web");
+
+    set_room(9);
+    let refused = upload().body("0123456789").send().await.expect("an answer");
+    assert_eq!(refused.status(), 507);
+    assert_eq!(json_of(refused).await["error"]["code"], "disk_full");
+    assert!(!folder.exists());
+
+    // Somebody else fills the disk after the upload has begun.
+    set_room(2 * MIB);
+    let request = upload().build().expect("a request");
+    let url = request.url();
+    let address = format!(
+        "{}:{}",
+        url.host_str().expect("a host"),
+        url.port().expect("a port")
+    );
+    let mut head = format!(
+        "PUT {}?{} HTTP/1.1\r\n",
+        url.path(),
+        url.query().expect("a query")
+    );
+    for (name, value) in request.headers() {
+        head += &[name.as_str(), ": ", value.to_str().expect("text"), "\r\n"].concat();
+    }
+    let head = format!(
+        "{head}host: {address}\r\ncontent-length: {}\r\n\r\n",
+        MIB + 1
+    );
+    let mut stream = TcpStream::connect(&address).await.expect("connected");
+    stream.write_all(head.as_bytes()).await.expect("sent");
+    eventually("the upload begins", async || folder.exists().then_some(())).await;
+    set_room(0);
+    stream.write_all(&vec![b'x'; MIB + 1]).await.expect("sent");
+    let mut status = [0; 12];
+    stream.read_exact(&mut status).await.expect("an answer");
+    assert_eq!(&status, b"HTTP/1.1 507");
 }

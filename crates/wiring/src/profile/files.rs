@@ -15,8 +15,8 @@ use kukuri_node::{Failure, Home, IdentityFile};
 use super::stored_files;
 use crate::browsers::SESSIONS_FILE;
 
-/// What SQLite and the check for room put beside a database.
-const DATABASE_ENDINGS: [&str; 4] = ["-wal", "-shm", "-journal", "-room"];
+/// What SQLite, the check for room and the spare room put beside a database.
+const DATABASE_ENDINGS: [&str; 5] = ["-wal", "-shm", "-journal", "-room", "-spare"];
 
 /// The settings and the size of the desktop app's window.
 const WINDOW_FILES: [&str; 3] = ["desktop.json", "size.json", "window.json"];

@@ -31,6 +31,7 @@ struct Target {
 
 /// Runs the command. Only a node knows whether this device is still in a topic.
 pub(super) async fn erase(args: &ProfileArgs, topic: &str, is_agreed: bool) -> Result<(), Failure> {
+    crate::access::use_spare_room(args).await?;
     with_topic(args, topic, async |access, console, topic| {
         let client = access.client();
         let Target {

@@ -24,6 +24,7 @@ use crate::{
 /// `kukuri topic leave`
 pub(super) async fn leave(args: &ProfileArgs, topic: &str, is_agreed: bool) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
+    crate::access::use_spare_room(args).await?;
     let leave_with = async |need| {
         with_client(args, need, async |access, console| {
             leave_now(access, console, &topic, is_agreed).await

@@ -197,6 +197,10 @@ pub const SAID: Pairs = &[
     ),
     ("the disk is full", "ディスクに空きがありません"),
     (
+        "the disk has less free room than storage.disk_free_min",
+        "ディスクの空きが storage.disk_free_min を下回っています",
+    ),
+    (
         "the database cannot be written",
         "データベースに書き込めません",
     ),

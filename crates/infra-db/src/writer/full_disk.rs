@@ -1,0 +1,132 @@
+//! Leaving and erasing a topic on a full disk, and giving an erased topic's room back to the disk.
+//!
+//! Owns the second attempt at a group that leaves or erases: with the spare room, and in steps that
+//! each fit into it. Must never spend the spare room on any other group.
+
+use kukuri_application::ports::{BookChange, StoreError};
+use kukuri_domain::TopicId;
+use rusqlite::Connection;
+
+use super::{Write, Writer, Written, connected, erasure, retention::BATCH};
+use crate::{
+    error::{WriteError, write_error},
+    spare, sql,
+};
+
+/// The most that is in use in a file that is rebuilt. The copy is made in memory, so that no text
+/// reaches a temporary folder, and posts wait meanwhile.
+const REBUILT_BYTES_MAX: i64 = 256 << 20;
+
+/// How much a transaction may write.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Room {
+    Enough,
+    Scarce,
+}
+
+impl Writer {
+    /// Commits a group. If it leaves or erases a topic, a full disk does not stop it.
+    pub(super) fn commit_group(&mut self, writes: &[Write]) -> Result<Vec<Written>, WriteError> {
+        let first = self.commit(writes, Room::Enough);
+        let written = match first.map_err(|error| write_error(&self.access.path, error)) {
+            Err(error)
+                if writes.iter().any(is_way_out)
+                    && matches!(error.told(), StoreError::DiskFull(_)) =>
+            {
+                spare::release(&self.access.path);
+                let second = self.commit_in_steps(writes);
+                second.map_err(|error| write_error(&self.access.path, error))?
+            }
+            first => first?,
+        };
+        if erased(writes).next().is_some()
+            && let Err(error) = self.shrink()
+        {
+            tracing::warn!(%error, "the file keeps its size, and uses the free room again");
+            self.access.give_up();
+        }
+        Ok(written)
+    }
+
+    fn commit_in_steps(&mut self, writes: &[Write]) -> rusqlite::Result<Vec<Written>> {
+        for topic in erased(writes) {
+            self.splitting = None;
+            let mut events = BATCH;
+            // Steps save room only while the log can be emptied between them.
+            while events > 0 && self.try_empty_log() {
+                let step = |conn: &Connection| erasure::remove_some(conn, topic, events);
+                match self.access.transact(true, step) {
+                    Ok(true) => {}
+                    Ok(false) => break,
+                    Err(error) => {
+                        tracing::debug!(%error, events, "a step of an erasure did not fit");
+                        self.access.give_up();
+                        events /= 4;
+                    }
+                }
+            }
+        }
+        let written = self.commit(writes, Room::Scarce)?;
+        if erased(writes).next().is_some()
+            && let Err(error) = self.merge_terms()
+        {
+            tracing::warn!(%error, "the search index keeps words of an erased topic for a while");
+            self.access.give_up();
+        }
+        Ok(written)
+    }
+
+    fn merge_terms(&mut self) -> rusqlite::Result<()> {
+        let mut is_first = true;
+        loop {
+            let overwrites = self.try_empty_log();
+            let step = |conn: &Connection| erasure::merge_some_terms(conn, is_first, overwrites);
+            if !self.access.transact(true, step)? {
+                return Ok(());
+            }
+            is_first = false;
+        }
+    }
+
+    /// Rebuilds the file if a fifth of it is free.
+    fn shrink(&mut self) -> rusqlite::Result<()> {
+        self.try_empty_log();
+        let conn = connected(&mut self.access.conn, &self.access.path)?;
+        let pages = sql::integer(conn, "PRAGMA page_count")?;
+        let free = sql::integer(conn, "PRAGMA freelist_count")?;
+        let used_bytes = (pages - free) * sql::integer(conn, "PRAGMA page_size")?;
+        if free * 5 >= pages && used_bytes <= REBUILT_BYTES_MAX {
+            conn.execute_batch("PRAGMA temp_store = MEMORY; VACUUM; PRAGMA temp_store = DEFAULT")?;
+            // The file gets shorter with that.
+            self.try_empty_log();
+        }
+        Ok(())
+    }
+
+    /// Whether the log is empty now. The file may have no room for it, or somebody may be reading it.
+    fn try_empty_log(&mut self) -> bool {
+        let conn = connected(&mut self.access.conn, &self.access.path);
+        let emptied = conn.and_then(|conn| crate::connection::empty_log(conn));
+        emptied.unwrap_or_else(|error| {
+            tracing::debug!(%error, "the log was not emptied");
+            self.access.give_up();
+            false
+        })
+    }
+}
+
+fn is_way_out(write: &Write) -> bool {
+    match write {
+        Write::Leave(_) | Write::Erase(_) => true,
+        Write::Group { book, .. } => matches!(book, Some(BookChange::Leave)),
+        _ => false,
+    }
+}
+
+/// The topics that a group erases.
+pub(super) fn erased(writes: &[Write]) -> impl Iterator<Item = TopicId> {
+    writes.iter().filter_map(|write| match write {
+        Write::Erase(topic) => Some(*topic),
+        _ => None,
+    })
+}
