@@ -17,15 +17,13 @@ const NOTE: &str = "
 
 const MOVE: &str = "UPDATE OR REPLACE first_seen SET topic = ?2 WHERE topic = ?1 AND author = ?3";
 
-const WAS_SEEN: &str = "SELECT 1 FROM first_seen WHERE topic = ?1 AND author = ?2 AND at <= ?3";
-
 const FORGET: &str = "
     DELETE FROM first_seen WHERE topic = ?1 AND author = ?2
         AND NOT EXISTS (SELECT 1 FROM author_posts WHERE topic = ?1 AND author = ?2)
         AND NOT EXISTS (SELECT 1 FROM places WHERE topic = ?1 AND author = ?2)";
 
 #[cfg(test)]
-pub(crate) const QUERIES: &[&str] = &[FORGET, MOVE, WAS_SEEN];
+pub(crate) const QUERIES: &[&str] = &[FORGET, MOVE];
 
 /// Notes that events of these authors came.
 pub(crate) fn note(
@@ -62,15 +60,4 @@ pub(crate) fn move_to(
     author: AuthorId,
 ) -> rusqlite::Result<()> {
     sql::execute(conn, MOVE, [from.0, to.0, author.0]).map(drop)
-}
-
-/// Whether the first event of an author came at or before `at`.
-pub(crate) fn was_seen(
-    conn: &Connection,
-    topic: TopicId,
-    author: AuthorId,
-    at: UnixMs,
-) -> rusqlite::Result<bool> {
-    let values = params![topic.0, author.0, to_column(at.0)];
-    Ok(sql::first(conn, WAS_SEEN, values, |_| Ok(()))?.is_some())
 }

@@ -1,4 +1,4 @@
-//! The port `FileIndex`. Its queries are in `files` and `first_seen`.
+//! The port `FileIndex`. Its queries are in `files`.
 
 use std::collections::BTreeSet;
 
@@ -6,12 +6,11 @@ use async_trait::async_trait;
 use kukuri_application::ports::{
     FileChange, FileIndex, FileKey, FileRecord, FileUse, FileUseQuery, ForgottenFile, StoreError,
 };
-use kukuri_domain::{AuthorId, SignedEvent, TopicId, UnixMs, file::FileHash};
+use kukuri_domain::{SignedEvent, TopicId, file::FileHash};
 
 use crate::{
     database::Database,
     files::{self, forgotten, records},
-    first_seen,
     writer::{Write, Written},
 };
 
@@ -25,16 +24,6 @@ impl FileIndex for Database {
     async fn photo_events(&self) -> Result<Vec<(TopicId, SignedEvent)>, StoreError> {
         let now = self.now();
         self.read(move |conn| files::photos(conn, now)).await
-    }
-
-    async fn knew_author_at(
-        &self,
-        topic: TopicId,
-        author: AuthorId,
-        at: UnixMs,
-    ) -> Result<bool, StoreError> {
-        self.read(move |conn| first_seen::was_seen(conn, topic, author, at))
-            .await
     }
 
     async fn file_records(&self, keys: Vec<FileKey>) -> Result<Vec<FileRecord>, StoreError> {

@@ -58,7 +58,7 @@ const BEHIND: &str = concat!(
 const SET_SWEPT: &str = "UPDATE topic_totals SET swept_until = ?2 WHERE topic = ?1";
 
 #[cfg(test)]
-pub(super) const QUERIES: &[&str] = &[REPLACED, IS_PRIVATE, BEHIND];
+pub(super) const QUERIES: &[&str] = &[REPLACED, BEHIND];
 
 /// Removes the next profiles and entries that were replaced before the horizon. Returns whether there
 /// were any.

@@ -11,7 +11,7 @@ use kukuri_application::{
     testing::{contract, vault::FakeIdentity},
 };
 use kukuri_domain::{
-    FileId, TopicName, UnixMs, VerifiedEvent,
+    FileId, TopicName, VerifiedEvent,
     event::{Draft, PhotoOf},
     file::FileHash,
     search::push_index_terms,
@@ -170,10 +170,6 @@ async fn files_that_an_earlier_program_stored_are_indexed() {
         db.photo_events().await.expect("photos"),
         [(TOPIC, photo.clone().into_signed())]
     );
-    for (at, is_known) in [(NOW, true), (UnixMs(NOW.0 - 1), false)] {
-        let knew = db.knew_author_at(TOPIC, photo.author(), at).await;
-        assert_eq!(knew.expect("readable"), is_known);
-    }
     contract::what_is_found_of_files(&db, TOPIC).await;
     indexed(&db).await;
     contract::what_is_found_of_files(&db, TOPIC).await;

@@ -165,6 +165,10 @@ async fn a_removal_that_was_cut_off_goes_on() {
     let original = home();
     let db = open_with(original.path(), u64::MAX).await;
     let posts = posts(1_500);
+    // Otherwise the next start would spare what is left of an author.
+    for author in posts.iter().take(3).map(VerifiedEvent::author) {
+        db.mute(author).await.expect("muted");
+    }
     db.commit(TOPIC, posts.clone(), Origin::Peer)
         .await
         .expect("stored");

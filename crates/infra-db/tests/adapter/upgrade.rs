@@ -68,16 +68,11 @@ async fn every_earlier_schema_is_brought_up_to_date() {
         if schema >= 6 {
             contract::what_is_seen_of_the_edits(&db, EDITS).await;
         }
-        let knew = db.knew_author_at(
-            TOPIC,
-            contract::event(0, "", NOW).author(),
-            UnixMs(u64::MAX),
-        );
-        assert!(knew.await.expect("readable"));
         db.check_integrity().await.expect("sound");
         db.close().await.expect("close");
         let path = home.path().join("kukuri.db");
         assert_eq!(number(&path, "PRAGMA user_version"), KNOWN);
+        assert!(number(&path, "SELECT COUNT(*) FROM first_seen") >= 3);
 
         let db = open_read_only(home.path()).await.expect("up to date");
         what_the_fixtures_hold(&db).await;

@@ -29,17 +29,6 @@ pub trait FileIndex: Send + Sync {
     /// [`StoreError`].
     async fn photo_events(&self) -> Result<Vec<(TopicId, SignedEvent)>, StoreError>;
 
-    /// Whether an event of this author in this topic was stored here at or before `at`.
-    ///
-    /// # Errors
-    /// [`StoreError`].
-    async fn knew_author_at(
-        &self,
-        topic: TopicId,
-        author: AuthorId,
-        at: UnixMs,
-    ) -> Result<bool, StoreError>;
-
     /// The records of those keys that have one, in any order.
     ///
     /// # Errors

@@ -43,7 +43,6 @@ where
     what_expired_uses_nothing(&*store().await).await;
     a_withdrawn_write_uses_nothing(&*store().await).await;
     the_latest_photo_counts(&*store().await).await;
-    authors_are_known_by_their_arrival(&*store().await).await;
     uses_go_behind_the_horizon(&*make(Some(20_000)).await.0).await;
     let (beside, book) = make(None).await;
     uses_leave_and_return_with_their_author(&*beside, &*book).await;
@@ -418,24 +417,6 @@ async fn the_latest_photo_counts(store: &impl EventStore) {
     assert_used(store, TOPIC, &[1, 3]).await;
 }
 
-async fn authors_are_known_by_their_arrival(store: &impl EventStore) {
-    let events = [
-        signed(1, post(&[], at(1))),
-        signed(2, write(1, at(1), None)),
-    ];
-    put(store, TOPIC, &events, Origin::Peer).await;
-    for (topic, who, at, is_known) in [
-        (TOPIC, 1, BASE, true),
-        (TOPIC, 2, BASE, true),
-        (TOPIC, 1, UnixMs(BASE.0 - 1), false),
-        (TOPIC, 3, BASE, false),
-        (OTHER, 1, BASE, false),
-    ] {
-        let knew = store.knew_author_at(topic, author(who), at).await;
-        assert_eq!(knew.expect("knew_author_at"), is_known, "{who} at {at:?}");
-    }
-}
-
 async fn uses_go_behind_the_horizon(store: &impl EventStore) {
     store.set_user(author(7));
     store.mute(author(1)).await.expect("muted");
@@ -482,12 +463,6 @@ async fn uses_leave_and_return_with_their_author(store: &impl EventStore, book: 
     ];
     put(store, topic, &events, Origin::Peer).await;
     let last = uses_after(store, 0).await.last().expect("a use").sequence;
-    let is_known = async || {
-        store
-            .knew_author_at(topic, author(1), BASE)
-            .await
-            .expect("knew_author_at")
-    };
 
     let shutting = GroupChange {
         shut_out: vec![author(1)],
@@ -501,7 +476,6 @@ async fn uses_leave_and_return_with_their_author(store: &impl EventStore, book: 
         .expect("set aside");
     assert_eq!(uses_after(store, 0).await, []);
     assert_photos(store, &[]).await;
-    assert!(!is_known().await);
 
     let letting = GroupChange {
         let_in: vec![author(1)],
@@ -511,7 +485,6 @@ async fn uses_leave_and_return_with_their_author(store: &impl EventStore, book: 
     assert_used(store, topic, &[1, 2, 3, 5]).await;
     assert_eq!(uses_after(store, last).await.len(), 4, "they are new again");
     assert_photos(store, &[(topic, &face)]).await;
-    assert!(is_known().await);
 }
 
 async fn erasing_removes_uses_and_leaves_records(store: &impl EventStore, book: &impl TopicBook) {
@@ -527,12 +500,6 @@ async fn erasing_removes_uses_and_leaves_records(store: &impl EventStore, book: 
     assert_used(store, TOPIC, &[]).await;
     assert_used(store, OTHER, &[1, 2]).await;
     assert_photos(store, &[(OTHER, &face)]).await;
-    assert!(
-        !store
-            .knew_author_at(TOPIC, author(1), BASE)
-            .await
-            .expect("knew_author_at")
-    );
     let unused = store
         .unused_file_records()
         .await
@@ -554,7 +521,6 @@ async fn a_closed_store_says_so(store: &impl EventStore) {
     store.close().await.expect("close");
     assert_closed(store.file_uses(FileUseQuery::By(author(1))).await);
     assert_closed(store.photo_events().await);
-    assert_closed(store.knew_author_at(TOPIC, author(1), BASE).await);
     assert_closed(store.file_records(vec![key(TOPIC, 1)]).await);
     assert_closed(store.all_file_records(None).await);
     assert_closed(store.unused_file_records().await);

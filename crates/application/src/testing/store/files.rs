@@ -3,9 +3,7 @@
 use std::{cell::LazyCell, cmp::Reverse, collections::BTreeMap};
 
 use async_trait::async_trait;
-use kukuri_domain::{
-    AuthorId, EntryKey, SignedEvent, TopicId, UnixMs, entry::EntryRank, file::FileHash,
-};
+use kukuri_domain::{EntryKey, SignedEvent, TopicId, entry::EntryRank, file::FileHash};
 
 use super::{MemoryStore, Row, State, Topic};
 use crate::ports::{
@@ -112,19 +110,6 @@ impl FileIndex for MemoryStore {
                 }
             }
             latest.into_values().collect()
-        })
-    }
-
-    async fn knew_author_at(
-        &self,
-        topic: TopicId,
-        author: AuthorId,
-        at: UnixMs,
-    ) -> Result<bool, StoreError> {
-        self.read(topic, |t| {
-            t.rows
-                .values()
-                .any(|row| row.event.author() == author && row.received_at <= at)
         })
     }
 

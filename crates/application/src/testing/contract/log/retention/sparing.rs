@@ -81,7 +81,7 @@ pub(super) async fn current_events_move_no_horizon(store: &impl EventStore) {
     flood(store, *HOME, small.chain(filling)).await;
     let summary = swept(store, *HOME, &[]).await;
     assert!(summary.horizon < at(200), "{summary:?}");
-    assert!((3_000..5_000).contains(&summary.current_bytes));
+    assert!((2_500..3_500).contains(&summary.current_bytes));
     let missing = store.missing(*HOME, ids(&posts)).await;
     assert_eq!(missing.expect("missing"), []);
 }
