@@ -33,6 +33,20 @@ pub fn check_room(path: &Path) -> Result<(), StoreError> {
     written.map_err(file_error)
 }
 
+/// Whether the disk of the database at `path` could be full before the log is next emptied.
+#[cfg(unix)]
+pub(crate) fn is_nearly_full(path: &Path) -> bool {
+    const LOW_BYTES: u64 = 128 << 20;
+    // A disk that does not say what is free may have room.
+    rustix::fs::statvfs(path)
+        .is_ok_and(|disk| disk.f_bavail.saturating_mul(disk.f_frsize) < LOW_BYTES)
+}
+
+#[cfg(not(unix))]
+pub(crate) fn is_nearly_full(_path: &Path) -> bool {
+    false
+}
+
 fn write_trial(path: &Path) -> io::Result<()> {
     let mut options = OpenOptions::new();
     options.write(true).create(true).truncate(true);

@@ -535,6 +535,10 @@ impl Writer {
                 self.retain();
             } else if self.unindexed > 0 {
                 self.index();
+                if self.unindexed == 0 {
+                    // A burst is over, and another program may fill the disk at any time.
+                    self.limit_growth();
+                }
             } else {
                 // While somebody reads what was before, it is tried again after the next pause.
                 is_idle = is_log_fine;

@@ -10,12 +10,17 @@ use rusqlite::Connection;
 use super::{Write, Writer, Written, connected, erasure, retention::BATCH};
 use crate::{
     error::{WriteError, write_error},
+    room::is_nearly_full,
     spare, sql,
 };
 
 /// The most that is in use in a file that is rebuilt. The copy is made in memory, so that no text
 /// reaches a temporary folder, and posts wait meanwhile.
 const REBUILT_BYTES_MAX: i64 = 256 << 20;
+
+/// By how much the file may have to grow to take the log, where that is kept in check. The log can be
+/// emptied only when the file has that room, so it is well below the spare room.
+const GROWTH_BYTES_MAX: u64 = 1 << 20;
 
 /// How much a transaction may write.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -45,7 +50,24 @@ impl Writer {
             tracing::warn!(%error, "the file keeps its size, and uses the free room again");
             self.access.give_up();
         }
+        if is_nearly_full(&self.access.path) {
+            self.limit_growth();
+        }
         Ok(written)
+    }
+
+    /// Empties a log that has many new pages, while there is room for them in the file.
+    pub(super) fn limit_growth(&mut self) {
+        let Some(conn) = &self.access.conn else {
+            return;
+        };
+        let bytes = "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size";
+        // After an error, the next write meets it too.
+        let bytes = sql::integer(conn, bytes).map_or(0, i64::unsigned_abs);
+        let file = std::fs::metadata(&self.access.path);
+        if file.is_ok_and(|file| bytes > file.len() + GROWTH_BYTES_MAX) {
+            self.try_empty_log();
+        }
     }
 
     fn commit_in_steps(&mut self, writes: &[Write]) -> rusqlite::Result<Vec<Written>> {
