@@ -154,6 +154,9 @@ impl From<LockError> for Failure {
             LockError::InUse { profile, holder } => {
                 NodeProblem::ProfileInUse { profile, holder }.into()
             }
+            LockError::NotWritable { path, source } if is_full(&source) => {
+                not_written(&path, &source).remedy(FileRemedy::MakeRoom)
+            }
             LockError::NotWritable { path, source } => {
                 not_written(&path, &source).remedy(FileRemedy::MakeFolderWritable)
             }
