@@ -35,6 +35,7 @@ mod window;
 #[cfg(feature = "window")]
 mod window_pictures;
 mod writers;
+mod years;
 
 use std::process::ExitCode;
 
@@ -206,6 +207,8 @@ enum Figure {
     },
     /// Files beside a bare QUIC stream and iroh-blobs, which is built first
     Files(files::FilesArgs),
+    /// A family's ten years of photos and posts, beside a tenth of that (needs root, for namespaces)
+    Years(years::YearsArgs),
     /// Five writers to the same keys, one packet of five is lost (needs root and iptables)
     Writers {
         #[arg(long, default_value_t = 10)]
@@ -370,6 +373,7 @@ async fn run(figure: Figure) -> anyhow::Result<bool> {
             keys,
         } => beside_docs::measure(rounds, writes, keys).await?,
         Figure::Files(args) => return files::measure(&args).await,
+        Figure::Years(args) => years::measure(&args).await?,
         Figure::FilesPeer(args) => {
             files::peer::serve(args).await?;
             return Ok(true);
