@@ -5,7 +5,7 @@
 
 use std::{fmt, str::SplitWhitespace};
 
-use kukuri_application::views::DeviceKind;
+use kukuri_application::{files::Fetch, views::DeviceKind};
 
 pub type Person = &'static str;
 pub type Topic = &'static str;
@@ -20,6 +20,9 @@ pub const NAMES: [&str; 6] = ["laptop", "phone", "server", "spare", "new", COPY]
 
 /// The device that a thief makes from a stolen one, by a backup or a pairing.
 pub const COPY: &str = "copy";
+
+/// The keys of entries.
+pub const KEYS: [&str; 2] = ["scan", "deed"];
 
 /// A device, written `mika.laptop`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,11 +69,15 @@ pub enum Act {
     Steal(Device),
     /// `DEVICE asks DEVICE`: restarts it with the other one in `network.peers`.
     Ask(Device, Device),
+    /// `DEVICE ceiling KIB`: sets `storage.files_bytes_max`, and restarts it if it runs.
+    Ceiling(Device, u64),
+    /// `DEVICE fetches auto|asked`: the same for `files.fetch`.
+    Fetches(Device, Fetch),
     /// `cut DEVICE DEVICE`
     Cut(Device, Device),
     /// `heal`: ends all cuts.
     Heal,
-    /// `wait MINUTES`: all timers run.
+    /// `wait MINUTES`: all timers run. After more than ten minutes, the counts of holders are checked.
     Wait(u64),
     /// `sleep HOURS`: only the wall clock moves, as when all machines sleep.
     Sleep(u64),
@@ -109,8 +116,16 @@ pub enum Command {
     Accept(u32),
     /// `post TOPIC`
     Post(Topic),
-    /// `attach TOPIC FILE small|large`: posts a new file.
-    Attach(Topic, u32, Size),
+    /// `attach PLACE FILE SIZE`: posts a new file.
+    Attach(Place, u32, Size),
+    /// `put PLACE KEY FILE SIZE`: makes a new file the value of an entry.
+    Put(Place, &'static str, u32, Size),
+    /// `delete FILE`: deletes its post, or its entry.
+    Delete(u32),
+    /// `forget FILE`
+    Forget(u32),
+    /// `sync PLACE`
+    Sync(Place),
     /// `fetch FILE`
     Fetch(u32),
     /// `keep FILE`
@@ -141,11 +156,24 @@ pub enum Command {
     RemoveDevice(Device),
 }
 
-/// Whether members fetch a file without being asked.
+/// Where a file is posted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Place {
+    /// `TOPIC`
+    Topic(Topic),
+    /// `PERSON`: the talk with them.
+    Talk(Person),
+}
+
+/// The weight of a file, beside the least ceiling of 1 MiB.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Size {
+    /// `small`: a few bytes.
     Small,
-    Large,
+    /// `photo`: three fit.
+    Photo,
+    /// `video`: none fits.
+    Video,
 }
 
 /// What a story asserts beyond the invariants.
@@ -226,6 +254,21 @@ impl<'a> Words<'a> {
         known(&TOPICS, self.next()?)
     }
 
+    fn place(&mut self) -> Option<Place> {
+        let word = self.next()?;
+        let topic = known(&TOPICS, word).map(Place::Topic);
+        topic.or_else(|| known(&PEOPLE, word).map(Place::Talk))
+    }
+
+    fn size(&mut self) -> Option<Size> {
+        match self.next()? {
+            "small" => Some(Size::Small),
+            "photo" => Some(Size::Photo),
+            "video" => Some(Size::Video),
+            _ => None,
+        }
+    }
+
     fn act_of(&mut self, device: Device) -> Option<Act> {
         let (mode, verb) = match self.next()? {
             "start" => return Some(Act::Start(device)),
@@ -235,6 +278,14 @@ impl<'a> Words<'a> {
             "breaks" => return Some(Act::Break(device)),
             "stolen" => return Some(Act::Steal(device)),
             "asks" => return Some(Act::Ask(device, self.device()?)),
+            "ceiling" => return Some(Act::Ceiling(device, self.number()?)),
+            "fetches" => {
+                return match self.next()? {
+                    "auto" => Some(Act::Fetches(device, Fetch::Auto)),
+                    "asked" => Some(Act::Fetches(device, Fetch::Asked)),
+                    _ => None,
+                };
+            }
             "restore" => {
                 let backup = self.number()?;
                 let lost = match self.next() {
@@ -262,14 +313,14 @@ impl<'a> Words<'a> {
             },
             "accept" => Command::Accept(self.number()?),
             "post" => Command::Post(self.topic()?),
-            "attach" => {
-                let (topic, file) = (self.topic()?, self.number()?);
-                match self.next()? {
-                    "small" => Command::Attach(topic, file, Size::Small),
-                    "large" => Command::Attach(topic, file, Size::Large),
-                    _ => return None,
-                }
+            "attach" => Command::Attach(self.place()?, self.number()?, self.size()?),
+            "put" => {
+                let (place, key) = (self.place()?, known(&KEYS, self.next()?)?);
+                Command::Put(place, key, self.number()?, self.size()?)
             }
+            "delete" => Command::Delete(self.number()?),
+            "forget" => Command::Forget(self.number()?),
+            "sync" => Command::Sync(self.place()?),
             "fetch" => Command::Fetch(self.number()?),
             "keep" => Command::Keep(self.number()?),
             "talk" => Command::Talk(self.person()?),

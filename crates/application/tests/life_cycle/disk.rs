@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_application::{
-    ports::{EventLog as _, FileIndex as _, GroupSecretName, TopicBook as _},
+    ports::{EventLog as _, FileIndex as _, FileStatus, GroupSecretName, TopicBook as _},
     testing::profile::FakeProfile,
 };
 use kukuri_domain::{
-    AuthorId, EventId, FileId, TopicId,
+    AuthorId, EventId, FileId, SignedEvent, TopicId,
     event::is_post,
     roster::{Act, Log, MemberKey, State, Statement},
     topic::Visibility,
@@ -25,20 +25,26 @@ pub struct Disk {
     pub logs: BTreeMap<TopicId, Vec<EventId>>,
     /// The posts of each private topic.
     pub posts: BTreeMap<TopicId, BTreeMap<EventId, AuthorId>>,
+    /// All events of private topics, also entries and deletions.
+    pub events: BTreeSet<EventId>,
     /// Nobody in a run writes a post to a public topic on purpose.
     pub public_posts: usize,
     pub joined: BTreeSet<TopicId>,
     /// Those that are whole, by their records.
     pub own_and_kept_files: BTreeSet<FileId>,
+    /// Those that were evicted or forgotten, and so do not come by themselves.
+    pub dropped_files: BTreeSet<FileId>,
 }
 
 impl Disk {
     pub async fn read(profile: &FakeProfile, statements: &mut Statements) -> Self {
         let (book, store) = (profile.book(), profile.store());
-        let posts_of = async |topic| {
+        let events_of = async |topic| {
             let events = store.newest(topic, u32::MAX, None).await.expect("read");
-            let events = events.into_iter().map(|stored| stored.event);
-            let posts = events.filter(|event| is_post(event.kind()));
+            Vec::from_iter(events.into_iter().map(|stored| stored.event))
+        };
+        let posts_among = |events: &[SignedEvent]| {
+            let posts = events.iter().filter(|event| is_post(event.kind()));
             let posts = posts.map(|event| (event.id(), event.author()));
             posts.collect::<BTreeMap<_, _>>()
         };
@@ -60,19 +66,26 @@ impl Disk {
                     Statement::read(&event, stored.group).expect("a statement")
                 });
             }
-            disk.posts.insert(topic, posts_of(topic).await);
+            let events = events_of(topic).await;
+            disk.posts.insert(topic, posts_among(&events));
+            disk.events.extend(events.iter().map(SignedEvent::id));
         }
         for topic in book.joined().await.expect("read") {
             disk.joined.insert(topic.id);
             if topic.visibility == Visibility::Public {
-                disk.public_posts += posts_of(topic.id).await.len();
+                disk.public_posts += posts_among(&events_of(topic.id).await).len();
             }
         }
         for record in store.all_file_records(None).await.expect("read") {
             if record.is_whole() && (record.is_own || record.is_kept) {
                 disk.own_and_kept_files.insert(record.key.file);
+            } else if record.status == FileStatus::Evicted {
+                disk.dropped_files.insert(record.key.file);
             }
         }
+        let forgotten = store.forgotten_files(None).await.expect("read");
+        disk.dropped_files
+            .extend(forgotten.iter().map(|one| one.file));
         disk
     }
 

@@ -1,11 +1,16 @@
 //! Chooses the acts of a run. Most make sense after those before; some are arbitrary.
 
+mod files;
+
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IteratorRandom as _};
 
 use crate::{
     acts::{COPY, Device, NAMES, PEOPLE, Person, TOPICS, Topic},
     model::{DeviceState, Model, Verdict},
 };
+
+/// The acts of a run before its recovery, without those that `files` puts between them.
+const ACTS: usize = 40;
 
 /// Devices that a person uses at the same time.
 const DEVICES_MAX: usize = 3;
@@ -35,7 +40,10 @@ pub struct Generator {
     rng: StdRng,
     /// The last number of a ticket, a backup or a file.
     number: u32,
-    files: Vec<(u32, Topic)>,
+    /// The acts so far that count towards [`ACTS`].
+    acts: usize,
+    small_files: Vec<(u32, Topic)>,
+    files: files::Files,
     /// A ticket that somebody is likely to accept next.
     fresh_ticket: Option<u32>,
     since_settle: usize,
@@ -48,15 +56,32 @@ impl Generator {
         Self {
             rng: StdRng::seed_from_u64(seed),
             number: 0,
-            files: Vec::new(),
+            acts: 0,
+            small_files: Vec::new(),
+            files: files::Files::new(seed),
             fresh_ticket: None,
             since_settle: 0,
             planned: Vec::new(),
         }
     }
 
-    /// The next line of the script.
-    pub fn next(&mut self, model: &Model) -> String {
+    /// The next line of the script, if it has one.
+    pub fn next(&mut self, model: &Model) -> Option<String> {
+        if self.acts < ACTS
+            && self.planned.is_empty()
+            && let Some(line) = self.use_files(model)
+        {
+            return Some(line);
+        }
+        self.acts += 1;
+        match self.acts - 1 {
+            ..ACTS => Some(self.act(model)),
+            ACTS => Some("recover".to_owned()),
+            _ => None,
+        }
+    }
+
+    fn act(&mut self, model: &Model) -> String {
         self.since_settle += 1;
         if let Some(line) = self.planned.pop() {
             return line;
@@ -70,10 +95,7 @@ impl Generator {
                 // Without settles most acts would race each other, and the model could decide little.
                 Self::settle
             } else {
-                let weighted = CHOICES
-                    .iter()
-                    .flat_map(|(weight, one)| (0..*weight).map(|_| *one));
-                self.pick(weighted).expect("there are choices")
+                self.weighted(&CHOICES)
             };
             if let Some(line) = choice(self, model) {
                 return line;
@@ -140,12 +162,12 @@ impl Generator {
             return Some(format!("{device} post {topic}"));
         }
         self.number += 1;
-        self.files.push((self.number, topic));
+        self.small_files.push((self.number, topic));
         Some(format!("{device} attach {topic} {} small", self.number))
     }
 
     fn fetch(&mut self, model: &Model) -> Option<String> {
-        let (file, topic) = self.pick(self.files.clone())?;
+        let (file, topic) = self.pick(self.small_files.clone())?;
         let device = self.device(model, |one, _| model.has_come(one.person, topic))?;
         Some(format!("{device} {} {file}", self.pick(["fetch", "keep"])?))
     }
@@ -154,6 +176,7 @@ impl Generator {
         // Two of the people talk most, so that requests get answers.
         let device = self.device(model, |one, _| PEOPLE[..2].contains(&one.person))?;
         let person = PEOPLE.into_iter().find(|one| *one != device.person)?;
+        self.files.talkers.insert(device.person, person);
         Some(match self.chance(85) {
             true => format!("{device} {}talk {person}", self.mode()),
             false => format!("{device} leave-talk {person}"),
@@ -317,6 +340,13 @@ impl Generator {
             .filter(|(_, state)| state.is_honest() || (state.is_stolen && is_thief));
         let fitting = used.filter(|(device, state)| is_any || fits(**device, state));
         self.pick(fitting).map(|(device, _)| *device)
+    }
+
+    fn weighted(&mut self, choices: &[(u32, Choice)]) -> Choice {
+        let all = choices
+            .iter()
+            .flat_map(|(weight, one)| (0..*weight).map(|_| *one));
+        self.pick(all).expect("there are choices")
     }
 
     fn pick<T>(&mut self, among: impl IntoIterator<Item = T>) -> Option<T> {

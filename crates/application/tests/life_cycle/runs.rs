@@ -11,9 +11,6 @@ use crate::{
     simulation::{Simulation, Verdicts, Violation},
 };
 
-/// The acts that a seed generates.
-const ACTS: usize = 40;
-
 /// What came of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Run {
@@ -33,11 +30,7 @@ impl Run {
     /// Plays the acts that a seed generates, and lets everybody recover.
     pub fn generate(seed: u64, off: Option<Safeguard>) -> Self {
         let mut generator = Generator::new(seed);
-        Self::play_with(seed, off, |simulation, done| match done {
-            ..ACTS => Some(generator.next(&simulation.model)),
-            ACTS => Some("recover".to_owned()),
-            _ => None,
-        })
+        Self::play_with(seed, off, |simulation, _| generator.next(&simulation.model))
     }
 
     /// Plays a script. The seed decides the keys and the timing.

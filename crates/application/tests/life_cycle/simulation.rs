@@ -1,6 +1,7 @@
 //! One run: each act goes to the machines and to the model, and then the invariants are checked.
 
 mod commands;
+mod copies;
 mod files;
 mod invariants;
 mod recovery;
@@ -15,6 +16,7 @@ use std::{
 
 use kukuri_application::{
     Failure,
+    files::FileSettings,
     views::{Loss, Standing, TopicView},
 };
 use kukuri_domain::{EventId, TopicId, TopicRef};
@@ -32,6 +34,9 @@ use crate::{
 const PAUSE: Duration = Duration::from_secs(2);
 
 const SETTLE: Duration = Duration::from_secs(10 * 60);
+
+/// For so long a node may count a holder that it cannot reach.
+const CLAIM_MINUTES: u64 = 10;
 
 /// An invariant that does not hold. Number 0 is an expectation of a story.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -108,7 +113,7 @@ pub struct Simulation {
     received: BTreeSet<(Person, EventId)>,
     /// What each device's latest removal, invite or leave wrote.
     news: BTreeMap<(Device, Topic), Vec<EventId>>,
-    /// The posts that were written while the device must not read.
+    /// The posts and entries that were written while the device must not read.
     barred: BTreeMap<(Device, Topic), BTreeSet<EventId>>,
     /// The topics that each device has been in or has waited for, so that it knows their names.
     named: BTreeSet<(Device, TopicId)>,
@@ -116,8 +121,8 @@ pub struct Simulation {
     talks: BTreeMap<TopicId, talks::Talk>,
     /// All files, also those that a settle posts.
     files: Vec<files::PostedFile>,
-    /// The files that the script has named.
-    numbered_files: BTreeMap<u32, files::PostedFile>,
+    /// The index in `files` of each file that the script has named.
+    numbered_files: BTreeMap<u32, usize>,
     /// Whether the last act succeeded.
     is_done: bool,
 }
@@ -240,10 +245,24 @@ impl Simulation {
             Act::Ask(one, other) if exists(one) && exists(other) => {
                 self.world.configure_peer(one, other).await;
             }
+            Act::Ceiling(device, kib) if exists(device) => {
+                let set = |settings: &mut FileSettings| settings.bytes_max = Some(kib << 10);
+                self.world.configure_files(device, set).await;
+            }
+            Act::Fetches(device, fetch) if exists(device) => {
+                let set = |settings: &mut FileSettings| settings.fetch = fetch;
+                self.world.configure_files(device, set).await;
+            }
             Act::Cut(one, other) if exists(one) && exists(other) => self.world.cut(one, other),
             Act::Show(device) if exists(device) => self.show(device).await,
             Act::Heal => self.world.heal(),
-            Act::Wait(minutes) => sleep(Duration::from_secs(minutes * 60)).await,
+            Act::Wait(minutes) => {
+                sleep(Duration::from_secs(minutes * 60)).await;
+                if minutes > CLAIM_MINUTES {
+                    self.check_disks().await?;
+                    self.check_holders().await?;
+                }
+            }
             Act::Sleep(hours) => self.world.sleep(hours).await,
             Act::Settle => self.settle().await?,
             Act::Recover => self.recover().await?,
@@ -306,10 +325,9 @@ impl Simulation {
                     expected,
                 )
             }
-            Expectation::Has(device, file, expected) => (
-                self.has_file(device, self.numbered_files[&file].id),
-                expected,
-            ),
+            Expectation::Has(device, file, expected) => {
+                (self.has_file(device, self.file(file).id), expected)
+            }
             Expectation::IsIn(device, topic, expected) => {
                 let standing = self.standing(device, self.ids[topic]).await;
                 (standing == Some(Standing::In), expected)

@@ -59,9 +59,14 @@ stories! {
     GiveFilesToMembersOnly: a_removed_member_asks_for_a_file,
 }
 
-#[test]
-fn files_outlive_their_devices() {
-    play(include_str!("stories/files_outlive_their_devices.txt"));
+/// Stories of files, whose rules are no safeguards.
+#[rstest]
+fn files_stay_and_are_counted(
+    #[files("tests/life_cycle/stories/files/*.txt")]
+    #[mode = str]
+    story: &str,
+) {
+    play(story);
 }
 
 /// Shrunk runs that once failed.

@@ -7,6 +7,7 @@ use kukuri_application::{
     backup::{self, Replace, Restore},
     discovery::ConfiguredPeersSource,
     erase,
+    files::FileSettings,
     operations::Progress,
     pairing,
     ports::{Archives as _, Clock as _, ProfileFiles as _, TopicNetwork as _},
@@ -138,6 +139,20 @@ impl World {
         let machine = self.machines.get_mut(&device).expect("it exists");
         machine.peers.push(PeerSpec { peer, addresses });
         self.start(device).await;
+    }
+
+    pub async fn configure_files(
+        &mut self,
+        device: Device,
+        change: impl FnOnce(&mut FileSettings),
+    ) {
+        let was_running = self.client(device).is_some();
+        self.stop(device).await;
+        let machine = self.machines.get_mut(&device).expect("it exists");
+        change(&mut machine.profile.file_settings);
+        if was_running {
+            self.start(device).await;
+        }
     }
 
     pub async fn destroy(&mut self, device: Device) -> FakeProfile {

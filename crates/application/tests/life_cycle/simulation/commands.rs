@@ -1,6 +1,9 @@
 //! Runs a user's command on a device, and tells the model.
 
-use kukuri_application::{Client, views::DeviceKind};
+use kukuri_application::{
+    Client,
+    views::{DeviceKind, SyncView},
+};
 use kukuri_domain::UnixMs;
 use tokio::{
     task::yield_now,
@@ -9,7 +12,7 @@ use tokio::{
 
 use super::*;
 use crate::{
-    acts::{Command, Mode},
+    acts::{Command, Mode, Place},
     model::Verdict,
     world::topic_name,
 };
@@ -20,13 +23,18 @@ const PATIENCE: Duration = Duration::from_secs(3);
 /// A command whose process has crashed may never return.
 const HANGS_AFTER: Duration = Duration::from_secs(120);
 
+/// The time that `sync` gets.
+const SYNC_MS: u64 = 20_000;
+
 const DAY_MS: u64 = 24 * 60 * 60_000;
 
 /// What the model needs from the answer to a command.
 enum Answer {
     Nothing,
     Topic(TopicId),
-    Post(EventId),
+    /// A post, or a write to an entry.
+    Event(EventId),
+    Synced(Vec<SyncView>),
 }
 
 impl Simulation {
@@ -44,6 +52,11 @@ impl Simulation {
         let outcome = match command {
             Command::Pair(guest, kind) => self.pair(device, &client, guest, kind).await,
             Command::Backup(id) => self.back_up(device, id).await?,
+            Command::Attach(place, ..) | Command::Put(place, ..) | Command::Sync(place)
+                if self.id_of(device, place).await.is_err() =>
+            {
+                Outcome::Skipped
+            }
             _ => self.request(device, &client, mode, command).await?,
         };
         if is_brief || matches!(mode, Mode::Crash(_)) {
@@ -58,8 +71,13 @@ impl Simulation {
             Command::Create(topic) => !self.ids.contains_key(topic) && !state.is_stolen,
             Command::Invite { ticket, .. } => !self.tickets.contains_key(&ticket),
             Command::Accept(ticket) => self.tickets.contains_key(&ticket),
-            Command::Attach(_, file, _) => !self.numbered_files.contains_key(&file),
-            Command::Fetch(file) | Command::Keep(file) => self.numbered_files.contains_key(&file),
+            Command::Attach(_, file, _) | Command::Put(_, _, file, _) => {
+                !self.numbered_files.contains_key(&file)
+            }
+            Command::Fetch(file)
+            | Command::Keep(file)
+            | Command::Delete(file)
+            | Command::Forget(file) => self.numbered_files.contains_key(&file),
             Command::Talk(person) | Command::Remove(_, person) => person != device.person,
             Command::ImportOwner(topic) => {
                 self.owner_files.contains_key(&(topic, state.is_stolen))
@@ -92,7 +110,7 @@ impl Simulation {
         let store = self.world.machines[&device].profile.store();
         finish_ready_work().await;
         let (disk, standings) = (self.read_disk(device).await, self.standings(device).await);
-        let began = Instant::now();
+        let (began, files) = (Instant::now(), self.files.clone());
         if let Mode::Crash(writes) = mode {
             store.crash_after(writes);
         }
@@ -113,6 +131,9 @@ impl Simulation {
                 "a refusal changed {standings:?} to {now:?}"
             );
         }
+        if let Ok(Answer::Synced(views)) = &answer {
+            self.check_synced(device, &disk, views).await?;
+        }
         let after = self.read_disk(device).await;
         if let Some(topic) = topic_of(command) {
             let news = after.news(&disk, self.ids[topic], &self.statements);
@@ -126,7 +147,11 @@ impl Simulation {
         sleep(PATIENCE).await;
         let is_crash = store.has_crashed();
         let outcome = match answer {
-            Err(failure) if !is_crash => return Ok(Outcome::Refused(failure)),
+            Err(failure) if !is_crash => {
+                // What was refused has deleted and overwritten nothing.
+                self.files = files;
+                return Ok(Outcome::Refused(failure));
+            }
             _ if is_crash => Outcome::Crashed,
             _ => Outcome::Done,
         };
@@ -187,20 +212,35 @@ impl Simulation {
                     false => self.ids[topic],
                 };
                 let post = client.post(by_id(topic), "a private post").await?;
-                return Ok(Answer::Post(post.event.id()));
+                return Ok(Answer::Event(post.event.id()));
             }
-            Command::Attach(topic, number, size) => {
-                let (post, file) = self.attach(device, client, topic, size).await?;
-                self.numbered_files.insert(number, file);
-                return Ok(Answer::Post(post.event.id()));
+            Command::Attach(place, number, size) | Command::Put(place, _, number, size) => {
+                let key = match command {
+                    Command::Put(_, key, ..) => Some(key),
+                    _ => None,
+                };
+                let topic = self.id_of(device, place).await?;
+                let event = self.post_file(device, client, topic, key, size).await?;
+                self.numbered_files.insert(number, self.files.len() - 1);
+                return Ok(Answer::Event(event));
+            }
+            Command::Delete(number) => self.delete_file(client, number).await?,
+            Command::Forget(number) => {
+                let file = self.file(number);
+                self.give_up_files(device, |one| one.id == file.id);
+                client.forget_file(by_id(file.topic), file.id).await?;
+            }
+            Command::Sync(place) => {
+                let topic = by_id(self.id_of(device, place).await?);
+                return Ok(Answer::Synced(client.sync(Some(topic), SYNC_MS).await?));
             }
             Command::Fetch(number) => {
-                let file = self.numbered_files[&number];
-                client.fetch_file(id(file.topic), file.id).await?;
+                let file = self.file(number);
+                client.fetch_file(by_id(file.topic), file.id).await?;
             }
             Command::Keep(number) => {
-                let file = self.numbered_files[&number];
-                client.keep_file(id(file.topic), file.id, true).await?;
+                let file = self.file(number);
+                client.keep_file(by_id(file.topic), file.id, true).await?;
             }
             Command::Talk(person) => {
                 return Ok(Answer::Topic(
@@ -244,6 +284,17 @@ impl Simulation {
         Ok(Answer::Nothing)
     }
 
+    /// Fails if the device is in no talk with that person.
+    async fn id_of(&self, device: Device, place: Place) -> Result<TopicId, Failure> {
+        match place {
+            Place::Topic(topic) => Ok(self.ids[topic]),
+            Place::Talk(person) => {
+                let mut talks = self.live_talks(device, person).await;
+                talks.pop_first().ok_or_else(Failure::closed)
+            }
+        }
+    }
+
     /// Without an answer, the command has crashed.
     async fn tell_model(
         &mut self,
@@ -275,8 +326,17 @@ impl Simulation {
                 let said = self.standing(by, id).await.filter(|_| is_complete);
                 self.model.accept(by, ticket, now, said);
             }
-            (Command::Post(topic) | Command::Attach(topic, ..), Some(Answer::Post(id))) => {
-                self.record_post(by, topic, id)
+            (
+                Command::Post(topic) | Command::Attach(Place::Topic(topic), ..),
+                Some(Answer::Event(id)),
+            ) => self.record_post(by, topic, id),
+            (Command::Put(Place::Topic(topic), ..), Some(Answer::Event(id))) => {
+                self.bar(by, topic, id)
+            }
+            (Command::Forget(number), _) => {
+                let file = self.file(number).id;
+                let disk = self.disks.entry(by).or_default();
+                disk.own_and_kept_files.remove(&file);
             }
             (Command::Talk(person), Some(Answer::Topic(id))) => {
                 self.record_talk(by, person, id, before).await
@@ -295,6 +355,7 @@ impl Simulation {
                 let (id, disk) = (self.ids[topic], self.disks.entry(by).or_default());
                 disk.keys.retain(|(of, _)| *of != id);
                 disk.posts.remove(&id);
+                self.give_up_files(by, |file| file.topic == id);
             }
             (Command::ExportOwner(topic), _) => {
                 self.model.export_owner_key(by, topic);
@@ -311,9 +372,13 @@ impl Simulation {
         }
     }
 
-    /// A post by a device that has every removal must never reach who must not read now.
     pub(super) fn record_post(&mut self, by: Device, topic: Topic, id: EventId) {
         self.latest_posts.insert(topic, id);
+        self.bar(by, topic, id);
+    }
+
+    /// An event by a device that has every removal must never reach who must not read now.
+    fn bar(&mut self, by: Device, topic: Topic, id: EventId) {
         if self.model.is_current(by, topic) {
             for device in self.world.devices() {
                 if self.model.verdict(device, topic) == Verdict::MustNot {
@@ -382,7 +447,9 @@ fn topic_of(command: Command) -> Option<Topic> {
     match command {
         Command::Invite { topic, .. }
         | Command::Post(topic)
-        | Command::Attach(topic, ..)
+        | Command::Attach(Place::Topic(topic), ..)
+        | Command::Put(Place::Topic(topic), ..)
+        | Command::Sync(Place::Topic(topic))
         | Command::Admin(topic, _)
         | Command::Remove(topic, _)
         | Command::Leave(topic)

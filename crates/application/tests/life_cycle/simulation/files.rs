@@ -1,51 +1,139 @@
-//! The files of a run, and the invariants about them.
+//! The files of a run, and the invariants about where they are.
 
-use kukuri_application::{Client, client::FileForm, views::PostView};
-use kukuri_domain::FileId;
+use kukuri_application::{Client, client::FileForm, engine::EntryWrite};
+use kukuri_domain::{EntryKey, FileId};
 
 use super::*;
 use crate::{acts::Size, model::Verdict};
 
-/// More than a private topic fetches by itself.
-const LARGE_BYTES: usize = (10 << 20) + 1;
-
 /// A file that somebody has posted. No two have the same bytes.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct PostedFile {
-    pub(super) topic: Topic,
+    pub(super) topic: TopicId,
     pub(super) id: FileId,
-    post: EventId,
-    size: Size,
+    /// Its post, or its write to an entry.
+    pub(super) event: EventId,
+    /// The key of that entry.
+    pub(super) key: Option<&'static str>,
+    pub(super) by: Device,
+    fate: Fate,
+    /// The user of `by` has forgotten it there, or erased its topic.
+    is_given_up: bool,
+    /// Another device has had it.
+    pub(super) was_copied: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Fate {
+    Stays,
+    /// Its entry was overwritten, or its deletion has crashed.
+    MayGo,
+    /// By this event.
+    Deleted(EventId),
+}
+
+impl fmt::Display for PostedFile {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (kind, event) = (self.key.unwrap_or("post"), self.event.short());
+        let (by, topic) = (self.by, self.topic.short());
+        write!(f, "the file of {by}'s {kind} {event} in {topic}")
+    }
 }
 
 impl Simulation {
-    /// Posts a new file.
-    pub(super) async fn attach(
+    /// The file with this number in the script.
+    pub(super) fn file(&self, number: u32) -> PostedFile {
+        self.files[self.numbered_files[&number]]
+    }
+
+    /// Posts a new file, or with a key makes it the value of that entry. Returns its event.
+    pub(super) async fn post_file(
         &mut self,
-        device: Device,
+        by: Device,
         client: &Client,
-        topic: Topic,
+        topic: TopicId,
+        key: Option<&'static str>,
         size: Size,
-    ) -> Result<(PostView, PostedFile), Failure> {
-        let name = format!("{topic}-{}-{}", self.trace.len(), self.files.len());
-        let mut bytes = name.clone().into_bytes();
-        if size == Size::Large {
-            bytes.resize(LARGE_BYTES, 0);
-        }
-        let path = format!("/{name}");
-        let files = self.world.machines[&device].profile.files();
-        files.add_user_file(&path, bytes);
-        let forms = vec![FileForm::new(path)];
-        let post = client.publish(by_id(self.ids[topic]), "a private post", None, forms);
-        let post = post.await?;
-        let file = PostedFile {
-            topic,
-            id: post.files[0].id,
-            post: post.event.id(),
-            size,
+    ) -> Result<EventId, Failure> {
+        let path = format!("/file-{}-{}", self.trace.len(), self.files.len());
+        let padding = match size {
+            Size::Small => 0,
+            Size::Photo => 300_000,
+            Size::Video => 1_100_000,
         };
-        self.files.push(file);
-        Ok((post, file))
+        let bytes = [path.as_bytes(), &vec![0; padding]].concat();
+        let files = self.world.machines[&by].profile.files();
+        files.add_user_file(&path, bytes);
+        let (event, id) = match key {
+            Some(key) => {
+                self.overwrite(topic, key);
+                let entry =
+                    client.write_file_entry(by_id(topic), entry_key(key), &path, None, None);
+                let entry = entry.await?;
+                (entry.revision, entry.file.expect("it holds the file").id)
+            }
+            None => {
+                let forms = vec![FileForm::new(path)];
+                let post = client.publish(by_id(topic), "a private post", None, forms);
+                let post = post.await?;
+                (post.event.id(), post.files[0].id)
+            }
+        };
+        self.files.push(PostedFile {
+            topic,
+            id,
+            event,
+            key,
+            by,
+            fate: Fate::Stays,
+            is_given_up: false,
+            was_copied: false,
+        });
+        Ok(event)
+    }
+
+    /// Deletes the post of a file, or whatever its entry holds now.
+    pub(super) async fn delete_file(
+        &mut self,
+        client: &Client,
+        number: u32,
+    ) -> Result<(), Failure> {
+        let PostedFile {
+            topic, event, key, ..
+        } = self.file(number);
+        let (index, deletion) = match key {
+            Some(key) => {
+                let is_value = |file: &PostedFile| (file.topic, file.key) == (topic, Some(key));
+                let index = self.files.iter().rposition(is_value).expect("it has one");
+                self.overwrite(topic, key);
+                let writes = vec![EntryWrite::delete(entry_key(key))];
+                let written = client.write_entries(by_id(topic), writes).await?;
+                (index, written[0].revision)
+            }
+            None => {
+                let index = self.numbered_files[&number];
+                self.files[index].fate = Fate::MayGo;
+                (index, client.delete(by_id(topic), event).await?.id)
+            }
+        };
+        self.files[index].fate = Fate::Deleted(deletion);
+        Ok(())
+    }
+
+    /// All devices share one clock, so the write that is about to be made wins.
+    fn overwrite(&mut self, topic: TopicId, key: &'static str) {
+        for file in &mut self.files {
+            if (file.topic, file.key) == (topic, Some(key)) {
+                file.fate = Fate::MayGo;
+            }
+        }
+    }
+
+    /// The user of a device asks it to remove these files.
+    pub(super) fn give_up_files(&mut self, device: Device, is_meant: impl Fn(&PostedFile) -> bool) {
+        for file in &mut self.files {
+            file.is_given_up |= file.by == device && is_meant(file);
+        }
     }
 
     pub(super) fn has_file(&self, device: Device, file: FileId) -> bool {
@@ -53,57 +141,119 @@ impl Simulation {
         files.bytes_of(file).is_some()
     }
 
-    /// Invariant 9: a device has no byte of a file whose post must not reach it.
+    fn has_any_of(&self, device: Device, file: FileId) -> bool {
+        let files = self.world.machines[&device].profile.files();
+        files.has_any_of(file)
+    }
+
+    /// Invariant 9: a device has no byte of a file whose event must not reach it.
     pub(super) fn check_no_file_leaked(&self, device: Device) -> Checked {
-        let store = self.world.machines[&device].profile.files();
-        for file in &self.files {
-            let barred = self.barred.get(&(device, file.topic));
-            if !barred.is_some_and(|posts| posts.contains(&file.post)) {
-                continue;
+        for (_, events) in self.barred.iter().filter(|((one, _), _)| *one == device) {
+            for file in self.files.iter().filter(|it| events.contains(&it.event)) {
+                ensure!(
+                    9,
+                    !self.has_any_of(device, file.id),
+                    "{device} must not read, and got {file}"
+                );
             }
-            ensure!(
-                9,
-                !store.has_any_of(file.id),
-                "{device} must not read {}, and got a new file",
-                file.topic
-            );
         }
         Ok(())
     }
 
-    /// Invariant 10: the own and kept files of `before` are on the device, as long as their posts are.
+    /// Invariant 10: the own and kept files of `before` are on the device, as long as their events are.
     pub(super) fn check_files_stay(&self, device: Device, before: &Disk, now: &Disk) -> Checked {
-        for file in &self.files {
-            let must_stay = before.own_and_kept_files.contains(&file.id)
-                && now.has_post(self.ids[file.topic], file.post);
+        for file in self.staying_files() {
+            let must_stay =
+                before.own_and_kept_files.contains(&file.id) && now.events.contains(&file.event);
             ensure!(
                 10,
                 !must_stay
                     || now.own_and_kept_files.contains(&file.id) && self.has_file(device, file.id),
-                "{device} lost the own or kept file of the post {}",
-                file.post.short()
+                "{device} owned or kept {file}, and lost it"
             );
         }
         Ok(())
     }
 
-    /// Invariant 11: of the devices that must read a topic, all have a small file, or none.
+    /// Invariant 11: if a device that must read a topic has a file, so has each that sets no limit to it.
     pub(super) fn check_files_are_shared(&self) -> Checked {
-        for file in self.files.iter().filter(|file| file.size == Size::Small) {
-            let readers = self.world.devices().into_iter().filter(|device| {
-                self.model.verdict(*device, file.topic) == Verdict::Must
-                    && self.disks[device].has_post(self.ids[file.topic], file.post)
-            });
-            let (have, lack): (Vec<_>, Vec<_>) =
-                readers.partition(|device| self.has_file(*device, file.id));
+        for file in self.staying_files() {
+            let mut readers = self.readers(file.topic);
+            readers.retain(|device| self.disks[device].events.contains(&file.event));
+            let (have, mut lack): (Vec<Device>, Vec<Device>) = readers
+                .into_iter()
+                .partition(|device| self.has_file(*device, file.id));
+            lack.retain(|device| self.fetches(*device, &self.disks[device], file));
             ensure!(
                 11,
                 have.is_empty() || lack.is_empty(),
-                "{have:?} have the file of the post {} in {}, and {lack:?} lack it",
-                file.post.short(),
-                file.topic
+                "{have:?} have {file}, and {lack:?} lack it"
             );
         }
         Ok(())
     }
+
+    /// Invariant 12: a file is on some disk as long as its author's device exists, and nobody has deleted it.
+    pub(super) fn check_files_exist(&self) -> Checked {
+        let devices = self.world.devices();
+        for file in self.staying_files() {
+            ensure!(
+                12,
+                file.is_given_up
+                    || !devices.contains(&file.by)
+                    || devices.iter().any(|one| self.has_file(*one, file.id)),
+                "{file} is on no disk"
+            );
+        }
+        Ok(())
+    }
+
+    /// Invariant 14: a member that has the deletion of a file has no byte of it.
+    pub(super) async fn check_deleted_files_are_gone(&self) -> Checked {
+        for file in &self.files {
+            let Fate::Deleted(deletion) = file.fate else {
+                continue;
+            };
+            for device in self.world.devices() {
+                ensure!(
+                    14,
+                    !(self.disks[&device].events.contains(&deletion)
+                        && self.has_any_of(device, file.id)
+                        && self.standing(device, file.topic).await == Some(Standing::In)),
+                    "{device} still has {file}, which was deleted"
+                );
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn may_be_deleted(&self, event: EventId) -> bool {
+        let mut files = self.files.iter();
+        files.any(|file| file.event == event && file.fate != Fate::Stays)
+    }
+
+    /// Whether nothing keeps a device with this disk from fetching a file unasked.
+    pub(super) fn fetches(&self, device: Device, disk: &Disk, file: &PostedFile) -> bool {
+        self.world.machines[&device].profile.file_settings == FileSettings::default()
+            && !disk.dropped_files.contains(&file.id)
+    }
+
+    pub(super) fn staying_files(&self) -> impl Iterator<Item = &PostedFile> {
+        self.files.iter().filter(|file| file.fate == Fate::Stays)
+    }
+
+    /// The devices that must read a topic or a talk.
+    fn readers(&self, id: TopicId) -> Vec<Device> {
+        let topic = self.ids.iter().find(|(_, other)| **other == id);
+        let mut devices = self.world.devices();
+        devices.retain(|device| match (topic, self.talks.get(&id)) {
+            (Some((topic, _)), _) => self.model.verdict(*device, topic) == Verdict::Must,
+            (None, talk) => talk.is_some_and(|talk| talk.members.contains(device)),
+        });
+        devices
+    }
+}
+
+pub(super) fn entry_key(key: &str) -> EntryKey {
+    key.parse().expect("a valid key")
 }

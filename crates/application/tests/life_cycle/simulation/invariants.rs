@@ -13,8 +13,10 @@ const PROBE_STEP: Duration = Duration::from_secs(15);
 const PROBE_STEPS: u32 = 8;
 
 impl Simulation {
-    /// Invariants 1, 2, 3 and 8 to 10, which hold after every act.
+    /// Invariants 1, 2, 3, 8 to 10 and 12, which hold after every act.
     pub(super) async fn check_disks(&mut self) -> Checked {
+        self.check_files_exist()?;
+        self.record_copies();
         for device in self.world.devices() {
             let disk = self.read_disk(device).await;
             let before = self.disks.insert(device, disk.clone()).unwrap_or_default();
@@ -35,7 +37,7 @@ impl Simulation {
                     self.barred.remove(&(device, topic));
                 }
                 let mut barred = self.barred.get(&(device, topic)).into_iter().flatten();
-                let has_leaked = barred.any(|post| disk.has_post(*id, *post));
+                let has_leaked = barred.any(|post| disk.events.contains(post));
                 ensure!(
                     2,
                     !has_leaked,
@@ -62,13 +64,18 @@ impl Simulation {
                 // The posts of somebody who turns out never to have come in are only hidden.
                 let roster = now.roster(*topic, &self.statements);
                 let is_hidden = roster.is_some_and(|roster| !roster.authors.contains(author));
-                ensure!(1, is_hidden, "{device} lost the post {}", id.short());
+                ensure!(
+                    1,
+                    is_hidden || self.may_be_deleted(*id),
+                    "{device} lost the post {}",
+                    id.short()
+                );
             }
         }
         Ok(())
     }
 
-    /// Invariants 2, 4, 5, 9 and 11 after a settle. The first post to each topic has a file.
+    /// Invariants 2, 4, 5, 9, 11, 13 and 14 after a settle. The first post to each topic has a file.
     pub(super) async fn check_settled(&mut self) -> Checked {
         for (topic, id) in self.ids.clone() {
             let mut file = Some(Size::Small);
@@ -84,14 +91,14 @@ impl Simulation {
                 if verdict == Verdict::Must {
                     let client = self.world.start(device).await;
                     let post = match file.take() {
-                        Some(size) => {
-                            let attached = self.attach(device, &client, topic, size).await;
-                            attached.map(|(post, _)| post)
+                        Some(size) => self.post_file(device, &client, id, None, size).await,
+                        None => {
+                            let post = client.post(by_id(id), "a private post").await;
+                            post.map(|post| post.event.id())
                         }
-                        None => client.post(by_id(id), "a private post").await,
                     };
                     match post {
-                        Ok(post) => self.record_post(device, topic, post.event.id()),
+                        Ok(post) => self.record_post(device, topic, post),
                         Err(failure) => ensure!(
                             4,
                             false,
@@ -106,11 +113,7 @@ impl Simulation {
         for step in 1..=PROBE_STEPS {
             sleep(PROBE_STEP).await;
             self.check_disks().await?;
-            match self
-                .check_equal()
-                .and_then(|()| self.check_talks_are_equal())
-                .and_then(|()| self.check_files_are_shared())
-            {
+            match self.check_arrived().await {
                 Ok(()) => break,
                 Err(violation) if step == PROBE_STEPS => return Err(violation),
                 Err(_) => {}
@@ -121,6 +124,14 @@ impl Simulation {
             self.check_shut_out(device).await?;
         }
         Ok(())
+    }
+
+    async fn check_arrived(&self) -> Checked {
+        self.check_equal()?;
+        self.check_talks_are_equal()?;
+        self.check_files_are_shared()?;
+        self.check_deleted_files_are_gone().await?;
+        self.check_holders().await
     }
 
     async fn check_standing(&self, device: Device, topic: Topic, verdict: Verdict) -> Checked {

@@ -199,7 +199,16 @@ impl Simulation {
         for own in self.honest_devices(person) {
             let has_owner_key = self.model.devices[&own].owner_keys.contains(topic);
             if has_owner_key && self.model.is_current(own, topic) {
-                return self.step(format!("{own} return {topic}")).await;
+                let names = |one, other| {
+                    self.named_by(one, topic)
+                        .is_some_and(|it| it.contains(&other))
+                };
+                // Devices from different backups know each other only through other members.
+                let can_be_heard = own == device
+                    || names(own, device)
+                    || names(device, own)
+                    || !self.fellows(device, topic).await.is_empty();
+                return Ok(self.step(format!("{own} return {topic}")).await? && can_be_heard);
             }
         }
         for admin in self.fellows(device, topic).await {

@@ -8,7 +8,7 @@ pub(super) struct Talk {
     /// The devices of these two that no request and no sync may bring into it.
     barred: BTreeSet<Device>,
     /// The devices that `talk` has shown to be in it, unless something has happened to the two since.
-    members: BTreeSet<Device>,
+    pub(super) members: BTreeSet<Device>,
 }
 
 impl Simulation {
