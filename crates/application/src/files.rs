@@ -266,7 +266,7 @@ impl Files {
             match swept {
                 Ok(sweep) => {
                     self.cancel(&sweep.removed).await;
-                    if sweep.has_noticed {
+                    if sweep.is_waiting {
                         sleep(OWN_GRACE).await;
                         period = Duration::ZERO;
                     }

@@ -59,8 +59,8 @@ pub(crate) struct Library {
 /// What a look for unused files has done.
 pub(super) struct Sweep {
     pub(super) removed: Vec<FileKey>,
-    /// Whether the grace period of an own file has begun.
-    pub(super) has_noticed: bool,
+    /// Whether the grace period of an own file is running.
+    pub(super) is_waiting: bool,
 }
 
 impl Library {
@@ -193,6 +193,7 @@ impl Library {
         grace_ms: impl Fn(TopicId) -> Option<u64>,
     ) -> Result<Sweep, Failure> {
         let (now, mut due, mut noticed) = (self.now(), Vec::new(), Vec::new());
+        let mut is_waiting = false;
         for FileRecord {
             key,
             is_own,
@@ -204,11 +205,12 @@ impl Library {
                 _ if key.topic == NO_TOPIC || self.room.is_pinned(&key) => {}
                 (grace, _) if !is_own || grace == Some(0) => due.push(key),
                 (None, _) => {}
-                (Some(grace), Some(since)) => due.extend((now.0 >= since.0 + grace).then_some(key)),
+                (Some(grace), Some(since)) if now.0.abs_diff(since.0) >= grace => due.push(key),
+                (Some(_), Some(_)) => is_waiting = true,
                 (Some(_), None) => noticed.push((key, FileChange::Unused(Some(now)))),
             }
         }
-        let has_noticed = !noticed.is_empty();
+        is_waiting |= !noticed.is_empty();
         self.change(noticed).await?;
         let mut removed = Vec::new();
         if !due.is_empty() {
@@ -229,7 +231,7 @@ impl Library {
         }
         Ok(Sweep {
             removed,
-            has_noticed,
+            is_waiting,
         })
     }
 
