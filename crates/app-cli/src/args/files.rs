@@ -214,8 +214,8 @@ Examples:
 );
 
 const KEEP_EXAMPLES: &str = "\
-When files reach storage.files_bytes_max, kukuri removes those that you have not looked at for the
-longest time, but never a kept one. If the file is not here, your node fetches it.
+When files reach storage.files_bytes_max, kukuri removes other people's files, those of public
+topics first, but never a kept one. If the file is not here, your node fetches it.
 
 Without a post, kukuri keeps all files that the topic has now, except those of muted people. For the files
 that come later, run it again.

@@ -84,10 +84,10 @@ pub const HELP: Pairs = &[
     ),
     ("Keep it no longer", "保持をやめる"),
     (
-        "When files reach storage.files_bytes_max, kukuri removes those that you have not looked at for the\n\
-         longest time, but never a kept one. If the file is not here, your node fetches it.",
-        "ファイルの合計が storage.files_bytes_max に達すると、長く見ていないものから消える。保持したファイルは\n\
-         消えない。この端末になければ、ノードが取得する。",
+        "When files reach storage.files_bytes_max, kukuri removes other people's files, those of public\n\
+         topics first, but never a kept one. If the file is not here, your node fetches it.",
+        "ファイルの合計が storage.files_bytes_max に達すると、ほかの人のファイルが公開トピックのものから消える。\n\
+         保持したファイルは消えない。この端末になければ、ノードが取得する。",
     ),
     (
         "Remove a file from this device, and never fetch, show or serve it again",
