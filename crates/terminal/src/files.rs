@@ -190,7 +190,10 @@ pub async fn fetch(
     let end = loop {
         tokio::select! {
             biased;
-            end = &mut fetching => break end?,
+            end = &mut fetching => match end {
+                Err(failure) if failure.code == Code::NotJoined => return Err(left_behind(topic, file)),
+                end => break end?,
+            },
             Ok(()) = changes.changed() => {
                 let now = *changes.borrow_and_update();
                 if now.have != last.have {
@@ -207,6 +210,13 @@ pub async fn fetch(
         FileState::Here => Ok(client.locate_file(topic, file.id).await?.into()),
         state => Err(not_fetched(file, state)),
     }
+}
+
+fn left_behind(topic: &NamedTopic, file: &FileView) -> Failure {
+    let name = text::one_line(&file.name);
+    let message = format!("{name} is not here, and you have left #{topic}");
+    Failure::new(Code::NotJoined, message)
+        .hint("join the topic again, or ask a member for the file")
 }
 
 fn not_fetched(file: &FileView, state: FileState) -> Failure {

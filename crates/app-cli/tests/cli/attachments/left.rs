@@ -46,6 +46,10 @@ fn check_reading(mika: &Home, topic: &str) {
     ] {
         says(mika, &line.replace("TOPIC", topic)).check(8, &["not joined"]);
     }
+    json(mika, &format!("file forget {topic} last --yes"));
+    json(mika, "file forgotten --undo all");
+    let missing = says(mika, &format!("file get {topic} last -o other.bin"));
+    missing.check(8, &["notes.bin is not here, and you have left"]);
     ok(mika, &["topic", "erase", topic, "--yes"]);
     says(mika, &format!("file list {topic}")).check(8, &["not joined"]);
 }
