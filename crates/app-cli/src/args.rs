@@ -315,6 +315,9 @@ pub enum Command {
     /// Restore a profile from a backup, on this or another machine
     #[command(after_help = backup::RESTORE_EXAMPLES)]
     Restore(RestoreArgs),
+    /// Save the keys and posts that can still be read from a damaged database
+    #[command(after_help = backup::RESCUE_EXAMPLES)]
+    Rescue,
     /// Delete this profile and its keys from this device
     #[command(after_help = erase::ERASE_EXAMPLES)]
     Erase(EraseArgs),

@@ -20,6 +20,7 @@ pub mod people;
 pub mod posts;
 mod progress;
 pub mod quotes;
+pub mod rescue;
 pub mod sending;
 pub mod state;
 pub mod sync;

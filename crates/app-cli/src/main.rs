@@ -177,6 +177,7 @@ async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Device(command) => devices::run(args, &command).await,
         Command::Backup(options) => backup::backup(args, &options).await,
         Command::Restore(options) => backup::restore(args, &options).await,
+        Command::Rescue => commands::rescue::run(args).await,
         Command::Erase(options) => erase::run(args, &options).await,
         Command::Doctor { bundle, overwrite } => {
             let bundle = bundle.map(|path| Bundle { path, overwrite });

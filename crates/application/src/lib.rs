@@ -36,6 +36,7 @@ pub mod ports;
 mod preferences;
 mod presence;
 pub mod reasons;
+pub mod rescue;
 mod reserve;
 pub mod safeguard;
 pub mod schedule;

@@ -17,6 +17,7 @@ mod pairing;
 mod pictures;
 mod probe;
 mod profile;
+mod salvage;
 mod source;
 mod store;
 mod vault;
@@ -26,7 +27,7 @@ use std::error::Error as StdError;
 use kukuri_domain::Now;
 
 pub use archive::{ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup};
-pub use book::{JoinedTopic, KnownPeer, PeerContact, TopicBook};
+pub use book::{JoinedTopic, KnownPeer, PeerContact, RememberedNames, TopicBook};
 pub use browsers::{
     BrowserRecord, BrowserStore, JournalEntry, PushError, PushService, WebAddress, WebListener,
 };
@@ -50,6 +51,7 @@ pub use probe::{
     VaultState,
 };
 pub use profile::{ProfileFiles, ProfileState, Snapshot, StagedDatabase, StagedFiles};
+pub use salvage::{Salvage, SalvagedEvents, Salvager, SetAside};
 #[cfg(test)]
 pub use source::MockPeerSource;
 pub use source::{

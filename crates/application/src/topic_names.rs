@@ -50,6 +50,10 @@ pub struct NameTaken(pub TopicName);
 pub enum Reserved {
     /// A private topic has or had this name or id.
     Private,
+    /// A private topic had this name or id in a database that was lost.
+    Lost,
+    /// A database was lost with its names, and this may be one of them.
+    MaybeLost,
     /// It has an `@`, like the name of a talk.
     Talk,
 }
@@ -126,8 +130,20 @@ pub async fn reserved(
         .iter()
         .filter_map(|group| Some((group.group.local_id(), founded_name(group)?)));
     let names = book.private_names().await?.into_iter().chain(founded);
-    let meant = topic.meant(names, |(id, name)| (name, id));
-    Ok((!meant.is_empty()).then_some(Reserved::Private))
+    if !topic.meant(names, |(id, name)| (name, id)).is_empty() {
+        return Ok(Some(Reserved::Private));
+    }
+    let remembered = book.remembered_names().await?;
+    let meant = topic.meant(remembered.names, |(id, name)| (name, id));
+    let Some((id, _)) = meant.last() else {
+        return Ok(remembered.has_gaps.then_some(Reserved::MaybeLost));
+    };
+    // The database forgets the founder's name of a topic that is erased, but none of its own names.
+    let mut known = book.private_names().await?.into_iter();
+    Ok(Some(match known.any(|(known, _)| known == *id) {
+        true => Reserved::Private,
+        false => Reserved::Lost,
+    }))
 }
 
 /// The private topics that this profile has left, by their latest names. Needs no database key.
@@ -163,7 +179,7 @@ pub async fn left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, StoreError
 }
 
 /// The name that the founder gave; `None` while only a ticket says one.
-pub(crate) fn founded_name(group: &StoredGroup) -> Option<TopicName> {
+pub fn founded_name(group: &StoredGroup) -> Option<TopicName> {
     // A newcomer stores its `Join` before it has the `Found`.
     let mut statements = group.statements.iter();
     let found = statements.find(|statement| statement.id().0 == group.group.0)?;

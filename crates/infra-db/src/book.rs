@@ -2,9 +2,9 @@
 
 use kukuri_application::ports::{
     GroupChange, GroupSecretName, JoinedTopic, KnownPeer, PeerContact, RecordChanges, Records,
-    StoreError, StoredGroup, TopicBook,
+    RememberedNames, StoreError, StoredGroup, TopicBook,
 };
-use kukuri_domain::{PeerId, TopicId, TopicName, UnixMs};
+use kukuri_domain::{PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
 };
@@ -13,16 +13,19 @@ use crate::{
     convert,
     database::Database,
     entities::{self, dht_node, known_peer, topic},
-    groups, records, sql,
+    groups, names, records,
     writer::{Write, Written},
 };
-
-const PRIVATE_NAMES: &str = "SELECT topic, name FROM private_names ORDER BY position";
 
 #[async_trait::async_trait]
 impl TopicBook for Database {
     async fn join(&self, topic: JoinedTopic) -> Result<(), StoreError> {
-        self.write(Write::Join(topic)).await.map(drop)
+        let is_private = topic.visibility == Visibility::Private;
+        self.write(Write::Join(topic)).await?;
+        if is_private {
+            self.save_names().await;
+        }
+        Ok(())
     }
 
     async fn leave(&self, topic: TopicId) -> Result<bool, StoreError> {
@@ -55,17 +58,20 @@ impl TopicBook for Database {
     }
 
     async fn name_private(&self, topic: TopicId, name: TopicName) -> Result<(), StoreError> {
-        self.write(Write::NamePrivate(topic, name)).await.map(drop)
+        self.write(Write::NamePrivate(topic, name)).await?;
+        self.save_names().await;
+        Ok(())
     }
 
     async fn private_names(&self) -> Result<Vec<(TopicId, TopicName)>, StoreError> {
-        self.read(|conn| {
-            sql::rows(conn, PRIVATE_NAMES, [], |row| {
-                let name = TopicName::kept(&row.get::<_, String>(1)?).map_err(sql::damaged)?;
-                Ok((TopicId(row.get(0)?), name))
-            })
-        })
-        .await
+        self.read(names::private_names).await
+    }
+
+    async fn remembered_names(&self) -> Result<RememberedNames, StoreError> {
+        match self.names_file.get().cloned() {
+            Some(file) => self.work(move || file.read()).await?,
+            None => Ok(RememberedNames::default()),
+        }
     }
 
     async fn note_contact(

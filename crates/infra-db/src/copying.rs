@@ -42,7 +42,7 @@ pub type CopiedSecrets = (GroupId, Vec<GroupSecret>);
 /// A copy of the database. It is removed with this.
 #[derive(Debug)]
 pub struct DatabaseCopy {
-    path: PathBuf,
+    pub(crate) path: PathBuf,
     /// Locked, so that nobody takes the copy for one that a crash left.
     _held: File,
 }
@@ -73,7 +73,7 @@ impl DatabaseCopy {
     }
 
     /// Makes the file; one that a crash left is used again.
-    fn begin(database: &Path) -> Result<Self, StoreError> {
+    pub(crate) fn begin(database: &Path) -> Result<Self, StoreError> {
         let path = beside(database, ".copy");
         connection::prepare_file(&path).map_err(file_error)?;
         let file = File::options()

@@ -23,6 +23,7 @@ use crate::{
     convert::{number, to_column},
     error::{file_error, sqlite_error},
     migrations,
+    names::NamesFile,
     readers::Readers,
     sealing::Sealer,
     sets::SyncSets,
@@ -48,6 +49,8 @@ pub struct Database {
     pub(crate) entry_clocks: Arc<EntryClocks>,
     /// Seals secrets of private topics, once the profile's keys are known.
     pub(crate) sealer: OnceLock<Sealer>,
+    /// Where the names of private topics are kept beside the database, if anywhere.
+    pub(crate) names_file: OnceLock<NamesFile>,
     /// `None` for no ceiling.
     pub(crate) topic_bytes_max: Option<u64>,
     readers: Readers,
@@ -120,6 +123,7 @@ impl Database {
             sets,
             entry_clocks,
             sealer: OnceLock::new(),
+            names_file: OnceLock::new(),
             topic_bytes_max: shown(ceiling),
             readers: Readers::new(path, false, &[]),
             commits,
@@ -150,6 +154,7 @@ impl Database {
             sets,
             entry_clocks: Arc::default(),
             sealer: OnceLock::new(),
+            names_file: OnceLock::new(),
             topic_bytes_max: shown(ceiling),
             clock,
             readers,

@@ -171,7 +171,7 @@ fn file_id(row: &Row<'_>, column: usize) -> rusqlite::Result<FileId> {
 }
 
 /// The columns `hash`, `size` and `topic`, from `column` on.
-fn file_key(row: &Row<'_>, column: usize) -> rusqlite::Result<FileKey> {
+pub(crate) fn file_key(row: &Row<'_>, column: usize) -> rusqlite::Result<FileKey> {
     Ok(FileKey {
         file: file_id(row, column)?,
         topic: TopicId(row.get(column + 2)?),

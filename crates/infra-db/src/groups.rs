@@ -73,6 +73,8 @@ impl Database {
         let learned = change.learned.iter().map(|secret| self.seal(group, secret));
         let learned = learned.collect::<Result<Vec<_>, _>>()?;
         let is_left = change.book == Some(BookChange::Leave);
+        let brings_name = matches!(change.book, Some(BookChange::Join(_)))
+            || change.statements.iter().any(|one| one.id().0 == group.0);
         let change = Write::Group {
             topic,
             group,
@@ -88,6 +90,9 @@ impl Database {
         let written = self.write(change).await;
         if is_left {
             self.sets.forget(topic);
+        }
+        if brings_name {
+            self.save_names().await;
         }
         match written? {
             Written::Changed(has_moved) => Ok(has_moved),

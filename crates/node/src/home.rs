@@ -145,6 +145,11 @@ impl Home {
         self.data.join("kukuri.db")
     }
 
+    /// The names of private topics, which outlast the database.
+    pub fn names_file(&self) -> PathBuf {
+        self.data.join("kukuri.names")
+    }
+
     /// The sealed vault.
     pub fn vault(&self) -> PathBuf {
         self.data.join("vault")

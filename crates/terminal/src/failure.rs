@@ -55,9 +55,14 @@ fn hint(failure: &Failure) -> Option<Words> {
 
 /// Explains a flag that overrides a refusal, but is not the remedy.
 fn flag_note(failure: &Failure) -> Option<Words> {
-    use TopicProblem::{NoSuchTalk, WasPrivate};
+    use TopicProblem::{NoSuchTalk, PrivateInLostDatabase, PrivateNamesLost, WasPrivate};
     match failure.problem.as_deref()? {
-        Problem::Topic(WasPrivate { .. } | NoSuchTalk { .. }) => Some(Words::new(
+        Problem::Topic(
+            WasPrivate { .. }
+            | PrivateInLostDatabase { .. }
+            | PrivateNamesLost { .. }
+            | NoSuchTalk { .. },
+        ) => Some(Words::new(
             "with --public you join the public topic of this name, which strangers can read",
             "--public を付けると、誰でも読める同じ名前の公開トピックに参加します",
         )),
@@ -96,7 +101,7 @@ mod tests {
         let failure = Failure::from(StoreError::Corrupt("bad page".into()));
         let shown = language::in_japanese(|| shown(&failure));
         let begin = "エラー: データベースが壊れています\n  the database is damaged\n  bad page\n  \
-                     ファイルは変更していません\n  対処: バックアップから";
+                     ファイルは変更していません\n  対処: 消さないでください";
         assert!(shown.starts_with(begin), "{shown}");
     }
 

@@ -148,6 +148,10 @@ fn file(remedy: &FileRemedy) -> Spelling {
         StartNodeOnce => run("up"),
         SetHome => Append(", or name a folder with --home DIR", OTHER_FOLDER_JA),
         RenameProfile => Append(" with --profile NAME", ": --profile NAME"),
+        ReplaceDatabase => Instead(
+            "do not delete it: it holds the keys of your private topics, their owner keys and all posts. Save what can still be read: kukuri rescue. Or restore a backup: kukuri --profile NAME restore FILE",
+            "消さないでください。非公開のトピックの鍵、所有者の鍵、すべての投稿が入っています。まだ読めるものを救出するには: kukuri rescue。バックアップから復元するには: kukuri --profile NAME restore FILE",
+        ),
         MigrateDatabase => Instead(
             "run any command that writes, such as `kukuri up`: it brings the database up to date",
             "`kukuri up` など書き込みをするコマンドを実行してください。データベースが新しい形になります",
@@ -168,7 +172,6 @@ fn file(remedy: &FileRemedy) -> Spelling {
         | MakeProfileWritable
         | AllowProfileAccess
         | AllowFolderAccess
-        | ReplaceDatabase
         | RestoreFile
         | RemoveSetting
         | RenameSetting { .. }
@@ -324,6 +327,10 @@ fn topic(remedy: &TopicRemedy) -> Spelling {
         AskToComeBack => Instead(
             "see your topics: kukuri topic list; to come back, ask for a ticket: kukuri topic accept",
             "トピックの一覧: kukuri topic list。戻るには、招待券をもらって: kukuri topic accept",
+        ),
+        RecoverDatabase => Instead(
+            "put kukuri.db back and run `kukuri rescue`; or restore a backup: kukuri --profile NAME restore FILE; or ask for a ticket",
+            "kukuri.db を元の場所に戻して `kukuri rescue` を実行するか、バックアップから復元するか（kukuri --profile NAME restore FILE）、招待券を頼んでください",
         ),
         NameTopicById | ChooseAnotherName => Plain,
     }

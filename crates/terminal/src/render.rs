@@ -23,6 +23,7 @@ mod people;
 mod private;
 mod quotes;
 mod removals;
+mod rescue;
 mod seen;
 mod standing;
 mod sync;
@@ -66,6 +67,7 @@ pub use members::{
 };
 pub use people::person;
 pub use private::{created, member_changed, ticket, ticket_intro};
+pub use rescue::rescued;
 pub use seen::Seen;
 pub use standing::{
     begin_of, identity_intro, joined, name_with_kind, node_status, other_copy, status, storage,

@@ -1,6 +1,7 @@
 //! The port [`ProfileFiles`] over a profile's folder, its vault and SQLite.
 
 mod files;
+mod loss;
 mod staged;
 mod stored_files;
 #[cfg(test)]
@@ -32,6 +33,7 @@ use kukuri_node::{Failure, IdentityFile, config::KeyringStore, home, platform::S
 
 use crate::{Place, Reason, author_key::author_of, keys, start};
 
+pub(crate) use loss::before_creating_database;
 pub(crate) use staged::not_restored;
 
 #[async_trait]
@@ -46,10 +48,12 @@ impl ProfileFiles for Place {
 
     fn state(&self) -> Result<ProfileState, Failure> {
         let recorded = keys::recorded(self)?;
+        let keys = recorded.as_ref().and_then(|file| file.keys);
         Ok(ProfileState {
             has_database: self.home.database().symlink_metadata().is_ok(),
             has_old_vault: recorded.is_none() && keys::has_sealed_file(self),
-            author: recorded.and_then(|file| Some(file.keys?.author)),
+            author: keys.map(|keys| keys.author),
+            device: keys.map(|keys| keys.device),
         })
     }
 
@@ -135,7 +139,10 @@ impl ProfileFiles for Place {
     }
 
     fn stage_database(&self) -> Box<dyn StagedDatabase> {
-        Box::new(staged::Staged::begin(&self.home))
+        Box::new(staged::Staged::begin(
+            &self.home,
+            loss::lacks_database(self),
+        ))
     }
 
     async fn open_database(

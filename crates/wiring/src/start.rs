@@ -20,7 +20,7 @@ use kukuri_application::{
     ports::{Clock, NetworkError, PeerSource, TopicBook},
     views::OtherCopyView,
 };
-use kukuri_infra_db::{Database, OpenOptions};
+use kukuri_infra_db::{Database, NamesFile, OpenOptions};
 use kukuri_infra_files::Folder;
 use kukuri_infra_iroh::{
     Copies, Network, NetworkConfig, SystemMetering,
@@ -49,6 +49,7 @@ use crate::{
     keys::{KeySource, Opened},
     metrics::Meters,
     place::Place,
+    profile::before_creating_database,
 };
 
 /// What a node is made of: settings, and what a profile and the demo choose differently.
@@ -92,6 +93,7 @@ pub async fn start_profile(
 ) -> Result<Running, Failure> {
     let Place { home, settings, .. } = place;
     lock.note_starting(home)?;
+    before_creating_database(place)?;
     let mut running = start(Plan {
         profile: home.profile().to_owned(),
         database: home.database(),
@@ -139,7 +141,13 @@ pub async fn open_database(
         read_only,
         ..options(&place.settings)
     };
-    Ok(Arc::new(Database::open(&path, options, clock).await?))
+    if !read_only {
+        before_creating_database(place)?;
+    }
+    let database = Database::open(&path, options, clock).await?;
+    let names = NamesFile(place.home.names_file());
+    database.keep_names_in(names, read_only).await;
+    Ok(Arc::new(database))
 }
 
 /// The files of the profile with this database. Touches nothing on the disk.
@@ -203,6 +211,8 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
         _ => None,
     };
     if let Some(place) = &place {
+        let names = NamesFile(place.home.names_file());
+        database.keep_names_in(names, false).await;
         services.doctor = Some(checks::doctor(place));
         services.host_name = host_name();
         services.metering = Some(Arc::new(SystemMetering::default()));

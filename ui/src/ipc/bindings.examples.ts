@@ -23,8 +23,8 @@ export const appError: AppError = {
   "remedy": {
     "kind": "replace_database",
     "words": {
-      "en": "put a backup in its place, or move it away: members send back the posts that they hold",
-      "ja": "バックアップから戻すか、別の場所に移してください。メンバーが持っている投稿は送り直されます"
+      "en": "do not delete it: it holds the keys of your private topics, their owner keys and all posts. Rescue them in a terminal, or restore a backup into a new profile",
+      "ja": "消さないでください。非公開のトピックの鍵、所有者の鍵、すべての投稿が入っています。ターミナルで救出するか、バックアップを新しいプロファイルに復元してください"
     }
   }
 };
@@ -622,8 +622,8 @@ export const attached: Attached = {
         "remedy": {
           "kind": "replace_database",
           "words": {
-            "en": "put a backup in its place, or move it away: members send back the posts that they hold",
-            "ja": "バックアップから戻すか、別の場所に移してください。メンバーが持っている投稿は送り直されます"
+            "en": "do not delete it: it holds the keys of your private topics, their owner keys and all posts. Rescue them in a terminal, or restore a backup into a new profile",
+            "ja": "消さないでください。非公開のトピックの鍵、所有者の鍵、すべての投稿が入っています。ターミナルで救出するか、バックアップを新しいプロファイルに復元してください"
           }
         }
       }

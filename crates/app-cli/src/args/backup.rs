@@ -29,6 +29,15 @@ Examples:
   kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase
   kukuri --profile laptop restore kukuri.backup --passphrase-file ~/.export-passphrase";
 
+pub(super) const RESCUE_EXAMPLES: &str = "\
+The database holds the keys of your private topics, their owner keys and all posts. kukuri copies what
+it can still read into a new database, keeps the damaged one beside it, and says what is missing. It
+changes nothing if it finds no damage. Stop the node first. The disk needs room for two copies.
+
+Examples:
+  kukuri --profile trial topic join lobby
+  kukuri --profile trial rescue";
+
 /// What `kukuri backup` takes.
 #[derive(Debug, Args)]
 pub struct BackupArgs {

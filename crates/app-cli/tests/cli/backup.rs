@@ -7,7 +7,10 @@ use std::{
 
 use serde_json::{Value, json};
 
-use crate::program::{Home, Said, json_of, run, says, until, up, write_private};
+use crate::{
+    family::{pair_with, up_near},
+    program::{Home, Running, Said, json_of, run, says, until, up, write_private},
+};
 
 fn path(path: &Path) -> &str {
     path.to_str().expect("a plain path")
@@ -353,6 +356,71 @@ fn a_backup_of_the_first_version_opens_whole() {
     says(&home, &["topic", "invite", "family"]).check(0, &[]);
     let owner = home.beside("owner.key");
     says(&home, &["topic", "owner", "family", "--to", path(&owner)]).check(0, &[]);
+}
+
+/// The guide's "Sell a device", with a file from each of two devices and one of another person.
+#[test]
+fn a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
+    let attach = |home: &Home, size: usize| {
+        let file = home.beside(&format!("{size}.bin"));
+        fs::write(&file, bytes(size)).expect("written");
+        let post = ["post", "family", "--wait", "0", "--attach", path(&file)];
+        says(home, &post).check(0, &[]);
+    };
+    let total = |count: usize, bytes: usize| json!({ "count": count, "bytes": bytes });
+    let (laptop, sold, ken) = (Home::new(), Home::new(), Home::new());
+    says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
+    let laptops_node = up(&laptop);
+    pair_with(&laptop, &sold, &["--full"]);
+    let ticket = says(&laptop, &["topic", "invite", "family"]).out;
+    let mut accept = ken.kukuri(&["topic", "accept", "--yes", "-"]);
+    run(&mut accept, &ticket).check(0, &[]);
+    let nodes = [laptops_node, up(&sold), up(&ken)];
+    attach(&laptop, 1_000);
+    attach(&ken, 2_000);
+    until("both files are here", || {
+        let posts = &json_of(&sold, &["file", "list", "family"])["posts"];
+        (0..2).all(|n| posts[n]["files"][0]["state"] == "here")
+    });
+    drop(nodes);
+    attach(&sold, 4_000);
+
+    let (file, passphrase) = (sold.beside("kukuri.backup"), sold.passphrase());
+    let backup = ["backup", path(&file), "--yes"];
+    let backup = [&backup[..], &["--passphrase-file", path(&passphrase)]].concat();
+    let files = json_of(&sold, &backup)["files"].clone();
+    assert_eq!(files["included"], total(2, 5_000), "{files}");
+    assert_eq!(files["left_out"], total(1, 2_000), "{files}");
+    back_up(&sold, &["--yes", "--all-files"]);
+    says(&sold, &backup).check(2, &["would lack: 1 (2 KiB)", "--allow-fewer-files"]);
+
+    // The laptop hears of the last post, and does not fetch its file.
+    let asked = [
+        "up",
+        "--set",
+        "files.fetch=asked",
+        "--set",
+        "files.carry=false",
+    ];
+    let mut laptops_node = Running::start(&mut laptop.kukuri(&asked));
+    laptops_node.wait_for("Ctrl-C");
+    let node = up_near(&sold, &laptop);
+    until("the laptop has all posts", || {
+        json_of(&laptop, &["topic", "show", "family"])["posts"] == 3
+    });
+    drop(node);
+    says(&sold, &["erase"]).check(2, &["only on this device, as far as it knows"]);
+    let erased = json_of(&sold, &["erase", "--yes"]);
+    assert!(erased["files_only_here"]["bytes"].as_u64() >= Some(4_000));
+    let device = erased["peer_id"].as_str().expect("a text");
+    let removed = says(&laptop, &["device", "remove", device, "--wiped", "--yes"]);
+    removed.check(0, &["may exist only on", "1 (4 KiB)"]);
+
+    let new = Home::new();
+    restore(&new, &file, &[]).check(0, &[]);
+    let stored = stored_files(&new).into_iter();
+    let stored = Vec::from_iter(stored.map(|file| fs::read(file).expect("read")));
+    assert!(stored == [1_000, 2_000, 4_000].map(bytes));
 }
 
 #[test]

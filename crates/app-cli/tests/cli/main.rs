@@ -41,6 +41,7 @@ mod program;
 mod released;
 #[cfg(unix)]
 mod report;
+mod rescue;
 mod retention;
 mod samples;
 #[cfg(target_os = "linux")]

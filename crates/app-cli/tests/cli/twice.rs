@@ -124,6 +124,7 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "web list"),
     (Fails, "web rename phone tablet"),
     (Keeps, "web remove --all"),
+    (Needs(Node::PerCommand), "rescue"),
     (Fails, "erase"),
     (Keeps, "device remove DEVICE --yes"),
     (Keeps, "topic remove family ken --yes"),

@@ -194,6 +194,9 @@ impl Restore {
                 topics.extend(name);
             }
         }
+        // A profile that has lost only its database is still the same device.
+        let this = self.profile.state()?.device;
+        devices.retain(|(device, _), _| Some(*device) != this);
         let names = device_names(self.book.as_ref()).await?;
         let devices = devices
             .into_iter()

@@ -245,8 +245,8 @@ impl Cause {
                 "プロファイルのフォルダーとファイルをこのユーザーが書き込めるようにしてください"
             ),
             Cause::DatabaseDamaged | Cause::Database => words!(
-                "put a backup of kukuri.db in its place, or move it away: members send back what they hold",
-                "kukuri.db をバックアップから戻すか、別の場所に移してください。メンバーが持っている投稿は送り直されます"
+                "do not delete kukuri.db, which holds the keys of your private topics and all posts; restore a backup into a new profile, or rescue what can still be read",
+                "kukuri.db は消さないでください。非公開のトピックの鍵とすべての投稿が入っています。バックアップを新しいプロファイルに復元するか、まだ読めるものを救出してください"
             ),
             Cause::OldProgram => words!(
                 "use the newer version of kukuri",
@@ -446,6 +446,7 @@ impl Cause {
         let run = |command: &str| words!("{en}: {command}", "{ja}: {command}");
         match self {
             Cause::Keys => run("kukuri status"),
+            Cause::DatabaseDamaged | Cause::Database => run("kukuri rescue"),
             Cause::Node => run("kukuri up"),
             Cause::LostDevice => run("kukuri device list"),
             Cause::Removed | Cause::InviteEnded | Cause::InviteWithdrawn | Cause::NotInTopic => {

@@ -51,7 +51,8 @@ impl Stored {
             match topic_names::reserved(self.book.as_ref(), topic).await? {
                 Some(Reserved::Private) => failure.remedy(self.way_back(topic).await?),
                 Some(Reserved::Talk) => failure.remedy(TalkRemedy::BeginTalk),
-                None => failure,
+                Some(Reserved::Lost) => failure.remedy(TopicRemedy::RecoverDatabase),
+                Some(Reserved::MaybeLost) | None => failure,
             },
         )
     }
@@ -100,6 +101,8 @@ impl Stored {
         let topic = topic.clone();
         Err(match reserved {
             Reserved::Private => Failure::from(TopicProblem::WasPrivate { topic }).remedy(way_back),
+            Reserved::Lost => TopicProblem::PrivateInLostDatabase { topic }.into(),
+            Reserved::MaybeLost => TopicProblem::PrivateNamesLost { topic }.into(),
             Reserved::Talk => TopicProblem::NoSuchTalk { topic }.into(),
         })
     }

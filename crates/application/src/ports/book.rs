@@ -58,6 +58,15 @@ pub enum PeerContact {
     Failed,
 }
 
+/// The names of private topics as a profile keeps them outside its database.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct RememberedNames {
+    /// Every name of each topic, the founder's too, oldest first.
+    pub names: Vec<(TopicId, TopicName)>,
+    /// Whether a database was lost before its names were kept. Then any name may have been private.
+    pub has_gaps: bool,
+}
+
 /// Topics and peers of one profile.
 #[async_trait]
 pub trait TopicBook: Send + Sync {
@@ -99,6 +108,14 @@ pub trait TopicBook: Send + Sync {
     /// # Errors
     /// [`StoreError`].
     async fn private_names(&self) -> Result<Vec<(TopicId, TopicName)>, StoreError>;
+
+    /// The private names that outlast the loss of the database. A book without a folder has none.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn remembered_names(&self) -> Result<RememberedNames, StoreError> {
+        Ok(RememberedNames::default())
+    }
 
     /// Notes how an attempt to reach `peer` for `topic` ended at `at`. A peer is remembered when
     /// it was reached, and forgotten when it was not reached for 30 days or failed 20 times in a

@@ -6,7 +6,7 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, FileId};
+use kukuri_domain::{AuthorId, DeviceId, FileId};
 
 use super::{BackupGroup, EventStore, FileRecord, FileUse, SecretBytes, SecretVault, TopicBook};
 use crate::{
@@ -136,6 +136,8 @@ pub struct ProfileState {
     pub has_database: bool,
     /// The author of the recorded keys.
     pub author: Option<AuthorId>,
+    /// Their device.
+    pub device: Option<DeviceId>,
     /// Whether it has the sealed file of an early version, which recorded no keys.
     pub has_old_vault: bool,
 }

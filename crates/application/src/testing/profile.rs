@@ -365,6 +365,7 @@ impl ProfileFiles for FakeProfile {
         Ok(ProfileState {
             has_database: folder.database.is_some(),
             author: folder.me.map(|me| me.person),
+            device: folder.me.map(|me| me.device),
             has_old_vault: false,
         })
     }

@@ -12,7 +12,7 @@ use std::{
 use kukuri_application::catalogue::problems::BackupProblem;
 use kukuri_node::{Failure, Home, IdentityFile};
 
-use super::stored_files;
+use super::{loss::DAMAGED, stored_files};
 use crate::browsers::SESSIONS_FILE;
 
 /// What SQLite, the check for room and the spare room put beside a database.
@@ -31,6 +31,7 @@ pub(super) fn delete(home: &Home, has_vault: bool) -> Result<Vec<String>, Failur
         remove_file(&home.vault())?;
     }
     stored_files::delete(data)?;
+    stored_files::delete_saved(data)?;
     delete_window_data(data)?;
     delete_web_data(&home.web_folder())?;
     delete_notes(home, state)?;
@@ -49,6 +50,7 @@ pub(super) fn delete(home: &Home, has_vault: bool) -> Result<Vec<String>, Failur
     }
     remove_file(&home.control_socket())?;
     remove_file(&home.database())?;
+    remove_file(&home.names_file())?;
     remove_file(&data.join("identity.new"))?;
     // Without a record, a file of this name is not ours.
     if IdentityFile::read(home)?.is_some() {
@@ -142,7 +144,8 @@ fn is_beside_database(name: &str) -> bool {
     let rest = rest.strip_prefix(".part").unwrap_or(rest);
     let schema = rest.strip_prefix(".schema-");
     let schema = schema.and_then(|rest| rest.strip_suffix(".bak"));
-    matches!(rest, "" | ".copy") || schema.is_some_and(|number| number.parse::<u32>().is_ok())
+    let number = schema.or_else(|| rest.strip_prefix(DAMAGED));
+    matches!(rest, "" | ".copy") || number.is_some_and(|number| number.parse::<u32>().is_ok())
 }
 
 /// The paths in a folder. A folder that is absent or cannot be listed has none.
@@ -206,6 +209,8 @@ mod tests {
             "-shm",
             ".copy",
             ".copy-journal",
+            ".damaged-1",
+            ".damaged-2-wal",
             ".part",
             ".part-wal",
             ".schema-12.bak",

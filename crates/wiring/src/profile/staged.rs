@@ -14,10 +14,10 @@ use kukuri_application::{
     catalogue::problems::BackupProblem,
     ports::{EventStore, SecretBytes, StagedDatabase, StagedFiles, TopicBook},
 };
-use kukuri_infra_db::{Database, OpenOptions, bring_up_to_date};
+use kukuri_infra_db::{Database, NamesFile, OpenOptions, bring_up_to_date};
 use kukuri_node::{Failure, Home, home, platform::SystemClock};
 
-use super::{store_error, stored_files::Staging};
+use super::{loss, store_error, stored_files::Staging};
 
 /// The endings of a database's files: the database, its log and its shared memory.
 const ENDINGS: [&str; 3] = ["", "-wal", "-shm"];
@@ -29,11 +29,14 @@ pub(super) struct Staged {
     file: Option<File>,
     database: Option<Arc<Database>>,
     files: Staging,
+    home: Home,
+    /// Whether the profile has keys and no database.
+    lacks_database: bool,
 }
 
 impl Staged {
     /// Deletes what a crash may have left. The caller holds the profile's lock.
-    pub(super) fn begin(home: &Home) -> Self {
+    pub(super) fn begin(home: &Home, lacks_database: bool) -> Self {
         let (target, files) = (home.database(), Staging(home.folder().to_owned()));
         files.clear();
         let mut path = target.as_os_str().to_owned();
@@ -45,6 +48,8 @@ impl Staged {
             file: None,
             database: None,
             files,
+            home: home.clone(),
+            lacks_database,
         }
     }
 
@@ -93,6 +98,9 @@ impl StagedDatabase for Staged {
     }
 
     fn publish(self: Box<Self>) -> Result<(), Failure> {
+        if self.lacks_database {
+            loss::record_loss(&self.home)?;
+        }
         // The log of an unused database must not be applied to this one.
         remove(&self.target, &ENDINGS[1..]);
         let renamed = self
@@ -101,7 +109,12 @@ impl StagedDatabase for Staged {
             .and_then(|()| fs::rename(&self.path, &self.target));
         let renamed = renamed.inspect_err(|_| self.files.withdraw());
         let synced = renamed.and_then(|()| home::sync_folder(&self.target));
-        Ok(synced.map_err(store_error)?)
+        synced.map_err(store_error)?;
+        // The database has them, and whoever opens it for writing tries again.
+        if let Err(error) = NamesFile(self.home.names_file()).add_from(&self.target) {
+            tracing::warn!(%error, "failed to keep the names of private topics outside the database");
+        }
+        Ok(())
     }
 }
 

@@ -20,6 +20,9 @@ use super::files::{entries, not_erased, remove_if_empty};
 /// Where restored files wait: on the disk of the others, and where a node cleans up at its start.
 const STAGED: &str = "files/staged";
 
+/// Where whole files lie whose database was lost. No node looks there.
+pub(super) const SAVED: &str = "files.saved";
+
 /// The files of a staged database, in the folder of this profile.
 #[derive(Clone)]
 pub(super) struct Staging(pub(super) PathBuf);
@@ -100,6 +103,47 @@ pub(super) fn open(profile: &Path, file: FileId) -> io::Result<File> {
         true => File::open(path),
         false => Err(io::Error::other("it has another length")),
     }
+}
+
+/// Moves all whole files to [`SAVED`].
+pub(super) fn set_aside(profile: &Path) -> io::Result<()> {
+    let store = Folder::new(profile);
+    let folders = entries(&profile.join(FOLDERS[0]));
+    for (file, path) in folders.iter().flat_map(|folder| named_files(folder)) {
+        if path == store.path_of(file) {
+            let target = profile.join(SAVED).join(file.to_string());
+            make_folder_of(&target)?;
+            fs::rename(path, target)?;
+        }
+    }
+    Ok(())
+}
+
+/// Moves these files back from [`SAVED`]. Returns how many others stay there.
+pub(super) fn take_back(profile: &Path, files: &BTreeSet<FileId>) -> io::Result<usize> {
+    let (store, saved, mut others) = (Folder::new(profile), profile.join(SAVED), 0);
+    for (file, path) in named_files(&saved) {
+        if files.contains(&file) {
+            let target = store.path_of(file);
+            make_folder_of(&target)?;
+            fs::rename(path, target)?;
+        } else {
+            others += 1;
+        }
+    }
+    remove_if_empty(&saved);
+    Ok(others)
+}
+
+/// Deletes the files in [`SAVED`].
+pub(super) fn delete_saved(profile: &Path) -> Result<(), Failure> {
+    delete_in(&profile.join(SAVED), 0, None)
+}
+
+/// The entries of a folder that are named like a whole file.
+fn named_files(folder: &Path) -> Vec<(FileId, PathBuf)> {
+    let named = |path: PathBuf| Some((name(&path)?.parse().ok()?, path));
+    entries(folder).into_iter().filter_map(named).collect()
 }
 
 /// Deletes the files, parts, previews and opened copies, and the folders that are empty then.

@@ -125,8 +125,8 @@ remedies! {
             "make the profile's folder readable and writable for this user",
             "プロファイルのフォルダーをこのユーザーが読み書きできるようにしてください";
         ReplaceDatabase =>
-            "put a backup in its place, or move it away: members send back the posts that they hold",
-            "バックアップから戻すか、別の場所に移してください。メンバーが持っている投稿は送り直されます";
+            "do not delete it: it holds the keys of your private topics, their owner keys and all posts. Rescue them in a terminal, or restore a backup into a new profile",
+            "消さないでください。非公開のトピックの鍵、所有者の鍵、すべての投稿が入っています。ターミナルで救出するか、バックアップを新しいプロファイルに復元してください";
         MigrateDatabase =>
             "start the node once: it brings the database up to date",
             "一度ノードを起動してください。データベースが新しい形になります";

@@ -45,6 +45,14 @@ problems! {
             "{topic} was a private topic here; nothing was joined",
             "{topic} はここでは非公開のトピックだったため、参加しませんでした",
             remedy = TopicRemedy::AskToComeBack;
+        PrivateInLostDatabase { topic: TopicRef } => Refused,
+            "{topic} was a private topic in a database that this profile no longer has; nothing was joined",
+            "{topic} は、このプロファイルの失われたデータベースでは非公開のトピックだったため、参加しませんでした",
+            remedy = TopicRemedy::RecoverDatabase;
+        PrivateNamesLost { topic: TopicRef } => Refused,
+            "this profile has lost its database, in which {topic} may have been a private topic; nothing was joined",
+            "このプロファイルのデータベースは失われていて、{topic} は非公開のトピックだったかもしれないため、参加しませんでした",
+            remedy = TopicRemedy::RecoverDatabase;
         NoSuchTalk { topic: TopicRef } => Refused,
             "{topic} is none of your talks; nothing was joined",
             "{topic} という会話はないため、参加しませんでした",
@@ -75,6 +83,9 @@ remedies! {
         ListTopicIds => "see the ids", "ID を確かめてください";
         NameTopicById => "name one of them by its id", "どれか一つを ID で指定してください";
         AskToComeBack => "to come back, ask for a ticket", "戻るには、招待券を頼んでください";
+        RecoverDatabase =>
+            "put the database back and rescue its keys, restore a backup, or ask for a ticket",
+            "データベースを元の場所に戻して鍵を救出するか、バックアップから復元するか、招待券を頼んでください";
         ReturnAsOwner { topic: TopicName } =>
             "you left it, and its owner key can bring you back",
             "退出済みです。所有者の鍵で戻れます";

@@ -149,6 +149,18 @@ pub const HELP: Pairs = &[
          --yes を付けると、あるものとして扱います。",
     ),
     (
+        "Save the keys and posts that can still be read from a damaged database",
+        "壊れたデータベースから、まだ読める鍵と投稿を救出する",
+    ),
+    (
+        "The database holds the keys of your private topics, their owner keys and all posts. kukuri copies what\n\
+         it can still read into a new database, keeps the damaged one beside it, and says what is missing. It\n\
+         changes nothing if it finds no damage. Stop the node first. The disk needs room for two copies.",
+        "データベースには、非公開のトピックの鍵、所有者の鍵、すべての投稿が入っています。kukuri はまだ読めるものを\n\
+         新しいデータベースに写し、壊れたものはその横に残して、足りないものを知らせます。壊れていなければ何も\n\
+         変更しません。先にノードを止めてください。ディスクにはデータベース 2 つ分の空きが要ります。",
+    ),
+    (
         "Delete this profile and its keys from this device",
         "このプロファイルとその鍵を、この端末から消去する",
     ),
@@ -216,6 +228,54 @@ pub const SAID: Pairs = &[
     (
         "Your files that may exist only on {device}: {count} ({size}). This device lacks them, and knows of no other that has them.",
         "{device} にしかないかもしれない自分のファイル: {count} 件（{size}）。この端末にはなく、ほかに持っている端末も分かりません。",
+    ),
+    (
+        "the profile has a new database; posts: {posts}, files: {files}",
+        "プロファイルのデータベースを作り直しました。投稿: {posts} 件、ファイル: {files} 件",
+    ),
+    (
+        "owner keys that were rescued: {topics}",
+        "救出できた所有者の鍵: {topics}",
+    ),
+    (
+        "your member key of #{topic} is not on this device; a backup or another device may have it",
+        "#{topic} のメンバーの鍵はこの端末にありません。バックアップかほかの端末にあるかもしれません",
+    ),
+    (
+        "the owner key of #{topic} is not on this device; a backup, a file or another device may have it",
+        "#{topic} の所有者の鍵はこの端末にありません。バックアップ、ファイル、ほかの端末のどれかにあるかもしれません",
+    ),
+    (
+        "come back with the owner key: kukuri topic owner {topic} --return",
+        "所有者の鍵で戻れます: kukuri topic owner {topic} --return",
+    ),
+    (
+        "not rescued: {topics}. Restore a backup, pair this device again, or ask an admin to remove you and for a ticket",
+        "救出できなかったトピック: {topics}。バックアップから復元するか、この端末をもう一度ペアリングするか、管理者にいったん外してもらって招待券を頼んでください",
+    ),
+    (
+        "an owner key was rescued into {file}; on a device that is in its topic: kukuri topic owner TOPIC --from FILE",
+        "所有者の鍵を {file} に救出しました。そのトピックに入っている端末で: kukuri topic owner TOPIC --from FILE",
+    ),
+    (
+        "files whose posts or records were lost: {count}; they are in {folder}",
+        "投稿か記録が失われたファイル: {count} 件。{folder} にあります",
+    ),
+    (
+        "your last backup is {file}; if something is missing: kukuri --profile NAME restore FILE",
+        "最後のバックアップは {file} です。足りないものがあれば: kukuri --profile NAME restore FILE",
+    ),
+    (
+        "the damaged database is now {file}; delete it when you miss nothing",
+        "壊れたデータベースは {file} に移しました。足りないものがないと分かったら消してください",
+    ),
+    (
+        "start your node, and members send back the posts that they hold: kukuri up",
+        "ノードを起動すると、メンバーが持っている投稿は送り直されます: kukuri up",
+    ),
+    (
+        "the database is not damaged; nothing was changed",
+        "データベースは壊れていません。何も変更していません",
     ),
     (
         "other files, not in the backup: {count} ({size}); members who still have them can give them again",
