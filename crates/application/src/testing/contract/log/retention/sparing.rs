@@ -57,7 +57,7 @@ async fn flood(
 
 pub(super) async fn current_events_move_no_horizon(store: &impl EventStore) {
     let write = |key: u64, bytes: usize, n: u64| {
-        let key = EntryKey::new(&format!("key{key}")).expect("a key");
+        let key = EntryKey::new(format!("key{key}")).expect("a key");
         let value = EntryValue::new(vec![b'x'; bytes]).expect("a value");
         let clock = Hlc {
             ms: at(n).0,
