@@ -15,16 +15,17 @@ use crate::{
 /// The files that the user posted from any device, whether they are here or not. `own_uses` are the uses
 /// by the user's author.
 ///
-/// An entry or a photo may have been overwritten, and then nobody misses its file. So that file counts only
-/// while this device has or wants it.
+/// Nobody misses the file of an overwritten value, or of a photo that may have been replaced. So such a file
+/// counts only while this device has or wants it.
 pub(crate) fn own_files(records: &[FileRecord], own_uses: &[FileUse]) -> BTreeSet<FileId> {
     let named: BTreeSet<FileKey> = own_uses.iter().map(|one| one.key).collect();
     let recorded = records.iter().filter(|record| {
         record.status != FileStatus::Evicted && (record.is_own || named.contains(&record.key))
     });
-    let posted = own_uses.iter().filter(|one| one.by == UsedBy::Post);
+    let is_current = |one: &&FileUse| one.by != UsedBy::Photo && !one.is_overwritten;
+    let current = own_uses.iter().filter(is_current);
     let keys = recorded.map(|record| record.key);
-    let keys = keys.chain(posted.map(|one| one.key));
+    let keys = keys.chain(current.map(|one| one.key));
     keys.map(|key| key.file).collect()
 }
 
@@ -69,6 +70,7 @@ mod tests {
     };
     const WANTED: FileChange = Want(UnixMs(1));
     const PHONE: PeerId = PeerId([1; 32]);
+    const CURRENT_VALUE: u64 = 256;
     const KEN: PeerId = PeerId([2; 32]);
 
     /// The sizes are powers of two, so that a sum says which files were counted.
@@ -95,6 +97,7 @@ mod tests {
             },
             author: AuthorId([0; 32]),
             by,
+            is_overwritten: by == UsedBy::Entry && size != CURRENT_VALUE,
         }
     }
 
@@ -124,8 +127,11 @@ mod tests {
             record(1, 128, &[WANTED, Holder(PHONE)]),
         ];
         let posts = [1, 2, 4, 8].map(|size| own_use(size, UsedBy::Post));
-        let entries = [16, 32, 64].map(|size| own_use(size, UsedBy::Entry));
+        let entries = [16, 32, 64, CURRENT_VALUE].map(|size| own_use(size, UsedBy::Entry));
         let only_there = only_on(&records, &[&posts[..], &entries].concat(), PHONE);
-        assert_eq!((only_there.count, only_there.bytes), (3, 1 + 4 + 16));
+        assert_eq!(
+            (only_there.count, only_there.bytes),
+            (4, 1 + 4 + 16 + CURRENT_VALUE)
+        );
     }
 }
