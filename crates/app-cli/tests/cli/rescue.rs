@@ -5,8 +5,8 @@ use std::{fs, path::PathBuf};
 use serde_json::{Value, json};
 
 use crate::{
-    family::{member, ok, owner, topics, with_backup},
-    program::{Home, json_of, run, says},
+    family::{member, ok, owner, texts, topics, with_backup},
+    program::{Home, json_of, run, says, until, up},
 };
 
 const PAGE_BYTES: usize = 4_096;
@@ -83,6 +83,14 @@ fn keys_posts_and_files_outlive_the_first_page() {
     let mut get = home.kukuri(&["file", "get", "family", "last/1", "-o"]);
     run(get.arg(home.beside("got")), "").check(0, &[]);
     assert_eq!(fs::read(home.beside("got")).expect("read"), PHOTO);
+
+    let _node = up(&home);
+    let ken = member(&home, "ken");
+    let _ken = up(&ken);
+    until("a newcomer reads it", || {
+        texts(&ken, "family").concat().starts_with("look")
+    });
+    ok(&home, &["topic", "admin", "add", "family", "ken"]);
 }
 
 #[test]
