@@ -4,17 +4,14 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{FileId, TopicId, TopicRef};
+use kukuri_domain::TopicRef;
 
-use super::{EntryQuery, Local, PAGE_ENTRIES_MAX, Stored};
+use super::Local;
 use crate::{
     Failure,
-    ports::{FileKey, FileUse, FileUseQuery, UsedBy},
+    ports::{FileKey, FileUseQuery, UsedBy},
     views::KeptFiles,
 };
-
-/// Uses that are read at once.
-const PAGE_USES: u32 = 4_096;
 
 impl Local {
     pub(super) async fn keep_topic_files(
@@ -24,12 +21,13 @@ impl Local {
     ) -> Result<KeptFiles, Failure> {
         let stored = self.stored();
         let topic = stored.find_readable(topic).await?.id;
-        let mut uses = stored.uses_in(topic).await?;
+        let mut uses = stored.store.file_uses(FileUseQuery::ALL).await?;
+        uses.retain(|named| named.key.topic == topic && named.by != UsedBy::Photo);
         if is_kept {
-            let (muted, values) = (stored.store.muted().await?, stored.values(topic).await?);
+            let muted = stored.store.muted().await?;
             uses.retain(|named| match named.by {
                 UsedBy::Post => !muted.contains(&named.author),
-                _ => values.contains(&named.key.file),
+                _ => !named.is_overwritten,
             });
         }
         let keys = Vec::from_iter(BTreeSet::from_iter(uses.iter().map(|named| named.key)));
@@ -48,42 +46,5 @@ impl Local {
             bytes: keys.iter().map(|key| key.file.size()).sum(),
             missing: (keys.len() - here) as u64,
         })
-    }
-}
-
-impl Stored {
-    /// The uses by the posts and writes of a topic.
-    async fn uses_in(&self, topic: TopicId) -> Result<Vec<FileUse>, Failure> {
-        let (mut all, mut sequence, limit) = (Vec::new(), 0, PAGE_USES);
-        loop {
-            let query = FileUseQuery::After { sequence, limit };
-            let mut page = self.store.file_uses(query).await?;
-            let Some(last) = page.last() else {
-                return Ok(all);
-            };
-            sequence = last.sequence;
-            page.retain(|named| named.key.topic == topic && named.by != UsedBy::Photo);
-            all.append(&mut page);
-        }
-    }
-
-    /// The files that the entries of a topic hold now.
-    async fn values(&self, topic: TopicId) -> Result<BTreeSet<FileId>, Failure> {
-        let mut files = BTreeSet::new();
-        let mut query = EntryQuery {
-            topic: super::browsers::by_id(topic),
-            prefix: String::new(),
-            after: None,
-            limit: PAGE_ENTRIES_MAX,
-        };
-        loop {
-            let page = self.entries(&query).await?;
-            let held = page.entries.into_iter().filter_map(|entry| entry.file);
-            files.extend(held.map(|file| file.id));
-            query.after = page.next;
-            if query.after.is_none() {
-                return Ok(files);
-            }
-        }
     }
 }
