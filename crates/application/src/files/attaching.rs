@@ -280,7 +280,7 @@ impl Library {
             alt,
         } = prepared;
         self.recover().await?;
-        self.check_disk(file.size).await?;
+        self.disk_reserve.check(file.size).await?;
         let _reservation = self.reserve(Need::of_new_file(topic, file.size)).await?;
         let staged = self
             .store

@@ -379,7 +379,7 @@ impl Attempt<'_> {
             self.checkpoint.spawn(async move {
                 let bytes = pieces.bytes();
                 library.checkpoint(key, pieces).await?;
-                library.check_disk(key.file.size() - bytes).await?;
+                library.disk_reserve.check(key.file.size() - bytes).await?;
                 Ok(bytes)
             });
         }

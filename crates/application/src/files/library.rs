@@ -31,6 +31,7 @@ use crate::{
         FileUseQuery, ForgottenFile, NoPicture, Pictures, PreviewSize, RecordChanges, StagedFile,
         TopicBook,
     },
+    reserve::DiskReserve,
     views::{Availability, FileState, FileUsage},
 };
 
@@ -48,6 +49,7 @@ pub(crate) struct Library {
     pub(super) clock: Arc<dyn Clock>,
     pub(super) settings: FileSettings,
     pub(super) room: Room,
+    pub(super) disk_reserve: DiskReserve,
     /// Held for reading while bytes and their record are added, and for writing while they are removed.
     pub(super) gate: RwLock<()>,
     decoding: Semaphore,
@@ -70,6 +72,7 @@ impl Library {
         clock: Arc<dyn Clock>,
         services: FileServices,
     ) -> Self {
+        let disk_reserve = DiskReserve::of(&services);
         let FileServices {
             store,
             pictures,
@@ -83,6 +86,7 @@ impl Library {
             clock,
             settings,
             room: Room::default(),
+            disk_reserve,
             gate: RwLock::default(),
             decoding: Semaphore::new(DECODES_MAX),
             updating: Mutex::default(),
@@ -255,7 +259,7 @@ impl Library {
             }
             .into());
         }
-        self.check_disk(key.file.size()).await?;
+        self.disk_reserve.check(key.file.size()).await?;
         Ok(self
             .store
             .copy_for_opening(key.file, &with_ending(name, media.ending))

@@ -1,4 +1,4 @@
-//! The ceiling for files, and the room that they leave on the disk.
+//! The ceiling for files: reserving room below it, and evicting.
 //!
 //! Must never evict a file of a private topic for a public one, nor for a file that would not fit afterwards. Must
 //! never refuse an own file because of the ceiling.
@@ -147,22 +147,7 @@ impl Library {
             Some(ceiling) if size > ceiling || self.room.is_full(record.key.topic, rest) => {
                 Err(ceiling_reached(ceiling))
             }
-            _ => self.check_disk(rest).await,
-        }
-    }
-
-    /// Fails if so many more bytes would take the room that belongs to the database.
-    pub(super) async fn check_disk(&self, bytes: u64) -> Result<(), Failure> {
-        let reserve = self.settings.disk_free_min;
-        match self.store.free_bytes().await {
-            Some(free) if free < bytes.saturating_add(reserve) => {
-                Err(AttachmentProblem::DiskNearlyFull {
-                    free: size_text(free),
-                    reserve: size_text(reserve),
-                }
-                .into())
-            }
-            _ => Ok(()),
+            _ => self.disk_reserve.check(rest).await,
         }
     }
 
