@@ -21,6 +21,10 @@ pub const FAILURES: &[(&str, &str)] = &[
         "原因はログにあります。ログの場所は kukuri config path で確認できます",
     ),
     (
+        "join the topic again, or ask a member for the file",
+        "トピックにもう一度参加するか、メンバーにファイルを送ってもらってください",
+    ),
+    (
         "make room on the disk, or raise storage.files_bytes_max; then try again",
         "ディスクに空きを作るか storage.files_bytes_max を大きくして、もう一度実行してください",
     ),
