@@ -33,18 +33,19 @@ pub fn check_room(path: &Path) -> Result<(), StoreError> {
     written.map_err(file_error)
 }
 
-/// Whether the disk of the database at `path` could be full before the log is next emptied.
+/// The free bytes on the disk of the database at `path`, if they could run out before the log is next
+/// emptied.
 #[cfg(unix)]
-pub(crate) fn is_nearly_full(path: &Path) -> bool {
+pub(crate) fn scarce_bytes(path: &Path) -> Option<u64> {
     const LOW_BYTES: u64 = 128 << 20;
     // A disk that does not say what is free may have room.
-    rustix::fs::statvfs(path)
-        .is_ok_and(|disk| disk.f_bavail.saturating_mul(disk.f_frsize) < LOW_BYTES)
+    let disk = rustix::fs::statvfs(path).ok()?;
+    Some(disk.f_bavail.saturating_mul(disk.f_frsize)).filter(|free| *free < LOW_BYTES)
 }
 
 #[cfg(not(unix))]
-pub(crate) fn is_nearly_full(_path: &Path) -> bool {
-    false
+pub(crate) fn scarce_bytes(_path: &Path) -> Option<u64> {
+    None
 }
 
 fn write_trial(path: &Path) -> io::Result<()> {

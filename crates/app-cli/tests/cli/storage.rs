@@ -335,11 +335,14 @@ fn netns_a_topic_that_has_filled_the_disk_is_left_and_erased() {
     let disk = Disk::new();
     disk.remount("size=16m");
     let say = |args: &[&str]| run(&mut disk.inside(&disk.home.kukuri(args)), "");
+    say(&["topic", "join", "other"]).check(0, &[]);
     let flood = format!("{}\n", "weave ".repeat(6_500)).repeat(3 * POSTS);
     run(&mut disk.join(), &flood).check(7, &["the disk is full"]);
 
     say(&["topic", "leave", "lobby"]).check(0, &[]);
     say(&["topic", "erase", "lobby", "--yes"]).check(0, &[]);
-    run(&mut disk.join(), &flood[..flood.len() / 10]).check(0, &[]);
+    disk.fill();
+    // The erasure has set room aside again.
+    say(&["topic", "leave", "other"]).check(0, &[]);
     disk.check_integrity();
 }

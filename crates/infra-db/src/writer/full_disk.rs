@@ -10,7 +10,7 @@ use rusqlite::Connection;
 use super::{Write, Writer, Written, connected, erasure, retention::BATCH};
 use crate::{
     error::{WriteError, write_error},
-    room::is_nearly_full,
+    room::scarce_bytes,
     spare, sql,
 };
 
@@ -50,7 +50,11 @@ impl Writer {
             tracing::warn!(%error, "the file keeps its size, and uses the free room again");
             self.access.give_up();
         }
-        if is_nearly_full(&self.access.path) {
+        if let Some(free) = scarce_bytes(&self.access.path) {
+            if erased(writes).next().is_some() {
+                // For the next time, which may come before the next start.
+                spare::keep_spare_room(&self.access.path, free);
+            }
             self.limit_growth();
         }
         Ok(written)
