@@ -246,7 +246,9 @@ impl Files {
     async fn sweep(&self) {
         let changed = self.woken_by(|_, event| match event {
             TopicEvent::Entry { entry } => entry.value.is_none() && entry.value_base64.is_none(),
-            event => matches!(event, TopicEvent::PostChanged { .. } | TopicEvent::Resync),
+            TopicEvent::PostChanged { .. } | TopicEvent::Resync => true,
+            // Own files go only in a topic that this device is in.
+            event => matches!(event, TopicEvent::TopicJoined | TopicEvent::Standing { .. }),
         });
         // The events of a device that is out of a private topic may be set aside, and come back.
         let grace_ms = |id| {
