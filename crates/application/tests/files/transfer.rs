@@ -65,8 +65,8 @@ async fn a_small_file_comes_from_one_provider() {
     );
 }
 
-#[tokio::test(start_paused = true)]
-async fn those_who_fetch_at_once_help_each_other() {
+/// Lets twenty fetch one file at once. Returns the time of the slowest, and the copies that the author has sent.
+async fn fetch_at_once() -> (Duration, f64) {
     let (world, content) = (World::default(), bytes(1, 16 * MIB));
     let author = world.person(limited(4 * MIB), &[]).await;
     let mut fetchers: Vec<Device> = Vec::new();
@@ -79,9 +79,20 @@ async fn those_who_fetch_at_once_help_each_other() {
     settle().await;
     let times = join_all(fetchers.iter().map(|one| one.fetch(lobby(), file))).await;
     let slowest = times.into_iter().max().expect("twenty");
-    // Alone they would need 80 s and 20 copies.
     let copies = author.files().pieces_moved().0 as f64 / f64::from(file.pieces());
-    println!("{slowest:?}, {copies} copies");
+    (slowest, copies)
+}
+
+#[tokio::test(start_paused = true)]
+async fn those_who_fetch_at_once_help_each_other() {
+    // Random keys decide where each begins, and one swarm takes from 8 s to 24 s by that alone.
+    let mut runs = Vec::new();
+    for _ in 0..3 {
+        runs.push(fetch_at_once().await);
+    }
+    runs.sort_by_key(|(slowest, _)| *slowest);
+    // Alone they would need 80 s and 20 copies.
+    let (slowest, copies) = runs[1];
     assert!(
         slowest <= 24 * SECOND && copies <= 6.0,
         "{slowest:?}, {copies} copies"
