@@ -258,7 +258,7 @@ fn a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
     let made = says(&aoi, &["topic", "create", family, "--private"]).out;
     assert!(made.contains("topic invite 'kitamura family'"), "{made}");
     let alone = json_of(&aoi, &["post", family, "dinner at six"]);
-    let delivery = |reach, n| json!({ "reach": reach, "confirmed": n, "people": n });
+    let delivery = |reach, n| json!({ "reach": reach, "confirmed": n, "people": n, "files_unconfirmed_since": null });
     assert_eq!(alone["delivery"], delivery("waiting", 0));
 
     let invite = json_of(&aoi, &["topic", "invite", family]);
