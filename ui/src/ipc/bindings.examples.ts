@@ -236,6 +236,8 @@ export const appState: AppState[] = [
           "last_post_at": null,
           "complete_since": null,
           "stored_bytes": 1,
+          "spared_bytes": 0,
+          "current_bytes": 0,
           "ceiling_bytes": null,
           "fingerprint": null,
           "complete_with": null,
@@ -290,6 +292,8 @@ export const appState: AppState[] = [
           "last_post_at": "2026-11-21T09:26:41.114Z",
           "complete_since": "2026-11-21T09:26:41.114Z",
           "stored_bytes": 1,
+          "spared_bytes": 0,
+          "current_bytes": 0,
           "ceiling_bytes": 1,
           "fingerprint": "ab",
           "complete_with": 1,
@@ -445,6 +449,8 @@ export const appState: AppState[] = [
           "last_post_at": null,
           "complete_since": null,
           "stored_bytes": 1,
+          "spared_bytes": 0,
+          "current_bytes": 0,
           "ceiling_bytes": null,
           "fingerprint": null,
           "complete_with": null,
@@ -499,6 +505,8 @@ export const appState: AppState[] = [
           "last_post_at": "2026-11-21T09:26:41.114Z",
           "complete_since": "2026-11-21T09:26:41.114Z",
           "stored_bytes": 1,
+          "spared_bytes": 0,
+          "current_bytes": 0,
           "ceiling_bytes": 1,
           "fingerprint": "ab",
           "complete_with": 1,
@@ -1149,6 +1157,8 @@ export const explainView: ExplainView = {
     "last_post_at": null,
     "complete_since": null,
     "stored_bytes": 1,
+    "spared_bytes": 0,
+    "current_bytes": 0,
     "ceiling_bytes": null,
     "fingerprint": null,
     "complete_with": null,
@@ -3763,6 +3773,15 @@ export const newsBatch: NewsBatch = {
     },
     {
       "stalled": {
+        "reason": "disk_low",
+        "since": "2026-11-21T09:26:41.114Z"
+      },
+      "topic": "lobby",
+      "topic_id": "0303030303030303030303030303030303030303030303030303030303030303",
+      "type": "storage"
+    },
+    {
+      "stalled": {
         "reason": "read_only",
         "since": "2026-11-21T09:26:41.114Z"
       },
@@ -4043,6 +4062,8 @@ export const posts: Posts = {
     "last_post_at": "2026-11-21T09:26:41.114Z",
     "complete_since": "2026-11-21T09:26:41.114Z",
     "stored_bytes": 1,
+    "spared_bytes": 0,
+    "current_bytes": 0,
     "ceiling_bytes": 1,
     "fingerprint": "ab",
     "complete_with": 1,

@@ -238,7 +238,7 @@ export type BrowsersView = {
  * Something that has to be mended. Of several the least is named: what is greater may follow
  * from it.
  */
-export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "knows_nobody" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
+export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "disk_low" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "knows_nobody" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_else";
 
 /** What to read again after a change on any device of this person. */
 export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence" | "photos";
@@ -2598,7 +2598,7 @@ export type StatusView = {
 export type Step = "waiting" | "copying" | "writing" | "checking" | "restoring" | "adding" | "topics";
 
 /** What keeps a store from taking events, as far as a person can mend it. */
-export type StoreTrouble = "disk_full" | "read_only" | "database";
+export type StoreTrouble = "disk_full" | "disk_low" | "read_only" | "database";
 
 /** Whose clock is probably wrong. */
 export type Suspect = "ours" | "theirs" | "unclear";
@@ -2748,7 +2748,11 @@ export type TopicView = {
   complete_since: string | null;
   /** About how much room the events take. */
   stored_bytes: number;
-  /** The most that they may take; `None` for no ceiling. */
+  /** The part of `stored_bytes` that is kept from before `complete_since`. */
+  spared_bytes: number;
+  /** The part of `stored_bytes` that is current entries, profiles and statements. */
+  current_bytes: number;
+  /** The most that the rest, the recent events, may take; `None` for no ceiling. */
   ceiling_bytes: number | null;
   /**
    * Fingerprint of the topic's sync set at the last cut that was told to the neighbours; `None`
