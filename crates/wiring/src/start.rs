@@ -104,11 +104,10 @@ pub async fn start_profile(
         settings: settings.clone(),
     })
     .await?;
+    // Whoever gets an answer from the node may stop it, and the start must be over by then.
+    keep_spare_room(place).await;
     match running.serve(place, is_brief).await {
-        Ok(()) => {
-            keep_spare_room(place).await;
-            Ok(running)
-        }
+        Ok(()) => Ok(running),
         Err(failure) => {
             running.shutdown().await?;
             Err(failure)
