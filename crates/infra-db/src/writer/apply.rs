@@ -198,11 +198,13 @@ fn held(
     count_holder(conn, topic, new)
 }
 
-// What it was noted for already is passed over by the index of receipts.
+// Each meeting repeats it, so an event that has its receipt is passed over before it is read.
 const COMPLETE: &str = "
     INSERT OR IGNORE INTO receipts (topic, event, peer, at)
     SELECT o.topic, o.id, ?2, ?5 FROM own_events o CROSS JOIN events e ON e.id = o.id
-    WHERE o.topic = ?1 AND e.created_at * 1000 + e.ms >= ?3 AND e.created_at * 1000 + e.ms < ?4
+    WHERE o.topic = ?1
+        AND NOT EXISTS (SELECT 1 FROM receipts r WHERE r.topic = ?1 AND r.event = o.id AND r.peer = ?2)
+        AND e.created_at * 1000 + e.ms >= ?3 AND e.created_at * 1000 + e.ms < ?4
     RETURNING event";
 
 /// A peer holds all own events that were written within a time.
