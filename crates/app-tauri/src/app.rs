@@ -3,7 +3,6 @@
 //! Owns where the app stands. Must never start two nodes of a profile: opening waits its turn.
 
 mod closing;
-mod deletions;
 mod erasure;
 mod keys;
 mod owner_keys;
@@ -18,6 +17,7 @@ use kukuri_application::{
     backup::Restore,
     catalogue::problems::FrontEndProblem,
     causes::{Cause, Conclusion},
+    client::PendingDeletions,
     operations::Progress,
     views::{ChecksView, StatusView},
 };
@@ -47,8 +47,7 @@ use crate::{
 };
 
 pub use closing::CloseChoice;
-use deletions::PendingDeletions;
-pub use owner_keys::{OwnerAct, OwnerKeyView};
+pub use owner_keys::OwnerKeyView;
 
 /// What this program is called, for others who want the profile meanwhile.
 const PROGRAM: &str = "kukuri-desktop";
@@ -572,6 +571,33 @@ pub mod tests {
         let home = home.expect("a profile");
         let at_login = AtLogin::below(folder.path());
         App::new(home, flags, None, None, at_login)
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn closing_deletes_the_pending_posts_and_not_the_undone_ones() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let topic: TopicRef = "lobby".parse().expect("a name");
+        let first = app(&folder, &[]);
+        first.open().await.expect("it opens");
+        let client = first.client().await.expect("it is open");
+        client.join(&topic).await.expect("joined");
+        let mut ids = Vec::new();
+        for text in ["deleted", "undone"] {
+            let id = client.post(&topic, text).await.expect("posted").event.id();
+            first.deletions.set(topic.clone(), id, true);
+            ids.push(id);
+        }
+        first.deletions.set(topic.clone(), ids[1], false);
+        first.close().await;
+
+        let again = app(&folder, &[]);
+        again.open().await.expect("it opens");
+        let client = again.client().await.expect("it is open");
+        for (id, is_deleted) in ids.into_iter().zip([true, false]) {
+            let posts = client.posts(&topic, vec![id]).await.expect("posts");
+            assert_eq!(posts[0].deleted_at.is_some(), is_deleted);
+        }
+        again.close().await;
     }
 
     fn write_passphrase(folder: &tempfile::TempDir) {

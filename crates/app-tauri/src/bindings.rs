@@ -45,7 +45,7 @@ use syn::{FnArg, GenericArgument, Item, ItemFn, Pat, PathArguments, ReturnType, 
 use ts_rs::{Config, TS, TypeVisitor};
 
 use crate::{
-    app::{CloseChoice, OwnerAct, OwnerKeyView},
+    app::{CloseChoice, OwnerKeyView},
     chooser::FilePurpose,
     commands::devices::BackupsView,
     secret::DroppedFile,
@@ -143,7 +143,7 @@ impl Types {
         types.visit::<OperationResult>();
         types.visit::<OperationView>();
         types.visit::<OwnDevicesView>();
-        types.visit::<OwnerAct>();
+        types.visit::<kukuri_application::client::OwnerAct>();
         types.visit::<OwnerKeyView>();
         types.visit::<PairingOffer>();
         types.visit::<PeerId>();

@@ -12,6 +12,7 @@ pub mod contract_profile;
 pub mod contract_vault;
 pub mod files;
 pub mod network;
+pub mod owner_key_file;
 pub mod pairing;
 pub mod probe;
 pub mod profile;

@@ -1,23 +1,26 @@
 //! Files that hold a ticket or an owner key.
 //!
-//! Must never replace a file, and never delete an owner key before it was read back from its file.
+//! Must never replace a file.
 
 use std::{
     fs::File,
     io::{self, Read},
-    path::Path,
+    path::{Path, PathBuf},
 };
 
-use kukuri_application::catalogue::problems::{UserFileProblem, UserFileRemedy};
+use kukuri_application::{
+    catalogue::problems::{UserFileProblem, UserFileRemedy},
+    client::OwnerKeyFile,
+};
 use kukuri_domain::{
-    TopicRef,
+    TopicId, UnixMs,
     encoding::{foreign_encoding, text_of},
     roster::{
         OWNER_KEY_PREFIX, OwnerKey, OwnerKeyError, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX,
         SecretKind, TICKET_PREFIX,
     },
 };
-use kukuri_node::{Client, Failure, Home};
+use kukuri_node::{Failure, Home};
 use zeroize::Zeroizing;
 
 use crate::user_file;
@@ -114,6 +117,10 @@ pub fn read_text(from: impl Read) -> io::Result<Zeroizing<String>> {
 /// # Errors
 /// When the file cannot be read, or holds no owner key.
 pub fn read_owner_key(path: &Path) -> Result<Zeroizing<String>, Failure> {
+    Ok(OwnerKey::parse(&read_key_text(path)?)?.encode())
+}
+
+fn read_key_text(path: &Path) -> Result<Zeroizing<String>, Failure> {
     refuse_as_name(path)?;
     if user_file::is_open_database(path) {
         return Err(OwnerKeyError::Invalid.into());
@@ -122,55 +129,52 @@ pub fn read_owner_key(path: &Path) -> Result<Zeroizing<String>, Failure> {
         true => read_text(io::stdin().lock()),
         false => File::open(path).and_then(read_text),
     };
-    let text = text.map_err(|error| user_file::not_read(path, &error))?;
-    Ok(OwnerKey::parse(&text)?.encode())
+    text.map_err(|error| user_file::not_read(path, &error))
 }
 
-/// Writes the owner key of a topic into a new file and reads it back, or into a pipe. `-` is standard
-/// output.
-///
-/// # Errors
-/// When this device does not have the key, or the file does not keep it.
-pub async fn copy_owner_key(client: &Client, topic: &TopicRef, file: &Path) -> Result<(), Failure> {
-    write_owner_key(
-        &client.owner_key(topic).await?,
-        user_file::dash_as_output(file),
-    )
+/// The port [`OwnerKeyFile`] over a path.
+pub struct KeyFile<'a> {
+    /// The file. `-` is standard input or output.
+    pub path: PathBuf,
+    /// The profile that records a move.
+    pub home: &'a Home,
 }
 
-fn write_owner_key(key: &str, file: &Path) -> Result<(), Failure> {
-    write_new(file, key)?;
-    if user_file::is_stream(file) {
-        return Ok(());
+impl OwnerKeyFile for KeyFile<'_> {
+    fn name(&self) -> String {
+        self.path.display().to_string()
     }
-    let kept = File::open(file).and_then(read_text);
-    if !kept.is_ok_and(|kept| kept.trim_end() == key) {
-        let file = file.display().to_string();
-        return Err(UserFileProblem::OwnerKeyNotKept { file }.into());
+
+    fn is_stream(&self) -> bool {
+        user_file::is_stream(user_file::dash_as_output(&self.path))
     }
-    Ok(())
+
+    fn create(&self, line: &str) -> Result<(), Failure> {
+        write_new(user_file::dash_as_output(&self.path), line)
+    }
+
+    fn read(&self) -> Result<Zeroizing<String>, Failure> {
+        read_key_text(&self.path)
+    }
+
+    fn record_move(&self, topic: TopicId, at: UnixMs) {
+        if let Err(error) = self.home.note_moved_owner_key(topic, at) {
+            tracing::warn!(%error, "failed to note when the owner key moved");
+        }
+    }
 }
 
-/// Copies the owner key into a new file, and then deletes it on this device.
-///
-/// # Errors
-/// Those of [`copy_owner_key`], and [`Code::Usage`](kukuri_node::Code::Usage) for a pipe or a device; then the key stays here.
-pub async fn move_owner_key(
-    client: &Client,
-    home: &Home,
-    topic: &TopicRef,
-    file: &Path,
-) -> Result<(), Failure> {
-    let key = client.owner_key(topic).await?;
-    if user_file::is_stream(user_file::dash_as_output(file)) {
-        return Err(UserFileProblem::OwnerKeyIntoStream.into());
+#[cfg(test)]
+mod tests {
+    use kukuri_application::testing::owner_key_file::check_owner_key_file;
+
+    use super::*;
+
+    #[test]
+    fn a_key_file_keeps_the_contract() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let home = Home::locate(Some(folder.path()), "default").expect("a home");
+        let path = folder.path().join("owner.key");
+        check_owner_key_file(&KeyFile { path, home: &home });
     }
-    // The topic may have been left, so its id comes from the key.
-    let id = OwnerKey::parse(&key)?.group.local_id();
-    write_owner_key(&key, file)?;
-    client.forget_owner_key(topic).await?;
-    if let Err(error) = home.note_moved_owner_key(id, client.now()) {
-        tracing::warn!(%error, "failed to note when the owner key moved");
-    }
-    Ok(())
 }

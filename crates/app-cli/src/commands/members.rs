@@ -22,7 +22,7 @@ use kukuri_terminal::{
     references::author_of,
     render, text,
 };
-use kukuri_wiring::{Access, Need, secret_file, user_file};
+use kukuri_wiring::{Access, Need, secret_file::KeyFile, user_file};
 use secrets::{read_owner_key, read_ticket};
 use serde_json::json;
 use tokio::time::{Instant, timeout_at};
@@ -346,6 +346,11 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
     };
     with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
+        let home = home_of(args)?;
+        let key_file = KeyFile {
+            path: file.clone(),
+            home: &home,
+        };
         if let Some(key) = key {
             let was_in = client.topic(topic).await.is_ok_and(|view| view.standing.is_some());
             client.take_owner_key(topic, &key).await?;
@@ -356,13 +361,13 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
                 waiting::until_connected(access, console, topic).await;
             }
         } else if options.copy {
-            secret_file::copy_owner_key(client, topic, &file).await?;
+            client.copy_owner_key(topic, &key_file).await?;
             if user_file::is_standard_output(user_file::dash_as_output(&file)) {
                 // The key is the answer.
                 return Ok(());
             }
         } else {
-            secret_file::move_owner_key(client, &home_of(args)?, topic, &file).await?;
+            client.move_owner_key(topic, &key_file).await?;
         }
         let is_here = options.copy || options.from.is_some();
         console.answer(

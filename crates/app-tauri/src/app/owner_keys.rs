@@ -1,12 +1,13 @@
 //! The owner keys of private topics: on this device, or in a file.
 //!
-//! Must never give a key to the window, and never keep one that a file has only lent.
+//! Must never give a key to the window.
 
+use kukuri_application::client::OwnerAct;
 use kukuri_bridge::AppError;
 use kukuri_domain::{AuthorId, TopicId, TopicName, TopicRef, UnixMs};
 use kukuri_node::home::in_home_folder;
-use kukuri_wiring::secret_file;
-use serde::{Deserialize, Serialize};
+use kukuri_wiring::secret_file::KeyFile;
+use serde::Serialize;
 
 use super::App;
 
@@ -25,17 +26,6 @@ pub struct OwnerKeyView {
     /// When it last moved from this device to a file, in milliseconds since the Unix epoch.
     #[cfg_attr(test, ts(type = "number | null"))]
     pub moved_at: Option<UnixMs>,
-}
-
-/// What only the owner key can do.
-#[derive(Debug, Clone, Copy, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum OwnerAct {
-    /// A member becomes an admin.
-    NameAdmin,
-    /// An admin is removed from the topic.
-    Remove,
 }
 
 impl App {
@@ -61,11 +51,8 @@ impl App {
     /// # Errors
     /// When the file is there already or cannot be written; then the key stays here.
     pub async fn move_owner_key(&self, topic: &TopicRef, file: &str) -> Result<(), AppError> {
-        let file = in_home_folder(file.trim().as_ref());
-        Ok(
-            secret_file::move_owner_key(&self.client_for(topic).await?, &self.home, topic, &file)
-                .await?,
-        )
+        let (client, file) = (self.client_for(topic).await?, self.key_file(file));
+        Ok(client.move_owner_key(topic, &file).await?)
     }
 
     /// Borrows the key from its file for one act.
@@ -79,24 +66,22 @@ impl App {
         act: OwnerAct,
         person: AuthorId,
     ) -> Result<(), AppError> {
-        let client = self.client_for(topic).await?;
-        let key = secret_file::read_owner_key(&in_home_folder(file.trim().as_ref()))?;
-        let was_here = client.has_owner_key(topic).await?;
-        client.take_owner_key(topic, &key).await?;
-        let done = match act {
-            OwnerAct::NameAdmin => client.name_admin(topic, person).await,
-            OwnerAct::Remove => client.remove_member(topic, person, None).await,
-        };
-        if !was_here {
-            client.forget_owner_key(topic).await?;
+        let (client, file) = (self.client_for(topic).await?, self.key_file(file));
+        Ok(client.borrow_owner_key(topic, &file, act, person).await?)
+    }
+
+    fn key_file(&self, file: &str) -> KeyFile<'_> {
+        KeyFile {
+            path: in_home_folder(file.trim().as_ref()),
+            home: &self.home,
         }
-        Ok(done?)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use kukuri_application::{testing::eventually, views::Role};
+    use kukuri_wiring::secret_file;
 
     use super::*;
     use crate::app::tests::app;

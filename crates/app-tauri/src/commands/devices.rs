@@ -6,6 +6,7 @@ use std::path::PathBuf;
 
 use kukuri_application::{
     catalogue::problems::UserFileProblem,
+    client::OwnerAct,
     views::{BackupView, Loss, OpenedBackupView, ProgressView},
 };
 use kukuri_bridge::{AppError, start::AppState};
@@ -16,7 +17,7 @@ use tauri::{AppHandle, Manager as _, State, WebviewWindow};
 
 use super::Answer;
 use crate::{
-    app::{App, OwnerAct, OwnerKeyView},
+    app::{App, OwnerKeyView},
     chooser::{self, FilePurpose},
 };
 

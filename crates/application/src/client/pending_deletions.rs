@@ -7,9 +7,10 @@ use std::{
     time::Duration,
 };
 
-use kukuri_application::views::TopicEvent;
 use kukuri_domain::{EventId, TopicRef};
-use kukuri_node::{Client, Failure};
+
+use super::Client;
+use crate::{Failure, views::TopicEvent};
 
 /// Longest that the program waits at its end for members to confirm the deletions.
 const CONFIRMATION_MAX: Duration = Duration::from_secs(3);
@@ -32,7 +33,7 @@ impl PendingDeletions {
     ///
     /// # Errors
     /// When the node does not answer. The next start then deletes the posts.
-    pub(super) async fn flush(&self, client: &Client) -> Result<(), Failure> {
+    pub async fn flush(&self, client: &Client) -> Result<(), Failure> {
         let posts = std::mem::take(&mut *self.lock());
         if posts.is_empty() {
             return Ok(());
@@ -78,33 +79,60 @@ async fn has_peers(client: &Client, topic: &TopicRef) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::app::tests::app;
+    use tokio::time::Instant;
 
-    #[tokio::test(flavor = "multi_thread")]
-    async fn closing_deletes_the_pending_posts_and_not_the_undone_ones() {
-        let folder = tempfile::tempdir().expect("a temporary folder");
+    use super::*;
+    use crate::testing::{eventually, network::Hub, pairing::FakeLink, profile::FakeProfile};
+
+    async fn is_deleted(client: &Client, topic: &TopicRef, id: EventId) -> Option<bool> {
+        let posts = client.posts(topic, vec![id]).await.expect("readable");
+        posts.first().map(|post| post.deleted_at.is_some())
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_flush_deletes_what_was_not_undone_and_waits_for_nobody() {
+        let profile = FakeProfile::default();
+        let node = profile.start(&Hub::new(), &FakeLink::default()).await;
+        let (client, pending) = (&node.client, PendingDeletions::default());
         let topic: TopicRef = "lobby".parse().expect("a name");
-        let first = app(&folder, &[]);
-        first.open().await.expect("it opens");
-        let client = first.client().await.expect("it is open");
         client.join(&topic).await.expect("joined");
+        // One deletion that fails does not stop the others.
+        pending.set(topic.clone(), EventId([7; 32]), true);
         let mut ids = Vec::new();
         for text in ["deleted", "undone"] {
             let id = client.post(&topic, text).await.expect("posted").event.id();
-            first.deletions.set(topic.clone(), id, true);
+            pending.set(topic.clone(), id, true);
             ids.push(id);
         }
-        first.deletions.set(topic.clone(), ids[1], false);
-        first.close().await;
+        pending.set(topic.clone(), ids[1], false);
 
-        let again = app(&folder, &[]);
-        again.open().await.expect("it opens");
-        let client = again.client().await.expect("it is open");
-        for (id, is_deleted) in ids.into_iter().zip([true, false]) {
-            let posts = client.posts(&topic, vec![id]).await.expect("posts");
-            assert_eq!(posts[0].deleted_at.is_some(), is_deleted);
-        }
-        again.close().await;
+        let began = Instant::now();
+        pending.flush(client).await.expect("flushed");
+        assert!(began.elapsed() < CONFIRMATION_MAX);
+        assert_eq!(is_deleted(client, &topic, ids[0]).await, Some(true));
+        assert_eq!(is_deleted(client, &topic, ids[1]).await, Some(false));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_flush_returns_when_a_connected_member_has_the_deletion() {
+        let (hub, link) = (Hub::new(), FakeLink::default());
+        let mika = FakeProfile::default().start(&hub, &link).await;
+        let ken = FakeProfile::default().start(&hub, &link).await;
+        let (author, member) = (&mika.client, &ken.client);
+        let topic: TopicRef = "family".parse().expect("a name");
+        let founded = author.create_private("family".parse().expect("a name"));
+        founded.await.expect("founded");
+        let invite = author.invite(&topic, true, None).await.expect("an invite");
+        member.accept(&invite.ticket).await.expect("accepted");
+        let post = author.post(&topic, "oops").await.expect("posted");
+        let id = post.event.id();
+        let has_post = async || is_deleted(member, &topic, id).await;
+        eventually("Ken has the post", has_post).await;
+
+        hub.set_message_delay(Duration::from_millis(200));
+        let pending = PendingDeletions::default();
+        pending.set(topic.clone(), id, true);
+        pending.flush(author).await.expect("flushed");
+        assert_eq!(is_deleted(member, &topic, id).await, Some(true));
     }
 }
