@@ -53,6 +53,7 @@ pub use crate::{engine::EntryWrite, files::FileForm, preferences::INBOX_MARKS_MA
 use kukuri_domain::{AuthorId, EventId, PeerId, TopicName, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
+use tracing::{Instrument as _, error_span};
 
 #[cfg(doc)]
 use crate::Code;
@@ -238,7 +239,11 @@ impl Client {
             way: Way::Local(Local::Running(Arc::new(running))),
         };
         if let Some(browsers) = browsers {
-            tasks.spawn(browsers.run(client.clone()));
+            tasks.spawn(
+                browsers
+                    .run(client.clone())
+                    .instrument(error_span!("browsers")),
+            );
         }
         client
     }
@@ -450,7 +455,7 @@ fn apart<T: Send + 'static>(
     work: impl Future<Output = Result<T, Failure>> + Send + 'static,
 ) -> impl Future<Output = Result<T, Failure>> + Send {
     let mut task = JoinSet::new();
-    task.spawn(work);
+    task.spawn(Box::pin(work).in_current_span());
     async move {
         match task.join_next().await {
             Some(Ok(done)) => done,

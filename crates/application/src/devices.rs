@@ -328,7 +328,7 @@ impl Devices {
                         };
                     }
                     Err(failure) => {
-                        tracing::info!(%item, why = %failure.in_one_line(), "failed to apply a change of another device");
+                        tracing::info!(item = %item.short(), why = %failure.in_one_line(), "failed to apply a change of another device");
                     }
                 },
             }

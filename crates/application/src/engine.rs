@@ -15,6 +15,7 @@ mod listeners;
 mod presence;
 mod private;
 mod stopped;
+mod task_set;
 mod tasks;
 #[cfg(test)]
 mod tests;
@@ -43,6 +44,7 @@ use tokio::{
     time::timeout,
 };
 use tokio_util::sync::CancellationToken;
+use tracing::{Instrument as _, error_span};
 
 use crate::{
     discovery,
@@ -262,7 +264,7 @@ impl Engine {
             let resumed = futures_util::future::join_all(resumed).await;
             for (topic, resumed) in topics.iter().zip(resumed) {
                 if let Err(error) = resumed {
-                    tracing::warn!(topic = %topic.name, %error, "a topic was not joined");
+                    tracing::warn!(topic = %topic.id.short(), %error, "a topic was not joined");
                     first_error.get_or_insert(error);
                 }
             }
@@ -271,7 +273,7 @@ impl Engine {
         for id in groups.into_keys() {
             let _one_at_a_time = self.inner.changing.lock().await;
             if let Err(error) = self.resume_farewell(id).await {
-                tracing::warn!(%error, "the members of a topic are not told that it was left");
+                tracing::warn!(topic = %id.short(), %error, "the members of a topic are not told that it was left");
             }
         }
         first_error.map_or(Ok(()), Err)
@@ -392,7 +394,9 @@ impl Engine {
             self.inner.audience.clone(),
         );
         let group = group.map(|group| (group, self.inner.presence.clone()));
-        let task = tokio::spawn(run(actor, handle.clone(), group, cancel.clone()));
+        let running = Box::pin(run(actor, handle.clone(), group, cancel.clone()));
+        let span = error_span!(parent: None, "topic", id = %keys.id.short());
+        let task = tokio::spawn(running.instrument(span));
         let joined = Joined {
             handle: handle.clone(),
             cancel,
@@ -576,12 +580,14 @@ async fn run(
 ) {
     let (over, mut tasks) = (CancellationToken::new(), JoinSet::new());
     if let Some((group, presence)) = group {
-        tasks.spawn(group.run(handle.clone(), presence, over.clone()));
+        let membership = Box::pin(group.run(handle.clone(), presence, over.clone()));
+        tasks.spawn(membership.instrument(error_span!("membership")));
         let (handle, over) = (handle, over.clone());
-        tasks.spawn(async move {
+        let introduction = async move {
             over.run_until_cancelled(private::introduce_when_in(handle))
                 .await;
-        });
+        };
+        tasks.spawn(introduction.in_current_span());
     }
     actor.run(cancel).await;
     over.cancel();

@@ -13,6 +13,7 @@ use std::{
 };
 
 use tokio::{task::JoinSet, time::sleep};
+use tracing::{Instrument as _, error_span};
 
 use crate::{
     catalogue::problems::OperationProblem,
@@ -82,7 +83,9 @@ impl Operations {
         });
         let (view, work) = (operation.view(), work(operation.progress.clone()));
         table.operations.push_back(operation.clone());
-        table.tasks.spawn(operation.run(work, self.engine.clone()));
+        let span = error_span!(parent: None, "operation", id = operation.id, ?kind);
+        let running = Box::pin(operation.run(work, self.engine.clone()));
+        table.tasks.spawn(running.instrument(span));
         Ok(view)
     }
 

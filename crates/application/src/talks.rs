@@ -167,7 +167,7 @@ impl Talks {
                 let person = current.talk.person;
                 let through = self.carriers().await?.for_talk(person).await?;
                 if through.is_empty() {
-                    tracing::info!(topic = %current.topic.name(), "no shared topic is left for a request");
+                    tracing::info!(topic = %current.topic.keys().id.short(), "no shared topic is left for a request");
                     return Ok(());
                 }
                 self.send_request(person, &current.topic, &through, devices)

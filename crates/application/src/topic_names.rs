@@ -78,7 +78,7 @@ pub async fn joined(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, StoreError
 pub async fn store_distinct(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, StoreError> {
     let mut topics = book.joined().await?;
     for twin in number_twins(&mut topics) {
-        tracing::info!(topic = %twin.name, "renamed a private topic whose name another one has");
+        tracing::info!(topic = %twin.id.short(), "renamed a private topic whose name another one has");
         book.name_private(twin.id, twin.name).await?;
     }
     Ok(topics)

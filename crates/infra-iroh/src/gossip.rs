@@ -15,7 +15,7 @@ use iroh_gossip::{Gossip, net::GOSSIP_ALPN};
 use kukuri_application::ports::{NetworkError, TopicLink};
 use kukuri_domain::TopicKeys;
 use tokio::{sync::mpsc, time::Instant};
-use tracing::debug;
+use tracing::{Instrument as _, debug, error_span};
 
 use crate::{
     address::{connection_addresses, peer_id},
@@ -75,8 +75,10 @@ impl Links {
         let gossip = self.gossip.clone();
         self.tasks.spawn(async move {
             let anew = || gossip.subscribe(topic.keys.swarm.0.into(), Vec::new());
+            let span = error_span!("gossip", topic = %topic.keys.id.short());
             Forwarding::new(&topic, &connections)
                 .run(receiver, anew)
+                .instrument(span)
                 .await;
             topics.remove_ended(&topic);
         });

@@ -8,7 +8,7 @@ use std::{sync::Arc, time::Duration};
 use iroh::endpoint::{Connection, RecvStream, SendStream, VarInt};
 use kukuri_domain::PeerId;
 use tokio::{task::JoinSet, time::timeout};
-use tracing::debug;
+use tracing::{Instrument as _, debug, error_span};
 
 use crate::{
     address::peer_id,
@@ -72,9 +72,11 @@ pub(crate) async fn serve_connection<S: Service>(service: &Arc<S>, connection: C
                 // An error is the connection's end, which is how every connection ends.
                 let Ok((send, recv)) = stream else { break };
                 let (service, account) = (service.clone(), account.clone());
-                exchanges.spawn(async move {
+                let span = error_span!(parent: None, "exchange", protocol = %S::NAME, peer = %peer.short());
+                let exchange = async move {
                     serve_stream(&*service, peer, (send, recv), account).await;
-                });
+                };
+                exchanges.spawn(exchange.instrument(span));
             }
             Some(ended) = exchanges.join_next() => {
                 if let Err(error) = ended && error.is_panic() {
@@ -105,14 +107,14 @@ async fn serve_stream<S: Service>(
     };
     let served = timeout(S::EXCHANGE_TIMEOUT, served).await;
     if let Err(error) = served.unwrap_or(Err(ExchangeError::Stalled)) {
-        debug!(peer = %peer.short(), protocol = S::NAME, %error, "an exchange failed");
+        debug!(%error, "an exchange failed");
         stream.reset();
         return;
     }
     stream.finish();
     // The place is free only when the peer has the whole answer: until then it waits in memory.
     if !stream.is_taken().await {
-        debug!(peer = %peer.short(), protocol = S::NAME, "an answer was not taken");
+        debug!("an answer was not taken");
         stream.reset();
     }
 }

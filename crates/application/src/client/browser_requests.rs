@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::{EventId, TopicRef};
 use serde_json::{Value, json};
+use tracing::{Instrument as _, error_span};
 
 use super::{Client, FileForm, FrontEnd, Local, Request, Way, browsers::by_id, redact_deleted};
 #[cfg(doc)]
@@ -140,7 +141,9 @@ impl Client {
             let post = node.publish(topic, text, reply_to, files, Some(key));
             Ok(json!(post.await?))
         });
-        self.sessions()?.once(key, work).await.map(for_page)
+        let once = self.sessions()?.once(key, work);
+        let span = error_span!("request", method = %"post");
+        once.instrument(span).await.map(for_page)
     }
 
     /// The post that was stored for a key, if any.

@@ -6,6 +6,7 @@ use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use kukuri_domain::{EventId, TopicId, TopicRef};
 
 use tokio::task::JoinSet;
+use tracing::{Instrument as _, error_span};
 
 use super::{NodeEvents, Profile, Stored, TopicEvents, delivery::Deliveries};
 use crate::{
@@ -81,9 +82,14 @@ impl Running {
             engine.keep_reserve(DiskReserve::of(files));
         }
         let devices = Devices::new(engine.clone(), ports.clone(), services.host_name.as_deref());
-        tasks.spawn(devices.clone().run());
+        tasks.spawn(devices.clone().run().instrument(error_span!("devices")));
         let confirmations = Confirmations::new(engine.clone(), ports.clone());
-        tasks.spawn(confirmations.clone().run());
+        tasks.spawn(
+            confirmations
+                .clone()
+                .run()
+                .instrument(error_span!("confirmations")),
+        );
         let library = services.files.clone().map(|files| {
             Library::new(
                 ports.store.clone(),
@@ -94,7 +100,7 @@ impl Running {
         });
         let library = library.map(Arc::new);
         let talks = Talks::new(engine.clone(), ports.clone(), library.clone());
-        tasks.spawn(talks.clone().run());
+        tasks.spawn(talks.clone().run().instrument(error_span!("talks")));
         let files = library
             .clone()
             .zip(services.file_network.clone())
@@ -106,7 +112,7 @@ impl Running {
                     network,
                     services.metering.clone(),
                 ));
-                tasks.spawn(files.clone().run());
+                tasks.spawn(files.clone().run().instrument(error_span!("files")));
                 files
             });
         let browsers = services.browsers.clone();

@@ -208,7 +208,7 @@ pub(super) async fn try_command(topic: &PrivateTopic, command: Command) -> Resul
     match topic.group.command(command).await {
         Ok(_) | Err(GroupError::Closed(_)) => Ok(()),
         Err(GroupError::Refused(refused)) => {
-            tracing::debug!(topic = %topic.topic.name(), %refused, "skipped a change of own devices");
+            tracing::debug!(topic = %topic.topic.keys().id.short(), %refused, "skipped a change of own devices");
             Ok(())
         }
         Err(error) => Err(error.into()),

@@ -20,7 +20,6 @@ use kukuri_domain::{
 };
 use tokio::{
     sync::{Notify, mpsc, oneshot, watch},
-    task::JoinSet,
     time::{Instant, sleep_until},
 };
 use tokio_util::sync::CancellationToken;
@@ -31,6 +30,7 @@ use super::{
     audience::Audience,
     group::{FromTopic, GroupHandle},
     listeners::Listeners,
+    task_set::TaskSet,
     tasks::{
         Done, Outgoing, answer, ask_author, call, failed_note, find_partner, load_unsent, none_of,
         open_invitation, reconcile, rejoin, send_in_order, show_entries, show_profile,
@@ -133,7 +133,7 @@ pub(super) struct Actor {
     is_listened_to: bool,
     audience: Arc<Audience>,
     notes: Arc<Notes>,
-    tasks: JoinSet<Done>,
+    tasks: TaskSet<Done>,
     timers: Timers,
     intake: Intake,
     verifier: Arc<Verifier>,
@@ -217,7 +217,7 @@ impl Actor {
             is_listened_to: false,
             audience,
             notes,
-            tasks: JoinSet::new(),
+            tasks: TaskSet::new(),
             timers: Timers::default(),
             intake: Intake::default(),
             verifier: Arc::default(),
@@ -235,7 +235,7 @@ impl Actor {
     }
 
     pub(super) async fn run(mut self, cancel: CancellationToken) {
-        let mut sending = JoinSet::new();
+        let mut sending = TaskSet::new();
         if let Some(outgoing) = self.outgoing.take() {
             sending.spawn(send_in_order(
                 self.ports.clone(),
@@ -424,12 +424,11 @@ impl Actor {
 
     /// Writes that nobody asked for.
     fn spawn_write(&mut self, write: impl Future<Output = Result<(), PostError>> + Send + 'static) {
-        let topic = self.keys.id.short();
         self.tasks.spawn(async move {
             match write.await {
                 // A topic that was left writes nothing more.
                 Ok(()) | Err(PostError::Closed(_)) => {}
-                Err(error) => tracing::warn!(%error, %topic, "an entry was not written anew"),
+                Err(error) => tracing::warn!(%error, "an entry was not written anew"),
             }
             Done::Nothing
         });
@@ -474,8 +473,7 @@ impl Actor {
             Ok(Done::BelowReserve { commit, events }) => {
                 self.intake.end_commit(events);
                 if self.session.stalled().is_none() {
-                    let topic = self.keys.id.short();
-                    tracing::warn!(%topic, "the disk is nearly full: events were not stored");
+                    tracing::warn!("the disk is nearly full: events were not stored");
                 }
                 let trouble = StoreTrouble::DiskLow;
                 self.tell_session(session::Input::CommitFailed { commit, trouble });
@@ -505,11 +503,10 @@ impl Actor {
 
     /// Once for each time that the store refuses: on a full disk every event fails.
     fn log_not_stored(&self, error: &StoreError) {
-        let topic = self.keys.id.short();
         if self.session.stalled().is_none() {
-            tracing::error!(%error, %topic, "events were not stored");
+            tracing::error!(%error, "events were not stored");
         } else {
-            tracing::debug!(%error, %topic, "events were not stored again");
+            tracing::debug!(%error, "events were not stored again");
         }
     }
 
@@ -716,7 +713,7 @@ impl Actor {
         if self.is_rejoining {
             return;
         }
-        tracing::info!(topic = %self.keys.id.short(), "no message comes through: joining anew");
+        tracing::info!("no message comes through: joining anew");
         self.is_rejoining = true;
         self.tell_discovery(discovery::Input::Deaf);
         for peer in self.session.neighbours() {
@@ -783,7 +780,7 @@ impl Actor {
 
     fn hand_out(&mut self, outgoing: Outgoing) {
         if self.outbox.try_send(outgoing).is_err() {
-            tracing::warn!(topic = %self.keys.id.short(), "gossip is too slow, a message was not sent");
+            tracing::warn!("gossip is too slow, a message was not sent");
         }
     }
 

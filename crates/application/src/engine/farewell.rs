@@ -11,6 +11,7 @@ use std::{
 use kukuri_domain::{SignedEvent, TopicId};
 use tokio::{sync::mpsc, task::JoinHandle};
 use tokio_util::sync::CancellationToken;
+use tracing::{Instrument as _, error_span};
 
 use super::{
     Engine, GroupHandle, Stopped, end_task,
@@ -102,12 +103,14 @@ impl Engine {
         membership: Membership,
         statements: Vec<SignedEvent>,
     ) -> Hidden {
+        let id = membership.group().local_id();
+        let span = error_span!(parent: None, "farewell", topic = %id.short());
         let (group, ends) = Group::new(membership, self.inner.ports.clone(), statements, None);
         let cancel = self.inner.cancel.child_token();
         Hidden {
             group: ends.link.handle,
             told: ends.link.told,
-            task: tokio::spawn(group.run_hidden(cancel.clone())),
+            task: tokio::spawn(Box::pin(group.run_hidden(cancel.clone())).instrument(span)),
             cancel,
         }
     }

@@ -30,12 +30,14 @@ use kukuri_domain::{
 use rand::{TryRngCore as _, rngs::OsRng};
 use tokio::{
     sync::{mpsc, oneshot, watch},
-    task::JoinSet,
     time::{Instant, sleep_until, timeout},
 };
 use tokio_util::sync::CancellationToken;
+use tracing::{Instrument as _, error_span};
 
-use super::{Ports, TopicHandle, actor::GroupLink, presence::PresenceBoard, stopped};
+use super::{
+    Ports, TopicHandle, actor::GroupLink, presence::PresenceBoard, stopped, task_set::TaskSet,
+};
 use crate::{
     membership::{
         Answer, AskToken, Command, CommandToken, Done, Effect, Input, Membership, News, Question,
@@ -179,12 +181,12 @@ impl Group {
             presence: to_presence.clone(),
             peers,
             links: BTreeSet::new(),
-            tasks: JoinSet::new(),
+            tasks: TaskSet::new(),
             asked: HashMap::new(),
             next_ask: 0,
             waiting: HashMap::new(),
             next_command: 0,
-            stores: JoinSet::new(),
+            stores: TaskSet::new(),
             is_storing: false,
             ends_when_told: false,
             seen_at: BTreeMap::new(),
@@ -238,14 +240,22 @@ impl Group {
         } = self;
         // The epochs end last, so that what the membership and the presence still say finds them.
         let _keeps_epochs = actor.following.clone();
-        let mut following = JoinSet::new();
+        let mut following = TaskSet::new();
         let followed = CancellationToken::new();
-        following.spawn(epochs.run(followed.clone()));
-        let (mut presences, ending) = (JoinSet::new(), over.child_token());
+        following.spawn(
+            epochs
+                .run(followed.clone())
+                .instrument(error_span!("epochs")),
+        );
+        let (mut presences, ending) = (TaskSet::new(), over.child_token());
         // The devices' topic has no other person in it.
         if !topic.keys.is_of_devices() {
             let presence = PresenceActor::new(actor.ports.clone(), topic.keys.id, board, presence);
-            presences.spawn(presence.run(ending.clone()));
+            presences.spawn(
+                presence
+                    .run(ending.clone())
+                    .instrument(error_span!("presence")),
+            );
         }
         actor.run(Some(topic), over).await;
         ending.cancel();
@@ -310,7 +320,7 @@ struct GroupActor {
     peers: watch::Sender<Peers>,
     /// The neighbours, each with its epoch.
     links: BTreeSet<(PeerId, EventId)>,
-    tasks: JoinSet<Ended>,
+    tasks: TaskSet<Ended>,
     /// Peers that wait for an answer.
     asked: HashMap<AskToken, (PeerId, oneshot::Sender<GroupReply>)>,
     next_ask: AskToken,
@@ -318,7 +328,7 @@ struct GroupActor {
     waiting: HashMap<CommandToken, oneshot::Sender<Result<Done, GroupError>>>,
     next_command: CommandToken,
     /// At most one task, which is never aborted: whoever reads the store next must find its change.
-    stores: JoinSet<Result<Changed, StoreTrouble>>,
+    stores: TaskSet<Result<Changed, StoreTrouble>>,
     /// Whether a change is being stored, or waits for another try.
     is_storing: bool,
     /// See [`GroupHandle::end_when_told`].
@@ -690,7 +700,7 @@ impl GroupActor {
     }
 
     fn on_news(&mut self, news: News) {
-        tracing::info!(topic = %self.id.local_id().short(), ?news, "the members of a topic");
+        tracing::info!(?news, "the members of a topic");
         match news {
             News::In => self.stand(Standing::In),
             // A person who left is told so, and not that somebody put them out.

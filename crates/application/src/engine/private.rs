@@ -285,7 +285,7 @@ impl Engine {
             None => self.inner.ports.book.group(topic.id).await?,
         };
         let Some(stored) = stored else {
-            tracing::warn!(topic = %topic.name, "nothing is stored of who belongs to a private topic");
+            tracing::warn!(topic = %topic.id.short(), "nothing is stored of who belongs to a private topic");
             return Ok(None);
         };
         let (membership, statements) = self.membership_of(stored)?;
@@ -319,7 +319,7 @@ impl Engine {
                     .membership_of(group.clone())
                     .is_ok_and(|(it, _)| it.is_in())
             {
-                tracing::info!(topic = %name, "a private topic was founded or entered, and is noted now");
+                tracing::info!(topic = %id.short(), "a private topic was founded or entered, and is noted now");
                 book.join(self.noted(*id, name)).await?;
             }
         }

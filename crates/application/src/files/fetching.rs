@@ -15,6 +15,7 @@ use tokio::{
     task::JoinSet,
     time::{Instant, MissedTickBehavior, interval_at},
 };
+use tracing::{Instrument as _, error_span};
 
 use super::{
     Files,
@@ -64,7 +65,9 @@ impl Files {
                     tracing::error!(%error, "fetching a file failed");
                 }
             }
-            attempts.spawn(async move {
+            let (topic, file) = (turn.key.topic.short(), turn.key.file.hash().short());
+            let span = error_span!(parent: None, "transfer", %topic, %file);
+            let transfer = async move {
                 let ended = files.attempt(&turn).await;
                 let outcome = match &ended {
                     Ok(outcome) => *outcome,
@@ -80,7 +83,8 @@ impl Files {
                     }
                     files.announce(&[turn.key]).await;
                 }
-            });
+            };
+            attempts.spawn(transfer.instrument(span));
         }
     }
 

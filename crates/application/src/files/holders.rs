@@ -23,6 +23,7 @@ use tokio::{
     task::{AbortHandle, JoinSet},
     time::{Instant, sleep, timeout},
 };
+use tracing::{Instrument as _, error_span};
 
 use super::{
     Files, lock,
@@ -146,7 +147,8 @@ impl Files {
                     let follow = async move {
                         Box::pin(files.follow_member(&topic, key.1, since.is_some(), &member)).await
                     };
-                    (since, tasks.spawn(follow))
+                    let span = error_span!("holder", topic = %key.0.short(), peer = %key.1.short());
+                    (since, tasks.spawn(follow.instrument(span)))
                 });
             }
             if topics.is_empty() {

@@ -19,6 +19,7 @@ use tokio::{
     task::{AbortHandle, JoinSet},
     time::{Instant, sleep_until, timeout, timeout_at},
 };
+use tracing::{Instrument as _, error_span};
 
 use super::lock;
 use crate::{
@@ -160,9 +161,9 @@ impl Links {
         while state.tasks.try_join_next().is_some() {}
         state.open.retain(|_, (calls, _)| !calls.is_closed());
         let (calls, receiver) = mpsc::channel(CALLS_CAPACITY);
-        let task = state
-            .tasks
-            .spawn(run(self.network.clone(), swarm, peer, receiver));
+        let span = error_span!(parent: None, "link", topic = %key.0.short(), peer = %peer.short());
+        let link = run(self.network.clone(), swarm, peer, receiver);
+        let task = state.tasks.spawn(link.instrument(span));
         state.open.insert(key, (calls.clone(), task));
         Some(calls)
     }
@@ -177,7 +178,7 @@ async fn run(
     match timeout(FRAME_TIMEOUT, network.open_files(swarm, peer)).await {
         Ok(Ok(stream)) => return exchange(stream, calls).await,
         Ok(Err(error)) => tracing::debug!(%error, "failed to open a stream for files"),
-        Err(_) => tracing::debug!(peer = %peer.short(), "opening a stream for files took too long"),
+        Err(_) => tracing::debug!("opening a stream for files took too long"),
     }
     let end = Instant::now() + UNREACHABLE_PAUSE;
     while let Ok(Some(_unanswered)) = timeout_at(end, calls.recv()).await {}

@@ -17,6 +17,7 @@ use tokio::{
     task::JoinSet,
     time::{Instant, timeout},
 };
+use tracing::{Instrument as _, error_span};
 
 use super::{
     Files,
@@ -104,6 +105,8 @@ impl Files {
         }) = streams.recv().await
         {
             while sessions.try_join_next().is_some() {}
+            let span =
+                error_span!(parent: None, "serve", topic = %topic.short(), peer = %peer.short());
             let Some(topic) = self.engine.topic(&topic) else {
                 continue;
             };
@@ -120,7 +123,9 @@ impl Files {
                     upload: None,
                 };
                 if let Some(_slot) = server.streams.take(peer, session.is_public()) {
-                    Box::pin(session.run(stream.incoming)).await;
+                    Box::pin(session.run(stream.incoming))
+                        .instrument(span)
+                        .await;
                 }
             });
         }

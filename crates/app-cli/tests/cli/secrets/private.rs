@@ -235,6 +235,46 @@ fn its_keys_are_in_no_argument_no_log_no_database_and_no_backup() {
     }
 }
 
+#[test]
+fn its_log_lines_say_where_by_a_short_id_and_never_by_its_name() {
+    let homes = [Home::new(), Home::new()];
+    // `info` is the default of a release build.
+    let nodes = [(&homes[0], "info"), (&homes[1], "trace")].map(|(home, level)| {
+        let mut node = home.kukuri(&["up"]);
+        node.env("KUKURI_LOG", level);
+        started(node)
+    });
+    let known = talk(&homes);
+    let shown = json_of(&homes[0], &["topic", "show", TOPIC]);
+    let span = format!(
+        "topic{{id={}}}:",
+        &shown["id"].as_str().expect("an id")[..8]
+    );
+    for node in nodes {
+        node.signal(rustix::process::Signal::INT);
+        node.end().check(0, &[]);
+    }
+
+    let [usual, full] = homes
+        .each_ref()
+        .map(|home| fs::read_to_string(home.path().join("logs/kukuri.log")).expect("a log"));
+    assert!(
+        usual.contains(&format!("INFO {span}membership: ")),
+        "{usual}"
+    );
+    for place in [format!("{span}dial{{peer="), "request{method=".to_owned()] {
+        assert!(full.contains(&place), "{place} is missing:\n{full}");
+    }
+    for log in [usual, full] {
+        assert_eq!(found(&known.traces, log.as_bytes()), None);
+        let is_of_actor =
+            |line: &&str| line.contains("engine::actor") || line.contains("engine::group");
+        for line in log.lines().filter(is_of_actor) {
+            assert!(line.contains(" topic{id="), "{line}");
+        }
+    }
+}
+
 /// Runs the present test again in a network namespace, whose only cable has both ends inside. Returns
 /// whether this process is that second run.
 fn is_on_a_lan_of_its_own() -> bool {

@@ -17,7 +17,29 @@ pub(super) fn line(line: &str, placeholders: &mut Placeholders) -> String {
     if !is_time(time) {
         return fields(line, placeholders);
     }
-    format!("{time} {}", fields(rest, placeholders))
+    let (level, mut rest) = rest.trim_start().split_once(' ').unwrap_or((rest, ""));
+    let mut spans = String::new();
+    while let Some((name, values, after)) = span_of(rest) {
+        let (name, values) = (placeholders.text(name), fields(values, placeholders));
+        spans.push_str(&format!("{name}{{{values}}}:"));
+        rest = after;
+    }
+    if !spans.is_empty() && rest.starts_with(' ') {
+        spans.push(' ');
+    }
+    let (level, rest) = (
+        placeholders.text(level),
+        fields(rest.trim_start(), placeholders),
+    );
+    format!("{time} {level} {spans}{rest}")
+}
+
+/// Splits a text that begins with `name{fields}:` into the name, the fields and the rest. Spans without
+/// fields count as a part of the next name.
+fn span_of(text: &str) -> Option<(&str, &str, &str)> {
+    let (name, rest) = text.split_once('{')?;
+    let (values, after) = rest.split_once("}:")?;
+    (!name.contains(' ')).then_some((name, values, after))
 }
 
 /// A line of the form `json` in the form `text`; `None` if it is of another one.
@@ -29,7 +51,21 @@ fn of_json(line: &str) -> Option<String> {
         other => other.to_string(),
     };
     let of = |name: &str| line.get(name).map(text).unwrap_or_default();
-    let mut shown = format!("{} {} {}:", of("timestamp"), of("level"), of("target"));
+    let mut shown = format!("{} {} ", of("timestamp"), of("level"));
+    let spans = line.get("spans").and_then(Value::as_array);
+    for span in spans.into_iter().flatten().filter_map(Value::as_object) {
+        let values: Vec<String> = span
+            .iter()
+            .filter(|(name, _)| *name != "name")
+            .map(|(name, value)| format!("{name}={}", text(value)))
+            .collect();
+        shown.push_str(&span.get("name").map(text).unwrap_or_default());
+        if !values.is_empty() {
+            shown.push_str(&format!("{{{}}}", values.join(" ")));
+        }
+        shown.push(':');
+    }
+    shown.push_str(&format!(" {}:", of("target")));
     let fields = line.get("fields")?.as_object()?;
     if let Some(message) = fields.get("message") {
         shown.push_str(&format!(" {}", text(message)));
@@ -109,6 +145,25 @@ mod tests {
         check(
             r#"{"timestamp":"2026-12-23T16:50:29Z","level":"WARN","fields":{"message":"a topic was not joined","topic":"plans for Zoë"},"target":"kukuri_node::node"}"#,
             "2026-12-23T16:50:29Z WARN kukuri_node::node: a topic was not joined topic=topic-1",
+        );
+    }
+
+    #[test]
+    fn spans_stay_with_placeholders_for_their_ids() {
+        let expected = "2026-12-23T16:50:29Z WARN topic{id=id-1}:membership:dial{peer=peer-1}: \
+                        kukuri_node::node: a topic was not joined";
+        check(
+            "2026-12-23T16:50:29Z  WARN topic{id=aa11bb22}:membership:dial{peer=3f2a0001}: \
+             kukuri_node::node: a topic was not joined",
+            expected,
+        );
+        check(
+            r#"{"timestamp":"2026-12-23T16:50:29Z","level":"WARN","fields":{"message":"a topic was not joined"},"target":"kukuri_node::node","spans":[{"id":"aa11bb22","name":"topic"},{"name":"membership"},{"peer":"3f2a0001","name":"dial"}]}"#,
+            expected,
+        );
+        check(
+            "2026-12-23 INFO serve{topic=aa11bb22 peer=3f2a0001}:zoe{diary=Mallory}: hello",
+            "2026-12-23 INFO serve{topic=topic-1 peer=peer-1}:…{…=…}: hello",
         );
     }
 

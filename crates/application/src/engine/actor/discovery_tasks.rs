@@ -12,6 +12,7 @@ use futures_util::FutureExt as _;
 use kukuri_domain::{PeerId, TopicKeys, peer::SourceKind};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
+use tracing::{Instrument as _, error_span};
 
 use super::Actor;
 use crate::{
@@ -109,7 +110,7 @@ impl Actor {
                 is_member,
             } => {
                 let (network, topic) = (self.ports.network.clone(), self.keys.swarm);
-                self.spawn_for_discovery(async move {
+                let dialling = async move {
                     let dial = network.dial(topic, peer, addresses, is_member);
                     let outcome = match timeout(DIAL_TIMEOUT, dial).await {
                         Ok(Ok(report)) => Ok(report),
@@ -118,8 +119,11 @@ impl Actor {
                             secs: DIAL_TIMEOUT.as_secs(),
                         }),
                     };
+                    tracing::trace!(is_connected = outcome.is_ok(), "a dial ended");
                     discovery::Input::DialEnded { peer, outcome }
-                });
+                };
+                let span = error_span!("dial", peer = %peer.short());
+                self.spawn_for_discovery(dialling.instrument(span));
             }
             Effect::Remember { peer, contact } => {
                 let (ports, topic) = (self.ports.clone(), self.keys.id);
@@ -162,7 +166,8 @@ impl Actor {
             timeout_ms: timeout_ms.unwrap_or(u64::MAX),
             priority: self.priority.clone(),
         };
-        self.spawn_for_discovery(search(port, query, timeout_ms, self.finders.clone()));
+        let searching = search(port, query, timeout_ms, self.finders.clone());
+        self.spawn_for_discovery(searching.instrument(error_span!("search", ?source)));
     }
 
     fn announce(&mut self, minute: u64, neighbours: Vec<PeerId>, timeout_ms: u64) {

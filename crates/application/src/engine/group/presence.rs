@@ -11,6 +11,7 @@ use tokio::{
     time::sleep,
 };
 use tokio_util::sync::CancellationToken;
+use tracing::Instrument as _;
 
 use super::epochs::Following;
 use crate::{
@@ -232,7 +233,8 @@ impl PresenceActor {
         while self.saving.try_join_next().is_some() {}
         if self.save_at_ms.take_if(|at_ms| *at_ms <= now_ms).is_some() && self.saving.is_empty() {
             let board = self.board.clone();
-            self.saving.spawn(async move { board.save_if_due().await });
+            self.saving
+                .spawn(async move { board.save_if_due().await }.in_current_span());
         }
         if has_company {
             self.save_at_ms.get_or_insert(now_ms + SAVE_EVERY_MS);

@@ -22,6 +22,7 @@ use tokio::{
     task::{AbortHandle, JoinSet},
     time::{sleep, timeout},
 };
+use tracing::{Instrument as _, error_span};
 
 use crate::{
     engine::Ports,
@@ -165,7 +166,10 @@ impl Rendezvous {
             turn: self.turn.clone(),
             finder: self.finder.clone(),
         };
-        let task = self.tasks.spawn(place.run(role, self.sources.clone()));
+        let running = place.run(role, self.sources.clone());
+        let task = self
+            .tasks
+            .spawn(running.instrument(error_span!("rendezvous")));
         self.running.insert(((key, end), role), task);
     }
 }
