@@ -15,6 +15,7 @@ pub mod notices;
 pub mod program;
 pub mod public_dht;
 pub mod raw;
+pub mod rendezvous;
 pub mod script;
 pub mod stats;
 pub mod stock;

@@ -1,4 +1,4 @@
-//! Members find each other on real libtorrent nodes. The bench (`src/bin/bench/rendezvous.rs`)
+//! Members find each other on real libtorrent nodes. `cargo xtask bench rendezvous`
 //! measures the same cases; here each only has to succeed, on a busy machine too.
 
 use std::time::Duration;
@@ -11,7 +11,7 @@ use crate::half_deadline;
 async fn finds(case: &str, nodes: &str, limit: Duration) -> anyhow::Result<()> {
     let limit_s = limit.as_secs().to_string();
     let words = ["rendezvous", "--trials", "2", "--limit-s", &limit_s];
-    let status = tokio::process::Command::new(env!("CARGO_BIN_EXE_bench"))
+    let status = tokio::process::Command::new(env!("CARGO_BIN_EXE_rendezvous"))
         .args(words)
         .args(["--case", case, "--nodes", nodes])
         .kill_on_drop(true)

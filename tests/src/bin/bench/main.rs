@@ -25,7 +25,6 @@ mod lossy;
 mod lossy_lan;
 mod outside;
 mod posts;
-mod rendezvous;
 mod store;
 mod tickets;
 mod topics;
@@ -41,6 +40,7 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 use kukuri_tests::{
+    rendezvous,
     script::{self, NodeArgs},
     stats::Report,
     stock, trace,

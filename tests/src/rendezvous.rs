@@ -15,14 +15,15 @@ use anyhow::{Context as _, ensure};
 use futures_util::future::try_join_all;
 use kukuri_application::testing::deadline;
 use kukuri_domain::PeerId;
-use kukuri_tests::{
+use serde_json::Value;
+use tokio::time::sleep;
+
+use crate::{
     netns::Namespace,
     node::{NodeOptions, TestNode, dht_config, fresh_topic, shutdown_all},
     script::{NodeArgs, Process, Request},
     stats::{Check, Report, Trials},
 };
-use serde_json::Value;
-use tokio::time::sleep;
 
 /// The script, found from wherever this is started.
 const NODES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/libtorrent_dht.py");
@@ -40,7 +41,7 @@ const CLOCK_AHEAD: &str = "+15m";
 
 /// Which case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
-pub(crate) enum Case {
+pub enum Case {
     /// A dead member's record is in the slot
     Dead,
     /// Clocks are 15 minutes apart
@@ -75,23 +76,24 @@ impl Case {
     }
 }
 
+/// Which cases run, and how often.
 #[derive(Debug, Clone, clap::Args)]
-pub(crate) struct RendezvousArgs {
+pub struct RendezvousArgs {
     /// Trials of each case; half as many of the crowd
     #[arg(long, default_value_t = 20)]
-    pub(crate) trials: usize,
+    pub trials: usize,
     /// Only these cases
     #[arg(long, value_enum)]
-    pub(crate) case: Vec<Case>,
+    pub case: Vec<Case>,
     /// DHT nodes; with 8 each put reaches all of them
     #[arg(long, default_values_t = [8, 30])]
-    pub(crate) nodes: Vec<usize>,
+    pub nodes: Vec<usize>,
     /// Seconds that a trial may take, instead of those of the design
     #[arg(long)]
-    pub(crate) limit_s: Option<u64>,
+    pub limit_s: Option<u64>,
     /// Runs inside the namespace already
     #[arg(long, hide = true)]
-    pub(crate) inside: bool,
+    pub inside: bool,
 }
 
 impl Default for RendezvousArgs {
@@ -107,7 +109,12 @@ impl Default for RendezvousArgs {
 }
 
 /// Prints a report for each case and number of nodes. Says whether all targets were met.
-pub(crate) async fn measure(args: &RendezvousArgs) -> anyhow::Result<bool> {
+///
+/// The running program starts itself again, so it needs the subcommands `rendezvous` and `node`.
+///
+/// # Errors
+/// When the namespace or the DHT cannot be started.
+pub async fn measure(args: &RendezvousArgs) -> anyhow::Result<bool> {
     if !args.inside {
         return in_namespace(args).await;
     }
