@@ -157,6 +157,17 @@ pub const LAYERS: &[Layer] = &[
         must_not_use: ADAPTED,
     },
     Layer {
+        package: "kukuri-window",
+        may_know: &[
+            "kukuri-domain",
+            "kukuri-application",
+            "kukuri-bridge",
+            "kukuri-node",
+            "kukuri-web",
+        ],
+        must_not_use: &["tauri*", "gtk*", "gdk*", "zbus*", "iroh*", "rusqlite*"],
+    },
+    Layer {
         package: "kukuri-desktop",
         may_know: &[
             "kukuri-domain",
@@ -164,7 +175,7 @@ pub const LAYERS: &[Layer] = &[
             "kukuri-bridge",
             "kukuri-infra-keyring",
             "kukuri-node",
-            "kukuri-web",
+            "kukuri-window",
             "kukuri-wiring",
         ],
         // The bus of the desktop is its to use, for the icon in the tray.

@@ -32,6 +32,7 @@ use kukuri_node::{
     Client, Failure, Home, Settings,
     logs::{self, LogOptions},
 };
+use kukuri_window::settings::{self, OfDesktop, SettingsChange, SettingsView, WindowSettings};
 use kukuri_wiring::{Access, Need, Place, Role, access, checks};
 use tokio::sync::{Mutex, MutexGuard, broadcast, watch};
 
@@ -42,12 +43,8 @@ use crate::{
     link::{Link, Named},
     login::AtLogin,
     person::AtWindow,
-    settings::{self, OfDesktop, SettingsChange, SettingsView, WindowSettings},
     tray::Tray,
 };
-
-pub use closing::CloseChoice;
-pub use owner_keys::OwnerKeyView;
 
 /// What this program is called, for others who want the profile meanwhile.
 const PROGRAM: &str = "kukuri-desktop";

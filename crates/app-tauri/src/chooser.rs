@@ -6,21 +6,10 @@ use std::path::{Path, PathBuf};
 
 use kukuri_bridge::AppError;
 use kukuri_node::Failure;
-use serde::Deserialize;
+use kukuri_window::forms::FilePurpose;
 use tauri::{WebviewWindow, Wry};
 use tauri_plugin_dialog::{DialogExt as _, FileDialogBuilder, FilePath};
 use tokio::sync::oneshot;
-
-/// What the file is for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum FilePurpose {
-    /// It is there and is read.
-    Read,
-    /// It is made.
-    Make,
-}
 
 /// Shows the dialog and waits. Returns `None` if the user closes it without a choice.
 ///

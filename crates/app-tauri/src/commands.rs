@@ -16,14 +16,14 @@ use kukuri_application::{
 use kukuri_bridge::{AppError, news::NewsBatch, start, start::AppState};
 use kukuri_domain::{EventId, TopicRef};
 use kukuri_node::Failure;
+use kukuri_window::{
+    forms::CloseChoice,
+    settings::{SettingsChange, SettingsView},
+};
 use tauri::{AppHandle, Manager as _, State, ipc::Channel};
 use tauri_plugin_opener::OpenerExt as _;
 
-use crate::{
-    app::{App, CloseChoice},
-    frame, news, screen,
-    settings::{SettingsChange, SettingsView},
-};
+use crate::{app::App, frame, news, screen};
 
 type Answer<T> = Result<T, AppError>;
 

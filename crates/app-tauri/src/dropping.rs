@@ -5,9 +5,10 @@
 use std::{mem, path::PathBuf};
 
 use kukuri_domain::limits::POST_FILES_MAX;
+use kukuri_window::secret::DroppedFile;
 use tauri::{AppHandle, DragDropEvent, Manager as _};
 
-use crate::{WINDOW, app::App, secret::DroppedFile};
+use crate::{WINDOW, app::App};
 
 /// The last drop, until the page has asked for it.
 #[derive(Default)]

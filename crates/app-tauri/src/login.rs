@@ -15,8 +15,8 @@ use std::{
 
 use kukuri_bridge::AppError;
 use kukuri_node::Home;
+use kukuri_window::settings::not_written;
 
-use crate::settings::not_written;
 use entry::Entry;
 
 /// Has the program begin without a window.

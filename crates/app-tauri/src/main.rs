@@ -8,8 +8,6 @@
 mod activation;
 mod alerts;
 mod app;
-#[cfg(test)]
-mod bindings;
 mod chooser;
 #[cfg_attr(not(target_os = "linux"), path = "clipboard/none.rs")]
 mod clipboard;
@@ -28,8 +26,6 @@ mod person;
 mod portal;
 mod previews;
 mod screen;
-mod secret;
-mod settings;
 mod tray;
 
 use std::{io, path::PathBuf, process::ExitCode};
@@ -39,6 +35,7 @@ use kukuri_node::{
     Home,
     platform::{self, StopSignals},
 };
+use kukuri_window::settings::{self, WindowSettings};
 use tauri::{
     Manager as _, RunEvent, WebviewUrl, WebviewWindowBuilder, WindowEvent, webview::PageLoadEvent,
 };
@@ -47,7 +44,6 @@ use tauri_plugin_window_state::StateFlags;
 use app::App;
 use link::{Link, Named};
 use login::AtLogin;
-use settings::WindowSettings;
 
 /// The one window.
 const WINDOW: &str = "main";

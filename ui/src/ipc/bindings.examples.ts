@@ -1,5 +1,5 @@
 // Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:
-// KUKURI_TEST_WRITE=1 cargo test -p kukuri-desktop bindings
+// KUKURI_TEST_WRITE=1 cargo test -p kukuri-window bindings
 // What Rust gives, held against the types by the compiler; nothing reads it.
 import type { AppError, AppState, Attached, BackupsView, ChecksView, ClockView, ContactView, DeviceRemovedView, OpenedBackupView, Entries, EntryView, ExplainView, ForgottenView, FoundView, InboxItemView, BookmarkView, TicketPreview, InviteView, LogView, MembersView, NewsBatch, OwnDevicesView, OperationView, PairingOffer, PeerView, Posts, ProfileView, PersonView, ReceiptsView, RequestView, SettingsView, TicketView } from "./bindings";
 

@@ -1,5 +1,5 @@
 // Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:
-// KUKURI_TEST_WRITE=1 cargo test -p kukuri-desktop bindings
+// KUKURI_TEST_WRITE=1 cargo test -p kukuri-window bindings
 
 /** What this device may do in a private topic. */
 export type Access = "admin" | "key_elsewhere" | "member" | "device_removed" | "out";

@@ -7,26 +7,13 @@ use std::{sync::atomic::Ordering, time::Duration};
 
 use kukuri_bridge::AppError;
 use kukuri_domain::topic::Visibility;
-use serde::Deserialize;
+use kukuri_window::forms::CloseChoice;
 use tokio::time::timeout;
 
 use super::{App, PageRequest};
 
 /// How long the node may take to list the topics. After that the window closes without the question.
 const LIST_TIMEOUT: Duration = Duration::from_secs(2);
-
-/// The user's answer to the question whether kukuri should keep running.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum CloseChoice {
-    /// Closing hides the window in the tray from now on.
-    KeepRunning,
-    /// The window is minimised this time. A desktop without a tray offers this.
-    Minimize,
-    /// Closing ends the program.
-    Quit,
-}
 
 impl App {
     /// Has the page ask the question, if it is due. Returns whether the window waits for the answer.
@@ -75,8 +62,10 @@ impl App {
 
 #[cfg(test)]
 mod tests {
+    use kukuri_window::settings::WindowSettings;
+
     use super::*;
-    use crate::{app::tests::app, settings::WindowSettings};
+    use crate::app::tests::app;
 
     #[tokio::test(flavor = "multi_thread")]
     async fn the_question_comes_with_a_private_topic_until_it_is_answered() {

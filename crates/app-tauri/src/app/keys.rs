@@ -11,6 +11,7 @@ use kukuri_bridge::AppError;
 use kukuri_bridge::start::{AppState, KeyStep};
 use kukuri_infra_keyring::{Passphrase, WrittenKey, ncryptsec};
 use kukuri_node::{Code, Exit, Failure, Home, config::KeyringStore};
+use kukuri_window::settings;
 use kukuri_wiring::{
     Place,
     author_key::{self, Import},
@@ -21,7 +22,6 @@ use toml_edit::{Item, value};
 use zeroize::Zeroizing;
 
 use super::App;
-use crate::settings;
 
 /// Where the app puts the passphrase of a profile's vault, if it makes one.
 fn made_passphrase_file(home: &Home) -> PathBuf {

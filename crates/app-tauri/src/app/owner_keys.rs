@@ -4,29 +4,12 @@
 
 use kukuri_application::client::OwnerAct;
 use kukuri_bridge::AppError;
-use kukuri_domain::{AuthorId, TopicId, TopicName, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, TopicRef};
 use kukuri_node::home::in_home_folder;
+use kukuri_window::forms::OwnerKeyView;
 use kukuri_wiring::secret_file::KeyFile;
-use serde::Serialize;
 
 use super::App;
-
-/// Where the owner key of a topic is.
-#[derive(Debug, Clone, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct OwnerKeyView {
-    /// The name of the topic.
-    pub topic: TopicName,
-    /// Its id.
-    pub topic_id: TopicId,
-    /// Whether this person has left the topic, or was removed from it.
-    pub is_left: bool,
-    /// Whether this device has the key.
-    pub is_here: bool,
-    /// When it last moved from this device to a file, in milliseconds since the Unix epoch.
-    #[cfg_attr(test, ts(type = "number | null"))]
-    pub moved_at: Option<UnixMs>,
-}
 
 impl App {
     /// The owned topics, each with the time at which its key moved into a file.

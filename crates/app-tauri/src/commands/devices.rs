@@ -7,29 +7,16 @@ use std::path::PathBuf;
 use kukuri_application::{
     catalogue::problems::UserFileProblem,
     client::OwnerAct,
-    views::{BackupView, Loss, OpenedBackupView, ProgressView},
+    views::{Loss, OpenedBackupView, ProgressView},
 };
 use kukuri_bridge::{AppError, start::AppState};
 use kukuri_domain::{AuthorId, PeerId, TopicRef};
 use kukuri_node::home::in_home_folder;
-use serde::Serialize;
+use kukuri_window::forms::{BackupsView, FilePurpose, OwnerKeyView};
 use tauri::{AppHandle, Manager as _, State, WebviewWindow};
 
 use super::Answer;
-use crate::{
-    app::{App, OwnerKeyView},
-    chooser::{self, FilePurpose},
-};
-
-/// What is known about backups of this profile.
-#[derive(Debug, Clone, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct BackupsView {
-    /// The last one that was made here, or from which the profile came.
-    pub last: Option<BackupView>,
-    /// A place for the next one.
-    pub suggested: String,
-}
+use crate::{app::App, chooser};
 
 /// Becomes the person on another device, by its ticket, at the first start.
 #[tauri::command]

@@ -11,16 +11,13 @@ use kukuri_bridge::{
 };
 use kukuri_domain::{EventId, FileId, TopicRef};
 use kukuri_node::Client;
+use kukuri_window::forms::FilePurpose;
 use kukuri_wiring::user_file;
 use tauri::{AppHandle, Manager as _, State, WebviewWindow};
 use tauri_plugin_opener::OpenerExt as _;
 
 use super::Answer;
-use crate::{
-    app::App,
-    chooser::{self, FilePurpose},
-    clipboard,
-};
+use crate::{app::App, chooser, clipboard};
 
 /// Adds up to `room` files that the user chooses in the system's dialog.
 #[tauri::command]

@@ -12,12 +12,13 @@ use kukuri_application::catalogue::problems::FrontEndProblem;
 use kukuri_bridge::{AppError, requests::Secret};
 use kukuri_domain::{TopicName, TopicRef, roster::Ticket};
 use kukuri_node::Failure;
+use kukuri_window::secret::DroppedFile;
 use kukuri_wiring::user_file;
 use tauri::{AppHandle, State};
 use zeroize::Zeroizing;
 
 use super::Answer;
-use crate::{app::App, secret::DroppedFile};
+use crate::app::App;
 
 /// Files of one name, before another folder is asked for.
 const SAME_NAME_MAX: u32 = 1_000;

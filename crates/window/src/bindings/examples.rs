@@ -45,7 +45,7 @@ use kukuri_node::{
 use serde::Serialize;
 
 use crate::{
-    commands::devices::BackupsView,
+    forms::BackupsView,
     settings::{FetchSetting, SettingsView, Theme, WindowSettings},
 };
 

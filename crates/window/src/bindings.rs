@@ -3,7 +3,7 @@
 //!
 //! Owns how commands look in TypeScript, and the layout of that file; how types look is told by
 //! `ts-rs` and their attributes of serde. Must never hold a list of commands: the sources are
-//! `commands.rs` and the client's table of requests, and a test holds every other list against them.
+//! the app's `commands.rs` and the client's table of requests, and a test holds every other list against them.
 
 mod examples;
 mod layout;
@@ -45,15 +45,13 @@ use syn::{FnArg, GenericArgument, Item, ItemFn, Pat, PathArguments, ReturnType, 
 use ts_rs::{Config, TS, TypeVisitor};
 
 use crate::{
-    app::{CloseChoice, OwnerKeyView},
-    chooser::FilePurpose,
-    commands::devices::BackupsView,
+    forms::{BackupsView, CloseChoice, FilePurpose, OwnerKeyView},
     secret::DroppedFile,
     settings::{SettingsChange, SettingsView},
 };
 
 /// How the file is written anew.
-const COMMAND: &str = "KUKURI_TEST_WRITE=1 cargo test -p kukuri-desktop bindings";
+const COMMAND: &str = "KUKURI_TEST_WRITE=1 cargo test -p kukuri-window bindings";
 
 /// How each generated file begins.
 const HEADER: &str =
@@ -61,11 +59,23 @@ const HEADER: &str =
 
 /// The commands, as Rust reads them, by their modules.
 const COMMANDS: [(&str, &str); 5] = [
-    ("commands", include_str!("commands.rs")),
-    ("commands::devices", include_str!("commands/devices.rs")),
-    ("commands::files", include_str!("commands/files.rs")),
-    ("commands::members", include_str!("commands/members.rs")),
-    ("commands::requests", include_str!("commands/requests.rs")),
+    ("commands", include_str!("../../app-tauri/src/commands.rs")),
+    (
+        "commands::devices",
+        include_str!("../../app-tauri/src/commands/devices.rs"),
+    ),
+    (
+        "commands::files",
+        include_str!("../../app-tauri/src/commands/files.rs"),
+    ),
+    (
+        "commands::members",
+        include_str!("../../app-tauri/src/commands/members.rs"),
+    ),
+    (
+        "commands::requests",
+        include_str!("../../app-tauri/src/commands/requests.rs"),
+    ),
 ];
 
 /// The commands that only a browser has: their names, arguments and results.
@@ -469,14 +479,25 @@ fn every_command_is_declared_handled_and_allowed() {
     let names: BTreeSet<String> = commands.into_iter().map(|command| command.name).collect();
     assert!(names.contains("subscribe"), "commands were found");
 
-    let declared = words_between(include_str!("../build.rs"), "&[&str] = &[", "];", &['"']);
+    let declared = words_between(
+        include_str!("../../app-tauri/build.rs"),
+        "&[&str] = &[",
+        "];",
+        &['"'],
+    );
     assert_eq!(declared, names, "COMMANDS of build.rs");
 
-    let handled = words_between(include_str!("main.rs"), "generate_handler![", "]", &[]);
+    let handled = words_between(
+        include_str!("../../app-tauri/src/main.rs"),
+        "generate_handler![",
+        "]",
+        &[],
+    );
     assert_eq!(handled, paths, "generate_handler of main.rs");
 
     let allowed: serde_json::Value =
-        serde_json::from_str(include_str!("../capabilities/main.json")).expect("it is JSON");
+        serde_json::from_str(include_str!("../../app-tauri/capabilities/main.json"))
+            .expect("it is JSON");
     let allowed = allowed["permissions"].as_array().expect("it is a list");
     let allowed: BTreeSet<&str> = allowed.iter().filter_map(|name| name.as_str()).collect();
     let permission = |name: &String| format!("allow-{}", name.replace('_', "-"));
