@@ -1,79 +1,56 @@
-//! The icon on Linux.
+//! The icon on Linux, which `ksni` offers as a StatusNotifierItem (ADR 0046).
 //!
-//! Speaks the protocol of StatusNotifierItem
-//! (<https://www.freedesktop.org/wiki/Specifications/StatusNotifierItem/>) and, for the menu, that of
-//! `com.canonical.dbusmenu`. Nothing here may keep the window from opening or closing: a desktop without
-//! a tray is as good.
-
-mod item;
-mod menu;
+//! Nothing here may keep the window from opening or closing: a desktop without a tray is as good.
 
 use std::{
     sync::{
-        Arc, Mutex, MutexGuard, OnceLock, PoisonError,
+        Arc, OnceLock,
         atomic::{AtomicBool, AtomicU32, Ordering},
     },
     time::Duration,
 };
 
-use futures_util::StreamExt as _;
-use tauri::{AppHandle, Manager as _};
-use tokio::{sync::mpsc, time::sleep};
-use zbus::{Connection, connection, fdo::DBusProxy};
-
+use ksni::{
+    Category, Handle, Icon, MenuItem, OfflineReason, ToolTip, TrayMethods as _, menu::StandardItem,
+};
 use kukuri_application::catalogue::Language;
+use tauri::{AppHandle, Manager as _};
+use tokio::{
+    sync::mpsc,
+    time::{sleep, timeout},
+};
+use zbus::{Connection, zvariant::OwnedValue};
 
 use super::{Action, Picture, Said, WISHES_CAPACITY};
 use crate::{activation::Activation, app::App};
-use item::Item;
-use menu::Menu;
 
-/// Who keeps the icons of all programs.
+/// The service that keeps the icons of all programs.
 const WATCHER: &str = "org.kde.StatusNotifierWatcher";
 const WATCHER_PATH: &str = "/StatusNotifierWatcher";
 
-const ITEM_PATH: &str = "/StatusNotifierItem";
-const MENU_PATH: &str = "/MenuBar";
+/// Sides of the pictures in points. The desktop takes the one that fits.
+const SIDES: [u8; 3] = [24, 32, 48];
 
-/// How long the desktop may take to answer.
+/// How long the desktop may take to answer. `ksni` sets no limit.
 const PATIENCE: Duration = Duration::from_secs(2);
 
 /// How long a session that begins may take to have a tray, and how often it is looked.
 const TRAY_WITHIN: Duration = Duration::from_secs(15);
 const LOOK_EVERY: Duration = Duration::from_millis(250);
 
-/// What the objects on the bus share.
-struct Shared {
-    said: Mutex<Said>,
-    picture: Picture,
-    activation: Activation,
-    actions: mpsc::Sender<Action>,
-}
-
-impl Shared {
-    fn said(&self) -> MutexGuard<'_, Said> {
-        self.said.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn action(&self, action: Action) {
-        if self.actions.try_send(action).is_err() {
-            tracing::debug!(?action, "the program ends, or has enough to do");
-        }
-    }
-}
-
 /// The icon.
 #[derive(Default)]
 pub struct Tray {
-    shown: OnceLock<(Connection, Arc<Shared>)>,
-    is_registered: AtomicBool,
+    item: OnceLock<Handle<Item>>,
+    /// Whether the watcher is missing, or has refused the icon.
+    is_offline: Arc<AtomicBool>,
     /// The node may tell the count before the icon is there.
     count: AtomicU32,
 }
 
 impl Tray {
-    /// Puts the icon into the tray, now and whenever there is another one, until the bus is gone. `act`
-    /// does what somebody asks for there.
+    /// Puts the icon into the tray, now and whenever there is another one. `act` does what somebody asks
+    /// for there.
     pub async fn run(
         &self,
         handle: &AppHandle,
@@ -82,80 +59,32 @@ impl Tray {
         act: impl Fn(Action),
     ) {
         let (actions, mut asked) = mpsc::channel(WISHES_CAPACITY);
-        let shared = Arc::new(Shared {
-            said: Mutex::new(Said { count: 0, language }),
+        let item = Item {
+            said: Said { count: 0, language },
             picture,
             activation: handle.state::<App>().activation.clone(),
             actions,
-        });
-        let connection = match connect(&shared).await {
-            Ok(connection) => connection,
-            Err(error) => return tracing::debug!(%error, "there is no bus for an icon in the tray"),
+            is_offline: self.is_offline.clone(),
         };
-        if self.shown.set((connection.clone(), shared)).is_err() {
+        // At a login the tray may come later than this program.
+        let item = match item.assume_sni_available(true).spawn().await {
+            Ok(item) => item,
+            Err(error) => return tracing::debug!(%error, "failed to offer an icon to the tray"),
+        };
+        if self.item.set(item).is_err() {
             return tracing::debug!("the icon is in the tray already");
         }
         self.show_count().await;
-        tokio::select! {
-            followed = self.follow(&connection) => if let Err(error) = followed {
-                tracing::debug!(%error, "the icon left the tray");
-            },
-            () = async {
-                while let Some(action) = asked.recv().await {
-                    act(action);
-                }
-            } => {}
-        }
-    }
-
-    /// Registers the icon at every watcher that comes.
-    async fn follow(&self, connection: &Connection) -> zbus::Result<()> {
-        let bus = DBusProxy::new(connection).await?;
-        let mut owners = bus
-            .receive_name_owner_changed_with_args(&[(0, WATCHER)])
-            .await?;
-        self.register(connection).await;
-        while let Some(changed) = owners.next().await {
-            self.is_registered.store(false, Ordering::Release);
-            if changed.args()?.new_owner().is_some() {
-                self.register(connection).await;
-            }
-        }
-        Ok(())
-    }
-
-    async fn register(&self, connection: &Connection) {
-        let name = item_name();
-        let registered = connection.call_method(
-            Some(WATCHER),
-            WATCHER_PATH,
-            Some(WATCHER),
-            "RegisterStatusNotifierItem",
-            &name,
-        );
-        match registered.await {
-            Ok(_) => self.is_registered.store(true, Ordering::Release),
-            Err(error) => tracing::debug!(%error, "the desktop has no tray"),
+        while let Some(action) = asked.recv().await {
+            act(action);
         }
     }
 
     /// Whether somebody can see the icon.
     pub async fn is_seen(&self) -> bool {
-        let Some((connection, _)) = self.shown.get() else {
-            return false;
-        };
-        let asked = connection.call_method(
-            Some(WATCHER),
-            WATCHER_PATH,
-            Some("org.freedesktop.DBus.Properties"),
-            "Get",
-            &(WATCHER, "IsStatusNotifierHostRegistered"),
-        );
-        let has_host = asked.await.ok().and_then(|answer| {
-            let value = answer.body().deserialize::<zbus::zvariant::OwnedValue>();
-            bool::try_from(value.ok()?).ok()
-        });
-        has_host == Some(true) && self.is_registered.load(Ordering::Acquire)
+        self.item.get().is_some()
+            && !self.is_offline.load(Ordering::Acquire)
+            && matches!(timeout(PATIENCE, has_panel()).await, Ok(Ok(true)))
     }
 
     /// The same at the start of a session, in which the tray may come later than this program.
@@ -165,7 +94,7 @@ impl Tray {
                 sleep(LOOK_EVERY).await;
             }
         };
-        tokio::time::timeout(TRAY_WITHIN, seen).await.is_ok()
+        timeout(TRAY_WITHIN, seen).await.is_ok()
     }
 
     /// Says how much is unread.
@@ -187,38 +116,120 @@ impl Tray {
     }
 
     async fn say(&self, change: impl FnOnce(&mut Said)) {
-        let Some((connection, shared)) = self.shown.get() else {
+        let Some(item) = self.item.get() else {
             return;
         };
-        {
-            let mut said = shared.said();
-            let before = *said;
-            change(&mut said);
-            if *said == before {
-                return;
-            }
-        }
-        let told = async {
-            Item::changed(connection).await?;
-            Menu::changed(connection).await
-        };
-        if let Err(error) = told.await {
-            tracing::debug!(%error, "the tray was not told what is new");
+        let updated = item.update(|item| change(&mut item.said));
+        if timeout(PATIENCE, updated).await.is_err() {
+            tracing::debug!("the tray was not told what is new");
         }
     }
 }
 
-async fn connect(shared: &Arc<Shared>) -> zbus::Result<Connection> {
-    connection::Builder::session()?
-        .method_timeout(PATIENCE)
-        .serve_at(ITEM_PATH, Item::new(shared.clone()))?
-        .serve_at(MENU_PATH, Menu::new(shared.clone()))?
-        .name(item_name())?
-        .build()
-        .await
+/// Whether a panel shows the watcher's icons. A watcher can run without one, and `ksni` does not follow that.
+async fn has_panel() -> zbus::Result<bool> {
+    let bus = Connection::session().await?;
+    let property = (WATCHER, "IsStatusNotifierHostRegistered");
+    let interface = Some("org.freedesktop.DBus.Properties");
+    let answer = bus
+        .call_method(Some(WATCHER), WATCHER_PATH, interface, "Get", &property)
+        .await?;
+    let value: OwnedValue = answer.body().deserialize()?;
+    Ok(bool::try_from(value)?)
 }
 
-/// As the specification has it: the process, and the number of its icon.
-fn item_name() -> String {
-    format!("org.kde.StatusNotifierItem-{}-1", std::process::id())
+/// The state from which `ksni` answers the desktop.
+struct Item {
+    said: Said,
+    picture: Picture,
+    activation: Activation,
+    actions: mpsc::Sender<Action>,
+    is_offline: Arc<AtomicBool>,
+}
+
+impl Item {
+    fn send(&self, action: Action) {
+        if let Some(token) = ksni::current_xdg_activation_token() {
+            self.activation.provide(token);
+        }
+        if self.actions.try_send(action).is_err() {
+            tracing::debug!(?action, "the program ends, or has enough to do");
+        }
+    }
+
+    fn line(&self, action: Action) -> MenuItem<Self> {
+        let line = StandardItem {
+            label: self.said.label(action),
+            activate: Box::new(move |item: &mut Self| item.send(action)),
+            ..StandardItem::default()
+        };
+        line.into()
+    }
+
+    fn icon(&self, side: u8) -> Icon {
+        let mut data = self.picture.with_count(side.into(), self.said.count);
+        // From RGBA to ARGB.
+        for point in data.chunks_exact_mut(4) {
+            point.rotate_right(1);
+        }
+        Icon {
+            width: side.into(),
+            height: side.into(),
+            data,
+        }
+    }
+}
+
+impl ksni::Tray for Item {
+    fn id(&self) -> String {
+        "kukuri".to_owned()
+    }
+
+    fn title(&self) -> String {
+        self.id()
+    }
+
+    fn category(&self) -> Category {
+        Category::Communications
+    }
+
+    fn icon_pixmap(&self) -> Vec<Icon> {
+        SIDES.map(|side| self.icon(side)).into()
+    }
+
+    fn tool_tip(&self) -> ToolTip {
+        ToolTip {
+            title: self.title(),
+            description: self.said.unread(),
+            ..ToolTip::default()
+        }
+    }
+
+    fn menu(&self) -> Vec<MenuItem<Self>> {
+        vec![
+            self.line(Action::Open),
+            self.line(Action::Inbox),
+            MenuItem::Separator,
+            self.line(Action::Quit),
+        ]
+    }
+
+    fn activate(&mut self, _x: i32, _y: i32) {
+        self.send(Action::Open);
+    }
+
+    fn secondary_activate(&mut self, _x: i32, _y: i32) {
+        self.send(Action::Inbox);
+    }
+
+    fn watcher_online(&self) {
+        self.is_offline.store(false, Ordering::Release);
+    }
+
+    fn watcher_offline(&self, reason: OfflineReason) -> bool {
+        tracing::debug!(?reason, "the desktop has no tray");
+        self.is_offline.store(true, Ordering::Release);
+        // Keep waiting for the next one.
+        true
+    }
 }

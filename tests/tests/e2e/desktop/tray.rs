@@ -109,6 +109,25 @@ async fn desktop_it_runs_on_in_the_tray() -> anyhow::Result<()> {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
+async fn desktop_a_tray_that_comes_later_gets_the_icon() -> anyhow::Result<()> {
+    let (desktop, screen) = (Desktop::start().await?, Screen::start().await?);
+    let profile = AppProfile::on(&[])?
+        .with("DBUS_SESSION_BUS_ADDRESS", desktop.address())
+        .with_keys_and_topics(&[])
+        .await?;
+    let window = Window::open(&screen, &profile).await?;
+    eventually(deadline(), async || {
+        Ok(x11::is_shown(screen.display(), window.process())?.then_some(()))
+    })
+    .await?;
+    let tray = Tray::start(desktop.address()).await?;
+    eventually(deadline(), async || Ok(tray.item())).await?;
+    tray.choose("Quit").await?;
+    window.wait_for_end().await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_without_a_tray_it_ends_with_its_window() -> anyhow::Result<()> {
     let (dht, screen) = (PrivateDht::start(10, None).await?, Screen::start().await?);
     let desktop = Desktop::start().await?;
