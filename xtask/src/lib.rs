@@ -23,6 +23,7 @@ pub mod quick;
 pub mod release;
 pub mod runner;
 pub mod suite;
+pub mod timings;
 pub mod transcript;
 pub mod web;
 pub mod workspace;

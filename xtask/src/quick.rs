@@ -36,7 +36,9 @@ pub fn run(workspace: &Workspace, args: &Args) -> anyhow::Result<()> {
     let selection = filter.map_or(Selection::Ordinary, Selection::Containing);
     Tests::new(selection, &[]).run(workspace, |verb| {
         workspace.cargo_with(&[verb, &packages].concat())
-    })
+    })?;
+    print!("{}", workspace.timings);
+    Ok(())
 }
 
 /// The package that `name` means: its own name, with or without `kukuri-`, or that of its folder.

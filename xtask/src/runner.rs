@@ -93,13 +93,13 @@ impl<'a> Tests<'a> {
         if matches!(self.selection, Selection::Marked(_)) {
             command.arg("--run-ignored=only");
         }
-        workspace::run(command).map_err(|error| {
-            // Without a readable report, as after a failed build, the output says why.
-            let xml = std::fs::read_to_string(&report).unwrap_or_default();
-            match failures_in(&xml) {
-                found if found.is_empty() => error,
-                found => Failures(found).into(),
-            }
+        let ended = workspace::run(command);
+        // Without a readable report, as after a failed build, the output says why.
+        let cases = cases_in(&std::fs::read_to_string(&report).unwrap_or_default());
+        cases.iter().for_each(|case| workspace.timings.record(case));
+        ended.map_err(|error| match failures_in(&cases) {
+            found if found.is_empty() => error,
+            found => Failures(found).into(),
         })
     }
 
@@ -174,11 +174,18 @@ fn stretched(config: &str, factor: f64) -> anyhow::Result<String> {
     Ok(result)
 }
 
-/// The failed tests in a JUnit report.
-fn failures_in(xml: &str) -> Vec<Failure> {
+/// The tests in a JUnit report.
+fn cases_in(xml: &str) -> Vec<Element> {
     fn children(element: &Element) -> impl Iterator<Item = &Element> {
         element.children.iter().filter_map(|node| node.as_element())
     }
+    match Element::parse(xml.as_bytes()) {
+        Ok(report) => children(&report).flat_map(children).cloned().collect(),
+        Err(_) => Vec::new(),
+    }
+}
+
+fn failures_in(cases: &[Element]) -> Vec<Failure> {
     let failure = |case: &Element| {
         let verdict = case.get_child("failure").or(case.get_child("error"))?;
         let text = |name: &str| Some(case.get_child(name)?.get_text()?.into_owned());
@@ -193,13 +200,7 @@ fn failures_in(xml: &str) -> Vec<Failure> {
             &output.join("\n"),
         ))
     };
-    match Element::parse(xml.as_bytes()) {
-        Ok(report) => children(&report)
-            .flat_map(children)
-            .filter_map(failure)
-            .collect(),
-        Err(_) => Vec::new(),
-    }
+    cases.iter().filter_map(failure).collect()
 }
 
 #[cfg(test)]
@@ -242,7 +243,10 @@ mod tests {
             <system-out>running 1 test</system-out>
             <system-err>thread panicked at a.rs:1:1:
 1 &lt; 2</system-err></testcase></testsuite></testsuites>"#;
-        let found: Vec<String> = failures_in(xml).iter().map(Failure::headline).collect();
+        let found: Vec<String> = failures_in(&cases_in(xml))
+            .iter()
+            .map(Failure::headline)
+            .collect();
         assert_eq!(found, ["files::bad: thread panicked at a.rs:1:1: 1 < 2"]);
     }
 }

@@ -138,7 +138,7 @@ impl Suite {
         if self.installs {
             tell_room(workspace);
         }
-        println!("\n{report}");
+        println!("{}\n{report}", workspace.timings);
         let minutes = started.elapsed().as_secs_f64() / 60.0;
         match is_good {
             true => println!("took {minutes:.1} minutes"),

@@ -10,6 +10,7 @@ use std::process::{Command, Stdio};
 use anyhow::{Context as _, bail};
 use serde_json::Value;
 
+use crate::timings::Timings;
 use crate::transcript;
 
 /// The package whose binaries `dht` and `bench` run.
@@ -21,6 +22,8 @@ const SIM_PACKAGE: &str = "kukuri-sim";
 /// The checkout that this `xtask` was built from.
 pub struct Workspace {
     root: PathBuf,
+    /// The times of the tests that this command has run in it.
+    pub timings: Timings,
 }
 
 impl Workspace {
@@ -30,6 +33,7 @@ impl Workspace {
         let root = xtask.parent().expect("xtask is a folder of the workspace");
         Self {
             root: root.to_path_buf(),
+            timings: Timings::default(),
         }
     }
 
