@@ -26,10 +26,6 @@ const PARSER_CASES: &str = "100000";
 /// How many times the usual timeout a test gets that runs so many cases, or a thousand swarms.
 const LONG_TEST_PATIENCE: f64 = 12.0;
 
-/// The group that simulates life cycles, and its seeds.
-const LIFE_CYCLE: &str = "life-cycle";
-const LIFE_CYCLE_SEEDS: &str = "0..200";
-
 /// One row: a set of checks that pass or fail together.
 pub struct Group {
     /// What it is called on the command line and in the report.
@@ -42,14 +38,6 @@ pub struct Group {
     pub stage: Stage,
     /// Runs it with its output visible; an error is a failure.
     pub run: fn(&Run<'_>) -> anyhow::Result<()>,
-}
-
-impl Group {
-    /// Its one command, if it may run beside the earlier groups of its stage: it needs much processor time,
-    /// and its outcome depends on no clock.
-    pub fn background(&self, workspace: &Workspace) -> Option<Command> {
-        (self.name == LIFE_CYCLE).then(|| release::life_cycle(workspace, LIFE_CYCLE_SEEDS))
-    }
 }
 
 /// When a group runs.
@@ -263,13 +251,6 @@ pub const GROUPS: &[Group] = &[
         run: web::test,
     },
     Group {
-        name: LIFE_CYCLE,
-        about: "200 simulated histories of invites, removals and losses keep every invariant",
-        needs: &[C_COMPILER],
-        stage: Stage::System,
-        run: |run| workspace::run(release::life_cycle(run.workspace, LIFE_CYCLE_SEEDS)),
-    },
-    Group {
         name: "sim-fidelity",
         about: "the simulator behaves like real nodes",
         needs: &[C_COMPILER],
@@ -308,6 +289,13 @@ pub const GROUPS: &[Group] = &[
         needs: &[C_COMPILER],
         stage: Stage::Release,
         run: sim,
+    },
+    Group {
+        name: "life-cycle",
+        about: "200 simulated histories of invites, removals and losses keep every invariant",
+        needs: &[C_COMPILER],
+        stage: Stage::Release,
+        run: |run| workspace::run(release::life_cycle(run.workspace, "0..200")),
     },
     Group {
         name: "long-life-cycle",

@@ -3,7 +3,6 @@
 //! `xtask` knows no product crate: it starts `cargo` and reads what cargo says, so that it
 //! still builds and answers when the product does not compile.
 
-pub mod background;
 pub mod built;
 pub mod bundle;
 pub mod compose;

@@ -7,12 +7,10 @@ mod pending;
 mod report;
 
 use std::cell::RefCell;
-use std::collections::HashMap;
 use std::time::Instant;
 
 use anyhow::Context as _;
 
-use crate::background::Background;
 use crate::failure::{self, Failure};
 use crate::groups::{GROUPS, Group, Stage};
 use crate::install;
@@ -181,9 +179,8 @@ impl Suite {
     ) -> anyhow::Result<Report> {
         let mut outcomes = Vec::new();
         let mut failed_stage = None;
-        let mut started_early = HashMap::new();
         save(&pending)?;
-        for (index, group) in groups.iter().enumerate() {
+        for group in groups {
             let started = Instant::now();
             let only = pending.get(group.name).cloned().unwrap_or_default();
             let run = Run {
@@ -194,16 +191,7 @@ impl Suite {
             };
             let verdict = match failed_stage {
                 Some(stage) if stage != group.stage => Verdict::NotReached,
-                _ => {
-                    let later = groups[index + 1..].iter();
-                    for later in later.filter(|later| later.stage == group.stage) {
-                        if let Some(command) = later.background(workspace) {
-                            let entry = started_early.entry(later.name);
-                            entry.or_insert_with(|| Background::start(&command));
-                        }
-                    }
-                    run_group(group, &run, started_early.remove(group.name))
-                }
+                _ => run_group(group, &run),
             };
             if let Verdict::Failed(failures) = &verdict {
                 pending.insert(group.name.to_owned(), failure::tests(failures));
@@ -233,7 +221,7 @@ impl Suite {
     }
 }
 
-fn run_group(group: &Group, run: &Run<'_>, started: Option<Background>) -> Verdict {
+fn run_group(group: &Group, run: &Run<'_>) -> Verdict {
     println!("\n== {}: {}", group.name, group.about);
     let missing = group.needs.iter().filter_map(|needed| {
         Some(Missing {
@@ -246,7 +234,7 @@ fn run_group(group: &Group, run: &Run<'_>, started: Option<Background>) -> Verdi
     if !missing.is_empty() {
         return Verdict::Skipped(missing);
     }
-    match started.map_or_else(|| (group.run)(run), Background::finish) {
+    match (group.run)(run) {
         Ok(()) => Verdict::Passed,
         Err(error) => Verdict::Failed(failure::of(&error)),
     }
