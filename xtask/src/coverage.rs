@@ -1,7 +1,8 @@
 //! Line coverage, as rustc's own instrumentation counts it.
 //!
 //! `xtask/instrument.sh` instruments the measured crates, and no others. The ordinary tests must cover each
-//! layer. Only tests with root reach multicast DNS, so a system group adds those and judges each crate.
+//! layer. Only tests with root reach multicast DNS, so a system group adds those and the slow ones, and judges
+//! each crate.
 //! Test code is not counted, nor are blank lines and comments.
 //! The tests of every package count. Generic code has no counters where a crate that is not measured
 //! compiles it, so the figures are a lower bound.
@@ -38,6 +39,31 @@ const MEASURED: &[(&str, &str)] = &[
     ("kukuri-infra-metrics", "crates/infra-metrics/src"),
     ("kukuri-infra-push", "crates/infra-push/src"),
 ];
+
+/// A system group whose tests count for the coverage of each crate.
+#[derive(Debug)]
+pub struct Counted {
+    /// The name of the group.
+    pub name: &'static str,
+    /// How the names of its tests begin.
+    mark: &'static str,
+    /// A filterset of nextest that narrows them.
+    pub within: &'static str,
+}
+
+/// The tests that are too slow for the ordinary stage.
+pub const SLOW: Counted = Counted {
+    name: "slow",
+    mark: "slow",
+    within: "all()",
+};
+
+/// The tests of multicast DNS.
+pub const MDNS: Counted = Counted {
+    name: "mdns",
+    mark: "netns",
+    within: "package(kukuri-infra-iroh)",
+};
 
 /// The lines of each crate or layer.
 type Table = BTreeMap<&'static str, Lines>;
@@ -93,7 +119,17 @@ pub fn test(workspace: &Workspace, only: &[String]) -> anyhow::Result<()> {
     }
 }
 
-/// Adds the tests of the local network to the counters of the ordinary tests, and judges each crate.
+/// Runs a system group, and keeps its counters for [`test_each_crate`].
+///
+/// # Errors
+///
+/// When a test fails.
+pub fn test_counted(run: &Run<'_>, group: &Counted) -> anyhow::Result<()> {
+    count_group(run, group, run.only)
+}
+
+/// Judges each crate by the counters of the ordinary tests and of the counted groups. It runs only those
+/// that have not run in full with this build.
 ///
 /// # Errors
 ///
@@ -103,22 +139,36 @@ pub fn test_each_crate(run: &Run<'_>) -> anyhow::Result<()> {
     let objects = build(workspace)?;
     // A file that is missing has no time, which is older than any other.
     let changed = |path: &PathBuf| path.metadata().and_then(|file| file.modified()).ok();
-    if changed(&counters(workspace).join(COMPLETE)) < objects.iter().filter_map(changed).max() {
+    let built = objects.iter().filter_map(changed).max();
+    let is_stale = |name: &str| changed(&counters(workspace).join(name)) < built;
+    if is_stale(COMPLETE) {
         count_ordinary_tests(workspace)?;
     }
-    let tests = |only: &[String]| {
-        let within = "package(kukuri-infra-iroh)";
-        count(
-            workspace,
-            &Tests {
-                within,
-                ..Tests::new(Selection::Marked("netns"), only)
-            },
-        )
-    };
-    // Each test must count, also when `--failed` names only some.
-    run.with_retry(|only| tests(if only == run.only { &[] } else { only }))?;
+    for group in [SLOW, MDNS] {
+        if is_stale(group.name) {
+            count_group(run, &group, &[])?;
+        }
+    }
     require(&measure(workspace, &objects)?, REQUIRED_PERCENT)
+}
+
+/// Counts the tests that `only` names, or all of the group. Then a file with its name marks the counters.
+fn count_group(run: &Run<'_>, group: &Counted, only: &[String]) -> anyhow::Result<()> {
+    let folder = counters(run.workspace);
+    let failed = || format!("failed to write {}", folder.display());
+    std::fs::create_dir_all(&folder).with_context(failed)?;
+    run.with_retry(|names| {
+        let names = if names == run.only { only } else { names };
+        let tests = Tests {
+            within: group.within,
+            ..Tests::new(Selection::Marked(group.mark), names)
+        };
+        count(run.workspace, &tests)
+    })?;
+    if only.is_empty() {
+        std::fs::write(folder.join(group.name), "").with_context(failed)?;
+    }
+    Ok(())
 }
 
 fn counters(workspace: &Workspace) -> PathBuf {
@@ -151,7 +201,7 @@ fn measure(workspace: &Workspace, objects: &[PathBuf]) -> anyhow::Result<Table> 
     let mut profiles = Vec::new();
     for entry in std::fs::read_dir(counters(workspace)).context("the tests left no counters")? {
         let entry = entry?;
-        // The mark is empty, and so is the file of a process that was killed while it wrote.
+        // A mark is empty, and so is the file of a process that was killed while it wrote.
         if entry.metadata()?.len() > 0 {
             profiles.push(entry.path());
         }

@@ -47,7 +47,7 @@ pub enum Stage {
     Lint,
     /// Tests that need no root, Docker or screen. They get no retry.
     Ordinary,
-    /// Tests that need something of the system. They get one retry.
+    /// Tests that are slow, or need something of the system. They get one retry.
     System,
     /// Checks that are slow and that a change rarely affects.
     Release,
@@ -156,17 +156,31 @@ pub const GROUPS: &[Group] = &[
         },
     },
     Group {
+        name: coverage::SLOW.name,
+        about: "every command runs twice, and a hundred members hear of a removal",
+        needs: &[C_COMPILER],
+        stage: Stage::System,
+        run: |run| coverage::test_counted(run, &coverage::SLOW),
+    },
+    Group {
+        name: coverage::MDNS.name,
+        about: "nodes find each other by multicast DNS, in network namespaces",
+        needs: &[C_COMPILER, IPROUTE2, IPTABLES, NETNS],
+        stage: Stage::System,
+        run: |run| coverage::test_counted(run, &coverage::MDNS),
+    },
+    Group {
         name: "netns",
         about: "real nodes in network namespaces",
         needs: &[
             C_COMPILER, IPROUTE2, IPTABLES, NETNS, PIP, LIBTORRENT, FAKETIME, STRACE,
         ],
         stage: Stage::System,
-        run: |run| system_tests(run, "netns"),
+        run: |run| system_tests_within(run, "netns", &format!("not {}", coverage::MDNS.within)),
     },
     Group {
         name: "crate-coverage",
-        about: "with the tests of the local network, each measured crate has 80 %",
+        about: "with the groups slow and mdns, each measured crate has 80 %",
         needs: &[C_COMPILER, IPROUTE2, IPTABLES, NETNS],
         stage: Stage::System,
         run: coverage::test_each_crate,
@@ -364,7 +378,22 @@ pub const GROUPS: &[Group] = &[
             NETNS,
         ],
         stage: Stage::Release,
-        run: cross::checks::windows_tests,
+        run: |run| cross::checks::windows_tests(run, Selection::Ordinary),
+    },
+    Group {
+        name: "windows-slow",
+        about: "under Wine, the slow tests pass",
+        needs: &[
+            C_COMPILER,
+            NODE,
+            MINGW,
+            WINDOWS_STD,
+            DEBOOTSTRAP,
+            IPROUTE2,
+            NETNS,
+        ],
+        stage: Stage::Release,
+        run: |run| cross::checks::windows_tests(run, Selection::Marked("slow")),
     },
     Group {
         name: "windows-scenario",
@@ -504,8 +533,15 @@ fn linter(run: &Run<'_>, args: &[&str], packages: Packages) -> Command {
 }
 
 fn system_tests(run: &Run<'_>, mark: &str) -> anyhow::Result<()> {
+    system_tests_within(run, mark, "all()")
+}
+
+fn system_tests_within(run: &Run<'_>, mark: &str, within: &str) -> anyhow::Result<()> {
     run.with_retry(|only| {
-        let tests = Tests::new(Selection::Marked(mark), only);
+        let tests = Tests {
+            within,
+            ..Tests::new(Selection::Marked(mark), only)
+        };
         tests.run(run.workspace, |verb| built::cargo(run.workspace, verb))
     })
 }
@@ -588,6 +624,7 @@ mod tests {
         }
         assert!(names.len() > 50, "{names:?}");
         let marks = [
+            "slow_",
             "netns_",
             "strace_",
             "keyring_",

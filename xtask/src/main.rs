@@ -91,9 +91,10 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::Web(args) => launch::run(&workspace, &web::PROGRAM, &args),
         Command::Bundle(args) => bundle::run(&workspace, &args),
         Command::Compose => suite::CI.run(&workspace, &only(&["compose"])),
-        Command::Windows => {
-            suite::RELEASE_CHECK.run(&workspace, &only(&["windows-tests", "windows-scenario"]))
-        }
+        Command::Windows => suite::RELEASE_CHECK.run(
+            &workspace,
+            &only(&["windows-tests", "windows-slow", "windows-scenario"]),
+        ),
         Command::Arm => suite::RELEASE_CHECK.run(&workspace, &only(&["arm"])),
         Command::Dht(passed) => workspace.become_test_binary("dht", "", &passed.args),
         Command::Sim(passed) => workspace::become_command(workspace.simulator(&passed.args)),

@@ -19,11 +19,11 @@ const PORTABLE: [&str; 5] = [
     "kukuri-tests",
 ];
 
-/// Runs the ordinary tests under Wine.
+/// Runs tests under Wine.
 ///
 /// # Errors
 /// When a build or a test fails.
-pub fn windows_tests(run: &Run<'_>) -> anyhow::Result<()> {
+pub fn windows_tests(run: &Run<'_>, selection: Selection<'_>) -> anyhow::Result<()> {
     let workspace = run.workspace;
     let folder = build_for_wine(workspace)?;
     let wine = Wine::start(workspace)?;
@@ -34,7 +34,7 @@ pub fn windows_tests(run: &Run<'_>) -> anyhow::Result<()> {
         wine.surround(&mut command, "CARGO_TARGET_X86_64_PC_WINDOWS_GNU_RUNNER");
         command
     };
-    run.with_retry(|only| Tests::new(Selection::Ordinary, only).run(workspace, cargo))
+    run.with_retry(|only| Tests::new(selection, only).run(workspace, cargo))
 }
 
 /// Runs `kukuri.exe` under Wine, beside a node of this machine.

@@ -282,12 +282,14 @@ fn check_twice(node: Node) {
 }
 
 #[test]
-fn the_second_run_destroys_nothing_with_a_node() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_the_second_run_destroys_nothing_with_a_node() {
     check_twice(Node::Running);
 }
 
 #[test]
-fn the_second_run_destroys_nothing_without_a_node() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_the_second_run_destroys_nothing_without_a_node() {
     check_twice(Node::PerCommand);
 }
 

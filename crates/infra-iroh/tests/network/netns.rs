@@ -1,6 +1,6 @@
 //! Discovery on a LAN: network namespaces on bridges, with nothing but mDNS.
 //!
-//! They need root: `cargo xtask test netns`. `KUKURI_TEST_TRIALS` sets how often each
+//! They need root: `cargo xtask test mdns`. `KUKURI_TEST_TRIALS` sets how often each
 //! case is measured. In each namespace this test binary runs itself, as `node_child`, and
 //! is told over its standard input what to do.
 
@@ -237,7 +237,7 @@ fn report(what: &str, mut times_ms: Vec<u64>) {
 }
 
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_two_nodes_on_a_lan_find_each_other_by_mdns_alone() {
     let lan = Lan::new();
     let (mut a, mut b) = (lan.node(0), lan.node(1));
@@ -266,7 +266,7 @@ fn netns_two_nodes_on_a_lan_find_each_other_by_mdns_alone() {
 }
 
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_a_topic_that_is_joined_later_is_found_and_another_is_not() {
     let lan = Lan::new();
     let (mut a, mut b) = (lan.node(0), lan.node(1));
@@ -292,7 +292,7 @@ fn netns_a_topic_that_is_joined_later_is_found_and_another_is_not() {
 
 /// Neither has joined a topic with the keys of the meeting place, and the newcomer shows no tag of it.
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_a_newcomer_finds_the_member_who_advertises_an_invite() {
     let lan = Lan::new();
     let (mut member, mut newcomer) = (lan.node(0), lan.node(1));
@@ -310,7 +310,7 @@ fn netns_a_newcomer_finds_the_member_who_advertises_an_invite() {
 
 /// The folder of a profile was copied: both have one key, and each learns of the other one.
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_a_profile_that_runs_twice_is_noticed_on_both_machines() {
     let lan = Lan::new();
     let (mut a, mut b) = (lan.node(0), lan.node(1));
@@ -332,7 +332,7 @@ fn netns_a_profile_that_runs_twice_is_noticed_on_both_machines() {
 }
 
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_two_nodes_on_one_machine_find_each_other_by_mdns_alone() {
     let lan = Lan::new();
     let (mut a, mut b) = (lan.node(0), lan.node(0));
@@ -346,7 +346,7 @@ fn netns_two_nodes_on_one_machine_find_each_other_by_mdns_alone() {
 }
 
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_members_find_each_other_where_there_is_only_ipv6() {
     let lan = Lan::of(2, 1);
     for machine in 0..2 {
@@ -362,7 +362,7 @@ fn netns_members_find_each_other_where_there_is_only_ipv6() {
 
 /// The system checks a new address for some seconds. Meanwhile only the link-local one can be used.
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_members_whose_ipv6_addresses_are_tentative_meet_when_they_are_usable() {
     let lan = Lan::of(2, 1);
     let mut nodes = [lan.node(0), lan.node(1)];
@@ -391,7 +391,7 @@ fn netns_members_whose_ipv6_addresses_are_tentative_meet_when_they_are_usable() 
 }
 
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_a_machine_with_two_interfaces_finds_members_on_both() {
     let lan = Lan::of(3, 2);
     lan.cable(0, 0, Some("10.77.0.1/24"));
@@ -415,7 +415,7 @@ fn netns_a_machine_with_two_interfaces_finds_members_on_both() {
 }
 
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_an_interface_that_comes_later_is_followed() {
     let lan = Lan::of(2, 2);
     lan.cable(0, 1, Some("10.78.0.1/24"));
@@ -434,7 +434,7 @@ fn netns_an_interface_that_comes_later_is_followed() {
 }
 
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_where_multicast_cannot_be_sent_that_is_said_until_it_can() {
     let lan = Lan::new();
     let rules = [("iptables", "224.0.0.251"), ("ip6tables", "ff02::fb")];
@@ -492,7 +492,7 @@ impl Node {
 }
 
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_nobody_asks_in_bursts_at_the_start_or_at_the_full_hour() {
     const HOUR_MS: u64 = 3_600_000;
     const HOUR_AFTER_MS: u64 = 9_000;
@@ -542,7 +542,7 @@ fn netns_nobody_asks_in_bursts_at_the_start_or_at_the_full_hour() {
 }
 
 #[test]
-#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+#[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_earlier_nodes_and_new_ones_find_each_other() {
     let lan = Lan::new();
     // Earlier nodes need a route to say where multicast goes.
@@ -572,7 +572,7 @@ fn netns_earlier_nodes_and_new_ones_find_each_other() {
 
 /// Not a test of its own: the node inside a namespace.
 #[test]
-#[ignore = "the tests of namespaces start it: cargo xtask test netns"]
+#[ignore = "the tests of namespaces start it: cargo xtask test mdns"]
 fn node_child() {
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
