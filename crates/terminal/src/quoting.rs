@@ -1,10 +1,12 @@
-//! Words of a line, and text in quotes: what `kukuri shell` reads, and how keys, values and the
-//! topics in hints are shown.
+//! Splits the lines of `kukuri shell` into words, and quotes the keys and topics that people copy.
 //!
-//! Owns both ways, so that what is shown can be typed. Must never show a character that turns or
-//! hides its surroundings: it stands as its code point. Crates that split lines as shells do say
-//! nothing of the word that is not finished, which completion needs, and read no code points.
+//! Others choose these keys and names, and people paste them into a shell that kukuri cannot know. So
+//! [`literal`] writes only what bash, zsh, fish, PowerShell and `kukuri shell` all read as the same
+//! text. Must never show a character that turns or hides its surroundings: it stands as its code
+//! point. Crates that split lines as shells do say nothing of the word that is not finished, which
+//! completion needs, and read no code points.
 
+use kukuri_application::views::TopicView;
 use kukuri_domain::TopicName;
 use thiserror::Error;
 
@@ -112,56 +114,96 @@ fn escaped(chars: &mut Chars<'_>) -> Result<char, QuoteError> {
     }
 }
 
-/// The text as one word: as it is where that is plain, else in double quotes.
+/// The text as one argument that every shell passes on unchanged, and that is no flag. Returns `None`
+/// if the shells have no spelling in common.
+pub fn literal(text: &str) -> Option<String> {
+    if text.is_empty() || text.starts_with('-') || text.contains(is_hidden) {
+        None
+    } else if text.chars().all(is_plain) && !text.starts_with(['@', '=']) {
+        Some(text.to_owned())
+    } else if !text.contains(acts_in_double_quotes) {
+        Some(format!("\"{text}\""))
+    } else if !text.contains(acts_in_single_quotes) {
+        Some(format!("'{text}'"))
+    } else {
+        None
+    }
+}
+
+fn is_plain(c: char) -> bool {
+    c.is_alphanumeric() || "-_./:+@=".contains(c)
+}
+
+/// bash expands its history at `!`, PowerShell takes typographic quotes for plain ones, and `cmd`
+/// expands `%`.
+fn acts_in_double_quotes(c: char) -> bool {
+    matches!(c, '"' | '\\' | '$' | '`' | '!' | '\u{201c}'..='\u{201e}') || cfg!(windows) && c == '%'
+}
+
+/// fish reads backslashes there. `cmd` knows no single quotes, and Windows PowerShell passes `"` on
+/// without an escape.
+fn acts_in_single_quotes(c: char) -> bool {
+    matches!(c, '\'' | '\\' | '\u{2018}'..='\u{201b}') || cfg!(windows) && "\"&|<>^%".contains(c)
+}
+
+/// The text for a column or for completion: its [`literal`], or else with escapes that `kukuri shell`
+/// reads, and that other shells pass on as they are.
 pub fn quoted(text: &str) -> String {
-    let is_special = |c: char| c.is_whitespace() || matches!(c, '\'' | '"' | '\\') || is_hidden(c);
-    let is_plain =
-        !text.is_empty() && !text.starts_with(['-', '#', '=']) && !text.contains(is_special);
-    match is_plain {
-        true => text.to_owned(),
-        false => in_quotes(text),
-    }
+    literal(text).unwrap_or_else(|| {
+        let escapes = text.char_indices().map(|(at, c)| match c {
+            '\\' => escape(c),
+            c if acts_in_double_quotes(c) || (at, c) == (0, '-') => c.escape_unicode().to_string(),
+            c => escape(c),
+        });
+        format!("\"{}\"", escapes.collect::<String>())
+    })
 }
 
-/// A topic's name as one argument that the shell does not expand, for the command in a hint. On Windows that
-/// shell is PowerShell.
+/// A key for the command in a hint, or the placeholder `KEY`.
+pub fn key_argument(key: &str) -> String {
+    literal(key).unwrap_or_else(|| "KEY".to_owned())
+}
+
+/// A topic's name for the command in a hint, or the placeholder `TOPIC`.
 pub fn argument(topic: &TopicName) -> String {
-    let name = topic.as_str();
-    let is_plain = |c: char| c.is_alphanumeric() || "-_.".contains(c) || c == '@' && cfg!(unix);
-    // With its '#', a name is not taken for a flag.
-    let mark = if name.starts_with('-') { "#" } else { "" };
-    if mark.is_empty() && name.chars().all(is_plain) {
-        return name.to_owned();
-    }
-    let mut quoted = format!("'{mark}");
-    for c in name.chars() {
-        match c {
-            // PowerShell ends a string at a typographic quote too.
-            '\'' | '\u{2018}'..='\u{201b}' if cfg!(windows) => quoted.extend([c, c]),
-            '\'' => quoted.push_str(r"'\''"),
-            c => quoted.push(c),
-        }
-    }
-    quoted + "'"
+    topic_literal(topic).unwrap_or_else(|| "TOPIC".to_owned())
 }
 
-/// The text in double quotes, on one line.
-pub fn in_quotes(text: &str) -> String {
-    let mut quoted = String::with_capacity(text.len() + 2);
-    quoted.push('"');
-    for c in text.chars() {
-        match c {
-            '"' => quoted.push_str("\\\""),
-            '\\' => quoted.push_str("\\\\"),
-            '\n' => quoted.push_str("\\n"),
-            '\t' => quoted.push_str("\\t"),
-            '\r' => quoted.push_str("\\r"),
-            c if is_hidden(c) => quoted.push_str(&format!("\\u{{{:x}}}", u32::from(c))),
-            c => quoted.push(c),
-        }
+/// A joined topic for the command in a hint: its name, or else its id.
+pub fn name_or_id(topic: &TopicView) -> String {
+    topic_literal(&topic.name).unwrap_or_else(|| format!("id:{}", topic.id.short()))
+}
+
+/// A topic's name for a column, if it is more than plain words.
+pub fn unusual_name(topic: &TopicView) -> Option<String> {
+    let is_usual = |c: char| is_plain(c) || c == ' ' || !c.is_ascii();
+    let name = topic.name.as_str();
+    (!name.chars().all(is_usual)).then(|| match literal(name) {
+        Some(literal) => literal,
+        None => format!("{} id:{}", quoted(name), topic.id.short()),
+    })
+}
+
+fn topic_literal(topic: &TopicName) -> Option<String> {
+    let name = topic.as_str();
+    // After a '#', a name is neither a flag nor an id, and keeps a '#' of its own.
+    match name.starts_with(['-', '#']) || name.starts_with("id:") {
+        true => literal(&format!("#{name}")),
+        false => literal(name),
     }
-    quoted.push('"');
-    quoted
+}
+
+/// A value in double quotes, on one line. It is for reading and for `kukuri shell`, not for other shells.
+pub fn in_quotes(text: &str) -> String {
+    format!("\"{}\"", text.chars().map(escape).collect::<String>())
+}
+
+fn escape(c: char) -> String {
+    match c {
+        '"' | '\\' | '\n' | '\t' | '\r' => c.escape_default().to_string(),
+        c if is_hidden(c) => c.escape_unicode().to_string(),
+        c => c.to_string(),
+    }
 }
 
 fn is_hidden(c: char) -> bool {
@@ -241,6 +283,23 @@ mod tests {
             assert!(is_safe, "{shown:?}");
         }
         assert_eq!(quoted("config/colour"), "config/colour");
+    }
+
+    #[test]
+    fn a_key_is_quoted_so_that_no_shell_expands_it() {
+        for (key, in_hint, in_column) in [
+            ("a/b.c", "a/b.c", "a/b.c"),
+            ("a;b", r#""a;b""#, r#""a;b""#),
+            ("it's", r#""it's""#, r#""it's""#),
+            ("a/$(touch x)", "'a/$(touch x)'", "'a/$(touch x)'"),
+            ("it's $a", "KEY", r#""it's \u{24}a""#),
+            (r"a\", "KEY", r#""a\\""#),
+            ("--home=x", "KEY", r#""\u{2d}-home=x""#),
+        ] {
+            assert_eq!(key_argument(key), in_hint);
+            assert_eq!(quoted(key), in_column);
+            assert_eq!(texts(in_column), [key]);
+        }
     }
 
     proptest::proptest! {

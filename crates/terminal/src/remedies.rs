@@ -347,13 +347,12 @@ mod tests {
         for (name, argument) in [
             ("lobby", "lobby"),
             ("東京", "東京"),
-            ("two words", "'two words'"),
+            ("two words", r#""two words""#),
             ("$(date)", "'$(date)'"),
-            #[cfg(unix)]
-            ("it's", r"'it'\''s'"),
-            #[cfg(windows)]
-            ("it's ’@a", "'it''s ’’@a'"),
-            ("-x", "'#-x'"),
+            ("it's", r#""it's""#),
+            ("@ken", r#""@ken""#),
+            (r"a\'; date #", "TOPIC"),
+            ("-x", r##""#-x""##),
         ] {
             let topic: TopicName = name.parse().expect("a name");
             assert_eq!(format!("#{name}").parse().ok(), Some(topic.clone()));

@@ -192,6 +192,7 @@ fn odd_keys_and_values_are_shown_as_what_they_are() {
             r#""\u{1b}[2J""#,
             r#""bidi\u{202e}x""#,
             r#""tab\tand\nline""#,
+            r#""it's \u{22}quoted\u{22}""#,
             r#""it's \"quoted\"""#,
             "明日",
             "👩‍👩‍👧",

@@ -13,7 +13,11 @@ use super::{
     Render, counted,
     figures::{duration, table, time_left},
 };
-use crate::{language::say, quoting::argument, text};
+use crate::{
+    language::say,
+    quoting::{argument, name_or_id},
+    text,
+};
 
 /// `kukuri topic create`
 pub fn created(topic: &TopicView) -> String {
@@ -338,7 +342,7 @@ impl<Tz: TimeZone> Render<Tz> {
         say!(
             "you are in #{topic}, with {members}; chat: kukuri join {argument}",
             topic = topic.name,
-            argument = argument(&topic.name),
+            argument = name_or_id(topic),
             members = counted(members.len().saturating_sub(1) as u64, "member")
         )
     }

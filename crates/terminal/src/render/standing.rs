@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     language::{self, say},
-    quoting::argument,
+    quoting::{name_or_id, unusual_name},
     text,
 };
 
@@ -92,7 +92,7 @@ pub fn joined(topic: &TopicView, has_node: bool) -> String {
     let next = if has_node {
         say!(
             "looking for members; see how: kukuri explain {topic}",
-            topic = argument(&topic.name)
+            topic = name_or_id(topic)
         )
     } else {
         say!("no node is running; the next one looks for members: kukuri up")
@@ -256,9 +256,10 @@ pub fn name_with_kind(topic: &TopicView) -> String {
     if let Some(name) = name_of_talk(topic) {
         return say!("{topic} (talk)", topic = name);
     }
+    let name = unusual_name(topic).unwrap_or_else(|| topic.name.to_string());
     match topic.visibility {
-        Visibility::Public => format!("#{}", topic.name),
-        Visibility::Private => say!("#{topic} (private)", topic = topic.name),
+        Visibility::Public => format!("#{name}"),
+        Visibility::Private => say!("#{topic} (private)", topic = name),
     }
 }
 

@@ -6,7 +6,11 @@ use chrono::TimeZone;
 use kukuri_application::views::{AuthorView, FoundedView, RequestView, Standing, TopicView};
 
 use super::Render;
-use crate::{language::say, quoting::argument, text};
+use crate::{
+    language::say,
+    quoting::{name_or_id, unusual_name},
+    text,
+};
 
 impl<Tz: TimeZone> Render<Tz> {
     /// `kukuri talk`, `kukuri topic accept --request`
@@ -21,7 +25,7 @@ impl<Tz: TimeZone> Render<Tz> {
                 _ => say!(
                     "you are in #{topic}; chat: kukuri join {argument}",
                     topic = name,
-                    argument = argument(name)
+                    argument = name_or_id(topic)
                 ),
             };
         };
@@ -35,12 +39,12 @@ impl<Tz: TimeZone> Render<Tz> {
                 "{who} is asked. You can write already: kukuri join {argument}\n\
                  Keep your node running, so that {who} can come in: kukuri up",
                 who = who,
-                argument = argument(name)
+                argument = name_or_id(topic)
             ),
             _ => say!(
                 "you talk with {who}; chat: kukuri join {argument}",
                 who = who,
-                argument = argument(name)
+                argument = name_or_id(topic)
             ),
         };
         let Some(words) = &talk.words else {
@@ -159,7 +163,7 @@ pub fn invited(author: &AuthorView) -> String {
 /// What a private topic of two is called in lists.
 pub(super) fn name_of_talk(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref()?;
-    let name = topic.name.to_string();
+    let name = unusual_name(topic).unwrap_or_else(|| topic.name.to_string());
     // Somebody may have another name since.
     let now = talk.with.name.as_deref().map(text::one_line);
     Some(

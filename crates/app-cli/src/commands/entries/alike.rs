@@ -81,15 +81,16 @@ impl KvTopic<'_> {
 /// written by their numbers.
 fn spelt(key: &EntryKey) -> String {
     let is_plain = |c: char| c.is_ascii_graphic() || c == ' ';
+    let is_inert = |c: char| c.is_ascii_alphanumeric() || " -_./:".contains(c);
     let numbers: String = key
         .as_str()
         .chars()
-        .map(|c| match is_plain(c) {
+        .map(|c| match is_inert(c) {
             true => c.to_string(),
             false => format!("\\u{{{:x}}}", u32::from(c)),
         })
         .collect();
-    match numbers == key.as_str() {
+    match key.as_str().chars().all(is_plain) {
         true => quoted(key.as_str()),
         false => format!("\"{numbers}\""),
     }

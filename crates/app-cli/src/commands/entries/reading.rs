@@ -13,7 +13,7 @@ use kukuri_node::{
 };
 use kukuri_terminal::{
     language::say,
-    quoting::{argument, quoted},
+    quoting::{argument, key_argument},
     render::{self, LostBy, bytes_of},
     text,
 };
@@ -52,7 +52,7 @@ impl KvTopic<'_> {
                 "a file of {size}; to save it: kukuri file get {topic} --key {key} -o FILE",
                 size = size_text(file.size),
                 topic = argument(&self.topic.name),
-                key = quoted(entry.key.as_str())
+                key = key_argument(entry.key.as_str())
             ))?,
             Some(file) => {
                 let patience = Duration::from_secs(get.wait);
@@ -78,7 +78,7 @@ impl KvTopic<'_> {
             "{n} bytes that are not text; to save them: kukuri kv get {topic} {key} > FILE",
             n = render::grouped(bytes.len() as u64),
             topic = argument(&self.topic.name),
-            key = quoted(key.as_str())
+            key = key_argument(key.as_str())
         ))?;
         if cfg!(windows) {
             console.remark(&say!(
@@ -131,7 +131,7 @@ impl KvTopic<'_> {
             if !self.client.entries(&rest).await?.entries.is_empty() {
                 console.remark(&say!(
                     "there are more: --after {key}",
-                    key = quoted(next.as_str())
+                    key = key_argument(next.as_str())
                 ));
             }
         }
