@@ -14,12 +14,13 @@ mod shell;
 
 use std::{io::Write as _, process::ExitCode, time::Duration};
 
-use clap::{CommandFactory as _, FromArgMatches as _, Parser as _};
+use clap::{CommandFactory as _, FromArgMatches as _, parser::ValueSource};
 use kukuri_node::{Code, Exit, Failure};
 use kukuri_terminal::{
     console::Console,
     failure,
     language::{self, Language},
+    profile_flags::ProfileFlags,
     screen,
 };
 
@@ -64,12 +65,22 @@ fn main() -> ExitCode {
 /// Reads the arguments; the help speaks the user's language.
 fn parsed() -> Result<Cli, clap::Error> {
     language::choose(Language::of_environment());
-    if !language::is_japanese() {
-        return Cli::try_parse();
+    let mut command = Cli::command();
+    if language::is_japanese() {
+        command = args::in_users_language(command);
     }
-    let mut command = args::in_users_language(Cli::command());
     let matches = command.try_get_matches_from_mut(std::env::args_os())?;
-    Cli::from_arg_matches(&matches)
+    let cli = Cli::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
+    // The environment names the same profile for the next command too.
+    let is_typed = |flag: &str| matches.value_source(flag) == Some(ValueSource::CommandLine);
+    let names = command.get_subcommands().map(clap::Command::get_name);
+    ProfileFlags::new(
+        cli.profile.home.as_deref().filter(|_| is_typed("home")),
+        is_typed("profile").then_some(cli.profile.profile.as_str()),
+        names.map(str::to_owned).collect(),
+    )
+    .install();
+    Ok(cli)
 }
 
 /// A message in a raw terminal is hard to read, and a raw terminal hard to use afterwards. The program outlives a

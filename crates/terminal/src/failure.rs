@@ -7,6 +7,7 @@ use serde_json::json;
 use crate::{
     console,
     language::{self, say},
+    profile_flags::ProfileFlags,
     remedies,
 };
 
@@ -48,8 +49,13 @@ fn json(failure: &Failure) -> String {
 
 /// The remedy with its command, or else the failure's own hint.
 fn hint(failure: &Failure) -> Option<Words> {
-    let own = |hint: &str| Words::new(hint, language::japanese(hint).unwrap_or(hint));
-    let remedy = failure.remedy.as_deref().map(remedies::hint);
+    let flags = ProfileFlags::of_process();
+    let own = |hint: &str| {
+        let japanese = language::japanese(hint).unwrap_or(hint);
+        Words::new(flags.add_to(hint), flags.add_to(japanese))
+    };
+    let remedy = failure.remedy.as_deref();
+    let remedy = remedy.map(|remedy| remedies::hint(remedy, flags));
     remedy.or_else(|| failure.hint.as_deref().map(own))
 }
 

@@ -107,7 +107,7 @@ pub fn tell_of_unasked(bytes: usize, is_json: bool) {
     let told = match is_json {
         true => serde_json::json!({ "read_from_stdin": { "bytes": bytes } }).to_string(),
         false => say!(
-            "kukuri read {n} bytes from standard input; if you meant this, add - to the command",
+            "kukuri has read {n} bytes from standard input; if you meant this, add - to the command",
             n = n
         ),
     };

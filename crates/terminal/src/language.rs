@@ -18,12 +18,14 @@ use std::{
     },
 };
 
+use crate::profile_flags::ProfileFlags;
+
 /// Says something in the user's language: a text with named places, as for `format!`, and a value
 /// for each. The English text is the key of the catalogue.
 #[macro_export]
 macro_rules! say {
     ($text:literal $(, $name:ident = $value:expr)* $(,)?) => {
-        match $crate::language::japanese($text) {
+        match $crate::language::template($text) {
             None => format!($text $(, $name = $value)*),
             Some(text) => $crate::language::filled(text, &[
                 $((stringify!($name), &$value as &dyn std::fmt::Display)),*
@@ -95,6 +97,12 @@ pub fn japanese(text: &str) -> Option<&'static str> {
     of_catalogue(text)
 }
 
+/// The text that [`filled`] has to fill, if `format!` will not do: the Japanese, or English with a
+/// command that needs the profile's flags.
+pub fn template(text: &'static str) -> Option<&'static str> {
+    japanese(text).or_else(|| ProfileFlags::of_process().apply_to(text).then_some(text))
+}
+
 fn of_catalogue(text: &str) -> Option<&'static str> {
     static BY_ENGLISH: OnceLock<HashMap<&str, &str>> = OnceLock::new();
     let by_english = BY_ENGLISH.get_or_init(|| entries().collect());
@@ -114,12 +122,14 @@ pub fn meaning(code: &str) -> Option<String> {
     Some(kukuri_node::Code::from(code.to_owned()).meaning().ja)
 }
 
-/// Fills the named places of a text. A value is taken as it is, whatever it looks like.
+/// Fills the named places of a text, and adds the profile's flags to its commands. A value is taken as
+/// it is, whatever it looks like.
 pub fn filled(text: &str, values: &[(&str, &dyn Display)]) -> String {
+    let flags = ProfileFlags::of_process();
     let mut filled = String::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('{') {
-        filled.push_str(before);
+        filled.push_str(&flags.add_to(before));
         let known = values
             .iter()
             .find_map(|(name, value)| Some((value, after.strip_prefix(name)?.strip_prefix('}')?)));
@@ -129,5 +139,5 @@ pub fn filled(text: &str, values: &[(&str, &dyn Display)]) -> String {
         filled.push_str(&value);
         rest = tail;
     }
-    filled + rest
+    filled + &flags.add_to(rest)
 }

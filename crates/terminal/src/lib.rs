@@ -17,6 +17,7 @@ pub mod input;
 pub mod keyboard;
 pub mod language;
 pub mod newcomer;
+pub mod profile_flags;
 pub mod qr;
 pub mod quoting;
 pub mod references;

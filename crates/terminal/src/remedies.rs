@@ -11,18 +11,33 @@ use kukuri_application::{
     ports::KeyStore,
 };
 
-use crate::quoting::argument;
+use crate::{profile_flags::ProfileFlags, quoting::argument};
 
-/// The hint for a remedy.
-pub fn hint(remedy: &Remedy) -> Words {
+/// The hint for a remedy, with these flags in its commands.
+pub fn hint(remedy: &Remedy, flags: &ProfileFlags) -> Words {
+    let flags = match is_for_another_device(remedy) {
+        true => ProfileFlags::NONE,
+        false => flags,
+    };
     let words = remedy.words();
     let (en, ja) = match spelling(remedy) {
         Plain => return words,
-        Instead(en, ja) => return Words::new(en, ja),
-        Run(command) => (format!(": kukuri {command}"), format!(": kukuri {command}")),
-        Append(en, ja) => (en.to_owned(), ja.to_owned()),
+        Instead(en, ja) => return Words::new(flags.add_to(en), flags.add_to(ja)),
+        Run(arguments) => {
+            let command = format!(": {}", flags.command(&arguments));
+            (command.clone(), command)
+        }
+        Append(en, ja) => (flags.add_to(en), flags.add_to(ja)),
     };
     Words::new(words.en + &en, words.ja + &ja)
+}
+
+fn is_for_another_device(remedy: &Remedy) -> bool {
+    matches!(
+        remedy,
+        Remedy::Pairing(PairingRemedy::MakeTicketOnHost)
+            | Remedy::Member(MemberRemedy::UseDeviceTicket)
+    )
 }
 
 /// How a hint differs from the catalogue's words.
@@ -343,6 +358,21 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_flags_go_before_a_command_for_this_device_and_not_into_its_topic() {
+        let commands = ["topic", "device"].map(str::to_owned);
+        let flags = ProfileFlags::new(None, Some("work"), commands.into());
+        let topic = "kukuri topic".parse().expect("a name");
+        assert_eq!(
+            hint(&TopicRemedy::JoinTopic { topic }.into(), &flags).en,
+            r#"join it first: kukuri --profile work topic join "kukuri topic""#
+        );
+        assert_eq!(
+            hint(&PairingRemedy::MakeTicketOnHost.into(), &flags).en,
+            "make a new ticket on your other device: kukuri device add"
+        );
+    }
+
+    #[test]
     fn a_topic_in_a_command_stays_one_argument() {
         for (name, argument) in [
             ("lobby", "lobby"),
@@ -356,7 +386,7 @@ mod tests {
         ] {
             let topic: TopicName = name.parse().expect("a name");
             assert_eq!(format!("#{name}").parse().ok(), Some(topic.clone()));
-            let hint = hint(&TopicRemedy::JoinTopic { topic }.into());
+            let hint = hint(&TopicRemedy::JoinTopic { topic }.into(), ProfileFlags::NONE);
             let command = format!("kukuri topic join {argument}");
             assert_eq!(hint.en, format!("join it first: {command}"));
             assert_eq!(hint.ja, format!("先に参加してください: {command}"));

@@ -10,7 +10,7 @@ use kukuri_application::{
 };
 
 use super::is_japanese;
-use crate::remedies;
+use crate::{profile_flags::ProfileFlags, remedies};
 
 /// Why an attempt of discovery ended as it did.
 pub fn detail(attempt: &AttemptView) -> String {
@@ -60,24 +60,26 @@ pub fn cause(found: &Conclusion) -> Option<String> {
 /// What to do about it.
 pub fn remedy(found: &Conclusion) -> Option<String> {
     let english = found.remedy.as_deref()?;
-    Some(said(
+    let remedy = said(
         english,
         found.diagnosis.as_ref(),
         |diagnosis| match &diagnosis.advice {
-            Some(advice) => remedies::hint(advice).ja,
+            Some(advice) => remedies::hint(advice, ProfileFlags::NONE).ja,
             None => diagnosis.cause.remedy_with_command().ja,
         },
-    ))
+    );
+    Some(ProfileFlags::of_process().add_to(&remedy))
 }
 
-/// Adds the terminal's command to the English remedy of a check that met a failure.
+/// Adds the terminal's command to the English remedy of a check that met a failure. It names no
+/// profile, because it goes into reports too.
 pub fn add_command(found: &mut Conclusion) {
     if let Some(advice) = found
         .diagnosis
         .as_ref()
         .and_then(|found| found.advice.as_deref())
     {
-        found.remedy = Some(remedies::hint(advice).en);
+        found.remedy = Some(remedies::hint(advice, ProfileFlags::NONE).en);
     }
 }
 

@@ -151,8 +151,8 @@ pub fn erased(erased: &ErasedView, device: Option<PeerId>) -> String {
     }
     lines.extend(device.map(|device| {
         say!(
-            "if you have other devices, remove this one there: kukuri device remove {device} --wiped",
-            device = device.short()
+            "if you have other devices, remove this one there: {command}",
+            command = format!("kukuri device remove {} --wiped", device.short())
         )
     }));
     lines.join("\n")

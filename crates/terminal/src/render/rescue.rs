@@ -50,7 +50,8 @@ pub fn rescued(rescued: &RescuedView) -> String {
     }
     lines.extend(rescued.owner_key_files.iter().map(|file| {
         say!(
-            "an owner key was rescued into {file}; on a device that is in its topic: kukuri topic owner TOPIC --from FILE",
+            "an owner key was rescued into {file}; on a device that is in its topic: {command}",
+            command = "kukuri topic owner TOPIC --from FILE",
             file = text::one_line(file)
         )
     }));

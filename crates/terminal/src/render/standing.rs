@@ -144,7 +144,8 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
 /// Another process that uses the keys of this profile.
 pub fn other_copy(other: &OtherCopyView) -> String {
     say!(
-        "this profile runs a second time, at {address}: its folder was copied. Both disturb each other. Stop one of them; for a second machine, use kukuri backup and kukuri restore",
+        "this profile runs a second time, at {address}: its folder was copied. Both disturb each other. Stop one of them; for a second machine, use kukuri backup and {restore}",
+        restore = "kukuri restore",
         address = text::one_line(&other.address)
     )
 }

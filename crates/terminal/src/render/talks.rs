@@ -8,6 +8,7 @@ use kukuri_application::views::{AuthorView, FoundedView, RequestView, Standing, 
 use super::Render;
 use crate::{
     language::say,
+    profile_flags::ProfileFlags,
     quoting::{name_or_id, unusual_name},
     text,
 };
@@ -98,7 +99,8 @@ impl<Tz: TimeZone> Render<Tz> {
     fn request(&self, request: &RequestView) -> String {
         let who = self.name_within(&request.by, super::PERSON_COLUMNS);
         let id = request.id.short();
-        let talk = format!("kukuri talk {}", request.by.pubkey.short());
+        let flags = ProfileFlags::of_process();
+        let talk = flags.command(&format!("talk {}", request.by.pubkey.short()));
         let (what, yes) = match (&request.invited_to, &request.anew_words) {
             (None, Some(words)) => (self.begins_anew(&request.by, words), talk),
             (None, None) => (
@@ -116,7 +118,7 @@ impl<Tz: TimeZone> Render<Tz> {
                     name = name,
                     topic = request.topic
                 ),
-                format!("kukuri topic accept --request {id}"),
+                flags.command(&format!("topic accept --request {id}")),
             ),
         };
         let answers = say!(

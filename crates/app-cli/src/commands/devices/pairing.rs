@@ -54,7 +54,7 @@ pub(super) async fn add(
         let host = Host::start(client.clone(), &place, &link, kind).await?;
         let (ticket, expires_at) = (host.ticket(), host.expires_at());
         console.remark(&say!(
-            "On your other device, run 'kukuri device accept' and paste this ticket. The first device that uses it becomes you: show it to nobody."
+            "On your other device, run '{command}' and paste this ticket. The first device that uses it becomes you: show it to nobody.", command = "kukuri device accept"
         ));
         if has_qr {
             aside(&qr::code(ticket)?);

@@ -254,8 +254,8 @@ pub const SAID: Pairs = &[
         "救出できなかったトピック: {topics}。バックアップから復元するか、この端末をもう一度ペアリングするか、管理者にいったん外してもらって招待券を頼んでください",
     ),
     (
-        "an owner key was rescued into {file}; on a device that is in its topic: kukuri topic owner TOPIC --from FILE",
-        "所有者の鍵を {file} に救出しました。そのトピックに入っている端末で: kukuri topic owner TOPIC --from FILE",
+        "an owner key was rescued into {file}; on a device that is in its topic: {command}",
+        "所有者の鍵を {file} に救出しました。そのトピックに入っている端末で: {command}",
     ),
     (
         "files whose posts or records were lost: {count}; they are in {folder}",
@@ -304,12 +304,12 @@ pub const SAID: Pairs = &[
         "このバックアップでは {topics} に入れません。管理者に招待券を頼んでください",
     ),
     (
-        "this profile runs a second time, at {address}: its folder was copied. Both disturb each other. Stop one of them; for a second machine, use kukuri backup and kukuri restore",
-        "このプロファイルは {address} でも動いています。フォルダーが写されたためで、互いに邪魔をします。どちらかを止めてください。二台目には kukuri backup と kukuri restore を使ってください",
+        "this profile runs a second time, at {address}: its folder was copied. Both disturb each other. Stop one of them; for a second machine, use kukuri backup and {restore}",
+        "このプロファイルは {address} でも動いています。フォルダーが写されたためで、互いに邪魔をします。どちらかを止めてください。二台目には kukuri backup と {restore} を使ってください",
     ),
     (
-        "On your other device, run 'kukuri device accept' and paste this ticket. The first device that uses it becomes you: show it to nobody.",
-        "もう一方の端末で kukuri device accept を実行し、この券を貼り付けてください。最初に使った人が、あなたとして扱われます。ほかの人には見せないでください。",
+        "On your other device, run '{command}' and paste this ticket. The first device that uses it becomes you: show it to nobody.",
+        "もう一方の端末で {command} を実行し、この券を貼り付けてください。最初に使った人が、あなたとして扱われます。ほかの人には見せないでください。",
     ),
     (
         "waiting for the other device, for 10 minutes (Ctrl-C ends the ticket)",
@@ -399,8 +399,8 @@ pub const SAID: Pairs = &[
         "次のものは、設定か、kukuri が作ったものではないため残しました:",
     ),
     (
-        "if you have other devices, remove this one there: kukuri device remove {device} --wiped",
-        "ほかの端末があれば、そちらでこの端末を外してください: kukuri device remove {device} --wiped",
+        "if you have other devices, remove this one there: {command}",
+        "ほかの端末があれば、そちらでこの端末を外してください: {command}",
     ),
     (
         "A full device can invite, remove, add devices and make a complete backup. A limited one only reads,\n\

@@ -264,7 +264,7 @@ pub const SAID: Pairs = &[
         "値を入力し、{key} で終えてください:",
     ),
     (
-        "kukuri read {n} bytes from standard input; if you meant this, add - to the command",
+        "kukuri has read {n} bytes from standard input; if you meant this, add - to the command",
         "標準入力から {n} バイトを読みました。そのつもりなら、コマンドに - を付けてください",
     ),
     (
