@@ -11,9 +11,9 @@ use crate::bundle::Platform;
 use crate::prerequisite::{
     ARM_COMPILER, ARM_STD, BINFMT, C_COMPILER, CADDY, CARGO_DENY, CHROMIUM, CJK_FONTS, CLIPPY,
     COMPOSE, CXX_COMPILER, DBUS, DEBOOTSTRAP, DOCKER, DPKG_DEV, FAKETIME, GNOME_KEYRING, IPROUTE2,
-    IPTABLES, IROH_RELAY, LIBTORRENT, MINGW, NETNS, NGINX, NODE, NSIS, OPENSSL, PIP, PROMETHEUS,
-    PYTHON, Prerequisite, QEMU, RPM, RUSTFMT, STRACE, TINYPROXY, WEBDRIVER, WEBKITGTK, WINDOWS_STD,
-    XDOTOOL, XVFB,
+    IPTABLES, IROH_RELAY, LIBTORRENT, MINGW, NETNS, NGINX, NODE, NSIS, OPENSSL, PIP, POWERSHELL,
+    PROMETHEUS, PYTHON, Prerequisite, QEMU, RPM, RUSTFMT, SHELLS, STRACE, TINYPROXY, WEBDRIVER,
+    WEBKITGTK, WINDOWS_STD, XDOTOOL, XVFB,
 };
 use crate::runner::{Selection, Tests};
 use crate::suite::Run;
@@ -217,6 +217,13 @@ pub const GROUPS: &[Group] = &[
         run: |run| system_tests(run, "dbus"),
     },
     Group {
+        name: "shells",
+        about: "hints that are pasted into bash and fish run nothing that others wrote",
+        needs: &[C_COMPILER, SHELLS],
+        stage: Stage::System,
+        run: |run| system_tests(run, "shells"),
+    },
+    Group {
         name: "monitoring",
         about: "Prometheus reads real nodes, and answers each query of the dashboard",
         needs: &[C_COMPILER, PROMETHEUS],
@@ -270,6 +277,13 @@ pub const GROUPS: &[Group] = &[
         needs: &[C_COMPILER],
         stage: Stage::Release,
         run: |run| system_tests(run, "alone"),
+    },
+    Group {
+        name: "powershell",
+        about: "hints that are pasted into PowerShell run nothing that others wrote",
+        needs: &[C_COMPILER, POWERSHELL],
+        stage: Stage::Release,
+        run: |run| system_tests(run, "powershell"),
     },
     Group {
         name: "deny",
@@ -629,6 +643,8 @@ mod tests {
             "strace_",
             "keyring_",
             "prometheus_",
+            "shells_",
+            "powershell_",
             "desktop_",
             "alone_",
             "lab_",

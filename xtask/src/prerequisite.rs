@@ -202,6 +202,25 @@ pub const DBUS: Prerequisite = Prerequisite {
     install: Install::Apt(&["dbus", "dbus-daemon"]),
 };
 
+/// The shells into which tests paste hints.
+pub const SHELLS: Prerequisite = Prerequisite {
+    name: "bash and fish",
+    check: |workspace| {
+        version(workspace, "bash", &["--version"])?;
+        version(workspace, "fish", &["--version"])
+    },
+    install: Install::Apt(&["bash", "fish"]),
+};
+
+/// The shell of Windows, for the same. Debian has no package of it.
+pub const POWERSHELL: Prerequisite = Prerequisite {
+    name: "PowerShell",
+    check: |workspace| version(workspace, "pwsh", &["--version"]),
+    install: Install::ByHand(
+        "install PowerShell 7.4 or newer, from Microsoft or from conda-forge, with pwsh in the PATH",
+    ),
+};
+
 /// The Secret Service that most desktops have.
 pub const GNOME_KEYRING: Prerequisite = Prerequisite {
     name: "gnome-keyring",

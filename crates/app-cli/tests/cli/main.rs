@@ -23,6 +23,8 @@ mod faults;
 mod files;
 #[cfg(target_os = "linux")]
 mod foreign;
+#[cfg(unix)]
+mod hints;
 mod identity;
 mod key_file;
 #[cfg(target_os = "linux")]

@@ -264,7 +264,7 @@ fn a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
     let invite = json_of(&aoi, &["topic", "invite", family]);
     let ticket = invite["ticket"].as_str().expect("a ticket");
     let entered = accept(&ken, ticket, &[]).out;
-    assert!(entered.contains("join 'kitamura family'"), "{entered}");
+    assert!(entered.contains(r#"join "kitamura family""#), "{entered}");
     until("Ken has confirmed the post", || {
         json_of(&aoi, &["read", family])["posts"][0]["delivery"] == delivery("everybody", 1)
     });
