@@ -1,12 +1,19 @@
 //! How a command comes to its profile: what the command line says about it, and where it logs.
 
-use std::sync::Arc;
+use std::{
+    io::{self, IsTerminal as _},
+    sync::Arc,
+};
 
+use kukuri_domain::TopicName;
 use kukuri_node::{
     Failure, Home, ProfileLock,
     logs::{self, LogOptions},
 };
 use kukuri_terminal::{
+    console::aside,
+    language::say,
+    quoting::argument,
     screen::{self, LogScreen},
     stopping::StopGuard,
 };
@@ -60,8 +67,27 @@ pub async fn open(args: &ProfileArgs, need: Need, screen: &LogScreen) -> Result<
         Role::Beside if args.log.is_none() => Ok(()),
         Role::Beside | Role::Holder => start_log(args, place, screen),
     };
+    let is_new = !place.home.database().exists();
     // Its future holds the start of a node, and would be part of each command's future on the stack.
-    Box::pin(Access::open(&place, need, &log)).await
+    let access = Box::pin(Access::open(&place, need, &log)).await?;
+    if is_new && place.home.database().exists() && !args.json && io::stderr().is_terminal() {
+        suggest_topics(&place.settings.topics.default);
+    }
+    Ok(access)
+}
+
+/// Names the topics that the window offers at its first start.
+fn suggest_topics(topics: &[TopicName]) {
+    let Some(first) = topics.first() else {
+        return;
+    };
+    let names: Vec<String> = topics.iter().map(|name| format!("#{name}")).collect();
+    aside(&say!(
+        "Topics to begin with: {topics}. They are open to all: anybody can post there,\n\
+         and nothing there is official. To join one: kukuri join {first}",
+        topics = names.join(", "),
+        first = argument(first)
+    ));
 }
 
 /// The same, until the user asks for the end of the command.

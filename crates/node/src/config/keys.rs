@@ -156,7 +156,7 @@ pub const KEYS: &[Key] = &[
         "topics.default",
         Kind::List,
         "[\"global\", \"announcements\"]",
-        "topics that the desktop app suggests at its first start",
+        "public topics that kukuri suggests at its first start",
     ),
     key(
         "topics.rotate_days",

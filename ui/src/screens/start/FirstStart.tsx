@@ -4,7 +4,6 @@ import {
   ArchiveRestore,
   Hash,
   KeyRound,
-  Megaphone,
   MonitorSmartphone,
   Plus,
   Sprout,
@@ -333,7 +332,6 @@ function FirstTopic({ name, isOn, onChange }: FirstTopicProps) {
     global: t.globalAbout,
     announcements: t.announcementsAbout,
   };
-  const Icon = name === "announcements" ? Megaphone : Hash;
   return (
     <li>
       <label className="first-topic">
@@ -345,7 +343,7 @@ function FirstTopic({ name, isOn, onChange }: FirstTopicProps) {
             onChange(event.target.checked);
           }}
         />
-        <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
+        <Hash size={16} strokeWidth={1.75} aria-hidden="true" />
         <bdi className="first-topic-name ellipsis">{name}</bdi>
         <span className="first-topic-about">{about[name] ?? t.topicAbout}</span>
       </label>

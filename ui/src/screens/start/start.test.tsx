@@ -24,6 +24,13 @@ describe("first start", () => {
     });
   });
 
+  it("describes the suggested topics as open to all, and none as official", async () => {
+    await openApp({ stage: "first_start" });
+    expect(screen.getByRole("checkbox", { name: /global.*Open to all/ })).toBeVisible();
+    const name = /announcements.*Open to all. Nothing here is official/;
+    expect(screen.getByRole("checkbox", { name })).toBeVisible();
+  });
+
   it("opens by Enter, once no topic is left to add", async () => {
     const { user, mock } = await openApp({ stage: "first_start" });
     await user.type(screen.getByRole("textbox", { name: /people call you/ }), "Aya");

@@ -216,6 +216,12 @@ pub const SAID: Pairs = &[
         "you have joined no topic; join one: kukuri topic join lobby",
         "参加しているトピックはありません。参加するには: kukuri topic join lobby",
     ),
+    (
+        "Topics to begin with: {topics}. They are open to all: anybody can post there,\n\
+         and nothing there is official. To join one: kukuri join {first}",
+        "はじめに参加できるトピック: {topics}。誰でも投稿できる場所で、公式の情報ではありません。\n\
+         参加するには: kukuri join {first}",
+    ),
     ("topic", "トピック"),
     ("state", "状態"),
     ("members", "参加者"),
