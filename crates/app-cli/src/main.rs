@@ -14,7 +14,7 @@ mod shell;
 
 use std::{io::Write as _, process::ExitCode, time::Duration};
 
-use clap::{CommandFactory as _, FromArgMatches as _, parser::ValueSource};
+use clap::{CommandFactory as _, FromArgMatches as _, error::ErrorKind, parser::ValueSource};
 use kukuri_node::{Code, Exit, Failure};
 use kukuri_terminal::{
     console::Console,
@@ -30,7 +30,9 @@ use commands::{
     conversation::{self, AboutPost},
     devices,
     doctor::{self, Bundle},
-    erase, inbox, people,
+    erase,
+    files::patterns,
+    inbox, people,
     posts::{self, ReadOptions},
     quotes, state, top, topics, up,
 };
@@ -210,6 +212,14 @@ fn wrong_usage(error: &clap::Error) -> ExitCode {
     let is_json = std::env::args_os().any(|arg| arg == "--json");
     if !error.use_stderr() {
         print_help(error);
+    }
+    if error.kind() == ErrorKind::UnknownArgument
+        && let Some(file) = patterns::stray_files().first()
+    {
+        if is_json {
+            language::choose(Language::English);
+        }
+        return ended(&patterns::refusal(file), is_json);
     }
     if !is_json && language::is_japanese() {
         // Without a reader the exit code says it.

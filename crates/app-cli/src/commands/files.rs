@@ -4,6 +4,7 @@
 
 pub mod attaching;
 pub mod download;
+pub mod patterns;
 pub mod photos;
 
 use std::time::Duration;

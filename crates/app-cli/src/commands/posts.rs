@@ -32,7 +32,7 @@ use kukuri_wiring::{Access, Need};
 use serde_json::json;
 
 use super::{
-    files::attaching,
+    files::{attaching, patterns},
     progress,
     sending::{self, Sending},
     with_client,
@@ -42,6 +42,11 @@ use crate::args::{PostArgs, ProfileArgs};
 /// `kukuri post`
 pub async fn post(args: &ProfileArgs, options: &PostArgs) -> Result<(), Failure> {
     let topic: TopicRef = options.topic.parse()?;
+    if let Some(text) = &options.text
+        && patterns::stray_files().contains(text)
+    {
+        return Err(patterns::refusal(text));
+    }
     let reply_to = options.reply_to.as_deref().map(post_ref).transpose()?;
     let mut files = attaching::forms_of(&options.attach, options.with_location)?;
     let wait = sending::wait_of(options.wait, !files.is_empty());

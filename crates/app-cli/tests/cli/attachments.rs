@@ -2,6 +2,7 @@
 
 mod left;
 mod members;
+mod patterns;
 #[cfg(unix)]
 mod resuming;
 mod values;

@@ -57,6 +57,10 @@ pub const FAILURES: &[(&str, &str)] = &[
         "-o FILE で別のファイルを指定するか、-o FILE --overwrite で上書きしてください",
     ),
     (
+        "repeat the flag, and put a text before it: kukuri post TOPIC TEXT --attach FILE --attach FILE",
+        "ファイルごとに --attach を付け、本文はその前に書いてください: kukuri post TOPIC TEXT --attach FILE --attach FILE",
+    ),
+    (
         "write the options after their file: --attach FILE --alt TEXT --original",
         "オプションはファイルの後に書いてください: --attach FILE --alt TEXT --original",
     ),

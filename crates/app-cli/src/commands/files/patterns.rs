@@ -1,0 +1,28 @@
+//! Notices `--attach *.jpg`, which the shell turns into one attachment and further arguments.
+//!
+//! Must never let the path of the second file be posted as the text.
+
+use std::{ffi::OsString, path::Path};
+
+use kukuri_node::{Code, Failure};
+use kukuri_terminal::text;
+
+/// The arguments of this process that directly follow `--attach FILE` and name a file.
+pub fn stray_files() -> Vec<String> {
+    let args: Vec<OsString> = std::env::args_os().collect();
+    let following = args.windows(3).filter(|args| args[0] == "--attach");
+    let files = following.filter(|args| Path::new(&args[2]).is_file());
+    let names = files.map(|args| args[2].to_string_lossy().into_owned());
+    names.filter(|name| !name.starts_with('-')).collect()
+}
+
+/// The refusal of one of them.
+pub fn refusal(file: &str) -> Failure {
+    let file = text::one_line(file);
+    Failure::new(
+        Code::Usage,
+        format!("--attach takes one file, and '{file}' is another one"),
+    )
+    .detail("nothing was posted")
+    .hint("repeat the flag, and put a text before it: kukuri post TOPIC TEXT --attach FILE --attach FILE")
+}
