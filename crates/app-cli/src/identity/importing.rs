@@ -53,6 +53,13 @@ pub(super) async fn run(
             "replaced": imported == Imported::Replaced,
         }));
     }
+    if imported != Imported::Same {
+        console.remark(&say!(
+            "Your name in kukuri is a Nostr profile, signed with this key. It is marked as protected (NIP-70),\n\
+             so Nostr relays should refuse it from others. At a relay that ignores the mark, it can replace\n\
+             your profile there. Anybody can copy your public posts to relays."
+        ));
+    }
     console.text(&match imported {
         Imported::Created => say!("you are {npub}", npub = npub),
         Imported::Replaced => say!("you are {npub} now", npub = npub),

@@ -144,7 +144,7 @@ fn an_identity_is_replaced_only_on_purpose() {
     assert_eq!(shown(&home), before);
 
     let import = ["identity", "import", "-", "--yes"];
-    run(&mut home.kukuri(&import), NSEC).check(0, &[]);
+    run(&mut home.kukuri(&import), NSEC).check(0, &["protected (NIP-70)"]);
     let after = shown(&home);
     assert_eq!(after["pubkey"], NSEC_PUBKEY);
     assert_eq!(after["device"], before["device"]);

@@ -14,7 +14,7 @@ use nostr::{
 
 use super::{
     AuthorId, CHAT_KIND, EDIT_KIND, ENDPOINT_KIND, ENDPOINT_TAG, EventId, MS_TAG, Meaning,
-    NOTE_KIND, Profile, Quoted, ShapeError, SignedEvent, TopicTag,
+    NOTE_KIND, PROTECTED_TAG, Profile, Quoted, ShapeError, SignedEvent, TopicTag,
 };
 use crate::{limits::REPLY_AUTHORS_MAX, peer::PeerId, time::UnixMs};
 
@@ -145,9 +145,15 @@ impl Draft {
         draft
     }
 
-    /// What an author tells about themselves (kind 0, NIP-01).
+    /// What an author tells about themselves (kind 0, NIP-01). It is protected (NIP-70) in every topic: at
+    /// a Nostr relay it would replace the profile that the same key has there.
     pub fn profile<'a>(topic: impl Into<TopicTag<'a>>, profile: &Profile, at: UnixMs) -> Self {
-        Self::new(Kind::Metadata.as_u16(), topic, &profile.to_json(), at)
+        let mut draft = Self::new(Kind::Metadata.as_u16(), topic, &profile.to_json(), at);
+        let protected = vec![PROTECTED_TAG.to_owned()];
+        if !draft.tags.contains(&protected) {
+            draft.tags.push(protected);
+        }
+        draft
     }
 
     /// The statement that an endpoint is this author's: an ephemeral event of no topic. The

@@ -96,6 +96,16 @@ fn what_is_said_in_a_private_topic_names_the_group_and_not_the_topic() {
 }
 
 #[test]
+fn a_profile_is_protected_in_every_topic() {
+    let profile = Profile::new("Aya", None).expect("a name");
+    let public = Draft::profile(&lobby(), &profile, AT);
+    let expected = [tag(&["t", "lobby"]), tag(&["ms", "123"]), tag(&["-"])];
+    assert_eq!(public.tags, expected);
+    let private = Draft::profile(HOME, &profile, AT);
+    assert_eq!(private.tags[1..], [tag(&["-"]), tag(&["ms", "123"])]);
+}
+
+#[test]
 fn posts_are_chat_messages_in_a_private_topic() {
     let post = sign(Draft::post(HOME, "hello", AT));
     let reply = Draft::reply(HOME, &post, "you too", AT);

@@ -176,6 +176,14 @@ pub const SAID: Pairs = &[
          --nsec を付けなければ、パスフレーズで封じられます。",
     ),
     ("you are {npub}", "あなたは {npub} です"),
+    (
+        "Your name in kukuri is a Nostr profile, signed with this key. It is marked as protected (NIP-70),\n\
+         so Nostr relays should refuse it from others. At a relay that ignores the mark, it can replace\n\
+         your profile there. Anybody can copy your public posts to relays.",
+        "kukuri での名前は、この鍵で署名した Nostr のプロフィールです。保護の印（NIP-70）が付くので、\n\
+         ほかの人が Nostr リレーに送っても通常は拒否されます。印を無視するリレーでは、そこにあるあなたの\n\
+         プロフィールが置き換わることがあります。公開の投稿は、誰でもリレーに転載できます。",
+    ),
     ("you are {npub} now", "あなたは {npub} になりました"),
     (
         "you are {npub} already; nothing was changed",
