@@ -393,8 +393,8 @@ pub enum ConfigCommand {
 }
 
 fn socket_address(text: &str) -> Result<SocketAddr, &'static str> {
-    text.parse()
-        .map_err(|_| "expected an IP address and a port, such as 127.0.0.1:4880 or 0.0.0.0:4880")
+    kukuri_node::config::parse_address(text)
+        .map_err(|_| "expected a port or an address, such as 127.0.0.1:4880 or 0.0.0.0:4880")
 }
 
 const UP_EXAMPLES: &str = "\

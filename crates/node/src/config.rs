@@ -8,6 +8,7 @@ mod document;
 mod keys;
 mod settings;
 mod sources;
+mod values;
 
 use std::{collections::BTreeMap, path::Path};
 
@@ -23,6 +24,7 @@ pub use settings::{
     LogSettings, NetworkMode, NetworkSettings, PublishAddresses, Settings, WebSettings,
 };
 pub use sources::{ENV_PREFIX, RESERVED_VARIABLES};
+pub use values::parse_address;
 
 use settings::Reader;
 use sources::Entries;

@@ -29,7 +29,7 @@ fn with_page(home: &Home, args: &[&str]) -> Command {
 }
 
 fn serve(home: &Home) -> Running {
-    let mut node = Running::start(&mut with_page(home, &["up", "--web", "127.0.0.1:0"]));
+    let mut node = Running::start(&mut with_page(home, &["up", "--web", "localhost:0"]));
     node.wait_for("browsers at http://127.0.0.1:");
     node
 }
@@ -253,7 +253,7 @@ fn wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out() {
     }
     let said = says(&home, &["--set", "web.page=nowhere", "doctor"]);
     assert!(said.out.contains("index.html"), "{said:#?}");
-    says(&home, &["up", "--web", "4880"]).check(2, &["such as 127.0.0.1:4880"]);
+    says(&home, &["up", "--web", "here"]).check(2, &["such as 127.0.0.1:4880"]);
     for (settings, part) in [
         (&[][..], "which no phone reaches"),
         (

@@ -13,7 +13,11 @@ use kukuri_domain::{TopicName, peer::PeerSpec};
 use serde::{Deserialize, Serialize};
 use url::Url;
 
-use super::{ConfigError, keys, sources::origin_of};
+use super::{
+    ConfigError, keys,
+    sources::origin_of,
+    values::{parse_address, parse_size, with_loopback},
+};
 use crate::home::in_home_folder;
 
 /// Everything that a user can configure.
@@ -214,6 +218,9 @@ impl Default for StorageSettings {
     }
 }
 
+/// The one size that is a rate, and may end in `/s`.
+const UPLOAD_MAX: &str = "files.upload_max";
+
 /// The greatest number of bytes in any key, a pebibyte: what is meant beyond it is no limit.
 const BYTES_MOST: u64 = 1 << 50;
 
@@ -411,12 +418,17 @@ fn read_network(r: &mut Reader) -> Result<NetworkSettings, ConfigError> {
                 ("lan", NetworkMode::Lan),
             ],
         )?,
-        bind: r.list("network.bind", "ip:port, for example 0.0.0.0:4433")?,
-        peers: r.list("network.peers", "<endpoint id>@ip:port")?,
-        bootstrap: r.list("network.bootstrap", "<endpoint id>@ip:port")?,
+        bind: r.list_of("network.bind", |text| {
+            parse_address(text).map_err(|error| {
+                format!("'{text}': {error} (expected ip:port, for example 0.0.0.0:4433)")
+            })
+        })?,
+        peers: r.list_of("network.peers", parse_peer)?,
+        bootstrap: r.list_of("network.bootstrap", parse_peer)?,
         relays: r.list_of("network.relays", parse_url)?,
         pkarr_relays: r.list_of("network.pkarr_relays", parse_url)?,
         ca_file: r.path("network.ca_file")?,
+        // Others cannot reach the loopback, so its short forms are refused.
         external_addrs: r.list("network.external_addrs", "ip:port")?,
         publish_addresses: r.word(
             "network.publish_addresses",
@@ -489,17 +501,15 @@ fn read_files(r: &mut Reader) -> Result<FileSettings, ConfigError> {
         fetch: r.word_or("files.fetch", default.fetch, &fetch)?,
         is_metered: r.word_or("files.metered", default.is_metered, &metered)?,
         carry: r.switch("files.carry", default.carry)?,
-        upload_max: r.ceiling("files.upload_max", default.upload_max, UPLOAD_LEAST)?,
+        upload_max: r.ceiling(UPLOAD_MAX, default.upload_max, UPLOAD_LEAST)?,
         bytes_max: r.ceiling(
             "storage.files_bytes_max",
             default.bytes_max,
             FILES_BYTES_LEAST,
         )?,
-        disk_free_min: r.number(
-            "storage.disk_free_min",
-            default.disk_free_min,
-            0..=BYTES_MOST,
-        )?,
+        disk_free_min: r
+            .size("storage.disk_free_min", 0)?
+            .unwrap_or(default.disk_free_min),
     })
 }
 
@@ -550,11 +560,21 @@ fn parse_url(text: &str) -> Result<String, String> {
     }
 }
 
+fn parse_peer(text: &str) -> Result<PeerSpec, String> {
+    let whole = text.split_once('@').map(|(id, addresses)| {
+        let addresses: Vec<String> = addresses.split('+').map(with_loopback).collect();
+        format!("{id}@{}", addresses.join("+"))
+    });
+    let peer = whole.as_deref().unwrap_or(text).parse::<PeerSpec>();
+    peer.map_err(|error| format!("'{text}': {error} (expected <endpoint id>@ip:port)"))
+}
+
 fn parse_host_port(text: &str) -> Result<String, String> {
+    let text = with_loopback(text);
     let port = text.rsplit_once(':').filter(|(host, _)| !host.is_empty());
     // What is no port is refused below, with the whole text.
     match port.and_then(|(_, port)| port.parse::<u16>().ok()) {
-        Some(port) if port > 0 => Ok(text.to_owned()),
+        Some(port) if port > 0 => Ok(text),
         _ => Err(format!("'{text}' is not an address: expected host:port")),
     }
 }
@@ -600,16 +620,20 @@ impl Reader {
     }
 
     fn address(&mut self, key: &'static str) -> Result<Option<SocketAddr>, ConfigError> {
-        let place = self.values.get(key).map(place_of);
-        let Some(text) = self.text(key)? else {
+        let Some(value) = self.take(key) else {
             return Ok(None);
         };
-        let address = text.parse();
+        let text = as_text(&value);
+        if text.as_deref() == Some("") {
+            return Ok(None);
+        }
         // The parser says only that it is no address. The message shows the text and an example.
-        address.map(Some).map_err(|_| ConfigError::Value {
-            key: key.to_owned(),
-            origin: place.unwrap_or_default(),
-            problem: format!("expected an address such as 127.0.0.1:9464, found '{text}'"),
+        let address = text.and_then(|text| parse_address(&text).ok());
+        address.map(Some).ok_or_else(|| {
+            let found = shown(&value);
+            let problem =
+                format!("expected a port, or an address such as 127.0.0.1:9464, found {found}");
+            wrong(key, &value, problem)
         })
     }
 
@@ -712,36 +736,35 @@ impl Reader {
             })
     }
 
-    /// A number of bytes from `least` on, or zero for no ceiling.
+    /// A number of bytes: zero, or from `least` on.
+    fn size(&mut self, key: &'static str, least: u64) -> Result<Option<u64>, ConfigError> {
+        let Some(value) = self.take(key) else {
+            return Ok(None);
+        };
+        let bytes = as_text(&value).and_then(|text| match key {
+            UPLOAD_MAX => parse_size(text.trim_end_matches("/s")),
+            _ => parse_size(&text),
+        });
+        let bytes = bytes.filter(|bytes| *bytes == 0 || (least..=BYTES_MOST).contains(bytes));
+        bytes.map(Some).ok_or_else(|| {
+            let zero = if least > 0 { " (or 0 for no ceiling)" } else { "" };
+            let problem = format!(
+                "expected a size such as '5 GiB', from {least} to {BYTES_MOST} bytes{zero}, found {}",
+                shown(&value)
+            );
+            wrong(key, &value, problem)
+        })
+    }
+
+    /// A size, with zero for no ceiling.
     fn ceiling(
         &mut self,
         key: &'static str,
         default: Option<u64>,
         least: u64,
     ) -> Result<Option<u64>, ConfigError> {
-        let is_zero = match self.values.get(key).map(|value| &value.kind) {
-            None => return Ok(default),
-            Some(ValueKind::I64(number)) => *number == 0,
-            Some(ValueKind::U64(number)) => *number == 0,
-            Some(ValueKind::String(text)) => text.trim() == "0",
-            Some(_) => false,
-        };
-        if is_zero {
-            self.take(key);
-            return Ok(None);
-        }
-        match self.number(key, least, least..=BYTES_MOST) {
-            Err(ConfigError::Value {
-                key,
-                origin,
-                problem,
-            }) => Err(ConfigError::Value {
-                key,
-                origin,
-                problem: format!("{problem} (or 0 for no ceiling)"),
-            }),
-            read => read.map(Some),
-        }
+        let size = self.size(key, least)?;
+        Ok(size.map_or(default, |bytes| (bytes > 0).then_some(bytes)))
     }
 
     fn list<T>(&mut self, key: &'static str, form: &str) -> Result<Vec<T>, ConfigError>
@@ -763,26 +786,17 @@ impl Reader {
         let Some(value) = self.take(key) else {
             return Ok(Vec::new());
         };
-        let ValueKind::Array(items) = &value.kind else {
-            return Err(wrong(
-                key,
-                &value,
-                format!("expected a list of texts, found {}", shown(&value)),
-            ));
+        // One item needs no brackets.
+        let items = match &value.kind {
+            ValueKind::Array(items) => items.as_slice(),
+            _ => std::slice::from_ref(&value),
         };
-        items
-            .iter()
-            .map(|item| match &item.kind {
-                ValueKind::String(text) => {
-                    parse(text).map_err(|problem| wrong(key, &value, problem))
-                }
-                _ => Err(wrong(
-                    key,
-                    &value,
-                    format!("expected texts in the list, found {}", shown(item)),
-                )),
-            })
-            .collect()
+        let parsed = items.iter().map(|item| match as_text(item) {
+            Some(text) => parse(&text),
+            None => Err(format!("expected a list of texts, found {}", shown(item))),
+        });
+        let parsed: Result<Vec<T>, String> = parsed.collect();
+        parsed.map_err(|problem| wrong(key, &value, problem))
     }
 
     fn finish(self) -> Result<(), ConfigError> {
@@ -794,6 +808,16 @@ impl Reader {
                 key,
             }),
         }
+    }
+}
+
+/// A text, or the digits of a whole number.
+fn as_text(value: &Value) -> Option<String> {
+    match &value.kind {
+        ValueKind::String(text) => Some(text.clone()),
+        ValueKind::I64(number) => Some(number.to_string()),
+        ValueKind::U64(number) => Some(number.to_string()),
+        _ => None,
     }
 }
 

@@ -66,6 +66,72 @@ fn a_ceiling_is_none_or_large_enough_to_be_of_use() {
     }
 }
 
+/// The settings with this value, which must be the same from the file, a variable and a flag.
+fn typed(key: &str, toml: &str) -> Settings {
+    let text = toml.trim_matches(['\'', '[', ']']);
+    let variable = format!("KUKURI_{}", key.to_uppercase().replace('.', "__"));
+    let settings = load_from(&format!("{key} = {toml}\n"), &[], &[]);
+    assert_eq!(load_from("", &[(&variable, text)], &[]), settings);
+    assert_eq!(load_from("", &[], &[&format!("{key}={text}")]), settings);
+    settings.expect("valid")
+}
+
+#[test]
+fn a_port_alone_and_localhost_mean_the_loopback() {
+    let whole = "'127.0.0.1:4880'";
+    for key in [
+        "web.listen",
+        "metrics.addr",
+        "network.bind",
+        "discovery.dht.bootstrap",
+    ] {
+        assert_ne!(typed(key, whole), Settings::default());
+        for short in ["4880", "'4880'", "':4880'", "'localhost:4880'"] {
+            assert_eq!(typed(key, short), typed(key, whole), "{key} = {short}");
+        }
+        for wrong in ["65536", "localhost", "localhost:"] {
+            let message = refused("", &[], &[&format!("{key}={wrong}")]);
+            assert!(message.contains(&format!("'{wrong}'")), "{message}");
+        }
+    }
+    assert_eq!(
+        typed("network.bind", "[4880]"),
+        typed("network.bind", whole)
+    );
+    for key in ["network.peers", "network.bootstrap"] {
+        let peer = |address: &str| typed(key, &format!("'{}@{address}'", "ab".repeat(32)));
+        assert_eq!(peer("localhost:1+:2"), peer("127.0.0.1:1+127.0.0.1:2"));
+    }
+    let message = refused("", &[], &["network.external_addrs=4880"]);
+    assert!(message.contains("expected ip:port"), "{message}");
+}
+
+#[test]
+fn a_size_may_have_a_unit() {
+    for key in [
+        "storage.topic_bytes_max",
+        "storage.files_bytes_max",
+        "storage.disk_free_min",
+        "files.upload_max",
+    ] {
+        for (size, bytes) in [
+            ("'5 GiB'", "5368709120"),
+            ("'5GB'", "5000000000"),
+            ("'1.5 mib'", "1572864"),
+            ("'0 GB'", "0"),
+        ] {
+            assert_eq!(typed(key, size), typed(key, bytes), "{key} = {size}");
+        }
+        assert_ne!(typed(key, "'3 GiB'"), Settings::default());
+        for wrong in ["0.5", "1.5", "-1 GB", "GiB", "5 GiBs", "9999999 PiB"] {
+            let message = refused("", &[], &[&format!("{key}={wrong}")]);
+            assert!(message.contains("such as '5 GiB'"), "{message}");
+        }
+    }
+    let rate = typed("files.upload_max", "'2 MB/s'").files.upload_max;
+    assert_eq!(rate, Some(2_000_000));
+}
+
 #[test]
 fn the_keys_of_files_have_their_words_and_limits() {
     let file = "[files]\nfetch = 'asked'\nmetered = 'no'\ncarry = false\nupload_max = 65536\n\
@@ -83,7 +149,7 @@ fn the_keys_of_files_have_their_words_and_limits() {
         ("files.fetch=never", "auto or private or all or asked"),
         ("files.metered=true", "auto or yes or no"),
         ("files.upload_max=100", "from 65536"),
-        ("storage.files_bytes_max=5GB", "or 0 for no ceiling"),
+        ("storage.files_bytes_max=5 apples", "or 0 for no ceiling"),
         ("storage.disk_free_min=-1", "from 0"),
     ] {
         let message = refused("", &[], &[flag]);
@@ -270,7 +336,7 @@ fn topics_of_a_first_start_are_names_and_may_be_none() {
     ] {
         assert!(message.contains(part), "{part} is missing in: {message}");
     }
-    refused("[topics]\ndefault = 'lobby'\n", &[], &[]);
+    assert_eq!(names("[topics]\ndefault = 'lobby'\n", &[]), ["lobby"]);
 }
 
 #[test]
@@ -354,14 +420,14 @@ fn a_wrong_type_names_key_place_and_what_was_expected() {
         &["`discovery.dht.retries`", "0 to 20", "-1"],
     );
     check(
-        "[network]\npeers = 'x'\n",
+        "[network]\npeers = true\n",
         &[],
         &["`network.peers`", "config.toml", "list"],
     );
     check(
-        "[network]\nbind = [4433]\n",
+        "[network]\nbind = [74433]\n",
         &[],
-        &["`network.bind`", "4433"],
+        &["`network.bind`", "74433"],
     );
     check("network = 3\n", &[], &["`network`", "config.toml"]);
     check(
@@ -390,8 +456,8 @@ fn a_wrong_type_names_key_place_and_what_was_expected() {
     );
     check(
         "",
-        &[("KUKURI_DISCOVERY__DHT__BOOTSTRAP", "6881")],
-        &["host:port", "'6881'"],
+        &[("KUKURI_DISCOVERY__DHT__BOOTSTRAP", "router")],
+        &["host:port", "'router'"],
     );
 }
 
