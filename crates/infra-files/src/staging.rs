@@ -79,7 +79,6 @@ pub(crate) fn stage(
         )));
     }
     let copy = disk::temporary(&layout.root, &layout.staged()).map_err(write_error)?;
-    // A file that grows meanwhile ends where it ended at first.
     let digest = copy_and_hash(source.take(size), copy.as_file(), caller)?;
     Ok(Staged {
         layout: layout.clone(),

@@ -1,27 +1,58 @@
 //! Files that a user names.
 //!
-//! Must never wait for a pipe or a device.
+//! Must never wait for a pipe or a device, nor return bytes of two versions of a file.
 
 use std::{
-    fs::{self, File},
-    io::{self, Read as _},
+    fs::{self, File, Metadata},
+    io::{self, Read, Seek, SeekFrom},
     path::Path,
 };
 
 use kukuri_application::ports::{FileError, Source, UserFile};
 
-/// The user's file cannot be read for this reason.
+/// A file of the user. Reading fails once its size or its time of modification has changed.
+pub(crate) struct Reader {
+    file: File,
+    opened: Metadata,
+}
+
+impl Read for Reader {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let read = self.file.read(buffer)?;
+        // Where the system has no such time, the size must do.
+        let version = |metadata: &Metadata| (metadata.len(), metadata.modified().ok());
+        if version(&self.file.metadata()?) != version(&self.opened) {
+            return Err(io::Error::other(FileError::Changed));
+        }
+        Ok(read)
+    }
+}
+
+impl Seek for Reader {
+    fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
+        self.file.seek(to)
+    }
+}
+
+/// The user's file cannot be read for this reason, which may be that a [`Reader`] has noticed a change.
 pub(crate) fn unreadable(cause: impl Into<Source>) -> FileError {
-    FileError::Unreadable(cause.into())
+    let cause: Source = cause.into();
+    let inner = cause
+        .downcast_ref::<io::Error>()
+        .and_then(io::Error::get_ref);
+    match inner.and_then(|inner| inner.downcast_ref::<FileError>()) {
+        Some(FileError::Changed) => FileError::Changed,
+        _ => FileError::Unreadable(cause),
+    }
 }
 
 /// Opens a regular file, following links. Returns it with its size.
-pub(crate) fn open(path: &Path) -> Result<(File, u64), FileError> {
+pub(crate) fn open(path: &Path) -> Result<(Reader, u64), FileError> {
     if !path.is_absolute() {
         return Err(unreadable("its path is not absolute"));
     }
     // Opening alone has effects on some devices.
-    regular_size(fs::metadata(path))?;
+    regular(fs::metadata(path))?;
     if is_open_database(path) {
         return Err(unreadable("it is a database that is in use"));
     }
@@ -34,8 +65,9 @@ pub(crate) fn open(path: &Path) -> Result<(File, u64), FileError> {
         rustix::fs::OFlags::NONBLOCK.bits().cast_signed(),
     );
     let file = options.open(path).map_err(unreadable)?;
-    let size = regular_size(file.metadata())?;
-    Ok((file, size))
+    let opened = regular(file.metadata())?;
+    let size = opened.len();
+    Ok((Reader { file, opened }, size))
 }
 
 /// See `FileStore::peek`.
@@ -61,10 +93,48 @@ pub fn is_open_database(path: &Path) -> bool {
     })
 }
 
-fn regular_size(metadata: io::Result<fs::Metadata>) -> Result<u64, FileError> {
+fn regular(metadata: io::Result<Metadata>) -> Result<Metadata, FileError> {
     match metadata.map_err(unreadable)? {
-        found if found.is_file() => Ok(found.len()),
+        found if found.is_file() => Ok(found),
         found if found.is_dir() => Err(unreadable("it is a folder")),
         _ => Err(unreadable("it is not a regular file")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{io::Write as _, time::SystemTime};
+
+    use super::*;
+
+    #[test]
+    fn reading_fails_once_the_file_has_changed() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let path = folder.path().join("report");
+        for (case, is_truncated, written) in [
+            ("it grows", false, "one two three"),
+            ("it is cut", true, "one"),
+            ("it is rewritten", true, "two one"),
+            ("it is overwritten in place", false, "two"),
+        ] {
+            let mut file = File::create(&path).expect("created");
+            file.write_all(b"one two").expect("written");
+            let long_ago = SystemTime::UNIX_EPOCH + std::time::Duration::from_secs(1 << 30);
+            file.set_modified(long_ago).expect("set");
+            drop(file);
+            let (mut reader, _) = open(&path).expect("opened");
+            reader.read_exact(&mut [0; 3]).expect("it is unchanged");
+
+            let writer = File::options()
+                .write(true)
+                .truncate(is_truncated)
+                .open(&path);
+            writer
+                .expect("opened")
+                .write_all(written.as_bytes())
+                .expect("written");
+            let rest = reader.read_to_end(&mut Vec::new()).map_err(unreadable);
+            assert!(matches!(rest, Err(FileError::Changed)), "{case}: {rest:?}");
+        }
     }
 }

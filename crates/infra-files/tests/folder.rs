@@ -379,30 +379,6 @@ async fn no_stored_byte_of_a_video_tells_its_place() {
 }
 
 #[tokio::test]
-async fn a_file_that_changes_meanwhile_has_the_hash_of_its_copy() {
-    use std::io::{Seek as _, Write as _};
-
-    let store = Fixture::new();
-    let path = store.user_file("log", &file_bytes(16 * PIECE_BYTES));
-    let mut log = fs::File::options()
-        .write(true)
-        .open(&path)
-        .expect("writable");
-    let change = async {
-        for round in (0..u8::MAX).cycle() {
-            log.rewind()
-                .and_then(|()| log.write_all(&vec![round; 17 * PIECE_BYTES]))
-                .expect("writable");
-            tokio::task::yield_now().await;
-        }
-    };
-    tokio::select! {
-        file = store.add(FileSource::Path(path)) => store.verify(file.expect("stored")).await.expect("sound"),
-        () = change => unreachable!("it has no end"),
-    };
-}
-
-#[tokio::test]
 async fn a_dropped_future_leaves_no_copy() {
     let store = Fixture::new();
     let mut staging = store.stage(FileSource::Bytes(file_bytes(64 * PIECE_BYTES)));

@@ -84,7 +84,7 @@ fn attachment(remedy: &AttachmentRemedy) -> Spelling {
     match remedy {
         FetchFile => run("file get TOPIC POST"),
         UnforgetFile => run("file forget TOPIC POST --undo"),
-        SplitFile | SaveAsJpeg | RaiseFileCeiling | MakeRoomForFiles => Plain,
+        SplitFile | WaitForFile | SaveAsJpeg | RaiseFileCeiling | MakeRoomForFiles => Plain,
     }
 }
 

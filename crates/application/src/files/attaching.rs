@@ -66,6 +66,16 @@ struct Opened {
     media: MediaType,
 }
 
+impl Opened {
+    /// Fails if a later read has found another size.
+    fn check_size(&self, size: u64) -> Result<(), Failure> {
+        if size != self.size {
+            return Err(unreadable(&self.path, FileError::Changed));
+        }
+        Ok(())
+    }
+}
+
 /// A file as it will be stored.
 pub(super) struct Prepared {
     file: Opened,
@@ -262,9 +272,9 @@ impl Library {
             return Ok(None);
         }
         let peeked = self.store.peek(&file.path, PICTURE_BYTES_MAX).await;
-        Ok(Some(
-            peeked.map_err(|error| unreadable(&file.path, error))?.head,
-        ))
+        let peeked = peeked.map_err(|error| unreadable(&file.path, error))?;
+        file.check_size(peeked.size)?;
+        Ok(Some(peeked.head))
     }
 
     /// Stores a file for a topic. It stays at least as long as its pin.
@@ -287,6 +297,7 @@ impl Library {
             .stage(source)
             .await
             .map_err(|error| unreadable(&file.path, error))?;
+        file.check_size(staged.digest().outline.file().size())?;
         let attachment = Attachment {
             alt,
             dimensions: picture
@@ -316,6 +327,10 @@ fn unreadable(path: &Path, error: FileError) -> Failure {
         FileError::Unreadable(cause) => UserFileProblem::FileUnreadable {
             file: path.display().to_string(),
             cause: cause.to_string(),
+        }
+        .into(),
+        FileError::Changed => AttachmentProblem::FileChanged {
+            name: safe_name(&path.to_string_lossy()),
         }
         .into(),
         other => other.into(),

@@ -19,14 +19,16 @@ pub trait FileStore: Send + Sync {
     /// The size of a regular file of the user, and up to `head_max` of its first bytes.
     ///
     /// # Errors
-    /// [`FileError::Unreadable`], also at once for a folder, a pipe, a device and a relative path.
+    /// [`FileError::Unreadable`], also at once for a folder, a pipe, a device and a relative path;
+    /// [`FileError::Changed`].
     async fn peek(&self, path: &Path, head_max: u64) -> Result<UserFile, FileError>;
 
     /// Copies and hashes an own file, so that it survives a power cut once it is committed. Dropping the
     /// future or the result removes the copy.
     ///
     /// # Errors
-    /// [`FileError::Unreadable`], also if the file is empty or too large; [`FileError::DiskFull`].
+    /// [`FileError::Unreadable`], also if the file is empty or too large; [`FileError::Changed`],
+    /// [`FileError::DiskFull`].
     async fn stage(&self, source: FileSource) -> Result<Box<dyn StagedFile>, FileError>;
 
     /// Writes a piece into the part of `key`, which the first write makes.
@@ -176,6 +178,9 @@ pub enum FileError {
     /// The user's file cannot be read.
     #[error(transparent)]
     Unreadable(Source),
+    /// The user's file changed while it was read.
+    #[error("the file changed while it was read")]
+    Changed,
     /// The stored bytes are not there, or damaged.
     #[error("the file is missing or damaged")]
     Missing,

@@ -26,6 +26,8 @@ pub struct MemoryFiles(Arc<Mutex<State>>);
 #[derive(Clone, Default)]
 struct State {
     user: HashMap<PathBuf, Bytes>,
+    /// What a file of the user becomes after the next peek.
+    rewrites: HashMap<PathBuf, Bytes>,
     whole: BTreeMap<FileId, (Bytes, Outline)>,
     parts: BTreeMap<FileKey, BTreeMap<u32, Vec<u8>>>,
     previews: HashMap<(FileId, PreviewSize), Bytes>,
@@ -68,6 +70,11 @@ impl MemoryFiles {
     /// Gives the user a file.
     pub fn add_user_file(&self, path: impl Into<PathBuf>, bytes: impl Into<Bytes>) {
         lock(&self.0).user.insert(path.into(), bytes.into());
+    }
+
+    /// Gives a file of the user other bytes as soon as somebody has peeked at it.
+    pub fn rewrite_after_peek(&self, path: impl Into<PathBuf>, bytes: impl Into<Bytes>) {
+        lock(&self.0).rewrites.insert(path.into(), bytes.into());
     }
 
     /// Sets the size of the disk; `None` for any size.
@@ -141,7 +148,11 @@ impl MemoryFiles {
 #[async_trait]
 impl FileStore for MemoryFiles {
     async fn peek(&self, path: &Path, head_max: u64) -> Result<UserFile, FileError> {
-        let bytes = lock(&self.0).user_file(path)?;
+        let mut state = lock(&self.0);
+        let bytes = state.user_file(path)?;
+        if let Some(next) = state.rewrites.remove(path) {
+            state.user.insert(path.to_owned(), next);
+        }
         let size = bytes.len() as u64;
         Ok(UserFile {
             size,

@@ -191,6 +191,30 @@ async fn a_refused_post_leaves_no_file() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_file_that_changes_while_it_is_attached_is_refused() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    for (name, before, after) in [
+        ("grows.log", b"one".to_vec(), b"one two".to_vec()),
+        ("shrinks.log", b"one two".to_vec(), b"one".to_vec()),
+        ("heron.jpg", picture(1, KIB), picture(1, 9)),
+    ] {
+        let form = ann.form(name, &before);
+        ann.files().rewrite_after_peek(&form.path, after);
+        let posted = ann.client.publish(lobby(), "", None, vec![form]).await;
+        let refused = posted.expect_err("it changed");
+        assert_eq!(
+            (refused.code, refused.message),
+            (
+                Code::Refused,
+                format!("{name} changed while it was being read")
+            )
+        );
+        assert_eq!(ann.files().stored_bytes(), 0);
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_entry_holds_a_file_byte_for_byte() {
     let world = World::default();
     let all = world.crowd(2, asked()).await;

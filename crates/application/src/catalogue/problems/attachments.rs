@@ -15,6 +15,10 @@ problems! {
             "{name} is larger than {limit}",
             "{name} は {limit} を超えています",
             remedy = AttachmentRemedy::SplitFile;
+        FileChanged { name: String } => Refused,
+            "{name} changed while it was being read",
+            "{name} が、読み込んでいる間に変更されました",
+            remedy = AttachmentRemedy::WaitForFile;
         TooManyFiles { files: usize, limit: usize } => TooLong,
             "a post has at most {limit} files, this one has {files}",
             "1 つの投稿に添付できるファイルは {limit} 個までです（{files} 個あります）";
@@ -83,6 +87,9 @@ remedies! {
         FetchFile => "fetch it from the other members", "ほかのメンバーから取得してください";
         UnforgetFile => "take that back first", "先に破棄を取り消してください";
         SplitFile => "split it into smaller files", "小さいファイルに分けてください";
+        WaitForFile =>
+            "try again when it is fully written, or send a copy of it",
+            "書き込みが終わってからやり直すか、コピーを送ってください";
         SaveAsJpeg => "save it as a smaller JPEG", "小さめの JPEG で保存し直してください";
         RaiseFileCeiling =>
             "forget files, or raise storage.files_bytes_max",
@@ -139,6 +146,9 @@ impl From<FileError> for Failure {
         match error {
             FileError::Missing => AttachmentProblem::StoredFileDamaged,
             FileError::DiskFull(_) => AttachmentProblem::DiskFullOfFiles,
+            FileError::Changed => AttachmentProblem::FileStoreFailed {
+                cause: error.to_string(),
+            },
             FileError::Unreadable(cause) | FileError::Other(cause) => {
                 AttachmentProblem::FileStoreFailed {
                     cause: cause.to_string(),
