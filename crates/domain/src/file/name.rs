@@ -11,6 +11,15 @@ const ENDING_CHARS_MAX: usize = 16;
 /// File systems allow 255 bytes, and a copy may get a number.
 const NAME_BYTES_MAX: usize = 240;
 
+/// The endings with which a name may begin with a dot. Programs load `.env` or `.bashrc` unasked, but no
+/// sample of one.
+const SAMPLE_ENDINGS: [&str; 4] = ["dist", "example", "sample", "template"];
+
+/// The endings that a picture loses when it is encoded anew.
+const PICTURE_ENDINGS: [&str; 9] = [
+    "apng", "avif", "gif", "heic", "jfif", "jpeg", "jpg", "png", "webp",
+];
+
 /// The last part of a path, without what could hide its ending or mean something to a system. A long name
 /// is cut before its ending.
 pub fn safe_name(path: &str) -> String {
@@ -19,8 +28,11 @@ pub fn safe_name(path: &str) -> String {
     let name: String = shown
         .map(|c| if "<>:\"|?*".contains(c) { '_' } else { c })
         .collect();
-    let mut name = trimmed(&name).to_owned();
-    if is_reserved(&name) {
+    let is_hidden = name.starts_with('.');
+    let mut name = name.trim_matches(is_padding).to_owned();
+    if is_hidden && has_ending(&name, &SAMPLE_ENDINGS) {
+        name.insert(0, '.');
+    } else if is_reserved(&name) {
         name.insert(0, '_');
     }
     let (stem, ending) = split(&name);
@@ -29,21 +41,32 @@ pub fn safe_name(path: &str) -> String {
         .take(FILE_NAME_CHARS_MAX - ending.chars().count())
         .collect();
     stem.truncate(stem.floor_char_boundary(NAME_BYTES_MAX - ending.len()));
-    match trimmed(&(stem + ending)) {
+    match (stem + ending).trim_end_matches(is_padding) {
         "" => UNNAMED.to_owned(),
         name => name.to_owned(),
     }
 }
 
-/// A safe name with this ending in place of its own.
+/// A safe name with this ending. It replaces that of a picture; any other dot may belong to the name, as in
+/// `Trip 2026.07.04`.
 pub fn with_ending(name: &str, ending: &str) -> String {
     let name = safe_name(name);
-    safe_name(&format!("{}.{ending}", split(&name).0))
+    let is_replaced = has_ending(&name, &PICTURE_ENDINGS) || has_ending(&name, &[ending]);
+    let stem = if is_replaced { split(&name).0 } else { &name };
+    safe_name(&format!("{stem}.{ending}"))
 }
 
 /// A dot in front hides a file, and Windows drops dots and spaces at the end.
-fn trimmed(name: &str) -> &str {
-    name.trim_matches(|c: char| c == '.' || c.is_whitespace())
+fn is_padding(c: char) -> bool {
+    c == '.' || c.is_whitespace()
+}
+
+fn has_ending(name: &str, endings: &[&str]) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, own)| {
+        endings
+            .iter()
+            .any(|ending| own.eq_ignore_ascii_case(ending))
+    })
 }
 
 /// The stem, and the ending with its dot.
@@ -82,6 +105,11 @@ mod tests {
             ("..\\..\\evil.txt", "evil.txt"),
             ("../", "file"),
             (".bashrc", "bashrc"),
+            (".env", "env"),
+            (".env.local", "env.local"),
+            (".example", "example"),
+            (".env.example", ".env.example"),
+            ("app/...env.sample.", ".env.sample"),
             ("photo\u{202e}gpj.exe", "photogpj.exe"),
             ("photo.jpg.exe", "photo.jpg.exe"),
             ("a\u{1b}[2J:b?.txt. ", "a[2J_b_.txt"),
@@ -99,8 +127,22 @@ mod tests {
             safe_name(&format!("{}.pdf", "写".repeat(90))),
             format!("{}.pdf", "写".repeat(78))
         );
-        assert_eq!(with_ending("heron.png", "jpg"), "heron.jpg");
-        assert_eq!(with_ending("", "jpg"), "file.jpg");
+    }
+
+    #[test]
+    fn a_new_ending_takes_nothing_from_the_name() {
+        for (given, ending, named) in [
+            ("heron.png", "jpg", "heron.jpg"),
+            ("heron.JPEG", "jpg", "heron.jpg"),
+            ("", "jpg", "file.jpg"),
+            ("Trip 2026.07.04", "jpg", "Trip 2026.07.04.jpg"),
+            ("Trip 2026.07.04.jpg", "jpg", "Trip 2026.07.04.jpg"),
+            ("Mt.Fuji", "png", "Mt.Fuji.png"),
+            ("notes.TXT", "txt", "notes.txt"),
+            ("run.bat", "txt", "run.bat.txt"),
+        ] {
+            assert_eq!(with_ending(given, ending), named);
+        }
     }
 
     proptest! {
