@@ -5,6 +5,7 @@
 
 mod attachment;
 mod id;
+mod matroska;
 mod media;
 mod name;
 mod outline;

@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::matroska;
+
 /// The type of a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct MediaType {
@@ -48,14 +50,18 @@ impl MediaType {
     /// The type of a file that begins so. Neither its name nor a tag is believed.
     pub fn sniff(head: &[u8]) -> Self {
         let head = &head[..head.len().min(Self::HEAD_BYTES)];
-        match infer::get(head) {
-            Some(found) => Self {
-                mime: found.mime_type(),
-                ending: found.extension(),
-            },
-            None if is_plain_text(head) => Self::TEXT,
-            None => Self::UNKNOWN,
-        }
+        // Many signatures are a few letters, with which a text may begin too: `GIF`, `BM`, `ID3`.
+        let found = infer::get(head).filter(|found| !is_text(head) || is_text_format(found, head));
+        let (mime, ending) = match found.map(|found| (found.mime_type(), found.extension())) {
+            Some(("video/webm", _)) if matroska::is_sound(head) => ("audio/webm", "webm"),
+            Some(("video/x-matroska", _)) if matroska::is_sound(head) => {
+                ("audio/x-matroska", "mka")
+            }
+            Some(found) => found,
+            None if is_plain_text(head) => return Self::TEXT,
+            None => return Self::UNKNOWN,
+        };
+        Self { mime, ending }
     }
 
     /// Its kind.
@@ -78,14 +84,35 @@ impl MediaKind {
     }
 }
 
-/// Whether it is UTF-8 without control characters, and no markup: a browser would run that.
-fn is_plain_text(head: &[u8]) -> bool {
-    // The head may end within a character.
-    let is_utf8 =
-        std::str::from_utf8(head).map_or_else(|error| error.error_len().is_none(), |_| true);
+/// Whether it has no control characters, and is UTF-8 or begins with ASCII, as a CSV in Shift JIS may.
+fn is_text(head: &[u8]) -> bool {
     let is_control = |byte: &u8| byte.is_ascii_control() && !byte.is_ascii_whitespace();
-    let start = head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(head);
-    is_utf8 && !head.iter().any(is_control) && !start.trim_ascii_start().starts_with(b"<")
+    !head.iter().any(is_control) && (is_utf8(head) || head.first().is_some_and(u8::is_ascii))
+}
+
+/// Whether a file of the found type can begin with this text.
+fn is_text_format(found: &infer::Type, head: &[u8]) -> bool {
+    match found.extension() {
+        // A text may mention the signature.
+        "pdf" => trim_start(head).starts_with(b"%PDF"),
+        ending => matches!(ending, "html" | "pem" | "ps" | "rtf" | "sh" | "xml"),
+    }
+}
+
+/// Whether it is text in UTF-8, and no markup: a browser would run that.
+fn is_plain_text(head: &[u8]) -> bool {
+    is_text(head) && is_utf8(head) && !trim_start(head).starts_with(b"<")
+}
+
+/// The head may end within a character.
+fn is_utf8(head: &[u8]) -> bool {
+    std::str::from_utf8(head).map_or_else(|error| error.error_len().is_none(), |_| true)
+}
+
+/// The text after its byte order mark and leading spaces.
+fn trim_start(head: &[u8]) -> &[u8] {
+    let text = head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(head);
+    text.trim_ascii_start()
 }
 
 #[cfg(test)]
@@ -110,6 +137,31 @@ mod tests {
         ];
         for (head, kind) in cases {
             assert_eq!(MediaType::sniff(head).kind(), kind, "{head:?}");
+        }
+    }
+
+    #[test]
+    fn a_text_may_begin_like_a_signature() {
+        for text in [
+            "GIFT LIST\r\n- socks\r\n",
+            "BMI,weight\n22.5,61\n",
+            "MZ-80 manual",
+            "ID3 tags to mend",
+            "FLV to convert",
+            "Make it free of charge",
+            "Convert WEBP to PNG",
+            "A PDF begins with %PDF-1.7",
+        ] {
+            assert_eq!(MediaType::sniff(text.as_bytes()), MediaType::TEXT, "{text}");
+        }
+        let cases: [(&[u8], &str); 4] = [
+            (b"BMI,\x91\xcc\x8fd\n", "bin"),
+            (b"GIF89a\x01\0\x01\0", "gif"),
+            (b"{\\rtf1 milk}", "rtf"),
+            (b"\n%PDF-1.7\n%\xe2\xe3\xcf\xd3\n", "pdf"),
+        ];
+        for (head, ending) in cases {
+            assert_eq!(MediaType::sniff(head).ending, ending, "{head:?}");
         }
     }
 
