@@ -66,7 +66,7 @@ macro_rules! commands {
 commands! {
     "check_cause" CheckCause { shown: Option<Cause> }
     "detach" Detach { n: u64 }
-    "download" Download { topic: TopicRef, file: FileId }
+    "download" Download { topic: TopicRef, file: FileId, name: Option<String> }
     "find_secret" FindSecret { text: String }
     "finish_first_start" FinishFirstStart { name: String, topics: Vec<String> }
     "get_peer_count" PeerCount { topic: Option<TopicRef> }
@@ -140,8 +140,12 @@ async fn run(
             drafts.detach(n);
             Value::Null
         }
-        Command::Download { topic, file } => {
-            json!(site.downloads.offer(client, browser, topic, file).await?)
+        Command::Download { topic, file, name } => {
+            json!(
+                site.downloads
+                    .offer(client, browser, topic, file, name)
+                    .await?
+            )
         }
         Command::FindSecret { text } => json!(Secret::in_text(&text)),
         Command::FinishFirstStart { name, topics } => {

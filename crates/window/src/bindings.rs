@@ -80,7 +80,11 @@ const COMMANDS: [(&str, &str); 5] = [
 
 /// The commands that only a browser has: their names, arguments and results.
 const BROWSER_COMMANDS: [(&str, &str, &str); 4] = [
-    ("download", "{ topic: TopicRef; file: FileId }", "string"),
+    (
+        "download",
+        "{ topic: TopicRef; file: FileId; name: string }",
+        "string",
+    ),
     ("session", "Record<string, never>", "BrowserSession"),
     ("set_push", "{ subscription: PushForm | null }", "null"),
     ("sign_out", "Record<string, never>", "null"),

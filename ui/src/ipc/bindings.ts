@@ -2876,7 +2876,7 @@ export type Commands = {
   /** Opens the folder of the profile in the file manager. */
   open_data_folder: { args: Record<string, never>; result: null };
   /** Opens a read-only copy of a picture, a video, sound, a PDF or plain text in the user's program for it. */
-  open_file: { args: { topic: TopicRef; file: FileId }; result: null };
+  open_file: { args: { topic: TopicRef; file: FileId; name: string }; result: null };
   /** Opens a web address in the system's browser. Anything else is refused. */
   open_link: { args: { address: string }; result: null };
   /** Opens the folder of the logs in the file manager. */
@@ -2899,7 +2899,7 @@ export type Commands = {
   /** Gives a private topic a new secret, which all members get. */
   rotate_topic_secret: { args: { topic: TopicRef }; result: null };
   /** Saves a file where the user says in the system's dialog. Returns false if they close it. */
-  save_file: { args: { topic: TopicRef; file: FileId; title: string }; result: boolean };
+  save_file: { args: { topic: TopicRef; file: FileId; name: string; title: string }; result: boolean };
   /**
    * Writes an invite into a new file in the folder for downloads, which only its user can read.
    * Returns the path.
@@ -3303,7 +3303,7 @@ export const METHODS: readonly string[] = [
 
 /** The commands that only a browser has. */
 export type BrowserCommands = {
-  download: { args: { topic: TopicRef; file: FileId }; result: string };
+  download: { args: { topic: TopicRef; file: FileId; name: string }; result: string };
   session: { args: Record<string, never>; result: BrowserSession };
   set_push: { args: { subscription: PushForm | null }; result: null };
   sign_out: { args: Record<string, never>; result: null };

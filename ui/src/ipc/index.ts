@@ -185,10 +185,10 @@ export const shownAuthors = () => call("file.shown_authors", {});
 export const filesOnlyHere = (topic: TopicId | null) =>
   call("file.only_here", { topic: refOrAll(topic) });
 export const filesOnlyOn = (peer_id: string) => call("file.only_on", { peer_id });
-export const openFile = (topic: TopicId, file: FileId) =>
-  call("open_file", { topic: ref(topic), file });
-export const saveFile = (topic: TopicId, file: FileId, title: string) =>
-  call("save_file", { topic: ref(topic), file, title });
+export const openFile = (topic: TopicId, file: FileId, name: string) =>
+  call("open_file", { topic: ref(topic), file, name });
+export const saveFile = (topic: TopicId, file: FileId, name: string, title: string) =>
+  call("save_file", { topic: ref(topic), file, name, title });
 export const photos = () => call("photo.list", {});
 export const choosePhoto = (title: string) => call("choose_photo", { title });
 export const setPhoto = (topic: TopicId | null, n: number, crop: Crop) =>

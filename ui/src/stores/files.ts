@@ -164,17 +164,17 @@ export const showFilesOf = (author: AuthorView, isShown: boolean) =>
   ).finally(refreshFiles);
 
 // Opening and saving check the bytes first, and the node drops a damaged file.
-export const openFile = (topic: TopicId, id: FileId) =>
+export const openFile = (topic: TopicId, { id, name }: FileView) =>
   attempt(
     (t) => t.files.notOpened,
-    () => ipc.openFile(topic, id),
+    () => ipc.openFile(topic, id, name),
   ).finally(refreshFiles);
 
 export const saveFile = (topic: TopicId, { id, name }: FileView, title: string) =>
   attempt(
     (t) => t.notSaved,
     async () => {
-      if (!(await ipc.saveFile(topic, id, title))) return;
+      if (!(await ipc.saveFile(topic, id, name, title))) return;
       useToasts.getState().show({ kind: "done", text: (t) => t.files.saved(isolated(name)) });
     },
   ).finally(refreshFiles);

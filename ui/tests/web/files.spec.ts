@@ -1,4 +1,5 @@
 // Pictures of a stranger, and those of a topic that was left, between real nodes.
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import { expect, test } from "./nodes";
@@ -21,6 +22,21 @@ test("a stranger's pictures come only once the user wants to see them", async ({
   await expect(pictures(page)).toHaveCount(1);
   await post(ICON);
   await expect(pictures(page)).toHaveCount(2);
+});
+
+test("a download has the name on its card", async ({ page, nodes }, info) => {
+  const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
+  const names = ["draft.txt", "final.txt"];
+  for (const name of names) {
+    writeFileSync(info.outputPath(name), "the same bytes");
+    await node.json("post", "lobby", "--attach", info.outputPath(name), "--wait", "0");
+  }
+  await node.signIn(page);
+  for (const name of names) {
+    const started = page.waitForEvent("download");
+    await button(page, new RegExp(`^Save.*${name}`)).click();
+    expect((await started).suggestedFilename()).toBe(name);
+  }
 });
 
 test("a topic that was left shows its pictures and its values", async ({ page, nodes }) => {

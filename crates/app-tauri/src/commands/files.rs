@@ -9,7 +9,7 @@ use kukuri_bridge::{
     AppError,
     draft_files::{Attached, ChosenPhoto, FileChoice},
 };
-use kukuri_domain::{EventId, FileId, TopicRef};
+use kukuri_domain::{EventId, FileId, TopicRef, file::safe_name};
 use kukuri_node::Client;
 use kukuri_window::forms::FilePurpose;
 use kukuri_wiring::user_file;
@@ -95,9 +95,12 @@ pub async fn open_file(
     handle: AppHandle,
     topic: TopicRef,
     file: FileId,
+    name: String,
 ) -> Answer<()> {
     let client = app.client_for(&topic).await?;
-    let path = client.copy_for_opening(topic, file).await?;
+    let path = client
+        .copy_for_opening(topic, file, Some(name.as_str()))
+        .await?;
     let opened = handle.opener().open_path(path.as_str(), None::<&str>);
     opened.map_err(|error| {
         let cause = error.to_string();
@@ -112,11 +115,11 @@ pub async fn save_file(
     window: WebviewWindow,
     topic: TopicRef,
     file: FileId,
+    name: String,
     title: String,
 ) -> Answer<bool> {
     let client = app.client_for(&topic).await?;
-    let name = client.file(topic.clone(), file).await?.file.name;
-    let suggested = super::download_folder(window.app_handle())?.join(name);
+    let suggested = super::download_folder(window.app_handle())?.join(safe_name(&name));
     let Some(path) = chooser::choose(window, title, FilePurpose::Make, suggested).await? else {
         return Ok(false);
     };

@@ -315,11 +315,13 @@ impl Local {
         &self,
         topic: &TopicRef,
         file: FileId,
+        name: Option<String>,
     ) -> Result<String, Failure> {
         let (key, view) = self.stored().find_file(topic, file).await?;
+        let name = name.unwrap_or(view.name);
         self.path(
             key,
-            Box::pin(self.stored().library()?.copy_for_opening(key, &view.name)).await,
+            Box::pin(self.stored().library()?.copy_for_opening(key, &name)).await,
         )
         .await
     }

@@ -762,13 +762,18 @@ requests! {
     "file.locate" [] FileLocate { topic: TopicRef, file: FileId } -> String,
     pub fn locate_file = local.locate_file(&topic, file);
 
-    /// The path of a read-only copy that another program may open. Its bytes decide its ending.
+    /// The path of a read-only copy that another program may open. It is called `name`, or else what the first
+    /// post with these bytes calls them. Its bytes decide its ending.
     ///
     /// # Errors
     /// [`Code::Refused`] unless it is a picture, a video, sound, a PDF or plain text; those of
     /// [`locate_file`](Self::locate_file).
-    "file.open" [] FileOpen { topic: TopicRef, file: FileId } -> String,
-    pub fn copy_for_opening = local.copy_for_opening(&topic, file);
+    "file.open" [] FileOpen {
+        topic: TopicRef,
+        file: FileId,
+        #[serde(default)] name: Option<String>,
+    } -> String,
+    pub fn copy_for_opening = local.copy_for_opening(&topic, file, name);
 
     /// The path of a JPEG or PNG that the node has made of a picture that is here for this topic.
     ///

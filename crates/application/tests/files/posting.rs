@@ -65,10 +65,16 @@ async fn a_picture_loses_its_location_and_a_post_hides_its_urls() {
     );
     assert!(
         ann.client
-            .copy_for_opening(lobby(), second.id)
+            .copy_for_opening(lobby(), second.id, None)
             .await
             .expect("copied")
             .ends_with("/notes.txt")
+    );
+    let name = Some("../shopping");
+    let copy = ann.client.copy_for_opening(lobby(), second.id, name).await;
+    assert_eq!(
+        copy.expect("copied"),
+        format!("/opened/{}/shopping.txt", second.id)
     );
 
     let original = FileForm {
@@ -132,7 +138,7 @@ async fn what_is_no_picture_goes_as_a_file_and_is_not_opened() {
     assert_eq!(file.kind, MediaKind::Other);
     assert_eq!(
         ann.client
-            .copy_for_opening(lobby(), file.id)
+            .copy_for_opening(lobby(), file.id, None)
             .await
             .expect_err("markup")
             .code,

@@ -46,15 +46,20 @@ struct Ticket {
 }
 
 impl Downloads {
-    /// Checks a file, and returns the address at which this browser gets it.
+    /// Checks a file, and returns the address at which this browser gets it. Posts may give the same bytes
+    /// different names; without `name`, that of the first counts.
     pub(crate) async fn offer(
         &self,
         client: &Client,
         browser: &BrowserId,
         topic: TopicRef,
         file: FileId,
+        name: Option<String>,
     ) -> Result<String, Failure> {
-        let name = client.file(&topic, file).await?.file.name;
+        let name = match name {
+            Some(name) => name,
+            None => client.file(&topic, file).await?.file.name,
+        };
         let (path, secret) = (client.locate_file(topic, file).await?, random_name());
         let mut tickets = self.tickets();
         if tickets.len() == TICKETS_MAX {

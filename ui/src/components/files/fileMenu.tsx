@@ -43,7 +43,7 @@ export function stepsOf(topic: string, file: FileView, { files: t }: Text): File
     const label = isPicture(file) ? t.showPicture : t.fetch;
     return [item("fetch", label, ArrowDownToLine, () => fetchFile(topic, file.id))];
   }
-  const open = item("open", t.open, ExternalLink, () => openFile(topic, file.id));
+  const open = item("open", t.open, ExternalLink, () => openFile(topic, file));
   const save = item("save", t.saveAs, Download, () => saveFile(topic, file, t.saveAs));
   return file.kind === "other" || !ipc.can("open_file") ? [save] : [open, save];
 }

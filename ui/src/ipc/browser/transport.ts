@@ -32,8 +32,8 @@ const PAGE_COMMANDS: PageCommands = {
   // The page sends what is pending itself when it is hidden.
   delete_at_close: () => null,
   save_invite: ({ ticket }) => files.saveInvite(ticket),
-  save_file: async ({ topic, file }) => {
-    files.download(await request("download", { topic, file }));
+  save_file: async ({ topic, file, name }) => {
+    files.download(await request("download", { topic, file, name }));
     // Only the browser knows whether it was saved, and says so.
     return false;
   },

@@ -278,8 +278,9 @@ describe("a post", () => {
     await user.click(button(/^More.*notes/));
     await user.click(screen.getByRole("menuitem", { name: "Keep on this device" }));
     await screen.findByText(/Text · 2.1\skB · kept/);
-    for (const name of ["file.stop", "open_file", "save_file"] as const) {
-      expect(argsOf(mock, name)).toMatchObject([{ topic: FILM, file }]);
+    expect(argsOf(mock, "file.stop")).toMatchObject([{ topic: FILM, file }]);
+    for (const command of ["open_file", "save_file"] as const) {
+      expect(argsOf(mock, command)).toMatchObject([{ topic: FILM, file, name: "notes.txt" }]);
     }
   });
 
