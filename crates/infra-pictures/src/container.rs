@@ -33,8 +33,10 @@ pub(crate) struct Parts {
     pub scratch_bytes: u64,
     pub orientation: Option<Orientation>,
     pub profile: Option<ColorProfile>,
-    /// Whether `stripped` has more than one frame.
+    /// Whether it has more than one frame. `stripped` has them all, except of a PNG.
     pub is_animated: bool,
+    /// Whether its format keeps every pixel, as screenshots and drawings need.
+    pub is_lossless: bool,
     /// Whether it is a JPEG of four inks.
     pub is_cmyk: bool,
     /// Whether it is a JPEG without its end marker.
@@ -68,6 +70,7 @@ impl Parts {
             orientation: None,
             profile: None,
             is_animated: false,
+            is_lossless: matches!(format, ImageFormat::Png | ImageFormat::Gif),
             is_cmyk: false,
             lacks_end: false,
         };

@@ -30,11 +30,16 @@ pub(crate) fn picture(image: &DynamicImage) -> Result<Picture, NoPicture> {
     ))
 }
 
-/// Like [`picture`], but a PNG also if that is small, so that writing stays sharp.
+/// Like [`picture`], but a PNG also if that is small or no larger, so that writing stays sharp.
 pub(crate) fn screenshot(image: &DynamicImage) -> Result<Picture, NoPicture> {
     let png = png(image)?;
-    let stays = image.has_alpha() || png.len() < SCREENSHOT_BYTES_MAX;
-    Ok(describe(image, if stays { png } else { jpeg(image)? }))
+    if image.has_alpha() || png.len() < SCREENSHOT_BYTES_MAX {
+        return Ok(describe(image, png));
+    }
+    Ok(describe(
+        image,
+        std::cmp::min_by_key(png, jpeg(image)?, Vec::len),
+    ))
 }
 
 /// Like [`picture`], but without transparency if that would exceed the limit of a photo.

@@ -32,9 +32,6 @@ const SENT_SIDE_MAX: u32 = 2_048;
 /// Side of the photo of a person or a topic, in pixels.
 const PHOTO_SIDE: u32 = 256;
 
-/// Greatest size of an animation that is sent with all its frames.
-const ANIMATION_BYTES_MAX: usize = 4 << 20;
-
 /// Side to which a picture is scaled when only its blurhash is needed, in pixels.
 const THUMBNAIL_SIDE: u32 = 64;
 
@@ -105,13 +102,15 @@ fn prepare(bytes: Bytes, format: ImageFormat, treatment: Treatment) -> Result<Pi
     match treatment {
         Treatment::Original => describe(bytes, parts),
         Treatment::Photo(crop) => encode::photo(&decode(parts)?.square(crop, PHOTO_SIDE)),
-        Treatment::Encode if parts.is_animated && parts.stripped.len() <= ANIMATION_BYTES_MAX => {
-            describe(
-                Bytes::copy_from_slice(&parts.stripped),
-                Parts::read(&parts.stripped, format)?,
-            )
+        Treatment::Encode if parts.is_animated => {
+            let animation = match format {
+                ImageFormat::Png => container::png::animation(&bytes),
+                _ => parts.stripped,
+            };
+            let parts = Parts::read(&animation, format)?;
+            describe(animation.into(), parts)
         }
-        Treatment::Encode if format == ImageFormat::Png => {
+        Treatment::Encode if parts.is_lossless => {
             encode::screenshot(&decode(parts)?.fit(SENT_SIDE_MAX))
         }
         Treatment::Encode => encode::picture(&decode(parts)?.fit(SENT_SIDE_MAX)),

@@ -6,6 +6,7 @@ use super::{Parts, big_endian};
 use crate::colour;
 
 const SIGNATURE: &[u8] = b"\x89PNG\r\n\x1a\n";
+const END: &[u8] = b"\0\0\0\0IEND\xae\x42\x60\x82";
 
 /// A `cICP` chunk that says Display P3 (ITU-T H.273).
 const DISPLAY_P3: [u8; 4] = [12, 13, 0, 1];
@@ -36,21 +37,42 @@ pub(super) fn read(bytes: &[u8], parts: &mut Parts) -> Option<()> {
         match kind {
             b"IHDR" | b"PLTE" | b"tRNS" | b"IDAT" => parts.stripped.extend_from_slice(whole),
             b"IEND" => break,
+            b"fdAT" => parts.is_animated = true,
             b"eXIf" => parts.read_exif(data),
             b"iCCP" => profile = profile.or(Some(data)),
             b"cICP" => is_p3 = data == DISPLAY_P3,
             _ => {}
         }
     }
-    parts
-        .stripped
-        .extend_from_slice(b"\0\0\0\0IEND\xae\x42\x60\x82");
+    parts.stripped.extend_from_slice(END);
     parts.profile = if is_p3 {
         Some(ColorProfile::new_display_p3())
     } else {
         profile.and_then(read_profile)
     };
     Some(())
+}
+
+/// An animated PNG with only its frames and the numbers that describe their colours.
+pub(crate) fn animation(bytes: &[u8]) -> Vec<u8> {
+    let mut file = SIGNATURE.to_vec();
+    for chunk in chunks(bytes).take_while(|chunk| chunk.kind != b"IEND") {
+        // A longer chunk could hold anything.
+        let is_kept = matches!(
+            (chunk.kind, chunk.data.len()),
+            (b"IHDR" | b"PLTE" | b"tRNS" | b"IDAT" | b"fdAT", _)
+                | (b"acTL", 8)
+                | (b"fcTL", 26)
+                | (b"sRGB", 1)
+                | (b"gAMA" | b"cICP", 4)
+                | (b"cHRM", 32)
+        );
+        if is_kept {
+            file.extend_from_slice(chunk.whole);
+        }
+    }
+    file.extend_from_slice(END);
+    file
 }
 
 /// The keywords and texts of a PNG. Empty for any other file.

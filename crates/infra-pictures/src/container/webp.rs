@@ -36,6 +36,7 @@ pub(super) fn read(bytes: &[u8], parts: &mut Parts) -> Option<()> {
         let frame = Frame::find(body, parts.size)?;
         frame.write(&mut parts.stripped);
         parts.scratch_bytes = frame.scratch_bytes()?;
+        parts.is_lossless = frame.is_lossless;
     }
     let length = parts.stripped.len() as u32 - 8;
     parts.stripped[4..8].copy_from_slice(&length.to_le_bytes());

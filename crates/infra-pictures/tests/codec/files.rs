@@ -46,6 +46,20 @@ pub fn encode(image: &DynamicImage, format: ImageFormat) -> Vec<u8> {
     file.into_inner()
 }
 
+/// An APNG of the card and its mirror image.
+pub fn apng() -> Vec<u8> {
+    let still = card(ImageFormat::Png);
+    let mirrored = encode(&quarters(48, 32, CARD).fliph(), ImageFormat::Png);
+    let control = |number: u32| {
+        let place = [number, 48, 32, 0, 0].map(u32::to_be_bytes).concat();
+        png_chunk(b"fcTL", &[&place[..], &[0, 1, 0, 2, 0, 0]].concat())
+    };
+    let frame = [&[0, 0, 0, 2][..], &mirrored[41..mirrored.len() - 16]].concat();
+    let second = [control(1), png_chunk(b"fdAT", &frame)].concat();
+    let first = [png_chunk(b"acTL", &[0, 0, 0, 2, 0, 0, 0, 0]), control(0)].concat();
+    insert(&insert(&still, still.len() - 12, &second), 33, &first)
+}
+
 /// Good pictures of the card: every format in its kinds.
 pub fn good() -> Vec<(&'static str, Vec<u8>)> {
     let names = [
@@ -69,6 +83,7 @@ pub fn good() -> Vec<(&'static str, Vec<u8>)> {
                 ImageFormat::Png,
             ),
         ),
+        ("APNG", apng()),
         ("still GIF", card(ImageFormat::Gif)),
         ("lossless WebP", card(ImageFormat::WebP)),
     ];

@@ -201,7 +201,7 @@ fn the_texts_of_a_profile_are_not_parsed() {
 }
 
 #[test]
-fn of_endless_frames_only_the_first_is_decoded_and_sent() {
+fn of_endless_frames_only_the_first_is_decoded() {
     let gif = fixture("animated.gif");
     let frames = &gif[position(&gif, b"\x21\xf9\x04")..gif.len() - 1];
     let endless_gif = insert(
@@ -218,7 +218,7 @@ fn of_endless_frames_only_the_first_is_decoded_and_sent() {
     for file in [endless_gif, endless_webp] {
         let (sent, peak) = with_peak_bytes(|| send(&file));
         assert!(peak < PEAK_BYTES_MAX);
-        assert_eq!(format(&sent), Jpeg);
+        assert!(sent.bytes == file, "all frames are sent");
         assert_quarters(&sent, CARD, "first frame");
     }
 }

@@ -36,15 +36,16 @@ fn marked() -> Vec<(Vec<u8>, Vec<u8>)> {
         insert(&insert(&jpeg, jpeg.len() - 2, &segments), 2, &segments),
     ));
 
-    let png = card(ImageFormat::Png);
     let text = [b"Author\0", MARKER].concat();
-    let chunks = [b"tEXt", b"zTXt", b"tIME", b"sPLT", b"prVt"]
-        .map(|kind| png_chunk(kind, &text))
-        .concat();
-    pairs.push((
-        png.clone(),
-        insert(&insert(&png, png.len() - 12, &chunks), 33, &chunks),
-    ));
+    let chunks = [
+        b"tEXt", b"zTXt", b"tIME", b"sPLT", b"prVt", b"acTL", b"gAMA",
+    ]
+    .map(|kind| png_chunk(kind, &text))
+    .concat();
+    for png in [card(ImageFormat::Png), apng()] {
+        let marked = insert(&insert(&png, png.len() - 12, &chunks), 33, &chunks);
+        pairs.push((png, marked));
+    }
 
     let gif = fixture("animated.gif");
     let extensions = [

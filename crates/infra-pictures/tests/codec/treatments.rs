@@ -38,7 +38,7 @@ fn the_thinnest_pictures_keep_a_pixel() {
 }
 
 #[test]
-fn only_transparency_and_small_pngs_give_a_png() {
+fn only_transparency_and_small_lossless_files_give_a_png() {
     use ImageFormat::{Jpeg, Png};
     let formats = |file: &[u8]| {
         (
@@ -60,11 +60,13 @@ fn only_transparency_and_small_pngs_give_a_png() {
 
 #[test]
 fn a_screenshot_keeps_every_pixel() {
-    let screenshot = noise(40, 30).into_rgb8().into();
-    assert_eq!(
-        pixels(&send(&encode(&screenshot, ImageFormat::Png))),
-        screenshot
-    );
+    // Few enough colours for a GIF.
+    let screenshot = noise(16, 12).into_rgb8().into();
+    for source in [ImageFormat::Png, ImageFormat::WebP, ImageFormat::Gif] {
+        let sent = send(&encode(&screenshot, source));
+        assert_eq!(format(&sent), ImageFormat::Png, "{source:?}");
+        assert_eq!(pixels(&sent), screenshot, "{source:?}");
+    }
 }
 
 #[test]
@@ -160,12 +162,16 @@ fn a_photo_gives_up_transparency_rather_than_its_limit() {
 }
 
 #[test]
-fn a_small_animation_keeps_its_frames_and_their_times() {
+fn an_animation_keeps_its_frames_and_their_times() {
     let frames = |file: &[u8]| {
         let reader = std::io::Cursor::new(file.to_vec());
         let frames = match image::guess_format(file).expect("a format") {
             ImageFormat::Gif => codecs::gif::GifDecoder::new(reader)
                 .expect("a GIF")
+                .into_frames(),
+            ImageFormat::Png => codecs::png::PngDecoder::new(reader)
+                .and_then(codecs::png::PngDecoder::apng)
+                .expect("an APNG")
                 .into_frames(),
             _ => codecs::webp::WebPDecoder::new(reader)
                 .expect("a WebP")
@@ -176,7 +182,7 @@ fn a_small_animation_keeps_its_frames_and_their_times() {
             .map(|frame| (frame.delay(), frame.into_buffer()))
             .collect::<Vec<_>>()
     };
-    for file in [fixture("animated.gif"), fixture("animated.webp")] {
+    for file in [fixture("animated.gif"), fixture("animated.webp"), apng()] {
         assert_eq!(frames(&file).len(), 2);
         assert_eq!(frames(&send(&file).bytes), frames(&file));
         assert_eq!(
