@@ -3,7 +3,10 @@
 use std::sync::Arc;
 
 use image::{DynamicImage, RgbaImage};
-use moxcms::{ColorProfile, DataColorSpace, Layout, Transform8BitExecutor, TransformOptions};
+use moxcms::{
+    Chromaticity, ColorPrimaries, ColorProfile, DataColorSpace, Layout, Transform8BitExecutor,
+    TransformOptions, XyY, curve_from_gamma,
+};
 
 /// Greatest size of a profile. Those of printing presses have up to 3 MB, those of screens under 1 kB.
 pub(crate) const PROFILE_BYTES_MAX: usize = 4 << 20;
@@ -16,6 +19,61 @@ const COLOUR_TAGS: [&[u8]; 13] = [
     b"rXYZ", b"gXYZ", b"bXYZ", b"rTRC", b"gTRC", b"bTRC", b"kTRC", b"wtpt", b"chad", b"cicp",
     b"A2B0", b"A2B1", b"A2B2",
 ];
+
+/// The gamma that programs write into a PNG to say sRGB.
+const SRGB_GAMMA: f32 = 1.0 / 2.2;
+
+/// x and y of white, red, green and blue in sRGB.
+const SRGB_CHROMATICITIES: [f32; 8] = [0.3127, 0.329, 0.64, 0.33, 0.3, 0.6, 0.15, 0.06];
+
+/// The profile that a PNG's `gAMA` and `cHRM` describe. Returns `None` for sRGB, whose pixels must not change.
+/// Impossible numbers are ignored.
+pub(crate) fn from_numbers(
+    gamma: Option<f32>,
+    chromaticities: Option<[f32; 8]>,
+    is_grey: bool,
+) -> Option<ColorProfile> {
+    let differs = |a: f32, b: f32| (a - b).abs() > 0.005;
+    let gamma = gamma.filter(|gamma| (0.1..=10.0).contains(gamma));
+    let is_srgb_gamma = gamma.is_none_or(|gamma| !differs(gamma, SRGB_GAMMA));
+    if is_grey {
+        return gamma
+            .filter(|_| !is_srgb_gamma)
+            .map(|gamma| ColorProfile::new_gray_with_gamma(gamma.recip()));
+    }
+    let chromaticities = chromaticities.filter(|all| {
+        all.iter().all(|one| *one > 0.0 && *one < 1.0)
+            && all
+                .iter()
+                .zip(SRGB_CHROMATICITIES)
+                .any(|(a, b)| differs(*a, b))
+    });
+    if is_srgb_gamma && chromaticities.is_none() {
+        return None;
+    }
+    let mut profile = ColorProfile::new_srgb();
+    // It would override the curves.
+    profile.cicp = None;
+    if let Some(gamma) = gamma {
+        let curve = Some(curve_from_gamma(gamma.recip()));
+        profile.red_trc = curve.clone();
+        profile.green_trc = curve.clone();
+        profile.blue_trc = curve;
+    }
+    if let Some(all) = chromaticities {
+        let [white, red, green, blue] = [0, 2, 4, 6].map(|at: usize| Chromaticity {
+            x: all[at],
+            y: all[at + 1],
+        });
+        let white = XyY {
+            x: white.x.into(),
+            y: white.y.into(),
+            yb: 1.0,
+        };
+        profile.update_rgb_colorimetry(white, ColorPrimaries { red, green, blue });
+    }
+    Some(profile)
+}
 
 /// Parses a profile.
 ///

@@ -3,6 +3,7 @@
 //! A decoder must never see metadata: it would inflate profiles and texts without a bound. Each format's
 //! reader copies the blocks that it knows to hold pixels, so an unknown block is left out too.
 
+mod exif;
 mod gif;
 mod jpeg;
 pub(crate) mod png;
@@ -96,12 +97,22 @@ impl Parts {
         u64::from(self.size.0) * u64::from(self.size.1)
     }
 
-    /// Takes the orientation from EXIF data, unless earlier data had one.
+    /// Takes the orientation and the colour space from EXIF data, unless earlier data had them.
     fn read_exif(&mut self, exif: &[u8]) {
         let tiff = exif.strip_prefix(EXIF_PREFIX).unwrap_or(exif);
         self.orientation = self
             .orientation
             .or_else(|| Orientation::from_exif_chunk(tiff));
+        if self.profile.is_none() && exif::is_adobe_rgb(tiff) == Some(true) {
+            self.profile = Some(ColorProfile::new_adobe_rgb());
+        }
+    }
+
+    /// Takes the profile that the file itself has, if any. It counts more than EXIF data.
+    fn set_profile(&mut self, profile: Option<ColorProfile>) {
+        if profile.is_some() {
+            self.profile = profile;
+        }
     }
 }
 

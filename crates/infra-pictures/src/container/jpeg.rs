@@ -77,7 +77,9 @@ pub(super) fn read(bytes: &[u8], parts: &mut Parts) -> Option<()> {
                 .extend_from_slice(take_until_marker(&mut rest));
         }
     }
-    parts.profile = colour::parse(&profile.into_values().collect::<Vec<_>>().concat());
+    parts.set_profile(colour::parse(
+        &profile.into_values().collect::<Vec<_>>().concat(),
+    ));
     // The decoder copies the file.
     parts.scratch_bytes += parts.stripped.len() as u64;
     (scans > 0).then_some(())

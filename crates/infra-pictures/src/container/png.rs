@@ -32,7 +32,8 @@ pub(super) fn read(bytes: &[u8], parts: &mut Parts) -> Option<()> {
         .data;
     parts.size = (big_endian(header.get(..4)?), big_endian(header.get(4..8)?));
     parts.stripped.extend_from_slice(SIGNATURE);
-    let (mut profile, mut is_p3) = (None, false);
+    let (mut profile, mut is_p3, mut is_srgb) = (None, false, false);
+    let (mut gamma, mut chromaticities) = (None, None);
     for Chunk { kind, data, whole } in chunks(bytes) {
         match kind {
             b"IHDR" | b"PLTE" | b"tRNS" | b"IDAT" => parts.stripped.extend_from_slice(whole),
@@ -41,15 +42,21 @@ pub(super) fn read(bytes: &[u8], parts: &mut Parts) -> Option<()> {
             b"eXIf" => parts.read_exif(data),
             b"iCCP" => profile = profile.or(Some(data)),
             b"cICP" => is_p3 = data == DISPLAY_P3,
+            b"sRGB" => is_srgb = true,
+            b"gAMA" => gamma = fractions::<1>(data).map(|[gamma]| gamma),
+            b"cHRM" => chromaticities = fractions(data),
             _ => {}
         }
     }
     parts.stripped.extend_from_slice(END);
-    parts.profile = if is_p3 {
+    let is_grey = matches!(header.get(9), Some(0 | 4));
+    parts.set_profile(if is_p3 {
         Some(ColorProfile::new_display_p3())
-    } else {
+    } else if profile.is_some() || is_srgb {
         profile.and_then(read_profile)
-    };
+    } else {
+        colour::from_numbers(gamma, chromaticities, is_grey)
+    });
     Some(())
 }
 
@@ -104,6 +111,12 @@ pub(crate) fn texts(bytes: &[u8]) -> impl Iterator<Item = (&[u8], Vec<u8>)> {
             (inflated <= TEXTS_MAX).then(|| inflate(text, TEXT_BYTES_MAX))??,
         ))
     })
+}
+
+/// Reads exactly `N` numbers, which are stored times 100,000.
+fn fractions<const N: usize>(data: &[u8]) -> Option<[f32; N]> {
+    let fraction = |at: usize| big_endian(&data[4 * at..][..4]) as f32 / 100_000.0;
+    (data.len() == 4 * N).then(|| std::array::from_fn(fraction))
 }
 
 fn read_profile(chunk: &[u8]) -> Option<ColorProfile> {

@@ -42,7 +42,7 @@ pub(super) fn read(bytes: &[u8], parts: &mut Parts) -> Option<()> {
     parts.stripped[4..8].copy_from_slice(&length.to_le_bytes());
 
     parts.read_exif(find(body, b"EXIF").unwrap_or_default());
-    parts.profile = find(body, b"ICCP").and_then(colour::parse);
+    parts.set_profile(find(body, b"ICCP").and_then(colour::parse));
     Some(())
 }
 

@@ -9,6 +9,9 @@ use crate::{files::*, support::*};
 /// The colours of the card in Display P3.
 const CARD_IN_P3: [[u8; 3]; 4] = [[234, 51, 35], [117, 251, 76], [0, 0, 245], [255, 255, 84]];
 
+/// Colours in Adobe RGB that become those of the card.
+const CARD_IN_ADOBE_RGB: [[u8; 3]; 4] = [[219, 0, 0], [136, 255, 48], [0, 0, 250], [255, 255, 48]];
+
 #[test]
 fn every_kind_of_file_shows_the_card() {
     for (name, file) in good() {
@@ -120,6 +123,66 @@ fn display_p3_becomes_srgb() {
         CARD,
         "cICP",
     );
+}
+
+#[test]
+fn adobe_rgb_that_only_exif_names_becomes_srgb() {
+    let srgb = ColorProfile::new_srgb().encode().expect("a profile");
+    let image = quarters(48, 32, CARD_IN_ADOBE_RGB);
+    for format in TAGGED {
+        for (is_big_endian, space, index, expected) in [
+            (false, 0xffff, b"R03\0", CARD),
+            (true, 0xffff, b"R03\0", CARD),
+            (true, 2, b"R98\0", CARD),
+            (false, 0xffff, b"R98\0", CARD_IN_ADOBE_RGB),
+            (true, 1, b"R03\0", CARD_IN_ADOBE_RGB),
+        ] {
+            let exif = exif_of_colours(is_big_endian, space, index);
+            let file = with(&encode(&image, format), Block::Exif, &exif);
+            assert_quarters(
+                &send(&file),
+                expected,
+                &format!("{format:?} {space} {index:?}"),
+            );
+        }
+    }
+    let exif = exif_of_colours(false, 0xffff, b"R03\0");
+    let file = with(&encode(&image, ImageFormat::Jpeg), Block::Exif, &exif);
+    let edited = with(&file, Block::Profile, &srgb);
+    assert_quarters(&send(&edited), CARD_IN_ADOBE_RGB, "a profile counts more");
+}
+
+#[test]
+fn the_gamma_and_the_primaries_of_a_png_are_applied() {
+    let linear = [[0; 3], [55; 3], [128; 3], [255; 3]];
+    let image = quarters(48, 32, linear);
+    for image in [image.to_luma8().into(), image] {
+        let file = with_png_numbers(&encode(&image, ImageFormat::Png), b"gAMA", &[100_000]);
+        assert_quarters(
+            &send(&file),
+            [[0; 3], [128; 3], [188; 3], [255; 3]],
+            "linear",
+        );
+        let overridden = with_png_chunk(&file, b"sRGB", &[0]);
+        assert_quarters(&send(&overridden), linear, "sRGB counts more");
+    }
+    let file = encode(&quarters(48, 32, CARD_IN_ADOBE_RGB), ImageFormat::Png);
+    let file = with_png_numbers(&file, b"gAMA", &[45_471]);
+    let file = with_png_numbers(&file, b"cHRM", &ADOBE_CHROMATICITIES);
+    assert_quarters(&send(&file), CARD, "Adobe RGB");
+}
+
+#[test]
+fn the_numbers_of_srgb_and_impossible_ones_change_no_pixel() {
+    let file = encode(&noise(16, 16), ImageFormat::Png);
+    let srgb = [
+        31_270, 32_900, 64_000, 33_000, 30_000, 60_000, 15_000, 6_000,
+    ];
+    for (gamma, chromaticities) in [(45_455, srgb), (0, [0; 8]), (u32::MAX, [u32::MAX; 8])] {
+        let tagged = with_png_numbers(&file, b"gAMA", &[gamma]);
+        let tagged = with_png_numbers(&tagged, b"cHRM", &chromaticities);
+        assert_eq!(send(&tagged), send(&file), "{gamma}");
+    }
 }
 
 #[test]

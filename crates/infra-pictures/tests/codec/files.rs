@@ -217,6 +217,51 @@ pub fn exif(orientation: u8, degrees: u8) -> Vec<u8> {
     parts.concat()
 }
 
+/// EXIF data in either byte order, with a colour space and an index of interoperability.
+pub fn exif_of_colours(is_big_endian: bool, space: u16, index: &[u8; 4]) -> Vec<u8> {
+    let short = |number: u16| {
+        if is_big_endian {
+            number.to_be_bytes()
+        } else {
+            number.to_le_bytes()
+        }
+    };
+    let long = |number: u32| {
+        if is_big_endian {
+            number.to_be_bytes()
+        } else {
+            number.to_le_bytes()
+        }
+    };
+    let field = |tag: u16, kind: u16, count: u32, value: &[u8]| {
+        [&short(tag)[..], &short(kind), &long(count), value].concat()
+    };
+    let directory =
+        |fields: &[Vec<u8>]| [&short(fields.len() as u16)[..], &fields.concat(), &[0; 4]].concat();
+    let order = if is_big_endian { b"MM" } else { b"II" };
+    [
+        [&order[..], &short(42), &long(8)].concat(),
+        directory(&[field(0x8769, 4, 1, &long(26))]),
+        directory(&[
+            field(0xa001, 3, 1, &[short(space), [0; 2]].concat()),
+            field(0xa005, 4, 1, &long(56)),
+        ]),
+        directory(&[field(1, 2, 4, index)]),
+    ]
+    .concat()
+}
+
+/// Adds a `gAMA` or `cHRM` chunk with these numbers to a PNG.
+pub fn with_png_numbers(file: &[u8], kind: &[u8], numbers: &[u32]) -> Vec<u8> {
+    let data = numbers.iter().flat_map(|number| number.to_be_bytes());
+    with_png_chunk(file, kind, &data.collect::<Vec<u8>>())
+}
+
+/// The numbers of the `cHRM` chunk for Adobe RGB.
+pub const ADOBE_CHROMATICITIES: [u32; 8] = [
+    31_270, 32_900, 64_000, 33_000, 21_000, 71_000, 15_000, 6_000,
+];
+
 /// An ICC profile for a press with these tags.
 pub fn cmyk_profile(tags: &[(&[u8; 4], &[u8])]) -> Vec<u8> {
     let mut profile = moxcms::ColorProfile::new_srgb()

@@ -305,10 +305,16 @@ static GOOD: LazyLock<Vec<Vec<u8>>> = LazyLock::new(|| {
         .encode()
         .expect("a profile");
     let profiled = with(&card(WebP), Block::Profile, &profile);
+    let named = with(
+        &card(Jpeg),
+        Block::Exif,
+        &exif_of_colours(true, 0xffff, b"R03\0"),
+    );
+    let numbered = with_png_numbers(&card(Png), b"cHRM", &ADOBE_CHROMATICITIES);
     good()
         .into_iter()
         .map(|(_, file)| file)
-        .chain([profiled])
+        .chain([profiled, named, numbered])
         .collect()
 });
 
