@@ -410,7 +410,7 @@ const POST_EXAMPLES: &str = "\
 When the command ends, the post is on the disk. If no member has received it yet, kukuri will send
 it when your node runs and another member is online.
 
-kukuri scales a picture to at most 2048 pixels, and takes out where, when and with which camera it was
+kukuri scales a large picture down, and takes out where, when and with which camera it was
 taken. Members fetch files from your node, so keep it running until somebody has them. A file has up
 to 4 GiB.
 

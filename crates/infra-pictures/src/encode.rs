@@ -8,7 +8,6 @@ use image::{
     },
 };
 use kukuri_application::ports::{NoPicture, Picture};
-use kukuri_domain::limits::PHOTO_BYTES_MAX;
 
 const JPEG_QUALITY: u8 = 85;
 
@@ -17,6 +16,15 @@ const SCREENSHOT_BYTES_MAX: usize = 1 << 20;
 
 /// Side of the thumbnail from which the blurhash is computed, in pixels.
 const BLURHASH_SIDE: u32 = 32;
+
+const WHITE: u8 = 255;
+
+/// The greys on which a transparent picture is shown.
+const LIGHT_GROUND: u8 = 240;
+const DARK_GROUND: u8 = 48;
+
+/// A picture whose visible samples average more than this would vanish on the light ground.
+const LIGHTNESS_MAX: u64 = 224;
 
 /// A JPEG, or a PNG if the picture has alpha.
 pub(crate) fn picture(image: &DynamicImage) -> Result<Picture, NoPicture> {
@@ -42,13 +50,36 @@ pub(crate) fn screenshot(image: &DynamicImage) -> Result<Picture, NoPicture> {
     ))
 }
 
-/// Like [`picture`], but without transparency if that would exceed the limit of a photo.
-pub(crate) fn photo(image: &DynamicImage) -> Result<Picture, NoPicture> {
-    let photo = picture(image)?;
-    if (photo.bytes.len() as u64) < PHOTO_BYTES_MAX {
-        Ok(photo)
+/// A picture without transparency, so that it shows in any theme. It lies on a light ground, unless it is
+/// nearly white itself.
+pub(crate) fn preview(image: &DynamicImage) -> Result<Picture, NoPicture> {
+    let Some(rgba) = image.as_rgba8() else {
+        return picture(image);
+    };
+    let (mut light, mut visible) = (0, 0);
+    for pixel in rgba.pixels() {
+        let [red, green, blue, alpha] = pixel.0.map(u64::from);
+        light += (red + green + blue) * alpha;
+        visible += 3 * alpha;
+    }
+    let is_light = light > LIGHTNESS_MAX * visible;
+    screenshot(&on_ground(
+        image,
+        if is_light { DARK_GROUND } else { LIGHT_GROUND },
+    ))
+}
+
+/// Encodes a picture so, or as a JPEG if receivers would refuse the size of that.
+pub(crate) fn within(
+    bytes_max: u64,
+    image: &DynamicImage,
+    encode: fn(&DynamicImage) -> Result<Picture, NoPicture>,
+) -> Result<Picture, NoPicture> {
+    let encoded = encode(image)?;
+    if (encoded.bytes.len() as u64) < bytes_max {
+        Ok(encoded)
     } else {
-        picture(&on_white(image))
+        picture(&on_ground(image, WHITE))
     }
 }
 
@@ -58,7 +89,7 @@ pub(crate) fn blurhash(image: &DynamicImage) -> String {
         image.width().min(BLURHASH_SIDE),
         image.height().min(BLURHASH_SIDE),
     );
-    let thumbnail = on_white(&image.thumbnail_exact(width, height)).into_rgba8();
+    let thumbnail = on_ground(&image.thumbnail_exact(width, height), WHITE).into_rgba8();
     blurhash::encode(4, 3, width, height, &thumbnail).expect("4 by 3 components are allowed")
 }
 
@@ -103,12 +134,12 @@ fn failure(error: image::ImageError) -> NoPicture {
     NoPicture::Damaged
 }
 
-fn on_white(image: &DynamicImage) -> DynamicImage {
+fn on_ground(image: &DynamicImage, grey: u8) -> DynamicImage {
     let rgba = image.to_rgba8();
     let blend = |x, y| {
         let [colours @ .., alpha] = rgba.get_pixel(x, y).0.map(u32::from);
         colours
-            .map(|colour| (255 - (255 - colour) * alpha / 255) as u8)
+            .map(|colour| (colour * alpha + u32::from(grey) * (255 - alpha)).div_ceil(255) as u8)
             .into()
     };
     RgbImage::from_fn(rgba.width(), rgba.height(), blend).into()

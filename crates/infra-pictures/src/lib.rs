@@ -19,6 +19,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use image::ImageFormat;
 use kukuri_application::ports::{NoPicture, Picture, Pictures, PreviewSize, Treatment};
+use kukuri_domain::limits::{PHOTO_BYTES_MAX, PICTURE_BYTES_MAX};
 use tokio::sync::Semaphore;
 
 use crate::{container::Parts, decode::decode};
@@ -26,7 +27,7 @@ use crate::{container::Parts, decode::decode};
 /// Each decode may take some 300 MiB.
 const DECODES_MAX: usize = 2;
 
-/// Longest side of a picture that is sent, in pixels.
+/// Longest side of a picture that is sent, in pixels, unless it is a long one (see `Raster::fit`).
 const SENT_SIDE_MAX: u32 = 2_048;
 
 /// Side of the photo of a person or a topic, in pixels.
@@ -78,7 +79,7 @@ impl Default for Codec {
 impl Pictures for Codec {
     async fn preview(&self, bytes: Bytes, size: PreviewSize) -> Result<Picture, NoPicture> {
         let format = container::format_of(&bytes)?;
-        let job = move || encode::picture(&decode(Parts::read(&bytes, format)?)?.fit(size.side()));
+        let job = move || encode::preview(&decode(Parts::read(&bytes, format)?)?.fit(size.side()));
         self.run(job).await.ok_or(NoPicture::Damaged)?
     }
 
@@ -101,7 +102,10 @@ fn prepare(bytes: Bytes, format: ImageFormat, treatment: Treatment) -> Result<Pi
     let parts = Parts::read(&bytes, format)?;
     match treatment {
         Treatment::Original => describe(bytes, parts),
-        Treatment::Photo(crop) => encode::photo(&decode(parts)?.square(crop, PHOTO_SIDE)),
+        Treatment::Photo(crop) => {
+            let square = decode(parts)?.square(crop, PHOTO_SIDE);
+            encode::within(PHOTO_BYTES_MAX, &square, encode::picture)
+        }
         Treatment::Encode if parts.is_animated => {
             let animation = match format {
                 ImageFormat::Png => container::png::animation(&bytes),
@@ -111,9 +115,13 @@ fn prepare(bytes: Bytes, format: ImageFormat, treatment: Treatment) -> Result<Pi
             describe(animation.into(), parts)
         }
         Treatment::Encode if parts.is_lossless => {
-            encode::screenshot(&decode(parts)?.fit(SENT_SIDE_MAX))
+            let image = decode(parts)?.fit(SENT_SIDE_MAX);
+            encode::within(PICTURE_BYTES_MAX, &image, encode::screenshot)
         }
-        Treatment::Encode => encode::picture(&decode(parts)?.fit(SENT_SIDE_MAX)),
+        Treatment::Encode => {
+            let image = decode(parts)?.fit(SENT_SIDE_MAX);
+            encode::within(PICTURE_BYTES_MAX, &image, encode::picture)
+        }
     }
 }
 

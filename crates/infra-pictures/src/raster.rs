@@ -5,6 +5,9 @@ use kukuri_application::ports::Crop;
 
 use crate::colour::Conversion;
 
+/// Greatest number of pixels that the filter holds between its two passes, at 16 bytes each.
+const FILTER_PIXELS_MAX: u32 = 8 << 20;
+
 /// A decoded picture, not yet upright or in sRGB.
 pub(crate) struct Raster {
     /// Grey, RGB or RGBA, with 8 bits a channel.
@@ -56,9 +59,13 @@ impl Raster {
     }
 
     /// The finished picture, with no side longer than `side`. It has alpha only if it is transparent.
+    ///
+    /// That would make a long screenshot unreadable. So a picture that is longer than 16:9 may be as wide as
+    /// one of 16:9, and have the pixels of two and a half squares of that side.
     pub fn fit(self, side: u32) -> DynamicImage {
         let (width, height) = self.size();
-        self.shrink(width.max(height), side).finish()
+        let length = fitted_length(width.max(height), width.min(height), side);
+        self.shrink(width.max(height), length).finish()
     }
 
     /// A square of the finished picture, scaled to this side.
@@ -112,10 +119,13 @@ impl Raster {
             0 | 1 => from,
             ratio => from / (ratio / 2).max(2),
         };
-        let coarse = (
+        let mut coarse = (
             averaged(self.image.width(), width),
             averaged(self.image.height(), height),
         );
+        if coarse.0 * height > FILTER_PIXELS_MAX {
+            coarse = (width, height);
+        }
         if coarse != self.size() {
             self.image = self.image.thumbnail_exact(coarse.0, coarse.1);
         }
@@ -151,6 +161,38 @@ impl Raster {
             if *alpha < u8::MAX {
                 *colours = colours.map(|colour| map(colour.into(), (*alpha).into()).min(255) as u8);
             }
+        }
+    }
+}
+
+/// The length of the long side after [`Raster::fit`].
+fn fitted_length(long: u32, short: u32, side: u32) -> u32 {
+    let (shape, square) = (f64::from(long) / f64::from(short), f64::from(side));
+    let by_width = square * 9.0 / 16.0 * shape;
+    let by_pixels = square * (2.5 * shape).sqrt();
+    (by_width.min(by_pixels) as u32).max(side).min(long)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_long_picture_may_pass_the_side() {
+        for (long, short, length) in [
+            (4_032, 3_024, 2_048),
+            (4_000, 4_000, 2_048),
+            (3_840, 2_160, 2_048),
+            (9_000, 1_080, 9_000),
+            (9_000, 2_250, 4_608),
+            (16_000, 1_600, 10_240),
+            (16_384, 1, 16_384),
+        ] {
+            assert_eq!(
+                fitted_length(long, short, 2_048),
+                length,
+                "{long} by {short}"
+            );
         }
     }
 }

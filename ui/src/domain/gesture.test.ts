@@ -26,6 +26,7 @@ describe("a pinch", () => {
     const by = (spread: number) => ({ from: at(90, 90), by: at(0), spread });
     expect(pinched({ x: 80, y: 0, scale: 2 }, by(0.1), STAGE, PICTURE)).toEqual(UNZOOMED);
     expect(pinched(UNZOOMED, by(9), STAGE, PICTURE).scale).toBe(ZOOM_MAX);
+    expect(pinched(UNZOOMED, by(99), STAGE, { width: 96, height: 800 }).scale).toBe(16);
   });
 
   it("moves an enlarged picture up to its edges", () => {

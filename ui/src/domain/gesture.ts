@@ -41,6 +41,12 @@ export type Zoom = Spot & { scale: number };
 export const UNZOOMED: Zoom = { x: 0, y: 0, scale: 1 };
 export const ZOOM_MAX = 4;
 
+/** The largest scale for a picture of this width by height. A long screenshot needs more to be read. */
+export function zoomMaxOf(shape: number): number {
+  const doublings = Math.ceil(Math.log2(Math.max(shape, 1 / shape) / 2.5));
+  return ZOOM_MAX * 2 ** Math.min(Math.max(doublings, 0), 3);
+}
+
 type Size = { width: number; height: number };
 
 /**
@@ -48,7 +54,8 @@ type Size = { width: number; height: number };
  * counts from the middle of the stage; `picture` is its size at scale 1.
  */
 export function pinched(zoom: Zoom, { from, by, spread }: Step, stage: Size, picture: Size): Zoom {
-  const scale = Math.min(Math.max(zoom.scale * spread, 1), ZOOM_MAX);
+  const zoomMax = zoomMaxOf(picture.width / picture.height);
+  const scale = Math.min(Math.max(zoom.scale * spread, 1), zoomMax);
   const along = (axis: "x" | "y", side: keyof Size) => {
     const wanted = from[axis] + by[axis] - ((from[axis] - zoom[axis]) * scale) / zoom.scale;
     const room = (picture[side] * scale - stage[side]) / 2;

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 /// megabytes. It decodes at most two pictures at once.
 #[async_trait]
 pub trait Pictures: Send + Sync {
-    /// A JPEG, or a PNG where the picture is transparent, with nothing but its pixels: upright, in sRGB, and
-    /// within the size. Of an animation the first frame.
+    /// A JPEG or a PNG with nothing but its pixels: upright, in sRGB, within the size, and on a ground if the
+    /// picture is transparent. Of an animation the first frame.
     ///
     /// # Errors
     /// [`NoPicture`].
@@ -25,7 +25,7 @@ pub trait Pictures: Send + Sync {
     async fn has_location(&self, bytes: Bytes) -> bool;
 }
 
-/// The longest side of a preview.
+/// The longest side of a preview. A picture that is longer than 16:9 is limited by its pixels instead.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PreviewSize {
@@ -51,7 +51,7 @@ impl PreviewSize {
 /// What happens to a picture before it is sent.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Treatment {
-    /// Turn it, convert it to sRGB, scale it to at most 2,048 pixels and encode it anew. A small animation
+    /// Turn it, convert it to sRGB, scale it like a large preview and encode it anew. An animation
     /// loses only its metadata.
     Encode,
     /// Leave its bytes as they are.

@@ -17,7 +17,11 @@ fn every_kind_of_file_shows_the_card() {
     for (name, file) in good() {
         for picture in [preview(&file).expect(name), send(&file)] {
             assert_eq!((picture.width, picture.height), (48, 32), "{name}");
-            assert_quarters(&picture, CARD, name);
+        }
+        assert_quarters(&send(&file), CARD, name);
+        // The ground of its preview shows through.
+        if name != "translucent.webp" {
+            assert_quarters(&preview(&file).expect(name), CARD, name);
         }
     }
 }

@@ -281,7 +281,7 @@ fn check(file: &[u8]) {
             format(&picture),
             ImageFormat::Jpeg | ImageFormat::Png
         ));
-        assert!(pixels(&picture).width().max(picture.height) <= 640);
+        assert!(pixels(&picture).width() * picture.height <= 1 << 20);
     }
     has_location(file);
     assert!(!PANICKED.swap(false, Relaxed));

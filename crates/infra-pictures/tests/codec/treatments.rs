@@ -9,31 +9,28 @@ use crate::{files::*, support::*};
 
 #[test]
 fn a_large_picture_is_scaled_into_its_box() {
-    let file = encode(&quarters(4_500, 72, CARD), ImageFormat::Png);
-    let large = block_on(Codec::new().preview(file.clone().into(), PreviewSize::Large));
-    for (picture, size) in [
-        (preview(&file), (640, 10)),
-        (large, (2_048, 33)),
-        (Ok(send(&file)), (2_048, 33)),
-    ] {
-        let picture = picture.expect("a picture");
-        assert_eq!((picture.width, picture.height), size);
+    for (size, expected) in [((800, 600), (640, 480)), ((400, 1_200), (360, 1_080))] {
+        let file = encode(&quarters(size.0, size.1, CARD), ImageFormat::Png);
+        let picture = preview(&file).expect("a picture");
+        assert_eq!((picture.width, picture.height), expected);
         assert_quarters(&picture, CARD, "scaled");
     }
+    let file = encode(
+        &image::GrayImage::new(2_080, 1_560).into(),
+        ImageFormat::Png,
+    );
+    assert_eq!(pixels(&send(&file)).dimensions(), (2_048, 1_536));
 }
 
 #[test]
-fn the_thinnest_pictures_keep_a_pixel() {
-    for (size, expected) in [
-        ((1, 1), (1, 1)),
-        ((16_384, 1), (640, 1)),
-        ((1, 16_384), (1, 640)),
-    ] {
+fn a_long_screenshot_keeps_its_width() {
+    for size in [(72, 4_500), (4_500, 72), (1, 16_384), (16_384, 1), (1, 1)] {
         let file = encode(&quarters(size.0, size.1, CARD), ImageFormat::Png);
-        assert_eq!(
-            pixels(&preview(&file).expect("a picture")).dimensions(),
-            expected
-        );
+        let sent = send(&file);
+        let large = block_on(Codec::new().preview(sent.bytes.clone(), PreviewSize::Large));
+        for picture in [sent, large.expect("a picture")] {
+            assert_eq!(pixels(&picture).dimensions(), size);
+        }
     }
 }
 
@@ -71,7 +68,7 @@ fn a_screenshot_keeps_every_pixel() {
 
 #[test]
 fn erased_pixels_leave_no_colour() {
-    for width in [64, 1_400] {
+    for treatment in [Treatment::Encode, Treatment::Photo(Crop::MIDDLE)] {
         let pixel = |x, _| {
             if x % 32 < 16 {
                 [255, 0, 0, 255]
@@ -81,15 +78,30 @@ fn erased_pixels_leave_no_colour() {
             .into()
         };
         let file = encode(
-            &RgbaImage::from_fn(width, 8, pixel).into(),
+            &RgbaImage::from_fn(300, 300, pixel).into(),
             ImageFormat::Png,
         );
-        let shown = pixels(&preview(&file).expect("a picture")).into_rgba8();
+        let shown = pixels(&prepare(&file, treatment).expect("a picture")).into_rgba8();
         assert!(
             shown
                 .pixels()
                 .all(|pixel| matches!(pixel.0, [255, 0, 0, 1..=255] | [0, 0, 0, 0])),
-            "{width}"
+            "{treatment:?}"
+        );
+    }
+}
+
+#[test]
+fn a_transparent_picture_is_shown_on_a_ground_and_sent_without() {
+    for (ink, ground) in [(0, 240), (255, 48)] {
+        let pixel = |x: u32, _: u32| if x < 8 { [ink, ink, ink, 255] } else { [0; 4] }.into();
+        let drawing = RgbaImage::from_fn(16, 16, pixel);
+        let sent = send(&encode(&drawing.clone().into(), ImageFormat::Png));
+        assert_eq!(pixels(&sent).into_rgba8(), drawing);
+        let shown = pixels(&preview(&sent.bytes).expect("a picture"));
+        assert_eq!(
+            [shown.get_pixel(0, 0).0, shown.get_pixel(15, 0).0],
+            [[ink, ink, ink, 255], [ground, ground, ground, 255]]
         );
     }
 }

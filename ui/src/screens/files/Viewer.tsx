@@ -29,8 +29,8 @@ import { Menu, type MenuItem } from "../../components/Menu";
 import { Name } from "../../components/Name";
 import { AuthorKey } from "../../components/post/AuthorKey";
 import { useBack } from "../../components/useBack";
-import { isPicture, phaseOf, postFilesOf, type PostFile } from "../../domain/files";
-import { ZOOM_MAX } from "../../domain/gesture";
+import { isPicture, phaseOf, postFilesOf, shapeOf, type PostFile } from "../../domain/files";
+import { zoomMaxOf } from "../../domain/gesture";
 import { cleanText } from "../../domain/names";
 import { writtenAt } from "../../domain/post";
 import { moment } from "../../domain/time";
@@ -108,8 +108,9 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
     setCurrent(next);
     setZoom(1);
   };
+  const zoomMax = zoomMaxOf(shapeOf(file));
   const zoomBy = (factor: number) => {
-    if (isHere) setZoom(Math.min(Math.max(zoom * factor, 1), ZOOM_MAX));
+    if (isHere) setZoom(Math.min(Math.max(zoom * factor, 1), zoomMax));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (box.current !== null) trapTab(event, box.current);
@@ -189,12 +190,12 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
           <>
             <IconButton
               className="viewer-zoom"
-              label={zoom < ZOOM_MAX ? t.zoomIn : t.zoomOut}
+              label={zoom < zoomMax ? t.zoomIn : t.zoomOut}
               onClick={() => {
-                zoomBy(zoom < ZOOM_MAX ? 2 : 1 / ZOOM_MAX);
+                zoomBy(zoom < zoomMax ? 2 : 1 / zoomMax);
               }}
             >
-              {zoom < ZOOM_MAX ? <ZoomIn {...ICON} /> : <ZoomOut {...ICON} />}
+              {zoom < zoomMax ? <ZoomIn {...ICON} /> : <ZoomOut {...ICON} />}
             </IconButton>
             <IconButton label={t.saveAs} onClick={() => void saveFile(topic, file, t.saveAs)}>
               <Download {...ICON} />

@@ -28,10 +28,10 @@ pub const HELP: Pairs = &[
         "ノードが動いていないとき、受け取る相手を待つ秒数。既定は 10、ファイルがあれば 30",
     ),
     (
-        "kukuri scales a picture to at most 2048 pixels, and takes out where, when and with which camera it was\n\
+        "kukuri scales a large picture down, and takes out where, when and with which camera it was\n\
          taken. Members fetch files from your node, so keep it running until somebody has them. A file has up\n\
          to 4 GiB.",
-        "画像は 2048 ピクセルまでに縮小し、撮影場所、日時、カメラの情報を取り除く。参加者はファイルを自分の\n\
+        "大きい画像は縮小し、撮影場所、日時、カメラの情報を取り除く。参加者はファイルを自分の\n\
          ノードから取得するので、誰かが受け取るまでノードを動かしておく。ファイルは一つ 4 GiB まで。",
     ),
     (
