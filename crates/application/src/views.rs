@@ -77,7 +77,7 @@ pub use members::{
 pub use operations::{
     OperationKind, OperationResult, OperationView, PairingOffer, ProgressView, Step,
 };
-pub use people::{ContactView, PersonView};
+pub use people::{ContactView, NameMark, PersonView};
 pub use preferences::{Changed, NotificationView, NotifyLevel, TopicPreferences};
 pub use presence::{PersonPresence, PresenceView, TypingView};
 pub use topics::{LeavePreview, LeftTopicView, NamedTopic, SyncView};

@@ -219,6 +219,18 @@ fn pieces(chars: &[char]) -> impl Iterator<Item = &[char]> {
     pieces.filter(|piece| class(piece[0]) != Class::Separator)
 }
 
+/// A person's name as it is compared with another: without case, width, spaces, punctuation and
+/// invisible characters. A name that has only those stays as it is.
+pub fn comparable_name(name: &str) -> String {
+    // Hangul's fillers count as letters, and show nothing.
+    let is_seen = |c: &char| c.is_alphanumeric() && !matches!(c, '\u{115F}' | '\u{1160}');
+    let letters: String = fold(name).chars.into_iter().filter(is_seen).collect();
+    match letters.is_empty() {
+        true => name.to_owned(),
+        false => letters,
+    }
+}
+
 /// NFKC of the case fold of the NFKC, with separators as single spaces.
 fn fold(text: &str) -> Folded {
     let mut folded = Folded::default();

@@ -101,13 +101,28 @@ pub async fn learn<'a>(
         render.seen.removals.check(&topic, post);
     }
     let parents = render.seen.unknown_parents(posts);
-    if parents.is_empty() {
-        return Ok(());
+    if !parents.is_empty() {
+        for parent in client.posts(topic, parents).await? {
+            render.seen.add(&parent);
+        }
     }
-    for parent in client.posts(topic, parents).await? {
-        render.seen.add(&parent);
-    }
+    mark_names(client, render).await;
     Ok(())
+}
+
+/// Asks the node which of the authors that were seen lately are strangers or share a name.
+pub async fn mark_names(client: &Client, render: &mut Render<Local>) {
+    let now = client.now();
+    let mut authors = render.seen.take_unmarked(now);
+    authors.retain(|author| author.pubkey != render.own);
+    if authors.is_empty() {
+        return;
+    }
+    // The node of an earlier release marks none. Names are then compared within what is shown.
+    let marks = client.name_marks(authors.clone()).await.unwrap_or_default();
+    for (author, mark) in authors.iter().zip(marks) {
+        render.seen.mark(author.pubkey, mark, now);
+    }
 }
 
 /// The author that is meant by a name that only one has, the begin of a key, or a whole one.

@@ -168,7 +168,7 @@ impl<Tz: TimeZone> Render<Tz> {
             return key;
         }
         let label = text::shortened(&name, columns);
-        match self.seen.is_shared(author) {
+        match self.seen.is_shared(author) || (label != name && self.seen.is_stranger(author)) {
             true => format!("{label} {key}"),
             false => label,
         }

@@ -122,6 +122,7 @@ impl Types {
         types.visit::<CloseChoice>();
         types.visit::<Conclusion>();
         types.visit::<ContactView>();
+        types.visit::<kukuri_application::views::NameMark>();
         types.visit::<Crop>();
         types.visit::<DeviceRemovedView>();
         types.visit::<DiscoveryView>();

@@ -76,7 +76,10 @@ async fn desktop_notices_say_who_and_where_at_most_once_in_5_seconds() -> anyhow
     let told = desktop.told();
     for notice in &told {
         ensure!(notice.program == "kukuri", "{notice:?}");
-        ensure!(notice.summary == "Ren <b>T</b>", "{notice:?}");
+        ensure!(
+            notice.summary.starts_with("Stranger: Ren <b>T</b> …"),
+            "{notice:?}"
+        );
         ensure!(
             notice.body.starts_with("wrote to you in mesh-lab"),
             "{notice:?}"

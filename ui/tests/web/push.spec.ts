@@ -78,7 +78,8 @@ test("an answer notifies a closed page, and a click opens it", async ({
       const all = await (await navigator.serviceWorker.ready).getNotifications();
       return all.map(({ title, body }) => [title, body]);
     });
-  expect(await shown()).toEqual([["Ken", "wrote to you in lobby"]]);
+  const stranger: unknown = expect.stringMatching(/^Stranger: Ken …\w{4}$/);
+  expect(await shown()).toEqual([[stranger, "wrote to you in lobby"]]);
 
   // Only a real click may open a window, so the app is open already, on another screen.
   await page.goto(`${mika.url}/#/inbox`);

@@ -288,14 +288,12 @@ impl<'a> KvTopic<'a> {
     }
 
     /// Lines for the reader, who learns who wrote these.
-    fn render<'e>(
-        &self,
-        entries: impl IntoIterator<Item = &'e EntryView>,
-    ) -> Render<chrono::Local> {
+    async fn render(&self, entries: &[EntryView]) -> Render<chrono::Local> {
         let mut render = self.console.render(self.client.author());
         for entry in entries {
             render.seen.name(&entry.author);
         }
+        kukuri_terminal::references::mark_names(self.client, &mut render).await;
         render
     }
 }

@@ -21,7 +21,7 @@ use kukuri_terminal::{
     files,
     language::say,
     quoting::argument,
-    references::{PostName, post_ref},
+    references::{PostName, mark_names, post_ref},
     render, text,
 };
 use kukuri_wiring::{Need, user_file};
@@ -154,6 +154,7 @@ async fn list(
         }
         let mut render = console.render(client.author());
         posts.iter().for_each(|post| render.seen.add(post));
+        mark_names(client, &mut render).await;
         console.text(&render.files(&posts))
     })
     .await

@@ -1,7 +1,10 @@
 //! `kukuri inbox`
 
 use kukuri_node::{Failure, client::InboxQuery};
-use kukuri_terminal::{language::say, references::learn};
+use kukuri_terminal::{
+    language::say,
+    references::{learn, mark_names},
+};
 use kukuri_wiring::Need;
 use serde_json::json;
 
@@ -33,6 +36,8 @@ pub async fn inbox(args: &ProfileArgs, limit: u32, requests_only: bool) -> Resul
         for item in &items {
             learn(client, &item.topic, [&item.post], &mut render).await?;
         }
+        requests.iter().for_each(|it| render.seen.name(&it.by));
+        mark_names(client, &mut render).await;
         for item in items.iter().rev() {
             console.text(&render.inbox_heading(item))?;
             console.text(&render.post(&item.post, None, console.columns()))?;

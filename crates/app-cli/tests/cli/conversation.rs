@@ -394,15 +394,16 @@ fn whom_an_answer_answers_and_who_shares_a_name_is_said() {
         let (root, answer) = (root.id().short(), answer.id().short());
         let line = format!("Taro      to Aya {} {root}: and to you", keys[0]);
         assert!(read.contains(&line), "{read}");
-        // Also where the post that it answers is not in the page.
+        // Also where neither the post that it answers nor the namesake is in the page.
+        let aya = format!("Aya {}", keys[0]);
         let last = words(&scene, &["read", "lobby", "--limit", "1"]);
         assert!(
-            last.contains(&format!("{answer}  22:14  Taro      to Aya {root}: ")),
+            last.contains(&format!("{answer}  22:14  Taro      to {aya} {root}: ")),
             "{last}"
         );
         let found = words(&scene, &["search", "and"]);
         assert!(
-            found.contains(&format!("to Aya {root}: and to you")),
+            found.contains(&format!("to {aya} {root}: and to you")),
             "{found}"
         );
         let chat = run(&mut scene.home.kukuri(&["join", "lobby"]), "");

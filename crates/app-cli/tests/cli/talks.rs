@@ -137,6 +137,33 @@ fn two_people_talk_and_a_third_sees_nothing_of_it() {
 }
 
 #[test]
+fn a_stranger_with_a_taken_name_has_a_key_also_alone_on_the_page_and_without_a_node() {
+    let (mika, node) = person("mika", &[]);
+    let known = [peer_of(&mika)];
+    let others = ["Aoi", "Aoi", "Taro", "Aya Kitamura"].map(|name| person(name, &known));
+    for (n, (home, _)) in others.iter().enumerate() {
+        says(home, &["post", "lobby", &format!("word{n}")]).check(0, &[]);
+    }
+    until("all posts have their names", || {
+        let read = json_of(&mika, &["read", "lobby"]);
+        let named = list(&read["posts"]).iter();
+        named.filter(|it| it["author"]["name"].is_string()).count() == others.len()
+    });
+    let check = || {
+        for (n, name) in [(1, "Aoi KEY"), (2, "Taro"), (3, "Aya Kit… KEY")] {
+            let status = json_of(&others[n].0, &["status"]);
+            let key = status["author"]["pubkey"].as_str().expect("a key");
+            let line = format!("{:8}  word{n}", name.replace("KEY", &key[..8]));
+            let read = says(&mika, &["read", "lobby", "--author", key]).out;
+            assert!(read.contains(&line), "{read}");
+        }
+    };
+    check();
+    drop(node);
+    check();
+}
+
+#[test]
 fn who_cannot_be_asked_is_named() {
     let home = Home::new();
     says(&home, &["topic", "join", "lobby"]).check(0, &[]);

@@ -22,7 +22,8 @@ use crate::Code;
 use crate::{
     Failure,
     views::{
-        Alert, Arrival, AuthorView, Changed, NodeEvent, Notice, NoticeKind, TopicEvent, one_line,
+        Alert, Arrival, AuthorView, Changed, NameMark, NodeEvent, Notice, NoticeKind, TopicEvent,
+        one_line,
     },
 };
 
@@ -188,6 +189,7 @@ impl Watcher {
             .into_iter()
             .max_by_key(|view| view.is_for_me && !view.is_talk)
         {
+            let mark = mark_of(&self.client, &view.post.author).await;
             self.ready.push_back(Alert::Notice(Notice {
                 kind: match (view.is_talk, view.is_for_me) {
                     (true, _) => NoticeKind::Talk,
@@ -195,6 +197,8 @@ impl Watcher {
                     (false, false) => NoticeKind::Post,
                 },
                 author: shown_name(&view.post.author, view.nickname),
+                mark,
+                pubkey: view.post.author.pubkey,
                 topic_id,
                 topic: one_line(view.title.as_deref().unwrap_or(view.topic.as_str())),
                 post: Some(view.post.event.id()),
@@ -220,12 +224,15 @@ impl Watcher {
         let contact = contacts
             .into_iter()
             .find(|one| one.author.pubkey == request.by.pubkey);
+        let mark = mark_of(&self.client, &request.by).await;
         self.ready.push_back(Alert::Notice(Notice {
             kind: match request.invited_to {
                 Some(_) => NoticeKind::Invite,
                 None => NoticeKind::TalkRequest,
             },
             author: shown_name(&request.by, contact.and_then(|contact| contact.nickname)),
+            mark,
+            pubkey: request.by.pubkey,
             topic_id: request.topic_id,
             topic: request
                 .invited_to
@@ -239,6 +246,13 @@ impl Watcher {
         }));
         Ok(())
     }
+}
+
+/// The node of an earlier release marks no names. The key then stands beside each.
+async fn mark_of(client: &Client, author: &AuthorView) -> NameMark {
+    let marks = client.name_marks(vec![author.clone()]).await;
+    let mark = marks.ok().and_then(|marks| marks.first().copied());
+    mark.unwrap_or(NameMark::Namesake)
 }
 
 fn shown_name(author: &AuthorView, nickname: Option<String>) -> String {

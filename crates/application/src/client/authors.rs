@@ -16,7 +16,7 @@ const DIGITS_MIN: usize = 8;
 const DIGITS: usize = 64;
 
 /// Most names that a lookup scans, newest first.
-const NAMES_MAX: u32 = 20_000;
+pub(super) const NAMES_MAX: u32 = 20_000;
 
 /// Most authors that the error for an ambiguous name lists.
 const MATCHES_MAX: usize = 5;

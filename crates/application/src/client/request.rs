@@ -35,11 +35,11 @@ use crate::{
         ChecksView, ContactView, DeviceKind, DeviceRemovedView, EntryView, ExplainView,
         FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView, FoundView, FoundedView,
         HeardView, InboxItemView, InspectedFile, InviteView, InvitedView, KeptFiles, LeavePreview,
-        LeftTopicView, LogView, Loss, MembersView, NotificationView, NotifyLevel, OfferState,
-        OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView,
-        PersonView, PhotosView, PostView, PresenceView, ProfileView, ReceiptsView, RemovalView,
-        RequestView, SentView, StatusView, SyncView, TicketPreview, TicketView, TopicPreferences,
-        TopicView, UnreadView, WebObservation, WebReach,
+        LeftTopicView, LogView, Loss, MembersView, NameMark, NotificationView, NotifyLevel,
+        OfferState, OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer,
+        PeerView, PersonView, PhotosView, PostView, PresenceView, ProfileView, ReceiptsView,
+        RemovalView, RequestView, SentView, StatusView, SyncView, TicketPreview, TicketView,
+        TopicPreferences, TopicView, UnreadView, WebObservation, WebReach,
     },
 };
 
@@ -860,9 +860,16 @@ requests! {
     /// The people who share a private topic or a talk with the user, and those with a nickname, by key.
     ///
     /// # Errors
-    /// [`Code::NoNode`], [`Code::Database`].
+    /// [`Code::Database`].
     "contact.list" [Window, Browser] ContactList -> Vec<ContactView>,
-    pub fn contacts = local.node()?.contacts();
+    pub fn contacts = local.contacts();
+
+    /// For each of these authors, whether they are a stranger, and who else has their name.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    "contact.marks" [Window, Browser] ContactMarks { authors: Vec<AuthorView> } -> Vec<NameMark>,
+    pub fn name_marks = local.name_marks(authors);
 
     /// Gives a person a name on all devices of the user, or removes it. Nobody else sees it.
     ///

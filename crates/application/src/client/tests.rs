@@ -20,8 +20,8 @@ use crate::{
     },
     topic_names::SPELLING_KEY,
     views::{
-        Alert, DeliveryView, InboxItemView, Notice, NoticeKind, NotifyLevel, ParentState, PostView,
-        TopicView,
+        Alert, DeliveryView, InboxItemView, NameMark, Notice, NoticeKind, NotifyLevel, ParentState,
+        PostView, TopicView,
     },
 };
 
@@ -425,6 +425,8 @@ async fn private_posts_requests_and_mentions_notify_and_count() {
     let notice = Notice {
         kind: NoticeKind::Post,
         author: "Papa".to_owned(),
+        mark: NameMark::Plain,
+        pubkey: ken.client.author(),
         topic_id: aya.topic(FAMILY).await.id,
         topic: FAMILY.to_owned(),
         post: Some(id),
@@ -691,4 +693,24 @@ async fn one_request_invites_a_known_person_who_then_is_a_contact() {
             (text("Yui"), None, true, true)
         ]
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_request_of_a_stranger_is_marked_by_whom_the_user_knows() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = three(&hub).await;
+    aya.found_family(&[&ken]).await;
+    let other = Device::new(&hub, "ken", Some(&aya)).await;
+    settle().await;
+    for (by, to, mark) in [
+        (&other, &aya, NameMark::Lookalike),
+        (&other, &yui, NameMark::StrangerWithNamesake),
+        (&yui, &ken, NameMark::Stranger),
+    ] {
+        let mut alerts = to.client.alerts().await.expect("a node");
+        by.talk(to).await;
+        let notices = heard(&mut alerts).await.0;
+        let marks = Vec::from_iter(notices.iter().map(|it| (it.kind, it.mark)));
+        assert_eq!(marks, [(NoticeKind::TalkRequest, mark)]);
+    }
 }

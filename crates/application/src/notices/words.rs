@@ -6,11 +6,14 @@ use kukuri_domain::file::MediaKind;
 
 use crate::{
     catalogue::Language,
-    views::{Notice, NoticeKind},
+    views::{NameMark, Notice, NoticeKind},
 };
 
 /// Most characters of a name that are shown.
 const NAME_CHARS_MAX: usize = 40;
+
+/// Characters of the end of a key, as the page shows it.
+const KEY_END_CHARS: usize = 4;
 
 /// The two lines of a notification.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,7 +27,7 @@ pub struct NoticeText {
 impl NoticeText {
     /// Words a notice; `with_text` shows the start of its post.
     pub fn of(notice: &Notice, language: Language, with_text: bool) -> Self {
-        let (author, topic) = (name(&notice.author), name(&notice.topic));
+        let (author, topic) = (author(notice, language), name(&notice.topic));
         let text = notice
             .text
             .clone()
@@ -43,6 +46,21 @@ impl NoticeText {
             (more, Language::Japanese) => body += &format!("（ほか {more} 件）"),
         }
         Self { summary, body }
+    }
+}
+
+/// The author's name with its mark. A warning comes first, because systems cut a long heading.
+fn author(notice: &Notice, language: Language) -> String {
+    use {Language::*, NameMark::*};
+    let (name, npub) = (name(&notice.author), notice.pubkey.npub());
+    let end = &npub[npub.len() - KEY_END_CHARS..];
+    match (notice.mark, language) {
+        (Plain, _) => name,
+        (Namesake, _) => format!("{name} …{end}"),
+        (Stranger | StrangerWithNamesake, English) => format!("Stranger: {name} …{end}"),
+        (Stranger | StrangerWithNamesake, Japanese) => format!("知らない人：{name} …{end}"),
+        (Lookalike, English) => format!("Not the {name} you know …{end}"),
+        (Lookalike, Japanese) => format!("別人：知り合いと同名の {name} …{end}"),
     }
 }
 
@@ -87,7 +105,7 @@ fn name(text: &str) -> String {
 
 #[cfg(test)]
 pub(super) mod tests {
-    use kukuri_domain::{EventId, TopicId};
+    use kukuri_domain::{AuthorId, EventId, TopicId};
 
     use super::*;
 
@@ -96,6 +114,8 @@ pub(super) mod tests {
         Notice {
             kind,
             author: "Ken".to_owned(),
+            mark: NameMark::Plain,
+            pubkey: AuthorId([3; 32]),
             topic_id: TopicId([1; 32]),
             topic: "Kitamura Family".to_owned(),
             post: is_post.then_some(EventId([2; 32])),
@@ -128,6 +148,22 @@ pub(super) mod tests {
             let notice = notice(kind, "at six");
             assert_eq!(words(&notice, Language::English, false), without);
             assert_eq!(words(&notice, Language::English, true), with);
+        }
+    }
+
+    #[test]
+    fn a_stranger_never_passes_for_a_known_person() {
+        let mut notice = notice(NoticeKind::TalkRequest, "");
+        let npub = notice.pubkey.npub();
+        for (mark, who) in [
+            (NameMark::Namesake, "Ken"),
+            (NameMark::Stranger, "Stranger: Ken"),
+            (NameMark::StrangerWithNamesake, "Stranger: Ken"),
+            (NameMark::Lookalike, "Not the Ken you know"),
+        ] {
+            notice.mark = mark;
+            let expected = format!("{who} …{} | would like to talk with you", &npub[59..]);
+            assert_eq!(words(&notice, Language::English, false), expected);
         }
     }
 

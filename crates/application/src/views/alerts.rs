@@ -32,6 +32,10 @@ pub struct Notice {
     pub kind: NoticeKind,
     /// The author's nickname or name, or the start of their key.
     pub author: String,
+    /// Why that name alone may mislead.
+    pub mark: super::NameMark,
+    /// The author's key.
+    pub pubkey: kukuri_domain::AuthorId,
     /// The topic of the post, or the one that carried the request.
     pub topic_id: TopicId,
     /// Its title; for [`NoticeKind::Invite`], the name of the topic to join.

@@ -35,3 +35,27 @@ pub struct ContactView {
     /// Whether the user, or another known person, is shown under the same name.
     pub has_namesake: bool,
 }
+
+/// Why a name alone may mislead the user.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum NameMark {
+    /// It cannot: the user, somebody without a name, or the only known person of that name.
+    Plain,
+    /// A known person with the name of the user or of another known person.
+    Namesake,
+    /// A stranger.
+    Stranger,
+    /// A stranger with the name of another stranger.
+    StrangerWithNamesake,
+    /// A stranger with the name of the user, or the name or nickname of a known person.
+    Lookalike,
+}
+
+impl NameMark {
+    /// Whether somebody else has the name.
+    pub fn is_shared(self) -> bool {
+        !matches!(self, Self::Plain | Self::Stranger)
+    }
+}

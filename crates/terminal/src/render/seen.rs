@@ -1,13 +1,13 @@
 //! Who wrote what, as far as a reader has seen it: so that an answer can say whom it answers, and
 //! two authors of one name are told apart.
 //!
-//! Owns the comparison of names by what is seen of them. Must never grow without a bound: a
+//! The node marks strangers and namesakes; this adds the names that look alike only once they are cut. Must never grow without a bound: a
 //! stranger may make as many keys and posts as they like.
 
 use std::collections::{HashMap, HashSet};
 
-use kukuri_application::views::{AuthorView, PostView};
-use kukuri_domain::{AuthorId, EventId};
+use kukuri_application::views::{AuthorView, NameMark, PostView};
+use kukuri_domain::{AuthorId, EventId, UnixMs};
 
 use super::{NAME_COLUMNS, removals::Removals};
 use crate::text;
@@ -16,12 +16,19 @@ use crate::text;
 /// beyond it all are forgotten, and noted again when they come again.
 const REMEMBERED_MAX: usize = 8_192;
 
+/// After how long the node is asked for an author's mark again.
+const MARK_MS: u64 = 60_000;
+
 /// What was seen.
 #[derive(Debug, Clone, Default)]
 pub struct Seen {
     authors: HashMap<AuthorId, AuthorView>,
     /// Who bears what looks like one name.
     bearers: HashMap<String, HashSet<AuthorId>>,
+    /// The node's mark for an author's name, and when it gave it.
+    marks: HashMap<AuthorId, (NameMark, UnixMs)>,
+    /// The authors that were noted since the node was last asked.
+    noted: HashSet<AuthorId>,
     posts: HashMap<EventId, AuthorId>,
     /// Ids that are as short as this screen allows, where they are wanted.
     labels: Option<Labels>,
@@ -119,12 +126,17 @@ impl Seen {
     /// Notes what an author is called now.
     pub fn name(&mut self, author: &AuthorView) {
         if self.authors.get(&author.pubkey) == Some(author) {
+            self.noted.insert(author.pubkey);
             return;
         }
         if self.authors.len() >= REMEMBERED_MAX {
             self.authors.clear();
             self.bearers.clear();
+            self.marks.clear();
+            self.noted.clear();
         }
+        self.marks.remove(&author.pubkey);
+        self.noted.insert(author.pubkey);
         let before = self.authors.insert(author.pubkey, author.clone());
         if let Some(before) = before
             && let Some(bearers) = self.bearers.get_mut(&looks(&before))
@@ -140,8 +152,33 @@ impl Seen {
         self.authors.get(self.posts.get(&post)?)
     }
 
+    /// Takes the authors that were noted lately, and whose mark is missing or old.
+    pub(crate) fn take_unmarked(&mut self, now: UnixMs) -> Vec<AuthorView> {
+        let mut noted = std::mem::take(&mut self.noted);
+        let is_old = |(_, at): &(NameMark, UnixMs)| now.0.abs_diff(at.0) >= MARK_MS;
+        noted.retain(|key| self.marks.get(key).is_none_or(is_old));
+        let authors = noted.iter().filter_map(|key| self.authors.get(key));
+        authors.filter(|it| it.name.is_some()).cloned().collect()
+    }
+
+    pub(crate) fn mark(&mut self, author: AuthorId, mark: NameMark, now: UnixMs) {
+        self.marks.insert(author, (mark, now));
+    }
+
+    /// Whether this is a stranger, whose name may be cut to that of anybody.
+    pub(super) fn is_stranger(&self, author: &AuthorView) -> bool {
+        matches!(
+            self.marks.get(&author.pubkey),
+            Some((NameMark::Stranger, _))
+        )
+    }
+
     /// Whether somebody else is called what looks the same.
     pub fn is_shared(&self, author: &AuthorView) -> bool {
+        let mark = self.marks.get(&author.pubkey);
+        if mark.is_some_and(|(mark, _)| mark.is_shared()) {
+            return true;
+        }
         let bearers = self.bearers.get(&looks(author));
         bearers.is_some_and(|bearers| bearers.iter().any(|other| *other != author.pubkey))
     }

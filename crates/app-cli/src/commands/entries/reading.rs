@@ -115,7 +115,7 @@ impl KvTopic<'_> {
             console.remark(&what);
             return Ok(());
         }
-        let render = self.render(&page.entries);
+        let render = self.render(&page.entries).await;
         let now = self.client.now();
         console.text(&render.entries(&page.entries, now, console.columns()))?;
         let mut looks = Looks::default();
@@ -159,7 +159,7 @@ impl KvTopic<'_> {
         if self.console.is_json {
             return self.json_of_writes(&key, "history", &writes, |_| json!({}));
         }
-        let render = self.render(&writes);
+        let render = self.render(&writes).await;
         let columns = self.console.columns();
         self.console.text(&render.entry_history(&writes, columns))
     }
@@ -181,7 +181,7 @@ impl KvTopic<'_> {
             .iter()
             .map(|entry| (entry, LostBy::of(won, entry)))
             .collect();
-        let (render, now) = (self.render(&writes), self.client.now());
+        let (render, now) = (self.render(&writes).await, self.client.now());
         self.console
             .text(&render.entry_why(won, &lost, now, self.console.columns()))
     }

@@ -60,7 +60,7 @@ impl KvTopic<'_> {
 
     async fn follow(&self, wanted: WatchArgs) -> Result<(), Failure> {
         let mut watch = Watch::new(wanted.prefix);
-        let mut render = self.render([]);
+        let mut render = self.render(&[]).await;
         self.catch_up(&mut watch, wanted.current.then_some(&mut render))
             .await?;
         let mut events = self.client.subscribe(&self.topic).await?;
@@ -82,7 +82,7 @@ impl KvTopic<'_> {
             };
             match event {
                 Some(TopicEvent::Entry { entry }) if watch.is_wanted(&entry) => {
-                    self.show(&mut watch, &mut render, entry)?;
+                    self.show(&mut watch, &mut render, entry).await?;
                 }
                 Some(TopicEvent::Profile { author }) => render.seen.name(&author),
                 Some(TopicEvent::Resync) => self.catch_up(&mut watch, Some(&mut render)).await?,
@@ -114,7 +114,7 @@ impl KvTopic<'_> {
             for entry in page {
                 gone.remove(&entry.key);
                 match render.as_deref_mut() {
-                    Some(render) => self.show(watch, render, entry)?,
+                    Some(render) => self.show(watch, render, entry).await?,
                     None => _ = watch.take(&entry),
                 }
             }
@@ -127,7 +127,7 @@ impl KvTopic<'_> {
                 self.client.entry(&self.topic, key.clone()).await?,
                 &mut render,
             ) {
-                (Some(entry), Some(render)) => self.show(watch, render, entry)?,
+                (Some(entry), Some(render)) => self.show(watch, render, entry).await?,
                 (Some(entry), None) => _ = watch.take(&entry),
                 (None, _) => watch.forget(&key),
             }
@@ -146,7 +146,7 @@ impl KvTopic<'_> {
             match self.client.entry(&self.topic, key.clone()).await? {
                 Some(entry) => {
                     let is_live = entry.outcome == Outcome::Won;
-                    self.show(watch, render, entry)?;
+                    self.show(watch, render, entry).await?;
                     if is_live {
                         watch.look_again(&key, UnixMs(now.0 + LOOK_AGAIN_MS));
                     }
@@ -158,7 +158,7 @@ impl KvTopic<'_> {
     }
 
     /// Prints a write, if it is news.
-    fn show(
+    async fn show(
         &self,
         watch: &mut Watch,
         render: &mut Render<chrono::Local>,
@@ -172,6 +172,7 @@ impl KvTopic<'_> {
             return self.console.json(&event);
         }
         render.seen.name(&entry.author);
+        kukuri_terminal::references::mark_names(self.client, render).await;
         self.console.text(&render.entry(&entry, self.client.now()))
     }
 
