@@ -138,14 +138,13 @@ impl Browsers {
         let Ok(listener) = self.listener() else {
             return Ok(());
         };
-        let of_browsers = state.records.iter().map(|record| record.reach);
+        let of_browsers = signed_in(&state.records).map(|record| record.reach);
         let configured = listener.is_configured().then_some(WebReach::Network);
         let needed = of_browsers.chain(state.offers.reaches()).chain(configured);
         match needed.max() {
             Some(reach) => {
-                listener
-                    .listen(client, reach, state.records.is_empty())
-                    .await?
+                let may_move = signed_in(&state.records).next().is_none();
+                listener.listen(client, reach, may_move).await?
             }
             None => listener.close().await,
         }
@@ -195,9 +194,14 @@ impl Browsers {
     ) -> Result<(), Failure> {
         let change = |records: &mut Vec<BrowserRecord>| {
             let record = records.iter_mut().find(|record| record.id == *browser);
+            let record = record.filter(|record| record.is_signed_in());
             change(record.ok_or(BrowserProblem::SignedOut)?);
             Ok(())
         };
         self.update(&mut *self.state().await?, change).await
     }
+}
+
+fn signed_in(records: &[BrowserRecord]) -> impl Iterator<Item = &BrowserRecord> {
+    records.iter().filter(|record| record.is_signed_in())
 }

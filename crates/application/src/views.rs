@@ -49,8 +49,8 @@ pub use backups::{
 };
 pub use bookmarks::BookmarkView;
 pub use browsers::{
-    BrowserId, BrowserOffer, BrowserView, BrowsersView, OfferState, PushForm, WebObservation,
-    WebReach,
+    BrowserId, BrowserOffer, BrowserView, BrowsersView, NewcomerView, OfferState, PushForm,
+    WebObservation, WebReach,
 };
 pub use checklist::{ChecklistLine, ChecklistView, Cure, RemovedDeviceView};
 pub use checks::{CheckName, CheckResult, CheckView, ChecksView};

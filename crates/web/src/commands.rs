@@ -179,7 +179,7 @@ async fn run(
             json!(drafts.set_photo(client, topic, n, crop).await?)
         }
         Command::SetPush { subscription } => json!(client.set_push(browser, subscription).await?),
-        Command::SignOut {} => json!(client.remove_browser(&browser.0, false).await.map(drop)?),
+        Command::SignOut {} => json!(client.sign_out(browser).await?),
     })
 }
 

@@ -75,7 +75,14 @@ async fn admit(
         .get(header::HOST)
         .map_or(&[][..], |it| it.as_bytes());
     let (public_url, name) = (&site.config.settings.public_url, &site.config.host_name);
-    let origin = match judge(host, connection, public_url.as_ref(), name.as_deref()) {
+    let is_direct = is_direct(site.config.settings.certificate.is_some(), headers);
+    let origin = match judge(
+        host,
+        connection,
+        is_direct,
+        public_url.as_ref(),
+        name.as_deref(),
+    ) {
         Verdict::Serve(origin) => origin,
         Verdict::Redirect(origin) => return Err(Redirect::temporary(&origin).into_response()),
         Verdict::UnknownHost => {
@@ -97,6 +104,13 @@ async fn admit(
     Ok(IsSecure(is_secure))
 }
 
+/// Whether a request to the public address comes from the browser itself. A node with a certificate of its
+/// own expects no proxy, unless one names itself.
+fn is_direct(has_certificate: bool, headers: &HeaderMap) -> bool {
+    let of_proxies = ["forwarded", "x-forwarded-for", "x-forwarded-proto"];
+    has_certificate && !of_proxies.iter().any(|name| headers.contains_key(*name))
+}
+
 /// The address that the nearest proxy has seen. It only chooses whose rate a request counts against.
 fn forwarded_for(headers: &HeaderMap) -> Option<IpAddr> {
     let line = headers.get_all("x-forwarded-for").iter().next_back()?;
@@ -106,6 +120,7 @@ fn forwarded_for(headers: &HeaderMap) -> Option<IpAddr> {
 fn judge(
     host: &[u8],
     connection: Connection,
+    is_direct: bool,
     public_url: Option<&Url>,
     host_name: Option<&str>,
 ) -> Verdict {
@@ -126,7 +141,9 @@ fn judge(
             is_named("localhost") || host_name.is_some_and(is_machine)
         }
     };
+    let is_exposed = is_direct && !connection.is_tls && !connection.remote.is_loopback();
     match public_origin {
+        Some(origin) if is_public && is_exposed => Verdict::Redirect(origin),
         Some(origin) if is_public => Verdict::Serve(origin),
         _ if !is_ours || host.as_str().contains('@') => Verdict::UnknownHost,
         _ if connection.is_tls => Verdict::Serve(format!("https://{host}")),
@@ -141,7 +158,8 @@ mod tests {
 
     use super::*;
 
-    /// A request of 192.0.2.9, or of the loopback, to the machine `shed` at 192.0.2.1.
+    /// A request of 192.0.2.9, or of the loopback, to the machine `shed` at 192.0.2.1. On the ways `direct`
+    /// and `forwarded` it is plain, and the node has a certificate.
     fn verdict(host: &[u8], way: &str, public_url: &str) -> Verdict {
         let ip = |last| match way {
             "loopback" => IpAddr::from([127, 0, 0, 1]),
@@ -153,7 +171,18 @@ mod tests {
             is_tls: way == "tls",
         };
         let public_url = Url::parse(public_url).ok();
-        judge(host, connection, public_url.as_ref(), Some("shed"))
+        let mut headers = HeaderMap::new();
+        if way == "forwarded" {
+            headers.insert("x-forwarded-for", HeaderValue::from_static("192.0.2.7"));
+        }
+        let is_direct = is_direct(way != "plain", &headers);
+        judge(
+            host,
+            connection,
+            is_direct,
+            public_url.as_ref(),
+            Some("shed"),
+        )
     }
 
     #[test]
@@ -170,6 +199,9 @@ mod tests {
             ("localhost:1", "plain", "", redirect("https://localhost:1")),
             ("192.0.2.1:1", "plain", PROXY, redirect(PROXY)),
             ("aya.example:8443", "plain", PROXY, serve(PROXY)),
+            ("aya.example:8443", "direct", PROXY, redirect(PROXY)),
+            ("aya.example:8443", "forwarded", PROXY, serve(PROXY)),
+            ("aya.example:8443", "tls", PROXY, serve(PROXY)),
             ("aya.example", "loopback", PROXY, serve(PROXY)),
             ("aya.example:1", "plain", PROXY, Verdict::UnknownHost),
             ("aya.example", "loopback", "", Verdict::UnknownHost),

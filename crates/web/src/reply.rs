@@ -26,11 +26,20 @@ const COMPRESSED_BYTES_MIN: usize = 1_200;
 
 /// A request that reaches no use case. A use case that fails answers with 200.
 #[derive(Debug)]
-pub(crate) struct Refusal(StatusCode, Box<AppError>);
+pub(crate) struct Refusal {
+    status: StatusCode,
+    error: Box<AppError>,
+    /// The request has a session of this node, which has ended. Only then does the page wipe its storage.
+    pub(crate) session_ended: bool,
+}
 
 impl Refusal {
     pub(crate) fn new(status: StatusCode, why: impl Into<Failure>) -> Self {
-        Self(status, Box::new(why.into().into()))
+        Self {
+            status,
+            error: Box::new(why.into().into()),
+            session_ended: false,
+        }
     }
 
     pub(crate) fn malformed(cause: impl ToString) -> Self {
@@ -44,7 +53,8 @@ impl Refusal {
 
 impl IntoResponse for Refusal {
     fn into_response(self) -> Response {
-        (self.0, Json(json!({ "error": self.1 }))).into_response()
+        let body = json!({ "error": self.error, "session_ended": self.session_ended });
+        (self.status, Json(body)).into_response()
     }
 }
 

@@ -3,6 +3,7 @@
 use std::{
     fs, io,
     net::{IpAddr, Ipv4Addr, SocketAddr},
+    ops::Range,
     path::PathBuf,
     sync::Arc,
     time::Duration,
@@ -27,8 +28,14 @@ use tokio_util::{
 
 use crate::{PORT_FILE, certificate::Certificate, connections, page::Page, probe, routes::Site};
 
-/// The ports of which a profile keeps the first free one.
-const PORTS: std::ops::Range<u16> = 4880..4980;
+/// The ports of which a profile draws its own. They lie below those that systems hand out.
+const PORTS: Range<u16> = 20_000..32_768;
+
+/// Draws until the system chooses the port.
+const DRAWS_MAX: usize = 100;
+
+/// The ports that earlier releases gave to every profile. Only a signed-in browser keeps a profile there.
+const SHARED_PORTS: Range<u16> = 4880..4980;
 
 /// How long the end of the node waits for requests that are under way.
 const SHUTDOWN_MAX: Duration = Duration::from_secs(1);
@@ -116,17 +123,19 @@ impl Server {
         // A file that is missing or damaged is replaced below.
         let kept = || fs::read_to_string(&file).ok()?.trim().parse::<u16>().ok();
         let configured = self.config.settings.listen.map(|address| address.port());
-        if let Some(port) = configured.or_else(kept) {
+        let is_kept = |port: &u16| !(may_move && SHARED_PORTS.contains(port));
+        if let Some(port) = configured.or_else(|| kept().filter(is_kept)) {
             let bound = TcpListener::bind((ip, port)).await;
             if bound.is_ok() || configured.is_some() || !may_move {
                 return bound.map_err(|error| not_served((ip, port).into(), &error));
             }
         }
-        let mut ports = PORTS;
+        let mut draws = 0..DRAWS_MAX;
         loop {
-            let port = ports.next().unwrap_or_default();
+            let port = draws.next().map_or(0, |_| rand::random_range(PORTS));
             match TcpListener::bind((ip, port)).await {
-                Err(error) if error.kind() == io::ErrorKind::AddrInUse && port != 0 => {}
+                // It is taken, or Windows has reserved it.
+                Err(_) if port != 0 => {}
                 Err(error) => return Err(not_served((ip, port).into(), &error)),
                 Ok(listener) => {
                     let port = listener.local_addr().map_err(Failure::unexpected)?.port();

@@ -56,9 +56,34 @@ impl FromRequestParts<Arc<Site>> for Session {
     async fn from_request_parts(parts: &mut Parts, site: &Arc<Site>) -> Result<Self, Refusal> {
         let authorization = header_text(&parts.headers, header::AUTHORIZATION);
         let token = authorization.and_then(|value| value.strip_prefix("Bearer "));
-        let browser = by_cookie(site, &parts.headers, Some(token.unwrap_or_default()));
-        Ok(Self(browser.await?.0))
+        let token = token.unwrap_or_default();
+        // The tokens of earlier releases do not name their node.
+        let (node, secret) = token.split_once('.').unwrap_or(("", token));
+        let mut refusal = match by_cookie(site, &parts.headers, Some(secret)).await {
+            Ok((browser, _)) => return Ok(Self(browser)),
+            Err(refusal) => refusal,
+        };
+        refusal.session_ended = match node {
+            "" => {
+                !cookies(site, &parts.headers).is_empty()
+                    && by_cookie(site, &parts.headers, None).await.is_err()
+            }
+            node => node == site.client.peer_id().short(),
+        };
+        Err(refusal)
     }
+}
+
+/// The values of the request's cookies that are meant for this node.
+fn cookies<'a>(site: &Site, headers: &'a HeaderMap) -> Vec<&'a str> {
+    // A page on another port can set a second cookie of this name.
+    const COOKIES_MAX: usize = 4;
+    let prefix = format!("{}=", cookie_name(&site.client));
+    let all = headers.get_all(header::COOKIE).iter();
+    // Another program's cookie may be anything but ASCII.
+    let all = all.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
+    let ours = all.filter_map(|cookie| str::from_utf8(cookie).ok()?.trim().strip_prefix(&prefix));
+    ours.take(COOKIES_MAX).collect()
 }
 
 /// The browser that has one of the request's cookies, and this token if one is given; and that cookie.
@@ -67,14 +92,7 @@ pub(crate) async fn by_cookie<'a>(
     headers: &'a HeaderMap,
     token: Option<&str>,
 ) -> Result<(BrowserId, &'a str), Refusal> {
-    // A page on another port can set a second cookie of this name.
-    const COOKIES_MAX: usize = 4;
-    let prefix = format!("{}=", cookie_name(&site.client));
-    let all = headers.get_all(header::COOKIE).iter();
-    // Another program's cookie may be anything but ASCII.
-    let all = all.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
-    let ours = all.filter_map(|cookie| str::from_utf8(cookie).ok()?.trim().strip_prefix(&prefix));
-    for cookie in Vec::from_iter(ours.take(COOKIES_MAX)) {
+    for cookie in cookies(site, headers) {
         match site.client.authenticate(cookie, token).await {
             Ok(browser) => return Ok((browser, cookie)),
             Err(failure) if failure.code == Code::Refused => {}
@@ -159,7 +177,7 @@ async fn respond(site: &Site, step: Result<SignInStep, Failure>, is_secure: IsSe
         })),
         Ok(SignInStep::SignedIn(credentials)) => {
             let cookie = set_cookie(site, &credentials.cookie, is_secure);
-            let token = credentials.token;
+            let token = format!("{}.{}", site.client.peer_id().short(), credentials.token);
             (cookie, reply(Ok(SignIn::SignedIn { token }))).into_response()
         }
         Err(failure) => reply(Err(failure.into())),

@@ -166,7 +166,7 @@ async fn rename(args: &ProfileArgs, browser: &str, name: &str) -> Result<(), Fai
     .await
 }
 
-/// Signs out one browser; or all, and ends the codes. Only a node knows which of their invites are open, and can close them.
+/// Signs out one browser; or all, and ends the codes. Only a node can close their invites.
 async fn remove(args: &ProfileArgs, typed: Option<&str>, closes: bool) -> Result<(), Failure> {
     let mut meant = Vec::new();
     with_client(args, Need::Read, async |access, _| {

@@ -14,8 +14,8 @@ use serde_json::{Value, json};
 #[cfg(unix)]
 use crate::terminal::Terminal;
 use crate::{
-    family::{create, named, ok},
-    program::{Home, Running, json_of, run, says},
+    family::{accept, create, named, ok},
+    program::{Home, Running, json_of, run, says, until},
 };
 
 /// A command whose program has a page, however it was built.
@@ -175,11 +175,56 @@ fn a_session_and_its_posts_outlive_a_crash_until_it_is_removed() {
 }
 
 #[test]
+fn whoever_signs_a_lost_phone_out_hides_neither_its_invites_nor_who_came() {
+    let home = named("mika");
+    create(&home, "family");
+    let node = serve(&home);
+    let mut phone = Browser::signed_in(&home, "phone");
+    let [used, _unused] = ["1", "2"].map(|id| {
+        let params = json!({ "topic": "family", "once": true });
+        phone.call(id, "topic.invite", params)["result"]["ticket"].take()
+    });
+    phone.call("3", "sign_out", json!({}));
+    assert!(!phone.is_let_in());
+    let thief = named("eve");
+    accept(&thief, used.as_str().expect("a ticket"), &[]).check(0, &[]);
+    until("the name has come", || {
+        ok(&home, &["web", "list"]).out.contains("eve ")
+    });
+    drop(node);
+
+    let list = ok(&home, &["web", "list"]).out;
+    let came = "joined #family by an invite of \"phone\"";
+    assert!(list.contains("signed-out browser: 1;"), "{list}");
+    assert!(list.contains(came), "{list}");
+    let removed = ok(&home, &["web", "remove", "--all", "--close-invites"]).out;
+    assert!(removed.contains("are closed now: 1"), "{removed}");
+    assert!(removed.contains(came), "{removed}");
+    let invites = json_of(&home, &["topic", "invites", "family"]);
+    assert_eq!(invites["invites"], json!([]));
+    assert_eq!(json_of(&home, &["web", "list"])["browsers"], json!([]));
+}
+
+#[test]
+fn a_profile_draws_its_own_port_and_leaves_the_one_that_all_had() {
+    let home = named("mika");
+    let file = home.path().join("web/port");
+    fs::create_dir_all(home.path().join("web")).expect("made");
+    fs::write(&file, "4880\n").expect("written");
+    let mut web = Running::start(&mut with_page(&home, &["web"]));
+    let (browser, _) = Browser::open(&web.wait_for("#code="));
+    let kept = fs::read_to_string(&file).expect("read");
+    let port: u16 = kept.trim().parse().expect("a number");
+    assert!((20_000..32_768).contains(&port), "{port}");
+    assert_eq!(browser.address, format!("127.0.0.1:{port}"));
+}
+
+#[test]
 #[cfg(unix)]
 fn without_a_setting_the_port_opens_for_this_machine_and_keeps_its_number() {
     let home = named("mika");
     assert!(!home.path().join("web").exists());
-    // Other tests would take the first port of all while this node restarts.
+    // Other tests draw no port of this range while this node restarts.
     drop(take_port(&home));
     let mut web = Running::start(&mut with_page(&home, &["web"]));
     let (mut browser, _) = Browser::open(&web.wait_for("#code="));
@@ -297,11 +342,12 @@ fn a_push_service_on_this_machine_needs_a_setting() {
 /// Asks as a phone would: it prints the certificate's fingerprint, then the answers with and without TLS.
 #[cfg(target_os = "linux")]
 const PHONE: &str = r#"
-import hashlib, http.client as h, ssl
-tls = h.HTTPSConnection("192.0.2.1", 4880, context=ssl._create_unverified_context())
+import hashlib, http.client as h, ssl, sys
+port = int(sys.argv[1])
+tls = h.HTTPSConnection("192.0.2.1", port, context=ssl._create_unverified_context())
 tls.connect()
 print(hashlib.sha256(tls.sock.getpeercert(True)).digest().hex(":").upper())
-for way in tls, h.HTTPConnection("192.0.2.1", 4880):
+for way in tls, h.HTTPConnection("192.0.2.1", port):
     way.request("GET", "/")
     answer = way.getresponse()
     print(answer.status, answer.getheader("location") or answer.read().decode())
@@ -320,7 +366,10 @@ fn netns_a_phone_gets_the_page_with_the_shown_certificate_and_never_without_tls(
     let mut node = Running::start(&mut unshare);
     node.wait_for("Ctrl-C");
     let offer = json_of(&home, &["web", "add", "--yes"]);
-    assert_eq!(offer["address"], "https://192.0.2.1:4880");
+    let address = offer["address"].as_str().expect("an address");
+    let port = address
+        .strip_prefix("https://192.0.2.1:")
+        .expect("with TLS");
     let mut phone = Command::new("nsenter");
     phone.args([
         "--net",
@@ -329,8 +378,30 @@ fn netns_a_phone_gets_the_page_with_the_shown_certificate_and_never_without_tls(
         "python3",
         "-c",
         PHONE,
+        port,
     ]);
     let fingerprint = offer["fingerprint"].as_str().expect("self-signed");
-    let expected = format!("{fingerprint}\n200 <p>the page\n307 https://192.0.2.1:4880");
+    let expected = format!("{fingerprint}\n200 <p>the page\n307 {address}");
     assert_eq!(run(&mut phone, "").out, expected);
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+#[ignore = "needs root and iproute2"]
+fn netns_a_signed_in_browser_keeps_the_port_of_an_earlier_release() {
+    let home = named("mika");
+    let node = serve(&home);
+    Browser::signed_in(&home, "phone");
+    drop(node);
+    fs::write(home.path().join("web/port"), "4880\n").expect("written");
+    let mut unshare = Command::new("unshare");
+    unshare.args([
+        "--net",
+        "sh",
+        "-c",
+        "ip link set lo up && exec \"$@\"",
+        "sh",
+    ]);
+    crate::program::append(&mut unshare, &with_page(&home, &["up"]));
+    Running::start(&mut unshare).wait_for("browsers at http://127.0.0.1:4880");
 }

@@ -6,7 +6,7 @@ use kukuri_domain::{EventId, TopicId};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio_util::sync::CancellationToken;
 
-use super::{Browsers, State, repeats::Answers, secret};
+use super::{Browsers, State, repeats::Answers, secret, signed_in};
 use crate::{
     Client, Failure,
     catalogue::problems::BrowserProblem,
@@ -61,7 +61,7 @@ pub struct Attendance {
 
 impl State {
     pub(super) fn record(&self, browser: &BrowserId) -> Result<&BrowserRecord, BrowserProblem> {
-        let record = self.records.iter().find(|record| record.id == *browser);
+        let record = signed_in(&self.records).find(|record| record.id == *browser);
         record.ok_or(BrowserProblem::SignedOut)
     }
 
@@ -80,6 +80,8 @@ impl State {
             is_online: self.is_online(&record.id),
             has_push: record.push.is_some(),
             open_invites: record.invites.len(),
+            newcomers: Vec::new(),
+            is_signed_out: !record.is_signed_in(),
         }
     }
 }
@@ -146,7 +148,9 @@ impl Browsers {
     pub(crate) async fn find(&self, typed: &str) -> Result<BrowserView, Failure> {
         let state = self.state().await?;
         let by_id = state.records.iter().find(|record| record.id.0 == typed);
-        let by_name = || state.records.iter().find(|it| is_named(it, typed.trim()));
+        // One that is signed out may have the name of another.
+        let mut records = signed_in(&state.records).chain(&state.records);
+        let by_name = || records.find(|it| is_named(it, typed.trim()));
         let browser = one_line(typed);
         let record = by_id.or_else(by_name);
         Ok(state.view(record.ok_or(BrowserProblem::NoBrowser { browser })?))
@@ -164,14 +168,24 @@ impl Browsers {
         self.update(&mut *self.state().await?, rename).await
     }
 
-    /// Ends a session and its streams.
-    pub(crate) async fn remove(&self, client: &Client, browser: &BrowserId) -> Result<(), Failure> {
+    /// Ends a session and its streams. The record stays if the browser has made invites.
+    pub(crate) async fn sign_out(
+        &self,
+        client: &Client,
+        browser: &BrowserId,
+    ) -> Result<(), Failure> {
         let mut state = self.state().await?;
-        let remove = |records: &mut Vec<BrowserRecord>| {
-            records.retain(|record| record.id != *browser);
+        let sign_out = |records: &mut Vec<BrowserRecord>| {
+            records.retain(|record| record.id != *browser || !record.invites.is_empty());
+            if let Some(record) = records.iter_mut().find(|record| record.id == *browser) {
+                record.cookie_hash.clear();
+                record.token_hash.clear();
+                record.journal.clear();
+                record.push = None;
+            }
             Ok(())
         };
-        self.update(&mut state, remove).await?;
+        self.update(&mut state, sign_out).await?;
         if let Some(session) = state.sessions.remove(browser) {
             session.signed_out.cancel();
         }
@@ -179,12 +193,23 @@ impl Browsers {
         Ok(())
     }
 
+    /// Drops the record of a browser that is signed out.
+    pub(crate) async fn forget(&self, browser: &BrowserId) -> Result<(), Failure> {
+        let forget = |records: &mut Vec<BrowserRecord>| {
+            records.retain(|record| record.id != *browser || record.is_signed_in());
+            Ok(())
+        };
+        self.update(&mut *self.state().await?, forget).await
+    }
+
     /// The invites that a browser has made, open or not.
     pub(crate) async fn invites(
         &self,
         browser: &BrowserId,
     ) -> Result<Vec<(TopicId, EventId)>, Failure> {
-        Ok(self.state().await?.record(browser)?.invites.clone())
+        let state = self.state().await?;
+        let record = state.records.iter().find(|record| record.id == *browser);
+        Ok(record.map(|it| it.invites.clone()).unwrap_or_default())
     }
 
     pub(crate) async fn record_invite(
@@ -212,7 +237,7 @@ pub(super) fn checked_name(name: &str, others: &[BrowserRecord]) -> Result<Strin
     if !(1..=limit).contains(&name.chars().count()) || name.contains(char::is_control) {
         return Err(BrowserProblem::BrowserNameInvalid { limit }.into());
     }
-    match others.iter().any(|other| is_named(other, &name)) {
+    match signed_in(others).any(|other| is_named(other, &name)) {
         true => Err(BrowserProblem::BrowserNameTaken { name }.into()),
         false => Ok(name),
     }
@@ -222,7 +247,7 @@ pub(super) fn checked_name(name: &str, others: &[BrowserRecord]) -> Result<Strin
 pub(super) fn unused_name(name: &str, others: &[BrowserRecord]) -> String {
     let numbered = (2..).map(|number| format!("{name} {number}"));
     let mut names = std::iter::once(name.to_owned()).chain(numbered);
-    let unused = names.find(|name| !others.iter().any(|other| is_named(other, name)));
+    let unused = names.find(|name| !signed_in(others).any(|other| is_named(other, name)));
     unused.expect("the numbers outlast the browsers")
 }
 

@@ -201,7 +201,7 @@ impl Browsers {
 
 fn check_room(records: &[BrowserRecord]) -> Result<(), BrowserProblem> {
     let limit = BROWSERS_MAX;
-    match records.len() < limit {
+    match super::signed_in(records).count() < limit {
         true => Ok(()),
         false => Err(BrowserProblem::TooManyBrowsers { limit }),
     }

@@ -242,6 +242,41 @@ async fn signing_out_ends_the_session_and_closes_its_invites_and_no_others() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_signed_out_browser_is_listed_while_it_has_open_invites_and_has_no_other_right() {
+    let home = Home::start().await;
+    let (phone, credentials) = home.sign_in().await;
+    home.call(&phone, "1", invite()).await.expect("invited");
+    home.client.sign_out(&phone).await.expect("signed out");
+    let home = home.restart().await;
+    let client = &home.client;
+    for cookie in [credentials.cookie.as_str(), ""] {
+        let again = client.authenticate(cookie, None).await;
+        again.expect_err("no session");
+    }
+    assert_eq!(home.call(&phone, "2", post()).await, Err(Code::Refused));
+    assert_eq!(home.listener.reach(), None);
+    let listed = async || {
+        let browsers = client.browsers().await.expect("listed").browsers;
+        Vec::from_iter(
+            browsers
+                .iter()
+                .map(|it| (it.is_signed_out, it.open_invites)),
+        )
+    };
+    client.remove_browser("Firefox", false).await.expect("out");
+    assert_eq!(listed().await, [(true, 1)]);
+
+    home.sign_in().await;
+    assert_eq!(listed().await, [(true, 1), (false, 0)]);
+    let same_name = client.browser("Firefox").await.expect("found");
+    assert!(!same_name.is_signed_out);
+    client.remove_browser(&phone.0, true).await.expect("closed");
+    assert_eq!(listed().await, [(false, 0)]);
+    assert_eq!(client.invites(family()).await, Ok(Vec::new()));
+    assert_eq!(home.store.load().await.expect("read").len(), 1);
+}
+
+#[tokio::test(start_paused = true)]
 async fn without_a_node_a_browser_is_signed_out_but_none_is_added() {
     let home = Home::start().await;
     let (phone, credentials) = home.sign_in().await;

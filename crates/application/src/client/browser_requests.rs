@@ -62,6 +62,14 @@ impl Client {
         self.sessions()?.attend(browser).await
     }
 
+    /// Ends a session at the browser's own wish. It stays listed with its invites: a thief may wish that.
+    ///
+    /// # Errors
+    /// [`Code::DiskFull`] and its kin.
+    pub async fn sign_out(&self, browser: &BrowserId) -> Result<(), Failure> {
+        self.sessions()?.sign_out(self, browser).await
+    }
+
     /// Returns once a browser is not signed in.
     pub async fn signed_out(&self, browser: &BrowserId) {
         if let Ok(sessions) = self.sessions() {

@@ -9,8 +9,9 @@ use crate::{
     Failure,
     browsers::Browsers,
     catalogue::problems::OperationProblem,
+    members,
     membership::Command,
-    views::{BrowserId, BrowserOffer, BrowserView, BrowsersView, WebObservation, WebReach},
+    views::{BrowserOffer, BrowserView, BrowsersView, NewcomerView, WebObservation, WebReach},
 };
 
 impl Stored {
@@ -39,14 +40,17 @@ impl Local {
     pub(super) async fn list_browsers(&self) -> Result<BrowsersView, Failure> {
         let mut list = self.stored().browsers()?.list().await?;
         for browser in &mut list.browsers {
-            browser.open_invites = self.open_invites(&browser.id).await?.len();
+            self.fill_invites(browser).await?;
         }
+        let has_traces = |it: &BrowserView| it.open_invites > 0 || !it.newcomers.is_empty();
+        list.browsers
+            .retain(|it| !it.is_signed_out || has_traces(it));
         Ok(list)
     }
 
     pub(super) async fn show_browser(&self, browser: &str) -> Result<BrowserView, Failure> {
         let mut view = self.stored().browsers()?.find(browser).await?;
-        view.open_invites = self.open_invites(&view.id).await?.len();
+        self.fill_invites(&mut view).await?;
         Ok(view)
     }
 
@@ -68,22 +72,26 @@ impl Local {
     ) -> Result<BrowserView, Failure> {
         let browsers = self.stored().browsers()?;
         let mut view = browsers.find(browser).await?;
-        let invites = self.open_invites(&view.id).await?;
-        view.open_invites = invites.len();
+        let invites = self.fill_invites(&mut view).await?;
         let closes = close_invites && !invites.is_empty();
         let node = closes.then(|| self.node()).transpose()?;
-        browsers.remove(&self.client(), &view.id).await?;
-        let Some(node) = node else { return Ok(view) };
-        // One topic that refuses must not leave the invites of the others open.
-        let mut closed = Ok(view);
-        for (topic, invite) in invites {
-            let (invite, since) = (Some(invite), None);
-            let command = Command::Withdraw { invite, since };
-            if let Err(failure) = node.run_command(&by_id(topic), command).await {
-                closed = Err(failure);
+        browsers.sign_out(&self.client(), &view.id).await?;
+        if let Some(node) = node {
+            // One topic that refuses must not leave the invites of the others open.
+            let mut closed = Ok(());
+            for (topic, invite) in invites {
+                let (invite, since) = (Some(invite), None);
+                let command = Command::Withdraw { invite, since };
+                if let Err(failure) = node.run_command(&by_id(topic), command).await {
+                    closed = Err(failure);
+                }
             }
+            closed?;
         }
-        closed
+        if closes || view.open_invites == 0 {
+            browsers.forget(&view.id).await?;
+        }
+        Ok(view)
     }
 
     pub(super) async fn check_web(&self) -> Result<Option<WebObservation>, Failure> {
@@ -93,22 +101,36 @@ impl Local {
         }
     }
 
-    /// The open invites that a browser has made. Only a node knows which are closed.
-    async fn open_invites(&self, browser: &BrowserId) -> Result<Vec<(TopicId, EventId)>, Failure> {
-        let made = self.stored().browsers()?.invites(browser).await?;
-        let Some(node) = self.running() else {
-            return Ok(made);
-        };
-        let mut open = Vec::new();
-        for topic in BTreeSet::from_iter(made.iter().map(|(topic, _)| *topic)) {
-            // In a topic that was left, this device can close nothing.
-            if node.handle(&by_id(topic)).await.is_err() {
+    /// Fills in what became of the invites that a browser has made, and returns the open ones.
+    async fn fill_invites(
+        &self,
+        view: &mut BrowserView,
+    ) -> Result<Vec<(TopicId, EventId)>, Failure> {
+        let (stored, mut open) = (self.stored(), Vec::new());
+        let made = BTreeSet::from_iter(stored.browsers()?.invites(&view.id).await?);
+        // In a topic that was left, this device can close nothing.
+        for topic in stored.joined().await? {
+            if made.iter().all(|(id, _)| *id != topic.id) {
                 continue;
             }
-            let invites = self.invites(&by_id(topic), false).await.unwrap_or_default();
-            open.extend(invites.iter().map(|invite| (topic, invite.id)));
+            let Some(roster) = self.roster(topic.id).await? else {
+                continue;
+            };
+            let mut invites = members::invites(&roster);
+            invites.retain(|invite| made.contains(&(topic.id, invite.id)));
+            for invite in invites {
+                if !invite.is_closed {
+                    open.push((topic.id, invite.id));
+                }
+                for newcomer in invite.used_by {
+                    view.newcomers.push(NewcomerView {
+                        author: stored.profile_of(newcomer.pubkey).await?.author,
+                        topic: topic.name.clone(),
+                    });
+                }
+            }
         }
-        open.retain(|invite| made.contains(invite));
+        view.open_invites = open.len();
         Ok(open)
     }
 }

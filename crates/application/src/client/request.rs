@@ -1018,7 +1018,7 @@ requests! {
     "web.answer" [Window] WebAnswer { id: u32, is_allowed: bool } -> (),
     pub fn answer_browser = local.answer_browser(id, is_allowed);
 
-    /// The signed-in browsers.
+    /// The signed-in browsers, and the signed-out ones that have open invites or newcomers.
     ///
     /// # Errors
     /// [`Code::Database`] and its kin.
@@ -1040,7 +1040,8 @@ requests! {
     "web.rename" [Window] WebRename { browser: String, name: String } -> BrowserView,
     pub fn rename_browser = local.rename_browser(&browser, &name);
 
-    /// Signs out the browser that has this id or name, at once. Returns it as it was.
+    /// Signs out the browser that has this id or name, at once. Returns it as it was. It stays listed
+    /// while it has open invites.
     ///
     /// # Errors
     /// [`Code::NotFound`], [`Code::DiskFull`] and its kin; with `close_invites`, [`Code::NoNode`] and, after

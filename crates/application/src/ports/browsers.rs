@@ -37,6 +37,13 @@ pub struct BrowserRecord {
     pub push: Option<PushForm>,
 }
 
+impl BrowserRecord {
+    /// Whether it has a session. One without is kept for its invites, and has no hashes.
+    pub fn is_signed_in(&self) -> bool {
+        !self.cookie_hash.is_empty()
+    }
+}
+
 /// The event that was signed for a request. It is recorded before the event is stored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JournalEntry {

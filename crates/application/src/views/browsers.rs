@@ -2,10 +2,10 @@
 
 use std::{fmt, net::SocketAddr};
 
-use kukuri_domain::UnixMs;
+use kukuri_domain::{TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
-use super::json;
+use super::{AuthorView, json};
 use crate::catalogue::Language;
 
 /// The id of a signed-in browser. It is no secret.
@@ -74,7 +74,7 @@ pub enum OfferState {
     Ended,
 }
 
-/// A signed-in browser.
+/// A browser that is signed in, or whose invites still matter.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BrowserView {
@@ -97,8 +97,24 @@ pub struct BrowserView {
     pub is_online: bool,
     /// Whether it gets notifications while the page is closed.
     pub has_push: bool,
-    /// How many of the invites that it made are open. Without a node, all that may be.
+    /// How many of the invites that it made are open.
     pub open_invites: usize,
+    /// Who has joined by its invites.
+    #[serde(default)]
+    pub newcomers: Vec<NewcomerView>,
+    /// Whether its session has ended. It is listed while it has open invites or newcomers.
+    #[serde(default)]
+    pub is_signed_out: bool,
+}
+
+/// Somebody who joined by the invite of a browser.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct NewcomerView {
+    /// Who.
+    pub author: AuthorView,
+    /// The private topic.
+    pub topic: TopicName,
 }
 
 /// The signed-in browsers.

@@ -47,6 +47,7 @@ pub fn browsers(list: &BrowsersView, now: UnixMs) -> String {
             text::one_line(&browser.agent),
             match browser.is_online {
                 true => say!("shows the page now"),
+                false if browser.is_signed_out => say!("signed out"),
                 false => say!("last used {time} ago", time = ago),
             },
             match browser.has_push {
@@ -63,7 +64,33 @@ pub fn browsers(list: &BrowsersView, now: UnixMs) -> String {
         String::new(),
     ];
     let rows = std::iter::once(heading).chain(list.browsers.iter().map(row));
-    format!("{}\n\n{port}", table(&Vec::from_iter(rows)))
+    let mut lines = vec![table(&Vec::from_iter(rows)), String::new()];
+    for browser in &list.browsers {
+        if browser.is_signed_out && browser.open_invites > 0 {
+            lines.push(say!(
+                "open invites of a signed-out browser: {count}; to close them: kukuri web remove {id} --close-invites",
+                count = browser.open_invites,
+                id = browser.id.0
+            ));
+        }
+        lines.extend(newcomers(browser));
+    }
+    lines.push(port);
+    lines.join("\n")
+}
+
+/// A line for each person who joined by an invite of this browser.
+fn newcomers(browser: &BrowserView) -> impl Iterator<Item = String> {
+    browser.newcomers.iter().map(move |newcomer| {
+        let name = newcomer.author.name.as_deref().map(text::one_line);
+        let key = newcomer.author.pubkey.short();
+        say!(
+            "{who} joined #{topic} by an invite of \"{name}\"",
+            who = name.map_or(key.clone(), |name| format!("{name} {key}")),
+            topic = newcomer.topic,
+            name = text::one_line(&browser.name)
+        )
+    })
 }
 
 /// The warning of `up` and `web add`.
@@ -88,6 +115,12 @@ pub fn browsers_removed(
     let mut lines = Vec::from_iter(removed.iter().map(line));
     if lines.is_empty() {
         lines.push(say!("no browser was signed in"));
+    }
+    lines.extend(removed.iter().flat_map(newcomers));
+    if removed.iter().any(|browser| !browser.newcomers.is_empty()) {
+        lines.push(say!(
+            "they stay members until you remove them: kukuri topic remove NAME KEY"
+        ));
     }
     if codes > 0 {
         lines.push(say!(

@@ -82,6 +82,27 @@ async fn no_request_passes_without_the_whole_session_at_our_own_origin() {
 }
 
 #[tokio::test]
+async fn only_its_own_node_tells_a_page_that_its_session_has_ended() {
+    let (site, other) = (Site::start().await, Site::start().await);
+    let (ours, theirs) = (site.sign_in().await, other.sign_in().await);
+    let released = |browser: &Browser| Browser {
+        token: browser.token.split_once('.').expect("a node").1.to_owned(),
+        // A browser sends the cookies of all ports.
+        cookie: format!("{}; {}", ours.cookie, theirs.cookie),
+    };
+    let answer = async |browser: &Browser| {
+        let mut answer = site.call(browser, "status", json!({})).await;
+        answer["session_ended"].take()
+    };
+    assert_eq!(answer(&released(&ours)).await, Value::Null, "it is let in");
+    assert_eq!(answer(&released(&theirs)).await, false);
+    site.call(&ours, "sign_out", json!({})).await;
+    assert_eq!(answer(&ours).await, true);
+    assert_eq!(answer(&released(&ours)).await, true);
+    assert_eq!(answer(&theirs).await, false);
+}
+
+#[tokio::test]
 async fn streams_and_files_need_a_session_too() {
     let site = Site::start().await;
     let cookie_alone = Browser {

@@ -154,6 +154,19 @@ pub const SAID: Pairs = &[
     ),
     ("shows the page now", "いま表示中"),
     ("last used {time} ago", "最後の利用は {time} 前"),
+    ("signed out", "サインアウト済み"),
+    (
+        "open invites of a signed-out browser: {count}; to close them: kukuri web remove {id} --close-invites",
+        "サインアウト済みのブラウザーの有効な招待: {count} 件。取り消すには: kukuri web remove {id} --close-invites",
+    ),
+    (
+        "{who} joined #{topic} by an invite of \"{name}\"",
+        "{who} が「{name}」の招待で #{topic} に参加しました",
+    ),
+    (
+        "they stay members until you remove them: kukuri topic remove NAME KEY",
+        "外すまではメンバーのままです。外すには: kukuri topic remove NAME KEY",
+    ),
     ("gets notifications", "通知あり"),
     (
         "\"{name}\" is signed out",
