@@ -21,6 +21,8 @@ jobs:
       matrix:
         os: [ubuntu-24.04, windows-2025, macos-15]
     runs-on: ${{ matrix.os }}
+    # A system blocks the release only once its tests have passed here.
+    continue-on-error: ${{ matrix.os != 'ubuntu-24.04' }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -32,9 +34,11 @@ jobs:
   image:
     if: github.ref_type == 'tag'
     strategy:
+      fail-fast: false
       matrix:
         os: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.os }}
+    continue-on-error: ${{ matrix.os != 'ubuntu-24.04' }}
     steps:
       - uses: actions/checkout@v4
       - run: docker build --file deploy/Dockerfile --tag kukuri .

@@ -37,7 +37,11 @@ impl Unsuccessful {
 
 impl fmt::Display for Unsuccessful {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} ended with {}", self.program, self.status)
+        // Each system words a status in its own way.
+        match self.status.code() {
+            Some(code) => write!(f, "{} ended with exit code {code}", self.program),
+            None => write!(f, "{} ended with {}", self.program, self.status),
+        }
     }
 }
 
@@ -130,7 +134,7 @@ mod tests {
     fn a_failure_has_the_end_of_both_outputs() {
         let script = r"seq 30000; printf '\033[31mthe reason\033[0m' >&2; exit 3";
         let error = shell(script).expect_err("it fails");
-        assert_eq!(error.to_string(), "sh ended with exit status: 3");
+        assert_eq!(error.to_string(), "sh ended with exit code 3");
         let failed: &Unsuccessful = error.downcast_ref().expect("it ran");
         let lines = failed.lines();
         assert_eq!(lines.len(), KEPT_LINES);

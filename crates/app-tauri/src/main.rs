@@ -14,6 +14,7 @@ mod clipboard;
 mod commands;
 mod draft_files;
 mod dropping;
+mod focus;
 mod frame;
 mod link;
 mod login;
@@ -277,6 +278,8 @@ fn run(app: App, launch: &Launch) -> ExitCode {
             commands::unlock,
             commands::devices::use_owner_key,
         ])
+        .manage(focus::Focus::default())
+        .on_window_event(|window, event| window.state::<focus::Focus>().on_event(event))
         .setup(move |app| {
             let handle = app.handle().clone();
             let opened = tauri::async_runtime::spawn(async move {
@@ -290,6 +293,8 @@ fn run(app: App, launch: &Launch) -> ExitCode {
                 // The page says which topic is open, and who was named.
                 .on_document_title_changed(frame::name)
                 .data_directory(webview_data)
+                // WebView2 would keep what is typed into fields, such as tickets, and suggest it.
+                .general_autofill_enabled(false)
                 // A new page knows no numbers of files.
                 .on_page_load(|window, load| {
                     if load.event() == PageLoadEvent::Started {

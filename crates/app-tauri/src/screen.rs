@@ -7,6 +7,7 @@ use tauri::{AppHandle, Manager as _};
 use crate::{
     WINDOW, alerts,
     app::{App, PageRequest},
+    focus::Focus,
     frame,
     notifier::Notifier,
     tray::{Action, Picture},
@@ -39,7 +40,8 @@ fn show_with(handle: &AppHandle, request: PageRequest) {
 pub fn has_focus(handle: &AppHandle) -> bool {
     let window = handle.get_webview_window(WINDOW);
     window.is_some_and(|window| {
-        window.is_visible().unwrap_or(false) && window.is_focused().unwrap_or(false)
+        let is_inside = cfg!(windows) && handle.state::<Focus>().is_inside();
+        window.is_visible().unwrap_or(false) && (is_inside || window.is_focused().unwrap_or(false))
     })
 }
 

@@ -18,4 +18,5 @@ mod whole;
 
 pub use folder::Folder;
 pub use layout::FOLDERS;
+pub use opened::mark_as_download;
 pub use user_file::is_open_database;

@@ -63,9 +63,19 @@ fn make_read_only(file: &File) -> io::Result<()> {
     file.set_permissions(permissions)
 }
 
-/// Zone 3 is the internet.
-#[cfg(windows)]
-fn mark_as_download(path: &Path) -> io::Result<()> {
+/// Marks a file as one from the internet, so that the system and its programs open it with care.
+///
+/// # Errors
+/// The system's; a FAT stick, for one, keeps no such mark.
+pub fn mark_as_download(path: &Path) -> io::Result<()> {
+    match cfg!(windows) {
+        true => write_zone(path),
+        false => quarantine(path),
+    }
+}
+
+/// Writes Windows' mark of the web. Zone 3 is the internet.
+fn write_zone(path: &Path) -> io::Result<()> {
     let mut stream = path.as_os_str().to_owned();
     stream.push(":Zone.Identifier");
     std::fs::write(stream, "[ZoneTransfer]\r\nZoneId=3\r\n")
@@ -73,7 +83,7 @@ fn mark_as_download(path: &Path) -> io::Result<()> {
 
 /// The fields are flags, time and program.
 #[cfg(target_os = "macos")]
-fn mark_as_download(path: &Path) -> io::Result<()> {
+fn quarantine(path: &Path) -> io::Result<()> {
     use rustix::fs::{XattrFlags, setxattr};
 
     Ok(setxattr(
@@ -85,7 +95,22 @@ fn mark_as_download(path: &Path) -> io::Result<()> {
 }
 
 /// Other systems have no such mark.
-#[cfg(not(any(windows, target_os = "macos")))]
-fn mark_as_download(_path: &Path) -> io::Result<()> {
+#[cfg(not(target_os = "macos"))]
+fn quarantine(_path: &Path) -> io::Result<()> {
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_mark_of_the_web_is_a_stream_that_names_the_internet() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let path = folder.path().join("plan.docx");
+        std::fs::write(&path, "a plan").expect("written");
+        write_zone(&path).expect("marked");
+        let mark = std::fs::read(folder.path().join("plan.docx:Zone.Identifier"));
+        assert_eq!(mark.expect("read"), b"[ZoneTransfer]\r\nZoneId=3\r\n");
+    }
 }

@@ -94,8 +94,8 @@ pub fn write(path: &Path, text: &str, may_replace: bool) -> io::Result<()> {
     }
 }
 
-/// Copies `source` to `path`, and reports the bytes that are done. A file appears only when it is whole.
-/// Dropping the future removes what was written.
+/// Copies `source` to `path`, and reports the bytes that are done. A file appears only when it is whole,
+/// and is marked as a download. Dropping the future removes what was written.
 ///
 /// # Errors
 /// [`io::ErrorKind::AlreadyExists`] if the path [is occupied](is_occupied) and not `may_replace`, or the
@@ -135,7 +135,11 @@ pub async fn copy(
     };
     spawn_blocking(move || if_supported(files.1.sync_all())).await??;
     // Renaming would replace the node of a disk.
-    staged.publish(may_replace && !is_stream(path))
+    staged.publish(may_replace && !is_stream(path))?;
+    if let Err(error) = kukuri_infra_files::mark_as_download(path) {
+        tracing::debug!(%error, "a saved file was not marked as a download");
+    }
+    Ok(())
 }
 
 /// The failure for a file that could not be written.
@@ -252,5 +256,22 @@ fn follow_links(path: &Path) -> io::Result<PathBuf> {
 fn discard(path: &Path) {
     if let Err(error) = fs::remove_file(path) {
         tracing::warn!(%error, "failed to remove an incomplete file");
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_copy_has_the_mark_of_the_web_on_windows_only() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let [source, path, mark] =
+            ["stored", "plan.docx", "plan.docx:Zone.Identifier"].map(|it| folder.path().join(it));
+        fs::write(&source, "a plan").expect("written");
+        copy(&source, &path, false, drop).await.expect("copied");
+        assert_eq!(fs::read(path).expect("read"), b"a plan");
+        let is_marked = fs::read_to_string(mark).is_ok_and(|mark| mark.contains("ZoneId=3"));
+        assert_eq!(is_marked, cfg!(windows));
     }
 }
