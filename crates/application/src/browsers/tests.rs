@@ -277,6 +277,15 @@ async fn a_signed_out_browser_is_listed_while_it_has_open_invites_and_has_no_oth
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_invite_that_cannot_be_recorded_is_closed() {
+    let home = Home::start().await;
+    let (phone, _) = home.sign_in().await;
+    home.store.is_full.store(true, Ordering::Relaxed);
+    assert_eq!(home.call(&phone, "1", invite()).await, Err(Code::DiskFull));
+    assert_eq!(home.client.invites(family()).await, Ok(Vec::new()));
+}
+
+#[tokio::test(start_paused = true)]
 async fn without_a_node_a_browser_is_signed_out_but_none_is_added() {
     let home = Home::start().await;
     let (phone, credentials) = home.sign_in().await;

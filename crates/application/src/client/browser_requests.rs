@@ -14,6 +14,7 @@ use crate::{
     Failure,
     browsers::{Attendance, Browsers, RequestKey, SignInStep},
     catalogue::problems::BrowserProblem,
+    membership::Command,
     views::{BrowserId, PostView, PushForm},
 };
 
@@ -187,7 +188,13 @@ impl Client {
         let answer = self.call(request).await?;
         for invite in own_invites().await?.difference(&before) {
             let sessions = self.sessions()?;
-            sessions.record_invite(browser, topic, *invite).await?;
+            if let Err(failure) = sessions.record_invite(browser, topic, *invite).await {
+                // The browser has signed out meanwhile, or the disk is full. No list would show this invite.
+                let (invite, since) = (Some(*invite), None);
+                let (node, command) = (self.local()?.node()?, Command::Withdraw { invite, since });
+                node.run_command(&by_id(topic), command).await?;
+                return Err(failure);
+            }
         }
         Ok(answer)
     }
