@@ -10,6 +10,7 @@ mod media;
 mod name;
 mod outline;
 mod piece_set;
+mod timestamp;
 
 pub use attachment::Attachment;
 pub use id::{FileHash, FileId, FileIdError, Sha256Hash};
@@ -17,3 +18,4 @@ pub use media::{MediaKind, MediaType};
 pub use name::{safe_name, with_ending};
 pub use outline::{Digest, FileHasher, Outline, PieceValue};
 pub use piece_set::PieceSet;
+pub use timestamp::replace_timestamps;
