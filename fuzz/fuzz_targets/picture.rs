@@ -16,7 +16,6 @@ fuzz_target!(|bytes: &[u8]| RUNTIME.block_on(check(bytes)));
 
 async fn check(bytes: &[u8]) {
     let codec = Codec::new();
-    codec.has_location(bytes.to_vec().into()).await;
     // Whatever is sent, the others can see.
     if let Ok(sent) = codec
         .prepare(bytes.to_vec().into(), Treatment::Encode)

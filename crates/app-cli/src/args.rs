@@ -411,8 +411,8 @@ When the command ends, the post is on the disk. If no member has received it yet
 it when your node runs and another member is online.
 
 kukuri scales a large picture down, and takes out where, when and with which camera it was
-taken. Members fetch files from your node, so keep it running until somebody has them. A file has up
-to 4 GiB.
+taken. A HEIC loses only the place. kukuri asks before any file leaves with a place. Members fetch
+files from your node, so keep it running until somebody has them. A file has up to 4 GiB.
 
 Examples:
   kukuri topic join lobby

@@ -32,7 +32,9 @@ pub use browsers::{
     BrowserRecord, BrowserStore, JournalEntry, PushError, PushService, WebAddress, WebListener,
 };
 pub use file_network::{AcceptedFileStream, FileNetwork, FileStream, FrameSender, Metering};
-pub use file_store::{FileError, FileSource, FileStore, StagedFile, StoredFiles, UserFile};
+pub use file_store::{
+    Cleaning, Examined, FileError, FileSource, FileStore, StagedFile, StoredFiles, UserFile,
+};
 pub use group_calls::{
     GroupAnswer, GroupAsked, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply,
 };

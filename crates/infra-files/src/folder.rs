@@ -5,7 +5,8 @@ use std::path::{Path, PathBuf};
 use async_trait::async_trait;
 use bytes::Bytes;
 use kukuri_application::ports::{
-    FileError, FileKey, FileSource, FileStore, PreviewSize, StagedFile, StoredFiles, UserFile,
+    Examined, FileError, FileKey, FileSource, FileStore, PreviewSize, StagedFile, StoredFiles,
+    UserFile,
 };
 use kukuri_domain::{FileId, file::Outline};
 
@@ -13,7 +14,7 @@ use crate::{
     blocking::{self, Caller},
     disk::{self, write_error},
     layout::Layout,
-    opened, parts, previews, staging, user_file, whole,
+    metadata, opened, parts, previews, staging, user_file, whole,
 };
 
 /// The files of one profile, in its [`FOLDERS`](crate::FOLDERS). Only the profile's user can read them.
@@ -60,6 +61,15 @@ impl FileStore for Folder {
     async fn peek(&self, path: &Path, head_max: u64) -> Result<UserFile, FileError> {
         let path = path.to_owned();
         blocking::run(move |_| user_file::peek(&path, head_max)).await
+    }
+
+    async fn examine(&self, path: &Path) -> Result<Examined, FileError> {
+        let path = path.to_owned();
+        blocking::run(move |_| {
+            let (file, size) = user_file::open(&path)?;
+            metadata::examine(file, size).map_err(user_file::unreadable)
+        })
+        .await
     }
 
     async fn stage(&self, source: FileSource) -> Result<Box<dyn StagedFile>, FileError> {

@@ -8,7 +8,7 @@ mod blocking;
 mod disk;
 mod folder;
 mod layout;
-mod mp4;
+mod metadata;
 mod opened;
 mod parts;
 mod previews;

@@ -23,7 +23,7 @@ use crate::{
     blocking::{self, Caller},
     disk::{self, write_error},
     layout::Layout,
-    mp4::WithoutMetadata,
+    metadata,
     user_file::{self, unreadable},
     whole,
 };
@@ -93,10 +93,10 @@ fn open(source: FileSource) -> Result<(Box<dyn Read>, u64), FileError> {
             let (file, size) = user_file::open(&path)?;
             (Box::new(file), size)
         }
-        FileSource::Video(path) => {
+        FileSource::Cleaned(path) => {
             let (file, size) = user_file::open(&path)?;
             (
-                Box::new(WithoutMetadata::new(file, size).map_err(unreadable)?),
+                Box::new(metadata::cleaned(file, size).map_err(unreadable)?),
                 size,
             )
         }

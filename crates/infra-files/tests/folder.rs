@@ -331,7 +331,7 @@ async fn only_regular_files_up_to_the_limit_are_read() {
     for path in paths {
         assert_fails!(store.peek(&path, 9).await, FileError::Unreadable(_));
         assert_fails!(
-            store.stage(FileSource::Video(path)).await,
+            store.stage(FileSource::Cleaned(path)).await,
             FileError::Unreadable(_)
         );
     }
@@ -358,7 +358,7 @@ async fn no_stored_byte_of_a_video_tells_its_place() {
     let original = video(b"udta+35+139/ ");
     let path = store.user_file("a.mp4", &original);
     let blanked = store
-        .add(FileSource::Video(path.clone()))
+        .add(FileSource::Cleaned(path.clone()))
         .await
         .expect("stored");
     let stored = store

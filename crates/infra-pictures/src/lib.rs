@@ -10,7 +10,6 @@ mod colour;
 mod container;
 mod decode;
 mod encode;
-mod location;
 mod raster;
 
 use std::sync::Arc;
@@ -88,13 +87,6 @@ impl Pictures for Codec {
         self.run(move || prepare(bytes, format, treatment))
             .await
             .ok_or(NoPicture::Damaged)?
-    }
-
-    async fn has_location(&self, bytes: Bytes) -> bool {
-        // A needless question harms less than a place that is sent unasked.
-        self.run(move || location::is_in(&bytes))
-            .await
-            .unwrap_or(true)
     }
 }
 

@@ -13,6 +13,7 @@ use std::{
 
 use kukuri_application::{
     catalogue::problems::{AttachmentProblem, UserFileProblem},
+    ports::Cleaning,
     views::{Availability, FileState, FileView, InspectedFile, NamedTopic, PostView},
 };
 use kukuri_domain::{FileId, TopicRef, file::MediaKind};
@@ -59,10 +60,19 @@ pub fn why_as_file(file: &InspectedFile) -> Option<String> {
 
 /// Whether the members would learn where the file was taken.
 pub fn reveals_location(form: &FileForm, file: &InspectedFile) -> bool {
-    let is_cleaned = matches!(file.kind, MediaKind::Picture | MediaKind::Video)
-        && file.no_picture.is_none()
-        && !form.original;
-    file.has_location && !is_cleaned
+    // A node of an earlier release names no cleaning.
+    let is_cleaned = file.cleaning != Cleaning::None || file.kind == MediaKind::Picture;
+    file.has_location && (form.original || !is_cleaned)
+}
+
+/// The sentence that says that a file loses its location and nothing else.
+pub fn location_blanked(form: &FileForm, file: &InspectedFile) -> Option<String> {
+    (file.cleaning == Cleaning::Location && !form.original).then(|| {
+        language::say!(
+            "{name} is sent without the place where it was taken. Its camera and time stay",
+            name = text::one_line(&file.name)
+        )
+    })
 }
 
 /// The warning about those of these own files that no other device has.

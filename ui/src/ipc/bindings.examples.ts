@@ -600,6 +600,7 @@ export const attached: Attached = {
       "kind": "other",
       "no_picture": "heic",
       "has_location": true,
+      "cleaning": "location",
       "preview": null,
       "no_picture_words": {
         "en": "It is sent as a file: kukuri cannot show HEIC, so save it as JPEG first.",

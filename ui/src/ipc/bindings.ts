@@ -544,9 +544,14 @@ export type DraftFile = {
   no_picture: NoPicture | null;
   /** Whether its bytes say where it was taken. That matters if they are sent unchanged. */
   has_location: boolean;
+  /** What it loses, unless the user wants the original. */
+  cleaning: Cleaning;
   /** A small picture of our own making, as a `data:` URL. */
   preview: string | null;
 };
+
+/** What is taken out of a file before it is sent. */
+export type Cleaning = "none" | "location" | "metadata";
 
 /** The content of a file that was dropped on the window. */
 export type DroppedFile = {

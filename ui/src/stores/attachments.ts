@@ -78,7 +78,7 @@ export function removeAttachment(key: string, file: Attachment): void {
 
 /** Whether the file would tell where it was taken, and the user has not agreed to that. */
 export const needsConsent = (file: Attachment): boolean =>
-  file.has_location && !file.with_location && (file.original || file.no_picture !== null);
+  file.has_location && !file.with_location && (file.original || file.cleaning === "none");
 
 export function choiceOf({ n, alt, original, with_location }: Attachment): FileChoice {
   return { n, alt: alt.trim() === "" ? null : alt.trim(), original, with_location };

@@ -1,6 +1,7 @@
 //! Pictures and files: what one profile does with them. The files below have the ways between members.
 
 mod left;
+mod locations;
 mod members;
 mod patterns;
 #[cfg(unix)]
@@ -16,7 +17,7 @@ use crate::terminal::Terminal;
 use crate::{
     family::{Node, create, named, ok},
     program::{Home, Running, Said, run, until},
-    samples::{LOCATION, heic, noise, picture},
+    samples::{LOCATION, located, noise, picture},
 };
 
 /// `kukuri` in the folder of the user's files. The arguments are separated by spaces.
@@ -241,13 +242,11 @@ fn a_place_leaves_only_with_consent() {
     let mika = in_lobby("mika");
     let _node = Node::Running.start(&mika);
     let original = give(&mika, "here.png", picture(true));
-    give(&mika, "phone.heic", heic());
     json(&mika, "post lobby --attach here.png");
     assert!(has_place(&original) && !has_place(&printed(&mika, "file get lobby last -o -")));
 
     let unchanged = "post lobby --attach here.png --original";
     says(&mika, unchanged).check(9, &["says where it was taken", "--with-location"]);
-    says(&mika, "post lobby --attach phone.heic").check(9, &["phone.heic: ", "JPEG", "says where"]);
     #[cfg(windows)]
     json(&mika, &format!("{unchanged} --with-location"));
     #[cfg(unix)]
@@ -259,8 +258,6 @@ fn a_place_leaves_only_with_consent() {
         assert_eq!(terminal.end(), Some(code));
     }
     assert!(printed(&mika, "file get lobby last -o -") == original);
-    let posted = json(&mika, "post lobby --attach phone.heic --with-location");
-    assert_eq!(posted["files"][0]["kind"], "other");
 }
 
 #[test]
@@ -268,7 +265,7 @@ fn a_place_leaves_only_with_consent() {
 fn the_chat_attaches_and_saves() {
     let mika = in_lobby("mika");
     let notes = give(&mika, "my notes.bin", noise(1_000));
-    give(&mika, "phone.heic", heic());
+    give(&mika, "film.mkv", located("film.mkv"));
     let mut chat = Terminal::start(&mut command(&mika, "join lobby"));
     chat.wait_for("looking for members");
     chat.press("/attach ~/my notes.bin Aoi's list\r");
@@ -280,11 +277,11 @@ fn the_chat_attaches_and_saves() {
     chat.wait_for("my notes.bin is there already");
     chat.press("/attach missing\r");
     chat.wait_for("error: ");
-    chat.press("/attach phone.heic\r");
+    chat.press("/attach film.mkv\r");
     chat.wait_for("says where it was taken");
     assert_eq!(json(&mika, "read lobby")["posts"][1], Value::Null);
-    chat.press("/attach phone.heic\r/quit\r");
-    chat.wait_for("] phone.heic");
+    chat.press("/attach film.mkv\r/quit\r");
+    chat.wait_for("] film.mkv");
     chat.wait_for("Nobody has 2 of the files yet");
     assert_eq!(chat.end(), Some(0));
 }

@@ -34,9 +34,15 @@ pub fn picture(has_location: bool) -> Vec<u8> {
     png
 }
 
-/// The beginning of a HEIC that says where it was taken.
-pub fn heic() -> Vec<u8> {
-    [b"\0\0\0\x18ftypheic\0\0\0\0mif1heic", LOCATION.as_bytes()].concat()
+/// A file that says where it was taken, from the fixtures of an adapter.
+pub fn located(name: &str) -> Vec<u8> {
+    let adapter = if name.starts_with("located.") {
+        "pictures"
+    } else {
+        "files"
+    };
+    let crates = env!("CARGO_MANIFEST_DIR");
+    std::fs::read(format!("{crates}/../infra-{adapter}/tests/fixtures/{name}")).expect("a fixture")
 }
 
 /// A zlib stream of one block that is not compressed.

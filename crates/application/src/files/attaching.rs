@@ -1,6 +1,6 @@
 //! Turns files of the user into files of an event.
 //!
-//! Must never let an event name a file before it is on the disk, nor let a photo's location leave without the
+//! Must never let an event name a file before it is on the disk, nor let a file's location leave without the
 //! user's word.
 
 use std::path::{Path, PathBuf};
@@ -9,7 +9,7 @@ use bytes::Bytes;
 use data_encoding::BASE64;
 use kukuri_domain::{
     Attachment, TopicId,
-    file::{MediaKind, MediaType, safe_name, with_ending},
+    file::{MediaKind, MediaType, replace_timestamps, safe_name, with_ending},
     limits::{FILE_ALT_CHARS_MAX, FILE_BYTES_MAX, PICTURE_BYTES_MAX, POST_FILES_MAX},
 };
 use serde::{Deserialize, Serialize};
@@ -21,13 +21,19 @@ use super::{
 use crate::{
     Failure,
     catalogue::problems::{AttachmentProblem, UserFileProblem},
-    ports::{Crop, FileError, FileKey, FileSource, NoPicture, Picture, PreviewSize, Treatment},
+    ports::{
+        Cleaning, Crop, Examined, FileError, FileKey, FileSource, NoPicture, Picture, PreviewSize,
+        Treatment,
+    },
     size::size_text,
     views::InspectedFile,
 };
 
 /// Endings that make a user expect a picture.
 const PICTURE_ENDINGS: [&str; 6] = ["gif", "jpeg", "jpg", "png", "svg", "webp"];
+
+/// Digits of its hash that replace the time in the name of a picture.
+const NAME_HASH_DIGITS: usize = 6;
 
 /// A file of the user that is to go with a post.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -38,7 +44,7 @@ pub struct FileForm {
     /// A description for those who cannot see it.
     #[serde(default)]
     pub alt: Option<String>,
-    /// Send a picture or a video byte for byte, with its metadata.
+    /// Send it byte for byte, with its metadata.
     #[serde(default)]
     pub original: bool,
     /// Send it even if its bytes say where it was taken.
@@ -94,6 +100,20 @@ impl Prepared {
         }
     }
 
+    fn cleaned(file: Opened) -> Self {
+        Self {
+            source: FileSource::Cleaned(file.path.clone()),
+            ..Self::unchanged(file)
+        }
+    }
+
+    /// A picture that has lost its time loses it in its name too. A part of its hash keeps names apart.
+    fn encoded(file: Opened, picture: Picture) -> Self {
+        let hash = blake3::hash(&picture.bytes).to_hex();
+        let name = replace_timestamps(&file.name, &hash.as_str()[..NAME_HASH_DIGITS]);
+        Self::picture(Opened { name, ..file }, picture)
+    }
+
     fn picture(file: Opened, picture: Picture) -> Self {
         let media = MediaType::sniff(&picture.bytes);
         let (name, size) = (
@@ -122,9 +142,9 @@ impl Library {
         with_preview: bool,
     ) -> Result<InspectedFile, Failure> {
         let file = self.open(path).await?;
-        let (mut preview, mut no_picture, mut has_location) = (None, None, false);
+        let found = self.examine(&file).await?;
+        let (mut preview, mut no_picture) = (None, None);
         if let Some(bytes) = self.image_bytes(&file).await? {
-            has_location = self.pictures.has_location(bytes.clone()).await;
             match whole(&file, bytes) {
                 Ok(bytes) => match self.pictures.preview(bytes, PreviewSize::Small).await {
                     Ok(picture) => preview = Some(picture.bytes),
@@ -155,7 +175,11 @@ impl Library {
             name: file.name,
             size: file.size,
             no_picture,
-            has_location,
+            has_location: found.has_location,
+            cleaning: match preview {
+                Some(_) => Cleaning::Metadata,
+                None => found.cleaning,
+            },
             preview: preview.filter(|_| with_preview).map(data_url),
         })
     }
@@ -215,32 +239,37 @@ impl Library {
 
     async fn prepare(&self, form: &FileForm) -> Result<Prepared, Failure> {
         let file = self.open(&form.path).await?;
-        let Some(bytes) = self.image_bytes(&file).await? else {
-            let is_scrubbed = file.media.kind() == MediaKind::Video && !form.original;
-            let video = is_scrubbed.then(|| FileSource::Video(file.path.clone()));
-            let unchanged = Prepared::unchanged(file);
-            return Ok(Prepared {
-                source: video.unwrap_or(unchanged.source),
-                ..unchanged
-            });
-        };
         let treatment = if form.original {
             Treatment::Original
         } else {
             Treatment::Encode
         };
-        let picture = match whole(&file, bytes.clone()) {
-            Ok(bytes) => self.pictures.prepare(bytes, treatment).await,
-            Err(why) => Err(why),
+        let bytes = self.image_bytes(&file).await?;
+        // What cannot be decoded is sent as a file.
+        let picture = match bytes.map(|bytes| whole(&file, bytes)) {
+            Some(Ok(bytes)) => self.pictures.prepare(bytes, treatment).await.ok(),
+            _ => None,
         };
-        let is_unchanged = form.original || picture.is_err();
-        if is_unchanged && !form.with_location && self.pictures.has_location(bytes).await {
+        let picture = match picture {
+            Some(picture) if !form.original => return Ok(Prepared::encoded(file, picture)),
+            original => original,
+        };
+        let found = self.examine(&file).await?;
+        if found.cleaning != Cleaning::None && !form.original {
+            return Ok(Prepared::cleaned(file));
+        }
+        if found.has_location && !form.with_location {
             return Err(AttachmentProblem::LocationInFile { name: file.name }.into());
         }
         Ok(match picture {
-            Ok(picture) => Prepared::picture(file, picture),
-            Err(_) => Prepared::unchanged(file),
+            Some(picture) => Prepared::picture(file, picture),
+            None => Prepared::unchanged(file),
         })
+    }
+
+    async fn examine(&self, file: &Opened) -> Result<Examined, Failure> {
+        let found = self.store.examine(&file.path).await;
+        found.map_err(|error| unreadable(&file.path, error))
     }
 
     async fn open(&self, path: &str) -> Result<Opened, Failure> {

@@ -8,6 +8,7 @@ use kukuri_domain::{
     FileId,
     file::{Digest, Outline},
 };
+use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use super::{FileKey, PreviewSize, Source};
@@ -22,6 +23,13 @@ pub trait FileStore: Send + Sync {
     /// [`FileError::Unreadable`], also at once for a folder, a pipe, a device and a relative path;
     /// [`FileError::Changed`].
     async fn peek(&self, path: &Path, head_max: u64) -> Result<UserFile, FileError>;
+
+    /// Searches a file of the user for a location, whatever its type. Of a large file it searches both ends,
+    /// and the metadata that its container names.
+    ///
+    /// # Errors
+    /// Those of [`peek`](Self::peek).
+    async fn examine(&self, path: &Path) -> Result<Examined, FileError>;
 
     /// Copies and hashes an own file, so that it survives a power cut once it is committed. Dropping the
     /// future or the result removes the copy.
@@ -147,9 +155,8 @@ pub trait StagedFile: Send + Sync {
 pub enum FileSource {
     /// A file of the user, byte for byte.
     Path(PathBuf),
-    /// An MP4 or MOV of the user. Its boxes with metadata are renamed `free` and zeroed, which moves nothing.
-    /// Any other file is copied byte for byte.
-    Video(PathBuf),
+    /// A file of the user with metadata overwritten, which moves nothing. [`FileStore::examine`] says which.
+    Cleaned(PathBuf),
     /// Bytes in memory.
     Bytes(Bytes),
 }
@@ -161,6 +168,29 @@ pub struct UserFile {
     pub size: u64,
     /// Its first bytes.
     pub head: Bytes,
+}
+
+/// What the metadata of a user's file holds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Examined {
+    /// Whether it says where it was taken.
+    pub has_location: bool,
+    /// What [`FileSource::Cleaned`] leaves out. [`Cleaning::None`] if a location would stay.
+    pub cleaning: Cleaning,
+}
+
+/// What is taken out of a file before it is sent.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum Cleaning {
+    /// Nothing: it is sent as it is.
+    #[default]
+    None,
+    /// Its location. Camera and time stay.
+    Location,
+    /// Its metadata, with location and camera.
+    Metadata,
 }
 
 /// What a store holds, in any order.

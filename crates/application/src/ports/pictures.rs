@@ -20,9 +20,6 @@ pub trait Pictures: Send + Sync {
     /// # Errors
     /// [`NoPicture`].
     async fn prepare(&self, bytes: Bytes, treatment: Treatment) -> Result<Picture, NoPicture>;
-
-    /// Whether the metadata of a picture, also of one that cannot be decoded, say where it was taken.
-    async fn has_location(&self, bytes: Bytes) -> bool;
 }
 
 /// The longest side of a preview. A picture that is longer than 16:9 is limited by its pixels instead.

@@ -15,8 +15,8 @@ use kukuri_domain::{
 
 use super::profile::lock;
 use crate::ports::{
-    FileError, FileKey, FileSource, FileStore, NoPicture, Picture, Pictures, PreviewSize,
-    StagedFile, StoredFiles, Treatment, UserFile,
+    Cleaning, Examined, FileError, FileKey, FileSource, FileStore, NoPicture, Picture, Pictures,
+    PreviewSize, StagedFile, StoredFiles, Treatment, UserFile,
 };
 
 /// Files in memory, and the files of its user.
@@ -160,10 +160,18 @@ impl FileStore for MemoryFiles {
         })
     }
 
+    async fn examine(&self, path: &Path) -> Result<Examined, FileError> {
+        let bytes = lock(&self.0).user_file(path)?;
+        Ok(Examined {
+            has_location: bytes.ends_with(FakePictures::LOCATION),
+            cleaning: Cleaning::None,
+        })
+    }
+
     async fn stage(&self, source: FileSource) -> Result<Box<dyn StagedFile>, FileError> {
         let state = lock(&self.0);
         let bytes = match source {
-            FileSource::Path(path) | FileSource::Video(path) => state.user_file(&path)?,
+            FileSource::Path(path) | FileSource::Cleaned(path) => state.user_file(&path)?,
             FileSource::Bytes(bytes) => bytes,
         };
         state.fit(bytes.len())?;
@@ -339,8 +347,8 @@ impl FakePictures {
     /// How a picture begins.
     pub const JPEG: &[u8] = b"\xff\xd8\xff\xe0";
 
-    /// How a picture ends that says where it was taken.
-    pub const LOCATION: &[u8] = b"35.0N 135.8E";
+    /// How a file ends that says where it was taken.
+    pub const LOCATION: &[u8] = b"+35.0+135.8/";
 }
 
 #[async_trait]
@@ -362,9 +370,5 @@ impl Pictures for FakePictures {
             height: 3,
             blurhash: "L00000fQfQfQfQfQfQfQfQfQfQfQ".to_owned(),
         })
-    }
-
-    async fn has_location(&self, bytes: Bytes) -> bool {
-        bytes.ends_with(Self::LOCATION)
     }
 }

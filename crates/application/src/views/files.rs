@@ -4,7 +4,7 @@ use kukuri_domain::{Attachment, AuthorId, FileId, SignedEvent, TopicId, UnixMs, 
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, json};
-use crate::ports::{FileKey, FileRecord, FileStatus, NoPicture};
+use crate::ports::{Cleaning, FileKey, FileRecord, FileStatus, NoPicture};
 
 /// A file of a post or of an entry.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -186,6 +186,9 @@ pub struct InspectedFile {
     pub no_picture: Option<NoPicture>,
     /// Whether its bytes say where it was taken. That matters if they are sent unchanged.
     pub has_location: bool,
+    /// What it loses, unless the user wants the original.
+    #[serde(default)]
+    pub cleaning: Cleaning,
     /// A small picture of our own making, as a `data:` URL.
     pub preview: Option<String>,
 }

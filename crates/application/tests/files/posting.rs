@@ -159,6 +159,25 @@ async fn what_is_no_picture_goes_as_a_file_and_is_not_opened() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn the_node_guards_the_location_in_a_file_of_any_type() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let located = [&[0, 1, 2][..], FakePictures::LOCATION].concat();
+    let form = ann.form("clip", &located);
+    let refused = ann
+        .client
+        .publish(lobby(), "", None, vec![form.clone()])
+        .await;
+    assert_eq!(refused.expect_err("it tells the place").code, Code::Refused);
+    let allowed = FileForm {
+        with_location: true,
+        ..form
+    };
+    let posted = ann.client.publish(lobby(), "", None, vec![allowed]).await;
+    assert_eq!(posted.expect("posted").files[0].id, id_of(&located));
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_refused_post_leaves_no_file() {
     let world = World::default();
     let ann = world.person(asked(), &[]).await;

@@ -11,12 +11,6 @@ const END: &[u8] = b"\0\0\0\0IEND\xae\x42\x60\x82";
 /// A `cICP` chunk that says Display P3 (ITU-T H.273).
 const DISPLAY_P3: [u8; 4] = [12, 13, 0, 1];
 
-/// Greatest number of compressed texts that are inflated.
-const TEXTS_MAX: usize = 16;
-
-/// Greatest size of an inflated text.
-const TEXT_BYTES_MAX: usize = 1 << 20;
-
 struct Chunk<'a> {
     kind: &'a [u8],
     data: &'a [u8],
@@ -80,37 +74,6 @@ pub(crate) fn animation(bytes: &[u8]) -> Vec<u8> {
     }
     file.extend_from_slice(END);
     file
-}
-
-/// The keywords and texts of a PNG. Empty for any other file.
-pub(crate) fn texts(bytes: &[u8]) -> impl Iterator<Item = (&[u8], Vec<u8>)> {
-    let texts = chunks(bytes).filter_map(|Chunk { kind, data, .. }| {
-        let (keyword, rest) = split_at_nul(data)?;
-        match (kind, rest) {
-            (b"tEXt", text) => Some((keyword, false, text)),
-            (b"zTXt", [_method, text @ ..]) => Some((keyword, true, text)),
-            (b"iTXt", [is_compressed, _method, rest @ ..]) => {
-                // A language and a translated keyword come first.
-                Some((
-                    keyword,
-                    *is_compressed != 0,
-                    split_at_nul(split_at_nul(rest)?.1)?.1,
-                ))
-            }
-            _ => None,
-        }
-    });
-    let mut inflated = 0;
-    texts.filter_map(move |(keyword, is_compressed, text)| {
-        if !is_compressed {
-            return Some((keyword, text.to_vec()));
-        }
-        inflated += 1;
-        Some((
-            keyword,
-            (inflated <= TEXTS_MAX).then(|| inflate(text, TEXT_BYTES_MAX))??,
-        ))
-    })
 }
 
 /// Reads exactly `N` numbers, which are stored times 100,000.

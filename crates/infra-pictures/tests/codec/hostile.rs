@@ -172,8 +172,6 @@ fn bombs_in_profiles_and_texts_are_not_inflated() {
             CARD,
             "bomb",
         );
-        let (found, peak) = with_peak_bytes(|| has_location(&file));
-        assert!(!found && peak < PEAK_BYTES_MAX);
     }
 }
 
@@ -283,7 +281,6 @@ fn check(file: &[u8]) {
         ));
         assert!(pixels(&picture).width() * picture.height <= 1 << 20);
     }
-    has_location(file);
     assert!(!PANICKED.swap(false, Relaxed));
 }
 

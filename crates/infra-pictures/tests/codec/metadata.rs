@@ -1,4 +1,4 @@
-//! Nothing but pixels leaves the codec, and it notices a place.
+//! Nothing but pixels leaves the codec.
 
 use image::ImageFormat;
 use kukuri_application::ports::{Crop, Treatment};
@@ -82,14 +82,11 @@ fn marked() -> Vec<(Vec<u8>, Vec<u8>)> {
 #[test]
 fn metadata_changes_no_byte_of_a_preview_or_of_what_is_sent() {
     for (case, (plain, marked)) in marked().iter().enumerate() {
-        assert!(has_location(marked), "{case}");
+        assert!(contains(marked, MARKER), "{case}");
         let made = |file| [preview(file).expect("a picture"), send(file)];
         assert_eq!(made(marked), made(plain), "{case}");
         for picture in made(marked) {
-            assert!(
-                !contains(&picture.bytes, MARKER) && !has_location(&picture.bytes),
-                "{case}"
-            );
+            assert!(!contains(&picture.bytes, MARKER), "{case}");
         }
     }
 }
@@ -102,7 +99,7 @@ fn place_and_camera_are_in_no_photo() {
         send(&file),
         prepare(&file, Treatment::Photo(Crop::MIDDLE)).expect("a photo"),
     ] {
-        assert!(!contains(&picture.bytes, b"Heron") && !has_location(&picture.bytes));
+        assert!(!contains(&picture.bytes, b"Heron"));
     }
 }
 
@@ -124,58 +121,4 @@ fn bytes_among_the_pixels_reach_no_preview() {
     .concat();
     assert!(contains(&file, MARKER));
     assert!(!contains(&preview(&file).expect("a picture").bytes, MARKER));
-}
-
-#[test]
-fn a_place_is_found_wherever_it_stands() {
-    for format in TAGGED {
-        assert!(
-            has_location(&with(&card(format), Block::Exif, &exif(1, 35))),
-            "{format:?}"
-        );
-        assert!(
-            has_location(&with(&card(format), Block::Xmp, XMP)),
-            "{format:?}"
-        );
-    }
-    let (png, jpeg) = (card(ImageFormat::Png), fixture("located.jpg"));
-    let raw = format!("\nexif\n      64\n{}\n", hex::encode(exif(1, 35)));
-    let compressed_xmp = [
-        b"XML:com.adobe.xmp\0\x01\0\0\0",
-        &fdeflate::compress_to_vec(XMP)[..],
-    ]
-    .concat();
-    for (case, file) in [
-        ("HEIC", fixture("located.heic")),
-        ("cut off", jpeg[..position(&jpeg, b"\xff\xda")].to_vec()),
-        ("second picture", [card(ImageFormat::Jpeg), jpeg].concat()),
-        ("film", [&card(ImageFormat::Jpeg), FILM].concat()),
-        (
-            "raw profile",
-            with_png_chunk(
-                &png,
-                b"zTXt",
-                &deflated("Raw profile type exif", raw.as_bytes()),
-            ),
-        ),
-        (
-            "compressed XMP",
-            with_png_chunk(&png, b"iTXt", &compressed_xmp),
-        ),
-    ] {
-        assert!(has_location(&file), "{case}");
-    }
-}
-
-#[test]
-fn no_place_is_found_where_there_is_none() {
-    for (name, file) in good() {
-        assert_eq!(has_location(&file), name == "located.jpg", "{name}");
-    }
-    assert!(!has_location(&with(
-        &card(ImageFormat::Jpeg),
-        Block::Exif,
-        &exif(6, 0)
-    )));
-    assert!(!has_location(b""));
 }

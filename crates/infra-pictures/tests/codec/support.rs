@@ -21,10 +21,6 @@ pub fn send(file: &[u8]) -> Picture {
     prepare(file, Treatment::Encode).expect("a picture")
 }
 
-pub fn has_location(file: &[u8]) -> bool {
-    block_on(Codec::new().has_location(file.to_vec().into()))
-}
-
 pub fn block_on<T>(future: impl Future<Output = T>) -> T {
     tokio::runtime::Builder::new_current_thread()
         .build()

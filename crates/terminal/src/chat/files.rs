@@ -86,6 +86,9 @@ impl Chat {
         if let Some(why) = files::why_as_file(&file) {
             self.remark(&why);
         }
+        if let Some(blanked) = files::location_blanked(&form, &file) {
+            self.remark(&blanked);
+        }
         let (client, topic) = (self.client.clone(), self.topic.clone());
         let posting = async move {
             let posted = client.publish(&topic, "", None, vec![form]).await?;

@@ -69,6 +69,7 @@ export function userFile(name: string, change: Partial<UserFile> = {}): UserFile
     no_picture: null,
     no_picture_words: null,
     has_location: false,
+    cleaning: drawing === undefined ? "none" : "metadata",
     preview: drawing === undefined ? null : drawingOf(drawing),
     ...change,
   };
@@ -147,9 +148,10 @@ export function advance(world: World, id: string, change: Partial<Availability>)
 /** Stores files of the draft as the user's own, and frees their numbers. */
 export function takeDrafted(world: World, choices: readonly FileChoice[]): FileView[] {
   const files = choices.map(({ n, alt, original, with_location }) => {
-    const { name, size, kind, drawing, has_location } =
+    const { name, size, kind, drawing, has_location, cleaning } =
       world.files.drafted.get(n) ?? fail("not_found", "the draft has no such file");
-    if (original && has_location && !with_location) fail("refused", "it has a location");
+    const isUnchanged = original || cleaning === "none";
+    if (isUnchanged && has_location && !with_location) fail("refused", "it has a location");
     return drawing === undefined
       ? fileOf(name, { kind, size, alt })
       : pictureOf(drawing, { name, alt });

@@ -143,15 +143,19 @@ function Details({ draft, file, rank, onDone }: DetailsProps) {
   const language = useLanguage();
   const id = useId();
   const isShown = file.kind === "picture" && file.no_picture === null;
-  const isChangeable = isShown || file.kind === "video";
+  const isChangeable = file.cleaning !== "none";
   const change = (to: Partial<Attachment>) => {
     changeAttachment(draft, file.n, to);
   };
   const how = (): string => {
-    if (file.no_picture_words !== null) return said(file.no_picture_words, language);
     if (file.with_location) return t.sent.withPlace(sizeOf(file.size));
     if (file.original || !isChangeable) return t.sent.unchanged(sizeOf(file.size));
-    return isShown ? t.sent.picture : t.sent.video;
+    if (file.cleaning === "location") return t.sent.withoutPlace;
+    return isShown ? t.sent.picture : t.sent.withoutMetadata;
+  };
+  const question = (): string => {
+    if (file.kind === "video") return t.videoHasPlace;
+    return isShown || file.no_picture !== null ? t.hasPlace : t.fileHasPlace;
   };
   return (
     <div className="tile-details">
@@ -179,6 +183,7 @@ function Details({ draft, file, rank, onDone }: DetailsProps) {
       />
       <div className="tile-how">
         <span className="grow" role="status">
+          {file.no_picture_words === null ? null : `${said(file.no_picture_words, language)} `}
           {how()}
         </span>
         {isChangeable ? (
@@ -199,7 +204,7 @@ function Details({ draft, file, rank, onDone }: DetailsProps) {
       {needsConsent(file) ? (
         <div className="tile-question" data-arrows={rank}>
           <Notice kind="warn" isAlert>
-            {file.kind === "video" ? t.videoHasPlace : t.hasPlace}
+            {question()}
             <div className="notice-actions">
               <Button
                 size="small"

@@ -103,6 +103,23 @@ describe("the composer", () => {
     ]);
   });
 
+  it.each([
+    ["film.mkv", "video", "none", "Sent as it is, 3.4 MB.", "This video says where it was taken."],
+    ["tone.mp3", "audio", "none", "Sent as it is, 3.4 MB.", "This file says where it was made."],
+    ["tone.m4a", "audio", "metadata", "Sent without place and camera.", null],
+    ["phone.heic", "other", "location", "Sent without place. Camera and time stay.", null],
+  ] as const)("says what %s loses, or asks", async (name, kind, cleaning, how, question) => {
+    const { user } = await openAlbum(FAMILY, (world) => {
+      world.files.offered = [userFile(name, { kind, cleaning, has_location: true })];
+    });
+    await user.keyboard("{Control>}u{/Control}");
+    await screen.findByText(how);
+    expect(screen.queryByRole("alert")?.textContent ?? null).toEqual(
+      question === null ? null : expect.stringContaining(question),
+    );
+    expect(screen.queryByLabelText("Unchanged") !== null).toBe(question === null);
+  });
+
   it("chooses a tile by arrows, and removes it by Delete", async () => {
     const { user, mock } = await attach();
     act(() => {
@@ -129,7 +146,7 @@ describe("the composer", () => {
     fire(DRAG_LEFT);
     fire(DROPPED);
     await tilesAre("a.heic", ...names.slice(0, 9));
-    screen.getByText("Save it as JPEG first.");
+    screen.getByText("Save it as JPEG first. Sent as it is, 3.4 MB.");
     screen.getByText(/2 files were left out/);
     screen.getByText(/empty.txt.* was not attached/);
     expect(screen.queryByText("Drop to attach")).toBeNull();

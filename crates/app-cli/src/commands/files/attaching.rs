@@ -2,7 +2,7 @@
 //!
 //! Must never let the place where a file was taken leave without the user's consent.
 
-use kukuri_application::catalogue::problems::AttachmentProblem;
+use kukuri_application::{catalogue::problems::AttachmentProblem, ports::Cleaning};
 use kukuri_node::{Client, Code, Failure, client::FileForm};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -55,15 +55,18 @@ pub async fn inspect(
         if let Some(why) = files::why_as_file(&file) {
             console.remark(&why);
         }
+        if let Some(blanked) = files::location_blanked(form, &file) {
+            console.remark(&blanked);
+        }
         if files::reveals_location(form, &file) && !form.with_location {
-            confirm_location(&text::one_line(&file.name)).await?;
+            confirm_location(&text::one_line(&file.name), file.cleaning).await?;
             form.with_location = true;
         }
     }
     Ok(bytes)
 }
 
-async fn confirm_location(name: &str) -> Result<(), Failure> {
+async fn confirm_location(name: &str, cleaning: Cleaning) -> Result<(), Failure> {
     let question = say!(
         "{name} says where it was taken, and would be sent unchanged. Send it with the place? [y/N] ",
         name = name
@@ -72,9 +75,11 @@ async fn confirm_location(name: &str) -> Result<(), Failure> {
         return Ok(());
     }
     let name = name.to_owned();
-    Err(
-        Failure::from(AttachmentProblem::LocationInFile { name }).hint(
-            "send a JPEG or PNG without --original, or add --with-location to send the place too",
+    let refused = Failure::from(AttachmentProblem::LocationInFile { name });
+    Err(match cleaning {
+        Cleaning::None => refused.hint(
+            "kukuri cannot take the place out of this file; add --with-location to send the place too",
         ),
-    )
+        _ => refused.hint("leave out --original, or add --with-location to send the place too"),
+    })
 }

@@ -10,7 +10,10 @@ use bytes::Bytes;
 use kukuri_domain::{FileId, file::Digest, limits::PIECE_BYTES};
 
 use super::{OTHER, TOPIC};
-use crate::ports::{FileError, FileKey, FileSource, FileStore, PreviewSize, StoredFiles};
+use crate::{
+    ports::{Cleaning, FileError, FileKey, FileSource, FileStore, PreviewSize, StoredFiles},
+    testing::files::FakePictures,
+};
 
 /// Checks the promises of [`FileStore`]. `make` returns a new, empty store each time. `add_user_file`
 /// makes a file of the user with a name and bytes, and returns its path.
@@ -123,10 +126,21 @@ async fn files_of_the_user_are_read(
         assert_eq!(seen.size, bytes.len() as u64);
         assert!(seen.head == bytes[..len], "{head_max}");
     }
+    let located = add_user_file(
+        "located.bin",
+        &[&bytes[..], FakePictures::LOCATION].concat(),
+    );
+    for (path, has_location) in [(&path, false), (&located, true)] {
+        let found = store.examine(path).await.expect("readable");
+        assert_eq!(
+            (found.has_location, found.cleaning),
+            (has_location, Cleaning::None)
+        );
+    }
     // It is no video, so it stays as it is.
     for source in [
         FileSource::Path(path.clone()),
-        FileSource::Video(path.clone()),
+        FileSource::Cleaned(path.clone()),
     ] {
         let file = add(store, source).await;
         assert_whole(store, &bytes).await;
@@ -136,6 +150,7 @@ async fn files_of_the_user_are_read(
     let absent = path.with_file_name("absent");
     for path in [&absent, Path::new("notes.bin")] {
         assert_unreadable(store.peek(path, 9).await, path);
+        assert_unreadable(store.examine(path).await, path);
         assert_unreadable(store.stage(FileSource::Path(path.into())).await, path);
     }
     let empty = add_user_file("empty", &[]);

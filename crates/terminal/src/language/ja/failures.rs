@@ -65,8 +65,12 @@ pub const FAILURES: &[(&str, &str)] = &[
         "オプションはファイルの後に書いてください: --attach FILE --alt TEXT --original",
     ),
     (
-        "send a JPEG or PNG without --original, or add --with-location to send the place too",
-        "JPEG か PNG を --original なしで送るか、撮影場所ごと送るなら --with-location を付けてください",
+        "kukuri cannot take the place out of this file; add --with-location to send the place too",
+        "このファイルの撮影場所は kukuri では取り除けません。撮影場所ごと送るなら --with-location を付けてください",
+    ),
+    (
+        "leave out --original, or add --with-location to send the place too",
+        "--original なしで送るか、撮影場所ごと送るなら --with-location を付けてください",
     ),
     (
         "give --files DIR to both kv export and kv import",

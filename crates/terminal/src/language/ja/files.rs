@@ -29,9 +29,10 @@ pub const HELP: Pairs = &[
     ),
     (
         "kukuri scales a large picture down, and takes out where, when and with which camera it was\n\
-         taken. Members fetch files from your node, so keep it running until somebody has them. A file has up\n\
-         to 4 GiB.",
-        "大きい画像は縮小し、撮影場所、日時、カメラの情報を取り除く。参加者はファイルを自分の\n\
+         taken. A HEIC loses only the place. kukuri asks before any file leaves with a place. Members fetch\n\
+         files from your node, so keep it running until somebody has them. A file has up to 4 GiB.",
+        "大きい画像は縮小し、撮影場所、日時、カメラの情報を取り除く。HEIC からは撮影場所だけを\n\
+         取り除く。撮影場所が残るファイルは、送る前に確認する。参加者はファイルを自分の\n\
          ノードから取得するので、誰かが受け取るまでノードを動かしておく。ファイルは一つ 4 GiB まで。",
     ),
     (
@@ -271,6 +272,10 @@ pub const SAID: Pairs = &[
     (
         "{name} says where it was taken, and would be sent unchanged. Send it with the place? [y/N] ",
         "{name} には撮影場所が入っていて、そのまま送られます。撮影場所ごと送りますか？ [y/N] ",
+    ),
+    (
+        "{name} is sent without the place where it was taken. Its camera and time stay",
+        "{name} は撮影場所を取り除いて送ります。カメラと日時の情報は残ります",
     ),
     (
         "{name} says where it was taken, and kukuri cannot take that out. To post it all the same, send the line again",

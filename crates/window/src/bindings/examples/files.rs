@@ -1,7 +1,7 @@
 //! The examples of files.
 
 use kukuri_application::{
-    ports::NoPicture,
+    ports::{Cleaning, NoPicture},
     views::{Availability, FileProgress, FileState, FileView, ForgottenView, InspectedFile},
 };
 use kukuri_bridge::{
@@ -64,6 +64,7 @@ pub(super) fn attached(error: AppError) -> Attached {
             kind: MediaKind::Other,
             no_picture: Some(NoPicture::Heic),
             has_location: true,
+            cleaning: Cleaning::Location,
             preview: None,
         },
         no_picture_words: Some(NoPicture::Heic.words()),

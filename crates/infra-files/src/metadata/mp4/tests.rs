@@ -1,6 +1,9 @@
+use std::io::{Cursor, Read as _};
+
 use proptest::prelude::*;
 
-use super::*;
+use super::XMP;
+use crate::metadata::cleaned;
 
 /// How a box states its size.
 #[derive(Debug, Clone, Copy)]
@@ -25,7 +28,7 @@ fn boxed(kind: &[u8; 4], parts: &[&[u8]]) -> Vec<u8> {
 }
 
 fn read_in_steps(bytes: &[u8], step: usize) -> Vec<u8> {
-    let mut reader = WithoutMetadata::new(bytes, bytes.len() as u64).expect("readable");
+    let mut reader = cleaned(Cursor::new(bytes), bytes.len() as u64).expect("readable");
     let (mut read, mut buffer) = (Vec::new(), vec![0; step]);
     loop {
         match reader.read(&mut buffer).expect("readable") {
@@ -37,15 +40,16 @@ fn read_in_steps(bytes: &[u8], step: usize) -> Vec<u8> {
 
 /// A file with metadata in every place, or with what is to be left of it.
 fn video(start: &[u8], size: Size, is_blanked: bool) -> Vec<u8> {
+    let place = boxed(b"\xa9xyz", &[b"+35.6586+139.7454/"]);
+    video_at(start, size, is_blanked, &place)
+}
+
+fn video_at(start: &[u8], size: Size, is_blanked: bool, place: &[u8]) -> Vec<u8> {
     let metadata = |size, kind, body: &[u8]| match is_blanked {
         true => sized(size, b"free", &vec![0; body.len()]),
         false => sized(size, kind, body),
     };
-    let place = metadata(
-        Size::Short,
-        b"udta",
-        &boxed(b"\xa9xyz", &[b"+35.6586+139.7454/"]),
-    );
+    let place = metadata(Size::Short, b"udta", place);
     let camera = metadata(Size::Long, b"meta", b"com.apple.quicktime.model");
     let media = boxed(b"mdia", &[&camera, &boxed(b"minf", &[b"samples"])]);
     let track = sized(
@@ -126,7 +130,8 @@ fn pictures_and_other_files_stay_as_they_are() {
         boxed(b"JXL ", &[b"\r\n\x87\n"]),
     ];
     for start in starts {
-        let file = video(&start, Size::Short, false);
+        // Its boxes are those of a video, but it has no place to blank.
+        let file = video_at(&start, Size::Short, false, b"");
         assert!(read_in_steps(&file, 4_096) == file, "{start:?}");
     }
 }

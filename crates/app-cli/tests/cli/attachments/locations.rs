@@ -1,0 +1,69 @@
+//! A location is taken out, or leaves with the user's consent.
+
+use super::*;
+
+#[test]
+fn video_sound_and_undecoded_pictures_lose_their_location() {
+    let mika = in_lobby("mika");
+    let _node = Node::Running.start(&mika);
+    let mut huge = located("located.jpg");
+    let frame = huge.windows(4).position(|it| it == b"\xff\xc0\0\x11");
+    let sides = [6_936_u16, 9_248].map(u16::to_be_bytes);
+    huge[frame.expect("a frame") + 5..][..4].copy_from_slice(sides.as_flattened());
+    // 139 degrees, as a fraction and as a number with a fixed point.
+    let (exif, loci) = (&b"\0\0\0\x8b\0\0\0\x01"[..], &b"\0\x8b\0\0\0\x23"[..]);
+    for (name, bytes, place) in [
+        ("xavc.mp4", located("xavc.mp4"), loci),
+        ("tone.m4a", located("tone.m4a"), loci),
+        ("phone.heic", located("located.heic"), exif),
+        ("card.avif", located("card.avif"), exif),
+        ("64mp.jpg", huge, exif),
+    ] {
+        let tells_place = |bytes: &[u8]| bytes.windows(place.len()).any(|it| it == place);
+        let original = give(&mika, name, bytes);
+        let said = says(&mika, &format!("post lobby --attach {name}"));
+        let remark = ["is sent without the place"];
+        said.check(0, &remark[..usize::from(place == exif)]);
+        let sent = printed(&mika, "file get lobby last -o -");
+        assert_eq!(sent.len(), original.len(), "{name}");
+        assert!(tells_place(&original) && !tells_place(&sent), "{name}");
+    }
+}
+
+#[test]
+fn a_location_that_would_stay_needs_consent() {
+    let mika = in_lobby("mika");
+    let _node = Node::Running.start(&mika);
+    for (name, option, hint) in [
+        ("film.mkv", "", "cannot take the place out"),
+        ("film.webm", "", "cannot take the place out"),
+        ("card.jxl", "", "cannot take the place out"),
+        ("card.tiff", "", "cannot take the place out"),
+        ("film.mov", " --original", "leave out --original"),
+        ("located.heic", " --original", "leave out --original"),
+    ] {
+        let original = give(&mika, name, located(name));
+        let line = format!("post lobby --attach {name}{option}");
+        says(&mika, &line).check(9, &["says where it was taken", hint]);
+        json(&mika, &format!("{line} --with-location"));
+        assert!(
+            printed(&mika, "file get lobby last -o -") == original,
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn the_name_of_a_picture_loses_its_time_unless_it_is_the_original() {
+    let mika = in_lobby("mika");
+    let _node = Node::Running.start(&mika);
+    let name = "PXL_20260704_101530123.png";
+    give(&mika, name, picture(false));
+    let files = &json(
+        &mika,
+        &format!("post lobby --attach {name} --attach {name} --original"),
+    )["files"];
+    let hash = &files[0]["id"].as_str().expect("an id")[..6];
+    assert_eq!(files[0]["name"], format!("PXL_{hash}.png"));
+    assert_eq!(files[1]["name"], name);
+}
