@@ -85,6 +85,8 @@ fn suggest_topics(topics: &[TopicName]) {
     aside(&say!(
         "Topics to begin with: {topics}. They are open to all: anybody can post there,\n\
          and nothing there is official. To join one: kukuri join {first}",
+        "はじめに参加できるトピック: {topics}。誰でも投稿できる場所で、公式の情報ではありません。\n\
+         参加するには: kukuri join {first}",
         topics = names.join(", "),
         first = argument(first)
     ));

@@ -1,8 +1,14 @@
 //! What the command line says, as types. Parsing and help only; nothing is decided here.
+//!
+//! The help of a command or an argument is a `pick` in its attribute. A doc comment would be
+//! English only.
 
 use std::{net::SocketAddr, path::PathBuf};
 
 use clap::{Args, Parser, Subcommand};
+use kukuri_terminal::language::pick;
+
+use after_help::{AfterHelp, Examples, Text};
 
 /// Chooses a part of an example by the system's usual shell.
 #[cfg(unix)]
@@ -22,20 +28,36 @@ macro_rules! by_shell {
 /// How long `sync` and `kv get --fresh` look for a member by default.
 pub const SYNC_WAIT_SECS: u64 = 30;
 
-const EXAMPLES: &str = "\
-Examples:
-  kukuri demo                          # three nodes on this machine find each other and talk
-  kukuri join lobby                    # chat in the topic #lobby
-  echo hello | kukuri join lobby       # post a line and end
-  kukuri --profile work join team      # as another person, with another database
-  kukuri --set network.mode=lan join lobby
+const EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Examples:\n\
+         \x20 kukuri demo                          # three nodes on this machine find each other and talk\n\
+         \x20 kukuri join lobby                    # chat in the topic #lobby\n\
+         \x20 echo hello | kukuri join lobby       # post a line and end\n\
+         \x20 kukuri --profile work join team      # as another person, with another database\n\
+         \x20 kukuri --set network.mode=lan join lobby",
+        "例:\n\
+         \x20 kukuri demo                          # このマシンの三つのノードが互いを見つけて話す\n\
+         \x20 kukuri join lobby                    # トピック #lobby でチャットする\n\
+         \x20 echo hello | kukuri join lobby       # 一行を投稿して終わる\n\
+         \x20 kukuri --profile work join team      # 別の人として、別のデータベースで参加する\n\
+         \x20 kukuri --set network.mode=lan join lobby",
+    ),
+    Text(
+        "Exit codes: 0 done, 1 unexpected, 2 usage, 3 configuration, 4 profile in use, 5 network,\n\
+         6 keyring, 7 database or disk, 8 not found, 9 refused, 130 interrupted.",
+        "終了コード: 0 成功、1 予期しないエラー、2 使い方、3 設定、4 プロファイルが使用中、5 ネットワーク、\n\
+         6 キーリング、7 データベースかディスク、8 見つからない、9 拒否、130 中断。",
+    ),
+]);
 
-Exit codes: 0 done, 1 unexpected, 2 usage, 3 configuration, 4 profile in use, 5 network,
-6 keyring, 7 database or disk, 8 not found, 9 refused, 130 interrupted.";
-
-/// Talk in topics without a server: members find each other by the topic's name.
+/// The command line.
 #[derive(Debug, Parser)]
-#[command(name = "kukuri", version, about, after_help = EXAMPLES, max_term_width = 100)]
+#[command(about = pick(
+    "Talk in topics without a server: members find each other by the topic's name",
+    "サーバーなしでトピックごとに語り合う。参加者はトピックの名前で互いを見つける",
+))]
+#[command(name = "kukuri", version, after_help = EXAMPLES, max_term_width = 100)]
 pub struct Cli {
     /// Which profile and how it is configured.
     #[command(flatten)]
@@ -48,10 +70,16 @@ pub struct Cli {
 /// Options of every command that uses a profile.
 #[derive(Debug, Clone, Args)]
 pub struct ProfileArgs {
-    /// Folder that holds everything of the profile, configuration included
+    #[arg(help = pick(
+        "Folder that holds everything of the profile, configuration included",
+        "設定も含め、プロファイルのすべてを置くフォルダー",
+    ))]
     #[arg(long, value_name = "DIR", env = "KUKURI_HOME", global = true)]
     pub home: Option<PathBuf>,
-    /// Profile: its own identity, database and port
+    #[arg(help = pick(
+        "Profile: its own identity, database and port",
+        "プロファイル。本人を表す鍵、データベース、ポートを別に持つ",
+    ))]
     #[arg(
         long,
         value_name = "NAME",
@@ -60,16 +88,29 @@ pub struct ProfileArgs {
         global = true
     )]
     pub profile: String,
-    /// Show the log on standard error: error, warn, info, debug, trace, or a filter
-    ///
-    /// Without it the log goes to the file logs/kukuri.log of the profile, at the level of
-    /// KUKURI_LOG, else RUST_LOG, else info.
+    #[arg(help = pick(
+        "Show the log on standard error: error, warn, info, debug, trace, or a filter",
+        "ログを標準エラーに表示する。error、warn、info、debug、trace、またはフィルター",
+    ))]
+    #[arg(long_help = pick(
+        "Show the log on standard error: error, warn, info, debug, trace, or a filter\n\n\
+         Without it the log goes to the file logs/kukuri.log of the profile, at the level of \
+         KUKURI_LOG, else RUST_LOG, else info.",
+        "ログを標準エラーに表示する。error、warn、info、debug、trace、またはフィルター\n\n\
+         指定しなければ、ログはプロファイルの logs/kukuri.log に書かれる。詳しさは KUKURI_LOG、RUST_LOG、info の順に決まる。",
+    ))]
     #[arg(long, value_name = "LEVEL", global = true)]
     pub log: Option<String>,
-    /// Print one JSON document instead of words; errors too, on standard error
+    #[arg(help = pick(
+        "Print one JSON document instead of words; errors too, on standard error",
+        "言葉の代わりに JSON を一つ出力する。エラーも標準エラーに JSON で出す",
+    ))]
     #[arg(long, global = true)]
     pub json: bool,
-    /// Set a configuration key for this run; it overrides the file and the environment
+    #[arg(help = pick(
+        "Set a configuration key for this run; it overrides the file and the environment",
+        "今回だけ設定を変える。ファイルや環境変数より優先する",
+    ))]
     #[arg(long = "set", value_name = "KEY=VALUE", global = true)]
     pub set: Vec<String>,
 }
@@ -77,282 +118,477 @@ pub struct ProfileArgs {
 /// The commands.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Chat in a topic: past posts, new posts and the connected members
+    #[command(about = pick(
+        "Chat in a topic: past posts, new posts and the connected members",
+        "トピックでチャットする。これまでの投稿、新しい投稿、接続中の参加者を表示する",
+    ))]
     #[command(after_help = JOIN_EXAMPLES)]
     Join {
-        /// Name of the topic, with or without #
+        #[arg(help = pick(
+            "Name of the topic, with or without #",
+            "トピックの名前。# はあってもなくてもよい",
+        ))]
         topic: String,
-        /// Join the public topic of this name, also if the name is or was private here, or has an @
+        #[arg(help = pick(
+            "Join the public topic of this name, also if the name is or was private here, or has \
+             an @",
+            "非公開トピックに使った名前や @ を含む名前でも、その名前の公開トピックに参加する",
+        ))]
         #[arg(long)]
         public: bool,
     },
-    /// Run a node in the foreground; the other commands use it
+    #[command(about = pick(
+        "Run a node in the foreground; the other commands use it",
+        "ノードを動かし続ける。ほかのコマンドがこれを使う",
+    ))]
     #[command(after_help = UP_EXAMPLES)]
     Up {
-        /// UDP port to listen on, on all interfaces
+        #[arg(help = pick(
+            "UDP port to listen on, on all interfaces",
+            "待ち受ける UDP ポート。すべてのインターフェースで使う",
+        ))]
         #[arg(long, value_name = "N")]
         port: Option<u16>,
-        /// Tell a monitoring system what the node does, over HTTP at this ip:port
+        #[arg(help = pick(
+            "Tell a monitoring system what the node does, over HTTP at this ip:port",
+            "ノードの動作を、この ip:port の HTTP で監視システムに伝える",
+        ))]
         #[arg(long, value_name = "ADDR", value_parser = socket_address)]
         metrics: Option<SocketAddr>,
-        /// Serve browsers at this ip:port; 'kukuri web add' signs one in
+        #[arg(help = pick(
+            "Serve browsers at this ip:port; 'kukuri web add' signs one in",
+            "この ip:port でブラウザーからの接続を待ち受ける。サインインは 'kukuri web add' で行う",
+        ))]
         #[arg(long, value_name = "ADDR", value_parser = socket_address)]
         web: Option<SocketAddr>,
     },
-    /// Use kukuri in a browser, on this machine or on a phone
+    #[command(about = pick(
+        "Use kukuri in a browser, on this machine or on a phone",
+        "この端末やスマートフォンのブラウザーで kukuri を使う",
+    ))]
     #[command(after_help = web::WEB_EXAMPLES)]
     Web(WebArgs),
-    /// Post a text, pictures or files in a joined topic
+    #[command(about = pick(
+        "Post a text, pictures or files in a joined topic",
+        "参加しているトピックに文章、画像、ファイルを投稿する",
+    ))]
     #[command(after_help = POST_EXAMPLES)]
     Post(PostArgs),
-    /// Print the posts of a topic, oldest first; with --json newest first
+    #[command(about = pick(
+        "Print the posts of a topic, oldest first; with --json newest first",
+        "トピックの投稿を古い順に表示する。--json では新しい順",
+    ))]
     #[command(after_help = READ_EXAMPLES)]
     Read {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// How many of the newest posts to print
+        #[arg(help = pick("How many of the newest posts to print", "新しいものから何件か"))]
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=1000))]
         limit: u32,
-        /// Only posts before this one (its id or the first 8 digits, note1..., nevent1...) or this time (RFC 3339)
+        #[arg(help = pick(
+            "Only posts before this one (its id or the first 8 digits, note1..., nevent1...) or \
+             this time (RFC 3339)",
+            "この投稿（ID かその先頭 8 桁、note1...、nevent1...）か時刻（RFC 3339）より前の投稿だけ",
+        ))]
         #[arg(long, value_name = "ID|TIME")]
         before: Option<String>,
-        /// Only posts of this author: a name that only one author has, at least 8 digits of the key, npub1... or 'you'
+        #[arg(help = pick(
+            "Only posts of this author: a name that only one author has, at least 8 digits of the \
+             key, npub1... or 'you'",
+            "この投稿者の投稿だけ。一人だけの名前、鍵の先頭 8 桁以上、npub1...、自分なら 'you'",
+        ))]
         #[arg(long, value_name = "AUTHOR")]
         author: Option<String>,
-        /// Keep running, and print new posts as they arrive
+        #[arg(help = pick(
+            "Keep running, and print new posts as they arrive",
+            "動き続けて、新しい投稿が届くたびに表示する",
+        ))]
         #[arg(long, short)]
         follow: bool,
     },
-    /// Print a post with its answers, oldest first
+    #[command(about = pick(
+        "Print a post with its answers, oldest first",
+        "投稿とその返信を古い順に表示する",
+    ))]
     #[command(after_help = THREAD_EXAMPLES)]
     Thread {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// Any post of the thread: at least the first 8 digits of its id, note1..., nevent1... or 'last'
+        #[arg(help = pick(
+            "Any post of the thread: at least the first 8 digits of its id, note1..., nevent1... \
+             or 'last'",
+            "スレッドの中の投稿どれか。ID の先頭 8 桁以上、note1...、nevent1...、または 'last'（最新の投稿）",
+        ))]
         id: String,
     },
-    /// Edit one of your posts; members can still see the first text
+    #[command(about = pick(
+        "Edit one of your posts; members can still see the first text",
+        "自分の投稿を編集する。参加者は最初の本文も見られる",
+    ))]
     #[command(after_help = EDIT_EXAMPLES)]
     Edit {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// The post: at least the first 8 digits of its id, note1..., nevent1... or 'last'
+        #[arg(help = shared::post())]
         id: String,
-        /// The new text; leave it out or write - to read standard input
+        #[arg(help = pick(
+            "The new text; leave it out or write - to read standard input",
+            "新しい本文。- か省略で標準入力から読む",
+        ))]
         text: Option<String>,
-        /// Seconds to wait for a member to receive it, if no node is running
+        #[arg(help = shared::wait())]
         #[arg(long, value_name = "SECS", default_value_t = 10)]
         wait: u64,
     },
-    /// React to a post with a sign or a short word
+    #[command(about = pick(
+        "React to a post with a sign or a short word",
+        "記号か短い言葉で投稿に反応する",
+    ))]
     #[command(after_help = REACT_EXAMPLES)]
     React {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// The post: at least the first 8 digits of its id, note1..., nevent1... or 'last'
+        #[arg(help = shared::post())]
         id: String,
-        /// The sign or word, + by default
+        #[arg(help = pick("The sign or word, + by default", "記号か言葉。省略すると +"))]
         sign: Option<String>,
-        /// Remove your reaction
+        #[arg(help = pick("Remove your reaction", "自分の反応を取り消す"))]
         #[arg(long)]
         undo: bool,
-        /// Seconds to wait for a member to receive it, if no node is running
+        #[arg(help = shared::wait())]
         #[arg(long, value_name = "SECS", default_value_t = 10)]
         wait: u64,
     },
-    /// Show a post again with words of yours, in its topic or in another one
+    #[command(about = pick(
+        "Show a post again with words of yours, in its topic or in another one",
+        "自分の言葉を添えて投稿を引用する。ほかのトピックにも出せる",
+    ))]
     #[command(after_help = quotes::QUOTE_EXAMPLES)]
     Quote {
         /// Which post, and where.
         #[command(flatten)]
         options: QuoteArgs,
-        /// Your words; leave them out or write - to read standard input
+        #[arg(help = pick(
+            "Your words; leave them out or write - to read standard input",
+            "添える言葉。省略するか - なら標準入力から読む",
+        ))]
         text: Option<String>,
     },
-    /// Show a post again without words of yours, in its topic or in another one
+    #[command(about = pick(
+        "Show a post again without words of yours, in its topic or in another one",
+        "投稿をそのままリポストする。ほかのトピックにも出せる",
+    ))]
     #[command(after_help = quotes::REPOST_EXAMPLES)]
     Repost {
         /// Which post, and where.
         #[command(flatten)]
         options: QuoteArgs,
     },
-    /// Delete one of your posts, and ask everybody who has it to hide it
+    #[command(about = pick(
+        "Delete one of your posts, and ask everybody who has it to hide it",
+        "自分の投稿を削除し、持っている人全員に、隠すように頼む",
+    ))]
     #[command(after_help = DELETE_EXAMPLES)]
     Delete {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// The post: at least the first 8 digits of its id, note1..., nevent1... or 'last'
+        #[arg(help = shared::post())]
         id: String,
-        /// Seconds to wait for a member to receive it, if no node is running
+        #[arg(help = shared::wait())]
         #[arg(long, value_name = "SECS", default_value_t = 10)]
         wait: u64,
     },
-    /// The pictures and files of a topic: list, save, keep and forget them
+    #[command(about = pick(
+        "The pictures and files of a topic: list, save, keep and forget them",
+        "トピックの画像とファイル。一覧、保存、保持、破棄",
+    ))]
     #[command(subcommand, after_help = files::FILE_EXAMPLES)]
     File(FileCommand),
-    /// Values under keys, which the members of a topic share
+    #[command(about = pick(
+        "Values under keys, which the members of a topic share",
+        "キーと値。トピックの参加者みんなで共有する",
+    ))]
     #[command(subcommand, after_help = entries::KV_EXAMPLES)]
     Kv(KvCommand),
-    /// Type commands in a topic, with completion and history; from a pipe one command per line
+    #[command(about = pick(
+        "Type commands in a topic, with completion and history; from a pipe one command per line",
+        "トピックでコマンドを打つ。補完と履歴が使える。パイプからは一行に一つのコマンド",
+    ))]
     #[command(after_help = shell::SHELL_EXAMPLES)]
     Shell {
-        /// Name of the topic, or id: and the beginning of its id; you need none if you have joined only one topic
+        #[arg(help = pick(
+            "Name of the topic, or id: and the beginning of its id; you need none if you have \
+             joined only one topic",
+            "トピックの名前、または id: と ID の先頭。参加しているトピックが一つだけなら省略できる",
+        ))]
         topic: Option<String>,
-        /// Seconds to wait at the end for a member to receive your posts and values, if no node is running
+        #[arg(help = pick(
+            "Seconds to wait at the end for a member to receive your posts and values, if no node \
+             is running",
+            "ノードが動いていないとき、投稿と値を受け取る人を最後に待つ秒数",
+        ))]
         #[arg(long, value_name = "SECS", default_value_t = 10)]
         wait: u64,
     },
-    /// Show what others wrote for you in all topics: mentions, answers, reactions and requests
+    #[command(about = pick(
+        "Show what others wrote for you in all topics: mentions, answers, reactions and requests",
+        "全トピックであなた宛てに届いたものを表示する（メンション、返信、リアクション、申し込み）",
+    ))]
     #[command(after_help = INBOX_EXAMPLES)]
     Inbox {
-        /// How many of the newest to print
+        #[arg(help = pick("How many of the newest to print", "表示する件数（新しい順）"))]
         #[arg(long, value_name = "N", default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1000))]
         limit: u32,
-        /// Show only the requests, also those of people with whom you never wrote
+        #[arg(help = pick(
+            "Show only the requests, also those of people with whom you never wrote",
+            "申し込みだけを表示する。やり取りしたことのない人のものも含む",
+        ))]
         #[arg(long)]
         requests: bool,
-        /// Decline a request: at least the first 8 digits of its id. The sender is not told
+        #[arg(help = pick(
+            "Decline a request: at least the first 8 digits of its id. The sender is not told",
+            "申し込みを「いまはしない」にする。ID の先頭 8 桁以上を指定。相手には伝わらない",
+        ))]
         #[arg(long, value_name = "ID", conflicts_with_all = ["requests", "limit"])]
         not_now: Option<String>,
     },
-    /// Talk with one person: ask them, or accept their request
+    #[command(about = pick(
+        "Talk with one person: ask them, or accept their request",
+        "一人の相手と会話する。会話を申し込む、または相手の申し込みを受ける",
+    ))]
     #[command(after_help = TALK_EXAMPLES)]
     Talk {
-        /// A name that only one author has, at least the first 8 digits of the key, or npub1...
+        #[arg(help = shared::author())]
         person: String,
-        /// Do not ask whether to begin anew, if they want to
+        #[arg(help = pick(
+            "Do not ask whether to begin anew, if they want to",
+            "相手が会話を新しく始めたいときも、確認しない",
+        ))]
         #[arg(long)]
         yes: bool,
     },
-    /// Keep posts for yourself, and find them again
+    #[command(about = pick(
+        "Keep posts for yourself, and find them again",
+        "投稿をブックマークして、あとで見返す",
+    ))]
     #[command(subcommand, after_help = bookmarks::BOOKMARK_EXAMPLES)]
     Bookmark(BookmarkCommand),
-    /// Find posts by their words, in Japanese and English
+    #[command(about = pick(
+        "Find posts by their words, in Japanese and English",
+        "日本語や英語の言葉で投稿を探す",
+    ))]
     #[command(after_help = SEARCH_EXAMPLES)]
     Search {
-        /// The words to find; a post must contain all of them
+        #[arg(help = pick(
+            "The words to find; a post must contain all of them",
+            "探す言葉。すべてを含む投稿が見つかる",
+        ))]
         #[arg(required = true, num_args = 1..)]
         words: Vec<String>,
-        /// Only in this topic
+        #[arg(help = pick("Only in this topic", "このトピックだけ"))]
         #[arg(long, value_name = "TOPIC")]
         topic: Option<String>,
-        /// How many of the newest posts to print
+        #[arg(help = pick("How many of the newest posts to print", "新しいものから何件か"))]
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=1000))]
         limit: u32,
     },
-    /// Show what a person says about themselves, and the topics that you share
+    #[command(about = pick(
+        "Show what a person says about themselves, and the topics that you share",
+        "人の自己紹介と、一緒に参加しているトピックを表示する",
+    ))]
     #[command(after_help = PROFILE_EXAMPLES)]
     Profile {
-        /// A name that only one author has, at least the first 8 digits of the key, or npub1...; without it, yourself
+        #[arg(help = pick(
+            "A name that only one author has, at least the first 8 digits of the key, or npub1...; \
+             without it, yourself",
+            "一人しかいない名前、鍵の先頭 8 桁以上、または npub1...。省略すると自分",
+        ))]
         author: Option<String>,
     },
-    /// Hide the posts of an author on your devices; without an author, list the muted ones
+    #[command(about = pick(
+        "Hide the posts of an author on your devices; without an author, list the muted ones",
+        "投稿者の投稿を自分の端末で隠す。省略すると、隠している投稿者を表示する",
+    ))]
     #[command(after_help = MUTE_EXAMPLES)]
     Mute {
-        /// A name that only one author has, at least the first 8 digits of the key, or npub1...
+        #[arg(help = shared::author())]
         author: Option<String>,
-        /// Also remove the files that they have posted from this device, as 'kukuri file forget' does
+        #[arg(help = pick(
+            "Also remove the files that they have posted from this device, as 'kukuri file forget' \
+             does",
+            "その人が投稿したファイルも、'kukuri file forget' と同じようにこの端末から破棄する",
+        ))]
         #[arg(long, requires = "author")]
         forget_files: bool,
     },
-    /// Show the posts of a muted author again
+    #[command(about = pick(
+        "Show the posts of a muted author again",
+        "隠した投稿者の投稿をまた表示する",
+    ))]
     #[command(after_help = MUTE_EXAMPLES)]
     Unmute {
-        /// A name that only one author has, at least the first 8 digits of the key, or npub1...
+        #[arg(help = shared::author())]
         author: String,
     },
-    /// List the topics that you have joined
+    #[command(about = pick("List the topics that you have joined", "参加しているトピックの一覧"))]
     #[command(hide = true, after_help = topics::TOPIC_EXAMPLES)]
     Topics,
-    /// Leave a topic; you can still read its posts
+    #[command(about = pick(
+        "Leave a topic; you can still read its posts",
+        "トピックから抜ける。投稿は引き続き読める",
+    ))]
     #[command(hide = true, after_help = topics::TOPIC_EXAMPLES)]
     Leave {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// Do not ask whether to leave a private topic
+        #[arg(help = pick(
+            "Do not ask whether to leave a private topic",
+            "非公開トピックでも、確認せずに抜ける",
+        ))]
         #[arg(long)]
         yes: bool,
     },
-    /// Join, leave and list topics; make private ones and decide who belongs to them
+    #[command(about = pick(
+        "Join, leave and list topics; make private ones and decide who belongs to them",
+        "トピックに参加する、退出する、一覧を表示する。非公開のトピックを作り、メンバーを決める",
+    ))]
     #[command(subcommand, after_help = topics::TOPIC_EXAMPLES)]
     Topic(TopicCommand),
-    /// Meet a member, exchange posts, values and files, and end
+    #[command(about = pick(
+        "Meet a member, exchange posts, values and files, and end",
+        "参加者に会い、投稿、値、ファイルを交換して終了する",
+    ))]
     #[command(after_help = SYNC_EXAMPLES)]
     Sync {
-        /// Only in this topic
+        #[arg(help = pick("Only in this topic", "このトピックだけ"))]
         topic: Option<String>,
-        /// Seconds to look for members and to exchange, at most
+        #[arg(help = pick(
+            "Seconds to look for members and to exchange, at most",
+            "参加者を探して交換するのにかける最長の秒数",
+        ))]
         #[arg(long, value_name = "SECS", default_value_t = SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
         wait: u64,
     },
-    /// List the connected members
+    #[command(about = pick("List the connected members", "接続中の参加者を表示する"))]
     #[command(after_help = PEERS_EXAMPLES)]
     Peers {
-        /// Only in this topic
+        #[arg(help = pick("Only in this topic", "このトピックだけ"))]
         topic: Option<String>,
     },
-    /// Show the state of the node and its topics
+    #[command(about = pick(
+        "Show the state of the node and its topics",
+        "ノードとトピックの状態を表示する",
+    ))]
     #[command(after_help = STATUS_EXAMPLES)]
     Status,
-    /// Watch what the running node does: topics, members, delivery, DHT, traffic, what waits
+    #[command(about = pick(
+        "Watch what the running node does: topics, members, delivery, DHT, traffic, what waits",
+        "動作中のノードを見る: トピック、参加者、配送、DHT、通信量、待っているもの",
+    ))]
     #[command(after_help = TOP_EXAMPLES)]
     Top {
-        /// Print the figures once; so it is also in a pipe and with --json
+        #[arg(help = pick(
+            "Print the figures once; so it is also in a pipe and with --json",
+            "数値を一度だけ表示する。パイプと --json でも同じ",
+        ))]
         #[arg(long)]
         once: bool,
     },
-    /// Show how kukuri looked for members of a topic, and what it found
+    #[command(about = pick(
+        "Show how kukuri looked for members of a topic, and what it found",
+        "参加者をどう見つけたか、何を試して何がうまくいかなかったか",
+    ))]
     #[command(after_help = EXPLAIN_EXAMPLES)]
     Explain {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
     },
-    /// Your identity: show it, set your name, copy or replace your key, move your keys
+    #[command(about = pick(
+        "Your identity: show it, set your name, copy or replace your key, move your keys",
+        "自分の名前と鍵。表示、名前の設定、鍵の書き出しと入れ替え、保管場所の移動",
+    ))]
     Identity(IdentityArgs),
-    /// Make a backup: your identity, your topics and all posts in one sealed file
+    #[command(about = pick(
+        "Make a backup: your identity, your topics and all posts in one sealed file",
+        "バックアップを作る。身元、トピック、すべての投稿を一つの封じたファイルに入れる",
+    ))]
     #[command(after_help = backup::BACKUP_EXAMPLES)]
     Backup(BackupArgs),
-    /// Restore a profile from a backup, on this or another machine
+    #[command(about = pick(
+        "Restore a profile from a backup, on this or another machine",
+        "バックアップからプロファイルを復元する。このマシンでも別のマシンでもよい",
+    ))]
     #[command(after_help = backup::RESTORE_EXAMPLES)]
     Restore(RestoreArgs),
-    /// Save the keys and posts that can still be read from a damaged database
+    #[command(about = pick(
+        "Save the keys and posts that can still be read from a damaged database",
+        "壊れたデータベースから、まだ読める鍵と投稿を救出する",
+    ))]
     #[command(after_help = backup::RESCUE_EXAMPLES)]
     Rescue,
-    /// Delete this profile and its keys from this device
+    #[command(about = pick(
+        "Delete this profile and its keys from this device",
+        "このプロファイルとその鍵を、この端末から消去する",
+    ))]
     #[command(after_help = erase::ERASE_EXAMPLES)]
     Erase(EraseArgs),
-    /// Your devices: add one, list them, remove a lost one
+    #[command(about = pick(
+        "Your devices: add one, list them, remove a lost one",
+        "自分の端末を追加し、一覧にし、なくしたものを外す",
+    ))]
     #[command(subcommand, after_help = devices::DEVICE_EXAMPLES)]
     Device(DeviceCommand),
-    /// Check what a node needs, and say what is wrong and what to do
+    #[command(about = pick(
+        "Check what a node needs, and say what is wrong and what to do",
+        "ノードに必要なものを調べ、問題と対処を示す",
+    ))]
     #[command(after_help = DOCTOR_EXAMPLES)]
     Doctor {
-        /// Also write a report to this new file, which is safe to post in public
+        #[arg(help = pick(
+            "Also write a report to this new file, which is safe to post in public",
+            "公開しても安全な報告を、この新しいファイルにも書く",
+        ))]
         #[arg(long, value_name = "FILE")]
         bundle: Option<PathBuf>,
-        /// Replace the file if there is one
+        #[arg(help = pick("Replace the file if there is one", "ファイルがあれば置き換える"))]
         #[arg(long, requires = "bundle")]
         overwrite: bool,
     },
-    /// Show the configuration and the path of its file
+    #[command(about = pick(
+        "Show the configuration and the path of its file",
+        "設定の内容と、設定ファイルの場所を表示する",
+    ))]
     #[command(subcommand, after_help = CONFIG_EXAMPLES)]
     Config(ConfigCommand),
-    /// Print the completions of a shell
+    #[command(about = pick("Print the completions of a shell", "シェルの補完を出力する"))]
     #[command(after_help = COMPLETIONS_EXAMPLES)]
     Completions {
-        /// Which shell
+        #[arg(help = pick("Which shell", "シェルの種類"))]
         shell: clap_complete::Shell,
     },
-    /// Write the manual pages into a folder, one for each command
+    #[command(about = pick(
+        "Write the manual pages into a folder, one for each command",
+        "コマンドごとのマニュアルページをフォルダーに書き出す",
+    ))]
     #[command(after_help = MAN_EXAMPLES)]
     Man {
-        /// The folder; kukuri makes it if there is none
+        #[arg(help = pick(
+            "The folder; kukuri makes it if there is none",
+            "書き出すフォルダー。なければ作る",
+        ))]
         folder: PathBuf,
     },
-    /// Run three nodes that find each other and talk, and compare the measured times with the targets
+    #[command(about = pick(
+        "Run three nodes that find each other and talk, and compare the measured times with the \
+         targets",
+        "三つのノードを動かす。互いを見つけて話し、かかった時間を目標と比べる",
+    ))]
     #[command(after_help = DEMO_EXAMPLES)]
     Demo {
-        /// Keep the folder with the three databases
+        #[arg(help = pick(
+            "Keep the folder with the three databases",
+            "三つのデータベースのフォルダーを残す",
+        ))]
         #[arg(long)]
         keep: bool,
     },
@@ -361,20 +597,33 @@ pub enum Command {
 /// What `kukuri post` takes.
 #[derive(Debug, Args)]
 pub struct PostArgs {
-    /// Name of the topic, or id: and the beginning of its id
+    #[arg(help = shared::topic())]
     pub topic: String,
-    /// The text; write - to read standard input, or leave it out if you attach no file
+    #[arg(help = pick(
+        "The text; write - to read standard input, or leave it out if you attach no file",
+        "本文。- で標準入力から読む。ファイルを添付しないときは、省略しても標準入力から読む",
+    ))]
     pub text: Option<String>,
-    /// Answer this post: at least the first 8 digits of its id, note1..., nevent1... or 'last'
+    #[arg(help = pick(
+        "Answer this post: at least the first 8 digits of its id, note1..., nevent1... or 'last'",
+        "この投稿に返信する。ID の先頭 8 桁以上、note1...、nevent1...、または 'last'（最新の投稿）",
+    ))]
     #[arg(long, value_name = "ID")]
     pub reply_to: Option<String>,
     /// Its files.
     #[command(flatten)]
     pub attach: AttachArgs,
-    /// Do not ask whether to send a file that says where it was taken
+    #[arg(help = pick(
+        "Do not ask whether to send a file that says where it was taken",
+        "撮影場所の入ったファイルを送るかどうか確認しない",
+    ))]
     #[arg(long, requires = "attach")]
     pub with_location: bool,
-    /// Seconds to wait for a member to receive it, if no node is running: by default 10, with files 30
+    #[arg(help = pick(
+        "Seconds to wait for a member to receive it, if no node is running: by default 10, with \
+         files 30",
+        "ノードが動いていないとき、受け取る相手を待つ秒数。既定は 10、ファイルがあれば 30",
+    ))]
     #[arg(long, value_name = "SECS")]
     pub wait: Option<u64>,
 }
@@ -382,13 +631,22 @@ pub struct PostArgs {
 /// `kukuri config`
 #[derive(Debug, Subcommand)]
 pub enum ConfigCommand {
-    /// Show every key with its value and the place that sets it
+    #[command(about = pick(
+        "Show every key with its value and the place that sets it",
+        "すべてのキーの値と、設定元を表示する",
+    ))]
     Show {
-        /// Show every key with its meaning and default, in the form of a config.toml
+        #[arg(help = pick(
+            "Show every key with its meaning and default, in the form of a config.toml",
+            "すべてのキーの意味と既定値を config.toml の形で表示する",
+        ))]
         #[arg(long)]
         default: bool,
     },
-    /// Show the path of the configuration file, even if there is none yet
+    #[command(about = pick(
+        "Show the path of the configuration file, even if there is none yet",
+        "設定ファイルの場所を表示する。ファイルがまだなくてもよい",
+    ))]
     Path,
 }
 
@@ -397,237 +655,311 @@ fn socket_address(text: &str) -> Result<SocketAddr, &'static str> {
         .map_err(|_| "expected a port or an address, such as 127.0.0.1:4880 or 0.0.0.0:4880")
 }
 
-const UP_EXAMPLES: &str = "\
-The node connects to the members of all your topics. It prints a line when a member comes or goes,
-when the state of a topic changes, and when it has fetched missed posts. Ctrl-C stops it.
+const UP_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The node connects to the members of all your topics. It prints a line when a member comes or goes,\n\
+         when the state of a topic changes, and when it has fetched missed posts. Ctrl-C stops it.",
+        "ノードは、参加しているすべてのトピックの参加者とつながる。参加者の出入り、トピックの状態の変化、\n\
+         取得した投稿を一行ずつ表示する。Ctrl-C で止まる。",
+    ),
+    Examples(&[
+        "kukuri up",
+        "kukuri up --port 4001",
+        "kukuri --set log.format=json --log info up",
+    ]),
+]);
 
-Examples:
-  kukuri up
-  kukuri up --port 4001
-  kukuri --set log.format=json --log info up";
+const POST_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "When the command ends, the post is on the disk. If no member has received it yet, kukuri will send\n\
+         it when your node runs and another member is online.",
+        "コマンドが終わるとき、投稿はディスクに保存されている。まだ誰も受け取っていなければ、\n\
+         自分のノードが動き、ほかの参加者がオンラインになったときに送られる。",
+    ),
+    Text(
+        "kukuri scales a large picture down, and takes out where, when and with which camera it was\n\
+         taken. A HEIC loses only the place. kukuri asks before any file leaves with a place. Members fetch\n\
+         files from your node, so keep it running until somebody has them. A file has up to 4 GiB.",
+        "大きい画像は縮小し、撮影場所、日時、カメラの情報を取り除く。HEIC からは撮影場所だけを\n\
+         取り除く。撮影場所が残るファイルは、送る前に確認する。参加者はファイルを自分の\n\
+         ノードから取得するので、誰かが受け取るまでノードを動かしておく。ファイルは一つ 4 GiB まで。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby 'hello both'",
+        "kukuri post lobby 'so do I' --reply-to last",
+        "whoami | kukuri post lobby -",
+        "kukuri post lobby look --attach heron.jpg --alt 'A heron on the weir'",
+        "kukuri post lobby --attach heron.jpg --original --attach manual.pdf",
+        "kukuri post --json lobby hi",
+    ]),
+]);
 
-const POST_EXAMPLES: &str = "\
-When the command ends, the post is on the disk. If no member has received it yet, kukuri will send
-it when your node runs and another member is online.
+const READ_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Before each post, kukuri prints the first digits of its id, which other commands take. The oldest\n\
+         post comes first, so that the newest stands above the prompt; with --json, the newest comes first.\n\
+         You can still read a topic that you have left.",
+        "投稿の前には ID の先頭が表示される。ほかのコマンドではこれで投稿を指定する。古い投稿から順に表示し、\n\
+         最新の投稿がプロンプトのすぐ上に来る。--json では新しい順になる。抜けたトピックも読める。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri read lobby",
+        "kukuri read lobby --limit 10 --before 2026-11-21T09:00:00Z",
+        "kukuri read lobby --author you",
+        "kukuri read lobby --json",
+        "kukuri read lobby --follow",
+    ]),
+]);
 
-kukuri scales a large picture down, and takes out where, when and with which camera it was
-taken. A HEIC loses only the place. kukuri asks before any file leaves with a place. Members fetch
-files from your node, so keep it running until somebody has them. A file has up to 4 GiB.
+const THREAD_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Before each post, kukuri prints the first digits of its id. If a post answers another answer, it\n\
+         also names the author of that answer.",
+        "投稿の前には ID の先頭が表示される。返信への返信には、誰への返信かも表示される。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby 'who comes on Saturday?'",
+        "kukuri thread lobby last",
+        "kukuri thread lobby last --json",
+    ]),
+]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby 'hello both'
-  kukuri post lobby 'so do I' --reply-to last
-  whoami | kukuri post lobby -
-  kukuri post lobby look --attach heron.jpg --alt 'A heron on the weir'
-  kukuri post lobby --attach heron.jpg --original --attach manual.pdf
-  kukuri post --json lobby hi";
+const EDIT_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Members see the new text and the word 'edited'; `kukuri thread` also shows the first text. Versions\n\
+         of kukuri without this command show only the first text. 'last' is your newest post in the topic.",
+        "参加者には新しい本文と「編集済み」の印が表示される。最初の本文は `kukuri thread` で見られる。\n\
+         このコマンドのない版の kukuri には最初の本文が表示される。'last' はこのトピックの自分の最新の投稿を指す。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby 'we meet on Saterday'",
+        "kukuri edit lobby last 'we meet on Saturday'",
+        "echo 'we meet on Sunday' | kukuri edit lobby last",
+    ]),
+]);
 
-const READ_EXAMPLES: &str = "\
-Before each post, kukuri prints the first digits of its id, which other commands take. The oldest
-post comes first, so that the newest stands above the prompt; with --json, the newest comes first.
-You can still read a topic that you have left.
+const REACT_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "If you give the same reaction again, nothing changes. If you gave only one reaction, --undo needs\n\
+         no sign.",
+        "同じ反応を二度しても何も変わらない。自分の反応が一つだけなら、--undo に記号は要らない。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby 'who comes on Saturday?'",
+        "kukuri react lobby last",
+        "kukuri react lobby last --undo",
+        "kukuri react lobby last 同感",
+    ]),
+]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri read lobby
-  kukuri read lobby --limit 10 --before 2026-11-21T09:00:00Z
-  kukuri read lobby --author you
-  kukuri read lobby --json
-  kukuri read lobby --follow";
+const DELETE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri hides the text here, and asks everybody who has the post to hide it too (NIP-09). It cannot\n\
+         force them to, and others may have read the post already. 'last' is your newest post in the topic.",
+        "kukuri はここで本文を隠し、投稿を持っている人全員に、隠すように頼む（NIP-09）。強制はできず、\n\
+         すでに読んだ人もいるかもしれない。'last' はこのトピックの自分の最新の投稿を指す。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby 'a mistake'",
+        "kukuri delete lobby last",
+    ]),
+]);
 
-const THREAD_EXAMPLES: &str = "\
-Before each post, kukuri prints the first digits of its id. If a post answers another answer, it
-also names the author of that answer.
+const INBOX_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "An answer is here also where it answers somebody else in a thread of yours. Reactions to one post\n\
+         are one item. Muted authors are left out.",
+        "あなたのいるスレッドで、ほかの人への返信も表示する。一つの投稿へのリアクションは 1 件にまとめる。\n\
+         ミュートした投稿者は表示しない。",
+    ),
+    Examples(&[
+        "kukuri inbox",
+        "kukuri inbox --requests",
+        "kukuri inbox --limit 5",
+        "kukuri inbox --json",
+    ]),
+]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby 'who comes on Saturday?'
-  kukuri thread lobby last
-  kukuri thread lobby last --json";
+const TALK_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri makes a private topic for the two of you, and sends a request through a topic that you share.\n\
+         The others there can see that you asked somebody, but not whom. The request ends after 14 days.",
+        "二人だけの非公開トピックを作り、共通のトピックを通して申し込みを送ります。そのトピックのほかの人には、\n\
+         誰かに申し込んだことは見えますが、相手は分かりません。申し込みは 14 日で終わります。",
+    ),
+    Text(
+        "If they have asked you, you accept. If the talk is there already, it stays the same one, unless one of\n\
+         you has left it, or they ask to begin anew.",
+        "相手から申し込みが届いていれば、それを受けます。会話がすでにあれば、同じ会話のままです。ただし、\n\
+         どちらかが抜けたときや、相手が新しく始めたいと申し込んだときは、新しい会話になります。",
+    ),
+    Examples(&[
+        "kukuri talk henrik",
+        "kukuri talk 7e7e9c42",
+        "kukuri join '@henrik'",
+    ]),
+]);
 
-const EDIT_EXAMPLES: &str = "\
-Members see the new text and the word 'edited'; `kukuri thread` also shows the first text. Versions
-of kukuri without this command show only the first text. 'last' is your newest post in the topic.
+const SEARCH_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri finds a Japanese word inside a sentence, but an English word only as a whole. It ignores the\n\
+         difference between capital and small letters.",
+        "日本語は文の中の言葉も見つかる。英語は単語ごとに探し、大文字と小文字は区別しない。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri search 東京",
+        "kukuri search weave pattern --topic lobby",
+        "kukuri search --json 明日",
+    ]),
+]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby 'we meet on Saterday'
-  kukuri edit lobby last 'we meet on Saturday'
-  echo 'we meet on Sunday' | kukuri edit lobby last";
+const PROFILE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Set your own name and description with 'kukuri identity name'.",
+        "自分の名前と自己紹介は 'kukuri identity name' で決める。",
+    ),
+    Examples(&[
+        "kukuri identity name Mika --about 'weaves, mostly'",
+        "kukuri profile",
+        "kukuri profile Mika",
+        "kukuri profile --json",
+    ]),
+]);
 
-const REACT_EXAMPLES: &str = "\
-If you give the same reaction again, nothing changes. If you gave only one reaction, --undo needs
-no sign.
+const MUTE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Your node still stores the posts of a muted author and passes them on. It tells nobody.",
+        "自分のノードは、隠した投稿者の投稿も保存し、ほかの参加者に渡す。隠したことは誰にも伝えない。",
+    ),
+    Examples(&[
+        "kukuri mute npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg",
+        "kukuri mute",
+        "kukuri mute 7e7e9c42 --forget-files",
+        "kukuri unmute 7e7e9c42",
+    ]),
+]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby 'who comes on Saturday?'
-  kukuri react lobby last
-  kukuri react lobby last --undo
-  kukuri react lobby last 同感";
+const SYNC_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Use it where no node keeps running, for example from cron. The exit code is 0 if kukuri met a member\n\
+         in at least one of the topics, and 5 if it met none.",
+        "cron など、ノードを動かし続けない場所で使う。どれか一つのトピックで参加者に会えたら終了コードは 0、\n\
+         誰にも会えなければ 5 になる。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri sync",
+        "kukuri sync lobby --wait 60",
+        "kukuri read lobby",
+        "kukuri sync --json",
+    ]),
+]);
 
-const DELETE_EXAMPLES: &str = "\
-kukuri hides the text here, and asks everybody who has the post to hide it too (NIP-09). It cannot
-force them to, and others may have read the post already. 'last' is your newest post in the topic.
+const PEERS_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri topic join lobby",
+    "kukuri peers",
+    "kukuri peers lobby --json",
+])]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby 'a mistake'
-  kukuri delete lobby last";
+const STATUS_EXAMPLES: AfterHelp =
+    AfterHelp(&[Examples(&["kukuri status", "kukuri status --json"])]);
 
-const INBOX_EXAMPLES: &str = "\
-An answer is here also where it answers somebody else in a thread of yours. Reactions to one post
-are one item. Muted authors are left out.
+const TOP_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Keys: q ends, s changes the order of the topics, r reverses it, the arrows move in a long list.",
+        "キー: q で終了、s でトピックの並べ方を変更、r で逆順、矢印で長い一覧を移動。",
+    ),
+    Examples(&[
+        by_shell!(posix: "kukuri up &", powershell: "Start-Process kukuri up"),
+        "kukuri top",
+        "kukuri top --once",
+        "kukuri top --json",
+    ]),
+]);
 
-Examples:
-  kukuri inbox
-  kukuri inbox --requests
-  kukuri inbox --limit 5
-  kukuri inbox --json";
+const EXPLAIN_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri topic join lobby",
+    "kukuri explain lobby",
+    "kukuri explain lobby --json",
+])]);
 
-const TALK_EXAMPLES: &str = "\
-kukuri makes a private topic for the two of you, and sends a request through a topic that you share.
-The others there can see that you asked somebody, but not whom. The request ends after 14 days.
-
-If they have asked you, you accept. If the talk is there already, it stays the same one, unless one of
-you has left it, or they ask to begin anew.
-
-Examples:
-  kukuri talk henrik
-  kukuri talk 7e7e9c42
-  kukuri join '@henrik'";
-
-const SEARCH_EXAMPLES: &str = "\
-kukuri finds a Japanese word inside a sentence, but an English word only as a whole. It ignores the
-difference between capital and small letters.
-
-Examples:
-  kukuri topic join lobby
-  kukuri search 東京
-  kukuri search weave pattern --topic lobby
-  kukuri search --json 明日";
-
-const PROFILE_EXAMPLES: &str = "\
-Set your own name and description with 'kukuri identity name'.
-
-Examples:
-  kukuri identity name Mika --about 'weaves, mostly'
-  kukuri profile
-  kukuri profile Mika
-  kukuri profile --json";
-
-const MUTE_EXAMPLES: &str = "\
-Your node still stores the posts of a muted author and passes them on. It tells nobody.
-
-Examples:
-  kukuri mute npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg
-  kukuri mute
-  kukuri mute 7e7e9c42 --forget-files
-  kukuri unmute 7e7e9c42";
-
-const SYNC_EXAMPLES: &str = "\
-Use it where no node keeps running, for example from cron. The exit code is 0 if kukuri met a member
-in at least one of the topics, and 5 if it met none.
-
-Examples:
-  kukuri topic join lobby
-  kukuri sync
-  kukuri sync lobby --wait 60
-  kukuri read lobby
-  kukuri sync --json";
-
-const PEERS_EXAMPLES: &str = "\
-Examples:
-  kukuri topic join lobby
-  kukuri peers
-  kukuri peers lobby --json";
-
-const STATUS_EXAMPLES: &str = "\
-Examples:
-  kukuri status
-  kukuri status --json";
-
-const TOP_EXAMPLES: &str = concat!(
-    "\
-Keys: q ends, s changes the order of the topics, r reverses it, the arrows move in a long list.
-
-Examples:
-  ",
-    by_shell!(posix: "kukuri up &", powershell: "Start-Process kukuri up"),
-    "
-  kukuri top
-  kukuri top --once
-  kukuri top --json"
-);
-
-const EXPLAIN_EXAMPLES: &str = "\
-Examples:
-  kukuri topic join lobby
-  kukuri explain lobby
-  kukuri explain lobby --json";
-
-const DOCTOR_EXAMPLES: &str = "\
-It changes nothing and asks for no passphrase. The exit code is 1 if something does not work.
-
-Examples:
-  kukuri doctor
-  kukuri doctor --json
-  kukuri doctor --bundle report.md";
+const DOCTOR_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "It changes nothing and asks for no passphrase. The exit code is 1 if something does not work.",
+        "何も変更せず、パスフレーズも尋ねない。動かないものがあれば終了コードは 1 になる。",
+    ),
+    Examples(&[
+        "kukuri doctor",
+        "kukuri doctor --json",
+        "kukuri doctor --bundle report.md",
+    ]),
+]);
 
 #[cfg(unix)]
-const CONFIG_EXAMPLES: &str = "\
-Examples:
-  kukuri config show
-  kukuri config path
-  mkdir -p \"$(dirname \"$(kukuri config path)\")\"
-  kukuri config show --default > \"$(kukuri config path)\"";
+const CONFIG_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri config show",
+    "kukuri config path",
+    "mkdir -p \"$(dirname \"$(kukuri config path)\")\"",
+    "kukuri config show --default > \"$(kukuri config path)\"",
+])]);
 
 #[cfg(windows)]
-const CONFIG_EXAMPLES: &str = "\
-Examples:
-  kukuri config show
-  kukuri config path
-  notepad (kukuri config path)";
+const CONFIG_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri config show",
+    "kukuri config path",
+    "notepad (kukuri config path)",
+])]);
 
 #[cfg(windows)]
-const COMPLETIONS_EXAMPLES: &str = "\
-Examples:
-  kukuri completions powershell | Out-String | Invoke-Expression";
+const COMPLETIONS_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri completions powershell | Out-String | Invoke-Expression",
+])]);
 
 #[cfg(unix)]
-const COMPLETIONS_EXAMPLES: &str = "\
-Examples:
-  mkdir -p ~/.local/share/bash-completion/completions ~/.config/fish/completions
-  kukuri completions bash > ~/.local/share/bash-completion/completions/kukuri
-  kukuri completions fish > ~/.config/fish/completions/kukuri.fish";
+const COMPLETIONS_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "mkdir -p ~/.local/share/bash-completion/completions ~/.config/fish/completions",
+    "kukuri completions bash > ~/.local/share/bash-completion/completions/kukuri",
+    "kukuri completions fish > ~/.config/fish/completions/kukuri.fish",
+])]);
 
-const MAN_EXAMPLES: &str = "\
-Examples:
-  kukuri man ~/.local/share/man/man1";
+const MAN_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&["kukuri man ~/.local/share/man/man1"])]);
 
-const JOIN_EXAMPLES: &str = concat!(
-    "\
-In the chat, /help lists the commands, such as /reply, /react and /search. To post a line that
-begins with /, type //. Ctrl-C or Ctrl-D ends the chat, and you stay a member. /leave, or kukuri
-topic leave, leaves the topic. If standard input is a pipe, each line becomes a post.
+const JOIN_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "In the chat, /help lists the commands, such as /reply, /react and /search. To post a line that\n\
+         begins with /, type //. Ctrl-C or Ctrl-D ends the chat, and you stay a member. /leave, or kukuri\n\
+         topic leave, leaves the topic. If standard input is a pipe, each line becomes a post.",
+        "チャットでは /help でコマンドの一覧が見られる。/reply、/react、/search など。/ で始まる行を投稿するには\n\
+         // と書く。Ctrl-C か Ctrl-D でチャットを終えても、参加は続く。抜けるには /leave か\n\
+         kukuri topic leave を使う。標準入力がパイプなら、一行が一つの投稿になる。",
+    ),
+    Examples(&[
+        "kukuri join lobby",
+        "kukuri join '#weaving'",
+        concat!(
+            by_shell!(posix: "tail -f", powershell: "Get-Content -Wait"),
+            " sensor.log | kukuri join sensors"
+        ),
+        "cat lines.txt | kukuri --set keyring.passphrase_file=~/.kukuri-passphrase join lobby",
+    ]),
+]);
 
-Examples:
-  kukuri join lobby
-  kukuri join '#weaving'
-  ",
-    by_shell!(posix: "tail -f", powershell: "Get-Content -Wait"),
-    " sensor.log | kukuri join sensors
-  cat lines.txt | kukuri --set keyring.passphrase_file=~/.kukuri-passphrase join lobby"
-);
+const DEMO_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The demo needs no internet: it runs a private DHT, and uses only the loopback interface.",
+        "インターネットは不要。デモはプライベートな DHT を動かし、ループバックだけを使う。",
+    ),
+    Examples(&["kukuri demo", "kukuri demo --keep"]),
+]);
 
-const DEMO_EXAMPLES: &str = "\
-The demo needs no internet: it runs a private DHT, and uses only the loopback interface.
-
-Examples:
-  kukuri demo
-  kukuri demo --keep";
-
+mod after_help;
 mod backup;
 mod bookmarks;
 mod devices;
@@ -637,6 +969,7 @@ mod files;
 mod help;
 mod identity;
 mod quotes;
+mod shared;
 mod shell;
 mod topics;
 mod web;

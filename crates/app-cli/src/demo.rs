@@ -50,7 +50,10 @@ pub async fn run(keep: bool) -> Result<(), Failure> {
                 Code::Database,
                 format!("failed to make a temporary folder: {error}"),
             )
-            .hint("make room, or set TMPDIR to a folder that can be written")
+            .hint(
+                "make room, or set TMPDIR to a folder that can be written",
+                "空きを作るか、TMPDIR に書き込めるフォルダーを設定してください",
+            )
         })?;
     let result = tokio::select! {
         result = play(folder.path()) => result,
@@ -63,6 +66,7 @@ pub async fn run(keep: bool) -> Result<(), Failure> {
     if keep {
         line(&say!(
             "the databases are kept in {folder}",
+            "データベースを残しました: {folder}",
             folder = folder.keep().display()
         ));
     }
@@ -79,6 +83,7 @@ async fn play(folder: &Path) -> Result<(), Failure> {
     })?;
     line(&say!(
         "private DHT: {n} nodes on this machine, ready after {time}",
+        "専用の DHT: このマシンの {n} ノード、{time} で準備完了",
         n = DHT_NODES,
         time = report::ms(started.elapsed())
     ));
@@ -99,6 +104,7 @@ async fn play(folder: &Path) -> Result<(), Failure> {
     stopped.into_iter().collect::<Result<(), Failure>>()?;
     line(&say!(
         "stopped in {time}, all in {whole}",
+        "停止 {time}、全体 {whole}",
         time = report::ms(stopping.elapsed()),
         whole = report::ms(started.elapsed())
     ));
@@ -150,12 +156,14 @@ async fn talk(nodes: &[Running], topic: &TopicName) -> Result<Report, Failure> {
         .collect();
     line(&say!(
         "{n} nodes join #{topic}, each knows only this name and the DHT",
+        "{n} ノードが #{topic} に参加。知っているのはこの名前と DHT だけです",
         n = members.len(),
         topic = topic
     ));
     for member in &members {
         line(&say!(
             "  {name}  author {author}, endpoint {endpoint}",
+            "  {name}  投稿者 {author}、エンドポイント {endpoint}",
             name = padded(member.name, 5),
             author = member.client.author().short(),
             endpoint = member.client.peer_id().short()
@@ -169,6 +177,7 @@ async fn talk(nodes: &[Running], topic: &TopicName) -> Result<Report, Failure> {
     let posts = POSTS_EACH * NAMES.len();
     line(&say!(
         "each posts {n} messages: {posts} posts, {deliveries} deliveries",
+        "それぞれ {n} 件投稿: 投稿 {posts} 件、配信 {deliveries} 件",
         n = POSTS_EACH,
         posts = posts,
         deliveries = posts * (NAMES.len() - 1)

@@ -67,19 +67,25 @@ impl Shown {
 
     fn in_words(&self, place: &Place) -> String {
         let keys = match self.key_store {
-            KeyStore::Os => say!("in the system's keyring"),
+            KeyStore::Os => say!("in the system's keyring", "システムのキーリング"),
             KeyStore::File => say!(
                 "in {home}/vault, sealed with a passphrase",
+                "{home}/vault（パスフレーズで封じたファイル）",
                 home = place.shown_home()
             ),
-            KeyStore::Memory => say!("in memory"),
+            KeyStore::Memory => say!("in memory", "メモリー"),
         };
         let name = match &self.name {
-            Some(name) => say!("name     {name}\n", name = text::one_line(name)),
+            Some(name) => say!(
+                "name     {name}\n",
+                "名前      {name}\n",
+                name = text::one_line(name)
+            ),
             None => String::new(),
         };
         name + &say!(
             "you are  {npub}\npubkey   {pubkey}\ndevice   {device}\npeer id  {peer}\nkeys     {keys}",
+            "あなた    {npub}\n公開鍵    {pubkey}\nデバイス  {device}\nノード ID {peer}\n鍵の場所  {keys}",
             npub = self.npub,
             pubkey = self.pubkey,
             device = self.device,
@@ -109,7 +115,11 @@ async fn own_name(place: &Place, author: AuthorId, console: Console) -> Option<S
         Ok(name) => name,
         Err(failure) => {
             let why = failure.in_one_line();
-            console.remark(&say!("kukuri could not read the name: {why}", why = why));
+            console.remark(&say!(
+                "kukuri could not read the name: {why}",
+                "名前を読めませんでした: {why}",
+                why = why
+            ));
             None
         }
     }
@@ -132,7 +142,7 @@ async fn show_unrecorded(place: &Place) -> Result<Shown, Failure> {
 
 /// Whether somebody typed the whole word.
 async fn is_confirmed(question: String) -> Result<bool, Failure> {
-    let ask = say!("Type yes to go on: ");
+    let ask = say!("Type yes to go on: ", "続けるには yes と入力してください: ");
     let answer = asking::ask(format!("{question}\n{ask}")).await?;
     Ok(answer.eq_ignore_ascii_case("yes"))
 }

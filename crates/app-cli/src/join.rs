@@ -38,7 +38,7 @@ pub async fn run(args: &ProfileArgs, topic: &str, is_public: bool) -> Result<(),
     let mut chat = Chat::new(client, topic, output.clone(), has_commands, copy_for_chat);
     let ended = chat.run(&joined, &mut typed, &guard).await;
     log.show_on(None);
-    output.print(&say!("stopping"));
+    output.print(&say!("stopping", "停止しています"));
     let stopped = stop(access, &mut typed).await;
     output.close();
     match ended? {

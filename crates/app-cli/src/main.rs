@@ -15,14 +15,9 @@ mod shell;
 use std::{io::Write as _, process::ExitCode, time::Duration};
 
 use clap::{CommandFactory as _, FromArgMatches as _, error::ErrorKind, parser::ValueSource};
+use kukuri_application::catalogue::Language;
 use kukuri_node::{Code, Exit, Failure};
-use kukuri_terminal::{
-    console::Console,
-    failure,
-    language::{self, Language},
-    profile_flags::ProfileFlags,
-    screen,
-};
+use kukuri_terminal::{console::Console, failure, language, profile_flags::ProfileFlags, screen};
 
 use args::{Cli, Command, TopicCommand};
 use commands::{
@@ -66,7 +61,7 @@ fn main() -> ExitCode {
 
 /// Reads the arguments; the help speaks the user's language.
 fn parsed() -> Result<Cli, clap::Error> {
-    language::choose(Language::of_environment());
+    language::choose(language::of_environment());
     let mut command = Cli::command();
     if language::is_japanese() {
         command = args::in_users_language(command);
@@ -199,7 +194,9 @@ async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Config(command) => commands::config::run(args, &command),
         Command::Completions { shell } => {
             let mut script = Vec::new();
-            clap_complete::generate(shell, &mut Cli::command(), "kukuri", &mut script);
+            language::in_english(|| {
+                clap_complete::generate(shell, &mut Cli::command(), "kukuri", &mut script)
+            });
             Console::of_process(false).bytes(&script)
         }
         Command::Man { folder } => commands::man::run(&folder),
@@ -232,7 +229,8 @@ fn wrong_usage(error: &clap::Error) -> ExitCode {
     let text = error.to_string();
     let first = text.lines().next().unwrap_or_default();
     let message = first.strip_prefix("error: ").unwrap_or(first);
-    let failure = Failure::new(Code::Usage, message).hint("see kukuri --help");
+    let failure = Failure::new(Code::Usage, message)
+        .hint("see kukuri --help", "kukuri --help をご覧ください");
     ended(&failure, true)
 }
 

@@ -29,6 +29,9 @@ impl Person for Terminal {
             "No keyring is available here, so there is no safe place for the keys of this profile yet.\n\
              kukuri can keep them in {file}, sealed with a passphrase that you choose.\n\
              Keep the keys in that file? [y/N] ",
+            "ここではキーリングが使えないため、このプロファイルの鍵を安全に置く場所がまだありません。\n\
+             {file} に、あなたが決めるパスフレーズで封じて保管できます。\n\
+             このファイルに鍵を保管しますか？ [y/N] ",
             file = file.display()
         );
         Ok(Some(is_yes(&ask(question).await?)))
@@ -40,13 +43,15 @@ impl Person for Terminal {
 
     fn waits_for_keyring(&self) {
         aside(&say!(
-            "waiting for the keyring; it may be asking for its password in a window of its own"
+            "waiting for the keyring; it may be asking for its password in a window of its own",
+            "キーリングを待っています。別のウィンドウでパスワードを尋ねているかもしれません"
         ));
     }
 
     fn waits_for_process(&self, holder: &str) {
         aside(&say!(
             "waiting for {holder}, which uses this profile for a moment",
+            "このプロファイルを使っている {holder} が終わるのを待っています",
             holder = holder
         ));
     }
@@ -69,33 +74,50 @@ pub fn passphrase_from(file: Option<&Path>, vault: &Path, reason: Reason) -> Pas
 
 fn prompt(ask: Ask, vault: &str, reason: Reason) -> String {
     match ask {
-        Ask::Open { attempt: 1 } => say!("passphrase: "),
-        Ask::Open { .. } => say!("wrong passphrase, try again: "),
+        Ask::Open { attempt: 1 } => say!("passphrase: ", "パスフレーズ: "),
+        Ask::Open { .. } => say!(
+            "wrong passphrase, try again: ",
+            "パスフレーズが違います。もう一度: "
+        ),
         Ask::Choose { attempt: 1 } => {
             let what = match reason {
                 Reason::NewProfile => say!(
                     "This profile has no keys yet. kukuri makes them now and keeps them in {vault}, sealed with a\n\
                      passphrase that you choose. Without it nobody can open them, not even you.",
+                    "このプロファイルにはまだ鍵がありません。これから作り、あなたが決めるパスフレーズで封じて\n\
+                     {vault} に保管します。パスフレーズがなければ、あなたを含め誰も開けません。",
                     vault = vault
                 ),
                 Reason::Move => say!(
                     "kukuri moves the keys of this profile to {vault}, sealed with a passphrase that you\n\
                      choose. Without it nobody can open them, not even you.",
+                    "このプロファイルの鍵を、あなたが決めるパスフレーズで封じて {vault} に移します。\n\
+                     パスフレーズがなければ、あなたを含め誰も開けません。",
                     vault = vault
                 ),
                 Reason::Export => say!(
                     "kukuri seals the copy with a passphrase that you choose. Without it nobody can open the\n\
-                     copy, not even you."
+                     copy, not even you.",
+                    "kukuri は写しを、あなたが決めるパスフレーズで封じます。パスフレーズがなければ、\n\
+                     あなたを含め誰も開けません。"
                 ),
                 Reason::Backup => say!(
                     "kukuri seals the backup with a passphrase that you choose. Write it down and keep it apart\n\
-                     from the backup: without it nobody can open the file, not even you."
+                     from the backup: without it nobody can open the file, not even you.",
+                    "kukuri はバックアップを、あなたが決めるパスフレーズで封じます。書き留めて、バックアップとは別の場所に\n\
+                     置いてください。これがないと、あなた自身を含め、誰もファイルを開けません。"
                 ),
             };
-            format!("{what}\n{}", say!("new passphrase: "))
+            format!(
+                "{what}\n{}",
+                say!("new passphrase: ", "新しいパスフレーズ: ")
+            )
         }
-        Ask::Choose { .. } => say!("empty, or not the same twice; new passphrase: "),
-        Ask::Repeat => say!("the same again: "),
+        Ask::Choose { .. } => say!(
+            "empty, or not the same twice; new passphrase: ",
+            "空か、二回の入力が一致しません。新しいパスフレーズ: "
+        ),
+        Ask::Repeat => say!("the same again: ", "もう一度: "),
     }
 }
 

@@ -124,8 +124,10 @@ impl<'a> Shell<'a> {
     /// The topic in use.
     fn topic(&self) -> Result<&NamedTopic, Failure> {
         self.topic.as_ref().ok_or_else(|| {
-            Failure::new(Code::Usage, "no topic is chosen")
-                .hint("choose one of your topics ('topics' lists them): use TOPIC")
+            Failure::new(Code::Usage, "no topic is chosen").hint(
+                "choose one of your topics ('topics' lists them): use TOPIC",
+                "参加しているトピック（topics で表示）から選んでください: use TOPIC",
+            )
         })
     }
 
@@ -261,7 +263,10 @@ impl<'a> Shell<'a> {
                 Some(topic) => format!("{who}\n{}", render::topic(topic, client.now())),
                 None => format!(
                     "{who}\n{}",
-                    say!("you have chosen no topic; choose one: use TOPIC")
+                    say!(
+                        "you have chosen no topic; choose one: use TOPIC",
+                        "トピックが選ばれていません。use TOPIC で選びます"
+                    )
                 ),
             }
         })

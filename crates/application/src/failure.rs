@@ -39,6 +39,9 @@ pub struct Failure {
     /// The remedy in English, or a hint that only the terminal has.
     #[serde(default)]
     pub hint: Option<String>,
+    /// The Japanese of a hint that only the terminal has. It never leaves the process.
+    #[serde(skip)]
+    pub hint_ja: Option<Box<str>>,
     /// The message as data. `None` if only the terminal has it, or if its kind is unknown.
     #[serde(default, deserialize_with = "crate::views::known")]
     pub problem: Option<Box<Problem>>,
@@ -55,6 +58,7 @@ impl From<Problem> for Failure {
             message: problem.words().en,
             details: problem.note().map(|note| note.en).into_iter().collect(),
             hint: remedy.as_ref().map(|remedy| remedy.words().en),
+            hint_ja: None,
             problem: Some(Box::new(problem)),
             remedy: remedy.map(Box::new),
         }
@@ -69,6 +73,7 @@ impl Failure {
             message: message.into(),
             details: Vec::new(),
             hint: None,
+            hint_ja: None,
             problem: None,
             remedy: None,
         }
@@ -153,13 +158,15 @@ impl Failure {
     pub fn remedy(mut self, remedy: impl Into<Remedy>) -> Self {
         let remedy = remedy.into();
         self.hint = Some(remedy.words().en);
+        self.hint_ja = None;
         self.remedy = Some(Box::new(remedy));
         self
     }
 
-    /// Replaces the remedy with a hint that only the terminal shows.
-    pub fn hint(mut self, hint: impl Into<String>) -> Self {
-        self.hint = Some(hint.into());
+    /// Replaces the remedy with a hint that only the terminal shows, in English and in Japanese.
+    pub fn hint(mut self, en: impl Into<String>, ja: impl Into<Box<str>>) -> Self {
+        self.hint = Some(en.into());
+        self.hint_ja = Some(ja.into());
         self.remedy = None;
         self
     }

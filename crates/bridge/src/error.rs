@@ -136,7 +136,8 @@ mod tests {
 
     #[test]
     fn what_is_written_for_a_terminal_is_left_out() {
-        let newer = Failure::new(Code::Refused, "a new rule").hint("add --yes");
+        let newer =
+            Failure::new(Code::Refused, "a new rule").hint("add --yes", "--yes を付けてください");
         let error = AppError::from(newer);
         assert_eq!(error.problem.words, Code::Refused.meaning());
         assert_eq!(error.details, ["a new rule"]);

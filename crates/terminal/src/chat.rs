@@ -233,7 +233,10 @@ impl Chat {
                 if why.is_whole_input() {
                     return Err(failure);
                 }
-                self.refuse(&failure.hint("posts are text; convert the input to UTF-8"));
+                self.refuse(&failure.hint(
+                    "posts are text; convert the input to UTF-8",
+                    "投稿は文字です。入力を UTF-8 に変換してください",
+                ));
             }
             Step::Typed(Some(Typed::End) | None) if self.has_commands => {
                 return Ok(Some(Ended::Left));
@@ -243,7 +246,11 @@ impl Chat {
             }
             Step::Event(event) => match *event {
                 None if self.has_left => {
-                    self.remark(&say!("you left #{topic}", topic = self.topic));
+                    self.remark(&say!(
+                        "you left #{topic}",
+                        "#{topic} から抜けました",
+                        topic = self.topic
+                    ));
                     return Ok(Some(Ended::Left));
                 }
                 Some(event) => self.take_event(event).await?,
@@ -273,6 +280,7 @@ impl Chat {
         if !self.has_left {
             self.output.complain(&say!(
                 "you stay a member of #{topic}; to leave it: kukuri topic leave {argument}",
+                "#{topic} への参加は続きます。抜けるには: kukuri topic leave {argument}",
                 topic = self.topic,
                 argument = argument(&self.topic.name)
             ));
@@ -300,6 +308,7 @@ impl Chat {
             self.output.complain(failure::shown(&failure).trim_end());
             self.remark(&say!(
                 "to give it to everybody in #{topic}, send the same line again",
+                "#{topic} の全員に渡してよければ、同じ行をもう一度送ってください",
                 topic = self.topic
             ));
         } else if let Some(rest) = text.strip_prefix("//") {

@@ -48,11 +48,17 @@ impl Delivery {
             (Reach::Somebody | Reach::Everybody, ..) => state,
             (Reach::Waiting, 0, 0) => say!(
                 "{state}; it will be sent when another member is online",
+                "{state}。ほかの参加者がオンラインになると送られます",
                 state = state
             ),
-            (Reach::Waiting, 0, _) => say!("{state}; nobody has confirmed it yet", state = state),
+            (Reach::Waiting, 0, _) => say!(
+                "{state}; nobody has confirmed it yet",
+                "{state}。受け取りの確認はまだありません",
+                state = state
+            ),
             (Reach::Waiting, ..) => say!(
                 "{state}; so far only another device of yours has it",
+                "{state}。今のところ自分の別の端末にだけ届いています",
                 state = state
             ),
         }
@@ -62,16 +68,25 @@ impl Delivery {
 /// What stands beside an own post: "stored here · 3 of 4 have it".
 pub fn mark(delivery: DeliveryView) -> String {
     let who = match (delivery.reach, delivery.confirmed.zip(delivery.people)) {
-        (Reach::Waiting, _) => return say!("stored here"),
-        (Reach::Somebody, None) => say!("somebody has it"),
-        (Reach::Somebody, Some((1, people))) => say!("1 of {people} has it", people = people),
+        (Reach::Waiting, _) => return say!("stored here", "保存済み"),
+        (Reach::Somebody, None) => say!("somebody has it", "誰かに届きました"),
+        (Reach::Somebody, Some((1, people))) => say!(
+            "1 of {people} has it",
+            "{people} 人中 1 人に届きました",
+            people = people
+        ),
         (Reach::Somebody, Some((n, people))) => {
-            say!("{n} of {people} have it", n = n, people = people)
+            say!(
+                "{n} of {people} have it",
+                "{people} 人中 {n} 人に届きました",
+                n = n,
+                people = people
+            )
         }
-        (Reach::Everybody, _) => say!("everybody has it"),
+        (Reach::Everybody, _) => say!("everybody has it", "全員に届きました"),
     };
     let who = with_doubt(who, delivery.files_unconfirmed_since);
-    format!("{} · {who}", say!("stored here"))
+    format!("{} · {who}", say!("stored here", "保存済み"))
 }
 
 #[cfg(test)]

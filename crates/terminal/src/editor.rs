@@ -131,6 +131,7 @@ fn reedline(completer: LineCompleter, history: PathBuf, has_colours: bool) -> Re
             let why = error.to_string();
             console::aside(&say!(
                 "kukuri cannot keep a history of your lines: {why}",
+                "行の履歴を保存できません: {why}",
                 why = why
             ));
             editor
@@ -210,6 +211,10 @@ impl Prompt for TopicPrompt {
     }
 
     fn render_prompt_history_search_indicator(&self, search: PromptHistorySearch) -> Cow<'_, str> {
-        Cow::Owned(say!("(search: {term}) ", term = search.term))
+        Cow::Owned(say!(
+            "(search: {term}) ",
+            "（検索: {term}）",
+            term = search.term
+        ))
     }
 }

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use crate::{
     console,
-    language::{self, say},
+    language::{self, chosen, say},
     profile_flags::ProfileFlags,
     remedies,
 };
@@ -14,11 +14,9 @@ use crate::{
 /// The text for standard error. In Japanese, the English message follows the first line, so that it can
 /// be found in the log and in the documentation.
 pub fn shown(failure: &Failure) -> String {
-    let is_japanese = language::is_japanese();
-    let chosen = |words: Words| if is_japanese { words.ja } else { words.en };
     let mut lines = failure.details.clone();
     let mut head = failure.message.clone();
-    if is_japanese {
+    if language::is_japanese() {
         lines.insert(0, std::mem::replace(&mut head, failure.heading().ja));
         if let Some(note) = failure.problem.as_deref().and_then(Problem::note) {
             lines.retain(|line| *line != note.en);
@@ -26,8 +24,11 @@ pub fn shown(failure: &Failure) -> String {
         }
     }
     lines.extend(flag_note(failure).map(chosen));
-    lines.extend(hint(failure).map(|hint| say!("do: {hint}", hint = chosen(hint))));
-    lines.insert(0, say!("error: {message}", message = head));
+    lines.extend(hint(failure).map(|hint| say!("do: {hint}", "対処: {hint}", hint = chosen(hint))));
+    lines.insert(
+        0,
+        say!("error: {message}", "エラー: {message}", message = head),
+    );
     lines.join("\n  ") + "\n"
 }
 
@@ -51,7 +52,7 @@ fn json(failure: &Failure) -> String {
 fn hint(failure: &Failure) -> Option<Words> {
     let flags = ProfileFlags::of_process();
     let own = |hint: &str| {
-        let japanese = language::japanese(hint).unwrap_or(hint);
+        let japanese = failure.hint_ja.as_deref().unwrap_or(hint);
         Words::new(flags.add_to(hint), flags.add_to(japanese))
     };
     let remedy = failure.remedy.as_deref();
@@ -95,7 +96,7 @@ mod tests {
     fn an_error_says_what_is_so_and_what_to_do() {
         let failure = Failure::new(Code::Vault, "the vault needs a passphrase")
             .detail("there is no terminal to ask on")
-            .hint("see kukuri --help");
+            .hint("see kukuri --help", "kukuri --help をご覧ください");
         assert_eq!(
             shown(&failure),
             "error: the vault needs a passphrase\n  there is no terminal to ask on\n  do: see kukuri --help\n"
@@ -113,7 +114,8 @@ mod tests {
 
     #[test]
     fn a_failure_without_a_problem_is_headed_by_its_code() {
-        let failure = Failure::new(Code::Usage, "no such flag").hint("see kukuri --help");
+        let failure = Failure::new(Code::Usage, "no such flag")
+            .hint("see kukuri --help", "kukuri --help をご覧ください");
         assert_eq!(
             language::in_japanese(|| shown(&failure)),
             "エラー: コマンドの使い方が違います\n  no such flag\n  対処: kukuri --help をご覧ください\n"

@@ -50,11 +50,7 @@ pub fn path_for_node(path: &Path) -> Result<String, Failure> {
 
 /// The sentence that says why a picture is sent as a file.
 pub fn why_as_file(file: &InspectedFile) -> Option<String> {
-    let words = file.no_picture?.words();
-    let why = match language::is_japanese() {
-        true => words.ja,
-        false => words.en,
-    };
+    let why = language::chosen(file.no_picture?.words());
     Some(format!("{}: {why}", text::one_line(&file.name)))
 }
 
@@ -70,6 +66,7 @@ pub fn location_blanked(form: &FileForm, file: &InspectedFile) -> Option<String>
     (file.cleaning == Cleaning::Location && !form.original).then(|| {
         language::say!(
             "{name} is sent without the place where it was taken. Its camera and time stay",
+            "{name} は撮影場所を取り除いて送ります。カメラと日時の情報は残ります",
             name = text::one_line(&file.name)
         )
     })
@@ -100,8 +97,10 @@ pub fn split_number(named: &str) -> Result<(&str, Option<usize>), Failure> {
     };
     let number = number.parse().map_err(|_| {
         let message = format!("'{}' is not the number of a file", text::one_line(number));
-        Failure::new(Code::Usage, message)
-            .hint("name a file by its post and its number, such as 3fa2bb01/2")
+        Failure::new(Code::Usage, message).hint(
+            "name a file by its post and its number, such as 3fa2bb01/2",
+            "3fa2bb01/2 のように、投稿と番号でファイルを指定してください",
+        )
     })?;
     Ok((post, Some(number)))
 }
@@ -121,8 +120,10 @@ pub fn of_post(post: &PostView, number: Option<usize>) -> Result<Vec<FileView>, 
         Some(n) if !post.files.is_empty() => format!("the post {id} has no file {n}"),
         _ => format!("the post {id} has no files"),
     };
-    Err(Failure::new(Code::NotFound, message)
-        .hint("see the files of a topic: kukuri file list TOPIC"))
+    Err(Failure::new(Code::NotFound, message).hint(
+        "see the files of a topic: kukuri file list TOPIC",
+        "トピックのファイルの一覧: kukuri file list TOPIC",
+    ))
 }
 
 /// Where files are saved: at `output`, or under their own names if that is a folder or is not given.
@@ -139,8 +140,10 @@ pub fn destinations(files: &[FileView], output: Option<&Path>) -> Result<Vec<Pat
         Some(path) if files.len() == 1 => return Ok(vec![path]),
         Some(_) => {
             let message = format!("the post has {} files", files.len());
-            return Err(Failure::new(Code::Usage, message)
-                .hint("name a folder, or one file by its number, such as 3fa2bb01/2"));
+            return Err(Failure::new(Code::Usage, message).hint(
+                "name a folder, or one file by its number, such as 3fa2bb01/2",
+                "フォルダーを指定するか、3fa2bb01/2 のように番号でファイルを一つ選んでください",
+            ));
         }
     };
     let mut taken = HashSet::new();
@@ -225,8 +228,10 @@ pub async fn fetch(
 fn left_behind(topic: &NamedTopic, file: &FileView) -> Failure {
     let name = text::one_line(&file.name);
     let message = format!("{name} is not here, and you have left #{topic}");
-    Failure::new(Code::NotJoined, message)
-        .hint("join the topic again, or ask a member for the file")
+    Failure::new(Code::NotJoined, message).hint(
+        "join the topic again, or ask a member for the file",
+        "トピックにもう一度参加するか、メンバーにファイルを送ってもらってください",
+    )
 }
 
 fn not_fetched(file: &FileView, state: FileState) -> Failure {
@@ -234,20 +239,30 @@ fn not_fetched(file: &FileView, state: FileState) -> Failure {
     match state {
         FileState::Forgotten => Failure::from(AttachmentProblem::FileForgotten).detail(name),
         FileState::NoRoom => Failure::new(Code::DiskFull, format!("there is no room for {name}"))
-            .hint("make room on the disk, or raise storage.files_bytes_max; then try again"),
+            .hint(
+                "make room on the disk, or raise storage.files_bytes_max; then try again",
+                "ディスクに空きを作るか storage.files_bytes_max を大きくして、もう一度実行してください",
+            ),
         FileState::NotStored => Failure::new(Code::Database, format!("failed to store {name}"))
-            .hint("the log says why; kukuri config path shows where it is"),
+            .hint(
+                "the log says why; kukuri config path shows where it is",
+                "原因はログにあります。ログの場所は kukuri config path で確認できます",
+            ),
         FileState::Relayed => {
             let message = format!(
                 "{name} is too large for a relay, and no member who has it is in direct reach"
             );
             Failure::new(Code::Network, message).hint(
                 "try again on another network, or when another member who has the file is online",
+                "別のネットワークから、またはファイルを持っている別の参加者がオンラインのときに、もう一度実行してください",
             )
         }
         _ => Failure::new(Code::Network, format!("nobody who is online has {name}"))
             .detail("what has come stays here, and your node goes on trying whenever it runs")
-            .hint("try again when a member who has the file is online"),
+            .hint(
+                "try again when a member who has the file is online",
+                "ファイルを持っている参加者がオンラインのときに、もう一度実行してください",
+            ),
     }
 }
 

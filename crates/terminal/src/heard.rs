@@ -78,13 +78,20 @@ impl Heard {
     /// The line for the user, if there is anything to say.
     pub fn line(&self) -> Option<String> {
         Some(match self {
-            Self::ByMember => say!("another member has heard of it"),
+            Self::ByMember => say!(
+                "another member has heard of it",
+                "ほかのメンバーに届きました"
+            ),
             Self::ByOwnDevice(device) => say!(
                 "no member has heard of it yet; your device {device} has it, and passes it on while it runs",
+                "まだどのメンバーにも届いていません。あなたの端末 {device} には届いていて、動いている間にメンバーへ伝えます",
                 device = device
             ),
             Self::NotYet => {
-                say!("no member has heard of it yet; keep your node running: kukuri up")
+                say!(
+                    "no member has heard of it yet; keep your node running: kukuri up",
+                    "まだどのメンバーにも届いていません。ノードを動かし続けてください: kukuri up"
+                )
             }
             Self::NobodyToTell | Self::Unknown => return None,
         })
@@ -105,6 +112,7 @@ pub async fn status_line(client: &Client, view: &HeardView) -> Option<String> {
     let line = heard.line().filter(|_| heard.is_pending())?;
     Some(say!(
         "#{topic}: your latest removal, invite or leave: {heard}",
+        "#{topic}: 最後に行った除外・招待・退出: {heard}",
         topic = view.topic,
         heard = line
     ))

@@ -108,6 +108,7 @@ pub fn tell_of_unasked(bytes: usize, is_json: bool) {
         true => serde_json::json!({ "read_from_stdin": { "bytes": bytes } }).to_string(),
         false => say!(
             "kukuri has read {n} bytes from standard input; if you meant this, add - to the command",
+            "標準入力から {n} バイトを読みました。そのつもりなら、コマンドに - を付けてください",
             n = n
         ),
     };

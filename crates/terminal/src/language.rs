@@ -1,37 +1,39 @@
 //! In which language the program speaks to people: English, or Japanese where the locale says so.
 //!
-//! Owns the catalogue. English stands in the code, and is the key of its Japanese; what has none
-//! is shown in English. Must never touch what programs read: with `--json` the language is
-//! English, and codes, logs and files are made without asking here.
+//! Owns the choice. Both wordings of a line stand where it is said, as in the catalogue of
+//! `application`. Must never touch what programs read: with `--json` the language is English, and
+//! codes, logs and files are made without asking here.
 
-mod ja;
 #[cfg(test)]
 mod tests;
 mod views;
 
 use std::{
-    collections::HashMap,
     fmt::Display,
-    sync::{
-        OnceLock,
-        atomic::{AtomicBool, Ordering},
-    },
+    sync::atomic::{AtomicBool, Ordering},
 };
+
+use kukuri_application::catalogue::{Language, Words};
 
 use crate::profile_flags::ProfileFlags;
 
-/// Says something in the user's language: a text with named places, as for `format!`, and a value
-/// for each. The English text is the key of the catalogue.
+/// Says something in the user's language: the English and the Japanese text, then a value for each
+/// placeholder. A placeholder is a bare name in braces. Commands in the text get the profile's flags.
+///
+/// It compiles only if both texts use every value, and no other.
 #[macro_export]
 macro_rules! say {
-    ($text:literal $(, $name:ident = $value:expr)* $(,)?) => {
-        match $crate::language::template($text) {
-            None => format!($text $(, $name = $value)*),
-            Some(text) => $crate::language::filled(text, &[
-                $((stringify!($name), &$value as &dyn std::fmt::Display)),*
-            ]),
-        }
-    };
+    ($en:literal, $ja:literal $(, $name:ident = $value:expr)* $(,)?) => {{
+        // `format!` checks the placeholders and puts them back, because the flags come before the
+        // values. `concat!` keeps a text from capturing a variable that the other could leave out.
+        let text = match $crate::language::is_japanese() {
+            false => format!(concat!($en) $(, $name = concat!("{", stringify!($name), "}"))*),
+            true => format!(concat!($ja) $(, $name = concat!("{", stringify!($name), "}"))*),
+        };
+        $crate::language::filled(&text, &[
+            $((stringify!($name), &$value as &dyn std::fmt::Display)),*
+        ])
+    }};
 }
 
 pub use say;
@@ -39,22 +41,11 @@ pub use views::{
     add_command, cause, detail, finding, remedy, source_result, source_state, standing,
 };
 
-/// A language that the program speaks.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Language {
-    /// The language of the code.
-    English,
-    /// From the catalogue.
-    Japanese,
-}
-
-impl Language {
-    /// What the user has chosen for all programs.
-    pub fn of_environment() -> Self {
-        match kukuri_node::platform::prefers_japanese() {
-            true => Language::Japanese,
-            false => Language::English,
-        }
+/// What the user has chosen for all programs.
+pub fn of_environment() -> Language {
+    match kukuri_node::platform::prefers_japanese() {
+        true => Language::Japanese,
+        false => Language::English,
     }
 }
 
@@ -89,37 +80,25 @@ pub fn in_japanese<T>(work: impl FnOnce() -> T) -> T {
     done
 }
 
-/// The Japanese of a text, if it is wanted and known.
-pub fn japanese(text: &str) -> Option<&'static str> {
-    if !is_japanese() {
-        return None;
+/// Runs `work` with English chosen for the whole process, to make a file that is the same for everybody.
+pub fn in_english<T>(work: impl FnOnce() -> T) -> T {
+    let was_japanese = IS_JAPANESE.swap(false, Ordering::Relaxed);
+    let done = work();
+    IS_JAPANESE.store(was_japanese, Ordering::Relaxed);
+    done
+}
+
+/// Words of the catalogue in the user's language.
+pub fn chosen(words: Words) -> String {
+    match is_japanese() {
+        true => words.ja,
+        false => words.en,
     }
-    of_catalogue(text)
 }
 
-/// The text that [`filled`] has to fill, if `format!` will not do: the Japanese, or English with a
-/// command that needs the profile's flags.
-pub fn template(text: &'static str) -> Option<&'static str> {
-    japanese(text).or_else(|| ProfileFlags::of_process().apply_to(text).then_some(text))
-}
-
-fn of_catalogue(text: &str) -> Option<&'static str> {
-    static BY_ENGLISH: OnceLock<HashMap<&str, &str>> = OnceLock::new();
-    let by_english = BY_ENGLISH.get_or_init(|| entries().collect());
-    by_english.get(text).copied()
-}
-
-fn entries() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let commands = ja::COMMANDS.iter().flat_map(|(help, said)| [*help, *said]);
-    commands.chain([ja::FAILURES, ja::WORDS]).flatten().copied()
-}
-
-/// What an error of this code means; `None` where its own English words say it.
-pub fn meaning(code: &str) -> Option<String> {
-    if !is_japanese() {
-        return None;
-    }
-    Some(kukuri_node::Code::from(code.to_owned()).meaning().ja)
+/// One of two fixed texts, as it is. The help uses it, since it is the same for every profile.
+pub fn pick(en: &'static str, ja: &'static str) -> &'static str {
+    if is_japanese() { ja } else { en }
 }
 
 /// Fills the named places of a text, and adds the profile's flags to its commands. A value is taken as

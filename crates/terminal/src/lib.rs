@@ -1,6 +1,6 @@
 //! What a person at a terminal sees, reads and types.
 //!
-//! Owns the two languages, the lines that views become, the chat with its screen, the editor with
+//! Owns the choice of language, the lines that views become, the chat with its screen, the editor with
 //! its completion, and the end by Ctrl-C. It asks a node through [`kukuri_node::Client`] alone.
 //! Must never know an adapter, a command line or how a profile is opened: those belong to the
 //! program.

@@ -20,6 +20,7 @@ pub async fn backup_advice(client: &Client, topic: &TopicView) -> Option<String>
     needs_backup(client.author(), &members, made_at).then(|| {
         say!(
             "#{topic}: no backup of this device knows its members yet; make one: kukuri backup FILE",
+            "#{topic}: メンバーを含む、この端末のバックアップがまだありません。作成してください: kukuri backup FILE",
             topic = topic.name
         )
     })

@@ -55,12 +55,6 @@ impl ProfileFlags {
         OF_PROCESS.get().unwrap_or(Self::NONE)
     }
 
-    /// Whether [`Self::add_to`] would change the sentence.
-    pub fn apply_to(&self, sentence: &str) -> bool {
-        let mut rests = sentence.split(PROGRAM).skip(1);
-        rests.any(|rest| self.is_command(rest))
-    }
-
     /// `kukuri` with the flags and these arguments. Arguments that name a profile themselves get none.
     pub fn command(&self, arguments: &str) -> String {
         match self.is_command(arguments) {
@@ -108,7 +102,6 @@ mod tests {
             ),
         ] {
             assert_eq!(work.add_to(sentence), expected);
-            assert_eq!(work.apply_to(sentence), sentence != expected);
             assert_eq!(ProfileFlags::NONE.add_to(sentence), sentence);
         }
     }

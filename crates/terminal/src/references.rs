@@ -34,7 +34,10 @@ pub fn post_ref(text: &str) -> Result<PostName, Failure> {
             Code::Usage,
             format!("'{text}' is not the id of a post: {error}"),
         )
-        .hint("give the digits that `kukuri read` shows before the post")
+        .hint(
+            "give the digits that `kukuri read` shows before the post",
+            "`kukuri read` で投稿の前に表示される桁を指定してください",
+        )
     })?;
     Ok(PostName::Id(id))
 }
@@ -129,7 +132,7 @@ pub async fn mark_names(client: &Client, render: &mut Render<Local>) {
 pub async fn author_of(client: &Client, who: &str) -> Result<AuthorView, Failure> {
     let who = who.trim();
     // So the reader's own posts are signed.
-    if who == say!("you") || who == "you" {
+    if who == say!("you", "自分") || who == "you" {
         return Ok(client.author().into());
     }
     client.find_author(who).await?.ok_or_else(|| {
@@ -138,6 +141,9 @@ pub async fn author_of(client: &Client, who: &str) -> Result<AuthorView, Failure
             Code::Usage,
             format!("'{who}' is not an author's name or key"),
         )
-        .hint("give a name that only one author has, the first eight digits of a key, or npub1...")
+        .hint(
+            "give a name that only one author has, the first eight digits of a key, or npub1...",
+            "一人だけの名前、鍵の先頭 8 桁、または npub1... を指定してください",
+        )
     })
 }

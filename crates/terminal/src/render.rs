@@ -9,6 +9,7 @@ mod browsers;
 mod checks;
 mod clock;
 mod conversation;
+pub mod counted;
 mod devices;
 mod entries;
 mod figures;
@@ -53,8 +54,8 @@ pub use devices::{
     checklist_warning, device_added, device_name, device_removed, own_devices, paired,
 };
 pub use entries::{bytes_of, entries_counted, entry_written, imported};
-pub use figures::{counted, grouped, seconds};
 pub(crate) use figures::{duration, milliseconds};
+pub use figures::{grouped, seconds};
 pub(crate) use files::with_doubt;
 pub use files::{
     copying, fetching, file_line, files_warning, forgotten_files, only_here, saved, saving,
@@ -122,9 +123,9 @@ impl<Tz: TimeZone> Render<Tz> {
         delivery: Option<DeliveryView>,
         columns: usize,
     ) -> String {
-        let deleted = say!("(deleted by its author)");
-        let reposted = say!("reposted:");
-        let attached = say!("attached:");
+        let deleted = say!("(deleted by its author)", "（本人が削除しました）");
+        let reposted = say!("reposted:", "リポスト:");
+        let attached = say!("attached:", "添付:");
         let content = match post.deleted_at {
             Some(_) => &deleted,
             None if post.file_urls().next().is_some() && post.text().is_empty() => &attached,
@@ -149,14 +150,16 @@ impl<Tz: TimeZone> Render<Tz> {
     /// What stands for a member in a sentence; `None` has not proved whose it is.
     pub fn person(&self, author: Option<&AuthorView>) -> String {
         match author {
-            Some(author) if author.pubkey == self.own => say!("another node of yours"),
+            Some(author) if author.pubkey == self.own => {
+                say!("another node of yours", "自分の別のノード")
+            }
             Some(author) => self.name_within(author, PERSON_COLUMNS),
-            None => say!("a member"),
+            None => say!("a member", "参加者"),
         }
     }
 
     fn name_within(&self, author: &AuthorView, columns: usize) -> String {
-        let you = say!("you");
+        let you = say!("you", "自分");
         if author.pubkey == self.own {
             return you;
         }
@@ -237,7 +240,10 @@ impl<Tz: TimeZone> Render<Tz> {
             add(line);
         }
         if self.seen.removals.is_late(post) {
-            add(say!("arrived after the removal"));
+            add(say!(
+                "arrived after the removal",
+                "外されたあとに届いた投稿"
+            ));
         }
         if let Some(details) = self.details(post).filter(|_| self.has_ids) {
             add(details);
@@ -282,9 +288,9 @@ impl<Tz: TimeZone> Render<Tz> {
         let today = self.date(now);
         let yesterday = today.and_then(|today| today.checked_sub_days(Days::new(1)));
         let name = if Some(date) == today {
-            say!("today")
+            say!("today", "今日")
         } else if Some(date) == yesterday {
-            say!("yesterday")
+            say!("yesterday", "昨日")
         } else {
             date.to_string()
         };
@@ -383,15 +389,23 @@ fn with_state(post: &str, state: &str, columns: usize) -> String {
 
 /// `kukuri config show`
 pub fn config(keys: &[KeyView]) -> String {
-    let mut rows = vec![[say!("key"), say!("value"), say!("set by")]];
+    let mut rows = vec![[
+        say!("key", "キー"),
+        say!("value", "値"),
+        say!("set by", "設定元"),
+    ]];
     rows.extend(keys.iter().map(|key| {
         [
             key.key.to_owned(),
             text::one_line(key.value.as_deref().unwrap_or("-")),
             match (&key.variable, key.origin.as_deref()) {
-                (Some(name), _) => say!("environment variable {name}", name = text::one_line(name)),
+                (Some(name), _) => say!(
+                    "environment variable {name}",
+                    "環境変数 {name}",
+                    name = text::one_line(name)
+                ),
                 (None, Some(origin)) => text::one_line(origin),
-                (None, None) => say!("default"),
+                (None, None) => say!("default", "既定値"),
             },
         ]
     }));
@@ -420,7 +434,27 @@ pub fn help() -> String {
      /leave           leave the topic; its posts stay here\n\
      /quit            end the chat and stay a member (also Ctrl-D and Ctrl-C)\n\
      /help            show this list\n\
-     //text           post a line that begins with /"
+     //text           post a line that begins with /",
+        "/reply ID 本文   投稿に返信する。ID は投稿の前にある文字\n\
+         /react ID 記号   記号か短い言葉で投稿に反応する\n\
+         /edit ID 本文    自分の投稿を編集する\n\
+         /delete ID       自分の投稿を削除する\n\
+         /attach パス     画像やファイルを投稿する。パスの後に説明を書ける\n\
+         /save ID[/N]     投稿のファイルを保存する。後に保存先を書ける\n\
+         /show ID         長い投稿をすべて表示する\n\
+         /older           前の投稿を表示する\n\
+         /search 言葉     このトピックの投稿を探す\n\
+         /bookmark ID     投稿をブックマークする。もう一度で外す\n\
+         /name 名前       自分の名前を決める\n\
+         /mute 相手       投稿者の投稿を隠す。名前か、鍵の先頭 8 桁で指定する\n\
+         /unmute 相手     また表示する\n\
+         /peers           接続中の参加者と、見つけた方法を表示する\n\
+         /explain         参加者を探すために何を試し、どうなったか\n\
+         /status          このトピックとノードの状態を表示する\n\
+         /leave           トピックから抜ける。投稿はここに残る\n\
+         /quit            チャットを終える。参加は続く（Ctrl-D、Ctrl-C でも）\n\
+         /help            この一覧を表示する\n\
+         //本文           / で始まる行を投稿する"
     )
 }
 

@@ -202,6 +202,7 @@ impl State {
                 if !self.line.insert(text) {
                     self.redraw(&say!(
                         "kukuri did not paste {n} bytes: a line has room for {most}",
+                        "貼り付けませんでした。{n} バイトあり、一行に入るのは {most} バイトまでです",
                         n = render::grouped(text.len() as u64),
                         most = render::grouped(line::LINE_BYTES_MAX as u64)
                     ));

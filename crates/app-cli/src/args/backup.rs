@@ -5,54 +5,92 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use kukuri_terminal::language::pick;
 
-pub(super) const BACKUP_EXAMPLES: &str = "\
-The file holds your identity, the keys of your private topics, the whole database, and those files on
-this device that you posted from any device or keep. A passphrase seals it. You can make a backup while
-your node runs. kukuri reads the file back before it says that it is done, names each key that the file
-lacks, and counts the files that it leaves out. The file does not hold config.toml.
+use super::after_help::{AfterHelp, Examples, Text};
 
-Examples:
-  kukuri backup /media/usb/kukuri.backup
-  kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase
-  kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase --yes --all-files";
+pub(super) const BACKUP_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The file holds your identity, the keys of your private topics, the whole database, and those files on\n\
+         this device that you posted from any device or keep. A passphrase seals it. You can make a backup while\n\
+         your node runs. kukuri reads the file back before it says that it is done, names each key that the file\n\
+         lacks, and counts the files that it leaves out. The file does not hold config.toml.",
+        "バックアップには、あなたの身元、非公開のトピックの鍵、データベース全体と、この端末にあるファイルのうち\n\
+         自分が投稿したもの（どの端末からでも）と残すと決めたものが入り、パスフレーズで封じられます。ノードが動いて\n\
+         いる間も作れます。kukuri は読み返してから、できたと伝えます。入っていない鍵と、入れなかったファイルの数も\n\
+         知らせます。config.toml は入りません。",
+    ),
+    Examples(&[
+        "kukuri backup /media/usb/kukuri.backup",
+        "kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase",
+        "kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase --yes --all-files",
+    ]),
+]);
 
-pub(super) const RESTORE_EXAMPLES: &str = "\
-kukuri never replaces a profile: the profile that you name must be a new one. It gets the identity, the
-topics and the posts of the backup, and device keys of its own. A lost device can still read your
-private topics until you remove it with --lost; on a terminal, kukuri asks. Then follow the checklist
-of 'kukuri device list'.
+pub(super) const RESTORE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri never replaces a profile: the profile that you name must be a new one. It gets the identity, the\n\
+         topics and the posts of the backup, and device keys of its own. A lost device can still read your\n\
+         private topics until you remove it with --lost; on a terminal, kukuri asks. Then follow the checklist\n\
+         of 'kukuri device list'.",
+        "kukuri はプロファイルを上書きしません。新しいプロファイルを指定してください。バックアップの身元、トピック、\n\
+         投稿を受け継ぎ、端末の鍵は新しくなります。なくした端末は、--lost で外すまで非公開のトピックを読めます。\n\
+         ターミナルで実行すると kukuri が尋ねます。その後は kukuri device list のチェックリストに従ってください。",
+    ),
+    Examples(&[
+        "kukuri restore /media/usb/kukuri.backup",
+        "kukuri restore /media/usb/kukuri.backup --lost all",
+        "kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase",
+        "kukuri --profile laptop restore kukuri.backup --passphrase-file ~/.export-passphrase",
+    ]),
+]);
 
-Examples:
-  kukuri restore /media/usb/kukuri.backup
-  kukuri restore /media/usb/kukuri.backup --lost all
-  kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase
-  kukuri --profile laptop restore kukuri.backup --passphrase-file ~/.export-passphrase";
-
-pub(super) const RESCUE_EXAMPLES: &str = "\
-The database holds the keys of your private topics, their owner keys and all posts. kukuri copies what
-it can still read into a new database, keeps the damaged one beside it, and says what is missing. It
-changes nothing if it finds no damage. Stop the node first. The disk needs room for two copies.
-
-Examples:
-  kukuri --profile trial topic join lobby
-  kukuri --profile trial rescue";
+pub(super) const RESCUE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The database holds the keys of your private topics, their owner keys and all posts. kukuri copies what\n\
+         it can still read into a new database, keeps the damaged one beside it, and says what is missing. It\n\
+         changes nothing if it finds no damage. Stop the node first. The disk needs room for two copies.",
+        "データベースには、非公開のトピックの鍵、所有者の鍵、すべての投稿が入っています。kukuri はまだ読めるものを\n\
+         新しいデータベースに写し、壊れたものはその横に残して、足りないものを知らせます。壊れていなければ何も\n\
+         変更しません。先にノードを止めてください。ディスクにはデータベース 2 つ分の空きが要ります。",
+    ),
+    Examples(&[
+        "kukuri --profile trial topic join lobby",
+        "kukuri --profile trial rescue",
+    ]),
+]);
 
 /// What `kukuri backup` takes.
 #[derive(Debug, Args)]
 pub struct BackupArgs {
-    /// The file to write, which only you can read; - is standard output
+    #[arg(help = pick(
+        "The file to write, which only you can read; - is standard output",
+        "書き出すファイル。自分だけが読める。- は標準出力",
+    ))]
     pub file: PathBuf,
-    /// Replace the file if it exists, without a question
+    #[arg(help = pick(
+        "Replace the file if it exists, without a question",
+        "ファイルがあれば、尋ねずに置き換える",
+    ))]
     #[arg(long)]
     pub yes: bool,
-    /// Include everybody's files that are on this device, not only your own and the kept ones
+    #[arg(help = pick(
+        "Include everybody's files that are on this device, not only your own and the kept ones",
+        "自分のファイルと残すファイルだけでなく、この端末にある全員のファイルを入れる",
+    ))]
     #[arg(long)]
     pub all_files: bool,
-    /// Replace an earlier backup even if it holds files that the new one lacks
+    #[arg(help = pick(
+        "Replace an earlier backup even if it holds files that the new one lacks",
+        "新しいバックアップに入らないファイルが以前のバックアップにあっても、置き換える",
+    ))]
     #[arg(long)]
     pub allow_fewer_files: bool,
-    /// File whose first line is the passphrase of the backup; without it, kukuri asks on the terminal
+    #[arg(help = pick(
+        "File whose first line is the passphrase of the backup; without it, kukuri asks on the \
+         terminal",
+        "最初の行がバックアップのパスフレーズであるファイル。省略すると端末で尋ねる",
+    ))]
     #[arg(long, value_name = "FILE")]
     pub passphrase_file: Option<PathBuf>,
 }
@@ -60,15 +98,26 @@ pub struct BackupArgs {
 /// What `kukuri restore` takes.
 #[derive(Debug, Args)]
 pub struct RestoreArgs {
-    /// The backup; - is standard input
+    #[arg(help = pick("The backup; - is standard input", "バックアップのファイル。- は標準入力"))]
     pub file: PathBuf,
-    /// Remove this lost device from your private topics for ever: its name, at least 8 digits of its key, 'all' or 'none'
+    #[arg(help = pick(
+        "Remove this lost device from your private topics for ever: its name, at least 8 digits of \
+         its key, 'all' or 'none'",
+        "なくした端末を非公開のトピックから永久に外す。端末の名前、鍵の 8 桁以上、all、または none",
+    ))]
     #[arg(long, value_name = "DEVICE")]
     pub lost: Vec<String>,
-    /// Nobody can get into the lost devices: they were erased or destroyed
+    #[arg(help = pick(
+        "Nobody can get into the lost devices: they were erased or destroyed",
+        "なくした端末は消去済みか壊れていて、誰にも中を見られない",
+    ))]
     #[arg(long, requires = "lost")]
     pub wiped: bool,
-    /// File whose first line is the passphrase of the backup; without it, kukuri asks on the terminal
+    #[arg(help = pick(
+        "File whose first line is the passphrase of the backup; without it, kukuri asks on the \
+         terminal",
+        "最初の行がバックアップのパスフレーズであるファイル。省略すると端末で尋ねる",
+    ))]
     #[arg(long, value_name = "FILE")]
     pub passphrase_file: Option<PathBuf>,
 }

@@ -1,65 +1,91 @@
 //! `kukuri bookmark`, as types. Parsing and help only.
 
 use clap::Subcommand;
+use kukuri_terminal::language::pick;
 
-pub(super) const BOOKMARK_EXAMPLES: &str = "\
-Nobody else sees your bookmarks. They follow you to your other devices and into backups.
+use super::{
+    after_help::{AfterHelp, Examples, Text},
+    shared,
+};
 
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby 'the kettle is in the shed'
-  kukuri bookmark add lobby last
-  kukuri bookmark list
-  kukuri bookmark remove last";
+pub(super) const BOOKMARK_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Nobody else sees your bookmarks. They follow you to your other devices and into backups.",
+        "ブックマークはほかの人には見えない。自分のほかの端末にも、バックアップにも入る。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby 'the kettle is in the shed'",
+        "kukuri bookmark add lobby last",
+        "kukuri bookmark list",
+        "kukuri bookmark remove last",
+    ]),
+]);
 
-const ADD_EXAMPLES: &str = "\
-'last' is the newest post of the topic. kukuri keeps the post even if the topic becomes too large for
-older ones. If its author deletes it, the bookmark says so.
+const ADD_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "'last' is the newest post of the topic. kukuri keeps the post even if the topic becomes too large for\n\
+         older ones. If its author deletes it, the bookmark says so.",
+        "'last' はトピックの最新の投稿。トピックが大きくなって古い投稿が消えても、この投稿は残る。\n\
+         投稿者が削除すると、ブックマークにそう表示する。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby 'the kettle is in the shed'",
+        "kukuri bookmark add lobby last",
+    ]),
+]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby 'the kettle is in the shed'
-  kukuri bookmark add lobby last";
+const LIST_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The post that you kept last stands above the prompt; with --json, it comes first.",
+        "最後にブックマークした投稿が一番下に出る。--json では先頭に出る。",
+    ),
+    Examples(&[
+        "kukuri bookmark list",
+        "kukuri bookmark list --limit 5",
+        "kukuri bookmark list --json",
+    ]),
+]);
 
-const LIST_EXAMPLES: &str = "\
-The post that you kept last stands above the prompt; with --json, it comes first.
-
-Examples:
-  kukuri bookmark list
-  kukuri bookmark list --limit 5
-  kukuri bookmark list --json";
-
-const REMOVE_EXAMPLES: &str = "\
-'last' is the bookmark that you made last. The post itself stays.
-
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby 'the kettle is in the shed'
-  kukuri bookmark add lobby last
-  kukuri bookmark remove last";
+const REMOVE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "'last' is the bookmark that you made last. The post itself stays.",
+        "'last' は最後に付けたブックマーク。投稿そのものは残る。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby 'the kettle is in the shed'",
+        "kukuri bookmark add lobby last",
+        "kukuri bookmark remove last",
+    ]),
+]);
 
 /// `kukuri bookmark`
 #[derive(Debug, Subcommand)]
 pub enum BookmarkCommand {
-    /// Keep a post for yourself
+    #[command(about = pick("Keep a post for yourself", "投稿をブックマークする"))]
     #[command(after_help = ADD_EXAMPLES)]
     Add {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// The post: at least the first 8 digits of its id, note1..., nevent1... or 'last'
+        #[arg(help = shared::post())]
         id: String,
     },
-    /// List the posts that you keep, from all topics
+    #[command(about = pick(
+        "List the posts that you keep, from all topics",
+        "すべてのトピックからブックマークを表示する",
+    ))]
     #[command(after_help = LIST_EXAMPLES)]
     List {
-        /// How many of the newest to print
+        #[arg(help = pick("How many of the newest to print", "表示する件数（新しい順）"))]
         #[arg(long, value_name = "N", default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1000))]
         limit: u32,
     },
-    /// Keep a post no longer
+    #[command(about = pick("Keep a post no longer", "ブックマークから外す"))]
     #[command(after_help = REMOVE_EXAMPLES)]
     Remove {
-        /// The post: at least the first 8 digits of its id, note1..., nevent1... or 'last'
+        #[arg(help = shared::post())]
         id: String,
     },
 }

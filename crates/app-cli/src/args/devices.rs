@@ -3,111 +3,185 @@
 use std::path::PathBuf;
 
 use clap::Subcommand;
+use kukuri_terminal::language::pick;
 
-pub(super) const DEVICE_EXAMPLES: &str = "\
-Each of your devices is you: with the same name, topics and muted people.
+use super::after_help::{AfterHelp, Examples, Text};
 
-Examples:
-  kukuri topic create family --private
-  kukuri device add
-  kukuri --profile phone device accept
-  kukuri device list
-  kukuri device remove phone";
+pub(super) const DEVICE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Each of your devices is you: with the same name, topics and muted people.",
+        "どの端末もあなたとして使えます。名前、トピック、隠した人は共通です。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri device add",
+        "kukuri --profile phone device accept",
+        "kukuri device list",
+        "kukuri device remove phone",
+    ]),
+]);
 
-const ADD_EXAMPLES: &str = "\
-On the other device, run 'kukuri device accept' and paste the ticket. The first device that uses it becomes you:
-show it to nobody. It is for one device, and ends after 10 minutes or with this command. Both devices need
-a common network or the internet.
+const ADD_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "On the other device, run 'kukuri device accept' and paste the ticket. The first device that uses it becomes you:\n\
+         show it to nobody. It is for one device, and ends after 10 minutes or with this command. Both devices need\n\
+         a common network or the internet.",
+        "もう一方の端末で kukuri device accept を実行し、券を貼り付けてください。最初に使った人が、あなたとして\n\
+         扱われます。ほかの人には見せないでください。券は端末 1 台のためのもので、10 分後か、このコマンドと共に\n\
+         終わります。両方の端末に、共通のネットワークかインターネットが必要です。",
+    ),
+    Text(
+        "A full device can invite, remove, add devices and make a complete backup. A limited one reads, writes and\n\
+         lets invited people in. On a terminal, kukuri asks; a script gets a limited one.",
+        "全機能の端末は、招待する、外す、端末を追加する、完全なバックアップを作ることができます。制限付きの端末は、\n\
+         読み書きと、招待された人の受け入れだけができます。ターミナルでは kukuri が尋ね、スクリプトでは制限付きになります。",
+    ),
+    Examples(&[
+        "kukuri device add",
+        "kukuri device add --full --qr",
+        "kukuri device add --limited --out server.ticket",
+    ]),
+]);
 
-A full device can invite, remove, add devices and make a complete backup. A limited one reads, writes and
-lets invited people in. On a terminal, kukuri asks; a script gets a limited one.
+const ACCEPT_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Make the ticket on a full device with 'kukuri device add'. The profile here is a new one, or one with the\n\
+         same identity, which keeps all its data. Stop its node first.",
+        "券は全機能の端末で kukuri device add を実行して作ります。ここでは新しいプロファイルか、同じ身元の\n\
+         プロファイルを使います。後者のデータはすべて残ります。先にそのノードを止めてください。",
+    ),
+    Examples(&[
+        "kukuri device accept",
+        "kukuri device accept phone.ticket",
+        "kukuri --profile phone device accept phone.ticket",
+    ]),
+]);
 
-Examples:
-  kukuri device add
-  kukuri device add --full --qr
-  kukuri device add --limited --out server.ticket";
+const LIST_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "After you have removed a device, this also shows the checklist of what is left to do.",
+        "端末を外した後は、残っている作業のチェックリストも表示します。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri device list",
+        "kukuri device list --json",
+    ]),
+]);
 
-const ACCEPT_EXAMPLES: &str = "\
-Make the ticket on a full device with 'kukuri device add'. The profile here is a new one, or one with the
-same identity, which keeps all its data. Stop its node first.
+const RENAME_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Only your own devices see the name.",
+        "名前が見えるのは自分の端末だけです。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri device rename laptop",
+        "kukuri device rename phone --device 3f3f3f3f",
+    ]),
+]);
 
-Examples:
-  kukuri device accept
-  kukuri device accept phone.ticket
-  kukuri --profile phone device accept phone.ticket";
-
-const LIST_EXAMPLES: &str = "\
-After you have removed a device, this also shows the checklist of what is left to do.
-
-Examples:
-  kukuri topic create family --private
-  kukuri device list
-  kukuri device list --json";
-
-const RENAME_EXAMPLES: &str = "\
-Only your own devices see the name.
-
-Examples:
-  kukuri topic create family --private
-  kukuri device rename laptop
-  kukuri device rename phone --device 3f3f3f3f";
-
-const REMOVE_EXAMPLES: &str = "\
-The device keeps what it has read, and your identity key. Somebody who gets into it may also find keys
-of your private topics, so kukuri shows a checklist of what is left to do. Without --wiped, it asks
-whether that is possible; with --yes, it assumes so.
-
-Examples:
-  kukuri device remove phone
-  kukuri device remove 3f3f3f3f --yes
-  kukuri device remove phone --wiped";
+const REMOVE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The device keeps what it has read, and your identity key. Somebody who gets into it may also find keys\n\
+         of your private topics, so kukuri shows a checklist of what is left to do. Without --wiped, it asks\n\
+         whether that is possible; with --yes, it assumes so.",
+        "端末には、読んだものとあなたの身元の鍵が残ります。中を見られると非公開のトピックの鍵も渡るおそれがあるので、\n\
+         kukuri は残っている作業のチェックリストを表示します。--wiped がなければ、そのおそれがあるかを尋ねます。\n\
+         --yes を付けると、あるものとして扱います。",
+    ),
+    Examples(&[
+        "kukuri device remove phone",
+        "kukuri device remove 3f3f3f3f --yes",
+        "kukuri device remove phone --wiped",
+    ]),
+]);
 
 /// `kukuri device`
 #[derive(Debug, Subcommand)]
 pub enum DeviceCommand {
-    /// Make a ticket for another device that is to be you, and wait for it
+    #[command(about = pick(
+        "Make a ticket for another device that is to be you, and wait for it",
+        "自分の別の端末のための券を作り、その端末を待つ",
+    ))]
     #[command(after_help = ADD_EXAMPLES)]
     Add {
-        /// Add a full device, which can invite, remove and make a complete backup
+        #[arg(help = pick(
+            "Add a full device, which can invite, remove and make a complete backup",
+            "全機能の端末を追加する。招待する、外す、完全なバックアップを作ることができる",
+        ))]
         #[arg(long, conflicts_with = "limited")]
         full: bool,
-        /// Add a limited device, for example a server
+        #[arg(help = pick(
+            "Add a limited device, for example a server",
+            "制限付きの端末を追加する。サーバーなどに向く",
+        ))]
         #[arg(long)]
         limited: bool,
-        /// Also show the ticket as a QR code, on standard error
+        #[arg(help = pick(
+            "Also show the ticket as a QR code, on standard error",
+            "招待券を QR コードでも標準エラー出力に表示する",
+        ))]
         #[arg(long)]
         qr: bool,
-        /// Write the ticket into this new file, which only you can read
+        #[arg(help = pick(
+            "Write the ticket into this new file, which only you can read",
+            "招待券を、自分だけが読める新しいファイルに書く",
+        ))]
         #[arg(long, value_name = "FILE")]
         out: Option<PathBuf>,
     },
-    /// Make this device you, with a ticket from another one of yours
+    #[command(about = pick(
+        "Make this device you, with a ticket from another one of yours",
+        "自分の別の端末の券を使い、この端末をあなたの端末にする",
+    ))]
     #[command(after_help = ACCEPT_EXAMPLES)]
     Accept {
-        /// File with the ticket; - is standard input; without it, kukuri asks on the terminal
+        #[arg(help = pick(
+            "File with the ticket; - is standard input; without it, kukuri asks on the terminal",
+            "招待券のファイル。- は標準入力。省略すると端末で尋ねる",
+        ))]
         from: Option<PathBuf>,
     },
-    /// List your devices with the private topics that they can read
+    #[command(about = pick(
+        "List your devices with the private topics that they can read",
+        "自分の端末と、それぞれが読める非公開のトピックを一覧にする",
+    ))]
     #[command(after_help = LIST_EXAMPLES)]
     List,
-    /// Name this device, or another one of yours
+    #[command(about = pick(
+        "Name this device, or another one of yours",
+        "この端末か、自分の別の端末に名前を付ける",
+    ))]
     #[command(after_help = RENAME_EXAMPLES)]
     Rename {
-        /// The new name of the device
+        #[arg(help = pick("The new name of the device", "端末の新しい名前"))]
         name: String,
-        /// Another device than this one, by its name or its first 8 digits
+        #[arg(help = pick(
+            "Another device than this one, by its name or its first 8 digits",
+            "対象にする別の端末。名前か最初の 8 桁",
+        ))]
         #[arg(long)]
         device: Option<String>,
     },
-    /// Remove a device from all private topics for ever
+    #[command(about = pick(
+        "Remove a device from all private topics for ever",
+        "端末をすべての非公開のトピックから永久に外す",
+    ))]
     #[command(after_help = REMOVE_EXAMPLES)]
     Remove {
-        /// Its name, or at least the first 8 digits that 'kukuri device list' shows
+        #[arg(help = pick(
+            "Its name, or at least the first 8 digits that 'kukuri device list' shows",
+            "端末の名前か、kukuri device list に出る最初の 8 桁以上",
+        ))]
         device: String,
-        /// Nobody can get into the device: it was erased or destroyed
+        #[arg(help = pick(
+            "Nobody can get into the device: it was erased or destroyed",
+            "端末は消去済みか壊れていて、誰にも中を見られない",
+        ))]
         #[arg(long)]
         wiped: bool,
-        /// Remove the device without a question
+        #[arg(help = pick("Remove the device without a question", "尋ねずに端末を外す"))]
         #[arg(long)]
         yes: bool,
     },

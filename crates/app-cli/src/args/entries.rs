@@ -8,6 +8,12 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use kukuri_application::engine::Condition;
 use kukuri_domain::EventRef;
+use kukuri_terminal::language::pick;
+
+use super::{
+    after_help::{AfterHelp, Examples, Text},
+    shared,
+};
 
 /// Longest time to live: about a century. What is to stay longer needs none.
 const TTL_DAYS_MAX: u64 = 36_500;
@@ -15,97 +21,132 @@ const TTL_DAYS_MAX: u64 = 36_500;
 /// `kukuri kv`
 #[derive(Debug, Subcommand)]
 pub enum KvCommand {
-    /// Store a value under a key
+    #[command(about = pick("Store a value under a key", "キーに値を保存する"))]
     #[command(alias = "set", after_help = PUT_EXAMPLES)]
     Put {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
         /// What is stored, and when.
         #[command(flatten)]
         put: PutArgs,
-        /// Seconds to wait for a member to receive it, if no node is running: by default 10, with files 30
+        #[arg(help = pick(
+            "Seconds to wait for a member to receive it, if no node is running: by default 10, \
+             with files 30",
+            "ノードが動いていないとき、受け取る相手を待つ秒数。既定は 10、ファイルがあれば 30",
+        ))]
         #[arg(long, value_name = "SECS")]
         wait: Option<u64>,
     },
-    /// Print the value of a key, byte for byte
+    #[command(about = pick(
+        "Print the value of a key, byte for byte",
+        "キーの値をそのまま出力する",
+    ))]
     #[command(after_help = GET_EXAMPLES)]
     Get {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
         /// Which key, and how recent a value.
         #[command(flatten)]
         get: GetArgs,
     },
-    /// List the keys that have a value, with their values
+    #[command(about = pick(
+        "List the keys that have a value, with their values",
+        "値のあるキーと、その値",
+    ))]
     #[command(alias = "ls", after_help = LIST_EXAMPLES)]
     List {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
         /// Which.
         #[command(flatten)]
         page: PageArgs,
     },
-    /// Delete a key
+    #[command(about = pick("Delete a key", "キーを削除する"))]
     #[command(aliases = ["rm", "del"], after_help = DELETE_EXAMPLES)]
     Delete {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
         /// Which, and when.
         #[command(flatten)]
         deletion: DeletionArgs,
-        /// Seconds to wait for a member to receive it, if no node is running
+        #[arg(help = shared::wait())]
         #[arg(long, value_name = "SECS", default_value_t = 10)]
         wait: u64,
     },
-    /// Print changes as they happen
+    #[command(about = pick("Print changes as they happen", "変わったキーをそのつど表示する"))]
     #[command(after_help = WATCH_EXAMPLES)]
     Watch {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
         /// What.
         #[command(flatten)]
         watch: WatchArgs,
     },
-    /// List the writes to a key; the one that counts comes first
+    #[command(about = pick(
+        "List the writes to a key; the one that counts comes first",
+        "キーへの書き込み。有効なものが先頭",
+    ))]
     #[command(after_help = HISTORY_EXAMPLES)]
     History {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
         /// Of which key.
         #[command(flatten)]
         history: HistoryArgs,
     },
-    /// Explain the value of a key: the write that counts, and why the others lost
+    #[command(about = pick(
+        "Explain the value of a key: the write that counts, and why the others lost",
+        "キーの値の理由を説明する。有効な書き込みと、ほかの書き込みが負けた理由",
+    ))]
     #[command(after_help = WHY_EXAMPLES)]
     Why {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// The key
+        #[arg(help = pick("The key", "キー"))]
         key: String,
     },
-    /// Write the entries of a file of JSON lines
+    #[command(about = pick(
+        "Write the entries of a file of JSON lines",
+        "一行に一つの JSON を読み、書き込む",
+    ))]
     #[command(after_help = IMPORT_EXAMPLES)]
     Import {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// The file; leave it out or write - to read standard input
+        #[arg(help = pick(
+            "The file; leave it out or write - to read standard input",
+            "ファイル。- または省略で標準入力を読む",
+        ))]
         file: Option<PathBuf>,
-        /// Take the files of entries from this folder, which 'kv export --files' has filled
+        #[arg(help = pick(
+            "Take the files of entries from this folder, which 'kv export --files' has filled",
+            "値のファイルを、'kv export --files' で保存したこのフォルダーから読む",
+        ))]
         #[arg(long, value_name = "DIR")]
         files: Option<PathBuf>,
-        /// Seconds to wait for a member to receive them, if no node is running
+        #[arg(help = pick(
+            "Seconds to wait for a member to receive them, if no node is running",
+            "ノードが動いていないとき、受け取る人を待つ秒数",
+        ))]
         #[arg(long, value_name = "SECS", default_value_t = 10)]
         wait: u64,
     },
-    /// Print the entries as JSON lines
+    #[command(about = pick(
+        "Print the entries as JSON lines",
+        "キーと値を一行に一つの JSON で出力する",
+    ))]
     #[command(after_help = EXPORT_EXAMPLES)]
     Export {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// Only keys that begin with this text
+        #[arg(help = pick("Only keys that begin with this text", "この文字で始まるキーだけ"))]
         #[arg(default_value = "", hide_default_value = true)]
         prefix: String,
-        /// Save the files that entries hold in this folder; fetch them first if they are not here
+        #[arg(help = pick(
+            "Save the files that entries hold in this folder; fetch them first if they are not \
+             here",
+            "値のファイルをこのフォルダーに保存する。この端末になければ先に取得する",
+        ))]
         #[arg(long, value_name = "DIR")]
         files: Option<PathBuf>,
     },
@@ -114,15 +155,24 @@ pub enum KvCommand {
 /// Which key is read.
 #[derive(Debug, Clone, Args)]
 pub struct GetArgs {
-    /// The key
+    #[arg(help = pick("The key", "キー"))]
     pub key: String,
-    /// Sync with a member first; fail with the exit code 5 if none answers
+    #[arg(help = pick(
+        "Sync with a member first; fail with the exit code 5 if none answers",
+        "先に参加者と同期する。誰も応答しなければ終了コード 5 で失敗する",
+    ))]
     #[arg(long)]
     pub fresh: bool,
-    /// If the key holds a file, print its URL and not its bytes
+    #[arg(help = pick(
+        "If the key holds a file, print its URL and not its bytes",
+        "キーの値がファイルなら、中身ではなく URL を出力する",
+    ))]
     #[arg(long)]
     pub reference: bool,
-    /// Seconds to wait for a member with --fresh, and for the next piece of a file
+    #[arg(help = pick(
+        "Seconds to wait for a member with --fresh, and for the next piece of a file",
+        "--fresh で参加者を待つ秒数。ファイルの続きを待つ秒数でもある",
+    ))]
     #[arg(long, value_name = "SECS", default_value_t = super::SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
     pub wait: u64,
 }
@@ -130,13 +180,16 @@ pub struct GetArgs {
 /// A page of keys.
 #[derive(Debug, Clone, Args)]
 pub struct PageArgs {
-    /// Only keys that begin with this text
+    #[arg(help = pick("Only keys that begin with this text", "この文字で始まるキーだけ"))]
     #[arg(default_value = "", hide_default_value = true)]
     pub prefix: String,
-    /// How many keys at most; without it 100 on a terminal, and all in a file or pipe
+    #[arg(help = pick(
+        "How many keys at most; without it 100 on a terminal, and all in a file or pipe",
+        "多くて何件か。省略すると、端末では 100 件、ファイルやパイプではすべて",
+    ))]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub limit: Option<u32>,
-    /// Only keys after this one
+    #[arg(help = pick("Only keys after this one", "このキーより後だけ"))]
     #[arg(long, value_name = "KEY")]
     pub after: Option<String>,
 }
@@ -144,9 +197,12 @@ pub struct PageArgs {
 /// Which key is deleted, and when.
 #[derive(Debug, Clone, Args)]
 pub struct DeletionArgs {
-    /// The key
+    #[arg(help = pick("The key", "キー"))]
     pub key: String,
-    /// Delete only if the key is at this revision here: at least the first 8 digits
+    #[arg(help = pick(
+        "Delete only if the key is at this revision here: at least the first 8 digits",
+        "ここでキーがこのリビジョンのときだけ削除する。リビジョンの先頭 8 桁以上",
+    ))]
     #[arg(long, value_name = "REVISION")]
     pub if_revision: Option<EventRef>,
 }
@@ -154,10 +210,10 @@ pub struct DeletionArgs {
 /// What is followed.
 #[derive(Debug, Clone, Args)]
 pub struct WatchArgs {
-    /// Only keys that begin with this text
+    #[arg(help = pick("Only keys that begin with this text", "この文字で始まるキーだけ"))]
     #[arg(default_value = "", hide_default_value = true)]
     pub prefix: String,
-    /// Print the present values first
+    #[arg(help = pick("Print the present values first", "はじめに今ある値を表示する"))]
     #[arg(long)]
     pub current: bool,
 }
@@ -165,9 +221,9 @@ pub struct WatchArgs {
 /// Writes to a key.
 #[derive(Debug, Clone, Args)]
 pub struct HistoryArgs {
-    /// The key
+    #[arg(help = pick("The key", "キー"))]
     pub key: String,
-    /// How many at most
+    #[arg(help = pick("How many at most", "多くて何件か"))]
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub limit: u32,
 }
@@ -175,22 +231,41 @@ pub struct HistoryArgs {
 /// What is stored under which key, and when.
 #[derive(Debug, Clone, Args)]
 pub struct PutArgs {
-    /// The key: 1 to 256 bytes of UTF-8
+    #[arg(help = pick("The key: 1 to 256 bytes of UTF-8", "キー。UTF-8 で 1 から 256 バイト"))]
     pub key: String,
-    /// The value, up to 64 KiB ('' is an empty one); leave it out or write - to read standard input, byte for byte
+    #[arg(help = pick(
+        "The value, up to 64 KiB ('' is an empty one); leave it out or write - to read standard \
+         input, byte for byte",
+        "値。64 KiB まで。'' で空の値。- または省略で、標準入力をそのまま読む",
+    ))]
     #[arg(conflicts_with = "file", allow_negative_numbers = true)]
     pub value: Option<String>,
-    /// Take the value from this file, byte for byte; - is standard input
+    #[arg(help = pick(
+        "Take the value from this file, byte for byte; - is standard input",
+        "このファイルの中身をそのまま値にする。- は標準入力",
+    ))]
     #[arg(long, value_name = "FILE")]
     pub file: Option<PathBuf>,
-    /// Write only if the key is at this revision here; 'none' means that the key holds nothing here
-    ///
-    /// kukuri first syncs with a member, if one answers within the time of --wait. It is no lock: another
-    /// member may write to the same key at the same time; then the later write counts for everybody, and
-    /// 'why' shows both.
+    #[arg(help = pick(
+        "Write only if the key is at this revision here; 'none' means that the key holds nothing \
+         here",
+        "ここでキーがこのリビジョンのときだけ書き込む。none は、ここでキーに値がないことを表す",
+    ))]
+    #[arg(long_help = pick(
+        "Write only if the key is at this revision here; 'none' means that the key holds nothing \
+         here\n\n\
+         kukuri first syncs with a member, if one answers within the time of --wait. It is no \
+         lock: another member may write to the same key at the same time; then the later write \
+         counts for everybody, and 'why' shows both.",
+        "ここでキーがこのリビジョンのときだけ書き込む。none は、ここでキーに値がないことを表す\n\n\
+         --wait の時間内に応答する参加者がいれば、先に同期してから確かめる。ロックではない。ほかの参加者が同時に同じキーに書くこともあり、そのときは後の書き込みが全員で有効になる。両方の書き込みは why で見られる。",
+    ))]
     #[arg(long, value_name = "REVISION|none", value_parser = condition)]
     pub if_revision: Option<Condition>,
-    /// The value expires after this time: 90s, 15m, 12h or 30d
+    #[arg(help = pick(
+        "The value expires after this time: 90s, 15m, 12h or 30d",
+        "この時間がたつと値の期限が切れる。90s、15m、12h、30d のように書く",
+    ))]
     #[arg(long, value_name = "TIME", value_parser = ttl_ms)]
     pub ttl: Option<u64>,
 }
@@ -231,118 +306,169 @@ pub(super) fn ttl_ms(text: &str) -> Result<u64, String> {
     }
 }
 
-pub(super) const KV_EXAMPLES: &str = "\
-Every member of a topic can write every key, and anyone who knows the name of a public topic can
-join it. If two members write to a key, the later write counts for everybody; 'why' shows both.
+pub(super) const KV_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Every member of a topic can write every key, and anyone who knows the name of a public topic can\n\
+         join it. If two members write to a key, the later write counts for everybody; 'why' shows both.",
+        "トピックの参加者は、どのキーにも書き込める。公開トピックには、名前を知っている人なら誰でも参加できる。\n\
+         二人が同じキーに書き込むと、後の書き込みが全員で有効になる。両方の書き込みは why で見られる。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri kv put lobby config/colour indigo",
+        "kukuri kv get lobby config/colour",
+        "kukuri kv list lobby config/",
+        "kukuri kv watch lobby config/ --current",
+        "kukuri kv why lobby config/colour",
+        "kukuri kv export lobby > entries.jsonl",
+    ]),
+]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri kv put lobby config/colour indigo
-  kukuri kv get lobby config/colour
-  kukuri kv list lobby config/
-  kukuri kv watch lobby config/ --current
-  kukuri kv why lobby config/colour
-  kukuri kv export lobby > entries.jsonl";
+const PUT_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "When the command ends, the value is on the disk. If no member has received it yet, kukuri will send\n\
+         it when your node runs and another member is online.",
+        "コマンドが終わるとき、値はディスクに保存されている。まだ誰も受け取っていなければ、\n\
+         自分のノードが動き、ほかの参加者がオンラインになったときに送られる。",
+    ),
+    Text(
+        "More than 64 KiB from a file or from standard input become a file of up to 4 GiB. Members fetch it from\n\
+         your node, so keep that running until somebody has it.",
+        "ファイルや標準入力の値が 64 KiB を超えると、ファイル（4 GiB まで）として保存する。参加者は自分の\n\
+         ノードから取得するので、誰かが受け取るまでノードを動かしておく。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri kv put lobby config/colour indigo",
+        "kukuri kv put lobby logo --file logo.png",
+        "kukuri kv put lobby manual.pdf --file manual.pdf",
+        "hostname | kukuri kv put lobby machines/desk -",
+        "kukuri kv put lobby lock/printer mika --if-revision none --ttl 15m",
+    ]),
+]);
 
-const PUT_EXAMPLES: &str = "\
-When the command ends, the value is on the disk. If no member has received it yet, kukuri will send
-it when your node runs and another member is online.
+const GET_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "On a terminal, kukuri shows control characters by their numbers, and ends the line. A file or a pipe\n\
+         gets the exact bytes. The exit code is 8 if the key holds nothing.",
+        "端末では、kukuri は制御文字を番号で表示し、行を終える。ファイルやパイプには元のバイトをそのまま出す。\n\
+         キーに値がなければ終了コードは 8 になる。",
+    ),
+    Text(
+        "If the key holds a file that is not here, kukuri fetches it first; the exit code is 5 if no member who\n\
+         has it can be reached. --json only describes the file.",
+        "キーの値がファイルで、この端末になければ、先に取得する。持っている参加者につながらなければ終了コードは\n\
+         5 になる。--json はファイルの情報だけを出力する。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri kv put lobby config/colour indigo",
+        "kukuri kv get lobby config/colour",
+        "kukuri kv get lobby config/colour --fresh",
+        "kukuri kv get lobby config/colour > colour.txt",
+        "kukuri kv get lobby config/colour --json",
+    ]),
+]);
 
-More than 64 KiB from a file or from standard input become a file of up to 4 GiB. Members fetch it from
-your node, so keep that running until somebody has it.
+const LIST_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri topic join lobby",
+    "kukuri kv list lobby",
+    "kukuri kv list lobby config/",
+    "kukuri kv list lobby --limit 20 --after config/colour",
+    "kukuri kv list lobby --json",
+])]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri kv put lobby config/colour indigo
-  kukuri kv put lobby logo --file logo.png
-  kukuri kv put lobby manual.pdf --file manual.pdf
-  hostname | kukuri kv put lobby machines/desk -
-  kukuri kv put lobby lock/printer mika --if-revision none --ttl 15m";
+const DELETE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri deletes the key for all members. A later write brings it back. The exit code is 8 if the key\n\
+         holds nothing.",
+        "キーは全員から削除される。後の書き込みで戻る。キーに値がなければ終了コードは 8 になる。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri kv put lobby config/colour indigo",
+        "kukuri kv delete lobby config/colour",
+    ]),
+]);
 
-const GET_EXAMPLES: &str = "\
-On a terminal, kukuri shows control characters by their numbers, and ends the line. A file or a pipe
-gets the exact bytes. The exit code is 8 if the key holds nothing.
+const WATCH_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri prints a line when a key gets a new value, is deleted, or expires. If several writes to one\n\
+         key follow each other quickly, it may skip the earlier ones. Ctrl-C ends the command.",
+        "キーの値が変わるか、削除されるか、期限が切れると、一行ずつ表示する。一つのキーに続けて書かれたときは、\n\
+         先のものを省くことがある。Ctrl-C で終わる。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri kv put lobby config/colour indigo",
+        "kukuri kv watch lobby",
+        "kukuri kv watch lobby config/ --current",
+        "kukuri kv watch lobby config/ --json",
+    ]),
+]);
 
-If the key holds a file that is not here, kukuri fetches it first; the exit code is 5 if no member who
-has it can be reached. --json only describes the file.
+const HISTORY_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri keeps all writes for at least 30 days.",
+        "kukuri はすべての書き込みを少なくとも 30 日間残す。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri kv put lobby config/colour indigo",
+        "kukuri kv history lobby config/colour",
+        "kukuri kv history lobby config/colour --limit 5 --json",
+    ]),
+]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri kv put lobby config/colour indigo
-  kukuri kv get lobby config/colour
-  kukuri kv get lobby config/colour --fresh
-  kukuri kv get lobby config/colour > colour.txt
-  kukuri kv get lobby config/colour --json";
+const WHY_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Each write has a clock: milliseconds, and a counter after +. It is always later than the clocks of\n\
+         all writes that its author had seen. The write with the latest clock counts. If two clocks are\n\
+         equal, the write of the author with the greater public key counts.",
+        "どの書き込みにも時計がある。ミリ秒と、+ の後のカウンターである。時計は、書いた人が見たどの書き込みの\n\
+         時計よりも必ず後になる。時計が最も後の書き込みが有効になる。時計が同じなら、公開鍵の大きい人の\n\
+         書き込みが有効になる。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri kv put lobby config/colour indigo",
+        "kukuri kv why lobby config/colour",
+        "kukuri kv why lobby config/colour --json",
+    ]),
+]);
 
-const LIST_EXAMPLES: &str = "\
-Examples:
-  kukuri topic join lobby
-  kukuri kv list lobby
-  kukuri kv list lobby config/
-  kukuri kv list lobby --limit 20 --after config/colour
-  kukuri kv list lobby --json";
+const IMPORT_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Each line is an object with 'key', and 'value' or 'value_base64'. It may have 'expires_at'; kukuri\n\
+         ignores other fields. The file may also hold an array of such objects. kukuri checks all lines\n\
+         before it writes the first entry, and skips keys that have the same value already. After Ctrl-C, run\n\
+         the same command again to write the rest.",
+        "一行は key と、value か value_base64 を持つオブジェクト。expires_at もあってよく、ほかの項目は無視する。\n\
+         そのようなオブジェクトの配列でもよい。\n\
+         すべての行を確かめてから書き始める。同じ値がすでにあるキーには書かない。Ctrl-C の後は、\n\
+         同じコマンドをもう一度実行すると残りを書く。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri kv import lobby entries.jsonl",
+        "kukuri --profile work topic join team",
+        "kukuri kv export lobby | kukuri --profile work kv import team -",
+    ]),
+]);
 
-const DELETE_EXAMPLES: &str = "\
-kukuri deletes the key for all members. A later write brings it back. The exit code is 8 if the key
-holds nothing.
-
-Examples:
-  kukuri topic join lobby
-  kukuri kv put lobby config/colour indigo
-  kukuri kv delete lobby config/colour";
-
-const WATCH_EXAMPLES: &str = "\
-kukuri prints a line when a key gets a new value, is deleted, or expires. If several writes to one
-key follow each other quickly, it may skip the earlier ones. Ctrl-C ends the command.
-
-Examples:
-  kukuri topic join lobby
-  kukuri kv put lobby config/colour indigo
-  kukuri kv watch lobby
-  kukuri kv watch lobby config/ --current
-  kukuri kv watch lobby config/ --json";
-
-const HISTORY_EXAMPLES: &str = "\
-kukuri keeps all writes for at least 30 days.
-
-Examples:
-  kukuri topic join lobby
-  kukuri kv put lobby config/colour indigo
-  kukuri kv history lobby config/colour
-  kukuri kv history lobby config/colour --limit 5 --json";
-
-const WHY_EXAMPLES: &str = "\
-Each write has a clock: milliseconds, and a counter after +. It is always later than the clocks of
-all writes that its author had seen. The write with the latest clock counts. If two clocks are
-equal, the write of the author with the greater public key counts.
-
-Examples:
-  kukuri topic join lobby
-  kukuri kv put lobby config/colour indigo
-  kukuri kv why lobby config/colour
-  kukuri kv why lobby config/colour --json";
-
-const IMPORT_EXAMPLES: &str = "\
-Each line is an object with 'key', and 'value' or 'value_base64'. It may have 'expires_at'; kukuri
-ignores other fields. The file may also hold an array of such objects. kukuri checks all lines
-before it writes the first entry, and skips keys that have the same value already. After Ctrl-C, run
-the same command again to write the rest.
-
-Examples:
-  kukuri topic join lobby
-  kukuri kv import lobby entries.jsonl
-  kukuri --profile work topic join team
-  kukuri kv export lobby | kukuri --profile work kv import team -";
-
-const EXPORT_EXAMPLES: &str = "\
-If somebody changes an entry during the export, you get either the old or the new value.
-
-Examples:
-  kukuri topic join lobby
-  kukuri kv export lobby > entries.jsonl
-  kukuri kv export lobby config/
-  kukuri kv export lobby --files exported > entries.jsonl
-  kukuri kv import lobby entries.jsonl --files exported";
+const EXPORT_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "If somebody changes an entry during the export, you get either the old or the new value.",
+        "出力している間に誰かが値を変えると、古い値か新しい値のどちらかが出る。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri kv export lobby > entries.jsonl",
+        "kukuri kv export lobby config/",
+        "kukuri kv export lobby --files exported > entries.jsonl",
+        "kukuri kv import lobby entries.jsonl --files exported",
+    ]),
+]);
 
 #[cfg(test)]
 mod tests {

@@ -1,20 +1,29 @@
 //! `kukuri erase`, as types.
 
 use clap::Args;
+use kukuri_terminal::language::pick;
 
-pub(super) const ERASE_EXAMPLES: &str = "\
-kukuri deletes your identity key, the keys of your private topics and all posts from this device, and
-tells nobody. Make a backup first, and stop the node. Your settings stay, and so does every file that
-kukuri did not make. If something interrupts the command, run it again.
+use super::after_help::{AfterHelp, Examples, Text};
 
-Examples:
-  kukuri --profile trial topic join lobby
-  kukuri --profile trial erase --yes";
+pub(super) const ERASE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri deletes your identity key, the keys of your private topics and all posts from this device, and\n\
+         tells nobody. Make a backup first, and stop the node. Your settings stay, and so does every file that\n\
+         kukuri did not make. If something interrupts the command, run it again.",
+        "身元の鍵、非公開のトピックの鍵、すべての投稿をこの端末から消します。ほかの人には知らせません。先に\n\
+         バックアップを作り、ノードを止めてください。設定と、kukuri が作っていないファイルは残ります。途中で\n\
+         止まったときは、もう一度実行してください。",
+    ),
+    Examples(&[
+        "kukuri --profile trial topic join lobby",
+        "kukuri --profile trial erase --yes",
+    ]),
+]);
 
 /// What `kukuri erase` takes.
 #[derive(Debug, Args)]
 pub struct EraseArgs {
-    /// Erase the profile without a question
+    #[arg(help = pick("Erase the profile without a question", "尋ねずにプロファイルを消去する"))]
     #[arg(long)]
     pub yes: bool,
 }

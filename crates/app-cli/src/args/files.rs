@@ -6,6 +6,12 @@ use clap::{
     Arg, ArgAction, ArgMatches, Args, Command, FromArgMatches, Id, Subcommand, builder::Resettable,
     value_parser,
 };
+use kukuri_terminal::language::pick;
+
+use super::{
+    after_help::{AfterHelp, Examples, Text},
+    shared,
+};
 
 /// How long a command waits by default for the next piece of a file, or for a member to fetch one.
 pub const FILE_WAIT_SECS: u64 = 30;
@@ -13,51 +19,76 @@ pub const FILE_WAIT_SECS: u64 = 30;
 /// `kukuri file`
 #[derive(Debug, Subcommand)]
 pub enum FileCommand {
-    /// List the files of a topic's posts, oldest first; with --json newest first
+    #[command(about = pick(
+        "List the files of a topic's posts, oldest first; with --json newest first",
+        "トピックに投稿されたファイルを古い順に表示する。--json では新しい順",
+    ))]
     #[command(alias = "ls", after_help = LIST_EXAMPLES)]
     List {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// How many of the newest posts to print
+        #[arg(help = pick("How many of the newest posts to print", "新しいものから何件か"))]
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = value_parser!(u32).range(1..=1000))]
         limit: u32,
-        /// Only posts before this one: at least the first 8 digits of its id
+        #[arg(help = pick(
+            "Only posts before this one: at least the first 8 digits of its id",
+            "この投稿より前だけ。ID の先頭 8 桁以上",
+        ))]
         #[arg(long, value_name = "ID")]
         before: Option<String>,
     },
-    /// Show a file, and who has it
+    #[command(about = pick(
+        "Show a file, and who has it",
+        "ファイルの情報と、持っている人を表示する",
+    ))]
     #[command(after_help = SHOW_EXAMPLES)]
     Show(WhichFiles),
-    /// Save a file; fetch it first if it is not here
+    #[command(about = pick(
+        "Save a file; fetch it first if it is not here",
+        "ファイルを保存する。この端末になければ先に取得する",
+    ))]
     #[command(alias = "save", after_help = GET_EXAMPLES)]
     Get(FileGetArgs),
-    /// Keep a file, or all files of a topic, on this device when kukuri makes room, and in backups
+    #[command(about = pick(
+        "Keep a file, or all files of a topic, on this device when kukuri makes room, and in \
+         backups",
+        "ファイル、またはトピックの全ファイルを保持する。空きを作るときも消さず、バックアップにも入れる",
+    ))]
     #[command(after_help = KEEP_EXAMPLES, mut_arg("post", optional_post))]
     Keep {
         /// Which.
         #[command(flatten)]
         which: WhichFiles,
-        /// Keep it no longer
+        #[arg(help = pick("Keep it no longer", "保持をやめる"))]
         #[arg(long)]
         undo: bool,
     },
-    /// Remove a file from this device, and never fetch, show or serve it again
+    #[command(about = pick(
+        "Remove a file from this device, and never fetch, show or serve it again",
+        "ファイルをこの端末から破棄する。以後は取得も表示も配布もしない",
+    ))]
     #[command(after_help = FORGET_EXAMPLES)]
     Forget {
         /// Which.
         #[command(flatten)]
         which: WhichFiles,
-        /// Allow the file again
+        #[arg(help = pick("Allow the file again", "破棄を取り消し、また取得できるようにする"))]
         #[arg(long)]
         undo: bool,
-        /// Do not ask whether to forget a file of yours that nobody else has
+        #[arg(help = pick(
+            "Do not ask whether to forget a file of yours that nobody else has",
+            "ほかに誰も持っていない自分のファイルでも、破棄するかどうか確認しない",
+        ))]
         #[arg(long, conflicts_with = "undo")]
         yes: bool,
     },
-    /// List the files that you have forgotten
+    #[command(about = pick("List the files that you have forgotten", "破棄したファイルを表示する"))]
     #[command(after_help = FORGOTTEN_EXAMPLES)]
     Forgotten {
-        /// Allow this file again: at least the first 8 digits of its id in the list, or 'all'
+        #[arg(help = pick(
+            "Allow this file again: at least the first 8 digits of its id in the list, or 'all'",
+            "このファイルの破棄を取り消す。一覧にある ID の先頭 8 桁以上、または 'all'（すべて）",
+        ))]
         #[arg(long, value_name = "ID")]
         undo: Option<String>,
     },
@@ -66,12 +97,19 @@ pub enum FileCommand {
 /// The files of a post, one of them, or the file of an entry.
 #[derive(Debug, Args)]
 pub struct WhichFiles {
-    /// Name of the topic, or id: and the beginning of its id
+    #[arg(help = shared::topic())]
     pub topic: String,
-    /// The post: at least the first 8 digits of its id, or 'last' for the newest with files; /N is one of its files
+    #[arg(help = pick(
+        "The post: at least the first 8 digits of its id, or 'last' for the newest with files; /N \
+         is one of its files",
+        "投稿。ID の先頭 8 桁以上、または 'last'（ファイルのある最新の投稿）。/N でその N 番目のファイル",
+    ))]
     #[arg(value_name = "POST[/N]", required_unless_present = "key")]
     pub post: Option<String>,
-    /// The file that this key holds, instead of a post's
+    #[arg(help = pick(
+        "The file that this key holds, instead of a post's",
+        "投稿ではなく、このキーに入っているファイル",
+    ))]
     #[arg(long, value_name = "KEY", conflicts_with = "post")]
     pub key: Option<String>,
 }
@@ -87,13 +125,20 @@ pub struct FileGetArgs {
     /// Which.
     #[command(flatten)]
     pub which: WhichFiles,
-    /// Save it as this file or in this folder; - is standard output; by default under its name in the current folder
+    #[arg(help = pick(
+        "Save it as this file or in this folder; - is standard output; by default under its name \
+         in the current folder",
+        "保存先のファイルかフォルダー。- は標準出力。省略すると、今のフォルダーに元の名前で保存する",
+    ))]
     #[arg(long, short, value_name = "FILE")]
     pub output: Option<PathBuf>,
-    /// Replace the file if there is one
+    #[arg(help = pick("Replace the file if there is one", "ファイルがあれば置き換える"))]
     #[arg(long, requires = "output")]
     pub overwrite: bool,
-    /// Give up after this many seconds in which nothing of the file has come
+    #[arg(help = pick(
+        "Give up after this many seconds in which nothing of the file has come",
+        "この秒数のあいだ何も届かなければあきらめる",
+    ))]
     #[arg(long, value_name = "SECS", default_value_t = FILE_WAIT_SECS, value_parser = value_parser!(u64).range(1..=86_400))]
     pub wait: u64,
 }
@@ -101,10 +146,13 @@ pub struct FileGetArgs {
 /// What `kukuri identity photo` and `kukuri topic photo` take.
 #[derive(Debug, Args)]
 pub struct PhotoArgs {
-    /// The picture: JPEG, PNG, GIF or WebP
+    #[arg(help = pick(
+        "The picture: JPEG, PNG, GIF or WebP",
+        "画像。JPEG、PNG、GIF、WebP のいずれか",
+    ))]
     #[arg(required_unless_present = "remove")]
     pub file: Option<PathBuf>,
-    /// Remove the photo
+    #[arg(help = pick("Remove the photo", "写真を外す"))]
     #[arg(long, conflicts_with = "file")]
     pub remove: bool,
 }
@@ -131,15 +179,22 @@ impl Args for AttachArgs {
         let attach = repeated("attach")
             .value_name("FILE")
             .value_parser(value_parser!(PathBuf))
-            .help("Add a picture or another file, up to 10 times");
-        let alt = repeated("alt")
-            .value_name("TEXT")
-            .help("Describe the file of the --attach before it");
+            .help(pick(
+                "Add a picture or another file, up to 10 times",
+                "画像やファイルを添付する。10 回まで指定できる",
+            ));
+        let alt = repeated("alt").value_name("TEXT").help(pick(
+            "Describe the file of the --attach before it",
+            "直前の --attach のファイルに説明を付ける",
+        ));
         // A flag would remember only its last place.
         let original = repeated("original")
             .num_args(0)
             .default_missing_value("given")
-            .help("Send the file of the --attach before it unchanged, with its metadata");
+            .help(pick(
+                "Send the file of the --attach before it unchanged, with its metadata",
+                "直前の --attach のファイルを、メタデータも含めてそのまま送る",
+            ));
         command.args([attach, alt, original])
     }
 
@@ -170,92 +225,126 @@ impl FromArgMatches for AttachArgs {
     }
 }
 
-pub(super) const FILE_EXAMPLES: &str = "\
-Files travel from member to member. If you fetch a file, your node also gives it to members who ask.
+pub(super) const FILE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Files travel from member to member. If you fetch a file, your node also gives it to members who ask.",
+        "ファイルは参加者どうしで直接やり取りする。取得したファイルは、自分のノードからほかの参加者にも渡る。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby look --attach heron.jpg --alt 'A heron on the weir'",
+        "kukuri file list lobby",
+        "kukuri file get lobby last -o copy.jpg",
+        "kukuri file keep lobby last",
+    ]),
+]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby look --attach heron.jpg --alt 'A heron on the weir'
-  kukuri file list lobby
-  kukuri file get lobby last -o copy.jpg
-  kukuri file keep lobby last";
+const LIST_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The other commands take the first column. 'copies' counts the other devices that have said that they\n\
+         have the file.",
+        "ほかのコマンドには最初の列を指定する。「コピー」は、そのファイルを持っていると知らせてきた\n\
+         ほかの端末の数。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri file list lobby",
+        "kukuri file list lobby --limit 5 --json",
+    ]),
+]);
 
-const LIST_EXAMPLES: &str = "\
-The other commands take the first column. 'copies' counts the other devices that have said that they
-have the file.
+const SHOW_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri topic join lobby",
+    "kukuri post lobby --attach heron.jpg",
+    "kukuri file show lobby last",
+    "kukuri file show lobby last/1 --json",
+])]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri file list lobby
-  kukuri file list lobby --limit 5 --json";
+const GET_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Without /N, kukuri saves all files of the post. A file appears only when it is whole and checked.\n\
+         After Ctrl-C or a crash, the same command fetches only the rest. The exit code is 5 if no member who\n\
+         has the file can be reached.",
+        "/N を付けなければ、投稿のファイルをすべて保存する。保存先にファイルができるのは、全体がそろって検証が\n\
+         済んでから。Ctrl-C やクラッシュの後は、同じコマンドで残りだけを取得する。持っている参加者に\n\
+         つながらなければ終了コードは 5 になる。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby --attach heron.jpg --attach manual.pdf",
+        "kukuri file get lobby last/1 -o copy.jpg",
+        concat!(
+            "kukuri file get lobby last/2 -o ",
+            by_shell!(posix: "- | wc -c", powershell: "copy.pdf")
+        ),
+        "mkdir saved",
+        "kukuri file get lobby last -o saved",
+    ]),
+]);
 
-const SHOW_EXAMPLES: &str = "\
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby --attach heron.jpg
-  kukuri file show lobby last
-  kukuri file show lobby last/1 --json";
+const KEEP_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "When files reach storage.files_bytes_max, kukuri removes other people's files, those of public\n\
+         topics first, but never a kept one. If the file is not here, your node fetches it.",
+        "ファイルの合計が storage.files_bytes_max に達すると、ほかの人のファイルが公開トピックのものから消える。\n\
+         保持したファイルは消えない。この端末になければ、ノードが取得する。",
+    ),
+    Text(
+        "Without a post, kukuri keeps all files that the topic has now, except those of muted people. For the files\n\
+         that come later, run it again.",
+        "投稿を指定しないと、トピックに今あるファイルをすべて保持する（ミュートした人のものは除く）。後から\n\
+         届くファイルも保持するには、もう一度実行する。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby --attach manual.pdf",
+        "kukuri file keep lobby last",
+        "kukuri file keep lobby last --undo",
+        "kukuri file keep lobby",
+    ]),
+]);
 
-const GET_EXAMPLES: &str = concat!(
-    "\
-Without /N, kukuri saves all files of the post. A file appears only when it is whole and checked.
-After Ctrl-C or a crash, the same command fetches only the rest. The exit code is 5 if no member who
-has the file can be reached.
+const FORGET_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "It stays forgotten, whoever posts it again. Other members keep their copies, and the post stays.",
+        "誰かがまた投稿しても、破棄したままになる。ほかの参加者のコピーと、投稿そのものは残る。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri post lobby --attach heron.jpg",
+        "kukuri file forget lobby last --yes",
+        "kukuri file forget lobby last --undo",
+    ]),
+]);
 
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby --attach heron.jpg --attach manual.pdf
-  kukuri file get lobby last/1 -o copy.jpg
-  kukuri file get lobby last/2 -o ",
-    by_shell!(posix: "- | wc -c", powershell: "copy.pdf"),
-    "
-  mkdir saved
-  kukuri file get lobby last -o saved"
-);
+const FORGOTTEN_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri file forgotten",
+    "kukuri file forgotten --undo all",
+])]);
 
-const KEEP_EXAMPLES: &str = "\
-When files reach storage.files_bytes_max, kukuri removes other people's files, those of public
-topics first, but never a kept one. If the file is not here, your node fetches it.
+pub(super) const OWN_PHOTO_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri cuts a square of 256 pixels from the middle. Only the members of your private topics and talks\n\
+         get it.",
+        "中央を 256 ピクセルの正方形に切り抜く。写真が届くのは、非公開トピックのメンバーと会話の相手だけ。",
+    ),
+    Examples(&[
+        "kukuri identity photo me.jpg",
+        "kukuri identity photo --remove",
+    ]),
+]);
 
-Without a post, kukuri keeps all files that the topic has now, except those of muted people. For the files
-that come later, run it again.
-
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby --attach manual.pdf
-  kukuri file keep lobby last
-  kukuri file keep lobby last --undo
-  kukuri file keep lobby";
-
-const FORGET_EXAMPLES: &str = "\
-It stays forgotten, whoever posts it again. Other members keep their copies, and the post stays.
-
-Examples:
-  kukuri topic join lobby
-  kukuri post lobby --attach heron.jpg
-  kukuri file forget lobby last --yes
-  kukuri file forget lobby last --undo";
-
-const FORGOTTEN_EXAMPLES: &str = "\
-Examples:
-  kukuri file forgotten
-  kukuri file forgotten --undo all";
-
-pub(super) const OWN_PHOTO_EXAMPLES: &str = "\
-kukuri cuts a square of 256 pixels from the middle. Only the members of your private topics and talks
-get it.
-
-Examples:
-  kukuri identity photo me.jpg
-  kukuri identity photo --remove";
-
-pub(super) const TOPIC_PHOTO_EXAMPLES: &str = "\
-kukuri cuts a square of 256 pixels from the middle. Only an admin can choose it.
-
-Examples:
-  kukuri topic create family --private
-  kukuri topic photo family heron.jpg
-  kukuri topic photo family --remove";
+pub(super) const TOPIC_PHOTO_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri cuts a square of 256 pixels from the middle. Only an admin can choose it.",
+        "中央を 256 ピクセルの正方形に切り抜く。写真を選べるのは管理者だけ。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri topic photo family heron.jpg",
+        "kukuri topic photo family --remove",
+    ]),
+]);
 
 #[cfg(test)]
 mod tests {

@@ -1,73 +1,74 @@
-//! The help in the user's language.
+//! The parser's own words in the user's language.
 //!
-//! Owns the replacing: the texts of commands and arguments are looked up in the catalogue, and so
-//! are the few fixed words of the parser, which it does not let one set.
+//! clap writes them in English and does not let one set them, so they are replaced here.
 
 use clap::{Arg, Command, builder::StyledStr};
-use kukuri_terminal::language::{self, is_japanese, japanese, say};
+use kukuri_node::Code;
+use kukuri_terminal::language::{chosen, is_japanese, say};
 
-/// The command line with its texts in the user's language. They are looked up by their English.
+/// The help of `--help`, `--version` and `help`, with its Japanese.
+const BUILT_IN_HELP: [(&str, &str); 5] = [
+    ("Print help", "ヘルプを表示する"),
+    (
+        "Print help (see more with '--help')",
+        "ヘルプを表示する（詳しくは '--help'）",
+    ),
+    (
+        "Print help (see a summary with '-h')",
+        "ヘルプを表示する（短いものは '-h'）",
+    ),
+    ("Print version", "バージョンを表示する"),
+    (
+        "Print this message or the help of the given subcommand(s)",
+        "この説明、または指定したコマンドのヘルプを表示する",
+    ),
+];
+
+/// Words that the parser writes around our texts, with their Japanese. They occur in none of ours.
+const FIXED_WORDS: [(&str, &str); 9] = [
+    ("Usage:", "使い方:"),
+    ("Commands:", "コマンド:"),
+    ("Arguments:", "引数:"),
+    ("Options:", "オプション:"),
+    ("Possible values:", "指定できる値:"),
+    ("[possible values: ", "[指定できる値: "),
+    ("[default: ", "[既定値: "),
+    ("[env: ", "[環境変数: "),
+    ("For more information, try ", "詳しい使い方: "),
+];
+
+/// The command line with `--help`, `--version` and `help` explained in the user's language.
 pub fn in_users_language(mut command: Command) -> Command {
-    // Only then the parser's own texts are there: those of --help, --version and `help`.
+    // The parser adds them only now.
     command.build();
-    translated(command)
+    match is_japanese() {
+        true => translated(command),
+        false => command,
+    }
 }
 
-fn translated(command: Command) -> Command {
-    let about = of_styled(command.get_about());
-    let long_about = of_styled(command.get_long_about());
-    let after_help = of_styled(command.get_after_help());
-    let mut command = command;
-    if let Some(about) = about {
+fn translated(mut command: Command) -> Command {
+    if let Some(about) = built_in(command.get_about()) {
         command = command.about(about);
-    }
-    if let Some(long_about) = long_about {
-        command = command.long_about(long_about);
-    }
-    if let Some(after_help) = after_help {
-        command = command.after_help(after_help);
     }
     command.mut_args(argument).mut_subcommands(translated)
 }
 
-fn argument(arg: Arg) -> Arg {
-    let help = of_styled(arg.get_help());
-    let long_help = of_styled(arg.get_long_help());
-    let mut arg = arg;
-    if let Some(help) = help {
+fn argument(mut arg: Arg) -> Arg {
+    if let Some(help) = built_in(arg.get_help()) {
         arg = arg.help(help);
     }
-    if let Some(long_help) = long_help {
+    if let Some(long_help) = built_in(arg.get_long_help()) {
         arg = arg.long_help(long_help);
     }
     arg
 }
 
-fn of_styled(text: Option<&StyledStr>) -> Option<String> {
+/// The Japanese of a text, if the text is the parser's.
+fn built_in(text: Option<&StyledStr>) -> Option<&'static str> {
     let text = text?.to_string();
-    if !is_japanese() {
-        return None;
-    }
-    let paragraphs: Vec<String> = text.split("\n\n").map(paragraph).collect();
-    Some(paragraphs.join("\n\n"))
-}
-
-/// A paragraph in the user's language. Examples are commands, only their heading is words.
-fn paragraph(text: &str) -> String {
-    if let Some(japanese) = japanese(text) {
-        return japanese.to_owned();
-    }
-    match text.strip_prefix(EXAMPLES_HEADING) {
-        Some(examples) => format!("{}{examples}", word(EXAMPLES_HEADING)),
-        None => text.to_owned(),
-    }
-}
-
-const EXAMPLES_HEADING: &str = "Examples:\n";
-
-/// A fixed word in the user's language.
-fn word(english: &str) -> &str {
-    japanese(english).unwrap_or(english)
+    let found = BUILT_IN_HELP.into_iter().find(|(en, _)| *en == text);
+    found.map(|(_, ja)| ja)
 }
 
 /// What `--help` and `--version` print.
@@ -78,33 +79,19 @@ pub fn help_text(help: &clap::Error) -> String {
 /// What is said about arguments that make no sense.
 pub fn wrong_usage_text(error: &clap::Error) -> String {
     let text = with_fixed_words(&error.render().ansi().to_string());
-    let meaning = language::meaning("usage").unwrap_or_default();
-    let head = say!("error: {message}", message = meaning);
+    let meaning = chosen(Code::Usage.meaning());
+    let head = say!("error: {message}", "エラー: {message}", message = meaning);
     // A command that needs another word behind it shows its help, which begins with no error.
     let text = text.replacen("error:", &format!("{head}\n "), 1);
     format!("{}\n", text.trim_end().trim_end_matches('.'))
 }
 
-/// Words that the parser writes into every text. They are what stands before the first text of
-/// ours or around it, and occur in none of our own.
-const FIXED_WORDS: [&str; 11] = [
-    "Usage:",
-    "Commands:",
-    "Arguments:",
-    "Options:",
-    "Possible values:",
-    "[possible values: ",
-    "[default: ",
-    "[env: ",
-    "For more information, try ",
-    "The system's keyring",
-    "A file sealed with a passphrase",
-];
-
 fn with_fixed_words(text: &str) -> String {
     let mut text = text.to_owned();
-    for english in FIXED_WORDS {
-        text = text.replace(english, word(english));
+    if is_japanese() {
+        for (en, ja) in FIXED_WORDS {
+            text = text.replace(en, ja);
+        }
     }
     text
 }
@@ -132,6 +119,9 @@ mod tests {
             let id = arg.get_id().as_str();
             see(id, arg.get_help());
             see(id, arg.get_long_help());
+            for value in arg.get_possible_values() {
+                see(id, value.get_help());
+            }
         }
         for sub in command.get_subcommands() {
             // `help` repeats the others.
@@ -141,24 +131,21 @@ mod tests {
         }
     }
 
+    /// clap also takes a doc comment for help, and the compiler cannot refuse that.
     #[test]
     fn every_text_of_the_help_has_its_japanese() {
         in_japanese(|| {
             let mut missing = Vec::new();
-            for mut command in [Cli::command(), ShellLine::command()] {
-                command.build();
+            for command in [Cli::command(), ShellLine::command()].map(in_users_language) {
                 walk(&command, &mut |place, text| {
                     for part in text.split("\n\n") {
-                        if paragraph(part) == part {
+                        if part.is_ascii() {
                             missing.push(format!("{place}: {part}"));
                         }
                     }
                 });
             }
             assert!(missing.is_empty(), "no Japanese:\n{}", missing.join("\n"));
-            for english in FIXED_WORDS {
-                assert_ne!(word(english), english);
-            }
         });
     }
 

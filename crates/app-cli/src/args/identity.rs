@@ -6,60 +6,87 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
 use kukuri_node::config::KeyringStore;
+use kukuri_terminal::language::pick;
 
-use super::files::{OWN_PHOTO_EXAMPLES, PhotoArgs};
+use super::{
+    after_help::{AfterHelp, Examples, Text},
+    files::{OWN_PHOTO_EXAMPLES, PhotoArgs},
+};
 
-const EXAMPLES: &str = "\
-kukuri takes no secret key as an argument. It asks for the key and does not show it, or reads it
-from standard input.
+const EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri takes no secret key as an argument. It asks for the key and does not show it, or reads it\n\
+         from standard input.",
+        "秘密鍵は引数では渡せない。kukuri は画面に出さずに尋ねるか、標準入力から読む。",
+    ),
+    Examples(&[
+        "kukuri identity show --json",
+        "kukuri identity name Mika",
+        "kukuri identity export > me.ncryptsec",
+        "cat me.ncryptsec | kukuri identity import -",
+        "kukuri identity move --to file",
+    ]),
+]);
 
-Examples:
-  kukuri identity show --json
-  kukuri identity name Mika
-  kukuri identity export > me.ncryptsec
-  cat me.ncryptsec | kukuri identity import -
-  kukuri identity move --to file";
+const SHOW_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri identity show",
+    "kukuri identity show --json",
+])]);
 
-const SHOW_EXAMPLES: &str = "\
-Examples:
-  kukuri identity show
-  kukuri identity show --json";
+const NAME_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Every member of your topics sees your name. Names are not unique: if two authors have the same name,\n\
+         kukuri adds the beginning of their keys. The description has at most 500 characters, in one line or\n\
+         several. An empty --about removes it.",
+        "名前は、参加しているトピックの全員に見える。同じ名前の人が二人いれば、kukuri は鍵の先頭も\n\
+         表示する。自己紹介は 500 文字まで、何行でも書ける。空の --about で消せる。",
+    ),
+    Examples(&[
+        "kukuri identity name Mika",
+        "kukuri identity name Mika --about 'weaves, mostly'",
+        "echo 'weaves, mostly' | kukuri identity name --about -",
+        "kukuri identity name",
+    ]),
+]);
 
-const NAME_EXAMPLES: &str = "\
-Every member of your topics sees your name. Names are not unique: if two authors have the same name,
-kukuri adds the beginning of their keys. The description has at most 500 characters, in one line or
-several. An empty --about removes it.
+const EXPORT_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Without --nsec, kukuri seals the key with a passphrase (NIP-49, ncryptsec1...). Many Nostr programs\n\
+         can open such a key.",
+        "--nsec がなければ、kukuri は鍵をパスフレーズで封じる（NIP-49、ncryptsec1...）。\n\
+         多くの Nostr プログラムで開ける。",
+    ),
+    Examples(&[
+        "kukuri identity export > me.ncryptsec",
+        "kukuri identity export --passphrase-file ~/.export-passphrase > me.ncryptsec",
+        "kukuri identity export --nsec",
+    ]),
+]);
 
-Examples:
-  kukuri identity name Mika
-  kukuri identity name Mika --about 'weaves, mostly'
-  echo 'weaves, mostly' | kukuri identity name --about -
-  kukuri identity name";
+const IMPORT_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The key may be nsec1..., ncryptsec1... or 64 hexadecimal digits. The profile keeps its device keys.",
+        "nsec1...、ncryptsec1...、64 桁の 16 進数を受け付ける。プロファイルのデバイス鍵は変わらない。",
+    ),
+    Examples(&[
+        "kukuri identity import",
+        "cat me.ncryptsec | kukuri identity import -",
+        "cat me.ncryptsec | kukuri identity import - --yes --passphrase-file ~/.export-passphrase",
+    ]),
+]);
 
-const EXPORT_EXAMPLES: &str = "\
-Without --nsec, kukuri seals the key with a passphrase (NIP-49, ncryptsec1...). Many Nostr programs
-can open such a key.
-
-Examples:
-  kukuri identity export > me.ncryptsec
-  kukuri identity export --passphrase-file ~/.export-passphrase > me.ncryptsec
-  kukuri identity export --nsec";
-
-const IMPORT_EXAMPLES: &str = "\
-The key may be nsec1..., ncryptsec1... or 64 hexadecimal digits. The profile keeps its device keys.
-
-Examples:
-  kukuri identity import
-  cat me.ncryptsec | kukuri identity import -
-  cat me.ncryptsec | kukuri identity import - --yes --passphrase-file ~/.export-passphrase";
-
-const MOVE_EXAMPLES: &str = "\
-kukuri writes the keys to the new store, reads them back, and only then removes them from the old
-one. If something interrupts the move, run the same command again.
-
-Examples:
-  kukuri identity move --to os
-  kukuri identity move --to file";
+const MOVE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri writes the keys to the new store, reads them back, and only then removes them from the old\n\
+         one. If something interrupts the move, run the same command again.",
+        "kukuri は鍵を新しい場所に書き、読み戻して確かめてから、古い場所から消す。\n\
+         途中で止まったときは、同じコマンドをもう一度実行する。",
+    ),
+    Examples(&[
+        "kukuri identity move --to os",
+        "kukuri identity move --to file",
+    ]),
+]);
 
 /// `kukuri identity`
 #[derive(Debug, Args)]
@@ -73,25 +100,40 @@ pub struct IdentityArgs {
 /// The commands.
 #[derive(Debug, Subcommand)]
 pub enum IdentityCommand {
-    /// Show your public keys, and where your keys are stored
+    #[command(about = pick(
+        "Show your public keys, and where your keys are stored",
+        "自分の公開鍵と、鍵の保管場所を表示する",
+    ))]
     #[command(after_help = SHOW_EXAMPLES)]
     Show,
-    /// Show or set your name
+    #[command(about = pick("Show or set your name", "自分の名前を表示する、または決める"))]
     #[command(after_help = NAME_EXAMPLES)]
     Name(NameArgs),
-    /// Set or remove your photo
+    #[command(about = pick("Set or remove your photo", "自分の写真を設定する、または外す"))]
     #[command(after_help = OWN_PHOTO_EXAMPLES)]
     Photo(PhotoArgs),
-    /// Print the secret key of the author, sealed with a passphrase
+    #[command(about = pick(
+        "Print the secret key of the author, sealed with a passphrase",
+        "投稿者の秘密鍵をパスフレーズで封じて出力する",
+    ))]
     #[command(after_help = EXPORT_EXAMPLES)]
     Export(ExportArgs),
-    /// Make another key the author of this profile
+    #[command(about = pick(
+        "Make another key the author of this profile",
+        "別の鍵をこのプロファイルの投稿者にする",
+    ))]
     #[command(after_help = IMPORT_EXAMPLES)]
     Import(ImportArgs),
-    /// Move the keys of this profile to another store
+    #[command(about = pick(
+        "Move the keys of this profile to another store",
+        "このプロファイルの鍵を別の置き場所に移す",
+    ))]
     #[command(name = "move", after_help = MOVE_EXAMPLES)]
     Move {
-        /// The store: the system's keyring, or a file sealed with a passphrase
+        #[arg(help = pick(
+            "The store: the system's keyring, or a file sealed with a passphrase",
+            "置き場所。システムのキーリングか、パスフレーズで封じたファイル",
+        ))]
         #[arg(long, value_name = "STORE")]
         to: Store,
     },
@@ -100,9 +142,15 @@ pub enum IdentityCommand {
 /// What `kukuri identity name` takes.
 #[derive(Debug, Args)]
 pub struct NameArgs {
-    /// Your new name; without it and --about, the command shows the present one
+    #[arg(help = pick(
+        "Your new name; without it and --about, the command shows the present one",
+        "新しい名前。--about もなければ、今の名前を表示する",
+    ))]
     pub name: Option<String>,
-    /// A few lines about you; - reads them from standard input
+    #[arg(help = pick(
+        "A few lines about you; - reads them from standard input",
+        "短い自己紹介。- なら標準入力から読む",
+    ))]
     #[arg(long, value_name = "TEXT")]
     pub about: Option<String>,
 }
@@ -110,13 +158,23 @@ pub struct NameArgs {
 /// What `kukuri identity export` takes.
 #[derive(Debug, Args)]
 pub struct ExportArgs {
-    /// Print the key in the clear (nsec1...): anyone who sees it can post as you for ever
+    #[arg(help = pick(
+        "Print the key in the clear (nsec1...): anyone who sees it can post as you for ever",
+        "鍵をそのまま出力する（nsec1...）。見た人はずっとあなたとして投稿できる",
+    ))]
     #[arg(long)]
     pub nsec: bool,
-    /// Do not ask whether the key may be shown in the clear
+    #[arg(help = pick(
+        "Do not ask whether the key may be shown in the clear",
+        "鍵をそのまま表示してよいか尋ねない",
+    ))]
     #[arg(long, requires = "nsec")]
     pub yes: bool,
-    /// File whose first line is the passphrase of the copy; without it, kukuri asks on the terminal
+    #[arg(help = pick(
+        "File whose first line is the passphrase of the copy; without it, kukuri asks on the \
+         terminal",
+        "一行目が写しのパスフレーズであるファイル。省略すると端末で尋ねる",
+    ))]
     #[arg(long, value_name = "FILE", conflicts_with = "nsec")]
     pub passphrase_file: Option<PathBuf>,
 }
@@ -124,13 +182,23 @@ pub struct ExportArgs {
 /// What `kukuri identity import` takes.
 #[derive(Debug, Args)]
 pub struct ImportArgs {
-    /// - reads the key from standard input; without it, kukuri asks on the terminal
+    #[arg(help = pick(
+        "- reads the key from standard input; without it, kukuri asks on the terminal",
+        "- なら鍵を標準入力から読む。省略すると端末で尋ねる",
+    ))]
     #[arg(value_name = "-")]
     pub from: Option<String>,
-    /// Do not ask whether the present identity may be replaced
+    #[arg(help = pick(
+        "Do not ask whether the present identity may be replaced",
+        "今の鍵を入れ替えてよいか尋ねない",
+    ))]
     #[arg(long)]
     pub yes: bool,
-    /// File whose first line is the passphrase of an ncryptsec1... key; without it, kukuri asks on the terminal
+    #[arg(help = pick(
+        "File whose first line is the passphrase of an ncryptsec1... key; without it, kukuri asks \
+         on the terminal",
+        "一行目が ncryptsec1... の鍵のパスフレーズであるファイル。省略すると端末で尋ねる",
+    ))]
     #[arg(long, value_name = "FILE")]
     pub passphrase_file: Option<PathBuf>,
 }
@@ -138,9 +206,9 @@ pub struct ImportArgs {
 /// A store of keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Store {
-    /// The system's keyring.
+    #[value(help = pick("The system's keyring", "システムのキーリング"))]
     Os,
-    /// A file sealed with a passphrase.
+    #[value(help = pick("A file sealed with a passphrase", "パスフレーズで封じたファイル"))]
     File,
 }
 

@@ -2,14 +2,19 @@
 //! command takes is what its counterpart outside takes.
 
 use clap::{Parser, Subcommand};
+use kukuri_terminal::language::pick;
 
-use super::{DeletionArgs, GetArgs, HistoryArgs, PageArgs, PutArgs, WatchArgs};
+use super::{
+    DeletionArgs, GetArgs, HistoryArgs, PageArgs, PutArgs, WatchArgs,
+    after_help::{AfterHelp, Examples, Text},
+    shared,
+};
 
 /// A line of the shell.
 #[derive(Debug, Parser)]
 #[command(
     name = "",
-    about = "Commands that you can type here",
+    about = pick("Commands that you can type here", "ここで使えるコマンド"),
     no_binary_name = true,
     disable_help_flag = true,
     disable_version_flag = true,
@@ -24,98 +29,141 @@ pub struct ShellLine {
 /// The commands.
 #[derive(Debug, Subcommand)]
 pub enum ShellCommand {
-    /// Store a value under a key
+    #[command(about = pick("Store a value under a key", "キーに値を保存する"))]
     #[command(aliases = ["put", "set"])]
     Add {
         /// What is stored, and when.
         #[command(flatten)]
         put: PutArgs,
     },
-    /// Print the value of a key
+    #[command(about = pick("Print the value of a key", "キーの値を表示する"))]
     Get {
         /// Which key, and how recent a value.
         #[command(flatten)]
         get: GetArgs,
     },
-    /// List the keys that have a value, with their values
+    #[command(about = pick(
+        "List the keys that have a value, with their values",
+        "値のあるキーと、その値",
+    ))]
     #[command(alias = "ls")]
     List {
         /// Which.
         #[command(flatten)]
         page: PageArgs,
     },
-    /// Delete a key
+    #[command(about = pick("Delete a key", "キーを削除する"))]
     #[command(aliases = ["rm", "del"])]
     Delete {
         /// Which, and when.
         #[command(flatten)]
         deletion: DeletionArgs,
     },
-    /// Print changes as they happen, until Ctrl-C
+    #[command(about = pick(
+        "Print changes as they happen, until Ctrl-C",
+        "Ctrl-C まで、変わったキーをそのつど表示する",
+    ))]
     Watch {
         /// What.
         #[command(flatten)]
         watch: WatchArgs,
     },
-    /// List the writes to a key; the one that counts comes first
+    #[command(about = pick(
+        "List the writes to a key; the one that counts comes first",
+        "キーへの書き込み。有効なものが先頭",
+    ))]
     History {
         /// Of which key.
         #[command(flatten)]
         history: HistoryArgs,
     },
-    /// Explain the value of a key: the write that counts, and why the others lost
+    #[command(about = pick(
+        "Explain the value of a key: the write that counts, and why the others lost",
+        "キーの値の理由を説明する。有効な書き込みと、ほかの書き込みが負けた理由",
+    ))]
     Why {
-        /// The key
+        #[arg(help = pick("The key", "キー"))]
         key: String,
     },
-    /// Post a text
+    #[command(about = pick("Post a text", "投稿する"))]
     Post {
-        /// The text: the rest of the line as it is, or in quotes
+        #[arg(help = pick(
+            "The text: the rest of the line as it is, or in quotes",
+            "本文。行の残りをそのまま、または引用符で囲んで書く",
+        ))]
         text: String,
     },
-    /// Print the newest posts, oldest first
+    #[command(about = pick("Print the newest posts, oldest first", "新しい投稿を古い順に表示する"))]
     Read {
-        /// How many of the newest posts to print
+        #[arg(help = pick("How many of the newest posts to print", "新しいものから何件か"))]
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=1000))]
         limit: u32,
     },
-    /// Meet a member of the topic, and exchange posts, values and files
+    #[command(about = pick(
+        "Meet a member of the topic, and exchange posts, values and files",
+        "トピックの参加者に会い、投稿、値、ファイルを交換する",
+    ))]
     Sync {
-        /// Seconds to look for members and to exchange, at most
+        #[arg(help = pick(
+            "Seconds to look for members and to exchange, at most",
+            "参加者を探して交換するのにかける最長の秒数",
+        ))]
         #[arg(long, value_name = "SECS", default_value_t = super::SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
         wait: u64,
     },
-    /// List the topics that you have joined
+    #[command(about = pick("List the topics that you have joined", "参加しているトピックの一覧"))]
     Topics,
-    /// Go to another of your topics
+    #[command(about = pick("Go to another of your topics", "参加している別のトピックに移る"))]
     Use {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
     },
-    /// Show the state of the node and its topics
+    #[command(about = pick(
+        "Show the state of the node and its topics",
+        "ノードとトピックの状態を表示する",
+    ))]
     Status,
-    /// List the connected members of the topic
+    #[command(about = pick(
+        "List the connected members of the topic",
+        "このトピックの接続中の参加者を表示する",
+    ))]
     Peers,
-    /// Show your public key and the topic
+    #[command(about = pick(
+        "Show your public key and the topic",
+        "自分の公開鍵とトピックを表示する",
+    ))]
     Info,
-    /// How members of the topic were found, what was tried and what failed
+    #[command(about = pick(
+        "How members of the topic were found, what was tried and what failed",
+        "トピックの参加者をどう見つけたか。何を試し、何が失敗したか",
+    ))]
     Explain,
-    /// Leave the shell (also Ctrl-D)
+    #[command(about = pick("Leave the shell (also Ctrl-D)", "シェルを終わる（Ctrl-D でも）"))]
     Exit,
 }
 
-pub(super) const SHELL_EXAMPLES: &str = "\
-Commands: add, get, list, delete, watch, history, why, post, read, sync, topics, use, status, peers,
-info, explain, help, exit. 'help COMMAND' explains a command. Put a value with spaces in quotes:
-'single' quotes take it as it is, \"double\" quotes understand \\n, \\t, \\\\, \\\" and \\u{1f411}. Tab
-completes commands, topics and keys, Ctrl-C clears the line, Ctrl-D ends the shell. New posts of
-others appear above the line.
-
-If standard input is a pipe, each line is a command. The shell skips lines that begin with #. It
-ends at the first command that fails, with the exit code of that command.
-
-Examples:
-  kukuri topic join lobby
-  kukuri shell lobby
-  cat commands.txt | kukuri shell lobby
-  echo 'get config/colour' | kukuri --json shell lobby";
+pub(super) const SHELL_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Commands: add, get, list, delete, watch, history, why, post, read, sync, topics, use, status, peers,\n\
+         info, explain, help, exit. 'help COMMAND' explains a command. Put a value with spaces in quotes:\n\
+         'single' quotes take it as it is, \"double\" quotes understand \\n, \\t, \\\\, \\\" and \\u{1f411}. Tab\n\
+         completes commands, topics and keys, Ctrl-C clears the line, Ctrl-D ends the shell. New posts of\n\
+         others appear above the line.",
+        "コマンドは add、get、list、delete、watch、history、why、post、read、sync、topics、use、status、peers、info、\n\
+         explain、help、exit。詳しくは help COMMAND。空白を含む値は引用符で囲む。'単引用符' はそのまま、\n\
+         \"二重引用符\" では \\n、\\t、\\\\、\\\"、\\u{1f411} が使える。Tab でコマンド、トピック、キーを補完し、\n\
+         Ctrl-C で行を消し、Ctrl-D で終わる。ほかの人の投稿は行の上に表示される。",
+    ),
+    Text(
+        "If standard input is a pipe, each line is a command. The shell skips lines that begin with #. It\n\
+         ends at the first command that fails, with the exit code of that command.",
+        "標準入力がパイプなら、一行が一つのコマンドになる。# で始まる行は読み飛ばす。\n\
+         コマンドが失敗すると、そこで、そのコマンドの終了コードで終わる。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri shell lobby",
+        "cat commands.txt | kukuri shell lobby",
+        "echo 'get config/colour' | kukuri --json shell lobby",
+    ]),
+]);

@@ -5,141 +5,225 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use kukuri_terminal::language::pick;
 
 use super::{
+    after_help::{AfterHelp, Examples, Text},
     entries::ttl_ms,
     files::{PhotoArgs, TOPIC_PHOTO_EXAMPLES},
+    shared,
 };
 
 /// `kukuri topic`
 #[derive(Debug, Subcommand)]
 pub enum TopicCommand {
-    /// List the topics that you have joined
+    #[command(about = pick("List the topics that you have joined", "参加しているトピックの一覧"))]
     List {
-        /// List the private topics that you have left, and whether their owner keys are here
+        #[arg(help = pick(
+            "List the private topics that you have left, and whether their owner keys are here",
+            "抜けた非公開トピックと、その所有者の鍵がここにあるかどうかを表示する",
+        ))]
         #[arg(long)]
         left: bool,
-        /// Also list the private topics that you have left
+        #[arg(help = pick(
+            "Also list the private topics that you have left",
+            "抜けた非公開トピックも表示する",
+        ))]
         #[arg(long, conflicts_with = "left")]
         all: bool,
     },
-    /// Show one of your topics
+    #[command(about = pick("Show one of your topics", "参加しているトピック一つの詳細"))]
     Show {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// Print the values that a program with the standard topic tracker needs to join
+        #[arg(help = pick(
+            "Print the values that a program with the standard topic tracker needs to join",
+            "標準のトピックトラッカーを使うプログラムが参加するための値を表示する",
+        ))]
         #[arg(long)]
         tracker: bool,
     },
-    /// Join a topic; you stay a member until you leave it
+    #[command(about = pick(
+        "Join a topic; you stay a member until you leave it",
+        "トピックに参加する。抜けるまで参加は続く",
+    ))]
     Join {
-        /// Name of the topic, with or without #
+        #[arg(help = pick(
+            "Name of the topic, with or without #",
+            "トピックの名前。# はあってもなくてもよい",
+        ))]
         topic: String,
-        /// Join the public topic of this name, also if the name is or was private here, or has an @
+        #[arg(help = pick(
+            "Join the public topic of this name, also if the name is or was private here, or has \
+             an @",
+            "非公開トピックに使った名前や @ を含む名前でも、その名前の公開トピックに参加する",
+        ))]
         #[arg(long)]
         public: bool,
     },
-    /// Leave a topic; you can still read its posts
+    #[command(about = pick(
+        "Leave a topic; you can still read its posts",
+        "トピックから抜ける。投稿は引き続き読める",
+    ))]
     #[command(after_help = LEAVE_EXAMPLES)]
     Leave {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// Do not ask whether to leave a private topic
+        #[arg(help = pick(
+            "Do not ask whether to leave a private topic",
+            "非公開トピックでも、確認せずに抜ける",
+        ))]
         #[arg(long)]
         yes: bool,
     },
-    /// Delete the posts and keys of a topic that you are not in from this device
+    #[command(about = pick(
+        "Delete the posts and keys of a topic that you are not in from this device",
+        "参加していないトピックの投稿と鍵を、この端末から消去する",
+    ))]
     #[command(after_help = ERASE_EXAMPLES)]
     Erase {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// Do not ask whether to erase the topic
+        #[arg(help = pick("Do not ask whether to erase the topic", "確認せずにトピックを消去する"))]
         #[arg(long)]
         yes: bool,
     },
-    /// Give a private topic another name, for you alone
+    #[command(about = pick(
+        "Give a private topic another name, for you alone",
+        "非公開トピックに、自分だけの別の名前を付ける",
+    ))]
     #[command(after_help = RENAME_EXAMPLES)]
     Rename {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// Its new name
+        #[arg(help = pick("Its new name", "新しい名前"))]
         name: String,
     },
-    /// Set or remove the photo of a private topic
+    #[command(about = pick(
+        "Set or remove the photo of a private topic",
+        "非公開トピックの写真を設定する、または外す",
+    ))]
     #[command(after_help = TOPIC_PHOTO_EXAMPLES)]
     Photo {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
         /// Which picture.
         #[command(flatten)]
         photo: PhotoArgs,
     },
-    /// Make a private topic: only people with a ticket of yours can find it, read it and post in it
+    #[command(about = pick(
+        "Make a private topic: only people with a ticket of yours can find it, read it and post in \
+         it",
+        "非公開のトピックを作る。見つけて、読んで、投稿できるのは、あなたの招待券を持つ人だけ",
+    ))]
     #[command(after_help = CREATE_EXAMPLES)]
     Create {
-        /// Name of the topic, with or without #
+        #[arg(help = pick(
+            "Name of the topic, with or without #",
+            "トピックの名前。# はあってもなくてもよい",
+        ))]
         name: String,
-        /// Only invited people can join
+        #[arg(help = pick("Only invited people can join", "招待された人だけが参加できる"))]
         #[arg(long)]
         private: bool,
-        /// Invite everybody who is in this topic
+        #[arg(help = pick(
+            "Invite everybody who is in this topic",
+            "このトピックにいる全員を招待する",
+        ))]
         #[arg(long, value_name = "TOPIC")]
         from: Option<String>,
-        /// Do not invite this person; may be given several times
+        #[arg(help = pick(
+            "Do not invite this person; may be given several times",
+            "この人は招待しない。複数回指定できる",
+        ))]
         #[arg(long, value_name = "PERSON", requires = "from")]
         without: Vec<String>,
-        /// Your own name for the topic; by default its name, with a number if you have another of that name
+        #[arg(help = pick(
+            "Your own name for the topic; by default its name, with a number if you have another \
+             of that name",
+            "自分だけが使うトピックの名前。既定は元の名前で、同じ名前のトピックがあれば番号が付く",
+        ))]
         #[arg(long = "as", value_name = "NAME")]
         local_name: Option<String>,
     },
-    /// Print a ticket with which somebody can join a private topic
+    #[command(about = pick(
+        "Print a ticket with which somebody can join a private topic",
+        "非公開のトピックに参加するための招待券を表示する",
+    ))]
     #[command(after_help = INVITE_EXAMPLES)]
     Invite(InviteArgs),
-    /// Join a private topic with a ticket
+    #[command(about = pick(
+        "Join a private topic with a ticket",
+        "招待券で非公開のトピックに参加する",
+    ))]
     #[command(after_help = ACCEPT_EXAMPLES)]
     Accept(AcceptArgs),
-    /// List the open invites of a private topic, or close them
+    #[command(about = pick(
+        "List the open invites of a private topic, or close them",
+        "非公開のトピックの有効な招待を一覧にする、または取り消す",
+    ))]
     #[command(
         after_help = INVITES_EXAMPLES,
         args_conflicts_with_subcommands = true,
         subcommand_negates_reqs = true
     )]
     Invites {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         #[arg(required = true)]
         topic: Option<String>,
-        /// Also list the invites that are used up, ended or closed
+        #[arg(help = pick(
+            "Also list the invites that are used up, ended or closed",
+            "使用済み、期限切れ、取り消し済みの招待も表示する",
+        ))]
         #[arg(long)]
         all: bool,
         /// What to do instead.
         #[command(subcommand)]
         command: Option<InvitesCommand>,
     },
-    /// List the members of a private topic with their devices
+    #[command(about = pick(
+        "List the members of a private topic with their devices",
+        "非公開のトピックのメンバーと端末を一覧にする",
+    ))]
     #[command(after_help = MEMBERS_EXAMPLES)]
     Members {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
     },
-    /// Remove somebody from a private topic, and give the others a new secret
+    #[command(about = pick(
+        "Remove somebody from a private topic, and give the others a new secret",
+        "非公開のトピックから人を外し、ほかのメンバーに新しい秘密を渡す",
+    ))]
     #[command(after_help = REMOVE_EXAMPLES)]
     Remove(RemoveArgs),
-    /// Decide who may invite and remove people in a private topic
+    #[command(about = pick(
+        "Decide who may invite and remove people in a private topic",
+        "非公開のトピックで人を招待し外せる人を決める",
+    ))]
     #[command(subcommand, after_help = ADMIN_EXAMPLES)]
     Admin(AdminCommand),
-    /// Move the owner key of a private topic to a file or back, or join again with it
+    #[command(about = pick(
+        "Move the owner key of a private topic to a file or back, or join again with it",
+        "非公開のトピックの所有者の鍵をファイルに移す、戻す、またはその鍵で参加し直す",
+    ))]
     #[command(after_help = OWNER_EXAMPLES)]
     Owner(OwnerArgs),
-    /// Give a private topic a new secret
+    #[command(about = pick(
+        "Give a private topic a new secret",
+        "非公開のトピックに新しい秘密を作る",
+    ))]
     #[command(after_help = ROTATE_EXAMPLES)]
     Rotate {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
     },
-    /// Show the log of a private topic: who joined, was removed or became an admin
+    #[command(about = pick(
+        "Show the log of a private topic: who joined, was removed or became an admin",
+        "非公開のトピックで、誰がいつ、誰を入れ、外し、管理者にしたかを表示する",
+    ))]
     #[command(after_help = LOG_EXAMPLES)]
     Log {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
     },
 }
@@ -147,11 +231,17 @@ pub enum TopicCommand {
 /// `kukuri topic invites`
 #[derive(Debug, Subcommand)]
 pub enum InvitesCommand {
-    /// Close an invite, so that nobody else can join by it
+    #[command(about = pick(
+        "Close an invite, so that nobody else can join by it",
+        "招待を取り消し、もう誰もそれで参加できないようにする",
+    ))]
     Revoke {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// At least the first 8 digits of its id, or 'all'
+        #[arg(help = pick(
+            "At least the first 8 digits of its id, or 'all'",
+            "ID の最初の 8 桁以上、または all",
+        ))]
         invite: String,
     },
 }
@@ -159,11 +249,14 @@ pub enum InvitesCommand {
 /// `kukuri topic admin`
 #[derive(Debug, Subcommand)]
 pub enum AdminCommand {
-    /// Let a member invite and remove people
+    #[command(about = pick(
+        "Let a member invite and remove people",
+        "メンバーが人を招待し外せるようにする",
+    ))]
     Add {
-        /// Name of the topic, or id: and the beginning of its id
+        #[arg(help = shared::topic())]
         topic: String,
-        /// A name that only one author has, at least the first 8 digits of the key, or npub1...
+        #[arg(help = shared::author())]
         person: String,
     },
 }
@@ -171,21 +264,33 @@ pub enum AdminCommand {
 /// What `kukuri topic invite` takes.
 #[derive(Debug, Args)]
 pub struct InviteArgs {
-    /// Name of the topic, or id: and the beginning of its id
+    #[arg(help = shared::topic())]
     pub topic: String,
-    /// The ticket is for one person
+    #[arg(help = pick("The ticket is for one person", "招待券を一人だけのものにする"))]
     #[arg(long)]
     pub once: bool,
-    /// The ticket ends after this time: 90s, 15m, 12h or 30d; 'never' for no end
+    #[arg(help = pick(
+        "The ticket ends after this time: 90s, 15m, 12h or 30d; 'never' for no end",
+        "招待券の有効期間。90s、15m、12h、30d など。never で期限なし",
+    ))]
     #[arg(long, value_name = "TIME", default_value = "7d", value_parser = end_ms)]
     pub expires: End,
-    /// A note for 'kukuri topic invites', such as whom it is for; only your devices see it
+    #[arg(help = pick(
+        "A note for 'kukuri topic invites', such as whom it is for; only your devices see it",
+        "kukuri topic invites に表示するメモ。誰宛てかなど。自分の端末でだけ見える",
+    ))]
     #[arg(long, value_name = "TEXT")]
     pub label: Option<String>,
-    /// Also show the ticket as a QR code, on standard error
+    #[arg(help = pick(
+        "Also show the ticket as a QR code, on standard error",
+        "招待券を QR コードでも標準エラー出力に表示する",
+    ))]
     #[arg(long)]
     pub qr: bool,
-    /// Write the ticket into this new file, which only you can read
+    #[arg(help = pick(
+        "Write the ticket into this new file, which only you can read",
+        "招待券を、自分だけが読める新しいファイルに書く",
+    ))]
     #[arg(long, value_name = "FILE")]
     pub out: Option<PathBuf>,
 }
@@ -193,18 +298,31 @@ pub struct InviteArgs {
 /// What `kukuri topic accept` takes.
 #[derive(Debug, Args)]
 pub struct AcceptArgs {
-    /// File with the ticket; - is standard input; without it, kukuri asks on the terminal
+    #[arg(help = pick(
+        "File with the ticket; - is standard input; without it, kukuri asks on the terminal",
+        "招待券のファイル。- は標準入力。省略すると端末で尋ねる",
+    ))]
     pub from: Option<PathBuf>,
-    /// Join by a request in your inbox: at least the first 8 digits of its id
+    #[arg(help = pick(
+        "Join by a request in your inbox: at least the first 8 digits of its id",
+        "受信箱の申し込みで参加する。ID の先頭 8 桁以上を指定",
+    ))]
     #[arg(long, value_name = "ID", conflicts_with = "from")]
     pub request: Option<String>,
-    /// Your own name for the topic; by default its name, with a number if you have another of that name
+    #[arg(help = pick(
+        "Your own name for the topic; by default its name, with a number if you have another of \
+         that name",
+        "自分だけが使うトピックの名前。既定は元の名前で、同じ名前のトピックがあれば番号が付く",
+    ))]
     #[arg(long = "as", value_name = "NAME")]
     pub local_name: Option<String>,
-    /// Do not ask whether to join
+    #[arg(help = pick("Do not ask whether to join", "参加するかどうかを尋ねない"))]
     #[arg(long)]
     pub yes: bool,
-    /// Seconds to wait for a member who lets you in
+    #[arg(help = pick(
+        "Seconds to wait for a member who lets you in",
+        "入れてくれるメンバーを待つ秒数",
+    ))]
     #[arg(long, value_name = "SECS", default_value_t = 60)]
     pub wait: u64,
 }
@@ -212,9 +330,12 @@ pub struct AcceptArgs {
 /// What `kukuri topic owner` takes.
 #[derive(Debug, Args)]
 pub struct OwnerArgs {
-    /// Name of the topic, or id: and the beginning of its id
+    #[arg(help = shared::topic())]
     pub topic: String,
-    /// Move the owner key into this new file, which only you can read
+    #[arg(help = pick(
+        "Move the owner key into this new file, which only you can read",
+        "所有者の鍵を、自分だけが読める新しいファイルに移す",
+    ))]
     #[arg(
         long,
         value_name = "FILE",
@@ -222,13 +343,19 @@ pub struct OwnerArgs {
         conflicts_with = "from"
     )]
     pub to: Option<PathBuf>,
-    /// Also leave the key on this device
+    #[arg(help = pick("Also leave the key on this device", "鍵をこの端末にも残す"))]
     #[arg(long, requires = "to")]
     pub copy: bool,
-    /// Bring the owner key from this file to this device
+    #[arg(help = pick(
+        "Bring the owner key from this file to this device",
+        "所有者の鍵をこのファイルからこの端末に戻す",
+    ))]
     #[arg(long, value_name = "FILE")]
     pub from: Option<PathBuf>,
-    /// Join again with the owner key on this device, and remove your earlier member keys
+    #[arg(help = pick(
+        "Join again with the owner key on this device, and remove your earlier member keys",
+        "この端末にある所有者の鍵で参加し直し、以前の自分のメンバーの鍵を外す",
+    ))]
     #[arg(long = "return", conflicts_with_all = ["to", "from", "copy"])]
     pub returns: bool,
 }
@@ -236,14 +363,18 @@ pub struct OwnerArgs {
 /// What `kukuri topic remove` takes.
 #[derive(Debug, Args)]
 pub struct RemoveArgs {
-    /// Name of the topic, or id: and the beginning of its id
+    #[arg(help = shared::topic())]
     pub topic: String,
-    /// A name that only one author has, at least the first 8 digits of the key, or npub1...
+    #[arg(help = shared::author())]
     pub person: String,
-    /// Also undo what they did as an admin after this line of 'kukuri topic log': at least 8 digits
+    #[arg(help = pick(
+        "Also undo what they did as an admin after this line of 'kukuri topic log': at least 8 \
+         digits",
+        "kukuri topic log のこの行より後に管理者としてしたことも取り消す。8 桁以上",
+    ))]
     #[arg(long, value_name = "ID")]
     pub since: Option<String>,
-    /// Do not ask whether to remove them
+    #[arg(help = pick("Do not ask whether to remove them", "外すかどうかを尋ねない"))]
     #[arg(long)]
     pub yes: bool,
 }
@@ -261,137 +392,200 @@ fn end_ms(text: &str) -> Result<End, String> {
     }
 }
 
-pub(super) const TOPIC_EXAMPLES: &str = "\
-Examples:
-  kukuri topic join lobby
-  kukuri topic list
-  kukuri topic show lobby --tracker
-  kukuri topic leave lobby
-  kukuri topic create family --private
-  kukuri topic members family";
+pub(super) const TOPIC_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri topic join lobby",
+    "kukuri topic list",
+    "kukuri topic show lobby --tracker",
+    "kukuri topic leave lobby",
+    "kukuri topic create family --private",
+    "kukuri topic members family",
+])]);
 
-const LEAVE_EXAMPLES: &str = "\
-You leave on all your devices, and nothing is deleted: 'kukuri read' still shows the posts, and an
-owner key stays. To come back to a private topic you need a new ticket, or its owner key.
+const LEAVE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "You leave on all your devices, and nothing is deleted: 'kukuri read' still shows the posts, and an\n\
+         owner key stays. To come back to a private topic you need a new ticket, or its owner key.",
+        "自分のすべての端末で抜けます。何も消えません。投稿は kukuri read で読め、所有者の鍵も残ります。\n\
+         非公開トピックに戻るには、新しい招待券か所有者の鍵が必要です。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri topic leave family --yes",
+        "kukuri topic list --all",
+        "kukuri read family",
+    ]),
+]);
 
-Examples:
-  kukuri topic create family --private
-  kukuri topic leave family --yes
-  kukuri topic list --all
-  kukuri read family";
+const ERASE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "It deletes the posts, the log and the keys, also an owner key, and cannot be undone. Nobody is told,\n\
+         and your other devices keep their copies. Leave the topic first.",
+        "投稿、メンバーの記録、鍵（所有者の鍵も）を消去します。元には戻せません。誰にも通知されず、\n\
+         自分のほかの端末には残ります。先にトピックから抜けてください。",
+    ),
+    Examples(&[
+        "kukuri topic create club --private",
+        "kukuri topic leave club --yes",
+        "kukuri topic erase club --yes",
+    ]),
+]);
 
-const ERASE_EXAMPLES: &str = "\
-It deletes the posts, the log and the keys, also an owner key, and cannot be undone. Nobody is told,
-and your other devices keep their copies. Leave the topic first.
+const RENAME_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Your other devices get the new name. The other members keep theirs, and tickets carry the name that\n\
+         the founder gave.",
+        "自分のほかの端末でも新しい名前になります。ほかのメンバーの側では変わりません。\n\
+         チケットには、作った人が付けた名前が入ります。",
+    ),
+    Examples(&[
+        "kukuri topic create club --private",
+        "kukuri topic rename club choir",
+    ]),
+]);
 
-Examples:
-  kukuri topic create club --private
-  kukuri topic leave club --yes
-  kukuri topic erase club --yes";
+const CREATE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "You own the topic. Only members can find it, read it and post in it. A member can copy what they\n\
+         read, and their database is not encrypted.",
+        "トピックの所有者はあなたです。見つけて、読んで、投稿できるのはメンバーだけです。メンバーは読んだものを\n\
+         写せます。メンバーのデータベースは暗号化されません。",
+    ),
+    Text(
+        "With --from, everybody in the other topic gets a request: all its members, or in a public topic those who\n\
+         wrote there lately or are connected. Use it if you lost the owner key, or if somebody stole it.",
+        "--from を付けると、元のトピックの全員に招待が届きます。公開トピックでは、最近書いた人と接続中の人に\n\
+         届きます。所有者の鍵をなくしたときや盗まれたときに使ってください。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri topic create family2 --from family",
+        "kukuri topic invite family",
+        "kukuri join family",
+    ]),
+]);
 
-const RENAME_EXAMPLES: &str = "\
-Your other devices get the new name. The other members keep theirs, and tickets carry the name that
-the founder gave.
+const INVITE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Anybody who sees the ticket can join, so send it only to the person whom you invite. Read the five\n\
+         words to each other: if they are the same on both sides, nobody has exchanged the ticket. One member\n\
+         must be online when somebody joins.",
+        "招待券を見た人は誰でも参加できます。招待する相手だけに送ってください。五つの言葉を互いに読み上げて、\n\
+         両方で同じなら、招待券はすり替えられていません。参加するときは、メンバーが一人オンラインでいる必要が\n\
+         あります。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri topic invite family",
+        "kukuri topic invite family --once --expires 2h",
+        "kukuri topic invite family --once --label 'for Oma'",
+        "kukuri topic invite family --out ticket.txt",
+        "kukuri topic invite family --json",
+    ]),
+]);
 
-Examples:
-  kukuri topic create club --private
-  kukuri topic rename club choir";
+const ACCEPT_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri shows the topic, who invites you and five words, and asks before it joins. If no member is\n\
+         online, your node asks again whenever it runs.",
+        "kukuri はトピック、招待した人、五つの言葉を示し、参加する前に尋ねます。オンラインのメンバーがいなければ、\n\
+         ノードが動いているときに何度でも頼みます。",
+    ),
+    Examples(&[
+        "kukuri topic accept family.ticket",
+        "kukuri topic accept family.ticket --as in-laws",
+        "cat family.ticket | kukuri topic accept --yes -",
+        "kukuri topic accept --request 3f3f3f3f",
+    ]),
+]);
 
-const CREATE_EXAMPLES: &str = "\
-You own the topic. Only members can find it, read it and post in it. A member can copy what they
-read, and their database is not encrypted.
+const INVITES_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "People who have joined by an invite stay members when you close it.",
+        "招待を取り消しても、それで参加した人はメンバーのままです。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri topic invite family",
+        "kukuri topic invites family",
+        "kukuri topic invites revoke family all",
+        "kukuri topic invites family --all",
+    ]),
+]);
 
-With --from, everybody in the other topic gets a request: all its members, or in a public topic those who
-wrote there lately or are connected. Use it if you lost the owner key, or if somebody stole it.
+const MEMBERS_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
+    "kukuri topic create family --private",
+    "kukuri topic members family",
+    "kukuri topic members family --json",
+])]);
 
-Examples:
-  kukuri topic create family --private
-  kukuri topic create family2 --from family
-  kukuri topic invite family
-  kukuri join family";
+const REMOVE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "They keep what they have read, and can read nothing new. kukuri also closes all open invites. Only\n\
+         the owner can remove an admin.",
+        "外された人は、読んだものを持ち続けますが、新しいものは読めません。有効な招待もすべて取り消されます。\n\
+         管理者を外せるのは所有者だけです。",
+    ),
+    Examples(&[
+        "kukuri topic remove team ken",
+        "kukuri topic remove team 7e7e9c42 --yes",
+    ]),
+]);
 
-const INVITE_EXAMPLES: &str = "\
-Anybody who sees the ticket can join, so send it only to the person whom you invite. Read the five
-words to each other: if they are the same on both sides, nobody has exchanged the ticket. One member
-must be online when somebody joins.
+const ADMIN_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Only the owner can name admins, and only the owner can remove them.",
+        "管理者を決められるのも、管理者を外せるのも、所有者だけです。",
+    ),
+    Examples(&["kukuri topic admin add team ken"]),
+]);
 
-Examples:
-  kukuri topic create family --private
-  kukuri topic invite family
-  kukuri topic invite family --once --expires 2h
-  kukuri topic invite family --once --label 'for Oma'
-  kukuri topic invite family --out ticket.txt
-  kukuri topic invite family --json";
+const OWNER_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The holder of the owner key decides for ever who is an admin of the topic, and who is not. Keep the\n\
+         file away from your devices, so that a thief of one of them cannot take the topic. Give a copy to one\n\
+         person whom you trust. To name or remove an admin, bring the key back.",
+        "所有者の鍵を持つ人は、誰が管理者かをいつまでも決められます。ファイルは端末とは別の場所に置いてください。\n\
+         端末を盗まれても、トピックは奪われません。信頼できる一人に写しを渡してください。管理者を決めたり外したり\n\
+         するときは、鍵を戻してください。",
+    ),
+    Text(
+        "Use --return after you left, or after you lost a device that had your member key. Once your node has\n\
+         met another member, it closes all invites and removes your earlier member keys.",
+        "--return は、抜けたあとや、メンバーの鍵が入った端末をなくしたあとに使います。ノードがほかのメンバーに\n\
+         会うと、招待をすべて取り消し、以前の自分のメンバーの鍵を外します。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri topic owner family --to owner.key",
+        "kukuri topic owner family --from owner.key",
+        "kukuri topic owner family --return",
+    ]),
+]);
 
-const ACCEPT_EXAMPLES: &str = "\
-kukuri shows the topic, who invites you and five words, and asks before it joins. If no member is
-online, your node asks again whenever it runs.
+const ROTATE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "kukuri does this by itself each week, and when somebody is removed. Do it yourself if you think that\n\
+         somebody has copied the secret.",
+        "kukuri は毎週、また人が外されたときに、自動でこれをします。誰かが秘密を写したと思うときは、自分で実行\n\
+         してください。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri topic rotate family",
+    ]),
+]);
 
-Examples:
-  kukuri topic accept family.ticket
-  kukuri topic accept family.ticket --as in-laws
-  cat family.ticket | kukuri topic accept --yes -
-  kukuri topic accept --request 3f3f3f3f";
-
-const INVITES_EXAMPLES: &str = "\
-People who have joined by an invite stay members when you close it.
-
-Examples:
-  kukuri topic create family --private
-  kukuri topic invite family
-  kukuri topic invites family
-  kukuri topic invites revoke family all
-  kukuri topic invites family --all";
-
-const MEMBERS_EXAMPLES: &str = "\
-Examples:
-  kukuri topic create family --private
-  kukuri topic members family
-  kukuri topic members family --json";
-
-const REMOVE_EXAMPLES: &str = "\
-They keep what they have read, and can read nothing new. kukuri also closes all open invites. Only
-the owner can remove an admin.
-
-Examples:
-  kukuri topic remove team ken
-  kukuri topic remove team 7e7e9c42 --yes";
-
-const ADMIN_EXAMPLES: &str = "\
-Only the owner can name admins, and only the owner can remove them.
-
-Examples:
-  kukuri topic admin add team ken";
-
-const OWNER_EXAMPLES: &str = "\
-The holder of the owner key decides for ever who is an admin of the topic, and who is not. Keep the
-file away from your devices, so that a thief of one of them cannot take the topic. Give a copy to one
-person whom you trust. To name or remove an admin, bring the key back.
-
-Use --return after you left, or after you lost a device that had your member key. Once your node has
-met another member, it closes all invites and removes your earlier member keys.
-
-Examples:
-  kukuri topic create family --private
-  kukuri topic owner family --to owner.key
-  kukuri topic owner family --from owner.key
-  kukuri topic owner family --return";
-
-const ROTATE_EXAMPLES: &str = "\
-kukuri does this by itself each week, and when somebody is removed. Do it yourself if you think that
-somebody has copied the secret.
-
-Examples:
-  kukuri topic create family --private
-  kukuri topic rotate family";
-
-const LOG_EXAMPLES: &str = "\
-Each line is signed, and kukuri has checked it.
-
-Examples:
-  kukuri topic create family --private
-  kukuri topic log family
-  kukuri topic log family --json";
+const LOG_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Each line is signed, and kukuri has checked it.",
+        "どの行にも署名があり、kukuri が確かめています。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri topic log family",
+        "kukuri topic log family --json",
+    ]),
+]);
 
 #[cfg(test)]
 mod tests {

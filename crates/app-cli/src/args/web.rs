@@ -1,49 +1,65 @@
 //! `kukuri web`, as types. Parsing and help only.
 
 use clap::{Args, Subcommand};
+use kukuri_terminal::language::pick;
 
-pub(super) const WEB_EXAMPLES: &str = "\
-Your node serves the page of the desktop app. The browser holds no key, and works only while the node runs.
-The port is open only while a browser is signed in, a code is open, or web.listen is set.
+use super::after_help::{AfterHelp, Examples, Text};
 
-Without a command, this prints a link for a browser on this machine. If no node runs, it runs one until Ctrl-C.
+pub(super) const WEB_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Your node serves the page of the desktop app. The browser holds no key, and works only while the node runs.\n\
+         The port is open only while a browser is signed in, a code is open, or web.listen is set.",
+        "ノードがデスクトップアプリと同じ画面を配信する。ブラウザーは鍵を持たず、ノードが動いている間だけ使える。\n\
+         ポートが開くのは、ブラウザーがサインインしている間、コードが有効な間、web.listen を設定したときだけ。",
+    ),
+    Text(
+        "Without a command, this prints a link for a browser on this machine. If no node runs, it runs one until Ctrl-C.",
+        "コマンドを付けなければ、この端末のブラウザー用のリンクを表示する。ノードが動いていなければ、Ctrl-C まで動かす。",
+    ),
+    Examples(&[
+        "kukuri web --open",
+        "kukuri web add phone",
+        "kukuri web list",
+        "kukuri web remove phone",
+    ]),
+]);
 
-Examples:
-  kukuri web --open
-  kukuri web add phone
-  kukuri web list
-  kukuri web remove phone";
+const ADD_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "A node must be running. Scan the code with the phone, compare three words, and allow it here. A browser that\n\
+         you allow reads and writes as you: show the code to nobody. It works once, for 10 minutes.",
+        "ノードが動いている必要がある。スマートフォンでコードを読み取り、3 語を見比べて、ここで許可する。許可したブラウザーは\n\
+         あなたとして読み書きできるので、コードは人に見せない。1 回限り、10 分間有効。",
+    ),
+    Examples(&["kukuri web add phone", "kukuri web add tablet --yes --json"]),
+]);
 
-const ADD_EXAMPLES: &str = "\
-A node must be running. Scan the code with the phone, compare three words, and allow it here. A browser that
-you allow reads and writes as you: show the code to nobody. It works once, for 10 minutes.
+const LIST_EXAMPLES: AfterHelp =
+    AfterHelp(&[Examples(&["kukuri web list", "kukuri web list --json"])]);
 
-Examples:
-  kukuri web add phone
-  kukuri web add tablet --yes --json";
+const RENAME_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&["kukuri web rename phone kitchen"])]);
 
-const LIST_EXAMPLES: &str = "\
-Examples:
-  kukuri web list
-  kukuri web list --json";
-
-const RENAME_EXAMPLES: &str = "\
-Examples:
-  kukuri web rename phone kitchen";
-
-const REMOVE_EXAMPLES: &str = "\
-The browser loses its access at once, also if no node runs. It never held a key. Invites that it made stay
-open unless you close them; on a terminal, kukuri asks.
-
-Examples:
-  kukuri web remove phone
-  kukuri web remove phone --close-invites
-  kukuri web remove --all";
+const REMOVE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The browser loses its access at once, also if no node runs. It never held a key. Invites that it made stay\n\
+         open unless you close them; on a terminal, kukuri asks.",
+        "ブラウザーはすぐに使えなくなる。ノードが動いていなくてもよい。ブラウザーが鍵を持ったことはない。そのブラウザーで作った招待は、\n\
+         閉じない限り有効なまま。端末では、閉じるかどうかを尋ねる。",
+    ),
+    Examples(&[
+        "kukuri web remove phone",
+        "kukuri web remove phone --close-invites",
+        "kukuri web remove --all",
+    ]),
+]);
 
 /// `kukuri web`
 #[derive(Debug, Args)]
 pub struct WebArgs {
-    /// Open the link in this machine's browser
+    #[arg(help = pick(
+        "Open the link in this machine's browser",
+        "リンクをこの端末のブラウザーで開く",
+    ))]
     #[arg(long)]
     pub open: bool,
     #[command(subcommand)]
@@ -53,36 +69,57 @@ pub struct WebArgs {
 /// What `kukuri web` does with the browsers.
 #[derive(Debug, Subcommand)]
 pub enum WebCommand {
-    /// Sign in a phone or another browser, with a code
+    #[command(about = pick(
+        "Sign in a phone or another browser, with a code",
+        "コードでスマートフォンなどのブラウザーをサインインさせる",
+    ))]
     #[command(after_help = ADD_EXAMPLES)]
     Add {
-        /// Your name for the browser; by default what it calls itself
+        #[arg(help = pick(
+            "Your name for the browser; by default what it calls itself",
+            "ブラウザーに付ける名前。省略するとブラウザーが名乗る名前になる",
+        ))]
         name: Option<String>,
-        /// Let in the first browser that uses the code, and do not wait for it
+        #[arg(help = pick(
+            "Let in the first browser that uses the code, and do not wait for it",
+            "最初にコードを使ったブラウザーをそのまま許可する。サインインは待たない",
+        ))]
         #[arg(long)]
         yes: bool,
     },
-    /// List the browsers that are signed in
+    #[command(about = pick(
+        "List the browsers that are signed in",
+        "サインイン中のブラウザーを一覧する",
+    ))]
     #[command(after_help = LIST_EXAMPLES)]
     List,
-    /// Give a browser another name
+    #[command(about = pick("Give a browser another name", "ブラウザーの名前を変える"))]
     #[command(after_help = RENAME_EXAMPLES)]
     Rename {
-        /// The browser's name, or its id
+        #[arg(help = pick("The browser's name, or its id", "ブラウザーの名前または ID"))]
         browser: String,
-        /// The new name of the browser
+        #[arg(help = pick("The new name of the browser", "ブラウザーの新しい名前"))]
         name: String,
     },
-    /// Sign out a browser, for example that of a lost phone
+    #[command(about = pick(
+        "Sign out a browser, for example that of a lost phone",
+        "なくしたスマートフォンなどのブラウザーをサインアウトさせる",
+    ))]
     #[command(after_help = REMOVE_EXAMPLES)]
     Remove {
-        /// The browser's name, or its id
+        #[arg(help = pick("The browser's name, or its id", "ブラウザーの名前または ID"))]
         #[arg(required_unless_present = "all")]
         browser: Option<String>,
-        /// Sign out every browser, and end all unused codes
+        #[arg(help = pick(
+            "Sign out every browser, and end all unused codes",
+            "すべてのブラウザーをサインアウトし、未使用のコードも無効にします",
+        ))]
         #[arg(long, conflicts_with = "browser")]
         all: bool,
-        /// Also close the invites that it made
+        #[arg(help = pick(
+            "Also close the invites that it made",
+            "そのブラウザーで作った招待も閉じる",
+        ))]
         #[arg(long)]
         close_invites: bool,
     },

@@ -24,14 +24,23 @@ pub async fn mute(
         let changed = client.mute(author.pubkey).await?;
         let mut answer = json!({ "muted": true, "changed": changed });
         let mut lines = vec![match changed {
-            true => say!("{author} is muted", author = named(&author)),
-            false => say!("{author} was muted already", author = named(&author)),
+            true => say!(
+                "{author} is muted",
+                "{author} を隠しました",
+                author = named(&author)
+            ),
+            false => say!(
+                "{author} was muted already",
+                "{author} はすでに隠しています",
+                author = named(&author)
+            ),
         }];
         if forgets_files {
             let files = client.forget_files_of(author.pubkey).await?;
             answer["forgotten_files"] = json!(files);
             lines.push(say!(
                 "files of theirs that are forgotten now: {n}",
+                "この人のファイルを {n} 個破棄しました",
                 n = files
             ));
         }
@@ -41,6 +50,7 @@ pub async fn mute(
         if !forgets_files && usage.bytes > usage.own_bytes {
             console.remark(&say!(
                 "to remove their files from this device too: kukuri mute {key} --forget-files",
+                "この人のファイルもこの端末から破棄するには: kukuri mute {key} --forget-files",
                 key = author.pubkey.short()
             ));
         }
@@ -59,9 +69,14 @@ pub async fn unmute(args: &ProfileArgs, who: &str) -> Result<(), Failure> {
             |_| match changed {
                 true => say!(
                     "you see the posts of {author} again",
+                    "{author} をまた表示します",
                     author = named(&author)
                 ),
-                false => say!("{author} was not muted", author = named(&author)),
+                false => say!(
+                    "{author} was not muted",
+                    "{author} は隠していません",
+                    author = named(&author)
+                ),
             },
         )
     })
@@ -75,7 +90,7 @@ async fn list(args: &ProfileArgs) -> Result<(), Failure> {
             return console.json(&json!({ "authors": muted }));
         }
         if muted.is_empty() {
-            return console.text(&say!("nobody is muted"));
+            return console.text(&say!("nobody is muted", "隠している投稿者はいません"));
         }
         let lines: Vec<String> = muted.iter().map(named).collect();
         console.text(&lines.join("\n"))

@@ -60,6 +60,7 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
         let mut lines = vec![match is_stream {
             true => say!(
                 "the backup went to {file}; kukuri cannot read it back from there",
+                "バックアップを {file} に送りました。ここからは読み返して確かめることができません",
                 file = text::one_line(&made.file)
             ),
             false => render::backup(made),
@@ -77,10 +78,14 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
         console.remark(&warning);
     }
     if !options.all_files && made.files.is_some_and(|files| files.left_out.count > 0) {
-        console.remark(&say!("To have the other files in it too, add --all-files."));
+        console.remark(&say!(
+            "To have the other files in it too, add --all-files.",
+            "ほかのファイルも入れるには --all-files を付けてください。"
+        ));
     }
     console.remark(&say!(
-        "Keep it on another disk, and keep its passphrase: without it nobody can open the file."
+        "Keep it on another disk, and keep its passphrase: without it nobody can open the file.",
+        "別のディスクに置き、パスフレーズも保管してください。これがないと誰もファイルを開けません。"
     ));
     Ok(())
 }
@@ -96,6 +101,7 @@ async fn may_replace(file: &Path) -> Result<bool, Failure> {
     }
     let question = say!(
         "{file} is there already. Replace it? [y/N] ",
+        "{file} はもうあります。置き換えますか? [y/N] ",
         file = file.display()
     );
     match is_yes(&ask(question).await?) {
@@ -166,7 +172,8 @@ async fn lost(
     console.remark(&render::earlier_devices(devices));
     loop {
         let question = say!(
-            "Which of them are lost? They are removed for ever. Type their digits, 'all', or nothing for none: "
+            "Which of them are lost? They are removed for ever. Type their digits, 'all', or nothing for none: ",
+            "なくしたのはどれですか? 永久に外されます。桁か all を入力。なければそのまま Enter: "
         );
         let answer = ask(question).await?;
         let words: Vec<String> = answer
@@ -204,11 +211,15 @@ fn chosen(
             let message = format!("'{}' is none of your earlier devices", text::one_line(word));
             return Err(Failure::new(Code::NotFound, message)
                 .detail(format!("they are: {}", known.join(", ")))
-                .hint("give its name, or at least the first 8 digits that are shown"));
+                .hint(
+                    "give its name, or at least the first 8 digits that are shown",
+                    "名前か、表示された ID の最初の 8 桁以上を指定してください",
+                ));
         }
         if meant.len() > 1 && digits != "all" {
             let message = format!("'{digits}' fits more than one device");
-            return Err(Failure::new(Code::Ambiguous, message).hint("give more digits"));
+            return Err(Failure::new(Code::Ambiguous, message)
+                .hint("give more digits", "もっと多くの桁を指定してください"));
         }
         chosen.extend(meant);
     }

@@ -30,8 +30,16 @@ async fn add(args: &ProfileArgs, topic: &str, id: &str) -> Result<(), Failure> {
         let changed = client.add_bookmark(&topic, id).await?;
         let answer = json!({ "bookmarked": true, "changed": changed, "id": id });
         console.answer(&answer, |_| match changed {
-            true => say!("{id} is among your bookmarks now", id = id.short()),
-            false => say!("{id} was among your bookmarks already", id = id.short()),
+            true => say!(
+                "{id} is among your bookmarks now",
+                "{id} をブックマークしました",
+                id = id.short()
+            ),
+            false => say!(
+                "{id} was among your bookmarks already",
+                "{id} はすでにブックマークにあります",
+                id = id.short()
+            ),
         })
     })
     .await
@@ -48,7 +56,11 @@ async fn remove(args: &ProfileArgs, id: &str) -> Result<(), Failure> {
         let id = client.remove_bookmark(id).await?;
         let answer = json!({ "bookmarked": false, "changed": true, "id": id });
         console.answer(&answer, |_| {
-            say!("{id} is no longer among your bookmarks", id = id.short())
+            say!(
+                "{id} is no longer among your bookmarks",
+                "{id} をブックマークから外しました",
+                id = id.short()
+            )
         })
     })
     .await
@@ -78,7 +90,8 @@ async fn list(args: &ProfileArgs, limit: u32) -> Result<(), Failure> {
         }
         if bookmarks.is_empty() {
             console.remark(&say!(
-                "you have no bookmarks; keep a post: kukuri bookmark add TOPIC ID"
+                "you have no bookmarks; keep a post: kukuri bookmark add TOPIC ID",
+                "ブックマークはまだありません。投稿を残すには: kukuri bookmark add TOPIC ID"
             ));
         }
         let mut render = console.render(client.author());

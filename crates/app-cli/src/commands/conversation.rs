@@ -82,11 +82,18 @@ async fn show_thread(
         return Ok(());
     };
     if first.reply.is_some() {
-        console.remark(&say!("the first post of this thread is not here"));
+        console.remark(&say!(
+            "the first post of this thread is not here",
+            "このスレッドの最初の投稿はここにありません"
+        ));
     }
     if posts.len() > PAGE_POSTS_MAX as usize {
         let n = render::grouped(PAGE_POSTS_MAX.into());
-        console.remark(&say!("only the newest {n} answers are shown", n = n));
+        console.remark(&say!(
+            "only the newest {n} answers are shown",
+            "新しい返信 {n} 件だけを表示します",
+            n = n
+        ));
     }
     let mut last_at = None;
     for post in posts {
@@ -216,8 +223,10 @@ pub async fn undo(
         if own.len() > 1 {
             let signs: Vec<String> = own.keys().map(|content| text::one_line(content)).collect();
             let message = format!("you have reacted with {}", signs.join(" and "));
-            return Err(Failure::new(Code::Usage, message)
-                .hint("name the reaction to remove: kukuri react TOPIC ID SIGN --undo"));
+            return Err(Failure::new(Code::Usage, message).hint(
+                "name the reaction to remove: kukuri react TOPIC ID SIGN --undo",
+                "取り消す反応を指定してください: kukuri react トピック ID 記号 --undo",
+            ));
         }
         let sent = match own.into_values().next() {
             Some(own) => Some(target.client.delete(&target.topic, own).await?),

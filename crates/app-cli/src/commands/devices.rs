@@ -53,12 +53,14 @@ pub(super) async fn ask_loss(is_wiped: bool, may_ask: bool) -> Result<Loss, Fail
     };
     let is_wiped = is_wiped
         || denies(say!(
-            "Could somebody get into the device? Say no only if it was erased or destroyed. [Y/n] "
+            "Could somebody get into the device? Say no only if it was erased or destroyed. [Y/n] ",
+            "誰かに端末の中を見られるおそれはありますか? 消去済みか壊れている場合だけ n と答えてください。[Y/n] "
         ))
         .await?;
     let had_owner_keys = !is_wiped
         && !denies(say!(
-            "Were owner keys on it? They are on the device on which you made a private topic, unless you moved them. [Y/n] "
+            "Were owner keys on it? They are on the device on which you made a private topic, unless you moved them. [Y/n] ",
+            "その端末に所有者の鍵はありましたか? 鍵は、移していなければ、非公開のトピックを作った端末にあります。[Y/n] "
         ))
         .await?;
     Ok(Loss {
@@ -76,7 +78,9 @@ async fn ask_kind(is_full: bool, is_limited: bool) -> Result<DeviceKind, Failure
     }
     let answer = ask(say!(
         "A full device can invite, remove, add devices and make a complete backup. A limited one only reads,\n\
-         writes and lets invited people in, which suits a server. Add a full device? [Y/n] "
+         writes and lets invited people in, which suits a server. Add a full device? [Y/n] ",
+        "全機能の端末は、招待する、外す、端末を追加する、完全なバックアップを作ることができます。制限付きの端末は\n\
+         読み書きと招待された人の受け入れだけができ、サーバーに向いています。全機能の端末にしますか? [Y/n] "
     ))
     .await?;
     Ok(match answer.is_empty() || is_yes(&answer) {
@@ -107,6 +111,7 @@ async fn rename(args: &ProfileArgs, device: Option<&str>, name: &str) -> Result<
         console.answer(&json!({ "peer_id": peer_id, "name": name }), |_| {
             say!(
                 "the device {device} is called {name} now",
+                "端末 {device} の名前を {name} にしました",
                 device = peer_id.short(),
                 name = text::one_line(name)
             )
@@ -169,10 +174,14 @@ fn to_remove(text: &str, own: &OwnDevicesView) -> Result<(PeerId, String), Failu
 async fn confirm_removal(device: &str) -> Result<(), Failure> {
     if !has_terminal() {
         let message = format!("kukuri cannot ask here whether to remove {device}");
-        return Err(Failure::new(Code::Usage, message).hint("add --yes to remove the device"));
+        return Err(Failure::new(Code::Usage, message).hint(
+            "add --yes to remove the device",
+            "端末を外すには --yes を付けてください",
+        ));
     }
     let question = say!(
         "Remove the device {device} for ever? It keeps what it has read. [y/N] ",
+        "端末 {device} を永久に外しますか? 読んだものは端末に残ります。[y/N] ",
         device = device
     );
     if !is_yes(&ask(question).await?) {
@@ -235,8 +244,10 @@ fn find<'a, T>(
         }
         _ => {
             let message = format!("'{text}' fits more than one device");
-            Err(Failure::new(Code::Ambiguous, message)
-                .hint("give the digits that `kukuri device list` shows"))
+            Err(Failure::new(Code::Ambiguous, message).hint(
+                "give the digits that `kukuri device list` shows",
+                "`kukuri device list` に出る桁を指定してください",
+            ))
         }
     }
 }

@@ -79,6 +79,10 @@ pub async fn run(args: &ProfileArgs, bundle: Option<Bundle>) -> Result<(), Failu
              It has the version, the system, the settings, these checks, how members were looked for, and\n\
              the end of the log. Names, ids, addresses and paths have stand-ins such as topic-1.\n\
              Read it before you post it.",
+            "\n{path} に報告を書きました\n\
+             バージョン、システム、設定、この検査、参加者の探し方、ログの終わりが入っています。\n\
+             名前、ID、アドレス、パスは topic-1 のような仮の名前に置き換えてあります。\n\
+             公開する前に読んでください。",
             path = bundle.path.display()
         ))?,
         (None, false) => {}
@@ -101,5 +105,8 @@ fn write(bundle: &Bundle, report: &str) -> Result<(), Failure> {
 
 fn is_there(path: &Path) -> Failure {
     let message = format!("{} is there already", path.display());
-    Failure::new(Code::Refused, message).hint("name another file, or replace it with --overwrite")
+    Failure::new(Code::Refused, message).hint(
+        "name another file, or replace it with --overwrite",
+        "別のファイルを指定するか、--overwrite で置き換えてください",
+    )
 }

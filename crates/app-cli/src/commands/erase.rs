@@ -28,7 +28,10 @@ pub async fn run(args: &ProfileArgs, options: &EraseArgs) -> Result<(), Failure>
     if options.yes {
         console.remark(&warning);
     } else if has_terminal() {
-        let question = say!("Erase this profile for ever? [y/N] ");
+        let question = say!(
+            "Erase this profile for ever? [y/N] ",
+            "このプロファイルを完全に消去しますか? [y/N] "
+        );
         if !is_yes(&ask(format!("{warning}\n{question}")).await?) {
             let failure = Failure::new(Code::NotConfirmed, "the profile was not erased");
             return Err(failure.detail("nothing was changed"));
@@ -36,7 +39,10 @@ pub async fn run(args: &ProfileArgs, options: &EraseArgs) -> Result<(), Failure>
     } else {
         console.remark(&warning);
         let message = "kukuri cannot ask here whether to erase the profile";
-        return Err(Failure::new(Code::Usage, message).hint("add --yes to erase the profile"));
+        return Err(Failure::new(Code::Usage, message).hint(
+            "add --yes to erase the profile",
+            "プロファイルを消去するには --yes を付けてください",
+        ));
     }
     let recorded = keys::recorded(&place)?.and_then(|file| file.keys);
     let peer_id = recorded.map(|keys| keys.peer_id);

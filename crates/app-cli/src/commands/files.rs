@@ -76,8 +76,10 @@ impl Chosen {
             let entry = kv.value(key_of(key)?).await?;
             let file = entry.file.ok_or_else(|| {
                 let message = format!("{} holds no file", text::one_line(key));
-                Failure::new(Code::NotFound, message)
-                    .hint("print its value: kukuri kv get TOPIC KEY")
+                Failure::new(Code::NotFound, message).hint(
+                    "print its value: kukuri kv get TOPIC KEY",
+                    "値を表示するには: kukuri kv get TOPIC KEY",
+                )
             })?;
             return Ok(Self {
                 topic: kv.topic,
@@ -138,7 +140,11 @@ async fn list(
             return console.json(&json!({ "topic": topic.name, "posts": posts }));
         }
         let Some(oldest) = posts.last().map(|post| post.event.id()) else {
-            console.remark(&say!("no files in #{topic}", topic = topic));
+            console.remark(&say!(
+                "no files in #{topic}",
+                "#{topic} にファイルはありません",
+                topic = topic
+            ));
             return Ok(());
         };
         if !client
@@ -148,6 +154,7 @@ async fn list(
         {
             console.remark(&say!(
                 "there are older ones: kukuri file list {topic} --before {id}",
+                "これより前のファイルを見るには: kukuri file list {topic} --before {id}",
                 topic = argument(&topic.name),
                 id = oldest.short()
             ));
@@ -190,8 +197,10 @@ async fn get(args: &ProfileArgs, options: &FileGetArgs) -> Result<(), Failure> {
     let console = Console::of_process(args.json);
     if is_printed && console.is_terminal {
         return Err(
-            Failure::new(Code::Usage, "kukuri does not print a file on a terminal")
-                .hint("name a file with -o FILE, or send the output to a file or a program"),
+            Failure::new(Code::Usage, "kukuri does not print a file on a terminal").hint(
+                "name a file with -o FILE, or send the output to a file or a program",
+                "-o FILE でファイルを指定するか、出力をファイルやプログラムに渡してください",
+            ),
         );
     }
     let saved = download::run(args, Need::Read, async |client, console| {
@@ -235,10 +244,19 @@ async fn keep(args: &ProfileArgs, which: &WhichFiles, is_kept: bool) -> Result<(
         }
         chosen.answer(console, |file, name| {
             match (is_kept, file.availability.state) {
-                (false, _) => say!("{name} may go when kukuri makes room", name = name),
-                (true, FileState::Here) => say!("{name} stays on this device", name = name),
+                (false, _) => say!(
+                    "{name} may go when kukuri makes room",
+                    "{name} の保持をやめました。空きを作るときに消えることがあります",
+                    name = name
+                ),
+                (true, FileState::Here) => say!(
+                    "{name} stays on this device",
+                    "{name} をこの端末に保持します",
+                    name = name
+                ),
                 (true, _) => say!(
                     "{name} will stay on this device; your node fetches it when it runs",
+                    "{name} をこの端末に保持します。ノードが動いているときに取得します",
                     name = name
                 ),
             }
@@ -254,18 +272,28 @@ async fn keep_topic(args: &ProfileArgs, topic: &str, is_kept: bool) -> Result<()
         let topic = client.readable_topic(&topic).await?.named();
         let kept = client.keep_topic_files(&topic, is_kept).await?;
         let is_joined = client.topic(&topic).await.is_ok();
-        let (files, size) = (render::counted(kept.count, "file"), size_text(kept.bytes));
+        let (files, size) = (render::counted::files(kept.count), size_text(kept.bytes));
         console.answer(&kept, |_| match (is_kept, kept.count) {
-            (true, 0) => say!("no files in #{topic}", topic = topic),
-            (false, 0) => say!("no file of #{topic} was kept", topic = topic),
+            (true, 0) => say!(
+                "no files in #{topic}",
+                "#{topic} にファイルはありません",
+                topic = topic
+            ),
+            (false, 0) => say!(
+                "no file of #{topic} was kept",
+                "#{topic} に保持しているファイルはありません",
+                topic = topic
+            ),
             (true, _) => say!(
                 "keeping {files} of #{topic} on this device ({size})",
+                "#{topic} の{files}（{size}）をこの端末に保持します",
                 files = files,
                 topic = topic,
                 size = size
             ),
             (false, _) => say!(
                 "no longer keeping {files} of #{topic} ({size})",
+                "#{topic} の{files}（{size}）の保持をやめました",
                 files = files,
                 topic = topic,
                 size = size
@@ -276,10 +304,12 @@ async fn keep_topic(args: &ProfileArgs, topic: &str, is_kept: bool) -> Result<()
             console.remark(&match is_joined {
                 true => say!(
                     "not here yet: {n}; your node fetches them while it runs",
+                    "{n} 件はまだこの端末にありません。ノードが動いている間に取得します",
                     n = n
                 ),
                 false => say!(
                     "not here: {n}; your node fetches nothing in a topic that you have left",
+                    "{n} 件はこの端末にありません。抜けたトピックのファイルは取得できません",
                     n = n
                 ),
             });
@@ -304,6 +334,7 @@ async fn forget(args: &ProfileArgs, which: &WhichFiles, is_agreed: bool) -> Resu
         chosen.answer(console, |file, name| {
             say!(
                 "{name} is forgotten on this device; to undo that: kukuri file forgotten --undo {id}",
+                "{name} をこの端末から破棄しました。取り消すには: kukuri file forgotten --undo {id}",
                 name = name,
                 id = file.id.hash().short()
             )
@@ -320,9 +351,13 @@ async fn confirm_loss(file: &FileView) -> Result<(), Failure> {
     let name = text::one_line(&file.name);
     let refusal = Failure::new(Code::NotConfirmed, format!("nobody else has {name}"))
         .detail("nothing was changed")
-        .hint("add --yes to forget it all the same");
+        .hint(
+            "add --yes to forget it all the same",
+            "ほかに誰も持っていないファイルです。それでも破棄するには --yes を付けてください",
+        );
     let question = say!(
         "Nobody else has {name}, so the members will never get it. Forget it? [y/N] ",
+        "{name} はほかに誰も持っていないため、破棄すると参加者には届きません。破棄しますか？ [y/N] ",
         name = name
     );
     match has_terminal() && is_yes(&ask(question).await?) {
@@ -344,14 +379,22 @@ async fn unforget(args: &ProfileArgs, which: &WhichFiles) -> Result<(), Failure>
         }
         chosen.answer(console, |file, name| match allowed.contains(&file.id) {
             true => allowed_again(&name),
-            false => say!("{name} was not forgotten", name = name),
+            false => say!(
+                "{name} was not forgotten",
+                "{name} は破棄していません",
+                name = name
+            ),
         })
     })
     .await
 }
 
 fn allowed_again(name: &str) -> String {
-    say!("{name} can be fetched again", name = text::one_line(name))
+    say!(
+        "{name} can be fetched again",
+        "{name} はまた取得できます",
+        name = text::one_line(name)
+    )
 }
 
 async fn list_forgotten(args: &ProfileArgs) -> Result<(), Failure> {
@@ -386,7 +429,7 @@ fn answer_forgotten(
     words: impl FnOnce() -> String,
 ) -> Result<(), Failure> {
     console.answer(&json!({ "files": files }), |_| match files.is_empty() {
-        true => say!("no file is forgotten"),
+        true => say!("no file is forgotten", "破棄したファイルはありません"),
         false => words(),
     })
 }
@@ -412,5 +455,8 @@ fn listed_as(mut files: Vec<ForgottenView>, named: &str) -> Result<Vec<Forgotten
             |failure, file| failure.detail(file.id.to_string()),
         ),
     };
-    Err(failure.hint("give the digits that `kukuri file forgotten` shows"))
+    Err(failure.hint(
+        "give the digits that `kukuri file forgotten` shows",
+        "`kukuri file forgotten` に出る桁を指定してください",
+    ))
 }

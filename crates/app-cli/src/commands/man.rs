@@ -4,13 +4,14 @@ use std::{fs, path::Path};
 
 use clap::CommandFactory as _;
 use kukuri_node::{Code, Failure};
+use kukuri_terminal::language;
 
 use crate::args::Cli;
 
 /// Writes a manual page for each command into the folder. The profile is not touched.
 pub fn run(folder: &Path) -> Result<(), Failure> {
-    let written =
-        fs::create_dir_all(folder).and_then(|()| clap_mangen::generate_to(Cli::command(), folder));
+    let generate = || clap_mangen::generate_to(Cli::command(), folder);
+    let written = fs::create_dir_all(folder).and_then(|()| language::in_english(generate));
     written.map_err(|error| {
         let message = format!("failed to write {}: {error}", folder.display());
         Failure::new(Code::Unexpected, message)

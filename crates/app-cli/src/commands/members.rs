@@ -61,6 +61,7 @@ pub(super) async fn create(
         let message = "a public topic need not be made: it is there as soon as somebody joins it";
         return Err(Failure::new(Code::Usage, message).hint(
             "add --private for one that only invited people join; a public one needs only its name",
+            "招待した人だけのトピックなら --private を付けてください。公開トピックは名前だけで参加できます",
         ));
     }
     with_client(args, Need::Node, async |access, console| {
@@ -135,7 +136,11 @@ pub(super) async fn accept(
         }
         if was_in && topic.standing == Some(Standing::In) {
             return console.answer(&topic, |topic| {
-                say!("you are in #{topic} already", topic = topic.name)
+                say!(
+                    "you are in #{topic} already",
+                    "#{topic} にはすでに参加しています",
+                    topic = topic.name
+                )
             });
         }
         let wait = Duration::from_secs(options.wait);
@@ -160,12 +165,18 @@ async fn confirm(client: &Client, ticket: &str, is_agreed: bool) -> Result<(), F
     }
     if !has_terminal() {
         return Err(
-            Failure::new(Code::Usage, "kukuri cannot ask here whether to join")
-                .hint("add --yes if you trust the ticket"),
+            Failure::new(Code::Usage, "kukuri cannot ask here whether to join").hint(
+                "add --yes if you trust the ticket",
+                "招待券を信頼できるなら、--yes を付けてください",
+            ),
         );
     }
     let shown = render::ticket(&client.preview_ticket(ticket).await?, client.now());
-    let answer = ask(format!("{shown}\n{}", say!("Join? [y/N] "))).await?;
+    let answer = ask(format!(
+        "{shown}\n{}",
+        say!("Join? [y/N] ", "参加しますか? [y/N] ")
+    ))
+    .await?;
     match is_yes(&answer) {
         true => Ok(()),
         false => Err(Failure::new(Code::Refused, "you did not join")),
@@ -231,8 +242,10 @@ async fn still_waiting(client: &Client, topic: &TopicRef, name: &TopicName) -> F
         ),
         _ => format!("no member of #{name} has answered yet"),
     };
-    Failure::new(Code::Network, message)
-        .hint("keep your node running, it goes on asking: kukuri up")
+    Failure::new(Code::Network, message).hint(
+        "keep your node running, it goes on asking: kukuri up",
+        "ノードを動かし続けてください。頼み続けます: kukuri up",
+    )
 }
 
 /// `kukuri topic members`
@@ -244,7 +257,8 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
         console.answer(&members, |view| render.members(view, client.now()))?;
         if !members.left.is_empty() {
             console.remark(&say!(
-                "Somebody who has left can return with a backup. An admin ends that: kukuri topic remove TOPIC PERSON"
+                "Somebody who has left can return with a backup. An admin ends that: kukuri topic remove TOPIC PERSON",
+                "退出した人は、バックアップを使って戻れることがあります。管理者が外すと戻れなくなります: kukuri topic remove トピック 相手"
             ));
         }
         for warning in &members.warnings {
@@ -283,10 +297,14 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
         if !options.yes {
             if !has_terminal() {
                 let message = format!("kukuri cannot ask here whether to remove {who}");
-                return Err(Failure::new(Code::Usage, message).hint("add --yes to remove them"));
+                return Err(Failure::new(Code::Usage, message).hint(
+                    "add --yes to remove them",
+                    "外すには --yes を付けてください",
+                ));
             }
             let question = say!(
                 "Remove {who} from {topic}? They keep what they have read. [y/N] ",
+                "{topic} から {who} を外しますか? 読んだものは相手に残ります。[y/N] ",
                 who = who,
                 topic = topic
             );
@@ -301,10 +319,12 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
             heard.below(match heard.is_pending() {
                 false => say!(
                     "{who} is removed; all invites are closed, and the others get a new secret",
+                    "{who} を外しました。招待はすべて取り消され、ほかのメンバーに新しい秘密が渡ります",
                     who = who
                 ),
                 true => say!(
                     "{who} is removed on this device, but still gets posts from members who have not heard of it",
+                    "この端末では {who} を外しました。まだ知らないメンバーからは、引き続き投稿が届きます",
                     who = who
                 ),
             })
@@ -329,6 +349,7 @@ pub(super) async fn name_admin(
         console.answer(&json!({ "admin": person }), |_| {
             say!(
                 "{who} can invite and remove people now",
+                "{who} は人を招待し外せるようになりました",
                 who = shown(&person)
             )
         })
@@ -356,7 +377,8 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
             client.take_owner_key(topic, &key).await?;
             if !was_in {
                 console.remark(&say!(
-                    "You joined by the owner key. Keep your node running until a member is online: kukuri up"
+                    "You joined by the owner key. Keep your node running until a member is online: kukuri up",
+                    "所有者の鍵で参加しました。メンバーがオンラインになるまでノードを動かしておいてください: kukuri up"
                 ));
                 waiting::until_connected(access, console, topic).await;
             }
@@ -375,10 +397,12 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
             |_| match is_here {
                 true => say!(
                     "the owner key is on this device and in {file}",
+                    "所有者の鍵はこの端末と {file} にあります",
                     file = file.display()
                 ),
                 false => say!(
                     "the owner key is in {file} and not on this device any more",
+                    "所有者の鍵は {file} に移り、この端末にはもうありません",
                     file = file.display()
                 ),
             },
@@ -395,11 +419,21 @@ pub(super) async fn return_as_owner(args: &ProfileArgs, topic: &str) -> Result<(
         let mut form = json!(view);
         form["heard"] = json!(heard.json());
         console.answer(&form, |_| {
-            let mut lines = vec![say!("you are in #{topic} with a new member key", topic = view.name)];
+            let mut lines = vec![say!(
+                "you are in #{topic} with a new member key",
+                "新しいメンバーの鍵で #{topic} に参加しました",
+                topic = view.name
+            )];
             if heard == Heard::ByMember {
-                lines.push(say!("All invites are closed, and your earlier member keys are removed."));
+                lines.push(say!(
+                    "All invites are closed, and your earlier member keys are removed.",
+                    "招待をすべて取り消し、以前のメンバーの鍵を外しました。"
+                ));
             } else if heard.is_pending() {
-                lines.push(say!("Once your node has met another member, it closes all invites and removes your earlier member keys."));
+                lines.push(say!(
+                    "Once your node has met another member, it closes all invites and removes your earlier member keys.",
+                    "ノードがほかのメンバーに会うと、招待をすべて取り消し、以前のメンバーの鍵を外します。"
+                ));
             }
             heard.below(lines.join("\n"))
         })
@@ -413,7 +447,11 @@ pub(super) async fn rotate(args: &ProfileArgs, topic: &str) -> Result<(), Failur
         access.client().rotate(topic).await?;
         waiting::until_other_is_connected(access, console, topic).await;
         console.answer(&json!({ "rotated": true }), |_| {
-            say!("{topic} has a new secret", topic = topic)
+            say!(
+                "{topic} has a new secret",
+                "{topic} の秘密が新しくなりました",
+                topic = topic
+            )
         })
     })
     .await
@@ -433,7 +471,10 @@ pub(super) async fn log(args: &ProfileArgs, topic: &str) -> Result<(), Failure> 
 fn statement_ref(text: &str) -> Result<EventRef, Failure> {
     text.parse().map_err(|error| {
         let message = format!("'{text}' is no id: {error}");
-        Failure::new(Code::Usage, message).hint("give at least the first 8 digits that are shown")
+        Failure::new(Code::Usage, message).hint(
+            "give at least the first 8 digits that are shown",
+            "表示された ID の最初の 8 桁以上を指定してください",
+        )
     })
 }
 
@@ -455,7 +496,7 @@ fn one_of(
             Code::Ambiguous,
             format!("{meant} fits more than one {what}"),
         )
-        .hint("give more digits")),
+        .hint("give more digits", "もっと多くの桁を指定してください")),
     }
 }
 
@@ -474,14 +515,17 @@ fn person_among(
         by_digits
             || name == Some(who.to_lowercase())
             || AuthorId::parse(who).is_ok_and(|key| key == author.pubkey)
-            || (author.pubkey == client.author() && (who == "you" || who == say!("you")))
+            || (author.pubkey == client.author() && (who == "you" || who == say!("you", "自分")))
     };
     let mut meant = people.filter(is_meant);
     match (meant.next(), meant.next()) {
         (Some(person), None) => Ok(person),
         (Some(_), Some(_)) => {
             let message = format!("'{}' fits more than one member", text::one_line(who));
-            Err(Failure::new(Code::Ambiguous, message).hint("give the first digits of the key"))
+            Err(Failure::new(Code::Ambiguous, message).hint(
+                "give the first digits of the key",
+                "鍵の最初の数桁を指定してください",
+            ))
         }
         _ => {
             let message = format!("'{}' is not in {topic}", text::one_line(who));

@@ -122,6 +122,7 @@ fn text_of_input() -> Result<String, Failure> {
     if io::stdin().is_terminal() {
         console::aside(&say!(
             "type the text, then press {key}:",
+            "本文を入力し、最後に {key} を押してください:",
             key = END_OF_INPUT
         ));
     }
@@ -251,7 +252,11 @@ async fn show_page(
     posts.reverse();
     learn(client, &page.topic.named(), &posts, render).await?;
     if posts.is_empty() {
-        console.remark(&say!("no posts in #{topic}", topic = page.topic.name));
+        console.remark(&say!(
+            "no posts in #{topic}",
+            "#{topic} に投稿はありません",
+            topic = page.topic.name
+        ));
         return Ok(());
     }
     let columns = console.columns();
@@ -308,10 +313,15 @@ async fn follow(access: &Access, console: Console, query: &ReadQuery) -> Result<
             TopicEvent::Profile { author } => render.seen.name(&author),
             TopicEvent::Resync => {
                 console.remark(&say!(
-                    "some posts were skipped because the output was too slow"
+                    "some posts were skipped because the output was too slow",
+                    "出力が追いつかず、一部の投稿を飛ばしました"
                 ));
             }
-            TopicEvent::TopicLeft => console.remark(&say!("you left #{topic}", topic = topic)),
+            TopicEvent::TopicLeft => console.remark(&say!(
+                "you left #{topic}",
+                "#{topic} から抜けました",
+                topic = topic
+            )),
             _ => {}
         }
     }
@@ -343,7 +353,7 @@ pub async fn search(
         }
         found.reverse();
         if found.is_empty() {
-            console.remark(&say!("nothing was found"));
+            console.remark(&say!("nothing was found", "見つかりませんでした"));
         }
         let mut render = console.render(client.author());
         for found in &found {
@@ -397,6 +407,7 @@ fn before(text: &str) -> Result<Place, Failure> {
         let message = format!("--before: '{text}' is neither the id of a post nor a time");
         Failure::new(Code::Usage, message).hint(
             "give the digits that `kukuri read` shows before a post, or a time such as 2026-11-21T09:00:00Z",
+            "`kukuri read` で投稿の前に表示される桁か、2026-11-21T09:00:00Z のような時刻を指定してください",
         )
     })?;
     Ok(Place::Post(post))

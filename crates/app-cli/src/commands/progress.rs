@@ -112,11 +112,18 @@ fn line(progress: ProgressView) -> Option<String> {
     let ProgressView { step, done, total } = progress;
     let doing = match step {
         Step::Waiting | Step::Adding => return None,
-        Step::Topics => return Some(say!("topics: {here} of {all}", here = done, all = total)),
-        Step::Copying => say!("copying the database"),
-        Step::Writing => say!("writing the backup"),
-        Step::Checking => say!("reading the backup"),
-        Step::Restoring => say!("restoring the profile"),
+        Step::Topics => {
+            return Some(say!(
+                "topics: {here} of {all}",
+                "トピック: {all} 件中 {here} 件",
+                here = done,
+                all = total
+            ));
+        }
+        Step::Copying => say!("copying the database", "データベースを写しています"),
+        Step::Writing => say!("writing the backup", "バックアップを書いています"),
+        Step::Checking => say!("reading the backup", "バックアップを読み返しています"),
+        Step::Restoring => say!("restoring the profile", "プロファイルを戻しています"),
     };
     Some(render::backup_progress(doing, progress.percent()))
 }

@@ -18,6 +18,9 @@ pub async fn run(args: &ProfileArgs) -> Result<(), Failure> {
     let rescued = Box::pin(rescue(&place, &place)).await?;
     console.answer(&json!({ "rescued": rescued }), |_| match &rescued {
         Some(rescued) => render::rescued(rescued),
-        None => say!("the database is not damaged; nothing was changed"),
+        None => say!(
+            "the database is not damaged; nothing was changed",
+            "データベースは壊れていません。何も変更していません"
+        ),
     })
 }

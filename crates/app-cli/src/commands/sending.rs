@@ -156,8 +156,10 @@ impl<'a> Sending<'a> {
         };
         let until = began + self.wait;
         if Instant::now() < until {
-            let line =
-                say!("waiting for a member to fetch the files (Ctrl-C leaves, nothing is lost)");
+            let line = say!(
+                "waiting for a member to fetch the files (Ctrl-C leaves, nothing is lost)",
+                "参加者がファイルを取得するのを待っています（Ctrl-C で終了しても何も失われません）"
+            );
             // They are stored all the same, and the caller says who has them.
             let _ = timeout_at(until, announced(console, line, copied)).await;
         }

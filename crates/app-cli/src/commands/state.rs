@@ -108,7 +108,8 @@ pub async fn show_explain(
     let shown = shown.map(|found| found.cause);
     if shown.is_some_and(Cause::is_effect) {
         console.remark(&say!(
-            "nobody is found in this topic; kukuri looks at the network of this machine"
+            "nobody is found in this topic; kukuri looks at the network of this machine",
+            "このトピックでは誰も見つかりません。このマシンのネットワークを調べます"
         ));
     }
     let behind = checks::behind(&place_of(args)?, client, shown).await;
@@ -138,6 +139,7 @@ pub async fn look_for_members(
     node.join_noted_topics().await?;
     console.remark(&say!(
         "no node is running; kukuri started one, which looks for members for up to {n} s",
+        "ノードが動いていないので起動しました。最長 {n} 秒、参加者を探します",
         n = LOOK_MAX.as_secs()
     ));
     let deadline = Instant::now() + LOOK_MAX;

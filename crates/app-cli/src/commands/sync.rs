@@ -83,7 +83,8 @@ pub async fn before_write(
     };
     if !met {
         console.remark(&say!(
-            "no member answered, so kukuri compares with the revision that is stored here"
+            "no member answered, so kukuri compares with the revision that is stored here",
+            "応答する参加者がいないので、ここに保存されているリビジョンと比べます"
         ));
     }
     Ok(met)
@@ -118,5 +119,8 @@ fn has_met(topics: &[SyncView]) -> bool {
 
 fn nobody_answered() -> Failure {
     Failure::new(Code::Network, "no member answered")
-        .hint("try again when a member is online, or see why none is found: kukuri explain TOPIC")
+        .hint(
+            "try again when a member is online, or see why none is found: kukuri explain TOPIC",
+            "メンバーがオンラインのときにやり直すか、見つからない理由を調べてください: kukuri explain トピック",
+        )
 }

@@ -56,7 +56,13 @@ async fn confirm_new_talk(
         console.remark(&warning);
         return Ok(());
     }
-    match is_yes(&ask(format!("{warning}\n{}", say!("Begin anew? [y/N] "))).await?) {
+    match is_yes(
+        &ask(format!(
+            "{warning}\n{}",
+            say!("Begin anew? [y/N] ", "新しく始めますか？ [y/N] ")
+        ))
+        .await?,
+    ) {
         true => Ok(()),
         false => Err(Failure::new(Code::NotConfirmed, "you keep the old talk")),
     }
@@ -181,7 +187,10 @@ async fn person_of(client: &Client, who: &str) -> Result<AuthorView, Failure> {
 fn request_ref(text: &str) -> Result<EventRef, Failure> {
     text.parse().map_err(|error| {
         let message = format!("'{text}' is no id: {error}");
-        Failure::new(Code::Usage, message).hint("give at least the first 8 digits that are shown")
+        Failure::new(Code::Usage, message).hint(
+            "give at least the first 8 digits that are shown",
+            "表示された ID の最初の 8 桁以上を指定してください",
+        )
     })
 }
 

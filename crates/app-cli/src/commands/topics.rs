@@ -121,6 +121,7 @@ fn show_tracker(args: &ProfileArgs, topic: &str) -> Result<(), Failure> {
     }
     console.text(&say!(
         "topic hash      {id}\ntracker secret  {secret}\nBoth follow from the name #{name}; neither is secret.",
+        "トピックのハッシュ  {id}\nトラッカーの値      {secret}\nどちらも名前 #{name} から決まり、秘密ではありません。",
         id = keys.id,
         secret = secret,
         name = keys.name

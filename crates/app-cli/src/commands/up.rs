@@ -46,7 +46,7 @@ pub async fn run(
             ended = tell(access, console) => ended,
             () = guard.asked() => match console.is_json {
                 true => Ok(()),
-                false => console.text(&say!("stopping")),
+                false => console.text(&say!("stopping", "停止しています")),
             },
         }
     })
@@ -66,7 +66,10 @@ async fn already_running(access: &Access) -> Failure {
         Some(pid) => failure.detail(format!("process {pid}, {}", profile.home)),
         None => failure,
     };
-    failure.hint("use it with the other commands, or run another profile with --profile NAME")
+    failure.hint(
+        "use it with the other commands, or run another profile with --profile NAME",
+        "ほかのコマンドからこのノードを使うか、--profile NAME で別のプロファイルを動かしてください",
+    )
 }
 
 async fn tell(access: &Access, console: Console) -> Result<(), Failure> {
@@ -78,13 +81,18 @@ async fn tell(access: &Access, console: Console) -> Result<(), Failure> {
     if !console.is_json {
         console.text(&render::up_intro(&client.status().await?))?;
         if let Some(addr) = access.own_node().and_then(Running::metrics_addr) {
-            console.text(&say!("metrics at http://{addr}/metrics", addr = addr))?;
+            console.text(&say!(
+                "metrics at http://{addr}/metrics",
+                "メトリクス: http://{addr}/metrics",
+                addr = addr
+            ))?;
         }
         // The log says why the sessions cannot be read; the node works without them.
         if let Ok(list) = client.browsers().await {
             match list.address {
                 Some(url) => console.text(&say!(
                     "browsers at {url}; to sign one in: kukuri web add",
+                    "ブラウザー用のアドレス: {url}。サインインさせるには: kukuri web add",
                     url = url
                 ))?,
                 None if list.browsers.is_empty() => {}
@@ -155,7 +163,7 @@ fn line_of(event: &NodeEvent, authors: &HashMap<PeerId, AuthorView>) -> Option<S
     };
     let topic = match &event.topic {
         Some(name) => format!("#{name}"),
-        None => say!("all topics"),
+        None => say!("all topics", "すべてのトピック"),
     };
     let text = match &event.event {
         TopicEvent::PeerJoined {
@@ -164,16 +172,21 @@ fn line_of(event: &NodeEvent, authors: &HashMap<PeerId, AuthorView>) -> Option<S
             after_ms,
         } => render::peer_joined(&who(peer), *found_by, *after_ms, None),
         TopicEvent::PeerAuthor { peer, author } => render::peer_author(*peer, author)?,
-        TopicEvent::PeerLeft { peer } => say!("{peer} left", peer = who(peer)),
+        TopicEvent::PeerLeft { peer } => {
+            say!("{peer} left", "{peer} が退出しました", peer = who(peer))
+        }
         TopicEvent::State { state } => render::state(*state),
         TopicEvent::Fetched { peer, new } if *new > 0 => render::fetched(&who(peer), *new),
         TopicEvent::Storage { stalled } => render::storage(*stalled),
         TopicEvent::Standing { standing } => language::standing(*standing),
         TopicEvent::Member { author, change } => render::member_changed(author, *change),
         TopicEvent::Invited { author } => render::invited(author),
-        TopicEvent::TopicJoined => say!("you joined the topic"),
-        TopicEvent::TopicLeft => say!("you left the topic"),
-        TopicEvent::Resync => say!("some events were not shown, the output was too slow"),
+        TopicEvent::TopicJoined => say!("you joined the topic", "トピックに参加しました"),
+        TopicEvent::TopicLeft => say!("you left the topic", "トピックから退出しました"),
+        TopicEvent::Resync => say!(
+            "some events were not shown, the output was too slow",
+            "出力が追いつかず、一部の出来事を表示していません"
+        ),
         TopicEvent::Post { .. }
         | TopicEvent::Operation { .. }
         | TopicEvent::Entry { .. }

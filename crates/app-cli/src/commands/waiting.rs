@@ -127,25 +127,33 @@ pub async fn until_held(console: Console, own: &TopicName, events: &mut NodeEven
 pub fn looking_for_member(within: Duration) -> String {
     say!(
         "looking for another member, for up to {n} seconds",
+        "ほかのメンバーを探しています（最長 {n} 秒）",
         n = within.as_secs()
     )
 }
 
 /// The line of a command that has stored an event and waits for a member to receive it.
 pub fn stored_here() -> String {
-    say!("stored here; looking for a member to receive it (Ctrl-C leaves, nothing is lost)")
+    say!(
+        "stored here; looking for a member to receive it (Ctrl-C leaves, nothing is lost)",
+        "保存しました。受け取る相手を探しています（Ctrl-C で終えても失われません）"
+    )
 }
 
 /// The line of a command that waits for a member to admit this device.
 pub fn asking_to_be_let_in() -> String {
     say!(
-        "looking for a member who lets you in (Ctrl-C leaves; your node goes on asking whenever it runs)"
+        "looking for a member who lets you in (Ctrl-C leaves; your node goes on asking whenever it runs)",
+        "入れてくれるメンバーを探しています（Ctrl-C で終了。ノードは動くたびに頼み続けます）"
     )
 }
 
 /// The line of a command that closes invites, and must know first who has used them.
 pub fn comparing_logs() -> String {
-    say!("asking the other members who has joined, for up to 10 seconds")
+    say!(
+        "asking the other members who has joined, for up to 10 seconds",
+        "誰が参加したかをほかのメンバーに確認しています（最長 10 秒）"
+    )
 }
 
 /// Waits for `wait` for a limited time, unless the node goes on running after the command.

@@ -52,16 +52,21 @@ async fn serve(args: &ProfileArgs, opens: bool) -> Result<(), Failure> {
             .add_browser(None, WebReach::Machine, false)
             .await?;
         console.remark(&say!(
-            "This link signs in one browser as you, within 10 minutes:"
+            "This link signs in one browser as you, within 10 minutes:",
+            "このリンクで、10 分以内にブラウザーを 1 つ、あなたとしてサインインできます:"
         ));
         console.answer(&offer, |offer| offer.url.clone())?;
         // The error would repeat the link.
         if opens && open::that_detached(&offer.url).is_err() {
-            console.remark(&say!("no browser could be started; open the link yourself"));
+            console.remark(&say!(
+                "no browser could be started; open the link yourself",
+                "ブラウザーを起動できませんでした。リンクを自分で開いてください"
+            ));
         }
         if access.own_node().is_some() {
             console.remark(&say!(
                 "the page at {address} works while this command runs; Ctrl-C stops it",
+                "{address} のページは、このコマンドが動いている間だけ使えます。Ctrl-C で止まります",
                 address = offer.address
             ));
             guard.asked().await;
@@ -90,7 +95,8 @@ async fn add(args: &ProfileArgs, name: Option<&str>, is_agreed: bool) -> Result<
             }
             show(&offer, console)?;
             console.remark(&say!(
-                "waiting for the browser, for 10 minutes (Ctrl-C ends the code)"
+                "waiting for the browser, for 10 minutes (Ctrl-C ends the code)",
+                "ブラウザーを 10 分間待ちます（Ctrl-C でコードを無効にします）"
             ));
             wait_for_browser(client, offer.id).await
         };
@@ -100,6 +106,7 @@ async fn add(args: &ProfileArgs, name: Option<&str>, is_agreed: bool) -> Result<
         console.answer(&browser, |browser| {
             say!(
                 "\"{name}\" is signed in; to end that: kukuri web remove {id}",
+                "「{name}」がサインインしました。やめるには: kukuri web remove {id}",
                 name = text::one_line(&browser.name),
                 id = browser.id.0
             )
@@ -123,17 +130,22 @@ async fn wait_for_browser(client: &Client, offer: u32) -> Result<BrowserView, Fa
             OfferState::Asking { words, agent } => {
                 aside(&say!(
                     "A browser asks to sign in. It calls itself {agent}.",
+                    "ブラウザーがサインインを求めています。{agent} と名乗っています。",
                     agent = text::one_line(&agent)
                 ));
                 aside(&format!("\n    {words}\n"));
                 if !is_yes(
                     &ask(say!(
-                        "Does it show these three words? Allow this browser? [y/N] "
+                        "Does it show these three words? Allow this browser? [y/N] ",
+                        "同じ 3 語が出ていますか？ このブラウザーを許可しますか？ [y/N] "
                     ))
                     .await?,
                 ) {
                     let refused = Failure::from(BrowserProblem::SignInRefused);
-                    return Err(refused.hint(say!("for a new code: kukuri web add")));
+                    return Err(refused.hint(
+                        "for a new code: kukuri web add",
+                        "新しいコードを作るには: kukuri web add",
+                    ));
                 }
                 client.answer_browser(offer, true).await?;
             }
@@ -158,6 +170,7 @@ async fn rename(args: &ProfileArgs, browser: &str, name: &str) -> Result<(), Fai
         console.answer(&browser, |browser| {
             say!(
                 "the browser {id} is called {name} now",
+                "ブラウザー {id} の名前を {name} にしました",
                 id = browser.id.0,
                 name = text::one_line(&browser.name)
             )
@@ -216,6 +229,7 @@ async fn browsers_meant(client: &Client, typed: Option<&str>) -> Result<Vec<Brow
 async fn agrees_to_close(invites: usize) -> Result<bool, Failure> {
     let answer = ask(say!(
         "Open invites that were made in the browser: {count}. Close them too? [Y/n] ",
+        "ブラウザーで作った有効な招待が {count} 件あります。これも閉じますか？ [Y/n] ",
         count = invites
     ))
     .await?;

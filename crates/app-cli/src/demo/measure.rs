@@ -68,12 +68,14 @@ impl fmt::Display for Meeting {
         f.write_str(&match found_by {
             FoundBy::Inbound => say!(
                 "{whom} found {who} after {after}",
+                "{whom} が {after} 後に {who} を発見",
                 who = who,
                 whom = whom,
                 after = after
             ),
             FoundBy::Neighbour => say!(
                 "a member told {who} of {whom} after {after}",
+                "{after} 後に参加者が {who} に {whom} を紹介",
                 who = who,
                 whom = whom,
                 after = after
@@ -81,6 +83,7 @@ impl fmt::Display for Meeting {
             // The nodes of the demo have no other source than the DHT.
             _ => say!(
                 "{who} found {whom} by DHT in {after}",
+                "{who} は DHT で {whom} を {after} で発見",
                 who = who,
                 whom = whom,
                 after = after

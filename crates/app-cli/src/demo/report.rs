@@ -65,11 +65,16 @@ impl Report {
             let row = format!("{what}  {measured}  {}  {verdict}", padded(target, 16));
             row.trim_end().to_owned()
         };
-        let mut lines = vec![row(&say!("what"), &say!("measured"), &say!("target"), "")];
+        let mut lines = vec![row(
+            &say!("what", "内容"),
+            &say!("measured", "実測"),
+            &say!("target", "目標"),
+            "",
+        )];
         lines.extend(self.rows.iter().map(|figure| {
             let verdict = match figure.is_reached {
-                true => say!("ok"),
-                false => say!("missed"),
+                true => say!("ok", "正常"),
+                false => say!("missed", "未達"),
             };
             row(&figure.what, &figure.measured, &figure.target, &verdict)
         }));
@@ -92,7 +97,10 @@ impl Report {
                 row.what, row.measured, row.target
             ))
         });
-        Err(failure.hint("run it again with the release build on a machine that is otherwise idle"))
+        Err(failure.hint(
+            "run it again with the release build on a machine that is otherwise idle",
+            "ほかに何も動いていないマシンで、リリースビルドを使ってもう一度実行してください",
+        ))
     }
 }
 
@@ -110,9 +118,12 @@ fn found(meetings: &[Meeting]) -> Row {
         .filter_map(|meeting| first(meeting.who))
         .max();
     Row {
-        what: say!("every node found a member within"),
-        measured: slowest.map_or_else(|| say!("never"), ms),
-        target: say!("within {n} s", n = FOUND_MAX.as_secs()),
+        what: say!(
+            "every node found a member within",
+            "全ノードが参加者を見つけるまで"
+        ),
+        measured: slowest.map_or_else(|| say!("never", "なし"), ms),
+        target: say!("within {n} s", "{n} 秒以内", n = FOUND_MAX.as_secs()),
         is_reached: slowest.is_some_and(|slowest| slowest <= FOUND_MAX),
     }
 }
@@ -120,9 +131,13 @@ fn found(meetings: &[Meeting]) -> Row {
 fn shown(deliveries: &[Delivery]) -> Row {
     let p99 = percentile(deliveries, 99);
     Row {
-        what: say!("99 % of the posts arrived within"),
+        what: say!("99 % of the posts arrived within", "投稿の 99 % が届くまで"),
         measured: ms(p99),
-        target: say!("at most {n} ms", n = SHOWN_MAX.as_millis()),
+        target: say!(
+            "at most {n} ms",
+            "{n} ミリ秒以下",
+            n = SHOWN_MAX.as_millis()
+        ),
         is_reached: !deliveries.is_empty() && p99 <= SHOWN_MAX,
     }
 }
@@ -130,9 +145,13 @@ fn shown(deliveries: &[Delivery]) -> Row {
 fn propagation(deliveries: &[Delivery]) -> Row {
     let p50 = percentile(deliveries, 50);
     Row {
-        what: say!("half of the posts arrived within"),
+        what: say!("half of the posts arrived within", "投稿の半分が届くまで"),
         measured: ms(p50),
-        target: say!("under {n} ms", n = PROPAGATION_MAX.as_millis()),
+        target: say!(
+            "under {n} ms",
+            "{n} ミリ秒未満",
+            n = PROPAGATION_MAX.as_millis()
+        ),
         is_reached: !deliveries.is_empty() && p50 < PROPAGATION_MAX,
     }
 }
@@ -143,9 +162,9 @@ fn stored(sets: &[(&'static str, BTreeSet<EventId>)], posts: usize) -> Row {
         .map(|(name, set)| format!("{name} {}", set.len()))
         .collect();
     Row {
-        what: say!("posts on each node"),
+        what: say!("posts on each node", "各ノードの投稿"),
         measured: counts.join(", "),
-        target: say!("{posts} each", posts = posts),
+        target: say!("{posts} each", "各 {posts}", posts = posts),
         is_reached: sets.iter().all(|(_, set)| set.len() == posts),
     }
 }
@@ -153,9 +172,13 @@ fn stored(sets: &[(&'static str, BTreeSet<EventId>)], posts: usize) -> Row {
 fn identical(sets: &[(&'static str, BTreeSet<EventId>)]) -> Row {
     let is_reached = sets.windows(2).all(|pair| pair[0].1 == pair[1].1);
     Row {
-        what: say!("all nodes hold the same posts"),
-        measured: if is_reached { say!("yes") } else { say!("no") },
-        target: say!("yes"),
+        what: say!("all nodes hold the same posts", "全ノードが同じ投稿を持つ"),
+        measured: if is_reached {
+            say!("yes", "はい")
+        } else {
+            say!("no", "いいえ")
+        },
+        target: say!("yes", "はい"),
         is_reached,
     }
 }
@@ -171,10 +194,14 @@ fn percentile(deliveries: &[Delivery], percent: usize) -> Duration {
 /// A duration as "3.2 ms", from a second on as "1.23 s".
 pub fn ms(duration: Duration) -> String {
     if duration >= Duration::from_secs(1) {
-        say!("{n} s", n = format!("{:.2}", duration.as_secs_f64()))
+        say!(
+            "{n} s",
+            "{n} 秒",
+            n = format!("{:.2}", duration.as_secs_f64())
+        )
     } else {
         let ms = format!("{:.1}", duration.as_secs_f64() * 1_000.0);
-        say!("{n} ms", n = ms)
+        say!("{n} ms", "{n} ミリ秒", n = ms)
     }
 }
 

@@ -57,13 +57,24 @@ pub(super) async fn run(
         console.remark(&say!(
             "Your name in kukuri is a Nostr profile, signed with this key. It is marked as protected (NIP-70),\n\
              so Nostr relays should refuse it from others. At a relay that ignores the mark, it can replace\n\
-             your profile there. Anybody can copy your public posts to relays."
+             your profile there. Anybody can copy your public posts to relays.",
+            "kukuri での名前は、この鍵で署名した Nostr のプロフィールです。保護の印（NIP-70）が付くので、\n\
+             ほかの人が Nostr リレーに送っても通常は拒否されます。印を無視するリレーでは、そこにあるあなたの\n\
+             プロフィールが置き換わることがあります。公開の投稿は、誰でもリレーに転載できます。"
         ));
     }
     console.text(&match imported {
-        Imported::Created => say!("you are {npub}", npub = npub),
-        Imported::Replaced => say!("you are {npub} now", npub = npub),
-        Imported::Same => say!("you are {npub} already; nothing was changed", npub = npub),
+        Imported::Created => say!("you are {npub}", "あなたは {npub} です", npub = npub),
+        Imported::Replaced => say!(
+            "you are {npub} now",
+            "あなたは {npub} になりました",
+            npub = npub
+        ),
+        Imported::Same => say!(
+            "you are {npub} already; nothing was changed",
+            "あなたはすでに {npub} です。何も変更していません",
+            npub = npub
+        ),
     })
 }
 
@@ -83,13 +94,18 @@ async fn confirm(
         let who = npub.as_deref().unwrap_or("somebody already");
         return Err(not_confirmed("replacing the identity")
             .detail(format!("this profile is {who}"))
-            .hint("make a copy first (kukuri identity export), then add --yes"));
+            .hint(
+                "make a copy first (kukuri identity export), then add --yes",
+                "先に写しを作り（kukuri identity export）、それから --yes を付けてください",
+            ));
     }
     let question = say!(
         "This profile is {who}.\n\
          The import replaces this key. Without a copy (kukuri identity export), nobody can post\n\
          with it any more.",
-        who = npub.unwrap_or_else(|| say!("somebody already"))
+        "このプロファイルは {who} です。\n取り込むと、写し（kukuri identity export）がない限り、\n\
+         今の鍵では誰も投稿できなくなります。",
+        who = npub.unwrap_or_else(|| say!("somebody already", "すでに別の人のもの"))
     );
     if is_confirmed(question).await? {
         Ok(())
@@ -106,19 +122,27 @@ async fn read_key(options: &ImportArgs) -> Result<SecretBytes, Failure> {
         Some(_) => {
             return Err(Failure::new(Code::Usage, "kukuri takes no secret key as an argument")
                 .detail("other programs can read arguments, and the shell remembers them")
-                .hint("give it on standard input (cat FILE | kukuri identity import -), or type it when kukuri asks; if this was your key, others may know it now"));
+                .hint(
+                    "give it on standard input (cat FILE | kukuri identity import -), or type it when kukuri asks; if this was your key, others may know it now",
+                    "標準入力で渡すか（cat FILE | kukuri identity import -）、尋ねられたときに入力してください。これが本当の鍵なら、もうほかの人に知られているかもしれません",
+                ));
         }
         None if asking::has_terminal() => {
             blocking(|| {
-                asking::read_hidden(&say!("secret key (nsec1..., ncryptsec1... or hex): "))
-                    .map_err(|error| unreadable(&error))
+                asking::read_hidden(&say!(
+                    "secret key (nsec1..., ncryptsec1... or hex): ",
+                    "秘密鍵（nsec1...、ncryptsec1...、16 進数）: "
+                ))
+                .map_err(|error| unreadable(&error))
             })
             .await??
         }
         None => {
             return Err(
-                Failure::new(Code::Usage, "kukuri needs a terminal to ask for the key")
-                    .hint("give it on standard input: cat FILE | kukuri identity import -"),
+                Failure::new(Code::Usage, "kukuri needs a terminal to ask for the key").hint(
+                    "give it on standard input: cat FILE | kukuri identity import -",
+                    "標準入力で渡してください: cat FILE | kukuri identity import -",
+                ),
             );
         }
     };

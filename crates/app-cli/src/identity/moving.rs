@@ -53,11 +53,13 @@ pub(super) async fn run(
     if let Some(source) = moved.leftover {
         let store = from.kind();
         let left = MoveError::Leftover { store, source };
-        let error = say!("error: {message}", message = "");
-        let warning = say!("warning: {message}", message = "");
+        let error = say!("error: {message}", "エラー: {message}", message = "");
+        let warning = say!("warning: {message}", "警告: {message}", message = "");
         console.remark(&say!(
             "{left}\n\
              kukuri uses the keys in the new store from now on. To remove the old copy, run the same command again.",
+            "{left}\n\
+             kukuri はこれから新しい場所の鍵を使います。残った古い写しを消すには、同じコマンドをもう一度実行してください。",
             left = failure::shown(&keys::of_move(&left))
                 .trim_end()
                 .replacen(&error, &warning, 1)
@@ -93,8 +95,10 @@ fn key_place(place: &Place) -> Result<KeyPlace, Failure> {
 
 fn no_keys(place: &Place) -> Failure {
     let message = format!("profile \"{}\" has no keys to move", place.home.profile());
-    Failure::new(Code::NotFound, message)
-        .hint("a new profile gets its keys in the store that keyring.store names")
+    Failure::new(Code::NotFound, message).hint(
+        "a new profile gets its keys in the store that keyring.store names",
+        "新しいプロファイルの鍵は、keyring.store の場所に作られます",
+    )
 }
 
 /// Removes what an interrupted move left in the store that is not used.
@@ -126,6 +130,7 @@ fn say(
     {
         console.remark(&say!(
             "keyring.store ({origin}) still says '{store}': remove it, or the next command fails",
+            "keyring.store（{origin}）はまだ '{store}' です。削除しないと、次のコマンドは失敗します",
             origin = chosen.origin,
             store = chosen.store.word()
         ));
@@ -134,15 +139,24 @@ fn say(
         return console.json(&json!({ "key_store": store.word(), "moved": was_moved }));
     }
     let where_to = match store {
-        KeyringStore::Os => say!("the system's keyring"),
+        KeyringStore::Os => say!("the system's keyring", "システムのキーリング"),
         KeyringStore::File => say!(
             "{home}/vault, sealed with a passphrase",
+            "{home}/vault（パスフレーズで封じたファイル）",
             home = place.shown_home()
         ),
     };
     console.text(&if was_moved {
-        say!("the keys are in {place} now", place = where_to)
+        say!(
+            "the keys are in {place} now",
+            "鍵を移しました: {place}",
+            place = where_to
+        )
     } else {
-        say!("the keys are in {place} already", place = where_to)
+        say!(
+            "the keys are in {place} already",
+            "鍵はすでにここにあります: {place}",
+            place = where_to
+        )
     })
 }

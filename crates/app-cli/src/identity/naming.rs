@@ -43,8 +43,14 @@ pub(super) async fn run(args: &ProfileArgs, options: &NameArgs) -> Result<(), Fa
         let has_node = client.has_node() && access.own_node().is_none();
         console.answer(&told, |told| {
             let next = match has_node {
-                true => say!("kukuri has told the members of your topics"),
-                false => say!("no node is running; the next one tells the members of your topics"),
+                true => say!(
+                    "kukuri has told the members of your topics",
+                    "参加しているトピックの参加者に知らせました"
+                ),
+                false => say!(
+                    "no node is running; the next one tells the members of your topics",
+                    "ノードは動いていません。次に動くノードが、参加しているトピックの参加者に知らせます"
+                ),
             };
             format!("{}\n{next}", shown(told))
         })
@@ -61,8 +67,12 @@ async fn set(
     let before = client.profile_of(client.author()).await?;
     let name = name.or(before.author.name.as_ref());
     let Some(name) = name else {
-        return Err(Failure::new(Code::Usage, "a description needs a name")
-            .hint("give both: kukuri identity name NAME --about TEXT"));
+        return Err(
+            Failure::new(Code::Usage, "a description needs a name").hint(
+                "give both: kukuri identity name NAME --about TEXT",
+                "両方を指定してください: kukuri identity name 名前 --about 自己紹介",
+            ),
+        );
     };
     let about = about.or(before.about.as_ref());
     client.set_profile(name, about.map(String::as_str)).await
@@ -70,9 +80,16 @@ async fn set(
 
 fn shown(profile: &ProfileView) -> String {
     let Some(name) = &profile.author.name else {
-        return say!("you have no name yet; set one: kukuri identity name NAME");
+        return say!(
+            "you have no name yet; set one: kukuri identity name NAME",
+            "名前はまだありません。決めるには: kukuri identity name 名前"
+        );
     };
-    let name = say!("your name is {name}", name = text::one_line(name));
+    let name = say!(
+        "your name is {name}",
+        "名前は {name} です",
+        name = text::one_line(name)
+    );
     match &profile.about {
         Some(about) => format!("{name}\n{}", text::lines(about).join("\n")),
         None => name,

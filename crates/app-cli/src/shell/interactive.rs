@@ -101,12 +101,14 @@ async fn welcome(shell: &Shell<'_>) -> Result<(), Failure> {
             let view = client.topic(topic).await?;
             shell.console.remark(&render::topic_intro(&view));
         }
-        None => shell
-            .console
-            .remark(&say!("you have chosen no topic; choose one: use TOPIC")),
+        None => shell.console.remark(&say!(
+            "you have chosen no topic; choose one: use TOPIC",
+            "トピックが選ばれていません。use TOPIC で選びます"
+        )),
     }
-    shell
-        .console
-        .remark(&say!("'help' lists the commands, Ctrl-D leaves"));
+    shell.console.remark(&say!(
+        "'help' lists the commands, Ctrl-D leaves",
+        "help でコマンドの一覧、Ctrl-D で終わります"
+    ));
     Ok(())
 }

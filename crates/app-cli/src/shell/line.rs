@@ -40,8 +40,10 @@ pub(super) fn parsed(line: &str) -> Result<Parsed, Failure> {
             let text = error.to_string();
             let first = text.lines().next().unwrap_or_default();
             let message = first.strip_prefix("error: ").unwrap_or(first);
-            Err(Failure::new(Code::Usage, message)
-                .hint("'help' lists the commands, 'help COMMAND' explains one"))
+            Err(Failure::new(Code::Usage, message).hint(
+                "'help' lists the commands, 'help COMMAND' explains one",
+                "help でコマンドの一覧、help COMMAND で使い方がわかります",
+            ))
         }
     }
 }
@@ -49,8 +51,10 @@ pub(super) fn parsed(line: &str) -> Result<Parsed, Failure> {
 fn split(line: &str) -> Result<Vec<String>, Failure> {
     match words(line) {
         Ok(words) => Ok(words.into_iter().map(|word| word.text).collect()),
-        Err((error, _)) => Err(Failure::new(Code::Usage, error.to_string())
-            .hint("if the text contains quotes, put it in quotes of the other kind")),
+        Err((error, _)) => Err(Failure::new(Code::Usage, error.to_string()).hint(
+            "if the text contains quotes, put it in quotes of the other kind",
+            "本文に引用符があるときは、もう一方の引用符で囲んでください",
+        )),
     }
 }
 

@@ -39,8 +39,10 @@ async fn all_lines(shell: &mut Shell<'_>) -> Result<(), Failure> {
                 return Err(input::not_text(line, why));
             }
             Typed::NotText { line, why } => {
-                return Err(input::not_text(line, why)
-                    .hint("put bytes into a file, and add it with --file"));
+                return Err(input::not_text(line, why).hint(
+                    "put bytes into a file, and add it with --file",
+                    "バイト列はファイルに入れ、--file で指定してください",
+                ));
             }
             // No key is pressed here.
             Typed::Tab(_) => continue,

@@ -65,7 +65,10 @@ fn the_socket_form_keeps_its_fields_and_gains_two() {
 
 #[test]
 fn a_failure_of_another_version_keeps_its_english() {
-    let expected = Failure::new(Code::Refused, "a rule").hint("wait");
+    let expected = Failure {
+        hint: Some("wait".to_owned()),
+        ..Failure::new(Code::Refused, "a rule")
+    };
     let older = json!({
         "code": "refused", "message": "a rule", "hint": "wait",
         "advice": { "text": "wait", "values": {} },

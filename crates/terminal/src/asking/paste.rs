@@ -53,7 +53,13 @@ fn read_lines(is_incomplete: impl Fn(&str) -> bool) -> io::Result<Zeroizing<Stri
             if !std::mem::take(&mut has_new_text) || !is_incomplete(&text) {
                 return Ok(text);
             }
-            eprint!("\r\n{}", say!("paste the rest, or press Enter: "));
+            eprint!(
+                "\r\n{}",
+                say!(
+                    "paste the rest, or press Enter: ",
+                    "続きを貼り付けるか、Enter を押してください: "
+                )
+            );
             continue;
         };
         let keys = &buffer[..count];

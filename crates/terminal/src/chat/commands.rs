@@ -135,6 +135,7 @@ impl Chat {
                 let who = self.render.person(Some(&author));
                 self.remark(&say!(
                     "{name} is muted: you no longer see their posts",
+                    "{name} さんをミュートしました。これからの投稿は表示しません",
                     name = who
                 ));
             }
@@ -142,12 +143,17 @@ impl Chat {
                 let author = author_of(&self.client, needed(name, rest)?).await?;
                 self.client.unmute(author.pubkey).await?;
                 let who = self.render.person(Some(&author));
-                self.remark(&say!("you see the posts of {name} again", name = who));
+                self.remark(&say!(
+                    "you see the posts of {name} again",
+                    "{name} さんの投稿をまた表示します",
+                    name = who
+                ));
             }
             other => {
                 let other = text::one_line(other);
                 self.remark(&say!(
                     "there is no command {other}; /help lists them, and //text posts text that begins with /",
+                    "{other} というコマンドはありません。/help で一覧を表示します。/ で始まる文は //text と書くと投稿できます",
                     other = other
                 ));
             }
@@ -188,7 +194,10 @@ impl Chat {
         if view.standing == Some(Standing::In) && !is_agreed {
             let preview = self.client.leave_preview(&self.topic).await?;
             self.remark_plainly(&render::leaving::consequences(&view, &preview));
-            self.remark_plainly(&say!("To leave all the same: /leave yes"));
+            self.remark_plainly(&say!(
+                "To leave all the same: /leave yes",
+                "それでも抜けるには: /leave yes"
+            ));
             return Ok(None);
         }
         self.client.leave(&self.topic).await?;
@@ -201,6 +210,7 @@ impl Chat {
         };
         self.remark(&say!(
             "you left #{topic}; its posts stay here: kukuri read {argument}",
+            "#{topic} から抜けました。投稿はここに残り、読めます: kukuri read {argument}",
             topic = self.topic,
             argument = argument(&self.topic.name)
         ));
@@ -238,7 +248,10 @@ impl Chat {
         }
         let mut posts = page.posts;
         if posts.is_empty() {
-            self.remark(&say!("there is no older post here"));
+            self.remark(&say!(
+                "there is no older post here",
+                "これより前の投稿はここにありません"
+            ));
         }
         posts.reverse();
         self.show_page(&posts).await
@@ -253,7 +266,7 @@ impl Chat {
         };
         let mut found = self.client.search(&query).await?;
         if found.is_empty() {
-            self.remark(&say!("nothing was found"));
+            self.remark(&say!("nothing was found", "見つかりませんでした"));
         }
         found.reverse();
         let mut last_at = None;
@@ -279,11 +292,19 @@ impl Chat {
         self.remark(&match post.bookmarked_at {
             Some(_) => {
                 self.client.remove_bookmark(id.into()).await?;
-                say!("{id} is no longer among your bookmarks", id = shown)
+                say!(
+                    "{id} is no longer among your bookmarks",
+                    "{id} をブックマークから外しました",
+                    id = shown
+                )
             }
             None => {
                 self.client.add_bookmark(&self.topic, id).await?;
-                say!("{id} is among your bookmarks now", id = shown)
+                say!(
+                    "{id} is among your bookmarks now",
+                    "{id} をブックマークしました",
+                    id = shown
+                )
             }
         });
         Ok(())
@@ -296,8 +317,15 @@ impl Chat {
             profile = self.client.set_profile(name, about).await?;
         }
         self.remark(&match profile.author.name.as_deref() {
-            Some(name) => say!("your name is {name}", name = text::one_line(name)),
-            None => say!("you have no name yet; set one: /name NAME"),
+            Some(name) => say!(
+                "your name is {name}",
+                "名前は {name} です",
+                name = text::one_line(name)
+            ),
+            None => say!(
+                "you have no name yet; set one: /name NAME",
+                "まだ名前がありません。付けるには: /name 名前"
+            ),
         });
         Ok(())
     }
@@ -324,8 +352,10 @@ impl Chat {
             None => post_ref(digits).map_err(|_| {
                 let digits = text::one_line(digits);
                 let message = format!("there is no post {digits} on the screen");
-                Failure::new(Code::Usage, message)
-                    .hint("give the digits that stand before the post")
+                Failure::new(Code::Usage, message).hint(
+                    "give the digits that stand before the post",
+                    "投稿の前にある文字を指定してください",
+                )
             })?,
         };
         let topic = (&self.topic).into();
@@ -346,7 +376,10 @@ fn needed<'a>(command: &str, rest: &'a str) -> Result<&'a str, Failure> {
         false => Ok(rest),
         true => {
             let message = format!("{command} needs more words after it");
-            Err(Failure::new(Code::Usage, message).hint("see how to use each command: /help"))
+            Err(Failure::new(Code::Usage, message).hint(
+                "see how to use each command: /help",
+                "各コマンドの使い方は /help で見られます",
+            ))
         }
     }
 }

@@ -79,6 +79,7 @@ impl Chat {
             self.transfers.held_back = Some(form.path);
             self.remark_plainly(&say!(
                 "{name} says where it was taken, and kukuri cannot take that out. To post it all the same, send the line again",
+                "{name} には撮影場所が入っていて、kukuri では取り除けません。それでも投稿するには、同じ行をもう一度送ってください",
                 name = text::one_line(&file.name)
             ));
             return Ok(());
@@ -99,6 +100,7 @@ impl Chat {
         } else {
             self.remark(&say!(
                 "copying {name}; the post follows when that is done",
+                "{name} をコピーしています。終わったら投稿します",
                 name = text::one_line(&file.name)
             ));
             self.transfers.running.spawn(posting);
@@ -163,8 +165,10 @@ impl Chat {
         }
         if !self.transfers.running.is_empty() {
             self.transfers.running.shutdown().await;
-            self.output
-                .complain(&say!("an /attach or a /save was not finished"));
+            self.output.complain(&say!(
+                "an /attach or a /save was not finished",
+                "終わっていない /attach か /save がありました"
+            ));
         }
         let posted = std::mem::take(&mut self.transfers.posted);
         if let Some(warning) = files::only_here(&self.client, (&self.topic).into(), posted).await {

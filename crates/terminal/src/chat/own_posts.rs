@@ -115,16 +115,18 @@ impl OwnPosts {
         let unconfirmed = open.len() as u64 - unsent;
         let mut parts = Vec::new();
         if unsent > 0 {
-            let posts = render::counted(unsent, "post");
+            let posts = render::counted::posts(unsent);
             parts.push(say!(
                 "{posts} stored here, not sent yet; kukuri tries again when it finds a member",
+                "{posts}を保存しました。まだ送っていません。次に参加者が見つかったときに送ります",
                 posts = posts
             ));
         }
         if unconfirmed > 0 {
-            let posts = render::counted(unconfirmed, "post");
+            let posts = render::counted::posts(unconfirmed);
             parts.push(say!(
                 "{posts} sent, but no member has confirmed the receipt yet",
+                "{posts}を送りましたが、受け取ったという確認はまだありません",
                 posts = posts
             ));
         }

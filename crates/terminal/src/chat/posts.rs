@@ -78,11 +78,16 @@ impl Chat {
     pub(super) async fn show_arrivals(&mut self) -> Result<(), Failure> {
         let due = self.arrivals.take(Instant::now());
         if due.older > 0 {
-            let posts = render::counted(due.older, "older post");
+            let posts = render::counted::older_posts(due.older);
             self.remark(&match self.has_commands {
-                true => say!("{posts} came as well; /older shows them", posts = posts),
+                true => say!(
+                    "{posts} came as well; /older shows them",
+                    "{posts}も届きました。/older で表示します",
+                    posts = posts
+                ),
                 false => say!(
                     "{posts} came as well: kukuri read {topic}",
+                    "{posts}も届きました: kukuri read {topic}",
                     posts = posts,
                     topic = argument(&self.topic.name)
                 ),
@@ -136,9 +141,10 @@ impl Chat {
             self.output.print(&line);
         }
         if let rest @ 1.. = changes.len().saturating_sub(CHANGES_TOLD_MAX) {
-            let posts = render::counted(rest as u64, "other post");
+            let posts = render::counted::other_posts(rest as u64);
             self.remark(&say!(
                 "{posts} changed as well: kukuri read {topic}",
+                "{posts}も変わりました: kukuri read {topic}",
                 posts = posts,
                 topic = argument(&self.topic.name)
             ));

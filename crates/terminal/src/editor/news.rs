@@ -66,8 +66,15 @@ async fn follow(
                 render.seen.name(&author);
                 continue;
             }
-            TopicEvent::Resync => say!("some posts were skipped because the output was too slow"),
-            TopicEvent::TopicLeft => say!("you left #{topic}", topic = topic),
+            TopicEvent::Resync => say!(
+                "some posts were skipped because the output was too slow",
+                "出力が追いつかず、一部の投稿を飛ばしました"
+            ),
+            TopicEvent::TopicLeft => say!(
+                "you left #{topic}",
+                "#{topic} から抜けました",
+                topic = topic
+            ),
             _ => continue,
         };
         show(printer, lines).await;

@@ -1,177 +1,105 @@
-//! The catalogue against the code.
+//! Lines, causes, reasons and findings, in both languages.
 
-mod diagnoses;
-
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    fs,
-    path::{Path, PathBuf},
-};
+use std::{collections::BTreeSet, fmt::Debug};
 
 use kukuri_application::{
+    causes::{Cause, Conclusion, Diagnosis},
+    findings::Finding,
     reasons::{Reason, SourceState},
-    views::{SourceReasons, SourceView},
+    views::{CheckName, CheckResult, CheckView, SourceReasons, SourceView},
 };
 use kukuri_domain::{PeerId, peer::SourceKind};
+use kukuri_node::Code;
+use serde::de::DeserializeOwned;
+use serde_json::json;
 
-use super::*;
+use crate::language::{self, in_japanese, say};
 
-/// Texts of the catalogue that the code makes at run time, or other crates do.
-const MADE_ELSEWHERE: [&str; 10] = [
-    "{n} file",
-    "{n} post",
-    "{n} older post",
-    "{n} other post",
-    "{n} missed post",
-    "{n} answer",
-    "{n} member",
-    "{n} node",
-    "{n} peer",
-    "{n} topic",
-];
-
-fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
-    for entry in fs::read_dir(folder).expect("the sources are there") {
-        let path = entry.expect("readable").path();
-        if path.is_dir() {
-            sources(&path, found);
-        } else if path.extension().is_some_and(|extension| extension == "rs")
-            && !path
-                .iter()
-                .any(|part| part == "language" || part == "language.rs")
-        {
-            found.push(path);
-        }
-    }
-}
-
-/// A string literal at the beginning of this text, as the compiler reads it.
-fn literal(text: &str) -> Option<String> {
-    let mut chars = text.trim_start().strip_prefix('"')?.chars().peekable();
-    let mut value = String::new();
-    loop {
-        match chars.next()? {
-            '"' => return Some(value),
-            '\\' => match chars.next()? {
-                'n' => value.push('\n'),
-                '\n' => while chars.next_if(|c| c.is_whitespace()).is_some() {},
-                c @ ('"' | '\\') => value.push(c),
-                other => panic!("an escape that the test does not know: {other}"),
-            },
-            c => value.push(c),
-        }
-    }
-}
-
-/// The texts that the code says, and where.
-fn said() -> BTreeMap<String, PathBuf> {
-    let said = literals_after(&["say!("]);
-    assert!(
-        said.len() > 100,
-        "the sources were not understood: {said:?}"
-    );
-    said
-}
-
-/// The string literals that stand right behind one of these, and where.
-fn literals_after(begins: &[&str]) -> BTreeMap<String, PathBuf> {
-    let mut files = Vec::new();
-    for folder in ["src", "../app-cli/src", "../wiring/src", "../node/src"] {
-        sources(
-            &Path::new(env!("CARGO_MANIFEST_DIR")).join(folder),
-            &mut files,
-        );
-    }
-    let mut said = BTreeMap::new();
-    for file in files {
-        let code = fs::read_to_string(&file).expect("readable");
-        let code = code.split("#[cfg(test)]\nmod tests {").next();
-        let code = code.unwrap_or_default();
-        for begin in begins {
-            for (at, _) in code.match_indices(begin) {
-                if let Some(text) = literal(&code[at + begin.len()..]) {
-                    said.insert(text, file.clone());
-                }
-            }
-        }
-    }
-    said
-}
-
-/// Hints that are given as a literal, in this crate and in those below.
-#[test]
-fn every_hint_has_its_japanese() {
-    let advice = literals_after(&[".hint("]);
-    assert!(advice.len() > 20, "the sources were not understood");
-    let missing: Vec<_> = advice
-        .into_iter()
-        .filter(|(text, _)| of_catalogue(text).is_none())
-        .collect();
-    assert!(missing.is_empty(), "no Japanese: {missing:#?}");
-}
-
-#[test]
-fn all_that_is_said_has_its_japanese() {
-    let missing: Vec<_> = said()
-        .into_iter()
-        .filter(|(text, _)| of_catalogue(text).is_none())
-        .collect();
-    assert!(missing.is_empty(), "no Japanese: {missing:#?}");
-}
-
-#[test]
-fn the_catalogue_holds_nothing_that_is_not_said() {
-    let said = said();
-    let unused: Vec<&str> = ja::COMMANDS
-        .iter()
-        .flat_map(|(_, said)| *said)
-        .chain(ja::WORDS)
-        .map(|(english, _)| *english)
-        .filter(|english| !said.contains_key(*english) && !MADE_ELSEWHERE.contains(english))
-        .collect();
-    assert!(unused.is_empty(), "nobody says: {unused:#?}");
-}
-
-#[test]
-fn a_text_is_in_the_catalogue_once() {
-    let mut seen = BTreeSet::new();
-    for (english, _) in entries() {
-        assert!(seen.insert(english), "twice: {english}");
-    }
-}
-
-#[test]
-fn both_languages_have_the_same_places() {
-    let places = |text: &str| -> BTreeSet<String> {
-        let names = text
-            .split('{')
-            .skip(1)
-            .filter_map(|rest| rest.split_once('}'));
-        names.map(|(name, _)| name.to_owned()).collect()
+/// A value of each variant. serde lists the variants when it meets an unknown one, so a new variant
+/// comes here by itself.
+fn every<T: DeserializeOwned + Debug>() -> Vec<T> {
+    let unknown = serde_json::from_value::<T>(json!({ "kind": "?" }));
+    let listed = unknown.expect_err("no such kind").to_string();
+    let (_, kinds) = listed.split_once("one of").expect("a list");
+    let peer = PeerId([0x3f; 32]);
+    let mut fields = json!({
+        "address": "192.0.2.1", "usual": "192.0.2.2", "port": 4001, "peer": peer, "peers": [peer],
+        "count": 2, "members": 2, "of": 3, "nodes": 4, "asked": 5, "topics": 2, "bytes": 6,
+        "after_ms": 700, "took_ms": 8, "secs": 9, "time": "58 min", "size": "1 MiB",
+        "most": "5 GiB", "free": "2 MiB", "least": "1 GiB",
+        "version": "1.2.3", "holder": "42", "topic": "lobby", "is_wrong": false,
+        "cause": "dht", "standing": "out", "code": "disk_full", "text": "EIO",
+        "url": "https://home.example", "date": "2026-01-31",
+    });
+    let example = |kind: &str| {
+        fields["kind"] = json!(kind);
+        // `why` is a text in some variants, and a reason in others.
+        let [text, reason] = [json!("EIO"), json!({ "kind": "timed_out" })].map(|why| {
+            fields["why"] = why;
+            serde_json::from_value::<T>(fields.clone())
+        });
+        text.or(reason).expect(kind)
     };
-    for (english, japanese) in entries() {
-        assert_eq!(places(english), places(japanese), "{english}");
+    kinds.split('`').skip(1).step_by(2).map(example).collect()
+}
+
+/// Each value has English words and Japanese words. Returns the fewest different texts in a language.
+#[track_caller]
+fn texts_of<T: Debug>(values: &[T], say: impl Fn(&T) -> String) -> usize {
+    assert!(values.len() > 30, "{values:?}");
+    let (mut in_en, mut in_ja) = (BTreeSet::new(), BTreeSet::new());
+    for value in values {
+        let (english, japanese) = (say(value), in_japanese(|| say(value)));
+        assert!(english.is_ascii() && !english.is_empty(), "{value:?}");
+        assert!(!japanese.is_ascii(), "{value:?}: {japanese}");
+        assert!(!japanese.contains('{'), "{value:?}: {japanese}");
+        in_en.insert(english);
+        in_ja.insert(japanese);
     }
+    in_en.len().min(in_ja.len())
 }
 
 #[test]
-fn the_japanese_is_japanese() {
-    for (english, japanese) in entries() {
-        let is_name = matches!(english, "lan" | "by LAN" | "by DHT") || english == ", {rtt}";
-        assert!(is_name || !japanese.is_ascii(), "{english}");
-        assert!(!japanese.contains(['!', '！']), "{japanese}");
-        assert!(is_name || english != japanese, "{english}");
-    }
+fn every_cause_has_words_of_its_own_and_a_remedy() {
+    let found = |cause: &Cause| Conclusion::of([Diagnosis::from(*cause)]);
+    let cause = |cause: &Cause| language::cause(&found(cause)).expect("a cause");
+    let remedy = |cause: &Cause| language::remedy(&found(cause)).expect("a remedy");
+    assert_eq!(texts_of(Cause::ALL, cause), Cause::ALL.len());
+    texts_of(Cause::ALL, remedy);
 }
 
 #[test]
-fn values_are_taken_as_they_are() {
-    let name: &dyn Display = &"{took}";
-    assert_eq!(
-        filled("{peer} {took}", &[("peer", name), ("took", &1)]),
-        "{took} 1"
-    );
-    assert_eq!(filled("an open {place} {", &[]), "an open {place} {");
+fn every_reason_has_words_of_its_own() {
+    let mut reasons = every::<Reason>();
+    // It carries the words of the system or of a library.
+    reasons.retain(|reason| !matches!(reason, Reason::Other { .. }));
+    let say = |reason: &Reason| {
+        let (state, result) = (SourceState::Waits, vec![reason.clone()]);
+        let source = SourceView::new(SourceKind::Dht, true, SourceReasons { state, result });
+        language::source_result(&source)
+    };
+    assert_eq!(texts_of(&reasons, say), reasons.len());
+}
+
+#[test]
+fn every_finding_has_words_of_its_own() {
+    let say = |finding: &Finding| {
+        language::finding(&CheckView::new(
+            CheckName::Node,
+            CheckResult::Warn,
+            finding.clone(),
+            1,
+        ))
+    };
+    let findings = every::<Finding>();
+    assert_eq!(texts_of(&findings, say), findings.len());
+    let briefly = |finding: &Finding| finding.brief().en.len() <= finding.to_string().len();
+    assert!(findings.iter().all(briefly));
+    let failures = Code::ALL.iter().map(|code| Finding::Failed {
+        code: code.as_str().to_owned(),
+        text: "EIO".to_owned(),
+    });
+    texts_of(&failures.collect::<Vec<_>>(), say);
 }
 
 #[test]
@@ -185,9 +113,21 @@ fn what_explain_gives_is_said_in_both_languages() {
         ],
     };
     let source = SourceView::new(SourceKind::Dht, true, reasons);
-    let said = || (source_state(&source), source_result(&source));
+    let said = || {
+        (
+            language::source_state(&source),
+            language::source_result(&source),
+        )
+    };
     let english = "reached 3f3f3f3f; own record published at 1.4 s";
     assert_eq!(said(), ("tried at 0.4 s".into(), english.into()));
     let japanese = "3f3f3f3f に到達; 自分のレコードを 1.4 秒に公開";
     assert_eq!(in_japanese(said), ("0.4 秒に確認".into(), japanese.into()));
+}
+
+#[test]
+fn a_line_takes_its_values_as_they_are_in_either_language() {
+    let said = || say!("{who} in {n} s", "{n} 秒で {who}", who = "{n}", n = 2);
+    assert_eq!(said(), "{n} in 2 s");
+    assert_eq!(in_japanese(said), "2 秒で {n}");
 }

@@ -21,6 +21,7 @@ const BAR_PARTS: usize = 20;
 pub fn backup(made: &BackupView) -> String {
     say!(
         "the backup is in {file} ({size}); kukuri has read it back",
+        "バックアップを {file} に書き（{size}）、読み返して確かめました",
         file = text::one_line(&made.file),
         size = size_text(made.file_bytes)
     )
@@ -32,6 +33,7 @@ pub fn backup_files(files: Option<&BackupFilesView>) -> Option<String> {
     let included = figures(files.included).map(|(count, size)| {
         say!(
             "your own and kept files: {count} ({size})",
+            "自分のファイルと残すファイル: {count} 件（{size}）",
             count = count,
             size = size
         )
@@ -39,6 +41,7 @@ pub fn backup_files(files: Option<&BackupFilesView>) -> Option<String> {
     let others = files.others.and_then(figures).map(|(count, size)| {
         say!(
             "other files in the backup: {count} ({size})",
+            "バックアップに入っているほかのファイル: {count} 件（{size}）",
             count = count,
             size = size
         )
@@ -46,6 +49,7 @@ pub fn backup_files(files: Option<&BackupFilesView>) -> Option<String> {
     let left_out = figures(files.left_out).map(|(count, size)| {
         say!(
             "other files, not in the backup: {count} ({size}); members who still have them can give them again",
+            "バックアップに入っていないほかのファイル: {count} 件（{size}）。まだ持っているメンバーから取得し直せます",
             count = count,
             size = size
         )
@@ -53,6 +57,7 @@ pub fn backup_files(files: Option<&BackupFilesView>) -> Option<String> {
     let missing = figures(files.missing).map(|(count, size)| {
         say!(
             "own or kept files that were missing or damaged, not in the backup: {count} ({size})",
+            "見つからないか壊れていたため入っていない、自分のファイルと残すファイル: {count} 件（{size}）",
             count = count,
             size = size
         )
@@ -66,6 +71,7 @@ pub fn files_only_here(files: Option<FileTotal>) -> Option<String> {
     let (count, size) = figures(files?)?;
     Some(say!(
         "Files that exist only on this device, as far as it knows: {count} ({size}). To save them first: kukuri backup FILE --all-files",
+        "この端末の知るかぎり、ここにしかないファイル: {count} 件（{size}）。先に保存するには: kukuri backup FILE --all-files",
         count = count,
         size = size
     ))
@@ -76,6 +82,7 @@ pub fn files_only_on(device: &str, files: Option<FileTotal>) -> Option<String> {
     let (count, size) = figures(files?)?;
     Some(say!(
         "Your files that may exist only on {device}: {count} ({size}). This device lacks them, and knows of no other that has them.",
+        "{device} にしかないかもしれない自分のファイル: {count} 件（{size}）。この端末にはなく、ほかに持っている端末も分かりません。",
         device = device,
         count = count,
         size = size
@@ -97,12 +104,14 @@ pub fn missing_keys(missing: &[MissingKeyView]) -> Option<String> {
     let member = topics(KeyKind::Member).map(|topics| {
         say!(
             "The backup lacks your member key of {topics}, so a restored device needs a new ticket there. A full device makes a complete backup.",
+            "このバックアップには {topics} のメンバーの鍵がないため、復元した端末には新しい招待券が要ります。全機能の端末なら完全なバックアップを作れます。",
             topics = topics
         )
     });
     let owner = topics(KeyKind::Owner).map(|topics| {
         say!(
             "The backup lacks the owner key of {topics}. Keep the file or a backup of the device that has it.",
+            "このバックアップには {topics} の所有者の鍵がありません。鍵のファイルか、鍵のある端末のバックアップを保管してください。",
             topics = topics
         )
     });
@@ -114,7 +123,10 @@ pub fn missing_keys(missing: &[MissingKeyView]) -> Option<String> {
 pub fn backup_after_pairing(own: &OwnDevicesView, last: Option<&BackupView>) -> Option<String> {
     let is_stale = own.can_add && last.map(|last| last.made_at) < own.paired_at;
     is_stale.then(|| {
-        say!("no backup knows the device that you paired last; make one: kukuri backup FILE")
+        say!(
+            "no backup knows the device that you paired last; make one: kukuri backup FILE",
+            "最後に追加した端末は、まだバックアップに記録されていません。作ってください: kukuri backup FILE"
+        )
     })
 }
 
@@ -122,6 +134,7 @@ pub fn backup_after_pairing(own: &OwnDevicesView, last: Option<&BackupView>) -> 
 pub fn erase_warning(profile: &str, folder: &str, preview: &ErasePreview) -> String {
     let mut lines = vec![say!(
         "This deletes the profile \"{profile}\" in {folder}: its identity key, the keys of its private topics, all posts and their files. Only a backup brings them back.",
+        "{folder} のプロファイル「{profile}」を消します。身元の鍵、非公開のトピックの鍵、すべての投稿とそのファイルがなくなり、バックアップがなければ戻せません。",
         profile = profile,
         folder = text::one_line(folder)
     )];
@@ -129,10 +142,12 @@ pub fn erase_warning(profile: &str, folder: &str, preview: &ErasePreview) -> Str
         Some(topics) if topics.is_empty() => {}
         Some(topics) => lines.push(say!(
             "The owner keys of {topics} go with it. Your other devices do not have them, unless you copied them.",
+            "{topics} の所有者の鍵も消えます。自分で写していなければ、ほかの端末にはありません。",
             topics = named(topics)
         )),
         None => lines.push(say!(
-            "kukuri cannot open the profile to see which owner keys go with it."
+            "kukuri cannot open the profile to see which owner keys go with it.",
+            "プロファイルを開けないため、どの所有者の鍵が消えるかは分かりません。"
         )),
     }
     lines.extend(files_only_here(preview.files_only_here));
@@ -141,10 +156,11 @@ pub fn erase_warning(profile: &str, folder: &str, preview: &ErasePreview) -> Str
 
 /// `kukuri erase`
 pub fn erased(erased: &ErasedView, device: Option<PeerId>) -> String {
-    let mut lines = vec![say!("the profile is erased")];
+    let mut lines = vec![say!("the profile is erased", "プロファイルを消去しました")];
     if !erased.kept.is_empty() {
         lines.push(say!(
-            "kukuri left these, which are settings or not its own:"
+            "kukuri left these, which are settings or not its own:",
+            "次のものは、設定か、kukuri が作ったものではないため残しました:"
         ));
         let kept = erased.kept.iter();
         lines.extend(kept.map(|path| format!("  {}", text::one_line(path))));
@@ -152,6 +168,7 @@ pub fn erased(erased: &ErasedView, device: Option<PeerId>) -> String {
     lines.extend(device.map(|device| {
         say!(
             "if you have other devices, remove this one there: {command}",
+            "ほかの端末があれば、そちらでこの端末を外してください: {command}",
             command = format!("kukuri device remove {} --wiped", device.short())
         )
     }));
@@ -168,20 +185,23 @@ pub fn backup_progress(stage: String, percent: u64) -> String {
 /// The devices among which the lost ones are.
 pub fn earlier_devices(devices: &[EarlierDeviceView]) -> String {
     let mut rows = vec![[
-        say!("device"),
-        say!("name"),
-        say!("private topics"),
+        say!("device", "端末"),
+        say!("name", "名前"),
+        say!("private topics", "非公開のトピック"),
         String::new(),
     ]];
     rows.extend(devices.iter().map(|device| {
         let note = match device.made_backup {
-            true => say!("made this backup"),
+            true => say!("made this backup", "このバックアップを作った端末"),
             false => String::new(),
         };
         let name = text::one_line(device.name.as_deref().unwrap_or("-"));
         [device.peer_id.short(), name, named(&device.topics), note]
     }));
-    let heading = say!("These devices of yours can read your private topics:");
+    let heading = say!(
+        "These devices of yours can read your private topics:",
+        "あなたの次の端末が、非公開のトピックを読めます:"
+    );
     format!("{heading}\n{}", table(&rows))
 }
 
@@ -194,6 +214,8 @@ pub fn still_reading(devices: &[EarlierDeviceView]) -> String {
     say!(
         "earlier devices can still read your private topics: {devices}\n\
          remove a lost one: kukuri device remove DEVICE",
+        "以前の端末はまだ非公開のトピックを読めます: {devices}\n\
+         なくした端末を外す: kukuri device remove DEVICE",
         devices = devices.join(", ")
     )
 }
@@ -216,17 +238,23 @@ impl<Tz: TimeZone> Render<Tz> {
         };
         let mut lines = vec![say!(
             "you are {who} again, with everything up to {time}",
+            "{who} に戻りました。{time} までのすべてがあります",
             who = who,
             time = at
         )];
         lines.extend(backup_files(restored.files.as_ref()));
         if !restored.topics.is_empty() {
             let topics = named(&restored.topics);
-            lines.push(say!("this device belongs to {topics}", topics = topics));
+            lines.push(say!(
+                "this device belongs to {topics}",
+                "この端末は次のトピックに入っています: {topics}",
+                topics = topics
+            ));
         }
         if !restored.closed.is_empty() {
             lines.push(say!(
                 "the backup cannot open {topics}: ask an admin for a ticket",
+                "このバックアップでは {topics} に入れません。管理者に招待券を頼んでください",
                 topics = named(&restored.closed)
             ));
         }
@@ -234,10 +262,14 @@ impl<Tz: TimeZone> Render<Tz> {
             let lost: Vec<String> = restored.lost.iter().map(|peer| peer.short()).collect();
             lines.push(say!(
                 "lost: {devices}; no member has heard of that yet. See what is left to do: kukuri device list",
+                "なくした端末: {devices}。まだどのメンバーにも伝わっていません。残っている作業を見る: kukuri device list",
                 devices = lost.join(", ")
             ));
         }
-        lines.push(say!("start your node: kukuri up"));
+        lines.push(say!(
+            "start your node: kukuri up",
+            "ノードを起動する: kukuri up"
+        ));
         lines.join("\n")
     }
 }

@@ -12,19 +12,27 @@ pub fn browser_offer(offer: &BrowserOffer) -> String {
         offer.url.clone(),
         say!(
             "Open this link in the browser, or open {address} and type {code}.",
+            "このリンクをブラウザーで開くか、{address} を開いて {code} と入力してください。",
             address = offer.address,
             code = offer.code
         ),
-        say!("A browser that you allow reads and writes as you. Show the code to nobody."),
+        say!(
+            "A browser that you allow reads and writes as you. Show the code to nobody.",
+            "許可したブラウザーは、あなたとして読み書きできます。コードは人に見せないでください。"
+        ),
     ];
     if let Some(fingerprint) = &offer.fingerprint {
         lines.push(say!(
-            "The browser will warn of the certificate, which this node made itself. Its SHA-256 is:"
+            "The browser will warn of the certificate, which this node made itself. Its SHA-256 is:",
+            "証明書はこのノードが自分で作ったものなので、ブラウザーが警告を出します。SHA-256 は次のとおりです:"
         ));
         lines.push(fingerprint.clone());
     }
     if offer.is_local {
-        lines.push(say!("Only this machine reaches that address. For a phone, connect to a network, and set web.listen to 0.0.0.0:PORT or leave it out."));
+        lines.push(say!(
+            "Only this machine reaches that address. For a phone, connect to a network, and set web.listen to 0.0.0.0:PORT or leave it out.",
+            "このアドレスには、この端末からしか届きません。スマートフォンから使うには、ネットワークにつなぎ、web.listen を 0.0.0.0:PORT にするか設定を外してください。"
+        ));
     }
     lines.join("\n")
 }
@@ -32,11 +40,17 @@ pub fn browser_offer(offer: &BrowserOffer) -> String {
 /// `kukuri web list`
 pub fn browsers(list: &BrowsersView, now: UnixMs) -> String {
     let port = match &list.address {
-        Some(url) => say!("the page is at {url}", url = url),
-        None => say!("the port for browsers is closed"),
+        Some(url) => say!("the page is at {url}", "ページのアドレス: {url}", url = url),
+        None => say!(
+            "the port for browsers is closed",
+            "ブラウザー用のポートは閉じています"
+        ),
     };
     if list.browsers.is_empty() {
-        let none = say!("no browser is signed in; to sign one in: kukuri web add");
+        let none = say!(
+            "no browser is signed in; to sign one in: kukuri web add",
+            "サインイン中のブラウザーはありません。サインインさせるには: kukuri web add"
+        );
         return format!("{none}\n{port}");
     }
     let row = |browser: &BrowserView| {
@@ -46,21 +60,21 @@ pub fn browsers(list: &BrowsersView, now: UnixMs) -> String {
             text::one_line(&browser.name),
             text::one_line(&browser.agent),
             match browser.is_online {
-                true => say!("shows the page now"),
-                false if browser.is_signed_out => say!("signed out"),
-                false => say!("last used {time} ago", time = ago),
+                true => say!("shows the page now", "いま表示中"),
+                false if browser.is_signed_out => say!("signed out", "サインアウト済み"),
+                false => say!("last used {time} ago", "最後の利用は {time} 前", time = ago),
             },
             match browser.has_push {
-                true => say!("gets notifications"),
+                true => say!("gets notifications", "通知あり"),
                 false => String::new(),
             },
         ]
     };
     let heading = [
-        say!("id"),
-        say!("name"),
-        say!("browser"),
-        say!("use"),
+        say!("id", "識別子"),
+        say!("name", "名前"),
+        say!("browser", "ブラウザー"),
+        say!("use", "利用"),
         String::new(),
     ];
     let rows = std::iter::once(heading).chain(list.browsers.iter().map(row));
@@ -69,6 +83,7 @@ pub fn browsers(list: &BrowsersView, now: UnixMs) -> String {
         if browser.is_signed_out && browser.open_invites > 0 {
             lines.push(say!(
                 "open invites of a signed-out browser: {count}; to close them: kukuri web remove {id} --close-invites",
+                "サインアウト済みのブラウザーの有効な招待: {count} 件。取り消すには: kukuri web remove {id} --close-invites",
                 count = browser.open_invites,
                 id = browser.id.0
             ));
@@ -86,6 +101,7 @@ fn newcomers(browser: &BrowserView) -> impl Iterator<Item = String> {
         let key = newcomer.author.pubkey.short();
         say!(
             "{who} joined #{topic} by an invite of \"{name}\"",
+            "{who} が「{name}」の招待で #{topic} に参加しました",
             who = name.map_or(key.clone(), |name| format!("{name} {key}")),
             topic = newcomer.topic,
             name = text::one_line(&browser.name)
@@ -95,7 +111,10 @@ fn newcomers(browser: &BrowserView) -> impl Iterator<Item = String> {
 
 /// The warning of `up` and `web add`.
 pub fn browsers_kept_out() -> String {
-    say!("warning: something keeps browsers out; to see what: kukuri doctor")
+    say!(
+        "warning: something keeps browsers out; to see what: kukuri doctor",
+        "警告: ブラウザーが接続できない状態です。原因を調べるには: kukuri doctor"
+    )
 }
 
 /// `kukuri web remove`, with the numbers of the codes that ended, and of the browsers' invites that were closed and
@@ -109,33 +128,44 @@ pub fn browsers_removed(
     let line = |browser: &BrowserView| {
         say!(
             "\"{name}\" is signed out",
+            "「{name}」をサインアウトさせました",
             name = text::one_line(&browser.name)
         )
     };
     let mut lines = Vec::from_iter(removed.iter().map(line));
     if lines.is_empty() {
-        lines.push(say!("no browser was signed in"));
+        lines.push(say!(
+            "no browser was signed in",
+            "サインイン中のブラウザーはありませんでした"
+        ));
     }
     lines.extend(removed.iter().flat_map(newcomers));
     if removed.iter().any(|browser| !browser.newcomers.is_empty()) {
         lines.push(say!(
-            "they stay members until you remove them: kukuri topic remove NAME KEY"
+            "they stay members until you remove them: kukuri topic remove NAME KEY",
+            "外すまではメンバーのままです。外すには: kukuri topic remove NAME KEY"
         ));
     }
     if codes > 0 {
         lines.push(say!(
             "unused codes that have ended now: {count}",
+            "無効にした未使用のコード: {count} 件",
             count = codes
         ));
     }
     if closed > 0 {
         lines.push(say!(
             "invites that were made there and are closed now: {count}",
+            "そこで作った招待を {count} 件閉じました",
             count = closed
         ));
     }
     if open > 0 {
-        lines.push(say!("invites that were made there and are still open: {count}; to see them: kukuri topic invites NAME", count = open));
+        lines.push(say!(
+            "invites that were made there and are still open: {count}; to see them: kukuri topic invites NAME",
+            "そこで作った招待が {count} 件、有効なまま残っています。確認するには: kukuri topic invites NAME",
+            count = open
+        ));
     }
     lines.join("\n")
 }

@@ -16,9 +16,9 @@ use crate::{
 /// A check on a line: what came of it, its name, and what was found.
 pub fn check(check: &CheckView) -> String {
     let mark = match check.result {
-        CheckResult::Ok => say!("ok"),
-        CheckResult::Warn => say!("warn"),
-        CheckResult::Fails => say!("fails"),
+        CheckResult::Ok => say!("ok", "正常"),
+        CheckResult::Warn => say!("warn", "注意"),
+        CheckResult::Fails => say!("fails", "異常"),
         CheckResult::Skipped => "-".to_owned(),
     };
     format!(
@@ -33,7 +33,7 @@ pub fn check(check: &CheckView) -> String {
 pub fn conclusion(found: &ChecksView) -> Vec<String> {
     let lines = cause(&found.conclusion);
     match lines.is_empty() {
-        true => vec![say!("nothing is wrong")],
+        true => vec![say!("nothing is wrong", "問題はありません")],
         false => lines,
     }
 }
@@ -42,10 +42,10 @@ pub fn conclusion(found: &ChecksView) -> Vec<String> {
 pub(super) fn cause(found: &Conclusion) -> Vec<String> {
     let mut lines = Vec::new();
     if let Some(cause) = language::cause(found) {
-        lines.push(say!("cause  {cause}", cause = cause));
+        lines.push(say!("cause  {cause}", "原因   {cause}", cause = cause));
     }
     if let Some(remedy) = language::remedy(found) {
-        lines.push(say!("do     {remedy}", remedy = remedy));
+        lines.push(say!("do     {remedy}", "対処   {remedy}", remedy = remedy));
     }
     lines
 }

@@ -17,18 +17,27 @@ pub fn clock(view: &ClockView) -> Option<String> {
     let Some(dispute) = &view.dispute else {
         let is_unknown = view.members == 0 && view.is_synchronised == Some(false);
         return is_unknown.then(|| {
-            say!("the system does not know whether its clock is right: it follows no time server")
+            say!(
+                "the system does not know whether its clock is right: it follows no time server",
+                "システムの時計は時刻サーバーに合わせていないため、正しいかどうか分かりません"
+            )
         });
     };
     let (claim, effect) = (claim(dispute), effect(dispute));
     Some(match dispute.suspect {
         Suspect::Unclear => say!(
             "{claim}; {effect}; see which of the clocks is wrong",
+            "{claim}。{effect}。どの時計がずれているか確かめてください",
             claim = claim,
             effect = effect
         ),
         Suspect::Ours | Suspect::Theirs => {
-            say!("{claim}; {effect}", claim = claim, effect = effect)
+            say!(
+                "{claim}; {effect}",
+                "{claim}。{effect}",
+                claim = claim,
+                effect = effect
+            )
         }
     })
 }
@@ -37,36 +46,50 @@ fn claim(dispute: &ClockDispute) -> String {
     let (n, time) = (dispute.members, duration(dispute.ahead_ms.unsigned_abs()));
     match (dispute.suspect, n, dispute.ahead_ms > 0) {
         (Suspect::Theirs, 1, true) => {
-            say!("the clock of 1 member is {time} behind yours", time = time)
+            say!(
+                "the clock of 1 member is {time} behind yours",
+                "参加者 1 人の時計が、あなたの時計より {time}遅れています",
+                time = time
+            )
         }
         (Suspect::Theirs, 1, false) => {
             say!(
                 "the clock of 1 member is {time} ahead of yours",
+                "参加者 1 人の時計が、あなたの時計より {time}進んでいます",
                 time = time
             )
         }
         (Suspect::Theirs, _, true) => say!(
             "the clocks of {n} members are {time} behind yours",
+            "参加者 {n} 人の時計が、あなたの時計より {time}遅れています",
             n = n,
             time = time
         ),
         (Suspect::Theirs, _, false) => say!(
             "the clocks of {n} members are {time} ahead of yours",
+            "参加者 {n} 人の時計が、あなたの時計より {time}進んでいます",
             n = n,
             time = time
         ),
-        (_, 1, true) => say!("1 member says that your clock is {time} ahead", time = time),
+        (_, 1, true) => say!(
+            "1 member says that your clock is {time} ahead",
+            "1 人の参加者によると、あなたの時計は {time}進んでいます",
+            time = time
+        ),
         (_, 1, false) => say!(
             "1 member says that your clock is {time} behind",
+            "1 人の参加者によると、あなたの時計は {time}遅れています",
             time = time
         ),
         (_, _, true) => say!(
             "{n} members say that your clock is {time} ahead",
+            "{n} 人の参加者によると、あなたの時計は {time}進んでいます",
             n = n,
             time = time
         ),
         (_, _, false) => say!(
             "{n} members say that your clock is {time} behind",
+            "{n} 人の参加者によると、あなたの時計は {time}遅れています",
             n = n,
             time = time
         ),
@@ -75,11 +98,26 @@ fn claim(dispute: &ClockDispute) -> String {
 
 fn effect(dispute: &ClockDispute) -> String {
     match (dispute.effect, dispute.members) {
-        (ClockEffect::Refused, 1) => say!("it does not take your posts"),
-        (ClockEffect::Refused, _) => say!("they do not take your posts"),
-        (ClockEffect::Unseen, 1) => say!("its posts come here that much later"),
-        (ClockEffect::Unseen, _) => say!("their posts come here that much later"),
-        (ClockEffect::Misplaced, _) => say!("posts stand in a wrong order"),
+        (ClockEffect::Refused, 1) => say!(
+            "it does not take your posts",
+            "その人はあなたの投稿を受け取りません"
+        ),
+        (ClockEffect::Refused, _) => say!(
+            "they do not take your posts",
+            "あなたの投稿は受け取られません"
+        ),
+        (ClockEffect::Unseen, 1) => say!(
+            "its posts come here that much later",
+            "その人の投稿は、ここにはその分だけ遅れて届きます"
+        ),
+        (ClockEffect::Unseen, _) => say!(
+            "their posts come here that much later",
+            "その人たちの投稿は、ここにはその分だけ遅れて届きます"
+        ),
+        (ClockEffect::Misplaced, _) => say!(
+            "posts stand in a wrong order",
+            "投稿の順番が入れ替わることがあります"
+        ),
     }
 }
 

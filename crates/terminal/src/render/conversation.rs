@@ -51,10 +51,19 @@ impl<Tz: TimeZone> Render<Tz> {
         let id = self.seen.id_of(reply.parent);
         let whom = match self.seen.author_of(reply.parent) {
             Some(author) if self.has_ids => {
-                say!("to {name} {id}: ", name = self.name_of(author), id = id)
+                say!(
+                    "to {name} {id}: ",
+                    "{name} {id} へ: ",
+                    name = self.name_of(author),
+                    id = id
+                )
             }
-            Some(author) => say!("to {name}: ", name = self.name_of(author)),
-            None => say!("to {id}, which is not here: ", id = id),
+            Some(author) => say!("to {name}: ", "{name} へ: ", name = self.name_of(author)),
+            None => say!(
+                "to {id}, which is not here: ",
+                "{id}（ここにない投稿）へ: ",
+                id = id
+            ),
         };
         self.dim(&whom)
     }
@@ -63,13 +72,17 @@ impl<Tz: TimeZone> Render<Tz> {
     pub(super) fn details(&self, post: &PostView) -> Option<String> {
         let mut parts = Vec::new();
         if post.deleted_at.is_none() {
-            parts = post.edited.iter().map(|_| say!("edited")).collect();
+            parts = post
+                .edited
+                .iter()
+                .map(|_| say!("edited", "編集済み"))
+                .collect();
             parts.extend(reactions(&post.reactions));
         }
         match post.replies.count {
             0 => {}
-            n @ 1..REPLIES_COUNTED_MAX => parts.push(counted(n.into(), "answer")),
-            n => parts.push(say!("{n} answers or more", n = n)),
+            n @ 1..REPLIES_COUNTED_MAX => parts.push(counted::answers(n.into())),
+            n => parts.push(say!("{n} answers or more", "返信 {n} 件以上", n = n)),
         }
         (!parts.is_empty()).then(|| parts.join(" · "))
     }
@@ -87,7 +100,10 @@ impl<Tz: TimeZone> Render<Tz> {
         let lines = text::lines(first).into_iter();
         let rows = lines.flat_map(|line| self.layout.rows(&line, room));
         let rows = rows.map(|row| format!("{ANSWER_INDENT}{ANSWER_INDENT}{row}"));
-        let heading = format!("{ANSWER_INDENT}{}", say!("before it was edited:"));
+        let heading = format!(
+            "{ANSWER_INDENT}{}",
+            say!("before it was edited:", "編集前:")
+        );
         let all: Vec<String> = std::iter::once(heading).chain(rows).collect();
         Some(
             all.iter()
@@ -100,7 +116,12 @@ impl<Tz: TimeZone> Render<Tz> {
     /// The author gave a post that stands further up another text.
     pub fn edited_since(&self, post: &PostView, columns: usize) -> String {
         let (id, name) = (self.seen.id_of(post.event.id()), self.name_of(&post.author));
-        let head = say!("{id}  {name} edited this post: ", id = id, name = name);
+        let head = say!(
+            "{id}  {name} edited this post: ",
+            "{id}  {name} がこの投稿を編集しました: ",
+            id = id,
+            name = name
+        );
         let text = text::one_line(post.text().trim_start());
         text::shortened(&format!("{head}{text}"), columns.max(text::width(&head)))
     }
@@ -108,7 +129,7 @@ impl<Tz: TimeZone> Render<Tz> {
     /// What others say about a post that stands further up.
     pub fn reactions_changed(&self, post: &PostView, columns: usize) -> String {
         let said = match reactions(&post.reactions) {
-            none if none.is_empty() => say!("no reaction any more"),
+            none if none.is_empty() => say!("no reaction any more", "反応はなくなりました"),
             said => said.join(" · "),
         };
         let head = format!("{}  {said}", self.seen.id_of(post.event.id()));
@@ -123,6 +144,7 @@ impl<Tz: TimeZone> Render<Tz> {
         let (id, name) = (self.seen.id_of(post.event.id()), self.name_of(&post.author));
         self.dim(&say!(
             "{id}  {name} deleted this post",
+            "{id}  {name} がこの投稿を削除しました",
             id = id,
             name = name
         ))
@@ -137,13 +159,17 @@ fn reactions(all: &[ReactionView]) -> Vec<String> {
         let content = text::shortened(&content, REACTION_COLUMNS);
         let reaction_text = format!("{content} {}", reaction.count);
         match reaction.own {
-            Some(_) => say!("{reaction} with yours", reaction = reaction_text),
+            Some(_) => say!(
+                "{reaction} with yours",
+                "{reaction}（自分も）",
+                reaction = reaction_text
+            ),
             None => reaction_text,
         }
     });
     let mut parts: Vec<String> = named.collect();
     if let rest @ 1.. = all.len().saturating_sub(REACTIONS_NAMED_MAX) {
-        parts.push(say!("{n} other reactions", n = rest));
+        parts.push(say!("{n} other reactions", "ほかの反応 {n} 種類", n = rest));
     }
     parts
 }
@@ -152,7 +178,11 @@ fn reactions(all: &[ReactionView]) -> Vec<String> {
 pub fn edited(id: EventId, sent: Option<Delivery>) -> String {
     match sent {
         Some(sent) => sent.sentence(),
-        None => say!("{id} has this text already", id = id.short()),
+        None => say!(
+            "{id} has this text already",
+            "{id} はすでにその本文です",
+            id = id.short()
+        ),
     }
 }
 
@@ -162,6 +192,7 @@ pub fn reacted(to: EventId, content: &str, sent: Option<Delivery>) -> String {
         Some(sent) => sent.sentence(),
         None => say!(
             "you have reacted to {id} with {sign} already",
+            "{id} にはすでに {sign} で反応しています",
             id = to.short(),
             sign = text::one_line(content)
         ),
@@ -172,7 +203,11 @@ pub fn reacted(to: EventId, content: &str, sent: Option<Delivery>) -> String {
 pub fn reaction_undone(to: EventId, sent: Option<Delivery>) -> String {
     match sent {
         Some(sent) => sent.sentence(),
-        None => say!("you have not given this reaction to {id}", id = to.short()),
+        None => say!(
+            "you have not given this reaction to {id}",
+            "{id} にそのような反応はしていません",
+            id = to.short()
+        ),
     }
 }
 
@@ -182,8 +217,13 @@ pub fn deleted(id: EventId, sent: Option<Delivery>) -> String {
         Some(sent) => say!(
             "{state}\n\
              kukuri asks everybody who has the post to hide it (NIP-09), but cannot force them to",
+            "{state}\n持っている人に、隠すように頼みます（NIP-09）。強制はできません",
             state = sent.sentence()
         ),
-        None => say!("{id} was deleted already", id = id.short()),
+        None => say!(
+            "{id} was deleted already",
+            "{id} はすでに削除しています",
+            id = id.short()
+        ),
     }
 }

@@ -26,7 +26,8 @@ pub fn own_devices(own: &OwnDevicesView, now: UnixMs) -> String {
         parts.push(this_is_removed());
     } else if own.devices.is_empty() {
         parts.push(say!(
-            "you are in no private topic, so no device of yours is known to others"
+            "you are in no private topic, so no device of yours is known to others",
+            "非公開のトピックに入っていないので、ほかの人はあなたの端末を知りません"
         ));
     }
     if !own.devices.is_empty() {
@@ -43,7 +44,12 @@ pub fn checklist_warning(own: &OwnDevicesView) -> Option<String> {
         return Some(this_is_removed());
     }
     let is_open = own.checklist.is_open();
-    is_open.then(|| say!("the checklist for a removed device is not done: kukuri device list"))
+    is_open.then(|| {
+        say!(
+            "the checklist for a removed device is not done: kukuri device list",
+            "外した端末のチェックリストが終わっていません: kukuri device list"
+        )
+    })
 }
 
 /// `kukuri device add`
@@ -52,10 +58,12 @@ pub fn device_added(peer: PeerId, name: Option<&str>, kind: DeviceKind) -> Strin
     match kind {
         DeviceKind::Full => say!(
             "{device} is you now, too, as a full device",
+            "{device} もあなたの端末になりました（全機能）",
             device = device
         ),
         DeviceKind::Limited => say!(
             "{device} is you now, too, as a limited device",
+            "{device} もあなたの端末になりました（制限付き）",
             device = device
         ),
     }
@@ -68,9 +76,13 @@ pub fn paired(author: &AuthorView, topics: usize) -> String {
         None => author.pubkey.npub(),
     };
     let lines = [
-        say!("you are {who} on this device, too", who = who),
-        say!("topics: {n}", n = topics),
-        say!("start your node: kukuri up"),
+        say!(
+            "you are {who} on this device, too",
+            "この端末でもあなたは {who} です",
+            who = who
+        ),
+        say!("topics: {n}", "トピック: {n} 件", n = topics),
+        say!("start your node: kukuri up", "ノードを起動する: kukuri up"),
     ];
     lines.join("\n")
 }
@@ -85,12 +97,18 @@ pub fn device_removed(
     let done = match (removed.topics.is_empty(), removed.kept.is_empty()) {
         (false, _) => say!(
             "{device} is removed from {topics}",
+            "{device} を {topics} から外しました",
             device = device,
             topics = named(&removed.topics)
         ),
-        (true, true) => say!("{device} is none of your devices any more", device = device),
+        (true, true) => say!(
+            "{device} is none of your devices any more",
+            "{device} はもうあなたの端末ではありません",
+            device = device
+        ),
         (true, false) => say!(
             "{device} is noted as lost, but no key here can remove it",
+            "{device} をなくした端末として記録しましたが、この端末の鍵では外せません",
             device = device
         ),
     };
@@ -102,6 +120,7 @@ pub fn device_removed(
         (!at_risk.is_empty()).then(|| {
             say!(
                 "A thief could still read {topics}: ask an admin there to remove you and invite you again",
+                "盗んだ人はまだ {topics} を読めるおそれがあります。管理者に頼んで、あなたをいったん外し、もう一度招待してもらってください",
                 topics = named(&at_risk)
             )
         })
@@ -113,21 +132,21 @@ fn device_table(devices: &[OwnDeviceView], now: UnixMs) -> String {
     let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
     let unknown = || "-".to_owned();
     let mut rows = vec![[
-        say!("device"),
-        say!("name"),
-        say!("kind"),
-        say!("last seen"),
-        say!("private topics"),
+        say!("device", "端末"),
+        say!("name", "名前"),
+        say!("kind", "種類"),
+        say!("last seen", "最後に見えた時"),
+        say!("private topics", "非公開のトピック"),
         String::new(),
     ]];
     rows.extend(devices.iter().map(|device| {
         let name = device.name.as_deref().map_or_else(unknown, text::one_line);
         let kind = device.kind.map_or_else(unknown, |kind| match kind {
-            DeviceKind::Full => say!("full"),
-            DeviceKind::Limited => say!("limited"),
+            DeviceKind::Full => say!("full", "全機能"),
+            DeviceKind::Limited => say!("limited", "制限付き"),
         });
         let (seen, note) = match device.is_this {
-            true => (say!("now"), say!("this device")),
+            true => (say!("now", "今"), say!("this device", "この端末")),
             false => (device.last_seen.map_or_else(unknown, ago), String::new()),
         };
         let topics = named(&device.topics);
@@ -138,14 +157,16 @@ fn device_table(devices: &[OwnDeviceView], now: UnixMs) -> String {
 
 fn this_is_removed() -> String {
     say!(
-        "another device of yours has removed this one; to use it again, run 'kukuri erase' here and add it anew"
+        "another device of yours has removed this one; to use it again, run 'kukuri erase' here and add it anew",
+        "この端末は、あなたの別の端末から外されました。また使うには、ここで kukuri erase を実行してから追加し直してください"
     )
 }
 
 fn closed_sync(own: &OwnDevicesView) -> Option<String> {
     (own.is_closed && !own.is_removed).then(|| {
         say!(
-            "Your devices have stopped syncing, because a full one was removed. Pair each of the others again: kukuri device add"
+            "Your devices have stopped syncing, because a full one was removed. Pair each of the others again: kukuri device add",
+            "全機能の端末が外されたため、端末間の同期を止めました。残りの端末をそれぞれ追加し直してください: kukuri device add"
         )
     })
 }
@@ -160,6 +181,7 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
     let removed = Vec::from_iter(removed.map(|one| device_name(one.peer_id, one.name.as_deref())));
     let mut lines = vec![say!(
         "Checklist after the removal of {devices}:",
+        "{devices} を外した後のチェックリスト:",
         devices = removed.join(", ")
     )];
     let item =
@@ -168,6 +190,7 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
         let known = own.devices.iter().find(|device| device.peer_id == *peer);
         let step = say!(
             "{device} acts as you and is not paired: pair it again or remove it, before you accept a ticket",
+            "{device} はあなたとして動いていますが、この端末と同期していません。招待券を使う前に、追加し直すか外してください",
             device = device_name(*peer, known.and_then(|device| device.name.as_deref()))
         );
         lines.push(item(false, step));
@@ -180,12 +203,14 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
         let senders = Vec::from_iter(list.open_requests.iter().map(|sender| sender.short()));
         lines.push(say!(
             "A removed device could still accept the open requests of {people}: ask them to revoke these.",
+            "{people} からの申し込みは、外した端末でもまだ受けられます。相手に取り消してもらってください。",
             people = senders.join(", ")
         ));
     }
     if list.removed.iter().any(|device| !device.is_wiped) {
         lines.push(say!(
-            "This list lacks topics that only a removed device knew. A thief can still post as you in public topics; only a new identity ends that."
+            "This list lacks topics that only a removed device knew. A thief can still post as you in public topics; only a new identity ends that.",
+            "外した端末だけが知っていたトピックは、このリストに載りません。盗んだ人は公開トピックにあなたとして投稿できます。これを止めるには身元を作り直すしかありません。"
         ));
     }
     Some(lines.join("\n"))
@@ -196,29 +221,38 @@ fn cure(line: &ChecklistLine) -> String {
     match line.cure {
         Cure::TalkAnew { with } => say!(
             "the device had a key of this talk. When all else is done, leave it and begin anew: kukuri topic leave {topic}, then kukuri talk {person}",
+            "端末にこの会話の鍵がありました。ほかがすべて済んだら、退出して始め直してください: kukuri topic leave {topic} の後に kukuri talk {person}",
             topic = topic,
             person = with.npub()
         ),
         Cure::FoundAnew => say!(
-            "the device had the owner key. Make a new topic, send its tickets by another way, and leave this one"
+            "the device had the owner key. Make a new topic, send its tickets by another way, and leave this one",
+            "端末に所有者の鍵がありました。新しいトピックを作って招待券を別の方法で送り、このトピックからは退出してください"
         ),
         Cure::ReturnAsOwner => say!(
             "the device had your member key. Replace that key: kukuri topic owner {topic} --return",
+            "端末にあなたのメンバーの鍵がありました。鍵を取り替えてください: kukuri topic owner {topic} --return",
             topic = topic
         ),
         Cure::AskOwner => say!(
-            "the device had your member key. Ask the owner to remove you, then for a ticket by another way"
+            "the device had your member key. Ask the owner to remove you, then for a ticket by another way",
+            "端末にあなたのメンバーの鍵がありました。所有者にあなたをいったん外してもらい、招待券を別の方法で受け取ってください"
         ),
         Cure::AskAdmin => say!(
-            "the device had your member key. Ask an admin to remove you, then for a ticket by another way"
+            "the device had your member key. Ask an admin to remove you, then for a ticket by another way",
+            "端末にあなたのメンバーの鍵がありました。管理者にあなたをいったん外してもらい、招待券を別の方法で受け取ってください"
         ),
         Cure::UseFullDevice => say!(
-            "the device is still in. Remove it on a full device, or ask an admin to remove you"
+            "the device is still in. Remove it on a full device, or ask an admin to remove you",
+            "端末はまだ入っています。全機能の端末で外すか、管理者にあなたを外してもらってください"
         ),
         Cure::KeepRunning => {
-            say!("removed, but no member has heard of it yet. Keep your node running: kukuri up")
+            say!(
+                "removed, but no member has heard of it yet. Keep your node running: kukuri up",
+                "外しましたが、まだどのメンバーにも伝わっていません。ノードを動かしておいてください: kukuri up"
+            )
         }
-        Cure::ShutOut => say!("shut out"),
+        Cure::ShutOut => say!("shut out", "締め出し済み"),
     }
 }
 

@@ -37,11 +37,13 @@ pub fn entry_written(entry: &EntryView, delivery: Delivery) -> String {
     let what = match bytes_of(entry) {
         Some(_) => say!(
             "{key} is at revision {revision}",
+            "{key} はリビジョン {revision} になりました",
             key = key,
             revision = revision
         ),
         None => say!(
             "{key} is deleted, by revision {revision}",
+            "{key} を削除しました（リビジョン {revision}）",
             key = key,
             revision = revision
         ),
@@ -58,14 +60,19 @@ impl<Tz: TimeZone> Render<Tz> {
         // Author, time and the gaps take about as much as this.
         let room = columns.saturating_sub(widest + 30);
         let room = room.clamp(VALUE_COLUMNS_MIN, VALUE_COLUMNS_MAX);
-        let mut rows = vec![[say!("key"), say!("value"), say!("by"), say!("written")]];
+        let mut rows = vec![[
+            say!("key", "キー"),
+            say!("value", "値"),
+            say!("by", "書いた人"),
+            say!("written", "書かれた時刻"),
+        ]];
         rows.extend(entries.iter().zip(keys).map(|(entry, key)| {
             let ago = duration(now.0.saturating_sub(entry.written_at.0));
             [
                 key,
                 text::shortened(&value(entry), room),
                 self.name_of(&entry.author),
-                say!("{time} ago", time = ago),
+                say!("{time} ago", "{time}前", time = ago),
             ]
         }));
         table(&rows)
@@ -83,12 +90,18 @@ impl<Tz: TimeZone> Render<Tz> {
         let what = match (is_over, bytes_of(entry)) {
             (true, _) => say!(
                 "{key} has expired, written by {name}",
+                "{key} は期限が切れました（書いた人 {name}）",
                 key = key,
                 name = name
             ),
-            (false, None) => say!("{key} was deleted by {name}", key = key, name = name),
+            (false, None) => say!(
+                "{key} was deleted by {name}",
+                "{key} は {name} が削除しました",
+                key = key,
+                name = name
+            ),
             (false, Some(_)) => {
-                let by = say!("by {name}", name = name);
+                let by = say!("by {name}", "{name} による", name = name);
                 format!("{key} = {}  {}", value(entry), self.dim(&by))
             }
         };
@@ -101,17 +114,17 @@ impl<Tz: TimeZone> Render<Tz> {
         let room = columns.saturating_sub(62);
         let room = room.clamp(VALUE_COLUMNS_MIN, VALUE_COLUMNS_MAX);
         let mut rows = vec![[
-            say!("revision"),
-            say!("value"),
-            say!("by"),
-            say!("written"),
-            say!("state"),
+            say!("revision", "リビジョン"),
+            say!("value", "値"),
+            say!("by", "書いた人"),
+            say!("written", "書かれた時刻"),
+            say!("state", "状態"),
         ]];
         rows.extend(writes.iter().map(|entry| {
             let state = match entry.outcome {
-                Outcome::Lost => say!("lost"),
-                Outcome::Deleted if is_over(entry) => say!("expired"),
-                Outcome::Won | Outcome::Deleted => say!("counts"),
+                Outcome::Lost => say!("lost", "負け"),
+                Outcome::Deleted if is_over(entry) => say!("expired", "期限切れ"),
+                Outcome::Won | Outcome::Deleted => say!("counts", "有効"),
             };
             [
                 entry.revision.short(),
@@ -140,7 +153,11 @@ impl<Tz: TimeZone> Render<Tz> {
             (_, None) => format!("{key} {shown}"),
             (Outcome::Deleted, Some(_)) => {
                 let ended = won.expires_at.map_or(0, |at| now.0.saturating_sub(at.0));
-                let ended = say!("(expired {time} ago)", time = duration(ended));
+                let ended = say!(
+                    "(expired {time} ago)",
+                    "（{time}前に期限切れ）",
+                    time = duration(ended)
+                );
                 format!("{key} = {shown} {ended}")
             }
             (_, Some(_)) => format!("{key} = {shown}"),
@@ -149,6 +166,7 @@ impl<Tz: TimeZone> Render<Tz> {
             let name = self.name_of(&entry.author);
             say!(
                 "by {name}, {time}",
+                "{name}、{time}",
                 name = name,
                 time = self.clock(entry.clock, before)
             )
@@ -156,7 +174,7 @@ impl<Tz: TimeZone> Render<Tz> {
         let mut rows = vec![(first, by(won, None), String::new())];
         rows.extend(lost.iter().map(|(entry, lost_by)| {
             let shown = text::shortened(&value(entry), room);
-            let head = say!("  lost: {value}", value = shown);
+            let head = say!("  lost: {value}", "  負け: {value}", value = shown);
             (head, by(entry, Some(won.written_at)), reason(*lost_by))
         }));
         let width = |column: &dyn Fn(&(String, String, String)) -> usize| {
@@ -214,8 +232,12 @@ fn value(entry: &EntryView) -> String {
     }
     match (&entry.value, bytes_of(entry)) {
         (Some(text), _) => in_quotes(text),
-        (None, Some(bytes)) => say!("({n} bytes)", n = grouped(bytes.len() as u64)),
-        (None, None) => say!("(deleted)"),
+        (None, Some(bytes)) => say!(
+            "({n} bytes)",
+            "（{n} バイト）",
+            n = grouped(bytes.len() as u64)
+        ),
+        (None, None) => say!("(deleted)", "（削除）"),
     }
 }
 
@@ -227,19 +249,25 @@ fn reason(lost_by: LostBy) -> String {
                 0..=MILLISECONDS_MAX => milliseconds(older_ms),
                 more => duration(more),
             };
-            say!("{time} older", time = by)
+            say!("{time} older", "{time}古い", time = by)
         }
-        LostBy::Counter => say!("same millisecond, lower counter"),
-        LostBy::Author => say!("same clock, lower author"),
-        LostBy::Revision => say!("same clock and author, lower revision"),
+        LostBy::Counter => say!(
+            "same millisecond, lower counter",
+            "同じミリ秒でカウンターが小さい"
+        ),
+        LostBy::Author => say!("same clock, lower author", "同じ時計で書いた人の鍵が小さい"),
+        LostBy::Revision => say!(
+            "same clock and author, lower revision",
+            "同じ時計と人でリビジョンが小さい"
+        ),
     }
 }
 
 /// "1 entry", "1,204 entries".
 pub fn entries_counted(n: u64) -> String {
     match n {
-        1 => say!("1 entry"),
-        n => say!("{n} entries", n = grouped(n)),
+        1 => say!("1 entry", "値 1 件"),
+        n => say!("{n} entries", "値 {n} 件", n = grouped(n)),
     }
 }
 
@@ -247,11 +275,16 @@ pub fn entries_counted(n: u64) -> String {
 pub fn imported(written: u64, unchanged: u64, expired: u64) -> String {
     let mut text = say!(
         "{written} written, {unchanged} unchanged",
+        "{written} 件を書き込み、{unchanged} 件は変わらず",
         written = grouped(written),
         unchanged = grouped(unchanged)
     );
     if expired > 0 {
-        text.push_str(&say!(", {n} expired", n = grouped(expired)));
+        text.push_str(&say!(
+            ", {n} expired",
+            "、{n} 件は期限切れ",
+            n = grouped(expired)
+        ));
     }
     text
 }

@@ -1,9 +1,6 @@
 //! Numbers, sizes, times and tables as people read them.
 
-use crate::{
-    language::{self, say},
-    screen, text,
-};
+use crate::{language::say, screen, text};
 
 /// Rows under their heading, each column as wide as its widest cell. A terminal that is too narrow
 /// for that gets each row as lines of its own.
@@ -58,14 +55,6 @@ pub(super) fn bar(done: u64, all: u64) -> String {
         .collect()
 }
 
-/// "1 post", "1,204 posts".
-pub fn counted(n: u64, thing: &str) -> String {
-    if let Some(text) = language::japanese(&format!("{{n}} {thing}")) {
-        return language::filled(text, &[("n", &grouped(n))]);
-    }
-    format!("{} {thing}{}", grouped(n), if n == 1 { "" } else { "s" })
-}
-
 /// "1,204".
 pub fn grouped(n: u64) -> String {
     let digits = n.to_string();
@@ -82,15 +71,15 @@ pub fn grouped(n: u64) -> String {
 /// "0.9 s".
 pub fn seconds(ms: u64) -> String {
     let tenths = format!("{}.{}", ms / 1_000, ms % 1_000 / 100);
-    say!("{n} s", n = tenths)
+    say!("{n} s", "{n} 秒", n = tenths)
 }
 
 /// "23 ms".
 pub(crate) fn milliseconds(ms: u64) -> String {
     if ms == 0 {
-        say!("< 1 ms")
+        say!("< 1 ms", "1 ミリ秒未満")
     } else {
-        say!("{n} ms", n = ms)
+        say!("{n} ms", "{n} ミリ秒", n = ms)
     }
 }
 
@@ -98,10 +87,10 @@ pub(crate) fn milliseconds(ms: u64) -> String {
 pub(crate) fn duration(ms: u64) -> String {
     let secs = ms / 1_000;
     match secs {
-        0..=89 => say!("{n} s", n = secs),
-        90..=5_399 => say!("{n} min", n = secs / 60),
-        5_400..=172_799 => say!("{n} h", n = secs / 3_600),
-        _ => say!("{n} days", n = secs / 86_400),
+        0..=89 => say!("{n} s", "{n} 秒", n = secs),
+        90..=5_399 => say!("{n} min", "{n} 分", n = secs / 60),
+        5_400..=172_799 => say!("{n} h", "{n} 時間", n = secs / 3_600),
+        _ => say!("{n} days", "{n} 日", n = secs / 86_400),
     }
 }
 

@@ -17,7 +17,7 @@ use super::{
     figures::{bar, duration, table},
 };
 use crate::{
-    language::{is_japanese, say},
+    language::{chosen, say},
     text,
 };
 
@@ -47,7 +47,7 @@ pub(super) fn file_lines(post: &PostView) -> impl Iterator<Item = String> {
     let external = post.external_files.iter().map(|url| {
         format!(
             "[{}] {}",
-            say!("a file on another server"),
+            say!("a file on another server", "ほかのサーバーにあるファイル"),
             text::one_line(url)
         )
     });
@@ -56,19 +56,19 @@ pub(super) fn file_lines(post: &PostView) -> impl Iterator<Item = String> {
 
 /// The value of an entry that holds a file.
 pub(super) fn as_value(file: &FileView) -> String {
-    let mut facts = vec![say!("file"), size_text(file.size)];
+    let mut facts = vec![say!("file", "ファイル"), size_text(file.size)];
     facts.extend(state(file));
     format!("({})", facts.join(", "))
 }
 
 fn facts(file: &FileView) -> Vec<String> {
     let mut facts = vec![match file.kind {
-        MediaKind::Picture => say!("picture"),
-        MediaKind::Video => say!("video"),
-        MediaKind::Audio => say!("sound"),
+        MediaKind::Picture => say!("picture", "画像"),
+        MediaKind::Video => say!("video", "動画"),
+        MediaKind::Audio => say!("sound", "音声"),
         MediaKind::Pdf => "PDF".to_owned(),
-        MediaKind::Text => say!("plain text"),
-        MediaKind::Other => say!("file"),
+        MediaKind::Text => say!("plain text", "テキスト"),
+        MediaKind::Other => say!("file", "ファイル"),
     }];
     let sides = file.width.zip(file.height);
     facts.extend(sides.map(|(width, height)| format!("{width}x{height}")));
@@ -80,22 +80,26 @@ fn facts(file: &FileView) -> Vec<String> {
 fn state(file: &FileView) -> Option<String> {
     let now = file.availability;
     Some(match now.state {
-        FileState::Here if now.is_kept => say!("here, kept"),
-        FileState::Here => say!("here"),
-        FileState::Partly => say!("{n} % here", n = percent(now.have, file.size)),
-        FileState::Nobody => say!("nobody online has it"),
-        FileState::Relayed => say!("too large for a relay"),
-        FileState::NoRoom => say!("no room for it"),
-        FileState::NotStored => say!("storing it failed"),
-        FileState::Evicted => say!("not here any more"),
-        FileState::Forgotten => say!("forgotten"),
-        FileState::Absent if now.is_wanted || now.is_kept => say!("to be fetched"),
+        FileState::Here if now.is_kept => say!("here, kept", "取得済み・保持"),
+        FileState::Here => say!("here", "取得済み"),
+        FileState::Partly => say!(
+            "{n} % here",
+            "{n} % 取得済み",
+            n = percent(now.have, file.size)
+        ),
+        FileState::Nobody => say!("nobody online has it", "持っている人がオフライン"),
+        FileState::Relayed => say!("too large for a relay", "リレーには大きすぎる"),
+        FileState::NoRoom => say!("no room for it", "空き不足"),
+        FileState::NotStored => say!("storing it failed", "保存に失敗"),
+        FileState::Evicted => say!("not here any more", "この端末にはもうない"),
+        FileState::Forgotten => say!("forgotten", "破棄済み"),
+        FileState::Absent if now.is_wanted || now.is_kept => say!("to be fetched", "取得待ち"),
         FileState::Absent => return None,
     })
 }
 
 fn state_or_absent(file: &FileView) -> String {
-    state(file).unwrap_or_else(|| say!("not here"))
+    state(file).unwrap_or_else(|| say!("not here", "未取得"))
 }
 
 fn percent(done: u64, all: u64) -> u64 {
@@ -108,15 +112,21 @@ pub fn fetching(file: &FileView, now: Availability) -> String {
     match now.state {
         _ if now.providers > 0 => say!(
             "fetching {name}  {progress}",
+            "{name} を取得中  {progress}",
             name = name,
             progress = progress(now.have, file.size)
         ),
-        _ if now.have == file.size => say!("checking {name}", name = name),
+        _ if now.have == file.size => say!("checking {name}", "{name} を検証中", name = name),
         FileState::Relayed => say!(
             "looking for a direct path to a member who has {name}",
+            "{name} を持っている参加者への直接の経路を探しています",
             name = name
         ),
-        _ => say!("looking for a member who has {name}", name = name),
+        _ => say!(
+            "looking for a member who has {name}",
+            "{name} を持っている参加者を探しています",
+            name = name
+        ),
     }
 }
 
@@ -124,6 +134,7 @@ pub fn fetching(file: &FileView, now: Availability) -> String {
 pub fn saving(file: &FileView, done: u64) -> String {
     say!(
         "saving {name}  {progress}",
+        "{name} を保存中  {progress}",
         name = text::shortened(&text::one_line(&file.name), NAME_COLUMNS),
         progress = progress(done, file.size)
     )
@@ -142,6 +153,7 @@ fn progress(done: u64, all: u64) -> String {
 pub fn copying(bytes: u64, for_ms: u64) -> String {
     say!(
         "copying {size} into the profile, for {time} now",
+        "{size} をプロファイルにコピー中（{time}経過）",
         size = size_text(bytes),
         time = duration(for_ms)
     )
@@ -151,6 +163,7 @@ pub fn copying(bytes: u64, for_ms: u64) -> String {
 pub fn saved(file: &FileView, path: &Path) -> String {
     say!(
         "saved {path} ({size})",
+        "{path} に保存しました（{size}）",
         path = text::one_line(&path.display().to_string()),
         size = size_text(file.size)
     )
@@ -163,10 +176,12 @@ pub fn only_here(files: &[FileView]) -> Option<String> {
     Some(match lone.count() {
         0 => say!(
             "Nobody has {name} yet. Keep `kukuri up` running until others have it.",
+            "{name} はまだ誰も持っていません。ほかの人に届くまで `kukuri up` を動かしておいてください。",
             name = name
         ),
         more => say!(
             "Nobody has {n} of the files yet. Keep `kukuri up` running until others have them.",
+            "{n} 個のファイルはまだ誰も持っていません。ほかの人に届くまで `kukuri up` を動かしておいてください。",
             n = more + 1
         ),
     })
@@ -183,6 +198,7 @@ pub(crate) fn with_doubt(claim: String, unconfirmed_since: Option<UnixMs>) -> St
         .map(|at| at.format("%Y-%m-%d %H:%M").to_string());
     say!(
         "{claim} (not confirmed since {time})",
+        "{claim}（{time} 以降は未確認）",
         claim = claim,
         time = time.unwrap_or_default()
     )
@@ -190,18 +206,21 @@ pub(crate) fn with_doubt(claim: String, unconfirmed_since: Option<UnixMs>) -> St
 
 /// The warning of `kukuri status` for files that are near their ceiling.
 pub fn files_warning(usage: &FileUsage) -> Option<String> {
-    let words = Finding::of_files(usage)?.words();
-    let finding = if is_japanese() { words.ja } else { words.en };
-    Some(say!("files take {finding}", finding = finding))
+    let finding = chosen(Finding::of_files(usage)?.words());
+    Some(say!(
+        "files take {finding}",
+        "ファイルの使用量は {finding}",
+        finding = finding
+    ))
 }
 
 /// `kukuri file forgotten`
 pub fn forgotten_files(files: &[ForgottenView], now: UnixMs) -> String {
     let mut rows = vec![[
         "ID".to_owned(),
-        say!("name"),
-        say!("size"),
-        say!("forgotten"),
+        say!("name", "名前"),
+        say!("size", "大きさ"),
+        say!("forgotten", "破棄済み"),
     ]];
     rows.extend(files.iter().map(|file| {
         [
@@ -210,6 +229,7 @@ pub fn forgotten_files(files: &[ForgottenView], now: UnixMs) -> String {
             size_text(file.id.size()),
             say!(
                 "{time} ago",
+                "{time}前",
                 time = duration(now.0.saturating_sub(file.at.0))
             ),
         ]
@@ -221,12 +241,12 @@ impl<Tz: TimeZone> Render<Tz> {
     /// `kukuri file list`: the files of posts that stand newest first, the oldest first.
     pub fn files(&self, posts: &[PostView]) -> String {
         let mut rows = vec![[
-            say!("file"),
-            say!("name"),
-            say!("size"),
-            say!("by"),
-            say!("state"),
-            say!("copies"),
+            say!("file", "ファイル"),
+            say!("name", "名前"),
+            say!("size", "大きさ"),
+            say!("by", "書いた人"),
+            say!("state", "状態"),
+            say!("copies", "コピー"),
         ]];
         for post in posts.iter().rev() {
             rows.extend(post.files.iter().map(|file| {
@@ -257,15 +277,24 @@ impl<Tz: TimeZone> Render<Tz> {
             facts.join(", "),
             text::one_line(&file.name)
         )];
-        lines.extend(
-            file.alt
-                .as_deref()
-                .map(|alt| say!("description: {alt}", alt = text::one_line(alt))),
-        );
+        lines.extend(file.alt.as_deref().map(|alt| {
+            say!(
+                "description: {alt}",
+                "説明: {alt}",
+                alt = text::one_line(alt)
+            )
+        }));
         let mut holders = match file.availability.held_by {
-            0 => say!("no other device is known to have it"),
-            1 => say!("1 other device has it"),
-            n => say!("{n} other devices have it", n = n),
+            0 => say!(
+                "no other device is known to have it",
+                "持っていると分かっている端末は、ほかにありません"
+            ),
+            1 => say!("1 other device has it", "ほかの端末 1 台が持っています"),
+            n => say!(
+                "{n} other devices have it",
+                "ほかの端末 {n} 台が持っています",
+                n = n
+            ),
         };
         let names = details.holders.iter();
         let names: Vec<String> = names

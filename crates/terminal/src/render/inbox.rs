@@ -11,17 +11,42 @@ impl<Tz: TimeZone> Render<Tz> {
     pub fn inbox_heading(&self, item: &InboxItemView) -> String {
         let name = self.name_of(&item.by);
         let what = match (item.reason, item.others) {
-            (InboxReason::Mention, _) => say!("{name} mentioned you", name = name),
-            (InboxReason::Answer, _) => say!("{name} answered you", name = name),
-            (InboxReason::Thread, _) => say!("{name} answered in a thread of yours", name = name),
+            (InboxReason::Mention, _) => say!(
+                "{name} mentioned you",
+                "{name} さんがメンションしました",
+                name = name
+            ),
+            (InboxReason::Answer, _) => say!(
+                "{name} answered you",
+                "{name} さんが返信しました",
+                name = name
+            ),
+            (InboxReason::Thread, _) => say!(
+                "{name} answered in a thread of yours",
+                "{name} さんがあなたのいるスレッドに返信しました",
+                name = name
+            ),
             (InboxReason::Quote, _) if item.post.text().is_empty() => {
-                say!("{name} reposted your post", name = name)
+                say!(
+                    "{name} reposted your post",
+                    "{name} さんがあなたの投稿をリポストしました",
+                    name = name
+                )
             }
-            (InboxReason::Quote, _) => say!("{name} quoted your post", name = name),
-            (InboxReason::Reaction, 0) => say!("{name} reacted to your post", name = name),
+            (InboxReason::Quote, _) => say!(
+                "{name} quoted your post",
+                "{name} さんがあなたの投稿を引用しました",
+                name = name
+            ),
+            (InboxReason::Reaction, 0) => say!(
+                "{name} reacted to your post",
+                "{name} さんがあなたの投稿に反応しました",
+                name = name
+            ),
             (InboxReason::Reaction, n) => {
                 say!(
                     "{name} and {n} more reacted to your post",
+                    "{name} さんほか {n} 人があなたの投稿に反応しました",
                     name = name,
                     n = n
                 )

@@ -130,11 +130,17 @@ impl Layout {
         match &self.rest {
             Some(Rest::Thread(topic)) => say!(
                 "… {n} more lines: kukuri thread {topic} {id}",
+                "… 続き {n} 行: kukuri thread {topic} {id}",
                 n = n,
                 topic = argument(topic),
                 id = id
             ),
-            Some(Rest::Chat) | None => say!("… {n} more lines: /show {id}", n = n, id = id),
+            Some(Rest::Chat) | None => say!(
+                "… {n} more lines: /show {id}",
+                "… 続き {n} 行: /show {id}",
+                n = n,
+                id = id
+            ),
         }
     }
 }

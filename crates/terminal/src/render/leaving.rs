@@ -10,12 +10,19 @@ use crate::{heard::Heard, language::say};
 pub fn consequences(topic: &TopicView, preview: &LeavePreview) -> String {
     let mut lines = vec![say!(
         "You leave #{topic} on all your devices. You can still read its posts, but get no new ones.",
+        "自分のすべての端末で #{topic} から抜けます。これまでの投稿は読めますが、新しい投稿は届きません。",
         topic = topic.name
     )];
     if topic.talk.is_some() {
-        lines.push(say!("This ends the talk for both of you."));
+        lines.push(say!(
+            "This ends the talk for both of you.",
+            "この会話は、相手の側でも終わります。"
+        ));
     } else if !preview.has_owner_key {
-        lines.push(say!("To come back, you need a new ticket."));
+        lines.push(say!(
+            "To come back, you need a new ticket.",
+            "戻るには、新しい招待券が必要です。"
+        ));
     }
     if preview.needs_confirmation() {
         lines.push(losses(&topic.name, preview));
@@ -26,30 +33,53 @@ pub fn consequences(topic: &TopicView, preview: &LeavePreview) -> String {
 /// What the owner or the last admin hears before leaving.
 pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
     let mut lines = vec![match preview.is_owner {
-        true => say!("You own #{topic}.", topic = topic),
-        false => say!("You are the last admin of #{topic}.", topic = topic),
+        true => say!(
+            "You own #{topic}.",
+            "あなたは #{topic} の所有者です。",
+            topic = topic
+        ),
+        false => say!(
+            "You are the last admin of #{topic}.",
+            "あなたは #{topic} の最後の管理者です。",
+            topic = topic
+        ),
     }];
     lines.push(if preview.others == 0 && preview.has_owner_key {
-        say!("Nobody else is in it. Only the owner key can bring you back.")
+        say!(
+            "Nobody else is in it. Only the owner key can bring you back.",
+            "ほかにメンバーはいません。戻るには所有者の鍵が必要です。"
+        )
     } else if preview.others == 0 {
-        say!("Nobody else is in it, so nobody can let you in again.")
+        say!(
+            "Nobody else is in it, so nobody can let you in again.",
+            "ほかにメンバーがいないので、招待し直してくれる人はいません。"
+        )
     } else if preview.is_last_admin {
-        say!("Without you, none of the others can invite or remove anybody.")
+        say!(
+            "Without you, none of the others can invite or remove anybody.",
+            "あなたが抜けると、残るメンバーは誰も人を招待したり外したりできなくなります。"
+        )
     } else {
-        say!("Without you, none of the others can name or remove an admin.")
+        say!(
+            "Without you, none of the others can name or remove an admin.",
+            "あなたが抜けると、残るメンバーは誰も管理者を任命したり外したりできなくなります。"
+        )
     });
     if preview.others > 0 && preview.is_last_admin && preview.has_owner_key {
         lines.push(say!(
-            "To name an admin before you leave: kukuri topic admin add TOPIC PERSON"
+            "To name an admin before you leave: kukuri topic admin add TOPIC PERSON",
+            "抜ける前に管理者を任命するには: kukuri topic admin add トピック 相手"
         ));
     }
     if preview.has_owner_key {
         lines.push(say!(
-            "The owner key stays on this device. To keep it or pass it on: kukuri topic owner TOPIC --to FILE"
+            "The owner key stays on this device. To keep it or pass it on: kukuri topic owner TOPIC --to FILE",
+            "所有者の鍵はこの端末に残ります。保管したり渡したりするには: kukuri topic owner トピック --to ファイル"
         ));
     } else if preview.is_owner {
         lines.push(say!(
-            "The owner key is not on this device, and stays where it is."
+            "The owner key is not on this device, and stays where it is.",
+            "所有者の鍵はこの端末にはなく、今ある場所にそのまま残ります。"
         ));
     }
     lines.join("\n")
@@ -59,19 +89,22 @@ pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
 pub fn erasure(topic: &NamedTopic, posts: u64, has_owner_key: bool, heard: &Heard) -> String {
     let mut lines = vec![say!(
         "This deletes #{topic} from this device for ever, with {posts}. Your other devices and your backups keep their copies.",
+        "#{topic}（{posts}）をこの端末から完全に消去します。ほかの端末とバックアップには残ります。",
         topic = topic.name,
-        posts = counted(posts, "post")
+        posts = counted::posts(posts)
     )];
     if has_owner_key {
         lines.push(say!(
             "The owner key of #{topic} goes too. To keep it: kukuri topic owner id:{id} --to FILE",
+            "#{topic} の所有者の鍵も消えます。残すには: kukuri topic owner id:{id} --to ファイル",
             topic = topic.name,
             id = topic.id.short()
         ));
     }
     if *heard == Heard::NotYet {
         lines.push(say!(
-            "No member has heard yet that you left, and afterwards this device cannot tell them."
+            "No member has heard yet that you left, and afterwards this device cannot tell them.",
+            "あなたが抜けたことは、まだどのメンバーにも届いていません。消去すると、この端末からは伝えられなくなります。"
         ));
     }
     lines.join("\n")
@@ -80,16 +113,23 @@ pub fn erasure(topic: &NamedTopic, posts: u64, has_owner_key: bool, heard: &Hear
 /// `kukuri topic list --left`
 pub fn list(left: &[LeftTopicView]) -> String {
     if left.is_empty() {
-        return say!("you have left no private topic");
+        return say!(
+            "you have left no private topic",
+            "抜けた非公開トピックはありません"
+        );
     }
     let line = |topic: &LeftTopicView| {
         if topic.is_talk {
-            let name = say!("{topic} (talk)", topic = topic.name);
+            let name = say!("{topic} (talk)", "{topic}（会話）", topic = topic.name);
             return format!("id:{}  {name}", topic.id.short());
         }
         let named = format!("id:{}  #{}", topic.id.short(), topic.name);
         match topic.has_owner_key {
-            true => say!("{topic}  (the owner key is on this device)", topic = named),
+            true => say!(
+                "{topic}  (the owner key is on this device)",
+                "{topic}  （所有者の鍵がこの端末にあります）",
+                topic = named
+            ),
             false => named,
         }
     };

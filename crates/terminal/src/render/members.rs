@@ -35,7 +35,11 @@ pub fn looking(sources: &[SourceView]) -> String {
             )
         })
         .collect();
-    say!("looking for members   {asked}", asked = asked.join(" · "))
+    say!(
+        "looking for members   {asked}",
+        "参加者を探しています   {asked}",
+        asked = asked.join(" · ")
+    )
 }
 
 /// Nobody was found so far: what came of asking, and what that means.
@@ -57,12 +61,15 @@ pub fn alone(sources: &[SourceView]) -> String {
         .collect();
     if asked.is_empty() {
         return say!(
-            "kukuri cannot find anybody: every way of looking for members is switched off"
+            "kukuri cannot find anybody: every way of looking for members is switched off",
+            "参加者を見つけられません。探す方法がすべて無効になっています"
         );
     }
     say!(
         "nobody here yet   {asked}\n\
          kukuri keeps looking; it stores your posts, and sends them when somebody comes",
+        "まだ誰もいません   {asked}\n\
+         引き続き探します。投稿は保存し、誰かが来たときに送ります",
         asked = asked.join(" · ")
     )
 }
@@ -70,14 +77,14 @@ pub fn alone(sources: &[SourceView]) -> String {
 /// `/peers`
 pub fn peers(peers: &[PeerView], now: UnixMs) -> String {
     if peers.is_empty() {
-        return say!("no member is connected");
+        return say!("no member is connected", "接続している参加者はいません");
     }
     let mut rows = vec![[
-        say!("peer"),
-        say!("path"),
-        say!("rtt"),
-        say!("found by"),
-        say!("since"),
+        say!("peer", "相手"),
+        say!("path", "経路"),
+        say!("rtt", "往復時間"),
+        say!("found by", "見つけた方法"),
+        say!("since", "接続時間"),
     ]];
     rows.extend(peers.iter().map(|peer| {
         [
@@ -114,40 +121,49 @@ pub fn peer_joined(
 ) -> String {
     let (peer, took) = (who, seconds(after_ms));
     let mut line = match found_by {
-        FoundBy::Inbound => say!("{peer} found us after {took}", peer = peer, took = took),
+        FoundBy::Inbound => say!(
+            "{peer} found us after {took}",
+            "{took}後に {peer} がこちらを発見",
+            peer = peer,
+            took = took
+        ),
         FoundBy::Neighbour => say!(
             "found {peer} after {took}, told by a member",
+            "{took}後に {peer} を発見（参加者の紹介）",
             peer = peer,
             took = took
         ),
         FoundBy::Known => say!(
             "found {peer} in {took}, known from before",
+            "{took}で {peer} を発見（以前の相手）",
             peer = peer,
             took = took
         ),
         FoundBy::Manual => say!(
             "found {peer} in {took}, a configured peer",
+            "{took}で {peer} を発見（設定した相手）",
             peer = peer,
             took = took
         ),
         by => say!(
             "found {peer} {by} in {took}",
+            "{took}で {peer} を発見（{by}）",
             peer = peer,
             by = found_by_text(by),
             took = took
         ),
     };
     let kind = match path.map(|(kind, _)| kind) {
-        Some(PathKind::Direct) => say!(", direct connection"),
-        Some(PathKind::Relay) => say!(", through a relay"),
-        Some(PathKind::Lan) => say!(", direct connection on the LAN"),
+        Some(PathKind::Direct) => say!(", direct connection", "、直接接続"),
+        Some(PathKind::Relay) => say!(", through a relay", "、リレー経由"),
+        Some(PathKind::Lan) => say!(", direct connection on the LAN", "、LAN で直接接続"),
         Some(PathKind::None) | None => String::new(),
     };
     line.push_str(&kind);
     if let Some((kind, Some(rtt_ms))) = path
         && kind != PathKind::None
     {
-        line.push_str(&say!(", {rtt}", rtt = milliseconds(rtt_ms)));
+        line.push_str(&say!(", {rtt}", "、{rtt}", rtt = milliseconds(rtt_ms)));
     }
     line
 }
@@ -155,12 +171,17 @@ pub fn peer_joined(
 /// A member has proved whose it is, and they have a name.
 pub fn peer_author(peer: PeerId, author: &AuthorView) -> Option<String> {
     let name = text::one_line(author.name.as_deref()?);
-    Some(say!("{peer} is {name}", peer = peer.short(), name = name))
+    Some(say!(
+        "{peer} is {name}",
+        "{peer} は {name} さんです",
+        peer = peer.short(),
+        name = name
+    ))
 }
 
 /// A member that was told without a name has one.
 pub fn peer_known(who: &str) -> String {
-    say!("{name} is here", name = who)
+    say!("{name} is here", "{name} さんがいます", name = who)
 }
 
 /// A member is gone; `left` are still here.
@@ -168,23 +189,30 @@ pub fn peer_left(who: &str, left: usize) -> String {
     if left == 0 {
         say!(
             "{peer} left, nobody else is here now; kukuri keeps looking",
+            "{peer} が退出しました。今は誰もいません。引き続き探します",
             peer = who
         )
     } else {
-        say!("{peer} left", peer = who)
+        say!("{peer} left", "{peer} が退出しました", peer = who)
     }
 }
 
 /// History arrived.
 pub fn fetched(who: &str, new: u64) -> String {
-    let posts = counted(new, "missed post");
-    say!("fetched {posts} from {peer}", posts = posts, peer = who)
+    let posts = counted::missed_posts(new);
+    say!(
+        "fetched {posts} from {peer}",
+        "{peer} から{posts}を取得",
+        posts = posts,
+        peer = who
+    )
 }
 
 /// How far fetching has come, with a bar.
 pub fn progress(who: &str, fetched: u64, of: u64) -> String {
     say!(
         "fetching missed posts from {peer}  [{bar}] {fetched}/{of}",
+        "{peer} から未取得の投稿を取得中  [{bar}] {fetched}/{of}",
         peer = who,
         bar = super::figures::bar(fetched, of),
         fetched = grouped(fetched),
@@ -195,7 +223,11 @@ pub fn progress(who: &str, fetched: u64, of: u64) -> String {
 /// `/explain`
 pub fn explain(explain: &ExplainView, now: UnixMs) -> String {
     let head = headline(&explain.topic);
-    let mut rows = vec![[say!("source"), say!("state"), say!("result")]];
+    let mut rows = vec![[
+        say!("source", "方法"),
+        say!("state", "状態"),
+        say!("result", "結果"),
+    ]];
     rows.extend(
         explain
             .sources
@@ -240,11 +272,11 @@ fn last_attempts(explain: &ExplainView) -> String {
         return String::new();
     }
     let mut rows = vec![[
-        say!("at"),
-        say!("source"),
-        say!("peer"),
-        say!("took"),
-        say!("result"),
+        say!("at", "時点"),
+        say!("source", "方法"),
+        say!("peer", "相手"),
+        say!("took", "所要"),
+        say!("result", "結果"),
     ]];
     let skipped = explain.attempts.len().saturating_sub(SHOWN);
     rows.extend(explain.attempts.iter().skip(skipped).map(|attempt| {
@@ -275,12 +307,12 @@ fn is_configured_by_hand(source: SourceKind) -> bool {
 
 fn short_source(source: SourceKind) -> String {
     match source {
-        SourceKind::Ticket => say!("ticket"),
-        SourceKind::Known => say!("known peers"),
+        SourceKind::Ticket => say!("ticket", "チケット"),
+        SourceKind::Known => say!("known peers", "以前の相手"),
         SourceKind::Mdns => "LAN".to_owned(),
         SourceKind::Dht => "DHT".to_owned(),
-        SourceKind::Manual => say!("configured peers"),
-        SourceKind::Bootstrap => say!("bootstrap"),
+        SourceKind::Manual => say!("configured peers", "設定した相手"),
+        SourceKind::Bootstrap => say!("bootstrap", "ブートストラップ"),
     }
 }
 
@@ -295,13 +327,13 @@ fn long_source(source: SourceKind) -> String {
 /// How a peer was found, in words.
 fn found_by_text(found_by: FoundBy) -> String {
     match found_by {
-        FoundBy::Ticket => say!("by ticket"),
-        FoundBy::Known => say!("known from before"),
-        FoundBy::Mdns => say!("by LAN"),
-        FoundBy::Dht => say!("by DHT"),
-        FoundBy::Manual => say!("configured"),
-        FoundBy::Bootstrap => say!("by bootstrap"),
-        FoundBy::Neighbour => say!("told by a member"),
-        FoundBy::Inbound => say!("it found us"),
+        FoundBy::Ticket => say!("by ticket", "チケット"),
+        FoundBy::Known => say!("known from before", "以前の相手"),
+        FoundBy::Mdns => say!("by LAN", "LAN"),
+        FoundBy::Dht => say!("by DHT", "DHT"),
+        FoundBy::Manual => say!("configured", "設定した相手"),
+        FoundBy::Bootstrap => say!("by bootstrap", "ブートストラップ"),
+        FoundBy::Neighbour => say!("told by a member", "参加者の紹介"),
+        FoundBy::Inbound => say!("it found us", "相手から"),
     }
 }

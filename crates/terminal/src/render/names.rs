@@ -9,6 +9,7 @@ use crate::language::say;
 pub fn renamed(old: &TopicName, topic: &TopicView) -> String {
     say!(
         "#{old} is #{new} now, for you alone",
+        "#{old} の名前を #{new} にしました。変わるのは自分の側だけです",
         old = old,
         new = topic.name
     )
@@ -18,6 +19,7 @@ pub fn renamed(old: &TopicName, topic: &TopicView) -> String {
 pub fn numbered(taken: &TopicName, name: &TopicName) -> String {
     say!(
         "you have another #{taken}, so this one is #{name} for you; change that: kukuri topic rename",
+        "#{taken} はすでにあるので、こちらは #{name} と呼びます。変えるには: kukuri topic rename",
         taken = taken,
         name = name
     )
@@ -27,6 +29,7 @@ pub fn numbered(taken: &TopicName, name: &TopicName) -> String {
 pub fn shadowed(public: &TopicView) -> String {
     say!(
         "#{topic} still means your private topic; name the public one as id:{id}",
+        "#{topic} は引き続き非公開トピックを指します。公開トピックは id:{id} で指定してください",
         topic = public.name,
         id = public.id.short()
     )
@@ -36,6 +39,7 @@ pub fn shadowed(public: &TopicView) -> String {
 pub fn public_now(name: &TopicName) -> String {
     say!(
         "take care: #{topic} now means the public topic that you have joined, which strangers can read",
+        "注意: これからは #{topic} は参加中の公開トピックを指します。知らない人も読めます",
         topic = name
     )
 }

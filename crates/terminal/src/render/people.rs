@@ -17,17 +17,33 @@ pub fn person(person: &PersonView, is_own: bool) -> String {
             lines.extend(text::lines(about));
             lines.push(String::new());
         }
-        None => lines.push(say!("says nothing about themselves")),
+        None => lines.push(say!(
+            "says nothing about themselves",
+            "自己紹介はありません"
+        )),
     }
     let topics = person.topics.iter().map(|topic| format!("#{topic}"));
     let topics: Vec<String> = topics.collect();
     lines.push(match (is_own, topics.is_empty()) {
-        (true, _) => say!("this is you; change it: kukuri identity name NAME --about TEXT"),
-        (false, true) => say!("you share no topic"),
-        (false, false) => say!("you are both in {topics}", topics = topics.join(" ")),
+        (true, _) => say!(
+            "this is you; change it: kukuri identity name NAME --about TEXT",
+            "これはあなたです。変えるには: kukuri identity name 名前 --about 自己紹介"
+        ),
+        (false, true) => say!(
+            "you share no topic",
+            "一緒に参加しているトピックはありません"
+        ),
+        (false, false) => say!(
+            "you are both in {topics}",
+            "一緒に参加しているトピック: {topics}",
+            topics = topics.join(" ")
+        ),
     });
     if person.is_muted {
-        lines.push(say!("muted: you do not see their posts"));
+        lines.push(say!(
+            "muted: you do not see their posts",
+            "ミュート中: この人の投稿は表示しません"
+        ));
     }
     lines.join("\n")
 }

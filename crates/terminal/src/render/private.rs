@@ -27,6 +27,11 @@ pub fn created(topic: &TopicView) -> String {
          Members can copy what they read, and their database is not encrypted.\n\
          This part of kukuri is new, and nobody outside has reviewed it.\n\
          invite somebody: kukuri topic invite {name}",
+        "{topic} は非公開のトピックで、所有者はあなたです\n\
+         見つけて、読んで、投稿できるのは、あなたが招待した人だけです。\n\
+         メンバーは読んだものを写せます。メンバーのデータベースは暗号化されません。\n\
+         この機能は新しく、外部の人による検証はまだ受けていません。\n\
+         招待する: kukuri topic invite {name}",
         topic = format!("#{}", topic.name),
         name = argument(&topic.name)
     )
@@ -35,25 +40,34 @@ pub fn created(topic: &TopicView) -> String {
 /// What stands beside a new ticket.
 pub fn ticket_intro(ticket: &TicketView, now: UnixMs) -> String {
     let whom = match ticket.once {
-        true => say!("This ticket is for one person."),
-        false => say!("Everybody who has this ticket can join."),
+        true => say!(
+            "This ticket is for one person.",
+            "この招待券は一人だけのものです。"
+        ),
+        false => say!(
+            "Everybody who has this ticket can join.",
+            "この招待券を持つ人は誰でも参加できます。"
+        ),
     };
     let end = match ticket.expires_at {
         Some(at) => say!(
             "It ends in {time}.",
+            "あと {time} で期限が切れます。",
             time = time_left(at.0.saturating_sub(now.0))
         ),
-        None => say!("It has no end."),
+        None => say!("It has no end.", "期限はありません。"),
     };
     let words = say!(
         "They see these words if nobody has exchanged it: {words}",
+        "すり替えられていなければ、相手にも同じ言葉が見えます: {words}",
         words = ticket.words
     );
     let mut intro = format!("{whom} {end}\n{words}");
     if !ticket.has_meeting_place {
         intro.push('\n');
         intro.push_str(&say!(
-            "Only the devices that the ticket names can let them in: this one, and members who are connected now."
+            "Only the devices that the ticket names can let them in: this one, and members who are connected now.",
+            "参加を受け付けられるのは、招待券に書かれた端末（この端末と、いま接続中のメンバー）だけです。"
         ));
     }
     intro
@@ -67,9 +81,13 @@ pub fn ticket(ticket: &TicketPreview, now: UnixMs) -> String {
         None => inviter.pubkey.npub(),
     };
     let end = match ticket.expires_at.map(|at| at.0.saturating_sub(now.0)) {
-        None => say!("it has no end"),
-        Some(0) => say!("it has ended"),
-        Some(left_ms) => say!("it ends in {time}", time = time_left(left_ms)),
+        None => say!("it has no end", "期限なし"),
+        Some(0) => say!("it has ended", "期限切れ"),
+        Some(left_ms) => say!(
+            "it ends in {time}",
+            "あと {time} で期限切れ",
+            time = time_left(left_ms)
+        ),
     };
     say!(
         "ticket for the private topic #{topic}\n\
@@ -77,6 +95,11 @@ pub fn ticket(ticket: &TicketPreview, now: UnixMs) -> String {
          {end}\n\
          safety words: {words}\n\
          Ask the person who invites you for the words. If their words differ, do not join.",
+        "非公開のトピック #{topic} の招待券\n\
+         招待した人: {by}\n\
+         {end}\n\
+         確認の言葉: {words}\n\
+         招待した人に言葉を尋ねてください。違っていたら参加しないでください。",
         topic = ticket.topic,
         by = by,
         end = end,
@@ -92,17 +115,29 @@ pub fn member_changed(author: &AuthorView, change: MemberChange) -> String {
 
 fn changed(who: &str, change: MemberChange) -> String {
     match change {
-        MemberChange::Came => say!("{who} is a member now", who = who),
-        MemberChange::Went => say!("{who} is not a member any more", who = who),
-        MemberChange::Admin => say!("{who} is an admin now", who = who),
+        MemberChange::Came => say!(
+            "{who} is a member now",
+            "{who} がメンバーになりました",
+            who = who
+        ),
+        MemberChange::Went => say!(
+            "{who} is not a member any more",
+            "{who} はもうメンバーではありません",
+            who = who
+        ),
+        MemberChange::Admin => say!(
+            "{who} is an admin now",
+            "{who} が管理者になりました",
+            who = who
+        ),
     }
 }
 
 fn role(role: Role) -> String {
     match role {
-        Role::Owner => say!("owner"),
-        Role::Admin => say!("admin"),
-        Role::Member => say!("member"),
+        Role::Owner => say!("owner", "所有者"),
+        Role::Admin => say!("admin", "管理者"),
+        Role::Member => say!("member", "メンバー"),
     }
 }
 
@@ -111,11 +146,11 @@ impl<Tz: TimeZone> Render<Tz> {
     pub fn members(&self, view: &MembersView, now: UnixMs) -> String {
         let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
         let mut rows = vec![[
-            say!("member"),
-            say!("role"),
-            say!("came"),
-            say!("devices"),
-            say!("last seen"),
+            say!("member", "メンバー"),
+            say!("role", "役割"),
+            say!("came", "参加した時"),
+            say!("devices", "端末"),
+            say!("last seen", "最後に見えた時"),
         ]];
         rows.extend(view.members.iter().map(|member| {
             let seen = member.devices.iter().filter_map(|device| device.last_seen);
@@ -123,11 +158,11 @@ impl<Tz: TimeZone> Render<Tz> {
             [
                 self.who(&member.author),
                 role(member.role),
-                say!("{time} ago", time = ago(member.since)),
+                say!("{time} ago", "{time}前", time = ago(member.since)),
                 member.devices.len().to_string(),
                 match seen.max() {
-                    _ if is_own => say!("now"),
-                    Some(at) => say!("{time} ago", time = ago(at)),
+                    _ if is_own => say!("now", "今"),
+                    Some(at) => say!("{time} ago", "{time}前", time = ago(at)),
                     None => "-".to_owned(),
                 },
             ]
@@ -136,7 +171,7 @@ impl<Tz: TimeZone> Render<Tz> {
         rows.extend(view.left.iter().map(|author| {
             [
                 self.who(author),
-                say!("has left"),
+                say!("has left", "退出済み"),
                 none(),
                 "0".to_owned(),
                 none(),
@@ -150,17 +185,20 @@ impl<Tz: TimeZone> Render<Tz> {
         match warning {
             MemberWarning::OverQuota { member } => say!(
                 "{who} wrote more changes to the list of members than one may. A removal ends that.",
+                "{who} がメンバーの記録を上限より多く変更しました。メンバーから外すと止まります。",
                 who = self.who(member)
             ),
             MemberWarning::InviteReused { members } => {
                 let names: Vec<String> = members.iter().map(|who| self.who(who)).collect();
                 say!(
                     "Several people came by a ticket for one: {names}. Remove those whom you did not invite.",
+                    "一人用の招待券で複数の人が参加しました（{names}）。心当たりのない人は外してください。",
                     names = names.join(", ")
                 )
             }
             MemberWarning::Stranger { peer_id } => say!(
                 "The device {device} is no member, but found where this topic meets. kukuri then changes the secret.",
+                "メンバーではない端末 {device} が、このトピックの接続先を見つけました。この場合、kukuri は秘密を替えます。",
                 device = peer_id.short()
             ),
         }
@@ -177,13 +215,18 @@ impl<Tz: TimeZone> Render<Tz> {
         let mut advice = vec![
             say!(
                 "Without this device nobody can name admins. Keep the owner key in a file elsewhere: kukuri topic owner {topic} --to owner.key",
+                "この端末がないと、誰も管理者を決められません。所有者の鍵をファイルに移し、別の場所に置いてください: kukuri topic owner {topic} --to owner.key",
                 topic = argument(topic)
             ),
-            say!("A backup brings your keys back if this device breaks: kukuri backup FILE"),
+            say!(
+                "A backup brings your keys back if this device breaks: kukuri backup FILE",
+                "この端末が壊れても、バックアップがあれば鍵を戻せます: kukuri backup FILE"
+            ),
         ];
         if others.all(|member| member.role == Role::Member) {
             advice.push(say!(
                 "Only you can invite and remove people. Name a second admin: kukuri topic admin add {topic} PERSON",
+                "人を招待したり外したりできるのは、あなただけです。二人目の管理者を決めてください: kukuri topic admin add {topic} 人",
                 topic = argument(topic)
             ));
         }
@@ -193,15 +236,15 @@ impl<Tz: TimeZone> Render<Tz> {
     /// `kukuri topic invites`
     pub fn invites(&self, invites: &[InviteView], now: UnixMs) -> String {
         if invites.is_empty() {
-            return say!("no invite is open");
+            return say!("no invite is open", "有効な招待はありません");
         }
         let mut rows = vec![[
-            say!("invite"),
-            say!("by"),
-            say!("for"),
-            say!("ends"),
-            say!("used by"),
-            say!("label"),
+            say!("invite", "招待"),
+            say!("by", "書いた人"),
+            say!("for", "対象"),
+            say!("ends", "期限"),
+            say!("used by", "使った人"),
+            say!("label", "メモ"),
         ]];
         rows.extend(invites.iter().map(|invite| {
             let used_by: Vec<String> = invite.used_by.iter().map(|who| self.who(who)).collect();
@@ -209,14 +252,18 @@ impl<Tz: TimeZone> Render<Tz> {
                 invite.id.short(),
                 self.who(&invite.by),
                 match invite.once {
-                    true => say!("one person"),
-                    false => say!("everybody with the ticket"),
+                    true => say!("one person", "一人"),
+                    false => say!("everybody with the ticket", "招待券を持つ全員"),
                 },
                 match invite.expires_at {
-                    Some(at) if at <= now => say!("has ended"),
-                    _ if invite.is_closed => say!("closed"),
-                    Some(at) => say!("in {time}", time = time_left(at.0.saturating_sub(now.0))),
-                    None => say!("never"),
+                    Some(at) if at <= now => say!("has ended", "期限切れ"),
+                    _ if invite.is_closed => say!("closed", "終了"),
+                    Some(at) => say!(
+                        "in {time}",
+                        "あと {time}",
+                        time = time_left(at.0.saturating_sub(now.0))
+                    ),
+                    None => say!("never", "なし"),
                 },
                 match used_by.is_empty() {
                     true => "-".to_owned(),
@@ -251,6 +298,7 @@ impl<Tz: TimeZone> Render<Tz> {
             if let Some(device) = entry.device.filter(|_| is_by_device) {
                 told = say!(
                     "{what} (device {device})",
+                    "{what}（端末 {device}）",
                     what = told,
                     device = device.short()
                 );
@@ -263,7 +311,7 @@ impl<Tz: TimeZone> Render<Tz> {
                 }
             );
             if entry.is_void && !is_refused {
-                told = say!("does not count: {what}", what = told);
+                told = say!("does not count: {what}", "無効: {what}", what = told);
             }
             format!("{}  {at}  {told}", entry.id.short())
         });
@@ -272,63 +320,101 @@ impl<Tz: TimeZone> Render<Tz> {
 
     fn told(&self, entry: &LogEntryView) -> String {
         let who = match entry.device {
-            None if entry.by_owner_key => say!("the owner key"),
+            None if entry.by_owner_key => say!("the owner key", "所有者の鍵を持つ人"),
             _ => self.someone(entry.by.as_ref()),
         };
         match &entry.what {
-            LogWhat::Founded => say!("{who} founded the topic", who = who),
+            LogWhat::Founded => say!(
+                "{who} founded the topic",
+                "{who} がトピックを作りました",
+                who = who
+            ),
             LogWhat::NamedAdmin { member } => say!(
                 "{who} made {member} an admin",
+                "{who} が {member} を管理者にしました",
                 who = who,
                 member = self.someone(member.as_ref())
             ),
             LogWhat::Removed { member } => say!(
                 "{who} removed {member}",
+                "{who} が {member} を外しました",
                 who = who,
                 member = self.someone(member.as_ref())
             ),
             LogWhat::Invited { once: true, .. } => {
-                say!("{who} made a ticket for one person", who = who)
+                say!(
+                    "{who} made a ticket for one person",
+                    "{who} が一人用の招待券を作りました",
+                    who = who
+                )
             }
-            LogWhat::Invited { .. } => say!("{who} made a ticket", who = who),
-            LogWhat::Withdrew { invite: None, .. } => say!("{who} closed all invites", who = who),
+            LogWhat::Invited { .. } => say!(
+                "{who} made a ticket",
+                "{who} が招待券を作りました",
+                who = who
+            ),
+            LogWhat::Withdrew { invite: None, .. } => say!(
+                "{who} closed all invites",
+                "{who} がすべての招待を取り消しました",
+                who = who
+            ),
             LogWhat::Withdrew {
                 invite: Some(invite),
                 is_used: true,
-            } => say!("the invite {invite} is used up", invite = invite.short()),
+            } => say!(
+                "the invite {invite} is used up",
+                "招待 {invite} は使用済みになりました",
+                invite = invite.short()
+            ),
             LogWhat::Withdrew {
                 invite: Some(invite),
                 ..
             } => say!(
                 "{who} closed the invite {invite}",
+                "{who} が招待 {invite} を取り消しました",
                 who = who,
                 invite = invite.short()
             ),
             LogWhat::Joined {
                 is_refused: true, ..
-            } => say!("{who} tried to join, and was refused", who = who),
+            } => say!(
+                "{who} tried to join, and was refused",
+                "{who} が参加しようとしましたが、断られました",
+                who = who
+            ),
             LogWhat::Joined {
                 invite: Some(invite),
                 ..
             } => say!(
                 "{who} joined by the invite {invite}",
+                "{who} が招待 {invite} で参加しました",
                 who = who,
                 invite = invite.short()
             ),
             LogWhat::Joined { invite: None, .. } => {
-                say!("{who} joined by the owner key", who = who)
+                say!(
+                    "{who} joined by the owner key",
+                    "{who} が所有者の鍵で参加しました",
+                    who = who
+                )
             }
             LogWhat::AddedDevice { peer_id } => say!(
                 "{who} added the device {device}",
+                "{who} が端末 {device} を加えました",
                 who = who,
                 device = peer_id.short()
             ),
             LogWhat::PutOutDevice { peer_id } => say!(
                 "{who} removed the device {device}",
+                "{who} が端末 {device} を外しました",
                 who = who,
                 device = peer_id.map_or_else(|| "-".to_owned(), |peer| peer.short())
             ),
-            LogWhat::NewSecret => say!("{who} gave the topic a new secret", who = who),
+            LogWhat::NewSecret => say!(
+                "{who} gave the topic a new secret",
+                "{who} がトピックに新しい秘密を作りました",
+                who = who
+            ),
         }
     }
 
@@ -341,19 +427,20 @@ impl<Tz: TimeZone> Render<Tz> {
     pub fn entered(&self, topic: &TopicView, members: &[MemberView]) -> String {
         say!(
             "you are in #{topic}, with {members}; chat: kukuri join {argument}",
+            "#{topic} に参加しました（ほかに {members}）。会話する: kukuri join {argument}",
             topic = topic.name,
             argument = name_or_id(topic),
-            members = counted(members.len().saturating_sub(1) as u64, "member")
+            members = counted::members(members.len().saturating_sub(1) as u64)
         )
     }
 
     fn someone(&self, author: Option<&AuthorView>) -> String {
-        author.map_or_else(|| say!("somebody"), |author| self.who(author))
+        author.map_or_else(|| say!("somebody", "誰か"), |author| self.who(author))
     }
 
     fn who(&self, author: &AuthorView) -> String {
         match author.pubkey == self.own {
-            true => say!("you"),
+            true => say!("you", "自分"),
             false => self.name_within(author, super::PERSON_COLUMNS),
         }
     }

@@ -19,9 +19,13 @@ impl<Tz: TimeZone> Render<Tz> {
             return Vec::new();
         };
         let lines = match &quote.post {
-            None if quote.is_muted => vec![say!("(a post of somebody whom you have muted)")],
+            None if quote.is_muted => vec![say!(
+                "(a post of somebody whom you have muted)",
+                "（ミュートした人の投稿）"
+            )],
             None => vec![say!(
                 "(a post that is not here: {id})",
+                "（ここにない投稿: {id}）",
                 id = quote.id.short()
             )],
             Some(inner) => self.lines_of(quote, inner),
@@ -36,7 +40,10 @@ impl<Tz: TimeZone> Render<Tz> {
             None => name,
         };
         if inner.deleted_at.is_some() {
-            return vec![format!("{head}: {}", say!("(deleted by its author)"))];
+            return vec![format!(
+                "{head}: {}",
+                say!("(deleted by its author)", "（本人が削除しました）")
+            )];
         }
         let mut lines = text::lines(inner.text());
         if inner.text().is_empty() {

@@ -9,27 +9,35 @@ use crate::{language::say, quoting::argument, text};
 pub fn rescued(rescued: &RescuedView) -> String {
     let mut lines = vec![say!(
         "the profile has a new database; posts: {posts}, files: {files}",
+        "プロファイルのデータベースを作り直しました。投稿: {posts} 件、ファイル: {files} 件",
         posts = rescued.posts,
         files = rescued.files
     )];
     if !rescued.topics.is_empty() {
         let topics = named(&rescued.topics);
-        lines.push(say!("this device belongs to {topics}", topics = topics));
+        lines.push(say!(
+            "this device belongs to {topics}",
+            "この端末は次のトピックに入っています: {topics}",
+            topics = topics
+        ));
     }
     if !rescued.owner_keys.is_empty() {
         let topics = named(&rescued.owner_keys);
         lines.push(say!(
             "owner keys that were rescued: {topics}",
+            "救出できた所有者の鍵: {topics}",
             topics = topics
         ));
     }
     lines.extend(rescued.missing_keys.iter().map(|missing| match missing.key {
         KeyKind::Member => say!(
             "your member key of #{topic} is not on this device; a backup or another device may have it",
+            "#{topic} のメンバーの鍵はこの端末にありません。バックアップかほかの端末にあるかもしれません",
             topic = missing.topic
         ),
         KeyKind::Owner => say!(
             "the owner key of #{topic} is not on this device; a backup, a file or another device may have it",
+            "#{topic} の所有者の鍵はこの端末にありません。バックアップ、ファイル、ほかの端末のどれかにあるかもしれません",
             topic = missing.topic
         ),
     }));
@@ -39,18 +47,21 @@ pub fn rescued(rescued: &RescuedView) -> String {
     lines.extend(owned.iter().map(|topic| {
         say!(
             "come back with the owner key: kukuri topic owner {topic} --return",
+            "所有者の鍵で戻れます: kukuri topic owner {topic} --return",
             topic = argument(topic)
         )
     }));
     if !closed.is_empty() {
         lines.push(say!(
             "not rescued: {topics}. Restore a backup, pair this device again, or ask an admin to remove you and for a ticket",
+            "救出できなかったトピック: {topics}。バックアップから復元するか、この端末をもう一度ペアリングするか、管理者にいったん外してもらって招待券を頼んでください",
             topics = named(&closed)
         ));
     }
     lines.extend(rescued.owner_key_files.iter().map(|file| {
         say!(
             "an owner key was rescued into {file}; on a device that is in its topic: {command}",
+            "所有者の鍵を {file} に救出しました。そのトピックに入っている端末で: {command}",
             command = "kukuri topic owner TOPIC --from FILE",
             file = text::one_line(file)
         )
@@ -58,6 +69,7 @@ pub fn rescued(rescued: &RescuedView) -> String {
     if rescued.saved_files > 0 {
         lines.push(say!(
             "files whose posts or records were lost: {count}; they are in {folder}",
+            "投稿か記録が失われたファイル: {count} 件。{folder} にあります",
             count = rescued.saved_files,
             folder = text::one_line(&rescued.saved_files_folder)
         ));
@@ -65,15 +77,18 @@ pub fn rescued(rescued: &RescuedView) -> String {
     lines.extend(rescued.last_backup.iter().map(|backup| {
         say!(
             "your last backup is {file}; if something is missing: kukuri --profile NAME restore FILE",
+            "最後のバックアップは {file} です。足りないものがあれば: kukuri --profile NAME restore FILE",
             file = text::one_line(&backup.file)
         )
     }));
     lines.push(say!(
         "the damaged database is now {file}; delete it when you miss nothing",
+        "壊れたデータベースは {file} に移しました。足りないものがないと分かったら消してください",
         file = text::one_line(&rescued.damaged_database)
     ));
     lines.push(say!(
-        "start your node, and members send back the posts that they hold: kukuri up"
+        "start your node, and members send back the posts that they hold: kukuri up",
+        "ノードを起動すると、メンバーが持っている投稿は送り直されます: kukuri up"
     ));
     lines.join("\n")
 }

@@ -28,15 +28,23 @@ use crate::{
 /// The first line: where you are, and who can be there.
 pub fn topic_intro(topic: &TopicView) -> String {
     if topic.talk.is_some() {
-        let meaning = after_talk(topic)
-            .unwrap_or_else(|| say!("private topic: only the two of you can read it"));
+        let meaning = after_talk(topic).unwrap_or_else(|| {
+            say!(
+                "private topic: only the two of you can read it",
+                "非公開トピック: 読めるのは二人だけ"
+            )
+        });
         return format!("{}  {meaning}", topic.name);
     }
     let meaning = match topic.visibility {
         Visibility::Public => say!(
-            "public topic: anyone who knows the name can join, members see each other's addresses"
+            "public topic: anyone who knows the name can join, members see each other's addresses",
+            "公開トピック: 名前を知っていれば誰でも参加でき、参加者どうしは互いのアドレスが見えます"
         ),
-        Visibility::Private => say!("private topic: only invited people can join"),
+        Visibility::Private => say!(
+            "private topic: only invited people can join",
+            "非公開トピック: 招待された人だけが参加できます"
+        ),
     };
     format!("#{}  {meaning}", topic.name)
 }
@@ -45,6 +53,7 @@ pub fn topic_intro(topic: &TopicView) -> String {
 pub fn identity_intro(author: AuthorId, home: &str) -> String {
     say!(
         "you are {name} ({npub}), home {home}",
+        "あなたは {name}（{npub}）、フォルダー {home}",
         name = author.short(),
         npub = short_npub(author),
         home = home
@@ -66,7 +75,8 @@ pub fn up_intro(status: &StatusView) -> String {
     let topics = match status.topics.len() {
         0 => {
             say!(
-                "you have joined no topic; join one from another terminal: kukuri topic join lobby"
+                "you have joined no topic; join one from another terminal: kukuri topic join lobby",
+                "参加しているトピックはまだありません。別の端末から参加するには: kukuri topic join lobby"
             )
         }
         n => {
@@ -75,15 +85,16 @@ pub fn up_intro(status: &StatusView) -> String {
                 .iter()
                 .map(|topic| format!("#{}", topic.name))
                 .collect();
-            format!("{}: {}", counted(n as u64, "topic"), names.join(", "))
+            format!("{}: {}", counted::topics(n as u64), names.join(", "))
         }
     };
     let who = say!(
         "profile {profile}, you are {npub}",
+        "プロファイル {profile}、あなたは {npub}",
         profile = status.profile,
         npub = status.author.pubkey.npub()
     );
-    let end = say!("Ctrl-C stops the node");
+    let end = say!("Ctrl-C stops the node", "Ctrl-C でノードを止めます");
     format!("{who}\n{listen}\n{place}\n{topics}\n{end}")
 }
 
@@ -92,13 +103,18 @@ pub fn joined(topic: &TopicView, has_node: bool) -> String {
     let next = if has_node {
         say!(
             "looking for members; see how: kukuri explain {topic}",
+            "参加者を探しています。経過を見るには: kukuri explain {topic}",
             topic = name_or_id(topic)
         )
     } else {
-        say!("no node is running; the next one looks for members: kukuri up")
+        say!(
+            "no node is running; the next one looks for members: kukuri up",
+            "ノードは動いていません。次に動くノードが参加者を探します: kukuri up"
+        )
     };
     say!(
         "joined {topic}\n{next}",
+        "参加しました: {topic}\n{next}",
         topic = topic_intro(topic),
         next = next
     )
@@ -109,17 +125,20 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
     let mut lines = vec![match status.pid {
         Some(pid) => say!(
             "profile {profile}: the node runs in process {pid}, up {time}",
+            "プロファイル {profile}: ノードはプロセス {pid} で動作中、稼働 {time}",
             profile = status.profile,
             pid = pid,
             time = duration(status.uptime_ms)
         ),
         None => say!(
             "profile {profile}: no node is running",
+            "プロファイル {profile}: ノードは動いていません",
             profile = status.profile
         ),
     }];
     lines.push(say!(
         "you are {npub}, keys in {store}",
+        "あなたは {npub}、鍵の場所: {store}",
         npub = status.author.pubkey.npub(),
         store = words::key_store(status.key_store)
     ));
@@ -145,6 +164,7 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
 pub fn other_copy(other: &OtherCopyView) -> String {
     say!(
         "this profile runs a second time, at {address}: its folder was copied. Both disturb each other. Stop one of them; for a second machine, use kukuri backup and {restore}",
+        "このプロファイルは {address} でも動いています。フォルダーが写されたためで、互いに邪魔をします。どちらかを止めてください。二台目には kukuri backup と {restore} を使ってください",
         restore = "kukuri restore",
         address = text::one_line(&other.address)
     )
@@ -159,6 +179,7 @@ pub fn status(status: &StatusView, topic: &TopicView, peers: &[PeerView], now: U
     lines.extend(clock(&topic.clock));
     lines.push(say!(
         "you are {npub}, keys in {store}, up {time}",
+        "あなたは {npub}、鍵の場所: {store}、稼働 {time}",
         npub = status.author.pubkey.npub(),
         store = words::key_store(status.key_store),
         time = duration(status.uptime_ms)
@@ -169,6 +190,7 @@ pub fn status(status: &StatusView, topic: &TopicView, peers: &[PeerView], now: U
     let c = &topic.counters;
     lines.push(say!(
         "since the start: {stored} stored, {known} known already, {forged} forged, {refused} refused, {malformed} malformed, {foreign} of other programs",
+        "起動から: 保存 {stored}、既知 {known}、偽造 {forged}、拒否 {refused}、不正な形式 {malformed}、ほかのプログラム {foreign}",
         stored = c.stored,
         known = c.duplicates,
         forged = c.forged,
@@ -182,7 +204,7 @@ pub fn status(status: &StatusView, topic: &TopicView, peers: &[PeerView], now: U
 fn network_lines(status: &StatusView) -> [String; 2] {
     let listen: Vec<String> = status.listen.iter().map(ToString::to_string).collect();
     let listen = if listen.is_empty() {
-        say!("nothing")
+        say!("nothing", "なし")
     } else {
         listen.join(", ")
     };
@@ -193,30 +215,43 @@ fn network_lines(status: &StatusView) -> [String; 2] {
     let place = if own.addresses.is_empty() {
         say!(
             "this node is {peer}, no address is known yet",
+            "このノードは {peer}、アドレスはまだわかりません",
             peer = status.peer_id
         )
     } else {
-        say!("others can set this node as a peer: {own}", own = own)
+        say!(
+            "others can set this node as a peer: {own}",
+            "ほかのノードに相手として設定できる値: {own}",
+            own = own
+        )
     };
-    [say!("listening on {listen}", listen = listen), place]
+    [
+        say!(
+            "listening on {listen}",
+            "待ち受け: {listen}",
+            listen = listen
+        ),
+        place,
+    ]
 }
 
 fn discovery_line(status: &StatusView) -> String {
     let dht = &status.discovery.dht;
     let dht = match (dht.enabled, dht.bootstrapped) {
-        (false, _) => say!("off"),
-        (true, false) => say!("no node has answered yet"),
+        (false, _) => say!("off", "オフ"),
+        (true, false) => say!("no node has answered yet", "まだ応答なし"),
         (true, true) => say!(
             "{nodes}, {sent} sent, {received} received",
-            nodes = counted(dht.table_nodes as u64, "node"),
+            "{nodes}、送信 {sent}、受信 {received}",
+            nodes = counted::nodes(dht.table_nodes as u64),
             sent = size_text(dht.traffic.sent_bytes),
             received = size_text(dht.traffic.received_bytes),
         ),
     };
     let mdns = if status.discovery.mdns.enabled {
-        say!("on")
+        say!("on", "オン")
     } else {
-        say!("off")
+        say!("off", "オフ")
     };
     format!("DHT {dht} · LAN (mDNS) {mdns}")
 }
@@ -224,15 +259,18 @@ fn discovery_line(status: &StatusView) -> String {
 /// `kukuri topic list`
 pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
     if topics.is_empty() {
-        return say!("you have joined no topic; join one: kukuri topic join lobby");
+        return say!(
+            "you have joined no topic; join one: kukuri topic join lobby",
+            "参加しているトピックはありません。参加するには: kukuri topic join lobby"
+        );
     }
     let mut rows = vec![[
-        say!("topic"),
-        say!("state"),
-        say!("members"),
-        say!("posts"),
-        say!("unread"),
-        say!("last post"),
+        say!("topic", "トピック"),
+        say!("state", "状態"),
+        say!("members", "参加者"),
+        say!("posts", "投稿"),
+        say!("unread", "未読"),
+        say!("last post", "最後の投稿"),
     ]];
     rows.extend(topics.iter().map(|topic| {
         [
@@ -255,12 +293,12 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
 /// Private topics are told from public ones at a glance.
 pub fn name_with_kind(topic: &TopicView) -> String {
     if let Some(name) = name_of_talk(topic) {
-        return say!("{topic} (talk)", topic = name);
+        return say!("{topic} (talk)", "{topic}（会話）", topic = name);
     }
     let name = unusual_name(topic).unwrap_or_else(|| topic.name.to_string());
     match topic.visibility {
         Visibility::Public => format!("#{name}"),
-        Visibility::Private => say!("#{topic} (private)", topic = name),
+        Visibility::Private => say!("#{topic} (private)", "#{topic}（非公開）", topic = name),
     }
 }
 
@@ -274,18 +312,22 @@ pub(super) fn membership(topic: &TopicView) -> Option<String> {
     match stays_out(topic) {
         Some(standing @ Standing::Waiting) => Some(say!(
             "{standing}: kukuri goes on asking while your node runs",
+            "{standing}。ノードが動いている間、kukuri は頼み続けます",
             standing = language::standing(standing)
         )),
         Some(standing @ Standing::Out) => Some(say!(
             "{standing}: ask an admin for a ticket, unless you removed only this device",
+            "{standing}。この端末だけを外したのでなければ、管理者に招待券を頼んでください",
             standing = language::standing(standing)
         )),
         Some(standing) => Some(say!(
             "{standing}: ask an admin for a ticket",
+            "{standing}。管理者に招待券を頼んでください",
             standing = language::standing(standing)
         )),
         None if topic.standing.is_some() && topic.epoch == Epoch(0) => Some(say!(
-            "the secret of the topic is not here yet: a member who has it must be online"
+            "the secret of the topic is not here yet: a member who has it must be online",
+            "トピックの秘密がまだ届いていません。持っているメンバーがオンラインになる必要があります"
         )),
         None => None,
     }
@@ -296,13 +338,15 @@ pub fn topic(topic: &TopicView, now: UnixMs) -> String {
     let members = match topic.state {
         Some(state) => say!(
             "{state}, {members} connected",
+            "{state}、{members}と接続",
             state = words::state(state),
-            members = counted(topic.neighbours as u64, "member")
+            members = counted::members(topic.neighbours as u64)
         ),
-        None => say!("no node is running"),
+        None => say!("no node is running", "ノードは動いていません"),
     };
     let posts = say!(
         "{posts}, {unread} unread, last one {time}",
+        "{posts} 件、未読 {unread} 件、最後は {time}",
         posts = grouped(topic.posts),
         unread = grouped(topic.unread),
         time = last_post(topic, now)
@@ -311,16 +355,20 @@ pub fn topic(topic: &TopicView, now: UnixMs) -> String {
     [
         topic_intro(topic),
         row("id".to_owned(), topic.id.to_string()),
-        row(say!("members"), members),
-        row(say!("posts"), posts),
+        row(say!("members", "参加者"), members),
+        row(say!("posts", "投稿"), posts),
     ]
     .join("\n")
 }
 
 fn last_post(topic: &TopicView, now: UnixMs) -> String {
     match topic.last_post_at {
-        Some(at) => say!("{time} ago", time = duration(now.0.saturating_sub(at.0))),
-        None => say!("never"),
+        Some(at) => say!(
+            "{time} ago",
+            "{time}前",
+            time = duration(now.0.saturating_sub(at.0))
+        ),
+        None => say!("never", "なし"),
     }
 }
 
@@ -331,14 +379,16 @@ pub(super) fn headline(topic: &TopicView) -> String {
         (0, _) => stands,
         (count, Some(since)) => say!(
             "{stands}, complete since {date}: the same as {members}",
+            "{stands}、{date} 以降は{members}と同じ内容で揃っています",
             stands = stands,
             date = utc_date(since),
-            members = counted(count, "member")
+            members = counted::members(count)
         ),
         (count, None) => say!(
             "{stands}, complete: the same as {members}",
+            "{stands}、{members}と同じ内容で揃っています",
             stands = stands,
-            members = counted(count, "member")
+            members = counted::members(count)
         ),
     }
 }
@@ -350,6 +400,7 @@ pub(super) fn kept(topic: &TopicView) -> String {
     let used = match topic.ceiling_bytes {
         Some(most) => say!(
             "{stored} of at most {most}",
+            "{stored}（上限 {most}）",
             stored = stored,
             most = size_text(most)
         ),
@@ -358,20 +409,26 @@ pub(super) fn kept(topic: &TopicView) -> String {
     let mut parts = vec![match topic.complete_since {
         Some(since) if topic.spared_bytes > 0 => say!(
             "kept here: {used}, and {spared} of posts from before {date}",
+            "保存量: {used}、ほかに {date} より前の投稿が {spared}",
             used = used,
             spared = size_text(topic.spared_bytes),
             date = utc_date(since)
         ),
         Some(since) => say!(
             "kept here: {used}, nothing from before {date}",
+            "保存量: {used}、{date} より前は保存していません",
             used = used,
             date = utc_date(since)
         ),
-        None => say!("kept here: {used}", used = used),
+        None => say!("kept here: {used}", "保存量: {used}", used = used),
     }];
     if topic.current_bytes > 0 {
         let size = size_text(topic.current_bytes);
-        parts.push(say!("entries and profiles: {size}", size = size));
+        parts.push(say!(
+            "entries and profiles: {size}",
+            "エントリとプロフィール: {size}",
+            size = size
+        ));
     }
     parts.join("; ")
 }
@@ -387,15 +444,19 @@ pub fn begin_of(page: &Posts, limit: u32) -> Option<String> {
 pub(super) fn not_kept(topic: &TopicView) -> Option<String> {
     let since = topic.complete_since?;
     let date = utc_date(since);
-    let most = topic.ceiling_bytes.map_or_else(|| say!("none"), size_text);
+    let most = topic
+        .ceiling_bytes
+        .map_or_else(|| say!("none", "なし"), size_text);
     Some(match topic.spared_bytes {
         0 => say!(
             "this machine keeps no posts from before {date}: storage.topic_bytes_max is {most}",
+            "{date} より前の投稿はこのマシンに保存されていません（storage.topic_bytes_max は {most}）",
             date = date,
             most = most
         ),
         _ => say!(
             "this machine keeps only some posts from before {date}: storage.topic_bytes_max is {most}",
+            "{date} より前の投稿は、このマシンには一部だけ保存されています（storage.topic_bytes_max は {most}）",
             date = date,
             most = most
         ),
@@ -407,9 +468,13 @@ pub fn storage(stalled: Option<StalledView>) -> String {
     match stalled {
         Some(stalled) => say!(
             "{why}: kukuri fetches no posts until you fix this, and then goes on by itself",
+            "{why}。解消するまで、ほかの参加者の投稿は取得しません（解消すると自動で再開します）",
             why = trouble(stalled.reason)
         ),
-        None => say!("kukuri can store posts again, and goes on fetching them"),
+        None => say!(
+            "kukuri can store posts again, and goes on fetching them",
+            "保存できるようになったので、取得を再開します"
+        ),
     }
 }
 
@@ -418,6 +483,7 @@ pub(super) fn stalled(topic: &TopicView, now: UnixMs) -> Option<String> {
     let stalled = topic.stalled?;
     Some(say!(
         "{why}: kukuri has fetched no posts for {time}; it goes on by itself when you fix this",
+        "{why}。{time}前から取得を止めています（解消すると自動で再開します）",
         why = trouble(stalled.reason),
         time = duration(now.0.saturating_sub(stalled.since.0))
     ))
@@ -425,10 +491,19 @@ pub(super) fn stalled(topic: &TopicView, now: UnixMs) -> Option<String> {
 
 fn trouble(reason: StoreTrouble) -> String {
     match reason {
-        StoreTrouble::DiskFull => say!("the disk is full"),
-        StoreTrouble::DiskLow => say!("the disk has less free room than storage.disk_free_min"),
-        StoreTrouble::ReadOnly => say!("the database cannot be written"),
-        StoreTrouble::Database => say!("the database fails (the log says more)"),
+        StoreTrouble::DiskFull => say!("the disk is full", "ディスクに空きがありません"),
+        StoreTrouble::DiskLow => say!(
+            "the disk has less free room than storage.disk_free_min",
+            "ディスクの空きが storage.disk_free_min を下回っています"
+        ),
+        StoreTrouble::ReadOnly => say!(
+            "the database cannot be written",
+            "データベースに書き込めません"
+        ),
+        StoreTrouble::Database => say!(
+            "the database fails (the log says more)",
+            "データベースで問題が起きています（詳細はログ）"
+        ),
     }
 }
 
@@ -443,10 +518,11 @@ fn utc_date(at: UnixMs) -> String {
 fn stands(topic: &TopicView) -> String {
     say!(
         "#{topic}: {state}, {members} connected, {posts}",
+        "#{topic}: {state}、{members}と接続、{posts}",
         topic = topic.name,
         state = state_of(topic),
-        members = counted(topic.neighbours as u64, "member"),
-        posts = counted(topic.posts, "post")
+        members = counted::members(topic.neighbours as u64),
+        posts = counted::posts(topic.posts)
     )
 }
 
@@ -454,7 +530,7 @@ fn stands(topic: &TopicView) -> String {
 fn state_of(topic: &TopicView) -> String {
     match topic.state {
         Some(state) => words::state(state),
-        None => say!("no node is running"),
+        None => say!("no node is running", "ノードは動いていません"),
     }
 }
 
@@ -463,6 +539,7 @@ pub(super) fn in_step(member: &InStepView, peers: &[PeerView], now: UnixMs) -> S
     let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
     say!(
         "in step with {peer} for {time}, seen {ago} ago",
+        "{peer} と{time}前から同じ内容（{ago}前に確認）",
         peer = named(&member.peer.short(), peers),
         time = ago(member.since),
         ago = ago(member.last)

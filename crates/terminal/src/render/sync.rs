@@ -9,27 +9,39 @@ pub fn synced(view: &SyncView) -> String {
     let (topic, missing) = (&view.topic, view.missing);
     let mut lines = vec![match (view.met, view.complete) {
         (true, true) if missing == MissingFiles::default() => {
-            say!("#{topic}: in step with a member", topic = topic)
+            say!(
+                "#{topic}: in step with a member",
+                "#{topic}: 参加者と同じ内容になりました",
+                topic = topic
+            )
         }
         (true, true) => say!(
             "#{topic}: exchanged all posts and entries with a member, but not all files",
+            "#{topic}: 投稿とエントリーは参加者と同じになりましたが、届いていないファイルがあります",
             topic = topic
         ),
         (true, false) => say!(
             "#{topic}: met a member, but the exchange is not complete",
+            "#{topic}: 参加者に会えましたが、交換は終わっていません",
             topic = topic
         ),
-        (false, _) => say!("#{topic}: no member answered", topic = topic),
+        (false, _) => say!(
+            "#{topic}: no member answered",
+            "#{topic}: 応答する参加者がいません",
+            topic = topic
+        ),
     }];
     if missing.files_only_here > 0 {
         lines.push(say!(
             "files of yours that no other device has: {n}",
+            "ほかのどの端末にもない自分のファイル: {n} 件",
             n = missing.files_only_here
         ));
     }
     if missing.files_not_here > 0 {
         lines.push(say!(
             "files that have not come yet: {n}",
+            "まだ届いていないファイル: {n} 件",
             n = missing.files_not_here
         ));
     }

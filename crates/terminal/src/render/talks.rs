@@ -21,10 +21,12 @@ impl<Tz: TimeZone> Render<Tz> {
             return match topic.standing {
                 Some(Standing::Waiting) => say!(
                     "#{topic} waits for a member who lets you in; keep your node running: kukuri up",
+                    "#{topic} は、参加を受け付けるメンバーを待っています。ノードを動かし続けてください: kukuri up",
                     topic = name
                 ),
                 _ => say!(
                     "you are in #{topic}; chat: kukuri join {argument}",
+                    "#{topic} に参加しました。チャット: kukuri join {argument}",
                     topic = name,
                     argument = name_or_id(topic)
                 ),
@@ -34,16 +36,20 @@ impl<Tz: TimeZone> Render<Tz> {
         let state = match (topic.standing, talk.has_come) {
             (Some(Standing::Waiting), _) => say!(
                 "{who} lets you in as soon as both of your nodes run; keep yours running: kukuri up",
+                "両方のノードが動くと、{who} さんとの会話に入れます。ノードを動かし続けてください: kukuri up",
                 who = who
             ),
             (_, Some(false)) => say!(
                 "{who} is asked. You can write already: kukuri join {argument}\n\
                  Keep your node running, so that {who} can come in: kukuri up",
+                "{who} さんに申し込みました。もう書き始められます: kukuri join {argument}\n\
+                 {who} さんが入れるように、ノードを動かし続けてください: kukuri up",
                 who = who,
                 argument = name_or_id(topic)
             ),
             _ => say!(
                 "you talk with {who}; chat: kukuri join {argument}",
+                "{who} さんとの会話です。チャット: kukuri join {argument}",
                 who = who,
                 argument = name_or_id(topic)
             ),
@@ -53,6 +59,7 @@ impl<Tz: TimeZone> Render<Tz> {
         };
         let words = say!(
             "If you had a talk before, {who} sees these safety words: {words}",
+            "前にも会話があった場合、{who} さんには次の照合ワードが表示されます: {words}",
             who = who,
             words = text::one_line(words)
         );
@@ -63,6 +70,7 @@ impl<Tz: TimeZone> Render<Tz> {
     pub fn declined(&self, by: &AuthorView) -> String {
         say!(
             "not now; {who} is not told",
+            "いまはしません。{who} さんには伝わりません",
             who = self.name_within(by, super::PERSON_COLUMNS)
         )
     }
@@ -79,6 +87,7 @@ impl<Tz: TimeZone> Render<Tz> {
         if folded > 0 {
             lines.push(say!(
                 "requests of people with whom you never wrote: {n}; see them: kukuri inbox --requests",
+                "やり取りしたことのない人からの申し込み: {n} 件。表示する: kukuri inbox --requests",
                 n = folded
             ));
         }
@@ -91,6 +100,9 @@ impl<Tz: TimeZone> Render<Tz> {
             "{who} wants to begin your talk anew. Somebody who stole their device could ask this too.\n\
              Ask {who} for the safety words by another way: {words}\n\
              If you accept, you leave the old talk, and can still read it.",
+            "{who} さんから、会話を新しく始めたいという申し込み。端末を盗んだ人も同じ申し込みができます。\n\
+             別の手段で {who} さんに照合ワードを確かめてください: {words}\n\
+             受けると前の会話から抜けます。前の会話は引き続き読めます。",
             who = self.name_within(by, super::PERSON_COLUMNS),
             words = text::one_line(words)
         )
@@ -106,6 +118,7 @@ impl<Tz: TimeZone> Render<Tz> {
             (None, None) => (
                 say!(
                     "{who} asks to talk. You are both in #{topic}. Only the two of you could read it.",
+                    "{who} さんから会話の申し込み。#{topic} で一緒です。読めるのは二人だけです。",
                     who = who,
                     topic = request.topic
                 ),
@@ -114,6 +127,7 @@ impl<Tz: TimeZone> Render<Tz> {
             (Some(name), _) => (
                 say!(
                     "{who} invites you to the private topic #{name}, through #{topic}.",
+                    "{who} さんから非公開トピック #{name} への招待（#{topic} 経由）。",
                     who = who,
                     name = name,
                     topic = request.topic
@@ -123,6 +137,8 @@ impl<Tz: TimeZone> Render<Tz> {
         };
         let answers = say!(
             "yes: {yes}\nnot now, and {who} is not told: kukuri inbox --not-now {id}",
+            "受ける: {yes}\n\
+             いまはしない（{who} さんには伝わりません）: kukuri inbox --not-now {id}",
             yes = yes,
             who = who,
             id = id
@@ -141,11 +157,16 @@ impl<Tz: TimeZone> Render<Tz> {
         let mut lines = vec![super::created(&founded.topic)];
         let (here, away) = (names(true), names(false));
         if !here.is_empty() {
-            lines.push(say!("invited: {people}", people = here));
+            lines.push(say!(
+                "invited: {people}",
+                "招待しました: {people}",
+                people = here
+            ));
         }
         if !away.is_empty() {
             lines.push(say!(
                 "invited, and not reached yet: {people}. They get the invite when they are back.",
+                "招待しましたが、まだ届いていません: {people}。戻ったときに届きます。",
                 people = away
             ));
         }
@@ -158,6 +179,7 @@ pub fn invited(author: &AuthorView) -> String {
     let name = author.name.as_deref().map(text::one_line);
     say!(
         "{who} sent you a request; see it: kukuri inbox",
+        "{who} さんから申し込みが届きました。表示する: kukuri inbox",
         who = name.unwrap_or_else(|| author.pubkey.short())
     )
 }
@@ -181,6 +203,7 @@ pub(super) fn after_talk(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref().filter(|talk| talk.is_over)?;
     Some(say!(
         "this talk is over; begin a new one: kukuri talk {who}",
+        "この会話は終わりました。新しく始める: kukuri talk {who}",
         who = talk.with.pubkey.short()
     ))
 }
@@ -189,11 +212,11 @@ pub(super) fn after_talk(topic: &TopicView) -> Option<String> {
 pub(super) fn talk_state(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref()?;
     if talk.is_over {
-        return Some(say!("talk is over"));
+        return Some(say!("talk is over", "会話は終了"));
     }
     let name = talk.with.name.as_deref().map(text::one_line);
     let who = name.unwrap_or_else(|| talk.with.pubkey.short());
-    (talk.has_come == Some(false)).then(|| say!("waits for {who}", who = who))
+    (talk.has_come == Some(false)).then(|| say!("waits for {who}", "{who} さん待ち", who = who))
 }
 
 #[cfg(test)]

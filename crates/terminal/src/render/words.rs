@@ -11,64 +11,64 @@ use crate::language::say;
 /// Where a topic stands.
 pub fn state(state: ConnectionState) -> String {
     match state {
-        ConnectionState::Starting => say!("starting"),
-        ConnectionState::Listening => say!("listening"),
-        ConnectionState::Discovering => say!("discovering"),
-        ConnectionState::Connecting => say!("connecting"),
-        ConnectionState::Joined => say!("joined"),
-        ConnectionState::Syncing => say!("syncing"),
-        ConnectionState::Alone => say!("alone"),
+        ConnectionState::Starting => say!("starting", "起動中"),
+        ConnectionState::Listening => say!("listening", "待ち受け中"),
+        ConnectionState::Discovering => say!("discovering", "探索中"),
+        ConnectionState::Connecting => say!("connecting", "接続中"),
+        ConnectionState::Joined => say!("joined", "参加中"),
+        ConnectionState::Syncing => say!("syncing", "同期中"),
+        ConnectionState::Alone => say!("alone", "ひとり"),
     }
 }
 
 /// The path to a peer.
 pub(super) fn path(path: PathKind) -> String {
     match path {
-        PathKind::Direct => say!("direct"),
-        PathKind::Relay => say!("relay"),
-        PathKind::Lan => say!("lan"),
-        PathKind::None => say!("none"),
+        PathKind::Direct => say!("direct", "直接"),
+        PathKind::Relay => say!("relay", "リレー"),
+        PathKind::Lan => say!("lan", "LAN"),
+        PathKind::None => say!("none", "なし"),
     }
 }
 
 /// Where keys are.
 pub(super) fn key_store(store: KeyStore) -> String {
     match store {
-        KeyStore::Os => say!("os"),
-        KeyStore::File => say!("file"),
-        KeyStore::Memory => say!("memory"),
+        KeyStore::Os => say!("os", "キーリング"),
+        KeyStore::File => say!("file", "ファイル"),
+        KeyStore::Memory => say!("memory", "メモリー"),
     }
 }
 
 /// How an attempt of discovery ended.
 pub(super) fn result(result: AttemptResult) -> String {
     match result {
-        AttemptResult::Running => say!("running"),
-        AttemptResult::Found => say!("found"),
-        AttemptResult::Nothing => say!("nothing"),
-        AttemptResult::Failed => say!("failed"),
-        AttemptResult::TimedOut => say!("timed out"),
-        AttemptResult::Published => say!("published"),
-        AttemptResult::Skipped => say!("skipped"),
+        AttemptResult::Running => say!("running", "実行中"),
+        AttemptResult::Found => say!("found", "発見"),
+        AttemptResult::Nothing => say!("nothing", "なし"),
+        AttemptResult::Failed => say!("failed", "失敗"),
+        AttemptResult::TimedOut => say!("timed out", "時間切れ"),
+        AttemptResult::Published => say!("published", "公開済み"),
+        AttemptResult::Skipped => say!("skipped", "見送り"),
     }
 }
 
 /// What a check looks at.
 pub fn check_name(name: CheckName) -> String {
     match name {
-        CheckName::Node => say!("node"),
-        CheckName::Database => say!("database"),
-        CheckName::Files => say!("files"),
-        CheckName::Keyring => say!("keyring"),
-        CheckName::Clock => say!("clock"),
+        CheckName::Node => say!("node", "ノード"),
+        CheckName::Database => say!("database", "データベース"),
+        CheckName::Files => say!("files", "ファイル"),
+        CheckName::Keyring => say!("keyring", "キーリング"),
+        CheckName::Clock => say!("clock", "時計"),
         CheckName::Dht => "DHT".to_owned(),
         CheckName::Lan => "LAN".to_owned(),
         CheckName::Udp => "UDP".to_owned(),
-        CheckName::Port => say!("port"),
-        CheckName::Relay => say!("relay"),
-        CheckName::PkarrRelay => say!("Pkarr relay"),
-        CheckName::Web => say!("browsers"),
-        CheckName::Members => say!("members"),
-        CheckName::PrivateTopics => say!("private topics"),
+        CheckName::Port => say!("port", "ポート"),
+        CheckName::Relay => say!("relay", "リレー"),
+        CheckName::PkarrRelay => say!("Pkarr relay", "Pkarr リレー"),
+        CheckName::Web => say!("browsers", "ブラウザー"),
+        CheckName::Members => say!("members", "参加者"),
+        CheckName::PrivateTopics => say!("private topics", "非公開のトピック"),
     }
 }

@@ -80,7 +80,10 @@ pub fn draw(frame: &mut Frame<'_>, figures: &Figures, look: &mut Look) {
     let shown = usize::from(body.height.saturating_sub(1));
     look.skipped = look.skipped.min(topics.len().saturating_sub(shown));
     if topics.is_empty() {
-        let none = say!("you have joined no topic; join one: kukuri topic join lobby");
+        let none = say!(
+            "you have joined no topic; join one: kukuri topic join lobby",
+            "参加しているトピックはありません。参加するには: kukuri topic join lobby"
+        );
         frame.render_widget(Paragraph::new(none), body);
     } else {
         let columns = columns_for(&topics, width);
@@ -148,42 +151,68 @@ fn rows_of(parts: Vec<String>, width: usize) -> Vec<String> {
 fn node_parts(figures: &Figures) -> Vec<String> {
     let mut parts = vec![
         format!("kukuri {}", figures.version),
-        say!("profile {profile}", profile = figures.profile),
-        say!("up {time}", time = duration(figures.uptime_ms)),
-        counted(figures.peers as u64, "peer"),
+        say!(
+            "profile {profile}",
+            "プロファイル {profile}",
+            profile = figures.profile
+        ),
+        say!(
+            "up {time}",
+            "稼働 {time}",
+            time = duration(figures.uptime_ms)
+        ),
+        counted::peers(figures.peers as u64),
     ];
     if let Some(bytes) = figures.memory_bytes {
-        parts.push(say!("memory {size}", size = size_text(bytes)));
+        parts.push(say!(
+            "memory {size}",
+            "メモリー {size}",
+            size = size_text(bytes)
+        ));
     }
     if let Some(percent) = figures.cpu_percent {
-        parts.push(say!("processor {n} %", n = format!("{percent:.1}")));
+        parts.push(say!(
+            "processor {n} %",
+            "プロセッサー {n} %",
+            n = format!("{percent:.1}")
+        ));
     }
     let dht = &figures.dht;
     parts.push(match (dht.enabled, dht.bootstrapped) {
-        (false, _) => say!("DHT off"),
-        (true, false) => say!("DHT does not answer"),
-        (true, true) => say!("DHT {n} nodes", n = grouped(dht.table_nodes as u64)),
+        (false, _) => say!("DHT off", "DHT オフ"),
+        (true, false) => say!("DHT does not answer", "DHT 応答なし"),
+        (true, true) => say!(
+            "DHT {n} nodes",
+            "DHT {n} ノード",
+            n = grouped(dht.table_nodes as u64)
+        ),
     });
     let relay = figures.relay;
     if relay.enabled {
         parts.push(match relay.connected {
-            true => say!("relay connected"),
-            false => say!("no relay"),
+            true => say!("relay connected", "リレー接続中"),
+            false => say!("no relay", "リレーなし"),
         });
     }
     parts.push(say!(
         "in {received}/s, out {sent}/s",
+        "受信 {received}/s、送信 {sent}/s",
         received = rate_text(figures.received_bytes_per_s),
         sent = rate_text(figures.sent_bytes_per_s)
     ));
     if let Some((median, slowest)) = figures.delivery_ms() {
         parts.push(say!(
             "delivery {median}, slow {slowest}",
+            "配送 {median}、遅いもの {slowest}",
             median = milliseconds(median),
             slowest = milliseconds(slowest)
         ));
     }
-    parts.push(say!("waiting: {n}", n = grouped(figures.waiting())));
+    parts.push(say!(
+        "waiting: {n}",
+        "待ち {n} 件",
+        n = grouped(figures.waiting())
+    ));
     parts
 }
 
@@ -196,18 +225,23 @@ fn rate_text(bytes: f64) -> String {
 
 fn keys_text(figures: &Figures, look: &Look, shown: usize) -> String {
     let order = match look.order {
-        Order::Members => say!("members"),
-        Order::Name => say!("name"),
-        Order::Rate => say!("new/min"),
-        Order::Delivery => say!("delivery"),
-        Order::Waiting => say!("waiting"),
-        Order::Size => say!("size"),
+        Order::Members => say!("members", "参加者"),
+        Order::Name => say!("name", "名前"),
+        Order::Rate => say!("new/min", "新着/分"),
+        Order::Delivery => say!("delivery", "配送"),
+        Order::Waiting => say!("waiting", "待ち"),
+        Order::Size => say!("size", "大きさ"),
     };
-    let mut keys = say!("q end · s order: {order} · r reverse", order = order);
+    let mut keys = say!(
+        "q end · s order: {order} · r reverse",
+        "q 終了 · s 並べ方: {order} · r 逆順",
+        order = order
+    );
     if figures.topics.len() > shown {
         let last = (look.skipped + shown).min(figures.topics.len());
         keys.push_str(&say!(
             " · ↑↓ topics {first}-{last} of {all}",
+            " · ↑↓ トピック {first}-{last} / {all}",
             first = look.skipped + 1,
             last = last,
             all = figures.topics.len()
@@ -256,15 +290,15 @@ impl Column {
 
     fn heading(self) -> String {
         match self {
-            Column::Topic => say!("topic"),
-            Column::State => say!("state"),
-            Column::Members => say!("members"),
-            Column::Same => say!("same"),
-            Column::Posts => say!("posts"),
-            Column::Rate => say!("new/min"),
-            Column::Delivery => say!("delivery"),
-            Column::Waiting => say!("waiting"),
-            Column::Size => say!("size"),
+            Column::Topic => say!("topic", "トピック"),
+            Column::State => say!("state", "状態"),
+            Column::Members => say!("members", "参加者"),
+            Column::Same => say!("same", "同じ"),
+            Column::Posts => say!("posts", "投稿"),
+            Column::Rate => say!("new/min", "新着/分"),
+            Column::Delivery => say!("delivery", "配送"),
+            Column::Waiting => say!("waiting", "待ち"),
+            Column::Size => say!("size", "大きさ"),
         }
     }
 
@@ -274,7 +308,7 @@ impl Column {
                 let name = format!("#{}", text::one_line(&topic.name));
                 text::shortened(&name, *NAME_COLUMNS.end())
             }
-            Column::State if topic.is_stalled => say!("cannot store"),
+            Column::State if topic.is_stalled => say!("cannot store", "保存不可"),
             Column::State => topic.state.map_or_else(|| "-".to_owned(), state),
             Column::Members => grouped(topic.members as u64),
             Column::Same => grouped(topic.complete_with),

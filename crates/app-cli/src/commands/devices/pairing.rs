@@ -54,7 +54,8 @@ pub(super) async fn add(
         let host = Host::start(client.clone(), &place, &link, kind).await?;
         let (ticket, expires_at) = (host.ticket(), host.expires_at());
         console.remark(&say!(
-            "On your other device, run '{command}' and paste this ticket. The first device that uses it becomes you: show it to nobody.", command = "kukuri device accept"
+            "On your other device, run '{command}' and paste this ticket. The first device that uses it becomes you: show it to nobody.",
+            "もう一方の端末で {command} を実行し、この券を貼り付けてください。最初に使った人が、あなたとして扱われます。ほかの人には見せないでください。", command = "kukuri device accept"
         ));
         if has_qr {
             aside(&qr::code(ticket)?);
@@ -63,7 +64,11 @@ pub(super) async fn add(
             Some(out) => {
                 write_new(out, ticket)?;
                 console.answer(&json!({ "file": out, "expires_at": expires_at }), |_| {
-                    say!("the ticket is in {file}", file = out.display())
+                    say!(
+                        "the ticket is in {file}",
+                        "招待券を {file} に書きました",
+                        file = out.display()
+                    )
                 })?;
             }
             None => {
@@ -72,12 +77,16 @@ pub(super) async fn add(
             }
         }
         console.remark(&say!(
-            "waiting for the other device, for 10 minutes (Ctrl-C ends the ticket)"
+            "waiting for the other device, for 10 minutes (Ctrl-C ends the ticket)",
+            "もう一方の端末を 10 分間待っています (Ctrl-C で券を無効にします)"
         ));
         let peer = watched(console, guard, async |progress| host.run(progress).await).await?;
         let is_complete = wait_for_topics(client, peer, console, guard).await?;
         if access.own_node().is_some() {
-            let line = say!("waiting until the other device has your topics");
+            let line = say!(
+                "waiting until the other device has your topics",
+                "もう一方の端末がトピックを受け取るのを待っています"
+            );
             announced(console, line, wait_until_gone(client, guard)).await;
         }
         let own = client.own_devices().await?.devices;
@@ -89,7 +98,8 @@ pub(super) async fn add(
         console.answer(&told, |_| render::device_added(peer, name.as_deref(), kind))?;
         say_if_incomplete(is_complete, console);
         console.remark(&say!(
-            "make a new backup, which knows both devices: kukuri backup FILE"
+            "make a new backup, which knows both devices: kukuri backup FILE",
+            "両方の端末が記録されるよう、バックアップを作り直してください: kukuri backup FILE"
         ));
         Ok(())
     })
@@ -107,7 +117,10 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
     pairing::check_ticket(&place, Replace::Never, &ticket).await?;
     let lock = hold(args, &place).await?;
     let console = Console::of_process(args.json);
-    console.remark(&say!("looking for your other device"));
+    console.remark(&say!(
+        "looking for your other device",
+        "もう一方の端末を探しています"
+    ));
     let guard = StopGuard::watch()?;
     watched(console, &guard, async |progress| {
         pairing::accept(&place, Replace::Never, &link, &ticket, &clock, progress).await
@@ -118,7 +131,10 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
         let client = joined(access).await?;
         let is_complete = wait_for_topics(client, client.peer_id(), console, guard).await?;
         if access.own_node().is_some() {
-            let line = say!("fetching the posts of your private topics");
+            let line = say!(
+                "fetching the posts of your private topics",
+                "非公開トピックの投稿を取得しています"
+            );
             announced(console, line, wait_for_posts(client, guard)).await?;
         }
         let author = client.profile_of(client.author()).await?.author;
@@ -141,7 +157,8 @@ async fn joined(access: &Access) -> Result<&Client, Failure> {
 fn say_if_incomplete(is_complete: bool, console: Console) {
     if !is_complete {
         console.remark(&say!(
-            "its topics follow while the nodes of both devices run: kukuri up"
+            "its topics follow while the nodes of both devices run: kukuri up",
+            "トピックは、両方の端末のノードが動いている間に届きます: kukuri up"
         ));
     }
 }

@@ -43,13 +43,18 @@ impl KvTopic<'_> {
         for (one, other) in looks.alike.iter().take(NAMED_MAX) {
             self.console.remark(&say!(
                 "two different keys look the same: {one} and {other}",
+                "見た目が同じでも別のキーが二つあります: {one} と {other}",
                 one = spelt(one),
                 other = spelt(other)
             ));
         }
         if looks.alike.len() > NAMED_MAX {
             let n = looks.alike.len() - NAMED_MAX;
-            self.console.remark(&say!("and {n} more such pairs", n = n));
+            self.console.remark(&say!(
+                "and {n} more such pairs",
+                "このような組がほかに {n} あります",
+                n = n
+            ));
         }
     }
 

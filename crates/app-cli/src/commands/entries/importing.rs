@@ -56,6 +56,7 @@ pub(super) async fn import(
             if io::stdin().is_terminal() {
                 console::aside(&say!(
                     "type JSON lines, then press {key}:",
+                    "一行に一つの JSON を入力し、{key} で終えてください:",
                     key = END_OF_INPUT
                 ));
             }
@@ -237,6 +238,7 @@ impl<'a> Import<'a> {
         if self.shows_progress() {
             let line = say!(
                 "{n} of {all} written",
+                "{all} 件のうち {n} 件を書き込みました",
                 n = render::grouped(self.written),
                 all = render::grouped(self.all)
             );
@@ -267,6 +269,7 @@ impl<'a> Import<'a> {
             }
             Err(_) => console.remark(&say!(
                 "interrupted: {words}; to write the other {left}, run the same command again",
+                "中断しました: {words}。残りの {left} 件を書くには、同じコマンドをもう一度実行してください",
                 words = words,
                 left = render::grouped(left)
             )),

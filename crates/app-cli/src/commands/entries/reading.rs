@@ -50,6 +50,7 @@ impl KvTopic<'_> {
             None => self.print_value(&entry, is_line)?,
             Some(file) if console.is_terminal => console.text(&say!(
                 "a file of {size}; to save it: kukuri file get {topic} --key {key} -o FILE",
+                "{size} のファイルです。保存するには: kukuri file get {topic} --key {key} -o FILE",
                 size = size_text(file.size),
                 topic = argument(&self.topic.name),
                 key = key_argument(entry.key.as_str())
@@ -76,13 +77,15 @@ impl KvTopic<'_> {
         }
         console.text(&say!(
             "{n} bytes that are not text; to save them: kukuri kv get {topic} {key} > FILE",
+            "文字ではない {n} バイトです。保存するには: kukuri kv get {topic} {key} > FILE",
             n = render::grouped(bytes.len() as u64),
             topic = argument(&self.topic.name),
             key = key_argument(key.as_str())
         ))?;
         if cfg!(windows) {
             console.remark(&say!(
-                "run that in cmd: PowerShell before 7.4 damages bytes"
+                "run that in cmd: PowerShell before 7.4 damages bytes",
+                "cmd で実行してください。7.4 より前の PowerShell ではバイト列が壊れます"
             ));
         }
         Ok(())
@@ -109,8 +112,16 @@ impl KvTopic<'_> {
         }
         if page.entries.is_empty() {
             let what = match (query.prefix.is_empty(), &query.after) {
-                (true, None) => say!("no entries in #{topic}", topic = self.topic),
-                _ => say!("no such entries in #{topic}", topic = self.topic),
+                (true, None) => say!(
+                    "no entries in #{topic}",
+                    "#{topic} に値はありません",
+                    topic = self.topic
+                ),
+                _ => say!(
+                    "no such entries in #{topic}",
+                    "#{topic} に当てはまる値はありません",
+                    topic = self.topic
+                ),
             };
             console.remark(&what);
             return Ok(());
@@ -131,6 +142,7 @@ impl KvTopic<'_> {
             if !self.client.entries(&rest).await?.entries.is_empty() {
                 console.remark(&say!(
                     "there are more: --after {key}",
+                    "続きがあります: --after {key}",
                     key = key_argument(next.as_str())
                 ));
             }

@@ -81,8 +81,10 @@ pub async fn write_of(args: &ProfileArgs, put: &PutArgs) -> Result<Write, Failur
 
 /// There is a key and nothing for it.
 pub fn no_value(message: &str) -> Failure {
-    Failure::new(Code::Usage, message)
-        .hint("write the value after the key ('' is an empty one), or name a file: --file FILE")
+    Failure::new(Code::Usage, message).hint(
+        "write the value after the key ('' is an empty one), or name a file: --file FILE",
+        "値をキーの後に書くか（'' で空の値）、ファイルを指定してください: --file FILE",
+    )
 }
 
 enum Source {
@@ -109,6 +111,7 @@ async fn of_input(args: &ProfileArgs, key: &EntryKey, is_named: bool) -> Result<
     if io::stdin().is_terminal() {
         console::aside(&say!(
             "type the value, then press {key}:",
+            "値を入力し、{key} で終えてください:",
             key = END_OF_INPUT
         ));
     }
@@ -180,9 +183,10 @@ async fn spool(
 pub fn not_read(name: &str, error: &io::Error) -> Failure {
     let message = format!("failed to read {name}: {error}");
     match error.kind() {
-        io::ErrorKind::NotFound => {
-            Failure::new(Code::NotFound, message).hint("check the name of the file")
-        }
+        io::ErrorKind::NotFound => Failure::new(Code::NotFound, message).hint(
+            "check the name of the file",
+            "ファイルの名前を確かめてください",
+        ),
         _ => Failure::new(Code::Unexpected, message),
     }
 }

@@ -68,6 +68,7 @@ impl KvTopic<'_> {
         self.catch_up(&mut watch, Some(&mut render)).await?;
         self.console.remark(&say!(
             "watching #{topic}, {entries} now; Ctrl-C ends it",
+            "#{topic} を見ています（今は{entries}）。Ctrl-C で終わります",
             topic = self.topic,
             entries = render::entries_counted(watch.live as u64)
         ));

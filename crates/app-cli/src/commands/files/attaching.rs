@@ -17,8 +17,10 @@ use crate::args::{AttachArgs, AttachOption};
 /// Gives each `--alt` and `--original` to the `--attach` before it.
 pub fn forms_of(options: &AttachArgs, with_location: bool) -> Result<Vec<FileForm>, Failure> {
     let misplaced = |message: &str| {
-        Failure::new(Code::Usage, message)
-            .hint("write the options after their file: --attach FILE --alt TEXT --original")
+        Failure::new(Code::Usage, message).hint(
+            "write the options after their file: --attach FILE --alt TEXT --original",
+            "オプションはファイルの後に書いてください: --attach FILE --alt TEXT --original",
+        )
     };
     let mut forms: Vec<FileForm> = Vec::new();
     for option in &options.0 {
@@ -69,6 +71,7 @@ pub async fn inspect(
 async fn confirm_location(name: &str, cleaning: Cleaning) -> Result<(), Failure> {
     let question = say!(
         "{name} says where it was taken, and would be sent unchanged. Send it with the place? [y/N] ",
+        "{name} には撮影場所が入っていて、そのまま送られます。撮影場所ごと送りますか？ [y/N] ",
         name = name
     );
     if has_terminal() && is_yes(&ask(question).await?) {
@@ -79,7 +82,11 @@ async fn confirm_location(name: &str, cleaning: Cleaning) -> Result<(), Failure>
     Err(match cleaning {
         Cleaning::None => refused.hint(
             "kukuri cannot take the place out of this file; add --with-location to send the place too",
+            "このファイルの撮影場所は kukuri では取り除けません。撮影場所ごと送るなら --with-location を付けてください",
         ),
-        _ => refused.hint("leave out --original, or add --with-location to send the place too"),
+        _ => refused.hint(
+            "leave out --original, or add --with-location to send the place too",
+            "--original なしで送るか、撮影場所ごと送るなら --with-location を付けてください",
+        ),
     })
 }

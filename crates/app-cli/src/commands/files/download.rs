@@ -121,7 +121,10 @@ impl Download {
             Err(failure) if failure.code == Code::Closed && is_borrowed => return Ok(false),
             Err(failure) if failure.code == Code::Interrupted => {
                 self.stop(client).await;
-                console.remark(&say!("interrupted; the same command fetches only the rest"));
+                console.remark(&say!(
+                    "interrupted; the same command fetches only the rest",
+                    "中断しました。同じコマンドで残りだけを取得します"
+                ));
                 return Err(failure);
             }
             Err(failure) => return Err(failure),
@@ -203,7 +206,13 @@ async fn locate(
     topic: &NamedTopic,
     file: &FileView,
 ) -> Result<Option<PathBuf>, Failure> {
-    let line = || say!("checking {name}", name = text::one_line(&file.name));
+    let line = || {
+        say!(
+            "checking {name}",
+            "{name} を検証中",
+            name = text::one_line(&file.name)
+        )
+    };
     progress::drawn(console, line, files::locate(client, topic, file)).await
 }
 
@@ -212,8 +221,10 @@ fn is_there(path: &Path) -> Failure {
         "{} is there already",
         text::one_line(&path.display().to_string())
     );
-    Failure::new(Code::Refused, message)
-        .hint("name another file with -o FILE, or replace it with -o FILE --overwrite")
+    Failure::new(Code::Refused, message).hint(
+        "name another file with -o FILE, or replace it with -o FILE --overwrite",
+        "-o FILE で別のファイルを指定するか、-o FILE --overwrite で上書きしてください",
+    )
 }
 
 /// How the chat saves a file.

@@ -24,5 +24,8 @@ pub fn refusal(file: &str) -> Failure {
         format!("--attach takes one file, and '{file}' is another one"),
     )
     .detail("nothing was posted")
-    .hint("repeat the flag, and put a text before it: kukuri post TOPIC TEXT --attach FILE --attach FILE")
+    .hint(
+        "repeat the flag, and put a text before it: kukuri post TOPIC TEXT --attach FILE --attach FILE",
+        "ファイルごとに --attach を付け、本文はその前に書いてください: kukuri post TOPIC TEXT --attach FILE --attach FILE",
+    )
 }

@@ -30,12 +30,13 @@ pub async fn run(
         }
         console.answer(&json!({ "has_photo": path.is_some() }), |_| {
             let done = match path {
-                Some(_) => say!("the photo is set"),
-                None => say!("the photo is removed"),
+                Some(_) => say!("the photo is set", "写真を設定しました"),
+                None => say!("the photo is removed", "写真を外しました"),
             };
             match access.own_node() {
                 Some(_) => say!(
                     "{done}; members learn of it when your node runs: kukuri up",
+                    "{done}。ノードが動いているときにメンバーに伝わります: kukuri up",
                     done = done
                 ),
                 None => done,

@@ -30,7 +30,8 @@ pub async fn invite(args: &ProfileArgs, options: &InviteArgs) -> Result<(), Fail
         console.remark(&heard.below(render::ticket_intro(&made, client.now())));
         if heard == Heard::NobodyToTell {
             console.remark(&say!(
-                "Nobody else is in the topic yet, so one of your devices must run when they join."
+                "Nobody else is in the topic yet, so one of your devices must run when they join.",
+                "ほかのメンバーがまだいないので、相手が参加するときは自分の端末を動かしておいてください。"
             ));
         }
         if options.qr {
@@ -48,7 +49,7 @@ pub async fn invite(args: &ProfileArgs, options: &InviteArgs) -> Result<(), Fail
         }
         form["file"] = json!(out);
         console.answer(&form, |_| {
-            say!("the ticket is in {file}", file = out.display())
+            say!("the ticket is in {file}", "招待券を {file} に書きました", file = out.display())
         })
     })
     .await
@@ -85,9 +86,14 @@ pub async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Result<(),
         let closed = meant.map_or(open.len(), |_| 1);
         console.answer(&json!({ "closed": closed, "heard": heard.json() }), |_| {
             heard.below(match heard.is_pending() {
-                false => say!("closed: {n}; nobody can join by them", n = closed),
+                false => say!(
+                    "closed: {n}; nobody can join by them",
+                    "取り消した招待: {n}。もう誰もそれで参加できません",
+                    n = closed
+                ),
                 true => say!(
                     "closed on this device: {n}; members who have not heard of it still let people in",
+                    "この端末で取り消した招待: {n}。まだ知らないメンバーは、引き続き参加を受け付けます",
                     n = closed
                 ),
             })

@@ -46,13 +46,17 @@ pub fn read_ticket(from: Option<&Path>) -> Result<Zeroizing<String>, Failure> {
             )
         }
         None if has_terminal() => {
-            let pasted = read_pasted(&say!("paste the ticket: "), is_incomplete);
+            let pasted = read_pasted(
+                &say!("paste the ticket: ", "招待券を貼り付けてください: "),
+                is_incomplete,
+            );
             return pasted.map_err(|error| unreadable("the terminal", &error));
         }
         None => {
             if io::stdin().is_terminal() {
                 aside(&say!(
                     "paste the ticket, then press {key}:",
+                    "招待券を貼り付けて、{key} を押してください:",
                     key = END_OF_INPUT
                 ));
             }
@@ -77,7 +81,10 @@ pub fn read_owner_key(from: &Path) -> Result<Zeroizing<String>, Failure> {
     let is_incomplete = |text: &str| {
         SecretKind::in_text(text).is_some() && OwnerKey::parse(text) == Err(OwnerKeyError::Invalid)
     };
-    let pasted = read_pasted(&say!("paste the owner key: "), is_incomplete);
+    let pasted = read_pasted(
+        &say!("paste the owner key: ", "所有者の鍵を貼り付けてください: "),
+        is_incomplete,
+    );
     pasted.map_err(|error| unreadable("the terminal", &error))
 }
 

@@ -67,9 +67,14 @@ pub(super) async fn erase(args: &ProfileArgs, topic: &str, is_agreed: bool) -> R
         console.answer(&erased, |_| match has_owner_key {
             true => say!(
                 "#{topic} and its owner key are erased from this device",
+                "#{topic} とその所有者の鍵をこの端末から消去しました",
                 topic = topic
             ),
-            false => say!("#{topic} is erased from this device", topic = topic),
+            false => say!(
+                "#{topic} is erased from this device",
+                "#{topic} をこの端末から消去しました",
+                topic = topic
+            ),
         })
     })
     .await
@@ -95,7 +100,10 @@ async fn find(client: &Client, meant: &TopicRef) -> Result<Target, Failure> {
                     return Ok(private(topic, has_owner_key));
                 }
             };
-            return Err(refusal.hint("leave it first: kukuri topic leave TOPIC"));
+            return Err(refusal.hint(
+                "leave it first: kukuri topic leave TOPIC",
+                "先に抜けてください: kukuri topic leave トピック",
+            ));
         }
         Err(failure) if failure.code == Code::NotJoined => {}
         Err(failure) => return Err(failure),
@@ -154,9 +162,16 @@ async fn confirm(
     if !has_terminal() {
         console.remark(warning);
         let message = format!("kukuri cannot ask here whether to erase #{}", topic.name);
-        return Err(Failure::new(Code::Usage, message).hint("add --yes to erase it"));
+        return Err(Failure::new(Code::Usage, message).hint(
+            "add --yes to erase it",
+            "消去するには --yes を付けてください",
+        ));
     }
-    let question = say!("Erase #{topic}? [y/N] ", topic = topic.name);
+    let question = say!(
+        "Erase #{topic}? [y/N] ",
+        "#{topic} を消去しますか？ [y/N] ",
+        topic = topic.name
+    );
     match is_yes(&ask(format!("{warning}\n{question}")).await?) {
         true => Ok(()),
         false => Err(Failure::new(Code::NotConfirmed, "nothing was erased")),

@@ -58,7 +58,11 @@ async fn leave_now(
     let is_in = view.standing == Some(Standing::In);
     if is_in && !is_agreed && has_terminal() {
         let consequences = render::leaving::consequences(&view, &preview);
-        let question = say!("Leave #{topic}? [y/N] ", topic = topic);
+        let question = say!(
+            "Leave #{topic}? [y/N] ",
+            "#{topic} から抜けますか？ [y/N] ",
+            topic = topic
+        );
         if !is_yes(&ask(format!("{consequences}\n{question}")).await?) {
             return Err(Failure::new(Code::Refused, "you did not leave"));
         }
@@ -73,6 +77,7 @@ async fn leave_now(
     console.answer(&json!({ "left": left, "heard": heard.json() }), |_| {
         heard.below(say!(
             "left {topic}; you can still read its posts",
+            "{topic} から抜けました。投稿は引き続き読めます",
             topic = TopicRef::from(&topic.name)
         ))
     })?;
@@ -101,7 +106,10 @@ pub(super) async fn list_all(args: &ProfileArgs) -> Result<(), Failure> {
             if left.is_empty() {
                 return joined;
             }
-            let heading = say!("private topics that you have left:");
+            let heading = say!(
+                "private topics that you have left:",
+                "抜けた非公開トピック:"
+            );
             format!("{joined}\n\n{heading}\n{}", render::leaving::list(&left))
         })
     })

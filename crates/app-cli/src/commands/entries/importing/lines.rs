@@ -69,9 +69,10 @@ impl Line {
                 format!("'{key}' holds a file, and its line only names it"),
             ),
         };
-        Err(failure
-            .detail("nothing was written")
-            .hint("give --files DIR to both kv export and kv import"))
+        Err(failure.detail("nothing was written").hint(
+            "give --files DIR to both kv export and kv import",
+            "kv export と kv import の両方に --files DIR を付けてください",
+        ))
     }
 
     /// Whether an entry holds the same, as long.
@@ -202,6 +203,8 @@ impl Reading {
         Err(failure.hint(
             "each line is an object with 'key', and 'value' or 'value_base64'; \
              jq -c . FILE writes each object on a line",
+            "一行は key と、value か value_base64 を持つオブジェクトです。\
+             jq -c . FILE で一行に一つずつになります",
         ))
     }
 }

@@ -1,0 +1,31 @@
+//! The help of arguments that many commands take.
+
+use kukuri_terminal::language::pick;
+
+pub(super) fn topic() -> &'static str {
+    pick(
+        "Name of the topic, or id: and the beginning of its id",
+        "トピックの名前、または id: と ID の先頭",
+    )
+}
+
+pub(super) fn post() -> &'static str {
+    pick(
+        "The post: at least the first 8 digits of its id, note1..., nevent1... or 'last'",
+        "投稿。ID の先頭 8 桁以上、note1...、nevent1...、または 'last'（最新の投稿）",
+    )
+}
+
+pub(super) fn author() -> &'static str {
+    pick(
+        "A name that only one author has, at least the first 8 digits of the key, or npub1...",
+        "一人だけの名前、鍵の先頭 8 桁以上、または npub1...",
+    )
+}
+
+pub(super) fn wait() -> &'static str {
+    pick(
+        "Seconds to wait for a member to receive it, if no node is running",
+        "ノードが動いていないとき、受け取る相手を待つ秒数",
+    )
+}

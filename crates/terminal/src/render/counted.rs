@@ -1,0 +1,30 @@
+//! Numbers with their noun: "1 post", "1,204 posts".
+
+use super::grouped;
+use crate::language::say;
+
+/// Defines a function for each noun, from its singular, its plural and its Japanese.
+macro_rules! nouns {
+    ($($name:ident => $one:literal, $many:literal, $ja:literal;)*) => {$(
+        #[doc = concat!("`", $one, "` or `", $many, "`.")]
+        pub fn $name(n: u64) -> String {
+            match n {
+                1 => say!($one, $ja, n = n),
+                _ => say!($many, $ja, n = grouped(n)),
+            }
+        }
+    )*};
+}
+
+nouns! {
+    answers => "{n} answer", "{n} answers", "返信 {n} 件";
+    files => "{n} file", "{n} files", "ファイル {n} 件";
+    members => "{n} member", "{n} members", "参加者 {n} 人";
+    missed_posts => "{n} missed post", "{n} missed posts", "未取得の投稿 {n} 件";
+    nodes => "{n} node", "{n} nodes", "{n} ノード";
+    older_posts => "{n} older post", "{n} older posts", "前の投稿 {n} 件";
+    other_posts => "{n} other post", "{n} other posts", "ほかの投稿 {n} 件";
+    peers => "{n} peer", "{n} peers", "接続 {n}";
+    posts => "{n} post", "{n} posts", "投稿 {n} 件";
+    topics => "{n} topic", "{n} topics", "トピック {n} 個";
+}
