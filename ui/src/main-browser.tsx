@@ -1,6 +1,7 @@
 // The start in a browser: signing in, and then the app over HTTP. The window never reads this script.
 import { connect } from "./ipc";
 import { openEventStream } from "./ipc/browser/events";
+import { otherNode } from "./ipc/browser/reach";
 import { dropToken, onTokenOfOtherTab, session } from "./ipc/browser/token";
 import { httpTransport } from "./ipc/browser/transport";
 import { mount, startApp } from "./mount";
@@ -48,7 +49,7 @@ export function startInBrowser(): void {
 async function takeUp(code: string | null): Promise<void> {
   if (code === null) return;
   if (isSignedIn()) await loadSession();
-  if (!isSignedIn()) await signInWith(code);
+  if (!isSignedIn() || otherNode.getState()) await signInWith(code);
 }
 
 function watchSession(): void {

@@ -38,6 +38,11 @@ export const browsersEn = {
   renameOf: (name: string) => `Rename ${name}`,
   signOut: "Sign out",
   signOutOf: (name: string) => `Sign out ${name}`,
+  remove: "Remove",
+  removeOf: (name: string) => `Remove ${name}`,
+  isSignedOut: (n: number) => (n === 0 ? "signed out" : `signed out; open invites: ${String(n)}`),
+  newcomer: (name: string, key: string, topic: string) =>
+    `${name} (${key}) joined ${topic} by an invite made there`,
   closeInvites: (n: number) => `Also close ${invites(n)} made there`,
   signOutAll: "Sign out all and switch off",
   signOutAllAsk: "Each browser then needs a new code.",
@@ -45,6 +50,9 @@ export const browsersEn = {
   signIn: {
     title: "Sign in to your kukuri",
     signedOut: "This browser is signed out",
+    otherNode: "Another node answers here",
+    waitsForOwn:
+      "Your unsent posts and drafts wait until your own node is back. Signing in here deletes them.",
     scanAgain: "Scan a new code, or type it here.",
     how: "On your computer, choose “Use kukuri on your phone”. Scan the code, or type it here.",
     onServer: "On a server, this command shows a code:",

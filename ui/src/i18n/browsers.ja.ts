@@ -39,6 +39,11 @@ export const browsersJa: typeof browsersEn = {
   renameOf: (name) => `${name} の名前を変更`,
   signOut: "サインアウト",
   signOutOf: (name) => `${name} をサインアウト`,
+  remove: "一覧から外す",
+  removeOf: (name) => `${name} を一覧から外す`,
+  isSignedOut: (n) =>
+    n === 0 ? "サインアウト済み" : `サインアウト済み（有効な招待が ${String(n)} 件あります）`,
+  newcomer: (name, key, topic) => `${name}（${key}）がそこで作成した招待で ${topic} に参加しました`,
   closeInvites: (n) => `そこで作成した有効な招待 ${String(n)} 件も取り消す`,
   signOutAll: "すべてサインアウトして無効にする",
   signOutAllAsk: "もう一度使うには、ブラウザーごとに新しいコードが必要です。",
@@ -46,6 +51,9 @@ export const browsersJa: typeof browsersEn = {
   signIn: {
     title: "自分の kukuri にサインイン",
     signedOut: "サインアウトされました",
+    otherNode: "別のノードが応答しています",
+    waitsForOwn:
+      "未送信の投稿と下書きは、自分のノードが戻るまで残ります。ここでサインインすると削除されます。",
     scanAgain: "新しいコードを読み取るか、ここに入力してください。",
     how: "パソコンで「スマートフォンで kukuri を使う」を選び、コードを読み取るか、ここに入力してください。",
     onServer: "サーバーでは、次のコマンドでコードを表示します。",

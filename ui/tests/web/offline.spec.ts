@@ -1,7 +1,7 @@
 // A browser whose node goes away, or whose answers are lost: nothing is lost, and nothing leaves twice.
 import { join } from "node:path";
 import type { BrowserContext, Page } from "@playwright/test";
-import { expect, OFTEN, test } from "./nodes";
+import { expect, KukuriNode, OFTEN, test } from "./nodes";
 import {
   awaitWorker,
   composer,
@@ -114,4 +114,31 @@ test("what was written survives a reload without the node", async ({ page, nodes
   await expect(composer(page)).toHaveValue("I will meet you at the");
   const [question, ...later] = await storedPosts(node);
   expect(later.map(({ reply }) => reply?.parent)).toEqual([question?.event.id, undefined]);
+});
+
+test("posts wait while another profile has the port", async ({ page, nodes }) => {
+  const own = await openLobby(page, nodes);
+  await own.stop();
+  await write(page, "For my own node");
+  await expect(waitingTexts(page)).toHaveCount(1);
+  const other = new KukuriNode(own.port);
+  nodes.all.push(other);
+  await other.start();
+  await expect(heading(page)).toHaveText("Another node answers here");
+  await other.stop();
+  await own.start();
+  await expect.poll(() => storedTexts(own), OFTEN).toEqual(["For my own node"]);
+  await expect(postTexts(page)).toHaveText(["For my own node"]);
+
+  // A sign-in at the other node drops what waited.
+  await own.stop();
+  await write(page, "Not for the other");
+  await expect(waitingTexts(page)).toHaveCount(1);
+  await other.start();
+  await other.json("topic", "join", "lobby");
+  await expect(heading(page)).toHaveText("Another node answers here");
+  await page.goto((await other.offer()).url);
+  await expect(composer(page)).toBeVisible();
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("Not for");
+  expect(await storedTexts(other)).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { afterAll, beforeEach, expect, it, vi } from "vitest";
 import { isUnreachable } from "./errors";
 import { openEventStream } from "./events";
 import { request } from "./http";
-import { isLost } from "./reach";
+import { isLost, otherNode } from "./reach";
 import { session, setToken } from "./token";
 
 type Stream = { after: string | undefined; at: number; signal: AbortSignal; write: Write };
@@ -111,4 +111,22 @@ it("stays signed in when a proxy answers 401", async () => {
   const failed = request("status", {}).catch(isUnreachable);
   await pass(1000);
   expect([await failed, session.getState().token]).toEqual([true, "token"]);
+});
+
+it("drops its session only at the word of its own node", async () => {
+  const refusal = (session_ended?: boolean) =>
+    Response.json({ error: { code: "refused" }, session_ended }, { status: 401 });
+  // Another profile, of an earlier release and of this one.
+  for (const word of [undefined, false]) {
+    answers = [refusal(word)];
+    const failed = request("status", {}).catch(isUnreachable);
+    await pass(1000);
+    const found = [await failed, session.getState().token, otherNode.getState()];
+    expect(found).toEqual([true, "token", true]);
+    await greet(2);
+    expect(otherNode.getState()).toBe(false);
+  }
+  answers = [refusal(true)];
+  await request("status", {}).catch(() => undefined);
+  expect(session.getState().token).toBeNull();
 });

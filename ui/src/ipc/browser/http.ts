@@ -4,7 +4,7 @@ import { CommandFailed } from "..";
 import type { AppError, BrowserCommands, SignIn } from "../bindings";
 import type { Calls } from "../transport";
 import { isUnreachable, signedOut, tooLarge, unreachable } from "./errors";
-import { isLost, noteAnswer, noteSilence } from "./reach";
+import { isLost, noteAnswer, noteSilence, otherNode } from "./reach";
 import { authorization, dropToken, session } from "./token";
 
 type Methods = Calls & BrowserCommands;
@@ -33,7 +33,7 @@ export function newId(): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-function parsed(text: string): { result?: unknown; error?: AppError } {
+function parsed(text: string): { result?: unknown; error?: AppError; session_ended?: boolean } {
   try {
     const body: unknown = JSON.parse(text);
     return typeof body === "object" && body !== null ? body : {};
@@ -53,14 +53,16 @@ export function resultOf(status: number, text: string): unknown {
 
 /** As `resultOf`, for a request with the session. It notes what the answer says about the node. */
 export function sessionResultOf(status: number, text: string): unknown {
-  // A proxy may answer 401 too, which is no reason to drop the posts that wait.
-  if (status === 401 && parsed(text).error !== undefined) {
+  // A proxy or another profile may answer 401 too, which is no reason to drop the posts that wait.
+  const refusal = status === 401 ? parsed(text) : {};
+  if (refusal.session_ended === true) {
     dropToken();
     throw signedOut();
   }
+  if (refusal.error !== undefined) otherNode.setState(true);
   try {
     // A node that is too busy has carried nothing out, and takes the request later.
-    if (status === 429) throw unreachable();
+    if (status === 429 || status === 401) throw unreachable();
     const result = resultOf(status, text);
     noteAnswer();
     return result;

@@ -10,12 +10,16 @@ type Reach = {
 
 export const reach = createStore<Reach>(() => ({ lostAt: null, heardAt: null }));
 
+/** Whether a node that never had this session answers at the page's address. */
+export const otherNode = createStore<boolean>(() => false);
+
 let heardAt: number | null = null;
 
 export const isLost = (): boolean => reach.getState().lostAt !== null;
 
 export function noteAnswer(): void {
   heardAt = Date.now();
+  otherNode.setState(false);
   if (isLost()) reach.setState({ lostAt: null });
 }
 

@@ -7,7 +7,16 @@ const DAY_MS = 86_400_000;
 function signedIn(name: string, agent: string, days: number, open_invites: number): BrowserView {
   const at = new Date(Date.now() - days * DAY_MS).toISOString();
   const use = { signed_in_at: at, last_used_at: at, is_online: days === 0 };
-  return { id: name, name, agent, ...use, has_push: false, open_invites };
+  return {
+    id: name,
+    name,
+    agent,
+    ...use,
+    has_push: false,
+    open_invites,
+    newcomers: [],
+    is_signed_out: false,
+  };
 }
 
 export function browserAnswers() {

@@ -2,6 +2,7 @@
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { App } from "../../App";
+import { otherNode } from "../../ipc/browser/reach";
 import { session } from "../../ipc/browser/token";
 import { useApp } from "../../stores/app";
 import { useSignIn } from "../../stores/browser/sign-in";
@@ -18,7 +19,8 @@ export function BrowserApp() {
       ? state.error.code === "closed"
       : state.stage === "starting" && isAway,
   );
-  const isSignedIn = hasToken && !wasSignedOut;
+  const isOtherNode = useStore(otherNode);
+  const isSignedIn = hasToken && !wasSignedOut && !isOtherNode;
   useEffect(() => {
     // The title names the open topic.
     if (!isSignedIn) document.title = "kukuri";

@@ -1,4 +1,4 @@
-// The signed-in browsers, each with Rename and Sign out.
+// The browsers, each with Rename and Sign out. A signed-out one is listed for its invites.
 import { useRef, useState } from "react";
 import { Smartphone } from "lucide-react";
 import { Button } from "../../components/Button";
@@ -6,7 +6,7 @@ import { Field } from "../../components/Field";
 import { ErrorNotice } from "../../components/Notice";
 import { OnlineDot } from "../../components/signs/OnlineDot";
 import { useAsking } from "../../components/useAsking";
-import { isolated } from "../../domain/names";
+import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { listTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -53,9 +53,12 @@ function Browser({ browser, onChanged }: { browser: BrowserView } & Pick<ListPro
   const signOut = (closesInvites: boolean) => {
     change(() => ipc.removeBrowser(browser.id, closesInvites));
   };
-  const use = browser.is_online
-    ? text.conversation.online
-    : t.lastUsed(listTime(Date.parse(browser.last_used_at), Date.now(), language));
+  const verb = browser.is_signed_out ? t.remove : t.signOut;
+  const use = browser.is_signed_out
+    ? t.isSignedOut(browser.open_invites)
+    : browser.is_online
+      ? text.conversation.online
+      : t.lastUsed(listTime(Date.parse(browser.last_used_at), Date.now(), language));
   return (
     <li ref={row}>
       <div className="browser">
@@ -68,6 +71,11 @@ function Browser({ browser, onChanged }: { browser: BrowserView } & Pick<ListPro
             <bdi className="ellipsis">{browser.name}</bdi>
           </p>
           <p className="help">{[isolated(browser.agent), use].join(text.between)}</p>
+          {browser.newcomers.map(({ author, topic }) => (
+            <p key={`${author.pubkey} ${topic}`} className="help">
+              {t.newcomer(isolated(nameOf(author)), shortNpub(author.npub), isolated(topic))}
+            </p>
+          ))}
         </div>
         {step === null ? (
           <div className="device-buttons">
@@ -84,13 +92,15 @@ function Browser({ browser, onChanged }: { browser: BrowserView } & Pick<ListPro
             </Button>
             <Button
               size="small"
-              aria-label={t.signOutOf(isolated(browser.name))}
+              aria-label={(browser.is_signed_out ? t.removeOf : t.signOutOf)(
+                isolated(browser.name),
+              )}
               onClick={() => {
                 if (browser.open_invites > 0) setStep("sign-out");
                 else signOut(false);
               }}
             >
-              {t.signOut}
+              {verb}
             </Button>
           </div>
         ) : null}
@@ -119,12 +129,7 @@ function Browser({ browser, onChanged }: { browser: BrowserView } & Pick<ListPro
         </form>
       ) : null}
       {step === "sign-out" ? (
-        <SignOutQuestion
-          browsers={[browser]}
-          verb={t.signOut}
-          onSignOut={signOut}
-          onCancel={close}
-        />
+        <SignOutQuestion browsers={[browser]} verb={verb} onSignOut={signOut} onCancel={close} />
       ) : null}
       {error === null ? null : <ErrorNotice error={error} />}
     </li>

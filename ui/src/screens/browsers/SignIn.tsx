@@ -1,5 +1,6 @@
 // Signing in: the field for the code, and then the three words. It shows no name and no post.
 import { useState } from "react";
+import { useStore } from "zustand";
 import { Button } from "../../components/Button";
 import { Field } from "../../components/Field";
 import { KnotSign } from "../../components/signs/KnotSign";
@@ -7,6 +8,7 @@ import { isolated } from "../../domain/names";
 import { useLanguage, useText, type Text } from "../../i18n";
 import { reasonOf } from "../../i18n/errors";
 import type { AppError } from "../../ipc/bindings";
+import { otherNode } from "../../ipc/browser/reach";
 import { signInWith, useSignIn } from "../../stores/browser/sign-in";
 import { SafetyWords } from "../private/SafetyWords";
 import { Gate } from "./Gate";
@@ -46,9 +48,15 @@ function CodeForm() {
   const language = useLanguage();
   const { wasSignedOut, isBusy, error } = useSignIn();
   const [typed, setTyped] = useState("");
+  const isOtherNode = useStore(otherNode);
+  const [title, text] = wasSignedOut
+    ? [t.signedOut, t.scanAgain]
+    : isOtherNode
+      ? [t.otherNode, t.waitsForOwn]
+      : [t.title, t.how];
   return (
-    <Gate title={wasSignedOut ? t.signedOut : t.title} note={t.onlyShows}>
-      <p>{wasSignedOut ? t.scanAgain : t.how}</p>
+    <Gate title={title} note={t.onlyShows}>
+      <p>{text}</p>
       <form
         className="gate-form"
         onSubmit={(event) => {

@@ -5,6 +5,7 @@ import { StrictMode } from "react";
 import { expect, it } from "vitest";
 import { connect } from "../../ipc";
 import type { OfferState } from "../../ipc/bindings";
+import { KEN } from "../../ipc/mock/people";
 import { argsOf, freshMock } from "../../testing/app";
 import { BrowsersDialog } from "./BrowsersDialog";
 
@@ -75,4 +76,22 @@ it("signs out all and ends the code", async () => {
     .filter((name) => /^web\.(end|remove)/.test(name));
   expect(ending).toEqual(["web.end_codes", "web.remove", "web.remove"]);
   expect(argsOf(mock, "web.answer")).toEqual([{ id: 1, is_allowed: false }]);
+});
+
+it("lists a signed-out browser with its invites and who came by them", async () => {
+  const mock = freshMock();
+  const list = await mock.transport.call("web.list", {});
+  const traces = { is_signed_out: true, newcomers: [{ author: KEN, topic: "family" }] };
+  const browsers = list.browsers.slice(1).map((one) => ({ ...one, ...traces }));
+  connect({
+    ...mock.transport,
+    call: async (name, args) =>
+      name === "web.list" ? ({ ...list, browsers } as never) : mock.transport.call(name, args),
+  });
+  render(<BrowsersDialog onClose={() => undefined} />);
+  await screen.findByText(/signed out; open invites: 2/);
+  expect(screen.getByText(/Ken.* joined .family. by an invite/)).toBeVisible();
+  await userEvent.click(screen.getByRole("button", { name: /Remove .Old phone/ }));
+  await userEvent.click(screen.getByRole("button", { name: "Remove" }));
+  expect(argsOf(mock, "web.remove")).toEqual([{ browser: "Old phone", close_invites: true }]);
 });

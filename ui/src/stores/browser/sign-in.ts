@@ -5,7 +5,7 @@ import { errorOf } from "../../ipc";
 import type { AppError, SignIn } from "../../ipc/bindings";
 import { isUnreachable } from "../../ipc/browser/errors";
 import { awaitSignIn, request, signIn } from "../../ipc/browser/http";
-import { dropToken, setToken } from "../../ipc/browser/token";
+import { dropToken, session, setToken } from "../../ipc/browser/token";
 import { forgetAll, setKeeping } from "../storage";
 
 /** How often a wait for the answer may fail in a row, and the pause after each failure. */
@@ -44,6 +44,8 @@ export async function signInWith(code: string): Promise<void> {
       useSignIn.setState({ asking: step });
       step = await answerTo(step.claim);
     }
+    // What waited for another node must not leave through this one.
+    if (session.getState().token !== null) dropToken();
     setKeeping(true);
     setToken(step.token);
   } catch (thrown) {
