@@ -2,6 +2,7 @@
 // may import Tauri, and nothing here may keep state but the transport in use.
 import type {
   AppError,
+  AuthorView,
   BookmarkQuery,
   CloseChoice,
   Cause,
@@ -208,6 +209,7 @@ export const checkDevice = () => call("check_device", {});
 export const profile = (author: string) => call("profile", { author });
 export const person = (author: string) => call("person", { author });
 export const contacts = () => call("contact.list", {});
+export const nameMarks = (authors: AuthorView[]) => call("contact.marks", { authors });
 export const setNickname = (author: string, nickname: string | null) =>
   call("contact.set_nickname", { author, nickname });
 export const presence = () => call("presence", {});

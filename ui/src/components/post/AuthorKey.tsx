@@ -4,8 +4,7 @@ import { isolated, nameOf } from "../../domain/names";
 import { keyShownFor } from "../../domain/strangers";
 import { useText } from "../../i18n";
 import type { AuthorView } from "../../ipc/bindings";
-import { ownAuthor, useApp } from "../../stores/app";
-import { useContacts } from "../../stores/contacts";
+import { useNameMark } from "../../stores/marks";
 import { useTopics } from "../../stores/topics";
 import { NameKey } from "../Name";
 
@@ -13,13 +12,11 @@ type AuthorKeyProps = { author: AuthorView; topic: string; isNamesake?: boolean 
 
 export function AuthorKey({ author, topic, isNamesake = false }: AuthorKeyProps) {
   const t = useText();
-  const contacts = useContacts((store) => store.contacts);
-  const pubkey = useApp((store) => ownAuthor(store.state)?.pubkey ?? "");
-  const name = useApp((store) => ownAuthor(store.state)?.name ?? null);
+  const mark = useNameMark(author);
   const isPublic = useTopics(
     ({ topics }) => !topics.some((one) => one.id === topic && one.visibility === "private"),
   );
-  const shown = keyShownFor(author, { own: { pubkey, name }, contacts, isPublic, isNamesake });
+  const shown = keyShownFor(mark, { isPublic, isNamesake });
   if (shown !== "lookalike") return shown === "key" ? <NameKey author={author} /> : null;
   return (
     <span className="chip chip-warn lookalike">

@@ -16,6 +16,7 @@ import { fail, type World } from "./world";
 type Commands =
   | "receipts"
   | "contact.list"
+  | "contact.marks"
   | "contact.set_nickname"
   | "topic.set_nickname"
   | "topic.invite_person";
@@ -148,6 +149,12 @@ export function conversationAnswers(world: World): Answers {
       return receiptsOf(world, topic, post ?? fail("no_event", "no such post"));
     },
     "contact.list": () => contactsOf(world),
+    "contact.marks": ({ authors }) => {
+      const plain = (name: string | null) => name?.normalize("NFKC").toLowerCase();
+      const known = contactsOf(world).filter((one) => one.is_known);
+      const names = [world.own, ...known.map((one) => one.author)].map((one) => plain(one.name));
+      return authors.map(({ name }) => (names.includes(plain(name)) ? "lookalike" : "stranger"));
+    },
     "contact.set_nickname": ({ author, nickname }) => {
       setNickname(author, nickname);
       return null;

@@ -4,6 +4,7 @@ import { useState } from "react";
 import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { Name } from "../../components/Name";
+import { AuthorKey } from "../../components/post/AuthorKey";
 import { isolated, nameOf } from "../../domain/names";
 import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -66,7 +67,7 @@ function Request({ request }: { request: RequestView }) {
       <div className="inbox-body">
         <p className="inbox-head">
           <span className="grow">
-            <Name author={by} /> {asks}
+            <Name author={by} /> <AuthorKey author={by} topic={request.topic_id} /> {asks}
           </span>
           <time dateTime={at}>{clock(Date.parse(at), language)}</time>
         </p>

@@ -4,20 +4,14 @@ import { Name, NameKey } from "../../components/Name";
 import { personsOf } from "../../domain/headcount";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
-import type { AuthorView, PostView } from "../../ipc/bindings";
+import type { AuthorView } from "../../ipc/bindings";
 import { showPerson } from "../../stores/actions";
-import { useContacts } from "../../stores/contacts";
+import { useNameMark } from "../../stores/marks";
 import { useMembers } from "../../stores/members";
-import { useTimeline } from "../../stores/timeline";
-import { useMe, usePeople } from "../timeline/people";
-
-const NONE: readonly PostView[] = [];
 
 export function OnlinePeople({ own }: { own: AuthorView }) {
   const t = useText();
-  const { here: peers, hereIn } = useMembers();
-  const posts = useTimeline((store) => store.timelines[hereIn ?? ""]?.window.posts ?? NONE);
-  const { namesakes } = usePeople(posts, peers, useMe(own));
+  const { here: peers } = useMembers();
   // By when they came: nobody moves while the pointer is on the way to them.
   const others = personsOf(peers)
     .sort((a, b) => a.connected_at.localeCompare(b.connected_at))
@@ -27,24 +21,16 @@ export function OnlinePeople({ own }: { own: AuthorView }) {
       <h3 className="section-title">{t.frame.onlineTitle}</h3>
       <ul>
         {[own, ...others].map((author) => (
-          <Person
-            key={author.pubkey}
-            author={author}
-            isOwn={author === own}
-            isNamesake={namesakes.has(author.pubkey)}
-          />
+          <Person key={author.pubkey} author={author} isOwn={author === own} />
         ))}
       </ul>
     </section>
   );
 }
 
-type PersonProps = { author: AuthorView; isOwn: boolean; isNamesake: boolean };
-
-function Person({ author, isOwn, isNamesake }: PersonProps) {
+function Person({ author, isOwn }: { author: AuthorView; isOwn: boolean }) {
   const t = useText();
-  const contact = useContacts(({ contacts }) => contacts?.get(author.pubkey));
-  const isStranger = !isOwn && contact?.is_known !== true;
+  const mark = useNameMark(author);
   return (
     <li>
       <button
@@ -59,10 +45,10 @@ function Person({ author, isOwn, isNamesake }: PersonProps) {
         <span className="grow">
           <span className="member-head">
             <Name author={author} />
-            {isStranger || contact?.has_namesake === true ? <NameKey author={author} /> : null}
+            {mark === "plain" ? null : <NameKey author={author} />}
           </span>{" "}
           {isOwn ? <span className="member-note">{t.frame.yourself}</span> : null}
-          {isStranger && isNamesake ? (
+          {mark === "lookalike" ? (
             <span className="member-note member-namesake">
               {t.sameName(isolated(nameOf(author)), author.npub.slice(-4))}
             </span>
