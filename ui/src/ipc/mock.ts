@@ -1,5 +1,8 @@
 // A back end in memory with invented people, for pictures, measurements and tests. Must never be
 // part of what is built for the window; a test looks for it there.
+//
+// It is frozen, with the folder `mock`: it follows changes of the bindings, and learns no new logic.
+// Test new logic against real nodes, in `tests/web`.
 import type { NewsBatch } from "./bindings";
 import { answersOf } from "./mock/commands";
 import { drawingOf } from "./mock/drawings";
