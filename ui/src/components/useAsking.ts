@@ -3,22 +3,25 @@ import { useState } from "react";
 import * as ipc from "../ipc";
 import type { AppError } from "../ipc/bindings";
 
-export function useAsking() {
+type Act = (() => Promise<void>) | (() => Promise<AppError | null | undefined>);
+
+/** With `keepsError`, an error stays on screen until the next attempt has ended. */
+export function useAsking({ keepsError = false } = {}) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<AppError | null>(null);
-  /** One thing at a time. Returns why it failed, if it did. */
-  const ask = async (act: () => Promise<void>): Promise<AppError | null> => {
+  /** One thing at a time. `act` throws or returns its error. Returns why it failed, if it did. */
+  const ask = async (act: Act): Promise<AppError | null> => {
     if (isBusy) return null;
     setBusy(true);
-    setError(null);
-    let failed: AppError | null = null;
+    if (!keepsError) setError(null);
+    let failed: AppError | null;
     try {
-      await act();
+      failed = (await act()) ?? null;
     } catch (thrown) {
       failed = ipc.errorOf(thrown);
-      // The user gave it up, and needs no message.
-      if (failed.code !== "interrupted") setError(failed);
     }
+    // The user gave it up, and needs no message.
+    setError(failed?.code === "interrupted" ? null : failed);
     setBusy(false);
     return failed;
   };

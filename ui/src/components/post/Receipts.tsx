@@ -1,5 +1,4 @@
 // Lists who has an own post and its files, and since when.
-import { useEffect, useState } from "react";
 import { isolated, nameOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -11,6 +10,7 @@ import { Avatar } from "../Avatar";
 import { Name, NameKey } from "../Name";
 import { Popover } from "../Popover";
 import { deliveryWords, ReachSign } from "../signs/DeliveryMark";
+import { useRead } from "../useRead";
 
 /** People named in the sentence below the list. */
 const NAMED_MAX = 3;
@@ -26,21 +26,8 @@ type ReceiptsProps = {
 
 /** Reads who has the post, and again whenever its delivery changes. */
 export function useRecipients(topic: string, id: string, { confirmed, people }: DeliveryView) {
-  const [recipients, setRecipients] = useState<readonly RecipientView[] | "failed">([]);
-  useEffect(() => {
-    let isCurrent = true;
-    void ipc
-      .receipts(topic, id)
-      .then((read) => read.recipients)
-      .catch(() => "failed" as const)
-      .then((read) => {
-        if (isCurrent) setRecipients(read);
-      });
-    return () => {
-      isCurrent = false;
-    };
-  }, [topic, id, confirmed, people]);
-  return recipients;
+  const { value, error } = useRead(ipc.receipts, [topic, id], [confirmed, people]);
+  return error === null ? (value?.recipients ?? []) : "failed";
 }
 
 export function Receipts({ topic, post, delivery, anchor, align, onClose }: ReceiptsProps) {

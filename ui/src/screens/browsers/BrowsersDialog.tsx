@@ -1,13 +1,13 @@
 // "Use kukuri on your phone": the code that signs a browser in, and the browsers that are signed in.
-import { useCallback, useEffect, useState } from "react";
+import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { usePoll } from "../../components/usePoll";
+import { useRead } from "../../components/useRead";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AppError, BrowsersView } from "../../ipc/bindings";
 import { useSettings } from "../../stores/settings";
 import { Switch } from "../settings/fields";
 import { BrowserList, SignOutQuestion } from "./BrowserList";
@@ -17,25 +17,10 @@ import { useOffer } from "./useOffer";
 /** No event tells that a browser came or went. */
 const LIST_MS = 2000;
 
-function useBrowsers() {
-  const [view, setView] = useState<BrowsersView | null>(null);
-  const [error, setError] = useState<AppError | null>(null);
-  const load = useCallback(async () => {
-    try {
-      setView(await ipc.browsers());
-      setError(null);
-    } catch (thrown) {
-      setError(ipc.errorOf(thrown));
-    }
-  }, []);
-  useEffect(() => void load(), [load]);
-  usePoll(true, LIST_MS, load);
-  return { view, error, load };
-}
-
 export function BrowsersDialog({ onClose }: { onClose: () => void }) {
   const t = useText().browsers;
-  const { view, error: notListed, load } = useBrowsers();
+  const { value: view, error: notListed, reload: load } = useRead(ipc.browsers, []);
+  usePoll(true, LIST_MS, load);
   const { offer, state, show, answer } = useOffer(load);
   const { isBusy, error, ask } = useAsking();
   const [isEndingAll, setEndingAll] = useState(false);

@@ -1,6 +1,6 @@
 // Warns of the files that would be gone for good with a topic, a profile or a device.
-import { useEffect, useState } from "react";
 import { Notice } from "../../components/Notice";
+import { useRead } from "../../components/useRead";
 import { storage } from "../../domain/time";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -10,13 +10,8 @@ import type { FileTotal, TopicId } from "../../ipc/bindings";
 type Count = FileTotal | "unknown" | null;
 
 function useCount<T>(ask: (of: T) => Promise<FileTotal>, of: T): Count {
-  const [count, setCount] = useState<Count>(null);
-  useEffect(() => {
-    ask(of).then(setCount, () => {
-      setCount("unknown");
-    });
-  }, [ask, of]);
-  return count;
+  const { value, error } = useRead(ask, [of]);
+  return error === null ? value : "unknown";
 }
 
 /** The files of a topic, or with null of the profile, that only this device has. */

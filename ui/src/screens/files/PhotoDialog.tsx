@@ -6,10 +6,10 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
 import { TopicPicture } from "../../components/TopicPicture";
+import { useAsking } from "../../components/useAsking";
 import { MIDDLE } from "../../domain/crop";
 import { useText } from "../../i18n";
-import * as ipc from "../../ipc";
-import type { AppError, ChosenPhoto, TopicId } from "../../ipc/bindings";
+import type { ChosenPhoto, TopicId } from "../../ipc/bindings";
 import { ownAuthor, useApp } from "../../stores/app";
 import { usePhotos } from "../../stores/photos";
 import { useTopics } from "../../stores/topics";
@@ -28,19 +28,9 @@ export function PhotoDialog({ topic, chosen, onClose }: PhotoDialogProps) {
   const hasCloth = usePhotos(({ people }) => topic === null && !people.has(own));
   const [crop, setCrop] = useState(MIDDLE);
   const [shape, setShape] = useState(1);
-  const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState<AppError | null>(null);
+  const { isBusy, error, ask } = useAsking({ keepsError: true });
   const picture = { url: chosen.preview, shape, crop };
-  const save = async () => {
-    if (isBusy) return;
-    setBusy(true);
-    try {
-      await usePhotos.getState().set(topic, chosen, crop);
-    } catch (thrown) {
-      setError(ipc.errorOf(thrown));
-      setBusy(false);
-    }
-  };
+  const save = () => ask(() => usePhotos.getState().set(topic, chosen, crop));
   return (
     <Dialog title={topic === null ? t.title : t.topicTitle} isNarrow onClose={onClose}>
       <div className="photo-choice">

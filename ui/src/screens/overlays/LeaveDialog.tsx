@@ -1,14 +1,15 @@
 // Asks before the user leaves a topic. An owner or the last admin first hears what the others lose.
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { Tick } from "../../components/Tick";
+import { useRead } from "../../components/useRead";
 import { isMember } from "../../domain/groups";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AppError, LeavePreview, TopicView } from "../../ipc/bindings";
+import type { AppError, TopicView } from "../../ipc/bindings";
 import { closeTopic } from "../../stores/actions";
 import { useDrafts } from "../../stores/drafts";
 import { useToasts } from "../../stores/toasts";
@@ -21,21 +22,16 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   const p = t.private.leave;
   const { id } = topic;
   const isPrivate = topic.visibility === "private";
-  const [preview, setPreview] = useState<LeavePreview | null>(null);
-  const [error, setError] = useState<AppError | null>(null);
+  const { value: preview, error: unread } = useRead(isPrivate ? ipc.leavePreview : null, [id]);
+  const [notLeft, setNotLeft] = useState<AppError | null>(null);
+  const error = notLeft ?? unread;
   // A public topic that was left is in no list, so this is the place to erase it.
   const [erases, setErases] = useState(false);
-  useEffect(() => {
-    if (!isPrivate) return;
-    ipc.leavePreview(id).then(setPreview, (thrown: unknown) => {
-      setError(ipc.errorOf(thrown));
-    });
-  }, [id, isPrivate]);
   const isLoading = isPrivate && preview === null && error === null;
   const leave = async () => {
     const failed = await useTopics.getState().leave(id);
     if (failed !== null) {
-      setError(failed);
+      setNotLeft(failed);
       return;
     }
     closeTopic(id);

@@ -7,6 +7,7 @@ import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { KnotSign } from "../../components/signs/KnotSign";
 import { QrCode } from "../../components/signs/QrCode";
+import { useAsking } from "../../components/useAsking";
 import { isolated, titleOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -34,19 +35,13 @@ export function InviteCard({ topic }: { topic: TopicView }) {
   const language = useLanguage();
   const why = useHindrance(topic);
   const [made, setMade] = useState<{ invite: TicketView; hasCode: boolean } | null>(null);
-  const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState<AppError | null>(null);
-  const make = async (hasCode: boolean) => {
-    if (isBusy) return;
-    setBusy(true);
-    const failed = await useRoster.getState().change(topic.id, async () => {
+  const { isBusy, error, ask } = useAsking({ keepsError: true });
+  const make = (hasCode: boolean) =>
+    useRoster.getState().change(topic.id, async () => {
       const invite = await ipc.makeInvite(topic.id, true, SPANS.day, null);
       setMade({ invite, hasCode });
       if (!hasCode && canShare()) void share(invite.ticket);
     });
-    setError(failed);
-    setBusy(false);
-  };
   return (
     <section className="members-group">
       <h3 className="section-title">{t.private.inviteSomebody}</h3>
@@ -55,10 +50,14 @@ export function InviteCard({ topic }: { topic: TopicView }) {
           <p className="help">{t.phone.inviteMeans}</p>
           <InviteKnown topic={topic.id} />
           <div className="invite-ways" aria-busy={isBusy}>
-            <Button look="main" icon={<Share {...ICON} />} onClick={() => void make(false)}>
+            <Button
+              look="main"
+              icon={<Share {...ICON} />}
+              onClick={() => void ask(() => make(false))}
+            >
               {t.phone.shareInvite}
             </Button>
-            <Button icon={<QrIcon {...ICON} />} onClick={() => void make(true)}>
+            <Button icon={<QrIcon {...ICON} />} onClick={() => void ask(() => make(true))}>
               {t.phone.showCode}
             </Button>
           </div>

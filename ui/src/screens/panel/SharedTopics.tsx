@@ -1,6 +1,6 @@
 // In the panel of a talk: the other topics that the user shares with its person.
-import { useEffect, useState } from "react";
 import { TopicPicture } from "../../components/TopicPicture";
+import { useRead } from "../../components/useRead";
 import { isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -11,20 +11,8 @@ import { useView } from "../../stores/view";
 export function SharedTopics({ person: { pubkey } }: { person: AuthorView }) {
   const t = useText();
   const topics = useTopics((store) => store.topics);
-  const [ids, setIds] = useState<readonly string[]>([]);
-  useEffect(() => {
-    let isWanted = true;
-    ipc.person(pubkey).then(
-      ({ topic_ids }) => {
-        if (isWanted) setIds(topic_ids);
-      },
-      // The section is left out. The person's card says what is wrong.
-      () => undefined,
-    );
-    return () => {
-      isWanted = false;
-    };
-  }, [pubkey, topics.length]);
+  // After a failure the section is left out. The person's card says what is wrong.
+  const ids = useRead(ipc.person, [pubkey], [topics.length]).value?.topic_ids ?? [];
   const shared = topics.filter(({ id, talk }) => talk === undefined && ids.includes(id));
   if (shared.length === 0) return null;
   return (
@@ -59,19 +47,10 @@ export function SharedTopics({ person: { pubkey } }: { person: AuthorView }) {
 
 function Note({ topic }: { topic: TopicView }) {
   const p = useText().frame;
-  const [people, setPeople] = useState<number | null>(null);
-  const { id } = topic;
   const isPrivate = topic.visibility === "private";
-  useEffect(() => {
-    if (!isPrivate) return;
-    ipc.members(id).then(
-      ({ members }) => {
-        setPeople(members.length === 0 ? null : members.length);
-      },
-      // Only the number is missing.
-      () => undefined,
-    );
-  }, [id, isPrivate]);
+  // After a failure only the number is missing.
+  const { value } = useRead(isPrivate ? ipc.members : null, [topic.id]);
+  const people = value?.members.length || null;
   const original = originalTitleOf(topic);
   if (original !== null) return p.originalName(isolated(original));
   return isPrivate ? p.privateTopic(people) : p.publicTopic;

@@ -1,4 +1,5 @@
 // What one can do about a person, at the foot of their card: one button for each.
+import { useState } from "react";
 import { MessageCircle, Volume2, VolumeX } from "lucide-react";
 import { Button } from "../../components/Button";
 import { isolated, nameOf } from "../../domain/names";
@@ -10,13 +11,12 @@ import { talkTo } from "../../stores/requests";
 
 const ICON = { size: 14, strokeWidth: 2, "aria-hidden": true } as const;
 
-type PersonActionsProps = { person: PersonView; onChanged: (isMuted: boolean) => void };
-
-export function PersonActions({ person, onChanged }: PersonActionsProps) {
+export function PersonActions({ person }: { person: PersonView }) {
   const t = useText();
-  const { author, is_muted: isMuted } = person;
+  const { author } = person;
+  const [isMuted, setIsMuted] = useState(person.is_muted);
   const mute = async () => {
-    if (await setMuted(author, !isMuted)) onChanged(!isMuted);
+    if (await setMuted(author, !isMuted)) setIsMuted(!isMuted);
   };
   return (
     <>

@@ -1,5 +1,4 @@
 // The card of a person: what they say about themselves, where one meets them, and what one can do.
-import { useEffect, useState } from "react";
 import { Copy, Pencil } from "lucide-react";
 import { IconButton } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
@@ -7,11 +6,12 @@ import { Dialog } from "../../components/Dialog";
 import { Face } from "../../components/Face";
 import { ErrorNotice } from "../../components/Notice";
 import { TopicName } from "../../components/TopicName";
+import { useRead } from "../../components/useRead";
 import { langOf } from "../../domain/language";
 import { cleanText, isolated, nameOf, profileNameOf, shortNpub } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AppError, AuthorView, PersonView } from "../../ipc/bindings";
+import type { AuthorView } from "../../ipc/bindings";
 import { useView } from "../../stores/view";
 import { PersonActions } from "./PersonActions";
 
@@ -20,38 +20,14 @@ type PersonCardProps = { author: AuthorView; onClose: () => void };
 export function PersonCard({ author, onClose }: PersonCardProps) {
   const t = useText();
   const language = useLanguage();
-  const [person, setPerson] = useState<PersonView | null>(null);
-  const [error, setError] = useState<AppError | null>(null);
-  useEffect(() => {
-    let isWanted = true;
-    ipc.person(author.pubkey).then(
-      (known) => {
-        if (isWanted) setPerson(known);
-      },
-      (thrown: unknown) => {
-        if (isWanted) setError(ipc.errorOf(thrown));
-      },
-    );
-    return () => {
-      isWanted = false;
-    };
-  }, [author.pubkey]);
+  const { value: person, error } = useRead(ipc.person, [author.pubkey]);
   const shown = person?.author ?? author;
   return (
     <Dialog
       isNarrow
       title={isolated(nameOf(shown))}
       onClose={onClose}
-      footer={
-        person === null ? undefined : (
-          <PersonActions
-            person={person}
-            onChanged={(is_muted) => {
-              setPerson({ ...person, is_muted });
-            }}
-          />
-        )
-      }
+      footer={person === null ? undefined : <PersonActions key={shown.pubkey} person={person} />}
     >
       <div className="person-card">
         <Face pubkey={author.pubkey} size={48} />

@@ -9,11 +9,12 @@ import { Name } from "../../components/Name";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { KnotSign } from "../../components/signs/KnotSign";
 import { Tick } from "../../components/Tick";
+import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
-import type { AppError, TicketPreview } from "../../ipc/bindings";
+import type { TicketPreview } from "../../ipc/bindings";
 import { openAdded } from "../../stores/joining";
 import { useTopics } from "../../stores/topics";
 import { SafetyWords } from "./SafetyWords";
@@ -25,8 +26,7 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
   const p = t.private.check;
   const language = useLanguage();
   const [isCompared, setCompared] = useState(false);
-  const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState<AppError | null>(null);
+  const { isBusy, error, ask } = useAsking({ keepsError: true });
   const { inviter, topic } = claims;
   const by = inviter.name === null ? null : isolated(nameOf(inviter));
   const now = Date.now();
@@ -34,15 +34,9 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
   const end = endsAt === null ? null : moment(endsAt, now, language);
   const isExpired = endsAt !== null && endsAt <= now;
   const join = async () => {
-    if (isBusy) return;
-    setBusy(true);
     const { accept, topics } = useTopics.getState();
     const joined = await accept(ticket, inviter);
-    setBusy(false);
-    if ("code" in joined) {
-      setError(joined);
-      return;
-    }
+    if ("code" in joined) return joined;
     onClose();
     openAdded(joined, topics.some(({ id }) => id === joined.id) ? joined.name : topic);
   };
@@ -57,7 +51,7 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
             <Button
               look={isCompared ? "main" : "plain"}
               aria-busy={isBusy}
-              onClick={() => void join()}
+              onClick={() => void ask(join)}
             >
               {isBusy ? t.joining : isCompared ? p.join(isolated(topic)) : p.joinUnchecked}
             </Button>

@@ -1,13 +1,13 @@
 // Asks before the posts, the log and the keys of a private topic are deleted from this device. Nothing
 // can be erased before it is known whether an owner key goes.
-import { useEffect, useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
+import { useAsking } from "../../components/useAsking";
+import { useRead } from "../../components/useRead";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
-import * as ipc from "../../ipc";
-import type { AppError, TopicView } from "../../ipc/bindings";
+import type { TopicView } from "../../ipc/bindings";
 import { closeTopic } from "../../stores/actions";
 import { useDrafts } from "../../stores/drafts";
 import { hasOwnerKey } from "../../stores/left";
@@ -22,23 +22,14 @@ export function EraseDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   const p = t.private.erase;
   const { id } = topic;
   const name = isolated(titleOf(topic));
-  const [isOwner, setOwner] = useState<boolean | null>(null);
-  const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState<AppError | null>(null);
+  const { value: isOwner, error: unread } = useRead(hasOwnerKey, [id]);
+  const { isBusy, error: notErased, ask } = useAsking({ keepsError: true });
+  const error = notErased ?? unread;
   const onlyHere = useOnlyHere(id);
   const isUnheard = useUnheard((store) => store.topics.some((one) => one.topic_id === id));
-  useEffect(() => {
-    hasOwnerKey(id).then(setOwner, (thrown: unknown) => {
-      setError(ipc.errorOf(thrown));
-    });
-  }, [id]);
   const erase = async () => {
-    if (isBusy) return;
-    setBusy(true);
     const failed = await useTopics.getState().erase(id);
-    setBusy(false);
-    setError(failed);
-    if (failed !== null) return;
+    if (failed !== null) return failed;
     useDrafts.getState().forget(id);
     closeTopic(id);
     onClose();
@@ -58,7 +49,7 @@ export function EraseDialog({ topic, onClose }: { topic: TopicView; onClose: () 
             look="danger"
             disabled={isOwner === null || onlyHere === null}
             aria-busy={isBusy}
-            onClick={() => void erase()}
+            onClick={() => void ask(erase)}
           >
             {p.do}
           </Button>

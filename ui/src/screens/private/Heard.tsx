@@ -1,8 +1,8 @@
 // Whether another member has heard of this device's latest removal, invite or leave.
-import { useCallback, useEffect, useState } from "react";
 import { Notice } from "../../components/Notice";
 import { KnotSign } from "../../components/signs/KnotSign";
 import { usePoll } from "../../components/usePoll";
+import { useRead } from "../../components/useRead";
 import { useText } from "../../i18n";
 import { ownDeviceName } from "../../i18n/device-names";
 import * as ipc from "../../ipc";
@@ -14,25 +14,19 @@ const ASK_MS = 1000;
 
 export const isPending = ({ heard, has_others }: HeardView): boolean => has_others && !heard;
 
+const readHeard = async (topic: string, change: string | null) => ({
+  change,
+  view: await ipc.heard(topic),
+});
+
 /**
  * Asks until a member has heard of the statement `change`. Null without one, before the first answer,
  * and if the node cannot tell.
  */
 export function useHeard(topic: string, change: string | null): HeardView | null {
-  const [answer, setAnswer] = useState<{ change: string; view: HeardView } | null>(null);
-  const ask = useCallback(() => {
-    if (change === null) return;
-    ipc.heard(topic).then(
-      (view) => {
-        setAnswer({ change, view });
-      },
-      // A node of an earlier release cannot tell.
-      () => undefined,
-    );
-  }, [topic, change]);
-  useEffect(ask, [ask]);
+  const { value: answer, reload } = useRead(change === null ? null : readHeard, [topic, change]);
   const view = answer?.change === change ? answer.view : null;
-  usePoll(view !== null && isPending(view), ASK_MS, ask);
+  usePoll(view !== null && isPending(view), ASK_MS, reload);
   return view;
 }
 

@@ -1,6 +1,6 @@
 // In place of the composer, in a private topic that this device is not in: why, and what can be done.
-import { useEffect, useState } from "react";
 import { Button } from "../../components/Button";
+import { useRead } from "../../components/useRead";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
@@ -13,12 +13,8 @@ export function NotIn({ topic }: { topic: TopicView }) {
   const { id, standing } = topic;
   const isLeft = useLeftTopic(id) !== undefined;
   const access = useRosterOf(id)?.access;
-  const [isOwner, setOwner] = useState(false);
-  useEffect(() => {
-    if (!ipc.can("topic.return")) return;
-    // After a failure there is only no button to return.
-    hasOwnerKey(id).then(setOwner, () => undefined);
-  }, [id, isLeft]);
+  // After a failure there is only no button to return.
+  const { value: isOwner } = useRead(ipc.can("topic.return") ? hasOwnerKey : null, [id], [isLeft]);
   // Only the roster tells a removed device from a removed person.
   const isKnown = access === null || access === "out";
   const sentence = isLeft
@@ -35,7 +31,7 @@ export function NotIn({ topic }: { topic: TopicView }) {
     <div className="timeline-over" data-arrows="4">
       <p>{sentence}</p>
       <div className="device-buttons">
-        {isOwner ? (
+        {isOwner === true ? (
           <Button size="small" onClick={open("return")}>
             {p.return.do}
           </Button>

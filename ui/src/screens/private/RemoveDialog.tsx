@@ -7,6 +7,7 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
+import { useAsking } from "../../components/useAsking";
 import { invitedBy } from "../../domain/changes";
 import { isolated, nameOf, shortNpub } from "../../domain/names";
 import type { Person } from "../../domain/presence";
@@ -14,7 +15,7 @@ import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
-import type { AppError, TopicView } from "../../ipc/bindings";
+import type { TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app";
 import { useRoster, useRosterOf } from "../../stores/roster";
 import { useView } from "../../stores/view";
@@ -58,8 +59,7 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
   const own = useOwn();
   const roster = useRosterOf(topic);
   const topicName = useTopicName(topic);
-  const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState<AppError | null>(null);
+  const { isBusy, error, ask } = useAsking({ keepsError: true });
   const { author } = person;
   const name = isolated(nameOf(author));
   const invites = roster?.invites ?? [];
@@ -78,13 +78,9 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
     .map(({ one, device }) => p.whose(called(one.author, t), deviceName(one, device, t)));
 
   const remove = async () => {
-    if (isBusy) return;
-    setBusy(true);
     const { change } = useRoster.getState();
     const failed = await change(topic, () => ipc.removeMember(topic, author.pubkey));
-    setBusy(false);
-    setError(failed);
-    if (failed !== null) return;
+    if (failed !== null) return failed;
     const log = useRoster.getState().rosters[topic]?.log ?? [];
     const entry = log.findLast(
       (one) => one.what === "removed" && one.member?.pubkey === author.pubkey,
@@ -102,7 +98,7 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
             {p.keep(name)}
           </Button>
           {whyNot !== null ? null : (
-            <Button look="danger" aria-busy={isBusy} onClick={() => void remove()}>
+            <Button look="danger" aria-busy={isBusy} onClick={() => void ask(remove)}>
               {isBusy ? p.removing : p.remove(name)}
             </Button>
           )}

@@ -1,15 +1,15 @@
 // A step that others see and that cannot simply be undone: somebody becomes an admin, the topic gets
 // a new key, the owner returns, or somebody who left is removed. Says so before it is done.
-import { useState } from "react";
 import { Eye, KeyRound, Shield, UserMinus, UserPlus } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
+import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf } from "../../domain/names";
 import { useLanguage, useText, type Text } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
-import type { AppError, AuthorView, TopicView } from "../../ipc/bindings";
+import type { AuthorView, TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app";
 import { useDevices } from "../../stores/devices";
 import { useRoster } from "../../stores/roster";
@@ -37,17 +37,12 @@ type StepProps = {
 function StepDialog(props: StepProps) {
   const t = useText();
   const language = useLanguage();
-  const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState<AppError | null>(null);
+  const { isBusy, error, ask } = useAsking({ keepsError: true });
   const { topic, verb, done, onClose } = props;
   const topicName = useTopicName(topic);
   const act = async () => {
-    if (isBusy) return;
-    setBusy(true);
     const failed = await useRoster.getState().change(topic, props.act);
-    setBusy(false);
-    setError(failed);
-    if (failed !== null) return;
+    if (failed !== null) return failed;
     onClose();
     useToasts.getState().show({ kind: "done", text: done });
   };
@@ -62,7 +57,7 @@ function StepDialog(props: StepProps) {
             {t.cancel}
           </Button>
           {verb === null ? null : (
-            <Button aria-busy={isBusy} onClick={() => void act()}>
+            <Button aria-busy={isBusy} onClick={() => void ask(act)}>
               {verb}
             </Button>
           )}

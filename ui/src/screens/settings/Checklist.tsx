@@ -1,12 +1,13 @@
 // What is left to do after a device was removed: one line for each device that is not paired and for
 // each private topic, with buttons for the steps that the window can take.
-import { useEffect, useId, useState, type ReactNode } from "react";
+import { useId, type ReactNode } from "react";
 import { Button } from "../../components/Button";
 import { moveFocus } from "../../components/focus";
 import { ErrorNotice } from "../../components/Notice";
 import { KnotSign } from "../../components/signs/KnotSign";
 import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
+import { useRead } from "../../components/useRead";
 import { mayTalkAnew, openSteps } from "../../domain/checklist";
 import type { Knot } from "../../domain/lanes";
 import { isolated, nameOf } from "../../domain/names";
@@ -177,16 +178,12 @@ function actionsOf(
 
 function OpenRequests({ senders }: { senders: readonly AuthorId[] }) {
   const t = useText();
-  const [names, setNames] = useState<readonly string[]>([]);
-  useEffect(() => {
-    Promise.all(senders.map(ipc.profile)).then(
-      (profiles) => {
-        setNames(profiles.map(({ author }) => isolated(nameOf(author))));
-      },
-      // The sentence stands without names.
-      () => undefined,
-    );
-  }, [senders]);
+  // After a failure the sentence stands without names.
+  const { value: profiles } = useRead(
+    (ids: typeof senders) => Promise.all(ids.map(ipc.profile)),
+    [senders],
+  );
+  const names = (profiles ?? []).map(({ author }) => isolated(nameOf(author)));
   return (
     <p className="checklist-cure">
       <Told text={t.devices.checklist.requests(names)} />

@@ -1,14 +1,15 @@
 // Settings about files: the room that they take, what is fetched without asking, and what was forgotten.
-import { useCallback, useEffect, useId, useState } from "react";
+import { useId, useState } from "react";
 import { Button } from "../../components/Button";
 import { FileName } from "../../components/files/FileName";
 import { Name, NameKey } from "../../components/Name";
 import { ErrorNotice, Notice } from "../../components/Notice";
+import { useRead } from "../../components/useRead";
 import { isolated, nameOf } from "../../domain/names";
 import { shortDay, storage } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AppError, AuthorView, FileUsage, ForgottenView } from "../../ipc/bindings";
+import type { AuthorView, FileUsage, ForgottenView } from "../../ipc/bindings";
 import { attempt, showFilesOf } from "../../stores/files";
 import { useRoom } from "../../stores/room";
 import { useSettings } from "../../stores/settings";
@@ -19,30 +20,23 @@ const PARTS = ["own", "kept", "private", "public", "preview"] as const;
 /** Forgotten files listed at first, and with each press. */
 const FORGOTTEN_PAGE = 50;
 
+async function readFiles() {
+  await useRoom.getState().load();
+  return { forgotten: await ipc.forgottenFiles(), shown: await ipc.shownAuthors() };
+}
+
 export function Files() {
   const text = useText();
   const usage = useRoom((store) => store.usage);
-  const [shown, setShown] = useState<readonly AuthorView[]>([]);
-  const [forgotten, setForgotten] = useState<readonly ForgottenView[] | null>(null);
-  const [error, setError] = useState<AppError | null>(null);
-  const load = useCallback(async () => {
-    try {
-      await useRoom.getState().load();
-      setForgotten(await ipc.forgottenFiles());
-      setShown(await ipc.shownAuthors());
-    } catch (thrown) {
-      setError(ipc.errorOf(thrown));
-    }
-  }, []);
-  useEffect(() => void load(), [load]);
+  const { value: lists, error, reload } = useRead(readFiles, []);
   return (
     <Group title={text.groups.files}>
       <Restart />
       {error === null ? null : <ErrorNotice error={error} />}
       {usage === null ? null : <Usage usage={usage} />}
       {ipc.isBrowser() ? null : <Configuration />}
-      <Shown authors={shown} onChanged={load} />
-      {forgotten === null ? null : <Forgotten files={forgotten} onChanged={load} />}
+      <Shown authors={lists?.shown ?? []} onChanged={reload} />
+      {lists === null ? null : <Forgotten files={lists.forgotten} onChanged={reload} />}
     </Group>
   );
 }

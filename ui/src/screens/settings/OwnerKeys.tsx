@@ -3,26 +3,18 @@ import { useEffect, useId, useRef, useState } from "react";
 import { FileKey, KeyRound } from "lucide-react";
 import { Button } from "../../components/Button";
 import { ErrorNotice } from "../../components/Notice";
+import { useRead } from "../../components/useRead";
 import { isolated } from "../../domain/names";
 import { shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AppError, OwnerKeyView } from "../../ipc/bindings";
+import type { OwnerKeyView } from "../../ipc/bindings";
 import { MoveOwnerKey, UseOwnerKey } from "./OwnerKeyForms";
 
 export function OwnerKeys() {
   const p = useText().devices.owner;
-  const [keys, setKeys] = useState<readonly OwnerKeyView[]>([]);
-  const [error, setError] = useState<AppError | null>(null);
-  const load = async () => {
-    try {
-      setKeys(await ipc.ownerKeys());
-      setError(null);
-    } catch (thrown) {
-      setError(ipc.errorOf(thrown));
-    }
-  };
-  useEffect(() => void load(), []);
+  const { value, error, reload } = useRead(ipc.ownerKeys, []);
+  const keys = value ?? [];
   if (keys.length === 0 && error === null) return null;
   return (
     <section className="setting" aria-labelledby="owner-keys-title">
@@ -33,7 +25,7 @@ export function OwnerKeys() {
       {error === null ? null : <ErrorNotice error={error} />}
       <ul>
         {keys.map((view) => (
-          <OwnerKey key={view.topic_id} view={view} onChange={() => void load()} />
+          <OwnerKey key={view.topic_id} view={view} onChange={() => void reload()} />
         ))}
       </ul>
     </section>

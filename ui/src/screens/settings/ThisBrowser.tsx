@@ -1,11 +1,12 @@
 // The settings that only a browser has. They are a script of their own, which the window never reads.
-import { useEffect, useState } from "react";
+import { useEffect } from "react";
 import { Smartphone } from "lucide-react";
 import { Button } from "../../components/Button";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
+import { useRead } from "../../components/useRead";
 import { useText } from "../../i18n";
-import { pushHindrance, setPush, type Hindrance } from "../../stores/browser/push";
+import { pushHindrance, setPush } from "../../stores/browser/push";
 import { loadSession, useSession } from "../../stores/browser/session";
 import { signOut } from "../../stores/browser/sign-in";
 import { useLink } from "../../stores/link";
@@ -40,10 +41,9 @@ export function ThisBrowser() {
 export function Push() {
   const t = useText().browsers.push;
   const isOn = useSettings((store) => store.settings.notifications);
-  const [hindrance, setHindrance] = useState<Hindrance | null>(null);
   const { isBusy, error, ask } = useAsking();
   // The user may have refused just now.
-  useEffect(() => void pushHindrance().then(setHindrance), [isBusy]);
+  const { value: hindrance } = useRead(pushHindrance, [], [isBusy]);
   return (
     <>
       <Switch

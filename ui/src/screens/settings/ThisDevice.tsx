@@ -1,5 +1,5 @@
 // What concerns this device alone: pairing it again, and erasing its profile.
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { Archive, KeyRound, Trash2, Users } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
@@ -7,11 +7,11 @@ import { ErrorNotice, Notice } from "../../components/Notice";
 import { SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
 import { Tick } from "../../components/Tick";
+import { useRead } from "../../components/useRead";
 import { isolated } from "../../domain/names";
 import { daysSince } from "../../domain/time";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AppError, BackupView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { useDevices } from "../../stores/devices";
 import { useToasts } from "../../stores/toasts";
@@ -109,29 +109,21 @@ export function PairAgainDialog({ onClose }: { onClose: () => void }) {
 }
 
 /** What the user must know before the profile goes. */
-type AtStake = { ownerKeys: readonly string[]; backup: BackupView | null };
+async function readAtStake() {
+  const [keys, { last }] = await Promise.all([ipc.ownerKeys(), ipc.backups()]);
+  const ownerKeys = keys.filter((key) => key.is_here).map((key) => isolated(key.topic));
+  return { ownerKeys, backup: last };
+}
 
 /** Nothing can be erased before the owner keys that go are on screen. */
 export function EraseProfileDialog({ onClose }: { onClose: () => void }) {
   const t = useText();
   const p = t.devices.erase;
-  const [atStake, setAtStake] = useState<AtStake | null>(null);
-  const [unread, setUnread] = useState<AppError | null>(null);
+  const { value: atStake, error: unread } = useRead(readAtStake, []);
   const onlyHere = useOnlyHere(null);
   const [isSure, setSure] = useState(false);
   const unheard = useUnheard((store) => store.topics);
   const { isBusy, error, ask } = useAsking();
-  useEffect(() => {
-    Promise.all([ipc.ownerKeys(), ipc.backups()]).then(
-      ([keys, { last }]) => {
-        const ownerKeys = keys.filter((key) => key.is_here).map((key) => isolated(key.topic));
-        setAtStake({ ownerKeys, backup: last });
-      },
-      (thrown: unknown) => {
-        setUnread(ipc.errorOf(thrown));
-      },
-    );
-  }, []);
   const madeAt = atStake?.backup?.made_at;
   return (
     <Dialog

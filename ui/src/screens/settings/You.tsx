@@ -1,5 +1,5 @@
 // Settings about oneself: name, a few lines about oneself, the key, and whom one does not want to read.
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { Copy } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
@@ -7,6 +7,7 @@ import { copyText } from "../../components/clipboard";
 import { Field } from "../../components/Field";
 import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
+import { useRead } from "../../components/useRead";
 import { shortNpub } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -26,22 +27,12 @@ export function You({ own }: { own: AuthorView }) {
   const t = useText();
   const hasPhoto = usePhotos((store) => store.people.has(own.pubkey));
   const [name, setName] = useState(own.name ?? "");
-  const [about, setAbout] = useState("");
-  const [error, setError] = useState<AppError | null>(null);
-  useEffect(() => {
-    let isWanted = true;
-    ipc.profile(own.pubkey).then(
-      (profile) => {
-        if (isWanted) setAbout(profile.about ?? "");
-      },
-      (thrown: unknown) => {
-        if (isWanted) setError(ipc.errorOf(thrown));
-      },
-    );
-    return () => {
-      isWanted = false;
-    };
-  }, [own.pubkey]);
+  const { value: stored, error: unread } = useRead(ipc.profile, [own.pubkey]);
+  const [typed, setAbout] = useState<string | null>(null);
+  const about = typed ?? stored?.about ?? "";
+  /** Undefined until the user has saved. */
+  const [notSaved, setError] = useState<AppError | null>();
+  const error = notSaved === undefined ? unread : notSaved;
   /** Characters that still fit, as Rust counts them. */
   const left = ABOUT_MAX - [...about.trim()].length;
   const save = async () => {
@@ -130,20 +121,13 @@ export function You({ own }: { own: AuthorView }) {
 
 function Muted() {
   const t = useText();
-  const [authors, setAuthors] = useState<readonly AuthorView[] | null>(null);
-  const [error, setError] = useState<AppError | null>(null);
-  const load = async () => {
-    try {
-      setAuthors(await ipc.muted());
-    } catch (thrown) {
-      setError(ipc.errorOf(thrown));
-    }
-  };
-  useEffect(() => void load(), []);
+  const { value: authors, error: unread, reload } = useRead(ipc.muted, []);
+  const [notUnmuted, setError] = useState<AppError | null>(null);
+  const error = notUnmuted ?? unread;
   const unmute = async (author: AuthorView) => {
     try {
       await ipc.unmute(author.pubkey);
-      await load();
+      await reload();
     } catch (thrown) {
       setError(ipc.errorOf(thrown));
     }
