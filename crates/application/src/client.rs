@@ -83,7 +83,7 @@ pub use remote::{RemoteEvents, RemoteNode, parse_answer};
 pub use request::Request;
 pub use running::Services;
 pub use stored::PAGE_POSTS_MAX;
-pub use table::{Method, Params};
+pub use table::{Method, Params, Pending};
 
 use running::Running;
 use stored::Stored;

@@ -54,7 +54,11 @@ impl Client {
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Closed`], [`Code::Database`].
-    pub async fn alerts(&self) -> Result<Alerts, Failure> {
+    pub fn alerts(&self) -> super::Pending<'_, Alerts> {
+        Box::pin(self.watch_alerts())
+    }
+
+    async fn watch_alerts(&self) -> Result<Alerts, Failure> {
         let events = self.subscribe_all().await?;
         let requests = self.requests().await?;
         let watcher = Watcher {

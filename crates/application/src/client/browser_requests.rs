@@ -7,7 +7,9 @@ use kukuri_domain::{EventId, TopicRef};
 use serde_json::{Value, json};
 use tracing::{Instrument as _, error_span};
 
-use super::{Client, FileForm, FrontEnd, Local, Request, Way, browsers::by_id, redact_deleted};
+use super::{
+    Client, FileForm, FrontEnd, Local, Pending, Request, Way, browsers::by_id, redact_deleted,
+};
 #[cfg(doc)]
 use crate::Code;
 use crate::{
@@ -134,15 +136,15 @@ impl Client {
     ///
     /// # Errors
     /// Those of [`publish`](Self::publish).
-    pub async fn post_once(
-        &self,
-        key: &RequestKey,
-        topic: &TopicRef,
-        text: &str,
+    pub fn post_once<'a>(
+        &'a self,
+        key: &'a RequestKey,
+        topic: &'a TopicRef,
+        text: &'a str,
         reply_to: Option<EventId>,
         files: Vec<FileForm>,
-    ) -> Result<Value, Failure> {
-        let work = Box::pin(async {
+    ) -> Pending<'a, Value> {
+        let work = Box::pin(async move {
             if let Some(post) = self.posted(key).await? {
                 return Ok(json!(post));
             }
@@ -150,9 +152,8 @@ impl Client {
             let post = node.publish(topic, text, reply_to, files, Some(key));
             Ok(json!(post.await?))
         });
-        let once = self.sessions()?.once(key, work);
-        let span = error_span!("request", method = %"post");
-        once.instrument(span).await.map(for_page)
+        let once = async move { self.sessions()?.once(key, work).await.map(for_page) };
+        Box::pin(once.instrument(error_span!("request", method = %"post")))
     }
 
     /// The post that was stored for a key, if any.

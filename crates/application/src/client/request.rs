@@ -20,7 +20,7 @@ use super::{
     BookmarkQuery, Client, DeviceAdmission, Entries, EntryForm, EntryQuery, FileForm, FindQuery,
     FrontEnd, InboxQuery, Posts, ReadQuery, Way, composed,
     front_end::Query as _,
-    table::{Method, Params, argument, owned, requests, topics},
+    table::{Method, Params, Pending, argument, owned, requests, topics},
 };
 #[cfg(doc)]
 use crate::Code;

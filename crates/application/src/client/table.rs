@@ -1,6 +1,15 @@
 //! Makes the enum, the methods of the client and the dispatch from the rows in `request.rs`.
 
+use futures_util::future::BoxFuture;
+
 use super::FrontEnd;
+use crate::Failure;
+
+/// The answer to a request, once it is awaited.
+///
+/// It is boxed so that this crate compiles each use case. The body of an `async fn` would become machine
+/// code in every crate that calls it.
+pub type Pending<'a, T> = BoxFuture<'a, Result<T, Failure>>;
 
 /// A request as its row declares it. Tests hold the reference and the window's types to it.
 #[derive(Debug, Clone, Copy)]
@@ -123,8 +132,8 @@ macro_rules! requests {
             ///
             /// # Errors
             /// Those of the request's method.
-            pub async fn call(&self, request: Request) -> Result<serde_json::Value, Failure> {
-                let answer = match request {$(
+            pub fn call(&self, request: Request) -> Pending<'_, serde_json::Value> {
+                match request {$(
                     Request::$variant $({ $($field),+ })? $(($query))? => $crate::client::table::boxed(|| async move {
                         requests!(
                             @run self $local $($client)?,
@@ -134,25 +143,36 @@ macro_rules! requests {
                             }
                         )
                     }),
-                )+};
-                answer.await
+                )+}
             }
 
             $(
                 $(#[doc = $doc])+
-                $visibility async fn $function(
+                $visibility fn $function(
                     &self,
                     $($($field: argument!($type $(<$inner>)?),)+)?
                     $($query: impl std::borrow::Borrow<$query_type>)?
-                ) -> Result<$answer, Failure> {
-                    $($(let $field: $type $(<$inner>)? = owned!($field: $type $(<$inner>)?);)+)?
-                    $(let $query = $query_type::clone($query.borrow());)?
-                    requests!(
-                        @run self $local $($client)?,
-                        $use_case.await,
-                        remote => {
-                            remote.request(Request::$variant $({ $($field),+ })? $(($query))?).await
-                        }
+                ) -> Pending<'_, $answer> {
+                    // Not generic, unlike the method.
+                    fn run(
+                        this: &Client,
+                        $($($field: $type $(<$inner>)?,)+)?
+                        $($query: $query_type)?
+                    ) -> Pending<'_, $answer> {
+                        Box::pin(async move {
+                            requests!(
+                                @run this $local $($client)?,
+                                $use_case.await,
+                                remote => {
+                                    remote.request(Request::$variant $({ $($field),+ })? $(($query))?).await
+                                }
+                            )
+                        })
+                    }
+                    run(
+                        self,
+                        $($(owned!($field: $type $(<$inner>)?),)+)?
+                        $($query_type::clone($query.borrow()))?
                     )
                 }
             )+
@@ -166,6 +186,6 @@ pub(super) use {argument, owned, requests, topics};
 /// would overflow the stack of an unoptimised program.
 pub(super) fn boxed<'a, F: Future + Send + 'a>(
     make: impl FnOnce() -> F,
-) -> futures_util::future::BoxFuture<'a, F::Output> {
+) -> BoxFuture<'a, F::Output> {
     Box::pin(make())
 }
