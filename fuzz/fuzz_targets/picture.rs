@@ -4,7 +4,7 @@
 
 use std::sync::LazyLock;
 
-use kukuri_application::ports::{Pictures as _, PreviewSize, Treatment};
+use kukuri_ports::{Pictures as _, PreviewSize, Treatment};
 use kukuri_infra_pictures::Codec;
 use libfuzzer_sys::fuzz_target;
 use tokio::runtime::{Builder, Runtime};

@@ -9,10 +9,7 @@ use std::{
     ops::Bound,
 };
 
-use kukuri_application::{
-    ports::{PeerContact, PostState},
-    sync_set::SyncSet,
-};
+use kukuri_application::ports::{PeerContact, PostState, sync_set::SyncSet};
 use kukuri_domain::{
     AuthorId, EntryKey, EventId, EventOrder, Hlc, PeerId, UnixMs, VerifiedEvent,
     entry::{Entry, EntryRank},

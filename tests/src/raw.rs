@@ -24,7 +24,7 @@ use iroh_gossip::{
     Gossip,
     api::{Event, GossipReceiver, GossipSender},
 };
-use kukuri_application::{sync_set::SyncSet, testing::deadline};
+use kukuri_application::{ports::sync_set::SyncSet, testing::deadline};
 use kukuri_domain::{
     EventId, EventOrder, PeerAddress, PeerId, TopicKeys, UnixMs,
     event::membership::{Member, Standing},

@@ -30,6 +30,7 @@ const REQUIRED_PERCENT: f64 = 80.0;
 /// The measured crates, and where their source lies.
 const MEASURED: &[(&str, &str)] = &[
     ("kukuri-domain", "crates/domain/src"),
+    ("kukuri-ports", "crates/ports/src"),
     ("kukuri-application", "crates/application/src"),
     ("kukuri-infra-iroh", "crates/infra-iroh/src"),
     ("kukuri-infra-db", "crates/infra-db/src"),

@@ -50,7 +50,10 @@ const DECODERS: &[&str] = &["image", "image-webp", "zune-jpeg"];
 /// The package that decodes pictures.
 const PICTURES: &str = "kukuri-infra-pictures";
 
-/// The feature of `kukuri-application` that holds fakes and mocks.
+/// Edges that only tests may have. The vaults are also tested under the use cases that open and move keys.
+const TEST_EDGES: &[(&str, &str)] = &[("kukuri-infra-keyring", "kukuri-application")];
+
+/// The feature that holds fakes and mocks.
 const TESTING: &str = "testing";
 
 /// Every package of the workspace. One that is missing here fails the check.
@@ -61,33 +64,38 @@ pub const LAYERS: &[Layer] = &[
         must_not_use: IMPURE,
     },
     Layer {
-        package: "kukuri-application",
+        package: "kukuri-ports",
         may_know: &["kukuri-domain"],
         must_not_use: ADAPTED,
     },
     Layer {
+        package: "kukuri-application",
+        may_know: &["kukuri-domain", "kukuri-ports"],
+        must_not_use: ADAPTED,
+    },
+    Layer {
         package: "kukuri-infra-iroh",
-        may_know: &["kukuri-domain", "kukuri-application"],
+        may_know: &["kukuri-domain", "kukuri-ports"],
         must_not_use: &["sea-orm*", "rusqlite*", "keyring*"],
     },
     Layer {
         package: "kukuri-infra-db",
-        may_know: &["kukuri-domain", "kukuri-application"],
+        may_know: &["kukuri-domain", "kukuri-ports"],
         must_not_use: &["iroh*", "n0-mainline", "keyring*"],
     },
     Layer {
         package: "kukuri-infra-files",
-        may_know: &["kukuri-domain", "kukuri-application"],
+        may_know: &["kukuri-domain", "kukuri-ports"],
         must_not_use: ADAPTED,
     },
     Layer {
         package: "kukuri-infra-pictures",
-        may_know: &["kukuri-domain", "kukuri-application"],
+        may_know: &["kukuri-domain", "kukuri-ports"],
         must_not_use: ADAPTED,
     },
     Layer {
         package: "kukuri-infra-keyring",
-        may_know: &["kukuri-domain", "kukuri-application"],
+        may_know: &["kukuri-domain", "kukuri-ports"],
         must_not_use: &["iroh*", "n0-mainline", "sea-orm*", "rusqlite*"],
     },
     Layer {
@@ -315,7 +323,7 @@ impl fmt::Display for Breach {
             }
             Self::TestingFeature { from } => write!(
                 f,
-                "{from} asks for feature `{TESTING}` of kukuri-application outside \
+                "{from} asks for feature `{TESTING}` outside \
                  [dev-dependencies]: fakes would reach users"
             ),
         }
@@ -395,7 +403,8 @@ fn breach_of(layer: &Layer, edge: &Edge) -> Option<Breach> {
     let from = edge.from.clone();
     let for_tests = edge.kind == Kind::Dev || layer.package == "kukuri-tests";
     if edge.in_workspace {
-        if !layer.may_know.contains(&edge.to.as_str()) {
+        let is_test_edge = for_tests && TEST_EDGES.contains(&(layer.package, &edge.to));
+        if !is_test_edge && !layer.may_know.contains(&edge.to.as_str()) {
             return Some(Breach::Edge {
                 from,
                 to: edge.to.clone(),

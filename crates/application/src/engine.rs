@@ -5,6 +5,7 @@
 //! decided by the pure machines, how to do it by the ports.
 
 mod actor;
+mod attempts;
 mod audience;
 mod comparison;
 mod entries;
@@ -46,11 +47,12 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 use tracing::{Instrument as _, error_span};
 
+use attempts::AttemptMeter;
+
 use crate::{
     discovery,
     invitations::Notes,
     membership::ROTATE_DAYS,
-    meters::AttemptMeter,
     ports::{
         Clock, EventStore, Identity, JoinedTopic, NetworkError, PeerSource, StoreError,
         StoredEvent, StoredGroup, TopicBook, TopicLink, TopicNetwork,

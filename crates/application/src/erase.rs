@@ -13,8 +13,7 @@ use crate::{
     failure::Failure,
     keys::of_vault,
     last_copies,
-    ports::{GroupSecretName, ProfileFiles, SecretName, SecretVault},
-    topic_names::founded_name,
+    ports::{GroupSecretName, ProfileFiles, SecretName, SecretVault, founded_name},
     views::FileTotal,
 };
 

@@ -1,93 +1,20 @@
-//! The ports: what the application asks of network, database, vault, signing key and clock.
-//!
-//! Owns one trait per consistency unit; one method is one transaction. The error variants are
-//! what a caller can act on, everything else is `Other` with its cause; no adapter's type shows.
-//! Must never name iroh, SQL or a keyring. Every port has a contract suite in
-//! `testing::contract`, run against the in-memory fake and against the real adapter.
+//! The ports: those of `kukuri-ports`, and those that speak of use cases.
 
 mod archive;
-mod book;
 mod browsers;
-mod file_network;
-mod file_store;
-mod group_calls;
-mod groups;
-mod network;
-mod pairing;
-mod pictures;
 mod probe;
 mod profile;
 mod salvage;
-mod source;
-mod store;
-mod vault;
 
-use std::error::Error as StdError;
+pub use kukuri_ports::*;
 
-use kukuri_domain::Now;
-
-pub use archive::{ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup};
-pub use book::{JoinedTopic, KnownPeer, PeerContact, RememberedNames, TopicBook};
+pub use archive::{ArchiveReader, ArchiveWriter, Archives};
 pub use browsers::{
     BrowserRecord, BrowserStore, JournalEntry, PushError, PushService, WebAddress, WebListener,
 };
-pub use file_network::{AcceptedFileStream, FileNetwork, FileStream, FrameSender, Metering};
-pub use file_store::{
-    Cleaning, Examined, FileError, FileSource, FileStore, StagedFile, StoredFiles, UserFile,
-};
-pub use group_calls::{
-    GroupAnswer, GroupAsked, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply,
-};
-pub use groups::{
-    BookChange, GroupChange, GroupSecret, GroupSecretName, RecordChanges, Records, StoredGroup,
-    apply_records,
-};
-pub use network::{
-    DialReport, NetworkChanges, NetworkError, NetworkEvent, NetworkStatus, OtherCopy, PeerPath,
-    SyncAnswer, SyncCall, SyncRequest, TopicLink, TopicNetwork,
-};
-pub use pairing::{PairingGuest, PairingHost, PairingLink, PairingListener};
-pub use pictures::{Crop, NoPicture, Picture, Pictures, PreviewSize, Treatment};
 pub use probe::{
     DatabaseFile, FileRoom, NodeState, Probe, RelayError, RelayKind, TopicUsage, UdpTarget,
     VaultState,
 };
 pub use profile::{ProfileFiles, ProfileState, Snapshot, StagedDatabase, StagedFiles};
 pub use salvage::{Salvage, SalvagedEvents, Salvager, SetAside};
-#[cfg(test)]
-pub use source::MockPeerSource;
-pub use source::{
-    Announced, Announcement, Candidate, CandidateStream, Finder, PeerSource, Priority, Query,
-    SourceError,
-};
-pub use store::{
-    AuthorBehind, BookmarkRecord, COMPLETE_SHOWN_MAX, Commit, DELETED_SHOWN_MS, EDITS_DELETED_MAX,
-    Edited, EntryPage, EntryStore, EventLog, EventStore, InboxItem, InboxReason, LastReply, Origin,
-    Page, PostState, PreferenceStore, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX,
-    REPLIES_COUNTED_MAX, ReactionCount, Receipt, ReconcileError, ReplySummary, SearchHit,
-    StoreError, StoreTrouble, StoredBookmark, StoredEntry, StoredEvent, StoredPost, StoredProfile,
-    StoredQuote, Timeline, TopicSummary, horizon_max, kept_bytes, spared_authors,
-};
-pub use store::{
-    FileChange, FileIndex, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, ForgottenFile,
-    HOLDERS_MAX, UsedBy,
-};
-#[cfg(any(test, feature = "testing"))]
-pub use vault::MockSecretVault;
-pub use vault::{
-    Identity, IdentityError, KeyStore, SecretBytes, SecretName, SecretVault, VaultError,
-};
-
-/// The cause of an error that no caller can act on.
-pub type Source = Box<dyn StdError + Send + Sync>;
-
-/// The present. Real nodes read the machine's clocks; tests turn the hands themselves.
-pub trait Clock: Send + Sync {
-    /// Wall and monotonic time.
-    fn now(&self) -> Now;
-
-    /// Whether the system says that the wall time follows a time server; `None` if it does not say.
-    fn is_synchronised(&self) -> Option<bool> {
-        None
-    }
-}

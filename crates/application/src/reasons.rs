@@ -1,178 +1,11 @@
-//! Reasons, as data: where each source of members stands, and why an attempt ended.
-//!
-//! `catalogue` has their wording.
+//! Where each source of members stands.
 
 use std::fmt;
 
-use kukuri_domain::PeerId;
+use kukuri_domain::{language::Words, words};
+pub use kukuri_ports::Reason;
+use kukuri_ports::reason::seconds;
 use serde::{Deserialize, Serialize};
-
-/// Why an attempt of discovery ended as it did, or what came of asking a source.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(tag = "kind", rename_all = "snake_case")]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-pub enum Reason {
-    /// The search found somebody.
-    Found {
-        /// How many.
-        count: usize,
-    },
-    /// The ticket names no member.
-    EmptyTicket,
-    /// No member of the topic was met before.
-    NoneRemembered,
-    /// Nobody on the local network shows this topic.
-    NobodyOnLan,
-    /// The local network has nodes of kukuri, and none of them shows this topic.
-    StrangersOnLan,
-    /// The DHT has no record of another member.
-    NoRecord,
-    /// The configuration names no peers.
-    NoneConfigured,
-    /// The configuration has the source off.
-    SwitchedOff,
-    /// The configuration has multicast DNS off.
-    MdnsSwitchedOff,
-    /// These members were reached.
-    Reached {
-        /// Who.
-        peers: Vec<PeerId>,
-    },
-
-    /// Our own record was published.
-    Published,
-    /// Our own record was published for the first time.
-    PublishedAt {
-        /// Milliseconds from joining the topic.
-        after_ms: u64,
-    },
-    /// Our own record is in the directory, and the slot of the minute shows somebody else's.
-    SlotShowsAnother,
-    /// Our own record is in the slot of the minute, and the directory does not list us.
-    NotInDirectory,
-    /// Our own record was read for the first time.
-    ReadBackAt {
-        /// Milliseconds from joining the topic.
-        after_ms: u64,
-    },
-    /// The source publishes nothing.
-    NotNeeded,
-    /// The topic has published as often as it may.
-    RateLimited,
-    /// Our own record was not published.
-    NotPublished {
-        /// Why.
-        why: Box<Reason>,
-    },
-
-    /// The peer became a neighbour.
-    Joined {
-        /// Milliseconds from joining the topic.
-        after_ms: u64,
-    },
-    /// The peer answers, and did not become a neighbour.
-    DidNotJoin,
-    /// The peer answers, and is not in this topic.
-    NotInTopic,
-
-    /// The time for the attempt was over.
-    TimedOut,
-    /// The source cannot be reached at the moment.
-    Unreachable {
-        /// Why.
-        why: Box<Reason>,
-    },
-    /// The source failed.
-    Failed {
-        /// Why.
-        why: Box<Reason>,
-    },
-
-    /// The peer gave no answer.
-    NoAnswer {
-        /// For how long it was waited.
-        secs: u64,
-    },
-    /// The peer's id is not a public key.
-    NotAKey,
-    /// The peer is this node.
-    ThisNode,
-    /// Nobody knows an address of the peer.
-    NoAddress,
-    /// The peer refused the connection.
-    ConnectionRefused,
-    /// The peer does not know the connection any more.
-    Restarted,
-    /// The peer does not speak the protocol.
-    OtherProtocol,
-    /// The peer broke the protocol.
-    ProtocolBroken {
-        /// Who.
-        peer: PeerId,
-        /// How.
-        why: Box<Reason>,
-    },
-    /// The peer could not be asked whether it is in the topic.
-    MeetingFailed {
-        /// Why.
-        why: Box<Reason>,
-    },
-    /// The peer sent a frame that was not due.
-    OutOfTurn,
-    /// A frame is longer than the protocol allows.
-    LongFrame {
-        /// Its length.
-        bytes: u64,
-    },
-    /// The stream ended within a frame, or before one that was due.
-    StreamEnded,
-    /// The connection failed.
-    ConnectionFailed {
-        /// Why.
-        why: Box<Reason>,
-    },
-    /// This node has not joined the topic.
-    NotJoined,
-    /// This node's network is closed.
-    NetworkClosed,
-
-    /// No network interface carries packets.
-    NoInterface,
-    /// This machine can send no multicast.
-    NoMulticast {
-        /// Why.
-        why: Box<Reason>,
-    },
-
-    /// No node of the DHT answers.
-    NoDhtNode,
-    /// No node of the DHT near the record's place answered.
-    NoDhtNodeNear,
-    /// Another record is being stored at the same place.
-    PlaceTaken,
-    /// The nodes of the DHT refused the record.
-    RefusedByDht {
-        /// Why.
-        why: Box<Reason>,
-    },
-    /// The DHT client is closed.
-    DhtClosed,
-
-    /// What the system or another program says, in its own words.
-    Other {
-        /// The words.
-        text: String,
-    },
-}
-
-impl Reason {
-    /// What the system or another program says, in its own words.
-    pub fn other(words: impl fmt::Display) -> Self {
-        Self::Other {
-            text: words.to_string(),
-        }
-    }
-}
 
 /// Where a source of members stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -208,4 +41,37 @@ pub enum SourceState {
         /// Milliseconds from joining the topic.
         after_ms: u64,
     },
+}
+
+impl SourceState {
+    /// The state in every language.
+    pub fn words(&self) -> Words {
+        match self {
+            SourceState::NotConfigured => words!("-", "-"),
+            SourceState::Off => words!("off", "オフ"),
+            SourceState::FoundAt { after_ms } => {
+                let secs = seconds(*after_ms);
+                words!("found at {secs} s", "{secs} 秒で発見")
+            }
+            SourceState::Listening => words!("listening", "待ち受け中"),
+            SourceState::Waits => words!("waits", "待機中"),
+            SourceState::NotNeeded => words!("not needed", "不要"),
+            SourceState::Asking => words!("asking", "問い合わせ中"),
+            SourceState::AskingSince { after_ms } => {
+                let secs = seconds(*after_ms);
+                words!("asking since {secs} s", "{secs} 秒から問い合わせ中")
+            }
+            SourceState::NotTried => words!("not tried yet", "未実施"),
+            SourceState::TriedAt { after_ms } => {
+                let secs = seconds(*after_ms);
+                words!("tried at {secs} s", "{secs} 秒に確認")
+            }
+        }
+    }
+}
+
+impl fmt::Display for SourceState {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.words().en)
+    }
 }

@@ -20,9 +20,8 @@ use crate::{
     membership::{Me, Membership},
     ports::{
         EventStore, FileChange, GroupChange, GroupSecretName, JoinedTopic, Origin, PeerContact,
-        ProfileFiles, Salvage, SalvagedEvents, Salvager, StoredGroup, TopicBook,
+        ProfileFiles, Salvage, SalvagedEvents, Salvager, StoredGroup, TopicBook, founded_name,
     },
-    topic_names::founded_name,
     views::{BackupView, MissingKeyView},
 };
 

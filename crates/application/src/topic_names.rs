@@ -10,15 +10,12 @@ mod tests;
 use std::collections::HashSet;
 
 use kukuri_domain::{
-    TopicId, TopicName, TopicRef,
-    limits::TOPIC_NAME_CHARS_MAX,
-    roster::{Act, Statement},
-    topic::Visibility,
+    TopicId, TopicName, TopicRef, limits::TOPIC_NAME_CHARS_MAX, topic::Visibility,
 };
 use thiserror::Error;
 
 use crate::{
-    ports::{GroupSecretName, JoinedTopic, StoreError, StoredGroup, TopicBook},
+    ports::{GroupSecretName, JoinedTopic, StoreError, TopicBook, founded_name},
     views::LeftTopicView,
 };
 
@@ -176,18 +173,6 @@ pub async fn left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, StoreError
     }
     left.sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
     Ok(left)
-}
-
-/// The name that the founder gave; `None` while only a ticket says one.
-pub fn founded_name(group: &StoredGroup) -> Option<TopicName> {
-    // A newcomer stores its `Join` before it has the `Found`.
-    let mut statements = group.statements.iter();
-    let found = statements.find(|statement| statement.id().0 == group.group.0)?;
-    let found = found.clone().verify().ok()?;
-    match Statement::read(&found, group.group).ok()?.act() {
-        Act::Found { name, .. } => Some(name.clone()),
-        _ => None,
-    }
 }
 
 /// kukuri recognises the devices' topics by their name, so these keep it.

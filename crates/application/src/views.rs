@@ -57,18 +57,16 @@ pub use checks::{CheckName, CheckResult, CheckView, ChecksView};
 pub use counters::Counters;
 pub use delivery::{DeliveryView, Reach, ReceiptsView, RecipientView};
 pub use devices::{DeviceKind, DeviceRemovedView, Loss, OwnDeviceView, OwnDevicesView};
-pub use discovery::{
-    AttemptResult, AttemptView, DhtView, DiscoveryView, ExplainView, MdnsView, RelayView,
-    SourceReasons, SourceView,
-};
+pub use discovery::{AttemptResult, AttemptView, ExplainView, SourceReasons, SourceView};
 pub use entries::{EntryView, Outcome};
 pub use files::{
     Availability, FileDetails, FileProgress, FileState, FileUsage, FileView, ForgottenView,
     InspectedFile, KeptFiles, MissingFiles, PersonPhoto, PhotosView, TopicFile, TopicPhoto,
 };
-pub use flow::{FlowView, ProcessView, TrafficView};
+pub use flow::{FlowView, ProcessView};
 pub use inbox::{FoundedView, InboxItemView, InvitedView, RequestView, TalkView};
 pub(crate) use json::known;
+pub use kukuri_ports::{DhtView, DiscoveryView, MdnsView, RelayView, TrafficView};
 pub use members::{
     Access, DeviceView, HeardView, InviteView, LogEntryView, LogView, LogWhat, MemberChange,
     MemberView, MemberWarning, MembersView, OwnedTopicView, RemovalView, Role, Standing,

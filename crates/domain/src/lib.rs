@@ -14,6 +14,7 @@ pub mod entry;
 pub mod event;
 pub mod file;
 mod id;
+pub mod language;
 pub mod limits;
 pub mod peer;
 pub mod presence;

@@ -6,8 +6,8 @@
 
 use std::{fs, io, path::Path};
 
-use kukuri_application::ports::StoreError;
 use kukuri_domain::UnixMs;
+use kukuri_ports::StoreError;
 use rusqlite::Connection;
 
 use crate::{

@@ -1,10 +1,10 @@
 //! The port `TopicBook`: its queries, and its changes as handed to the writer.
 
-use kukuri_application::ports::{
+use kukuri_domain::{PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
+use kukuri_ports::{
     GroupChange, GroupSecretName, JoinedTopic, KnownPeer, PeerContact, RecordChanges, Records,
     RememberedNames, StoreError, StoredGroup, TopicBook,
 };
-use kukuri_domain::{PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
 };

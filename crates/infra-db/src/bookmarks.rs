@@ -4,8 +4,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use kukuri_application::ports::{BookmarkRecord, StoredBookmark, StoredPost};
 use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, UnixMs};
+use kukuri_ports::{BookmarkRecord, StoredBookmark, StoredPost};
 use rusqlite::{Connection, Row, params};
 
 use crate::{

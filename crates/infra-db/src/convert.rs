@@ -3,7 +3,6 @@
 //! Owns both directions. Must never trust a row: the file may have been damaged or edited, and
 //! what does not convert is an error, not a panic.
 
-use kukuri_application::ports::{GroupSecretName, JoinedTopic, KnownPeer, PostState, StoredEvent};
 use kukuri_domain::{
     AuthorId, Epoch, EventId, EventOrder, PeerAddress, PeerId, SignedEvent, TopicId, TopicName,
     UnixMs,
@@ -11,6 +10,7 @@ use kukuri_domain::{
     topic::Visibility,
     wire::WireEvent,
 };
+use kukuri_ports::{GroupSecretName, JoinedTopic, KnownPeer, PostState, StoredEvent};
 use rusqlite::Row;
 
 use crate::{

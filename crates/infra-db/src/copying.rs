@@ -13,10 +13,8 @@ use std::{
     time::Duration,
 };
 
-use kukuri_application::ports::{
-    FileRecord, FileUse, FileUseQuery, GroupSecret, SecretBytes, StoreError,
-};
 use kukuri_domain::{AuthorId, UnixMs, topic::GroupId};
+use kukuri_ports::{FileRecord, FileUse, FileUseQuery, GroupSecret, SecretBytes, StoreError};
 use rusqlite::Connection;
 
 use crate::{

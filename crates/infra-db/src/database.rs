@@ -8,11 +8,11 @@ use std::{
     sync::{Arc, Mutex, OnceLock},
 };
 
-use kukuri_application::{
-    meters::{TimeMeter, Times},
-    ports::{Clock, StoreError},
-};
 use kukuri_domain::{AuthorId, TopicId, UnixMs};
+use kukuri_ports::{
+    Clock, StoreError,
+    meters::{TimeMeter, Times},
+};
 use rusqlite::{Connection, Row};
 use tokio::{sync::oneshot, task::spawn_blocking};
 

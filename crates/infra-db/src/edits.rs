@@ -5,8 +5,8 @@
 
 use std::collections::HashMap;
 
-use kukuri_application::ports::{EDITS_DELETED_MAX, Edited};
 use kukuri_domain::{EventId, EventOrder, TopicId};
+use kukuri_ports::{EDITS_DELETED_MAX, Edited};
 use rusqlite::{Connection, Row, params};
 
 use crate::{

@@ -100,7 +100,7 @@ mod tests {
             let found = all(&conn, &dht_node::Entity::find());
             let error = crate::error::sqlite_error(found.expect_err("it does not fit"));
             assert!(
-                matches!(error, kukuri_application::ports::StoreError::Corrupt(_)),
+                matches!(error, kukuri_ports::StoreError::Corrupt(_)),
                 "{error:?}"
             );
             conn.execute_batch("UPDATE dht_nodes SET place = 2, address = 'b' WHERE rowid = 2")

@@ -5,7 +5,7 @@
 
 use std::{io, path::Path, sync::Arc};
 
-use kukuri_application::ports::StoreError;
+use kukuri_ports::StoreError;
 
 use crate::room::check_room;
 

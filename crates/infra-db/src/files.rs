@@ -7,10 +7,10 @@ pub(crate) mod forgotten;
 pub(crate) mod records;
 pub(crate) mod values;
 
-use kukuri_application::ports::{FileKey, FileUse, FileUseQuery, UsedBy};
 use kukuri_domain::{
     Attachment, AuthorId, EventId, EventOrder, FileId, SignedEvent, TopicId, file::FileHash,
 };
+use kukuri_ports::{FileKey, FileUse, FileUseQuery, UsedBy};
 use rusqlite::{Connection, Params, Row, params};
 
 use crate::{

@@ -3,11 +3,11 @@
 //! Owns the queries. Must never write a secret that is not sealed, nor one without the statement to
 //! which it belongs.
 
-use kukuri_application::ports::{
+use kukuri_domain::{EventId, SignedEvent, TopicId, VerifiedEvent, topic::GroupId};
+use kukuri_ports::{
     BookChange, GroupChange, GroupSecret, GroupSecretName, Records, SecretBytes, StoreError,
     StoredGroup,
 };
-use kukuri_domain::{EventId, SignedEvent, TopicId, VerifiedEvent, topic::GroupId};
 use rusqlite::{Connection, Row};
 
 use crate::{

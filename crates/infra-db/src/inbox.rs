@@ -8,11 +8,11 @@ use std::{
     collections::{BTreeSet, HashMap},
 };
 
-use kukuri_application::ports::{InboxItem, InboxReason, StoredPost};
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId, UnixMs,
     event::{Meaning, Reply},
 };
+use kukuri_ports::{InboxItem, InboxReason, StoredPost};
 use rusqlite::{Connection, Row, params};
 
 use crate::{

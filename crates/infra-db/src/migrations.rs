@@ -21,7 +21,7 @@ mod m0014_receipt_times;
 mod m0015_files;
 mod m0016_spared;
 
-use kukuri_application::ports::StoreError;
+use kukuri_ports::StoreError;
 use rusqlite::Connection;
 use rusqlite_migration::{Error, M, Migrations};
 

@@ -10,11 +10,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::{
-    ports::{RememberedNames, StoreError, StoredGroup},
-    topic_names::founded_name,
-};
 use kukuri_domain::{TopicId, TopicName, topic::GroupId};
+use kukuri_ports::{RememberedNames, StoreError, StoredGroup, founded_name};
 use rusqlite::{Connection, Row};
 
 use crate::{

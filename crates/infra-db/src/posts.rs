@@ -9,11 +9,11 @@ use std::{
     ops::RangeInclusive,
 };
 
-use kukuri_application::ports::{
+use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile};
+use kukuri_ports::{
     DELETED_SHOWN_MS, LastReply, Page, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX,
     REPLIES_COUNTED_MAX, ReactionCount, ReplySummary, StoredPost, StoredProfile,
 };
-use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile};
 use rusqlite::{Connection, Row, ToSql, params};
 
 use crate::{

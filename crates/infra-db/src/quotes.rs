@@ -5,8 +5,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use kukuri_application::ports::{PostState, ReplySummary, StoredPost, StoredQuote};
 use kukuri_domain::{AuthorId, EventId, SignedEvent, TopicId, UnixMs};
+use kukuri_ports::{PostState, ReplySummary, StoredPost, StoredQuote};
 use rusqlite::{Connection, Row, params};
 
 use crate::{

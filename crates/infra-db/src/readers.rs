@@ -9,7 +9,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use kukuri_application::ports::StoreError;
+use kukuri_ports::StoreError;
 use rusqlite::Connection;
 use tokio::sync::Semaphore;
 

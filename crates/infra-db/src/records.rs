@@ -1,7 +1,7 @@
 //! Local records of a private topic, or of the profile (`None`).
 
-use kukuri_application::ports::{RecordChanges, Records};
 use kukuri_domain::TopicId;
+use kukuri_ports::{RecordChanges, Records};
 use rusqlite::{Connection, params};
 
 use crate::sql;

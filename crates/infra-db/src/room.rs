@@ -10,7 +10,7 @@ use std::{
     path::Path,
 };
 
-use kukuri_application::ports::StoreError;
+use kukuri_ports::StoreError;
 
 use crate::{connection::beside, error::file_error};
 

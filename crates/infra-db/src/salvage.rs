@@ -10,13 +10,13 @@ use std::{
     path::Path,
 };
 
-use kukuri_application::ports::{
-    FileChange, FileKey, JoinedTopic, KnownPeer, Salvage, SalvagedEvents, SecretBytes, StoreError,
-    StoredGroup,
-};
 use kukuri_domain::{
     AuthorId, Epoch, PeerId, SignedEvent, TopicId, UnixMs,
     topic::{GroupId, Visibility},
+};
+use kukuri_ports::{
+    FileChange, FileKey, JoinedTopic, KnownPeer, Salvage, SalvagedEvents, SecretBytes, StoreError,
+    StoredGroup,
 };
 use rusqlite::{Connection, Row};
 

@@ -5,8 +5,8 @@
 //! open.
 
 use chacha20poly1305::{AeadInPlace as _, KeyInit as _, Tag, XChaCha20Poly1305, XNonce};
-use kukuri_application::ports::{GroupSecretName, SecretBytes, StoreError};
 use kukuri_domain::topic::GroupId;
+use kukuri_ports::{GroupSecretName, SecretBytes, StoreError};
 use rand::{TryRngCore as _, rngs::OsRng};
 use zeroize::Zeroizing;
 

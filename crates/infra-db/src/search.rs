@@ -11,12 +11,12 @@ use std::{
     sync::Arc,
 };
 
-use kukuri_application::ports::{SearchHit, StoreError, StoredPost};
 use kukuri_domain::{
     Attachment, AuthorId, EventId, EventOrder, TopicId,
     event::{EDIT_KIND, find_in_post},
     search::SearchQuery,
 };
+use kukuri_ports::{SearchHit, StoreError, StoredPost};
 use rusqlite::{Connection, Row, params};
 
 use crate::{

@@ -8,11 +8,8 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use kukuri_application::{
-    ports::{Clock, StoreError},
-    sync_set::SyncSet,
-};
 use kukuri_domain::{TopicId, UnixMs, event::membership::Member};
+use kukuri_ports::{Clock, StoreError, sync_set::SyncSet};
 use rusqlite::{Connection, params};
 use tokio::sync::watch;
 
@@ -225,8 +222,8 @@ impl Database {
 
 #[cfg(test)]
 mod tests {
-    use kukuri_application::{
-        ports::{EventLog as _, EventStore as _, Origin, TopicBook as _},
+    use kukuri_ports::{
+        EventLog as _, EventStore as _, Origin, TopicBook as _,
         testing::{clock::ManualClock, contract},
     };
 

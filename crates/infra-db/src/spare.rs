@@ -9,7 +9,7 @@ use std::{
     path::Path,
 };
 
-use kukuri_application::ports::StoreError;
+use kukuri_ports::StoreError;
 
 use crate::{connection::beside, room::check_room};
 

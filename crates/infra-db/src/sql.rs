@@ -3,7 +3,7 @@
 //! Owns that each text is prepared once for a connection, and the error of a row that does not hold
 //! what the schema puts there. Must never begin or end a transaction.
 
-use kukuri_application::ports::Source;
+use kukuri_ports::Source;
 use rusqlite::{Connection, OptionalExtension as _, Params, Row, types::Type};
 
 /// Runs a statement without rows; returns how many it changed.

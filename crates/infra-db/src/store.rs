@@ -10,7 +10,7 @@ mod preferences;
 mod timeline;
 
 use async_trait::async_trait;
-use kukuri_application::ports::{EventStore, StoreError};
+use kukuri_ports::{EventStore, StoreError};
 
 use crate::database::Database;
 
@@ -25,7 +25,7 @@ impl EventStore for Database {
 mod tests {
     use std::sync::Arc;
 
-    use kukuri_application::testing::clock::ManualClock;
+    use kukuri_ports::testing::clock::ManualClock;
 
     use super::*;
     use crate::{

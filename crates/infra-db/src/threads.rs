@@ -12,7 +12,7 @@ use std::{
     thread,
 };
 
-use kukuri_application::ports::StoreError;
+use kukuri_ports::StoreError;
 use tokio::sync::oneshot;
 
 /// Enough for a screen, a command and two syncing peers.

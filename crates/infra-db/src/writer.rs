@@ -39,16 +39,13 @@ use std::{
     time::{Duration, Instant},
 };
 
-use kukuri_application::{
-    meters::TimeMeter,
-    ports::{
-        BookChange, BookmarkRecord, Clock, Commit, FileChange, FileKey, ForgottenFile,
-        GroupSecretName, JoinedTopic, Origin, PeerContact, PostState, RecordChanges, StoreError,
-    },
-};
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, TopicName, UnixMs, VerifiedEvent,
     event::Profile, file::FileHash, topic::GroupId,
+};
+use kukuri_ports::{
+    BookChange, BookmarkRecord, Clock, Commit, FileChange, FileKey, ForgottenFile, GroupSecretName,
+    JoinedTopic, Origin, PeerContact, PostState, RecordChanges, StoreError, meters::TimeMeter,
 };
 use rusqlite::Connection;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};

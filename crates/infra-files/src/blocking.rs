@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Weak};
 
-use kukuri_application::ports::FileError;
+use kukuri_ports::FileError;
 
 /// The future that waits for some work.
 pub(crate) struct Caller(Weak<()>);

@@ -8,8 +8,8 @@ use std::{
     path::Path,
 };
 
-use kukuri_application::ports::FileError;
 use kukuri_domain::FileId;
+use kukuri_ports::FileError;
 use tempfile::NamedTempFile;
 
 /// How the names of unfinished files begin. No other name begins with a dot.

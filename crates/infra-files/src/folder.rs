@@ -4,11 +4,10 @@ use std::path::{Path, PathBuf};
 
 use async_trait::async_trait;
 use bytes::Bytes;
-use kukuri_application::ports::{
+use kukuri_ports::{
     Examined, FileError, FileKey, FileSource, FileStore, PreviewSize, StagedFile, StoredFiles,
     UserFile,
 };
-use kukuri_domain::{FileId, file::Outline};
 
 use crate::{
     blocking::{self, Caller},

@@ -4,8 +4,8 @@
 
 use std::path::{Path, PathBuf};
 
-use kukuri_application::ports::{FileKey, PreviewSize};
 use kukuri_domain::FileId;
+use kukuri_ports::{FileKey, PreviewSize};
 
 const FILES: &str = "files";
 const PREVIEWS: &str = "previews";

@@ -12,7 +12,7 @@ mod view;
 
 use std::io::{self, Read, Seek};
 
-use kukuri_application::ports::{Cleaning, Examined};
+use kukuri_ports::{Cleaning, Examined};
 
 use self::{
     blanked::{Blank, Blanked},

@@ -8,8 +8,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::ports::FileError;
 use kukuri_domain::{FileId, file::safe_name};
+use kukuri_ports::FileError;
 
 use crate::{
     blocking::Caller,

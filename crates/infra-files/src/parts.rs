@@ -2,8 +2,8 @@
 
 use std::io::{self, Seek as _, SeekFrom, Write as _};
 
-use kukuri_application::ports::{FileError, FileKey};
 use kukuri_domain::file::Outline;
+use kukuri_ports::{FileError, FileKey};
 
 use crate::{
     disk::{self, stored_error, write_error},

@@ -12,11 +12,11 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_application::ports::{FileError, FileSource, StagedFile};
 use kukuri_domain::{
     file::{Digest, FileHasher},
     limits::FILE_BYTES_MAX,
 };
+use kukuri_ports::{FileError, FileSource, StagedFile};
 use tempfile::TempPath;
 
 use crate::{

@@ -8,7 +8,7 @@ use std::{
     path::Path,
 };
 
-use kukuri_application::ports::{FileError, Source, UserFile};
+use kukuri_ports::{FileError, Source, UserFile};
 
 /// A file of the user. Reading fails once its size or its time of modification has changed.
 pub(crate) struct Reader {

@@ -9,12 +9,12 @@ use std::{
     path::Path,
 };
 
-use kukuri_application::ports::FileError;
 use kukuri_domain::{
     FileId,
     file::{FileHasher, Outline},
     limits::PIECE_BYTES,
 };
+use kukuri_ports::FileError;
 
 use crate::{
     blocking::Caller,

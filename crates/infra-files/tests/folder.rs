@@ -6,19 +6,19 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::{
-    ports::{FileError, FileKey, FileSource, FileStore as _, PreviewSize, StoredFiles},
-    testing::{
-        contract::{self, file_bytes},
-        eventually,
-    },
-};
 use kukuri_domain::{
     FileId, TopicId,
     file::Digest,
     limits::{FILE_BYTES_MAX, PIECE_BYTES},
 };
 use kukuri_infra_files::{FOLDERS, Folder};
+use kukuri_ports::{
+    FileError, FileKey, FileSource, FileStore as _, PreviewSize, StoredFiles,
+    testing::{
+        contract::{self, file_bytes},
+        eventually,
+    },
+};
 use tempfile::TempDir;
 
 const TOPIC: TopicId = TopicId([1; 32]);

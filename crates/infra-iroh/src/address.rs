@@ -6,8 +6,8 @@
 use std::net::IpAddr;
 
 use iroh::{EndpointAddr, EndpointId, TransportAddr, endpoint::Connection};
-use kukuri_application::{ports::NetworkError, reasons::Reason};
 use kukuri_domain::{PeerAddress, PeerId, limits::PEER_ADDRESSES_MAX, peer::PathKind};
+use kukuri_ports::{NetworkError, Reason};
 
 /// The peer behind an endpoint.
 pub(crate) fn peer_id(id: EndpointId) -> PeerId {

@@ -13,8 +13,8 @@ use iroh::{
         ConnectionError, QuicTransportConfig, TransportErrorCode,
     },
 };
-use kukuri_application::{ports::NetworkError, reasons::Reason};
 use kukuri_domain::PeerId;
+use kukuri_ports::{NetworkError, Reason};
 use thiserror::Error;
 use tokio::{
     sync::watch,

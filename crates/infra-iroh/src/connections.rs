@@ -22,8 +22,8 @@ use iroh::{
     },
 };
 use iroh_gossip::net::GOSSIP_ALPN;
-use kukuri_application::views::TrafficView;
 use kukuri_domain::limits::GOSSIP_STREAMS_MAX;
+use kukuri_ports::TrafficView;
 
 /// Peers in the table above which those without a connection are forgotten.
 const PRUNE_ABOVE: usize = 256;

@@ -6,8 +6,8 @@
 
 use std::fmt;
 
-use kukuri_application::ports::OtherCopy;
 use kukuri_domain::{PeerAddress, UnixMs};
+use kukuri_ports::OtherCopy;
 use tokio::sync::watch;
 
 /// What is known of another process with the same endpoint id. Cheap to clone; all clones know the same.

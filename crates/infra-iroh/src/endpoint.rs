@@ -16,8 +16,8 @@ use iroh::{
     address_lookup::{AddrFilter, PkarrPublisher, PkarrResolver},
     endpoint::{BindOpts, Builder, PortmapperConfig, presets},
 };
-use kukuri_application::ports::NetworkError;
 use kukuri_domain::wire::AGENT_BYTES_MAX;
+use kukuri_ports::NetworkError;
 
 use crate::{
     address::{is_public, public_addresses},

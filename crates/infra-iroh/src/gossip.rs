@@ -12,8 +12,8 @@ use std::{sync::Arc, time::Duration};
 
 use iroh::{EndpointAddr, EndpointId, endpoint::Connection};
 use iroh_gossip::{Gossip, net::GOSSIP_ALPN};
-use kukuri_application::ports::{NetworkError, TopicLink};
 use kukuri_domain::TopicKeys;
+use kukuri_ports::{NetworkError, TopicLink};
 use tokio::{sync::mpsc, time::Instant};
 use tracing::{Instrument as _, debug, error_span};
 

@@ -11,8 +11,8 @@ use std::{
 };
 
 use iroh::{EndpointAddr, EndpointId, endpoint::Connection};
-use kukuri_application::{ports::NetworkError, reasons::Reason};
 use kukuri_domain::PeerId;
+use kukuri_ports::{NetworkError, Reason};
 use tokio::{
     sync::Semaphore,
     time::{Instant, timeout},

@@ -8,8 +8,8 @@ use std::{net::IpAddr, sync::OnceLock, time::Duration};
 
 use futures_util::{StreamExt as _, stream};
 use iroh::{Endpoint, Watcher as _};
-use kukuri_application::ports::NetworkChanges;
 use kukuri_domain::PeerAddress;
+use kukuri_ports::NetworkChanges;
 use netwatch::{interfaces::State, netmon::Monitor};
 use tokio::{sync::watch, time::Instant};
 use tracing::{debug, info, warn};

@@ -22,8 +22,8 @@ use iroh::{
     EndpointId,
     address_lookup::{AddressLookup, EndpointData, Error as AddressLookupError, Item},
 };
-use kukuri_application::ports::Clock;
 use kukuri_domain::{TopicKeys, peer::PathKind, presence::mdns_tag, wire::encode_mdns_tags};
+use kukuri_ports::Clock;
 use tokio::sync::watch;
 
 use crate::{

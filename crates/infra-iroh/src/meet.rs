@@ -12,13 +12,13 @@ use iroh::{
     endpoint::{Connection, RecvStream, SendStream},
     protocol::{AcceptError, ProtocolHandler},
 };
-use kukuri_application::{ports::NetworkError, reasons::Reason};
 use kukuri_domain::{
     PeerId, TopicKeys,
     limits::{MEET_FRAME_BYTES_MAX, MEET_TAGS_MAX, MEET_TAGS_PAD},
     presence::{MeetTag, Nonce, Side, meet_tag},
     wire::{FrameError, MEET_ALPN, MeetFrame},
 };
+use kukuri_ports::{NetworkError, Reason};
 use rand::{Rng as _, seq::SliceRandom as _};
 use thiserror::Error;
 use tokio::{sync::Semaphore, time::timeout};

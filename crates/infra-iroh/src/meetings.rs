@@ -7,8 +7,8 @@
 use std::time::Duration;
 
 use iroh::EndpointAddr;
-use kukuri_application::ports::NetworkError;
 use kukuri_domain::{PeerId, TopicKeys, topic::Visibility};
+use kukuri_ports::NetworkError;
 use tokio::time::Instant;
 
 use crate::{

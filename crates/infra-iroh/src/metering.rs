@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use async_trait::async_trait;
-use kukuri_application::ports::Metering;
+use kukuri_ports::Metering;
 use tokio::{
     sync::Mutex,
     time::{Instant, timeout},
@@ -105,7 +105,7 @@ mod tests {
         },
     };
 
-    use kukuri_application::testing::{deadline, within};
+    use kukuri_ports::testing::{deadline, within};
     use tokio::{
         io::{AsyncBufReadExt as _, BufReader},
         process::{Child, Command},

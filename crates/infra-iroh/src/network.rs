@@ -22,21 +22,17 @@ use iroh::{
     protocol::Router,
 };
 use iroh_gossip::{Gossip, net::GOSSIP_ALPN};
-use kukuri_application::{
-    ports::{
-        AcceptedFileStream, Clock, DialReport, FileNetwork, FileStream, GroupAnswer, GroupCall,
-        GroupError, GroupQuestion, NetworkChanges, NetworkError, NetworkStatus, PeerPath,
-        SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
-    },
-    reasons::Reason,
-    views::RelayView,
-};
 use kukuri_domain::{
     PeerAddress, PeerId, SwarmId, TopicKeys, UnixMs,
     limits::{GOSSIP_MESSAGE_BYTES_MAX, GOSSIP_PAYLOAD_BYTES_MAX},
     peer::PathKind,
     topic::{GroupId, Visibility},
     wire::{FILES_ALPN, GROUP_ALPN, MEET_ALPN, SYNC_ALPN},
+};
+use kukuri_ports::{
+    AcceptedFileStream, Clock, DialReport, FileNetwork, FileStream, GroupAnswer, GroupCall,
+    GroupError, GroupQuestion, NetworkChanges, NetworkError, NetworkStatus, PeerPath, Reason,
+    RelayView, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
 };
 use tokio::{
     sync::mpsc,
@@ -65,7 +61,7 @@ use crate::{
     mdns::{Learnt, Mdns, MdnsSource},
     meet::MeetServer,
     meetings::Meetings,
-    meters::{self, LibraryCounter, SyncMeter},
+    ports::meters::{self, LibraryCounter, SyncMeter},
     serving::STREAMS_PER_CONNECTION_MAX,
     shares::EXCHANGES_PER_PEER_MAX,
     sync::{PeerClocks, SyncClient, SyncServer},

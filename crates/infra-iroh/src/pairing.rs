@@ -10,16 +10,15 @@ use iroh::{
     Endpoint, SecretKey,
     endpoint::{Connection, RecvStream, SendStream},
 };
-use kukuri_application::{
-    ports::{NetworkError, PairingGuest, PairingHost, PairingLink, PairingListener, SecretBytes},
-    reasons::Reason,
-};
 use kukuri_domain::{
     DeviceId, PeerId,
     limits::PAIR_FRAME_BYTES_MAX,
     peer::PeerSpec,
     roster::PairingTicket,
     wire::{PAIR_ALPN, PairFrame, PairingReply},
+};
+use kukuri_ports::{
+    NetworkError, PairingGuest, PairingHost, PairingLink, PairingListener, Reason, SecretBytes,
 };
 use tokio::time::timeout;
 use zeroize::Zeroizing;

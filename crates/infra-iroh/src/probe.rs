@@ -13,7 +13,7 @@ use std::{
 };
 
 use iroh::{RelayMode, RelayUrl};
-use kukuri_application::reasons::Reason;
+use kukuri_ports::Reason;
 use tokio::{
     net::{TcpStream, UdpSocket},
     task::JoinSet,

@@ -7,7 +7,7 @@ use std::io;
 
 use bytes::Bytes;
 use iroh::endpoint::SendStream;
-use kukuri_application::reasons::Reason;
+use kukuri_ports::Reason;
 use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
 

@@ -11,8 +11,8 @@ use std::{
 
 use iroh::{EndpointId, endpoint::Connection};
 use iroh_gossip::api::GossipSender;
-use kukuri_application::ports::NetworkEvent;
 use kukuri_domain::{SwarmId, TopicKeys};
+use kukuri_ports::NetworkEvent;
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 

@@ -19,10 +19,6 @@ use futures_util::{FutureExt as _, StreamExt, future::FusedFuture as _};
 use iroh::address_lookup::{AddrFilter, AddressLookup, EndpointData, UserData};
 use iroh::{EndpointId, SecretKey, TransportAddr};
 use iroh_mainline_address_lookup::DhtAddressLookup as ReferenceLookup;
-use kukuri_application::{
-    ports::{Announced, Announcement, Candidate, PeerSource, Priority, Query, SourceError},
-    testing::{deadline, eventually, within},
-};
 use kukuri_domain::{
     PeerId, SwarmId, TopicKeys, UnixMs,
     directory::{self, Slot},
@@ -33,6 +29,10 @@ use kukuri_infra_iroh::dht::{
     decode_record, encode_record,
 };
 use kukuri_infra_iroh::testnet::{PrivateDht, PrivateDhtConfig, port_for_later};
+use kukuri_ports::{
+    Announced, Announcement, Candidate, PeerSource, Priority, Query, SourceError,
+    testing::{deadline, eventually, within},
+};
 use n0_mainline::{Dht, MutableItem};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, timeout};

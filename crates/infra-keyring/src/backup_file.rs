@@ -30,7 +30,7 @@ mod pieces;
 
 use std::io::{self, Read, Write};
 
-use kukuri_application::ports::{BackupContents, VaultError};
+use kukuri_ports::{BackupContents, VaultError};
 use thiserror::Error;
 
 use crate::{

@@ -14,7 +14,7 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_application::ports::{KeyStore, SecretBytes, SecretName, SecretVault, VaultError};
+use kukuri_ports::{KeyStore, SecretBytes, SecretName, SecretVault, VaultError};
 
 use crate::{
     kdf::{KdfCost, PassphraseKey, random, salt},

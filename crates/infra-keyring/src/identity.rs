@@ -5,8 +5,8 @@
 //! prints it), too little to be worth the blocking pool. The receiver of the event checks the signature.
 
 use async_trait::async_trait;
-use kukuri_application::ports::{Identity, IdentityError, SecretBytes};
 use kukuri_domain::{AuthorId, EventId, SignedEvent, event::Draft};
+use kukuri_ports::{Identity, IdentityError, SecretBytes};
 use nostr::{
     key::{Keys, PublicKey, SecretKey},
     nips::nip44,
@@ -73,7 +73,7 @@ impl Identity for LocalIdentity {
 
 #[cfg(test)]
 mod tests {
-    use kukuri_application::testing::contract_vault::check_identity;
+    use kukuri_ports::testing::contract_vault::check_identity;
 
     use super::*;
 

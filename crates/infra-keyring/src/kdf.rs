@@ -8,7 +8,7 @@ use chacha20poly1305::{
     KeyInit as _, XChaCha20Poly1305, XNonce,
     aead::{Aead as _, Payload},
 };
-use kukuri_application::ports::VaultError;
+use kukuri_ports::VaultError;
 use rand::{TryRngCore as _, rngs::OsRng};
 use zeroize::Zeroizing;
 

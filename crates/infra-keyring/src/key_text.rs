@@ -3,8 +3,8 @@
 //! Owns reading and writing these forms. Must never put what it was given into an error, because
 //! what is no key after a slip of the finger is one nearly.
 
-use kukuri_application::ports::SecretBytes;
 use kukuri_domain::encoding::{MARK, bech32_of};
+use kukuri_ports::SecretBytes;
 use nostr::{
     key::SecretKey,
     nips::{

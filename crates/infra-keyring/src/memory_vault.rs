@@ -6,7 +6,7 @@
 use std::{collections::HashMap, sync::Mutex};
 
 use async_trait::async_trait;
-use kukuri_application::ports::{KeyStore, SecretBytes, SecretName, SecretVault, VaultError};
+use kukuri_ports::{KeyStore, SecretBytes, SecretName, SecretVault, VaultError};
 
 /// Secrets in memory only.
 #[derive(Debug)]
@@ -79,7 +79,7 @@ impl SecretVault for MemoryVault {
 mod tests {
     use std::sync::Arc;
 
-    use kukuri_application::testing::contract_vault::check_vault;
+    use kukuri_ports::testing::contract_vault::check_vault;
 
     use super::*;
 

@@ -25,7 +25,7 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_application::ports::{KeyStore, SecretBytes, SecretName, SecretVault, VaultError};
+use kukuri_ports::{KeyStore, SecretBytes, SecretName, SecretVault, VaultError};
 use rand::{TryRngCore as _, rngs::OsRng};
 use tokio::time::timeout;
 use zeroize::Zeroizing;

@@ -11,8 +11,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::ports::VaultError;
 use kukuri_domain::encoding::{MARK, line_of_marked_utf16};
+use kukuri_ports::VaultError;
 use thiserror::Error;
 use unicode_normalization::UnicodeNormalization as _;
 use zeroize::Zeroizing;

@@ -4,7 +4,7 @@ use std::{collections::HashMap, fmt};
 
 use kukuri_application::{
     discovery::{EndedAttempt, Step},
-    meters::Times,
+    ports::meters::Times,
 };
 use prometheus_client::{
     encoding::{EncodeMetric, MetricEncoder, NoLabelSet},

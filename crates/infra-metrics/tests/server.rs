@@ -6,8 +6,7 @@ use kukuri_application::{
     Client,
     client::{Profile, Services},
     engine::{Engine, Ports, Settings},
-    meters::TimeMeter,
-    ports::KeyStore,
+    ports::{KeyStore, meters::TimeMeter},
     testing::{
         book::MemoryBook, clock::TokioClock, network::Hub, store::MemoryStore, vault::FakeIdentity,
     },

@@ -10,11 +10,11 @@ pub(crate) mod png;
 mod webp;
 
 use image::{ImageFormat, metadata::Orientation};
-use kukuri_application::ports::NoPicture;
 use kukuri_domain::{
     file::MediaType,
     limits::{PICTURE_BYTES_MAX, PICTURE_SIDE_MAX},
 };
+use kukuri_ports::NoPicture;
 use moxcms::ColorProfile;
 
 /// What precedes EXIF data in a JPEG, and by mistake in some other files.

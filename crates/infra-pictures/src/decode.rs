@@ -6,7 +6,7 @@ use std::io::Cursor;
 use image::{
     DynamicImage, ImageDecoder as _, ImageError, ImageReader, Limits, RgbImage, RgbaImage,
 };
-use kukuri_application::ports::NoPicture;
+use kukuri_ports::NoPicture;
 use zune_jpeg::{
     JpegDecoder,
     zune_core::{bytestream::ZCursor, colorspace::ColorSpace, options::DecoderOptions},

@@ -7,7 +7,7 @@ use image::{
         png::{CompressionType, FilterType, PngEncoder},
     },
 };
-use kukuri_application::ports::{NoPicture, Picture};
+use kukuri_ports::{NoPicture, Picture};
 
 const JPEG_QUALITY: u8 = 85;
 

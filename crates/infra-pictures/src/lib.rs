@@ -17,8 +17,8 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use bytes::Bytes;
 use image::ImageFormat;
-use kukuri_application::ports::{NoPicture, Picture, Pictures, PreviewSize, Treatment};
 use kukuri_domain::limits::{PHOTO_BYTES_MAX, PICTURE_BYTES_MAX};
+use kukuri_ports::{NoPicture, Picture, Pictures, PreviewSize, Treatment};
 use tokio::sync::Semaphore;
 
 use crate::{container::Parts, decode::decode};

@@ -1,7 +1,7 @@
 //! Scales, turns and converts decoded pixels. Scaling comes first, so that the rest has few pixels to visit.
 
 use image::{ColorType, DynamicImage, imageops::FilterType, metadata::Orientation};
-use kukuri_application::ports::Crop;
+use kukuri_ports::Crop;
 
 use crate::colour::Conversion;
 

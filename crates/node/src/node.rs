@@ -7,8 +7,7 @@ use std::{sync::Arc, time::Duration};
 
 use kukuri_application::{
     engine::{self, Engine, Ports},
-    meters::AttemptMeter,
-    ports::{KeyStore, StoreError},
+    ports::{KeyStore, StoreError, meters::AttemptMeter},
 };
 use thiserror::Error;
 use tokio::{

@@ -25,7 +25,7 @@ use super::{
 #[cfg(doc)]
 use crate::Code;
 use crate::{
-    Failure, backup,
+    backup,
     causes::{Cause, Conclusion},
     engine::Condition,
     membership::Command,

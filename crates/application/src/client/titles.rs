@@ -14,8 +14,9 @@ use crate::{
     Failure,
     devices::write,
     engine::TopicHandle,
+    ports::founded_name,
     preferences::{Named, Nickname},
-    topic_names::{SPELLING_KEY, founded_name, spelling_of},
+    topic_names::{SPELLING_KEY, spelling_of},
     views::{Standing, TopicView},
 };
 

@@ -18,8 +18,7 @@ use crate::{
     Failure,
     catalogue::problems::DeviceProblem,
     engine::Roster,
-    ports::{GroupSecretName, JoinedTopic, TopicBook},
-    topic_names::founded_name,
+    ports::{GroupSecretName, JoinedTopic, TopicBook, founded_name},
     views::{DeviceKind, KeyKind, Loss, MissingKeyView},
 };
 

@@ -41,8 +41,8 @@ use super::{
 };
 use crate::{
     discovery::{self, Discovery},
+    engine::attempts::AttemptMeter,
     invitations::Notes,
-    meters::AttemptMeter,
     ports::{
         Candidate, NetworkEvent, PostState, Priority, StoreError, StoreTrouble, SyncRequest,
         TopicLink,

@@ -23,9 +23,9 @@ use super::{
 };
 use crate::{
     membership::{Command, Me, Membership, Refused, is_left},
-    ports::{GroupChange, GroupSecretName, JoinedTopic, StoreError, StoredGroup},
+    ports::{GroupChange, GroupSecretName, JoinedTopic, StoreError, StoredGroup, founded_name},
     safeguard::Safeguard,
-    topic_names::{self, NameTaken, Naming, founded_name},
+    topic_names::{self, NameTaken, Naming},
     views::{Standing, TopicEvent},
 };
 

@@ -9,7 +9,7 @@ use crate::{
     client::ReadQuery,
     ports::{PairingLink as _, ProfileFiles as _, SecretName},
     testing::{
-        contract_profile::check_pairing_link,
+        contract::check_pairing_link,
         eventually,
         network::Hub,
         pairing::{FakeLink, LinkFault},

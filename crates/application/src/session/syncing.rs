@@ -15,7 +15,10 @@ use kukuri_domain::{
 };
 
 use super::{Effect, Session, SummaryFor, Timer, storing::PendingCommit};
-use crate::{ports::SyncRequest, sync_set::Step, views::TopicEvent};
+use crate::{
+    ports::{SyncRequest, sync_set::Step},
+    views::TopicEvent,
+};
 
 /// The horizon of a member that keeps everything.
 pub(super) const EVERYTHING: UnixMs = UnixMs(0);

@@ -1,4 +1,4 @@
-//! What every profile folder, archive and pairing link must do, as suites that run on the fakes and on
+//! What every profile folder and archive must do, as suites that run on the fakes and on
 //! the real adapters.
 
 use std::{
@@ -6,20 +6,16 @@ use std::{
     sync::Arc,
 };
 
-use kukuri_domain::{
-    DeviceId, FileId, PeerId, TopicKeys, UnixMs, file::Digest, roster::PairingTicket,
-    topic::GroupId, wire::PairingReply,
-};
+use kukuri_domain::{DeviceId, FileId, TopicKeys, UnixMs, file::Digest, topic::GroupId};
 
-use super::within;
 use crate::{
     Code, erase,
     keys::{import_identity, load_identity},
     operations::Progress,
     ports::{
         ArchiveWriter, Archives, BackupContents, BackupGroup, FileChange, FileKey, GroupSecret,
-        GroupSecretName, JoinedTopic, NetworkError, PairingLink, ProfileFiles, ProfileState,
-        SecretBytes, SecretName, StagedDatabase,
+        GroupSecretName, JoinedTopic, ProfileFiles, ProfileState, SecretBytes, SecretName,
+        StagedDatabase,
     },
     views::Step,
 };
@@ -222,58 +218,4 @@ pub fn check_archives(
     assert!(replaced(PASSPHRASE) == Ok(Some(files.clone())));
     let unseen = replaced("another long passphrase");
     assert_eq!(unseen.map_err(code), Err(Code::Usage));
-}
-
-/// Checks the promises of [`PairingLink`].
-///
-/// # Panics
-/// When a promise is broken.
-pub async fn check_pairing_link(link: &dyn PairingLink) {
-    let listener = link.listen().await.expect("it listens");
-    let ticket = PairingTicket {
-        secret: [1; 32].into(),
-        host: listener.address().await,
-        until: u64::MAX,
-    };
-    let forged = PairingTicket {
-        secret: [2; 32].into(),
-        ..ticket.clone()
-    };
-    let (key, device) = (SecretBytes::new([3; 32]), DeviceId([4; 32]));
-    let reply = PairingReply {
-        identity: [5; 32],
-        statements: Vec::new(),
-        peer: PeerId([6; 32]),
-        addresses: Vec::new(),
-    };
-    for confirms in [false, true] {
-        let host = async {
-            let guest = listener.accept(&ticket).await.expect("a guest");
-            assert_eq!(guest.device(), device);
-            guest.reply(reply.clone()).await
-        };
-        let guests = async {
-            let stranger = SecretBytes::new([9; 32]);
-            let refused = link.connect(&stranger, &forged, DeviceId([9; 32])).await;
-            assert!(matches!(refused, Err(NetworkError::Refused { .. })));
-            let (got, host) = link.connect(&key, &ticket, device).await.expect("a reply");
-            assert_eq!(got, reply);
-            match confirms {
-                true => host.confirm().await.expect("the host waits"),
-                false => host.abort().await,
-            }
-        };
-        let (replied, ()) = within(futures_util::future::join(host, guests)).await;
-        assert_eq!(replied.is_ok(), confirms, "{replied:?}");
-    }
-    let host = async {
-        let guest = listener.accept(&ticket).await.expect("a guest");
-        guest.refuse().await;
-    };
-    let guest = link.connect(&key, &ticket, device);
-    let ((), refused) = within(futures_util::future::join(host, guest)).await;
-    assert!(matches!(refused, Err(NetworkError::Refused { .. })));
-    listener.close().await;
-    let closed = within(listener.accept(&ticket)).await;
-    assert!(matches!(closed, Err(NetworkError::Closed)));
 }

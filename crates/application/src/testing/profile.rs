@@ -4,21 +4,23 @@ use std::{
     collections::{BTreeMap, HashMap},
     io::{self, Cursor, Read, Write},
     sync::{
-        Arc, Mutex, MutexGuard, PoisonError, Weak,
+        Arc, Mutex, Weak,
         atomic::{AtomicU64, Ordering},
     },
 };
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, DeviceId, FileId, PeerId, UnixMs};
+use kukuri_domain::{AuthorId, DeviceId, FileId, UnixMs};
 use tokio::{runtime::Handle, task::JoinSet};
 
 use super::{
     book::MemoryBook,
     clock::TokioClock,
     files::{FakePictures, MemoryFiles},
+    lock,
     network::Hub,
     pairing::FakeLink,
+    pairing::peer_of,
     store::MemoryStore,
     vault::{FakeIdentity, FakeVault},
 };
@@ -772,13 +774,4 @@ fn read_section((from, bytes): (&mut dyn Read, u64)) -> Result<Vec<u8>, Failure>
 
 fn report(progress: &Progress, step: Step) -> Result<(), Failure> {
     progress.report(step, 1, 1).map_err(Failure::unexpected)
-}
-
-/// The id of an endpoint. It differs from the key, so that a test can look for the key in an answer.
-pub(super) fn peer_of(endpoint_key: &SecretBytes) -> PeerId {
-    PeerId(endpoint_key.expose().map(|byte| !byte))
-}
-
-pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -19,16 +19,6 @@ pub struct FlowView {
     pub missing: u64,
 }
 
-/// What a part of the node carried since it started.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-pub struct TrafficView {
-    /// Bytes of UDP that went out.
-    pub sent_bytes: u64,
-    /// Bytes of UDP that came in.
-    pub received_bytes: u64,
-}
-
 /// What the process of a node takes. `None` where the system does not say it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

@@ -5,9 +5,8 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use kukuri_application::{
-    ports::{Origin, PostState, StoreTrouble, SyncAnswer, SyncRequest},
+    ports::{Origin, PostState, StoreTrouble, SyncAnswer, SyncRequest, sync_set::SyncSet},
     session::{Effect, Input, Reconciled, Session, Timer},
-    sync_set::SyncSet,
     views::TopicEvent,
 };
 use kukuri_domain::{

@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use kukuri_application::{
-    ports::{StoreTrouble, SyncAnswer, SyncRequest},
+    ports::{StoreTrouble, SyncAnswer, SyncRequest, sync_set::SyncSet},
     session::{Effect, Input, Session, Timer},
-    sync_set::SyncSet,
     views::TopicEvent,
 };
 use kukuri_domain::{

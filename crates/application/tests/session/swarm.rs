@@ -7,9 +7,8 @@ use std::{
 
 use bytes::Bytes;
 use kukuri_application::{
-    ports::{PostState, StoreTrouble, SyncAnswer, SyncRequest},
+    ports::{PostState, StoreTrouble, SyncAnswer, SyncRequest, sync_set::SyncSet},
     session::{Effect, Input, Session, Timer},
-    sync_set::SyncSet,
     views::{Arrival, TopicEvent},
 };
 use kukuri_domain::{

@@ -2,8 +2,8 @@
 
 use std::cmp::Reverse;
 
-use kukuri_application::ports::ForgottenFile;
 use kukuri_domain::{UnixMs, file::FileHash};
+use kukuri_ports::ForgottenFile;
 use rusqlite::{Connection, Row, params};
 
 use super::file_id;

@@ -4,11 +4,11 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_application::ports::{FileChange, FileKey, FileRecord, FileStatus};
 use kukuri_domain::{
     PeerId, UnixMs,
     file::{FileHash, PieceSet},
 };
+use kukuri_ports::{FileChange, FileKey, FileRecord, FileStatus};
 use rusqlite::{Connection, Row, params};
 
 use super::{OF_FILE, Values, file_key, file_use};

@@ -4,8 +4,8 @@
 
 use std::collections::{BTreeMap, btree_map::Entry};
 
-use kukuri_application::ports::{FileUse, UsedBy};
 use kukuri_domain::{EntryKey, EventId, TopicId, entry::EntryRank};
+use kukuri_ports::{FileUse, UsedBy};
 use rusqlite::{Connection, params};
 
 use crate::{

@@ -9,7 +9,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::ports::StoreError;
+use kukuri_ports::StoreError;
 use rusqlite::Connection;
 
 use crate::{

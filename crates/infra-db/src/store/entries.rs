@@ -6,8 +6,8 @@
 use std::collections::BTreeSet;
 
 use async_trait::async_trait;
-use kukuri_application::ports::{EntryPage, EntryStore, StoreError, StoredEntry, StoredEvent};
 use kukuri_domain::{EntryKey, Hlc, SignedEvent, TopicId, UnixMs};
+use kukuri_ports::{EntryPage, EntryStore, StoreError, StoredEntry, StoredEvent};
 use rusqlite::{Connection, Row, params};
 
 use crate::{

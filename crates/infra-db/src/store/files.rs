@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use async_trait::async_trait;
-use kukuri_application::ports::{
+use kukuri_domain::{SignedEvent, TopicId, file::FileHash};
+use kukuri_ports::{
     FileChange, FileIndex, FileKey, FileRecord, FileUse, FileUseQuery, ForgottenFile, StoreError,
 };
-use kukuri_domain::{SignedEvent, TopicId, file::FileHash};
 
 use crate::{
     database::Database,

@@ -6,15 +6,13 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_application::{
-    ports::{
-        COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError,
-        StoreError, StoredEvent,
-    },
-    sync_set::{Step, SyncSet},
-};
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, TopicId, UnixMs, VerifiedEvent, wire::SetSummary,
+};
+use kukuri_ports::{
+    COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError, StoreError,
+    StoredEvent,
+    sync_set::{Step, SyncSet},
 };
 use rusqlite::{Connection, Row, params};
 use tokio::sync::watch;

@@ -1,8 +1,8 @@
 //! The port `PreferenceStore`. The queries for bookmarks are in `bookmarks`.
 
 use async_trait::async_trait;
-use kukuri_application::ports::{BookmarkRecord, PreferenceStore, StoreError, StoredBookmark};
 use kukuri_domain::{AuthorId, EventOrder, TopicId, UnixMs};
+use kukuri_ports::{BookmarkRecord, PreferenceStore, StoreError, StoredBookmark};
 use rusqlite::Row;
 
 use crate::{

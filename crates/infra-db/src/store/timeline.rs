@@ -3,11 +3,11 @@
 use std::{collections::BTreeSet, ops::RangeInclusive};
 
 use async_trait::async_trait;
-use kukuri_application::ports::{
-    InboxItem, Page, SearchHit, StoreError, StoredPost, StoredProfile, Timeline, TopicSummary,
-};
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile, search::SearchQuery,
+};
+use kukuri_ports::{
+    InboxItem, Page, SearchHit, StoreError, StoredPost, StoredProfile, Timeline, TopicSummary,
 };
 use rusqlite::{Connection, Row, params};
 

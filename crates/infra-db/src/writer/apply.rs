@@ -5,8 +5,8 @@
 
 use std::ops::Range;
 
-use kukuri_application::ports::{BookChange, JoinedTopic, PostState};
 use kukuri_domain::{EventId, PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
+use kukuri_ports::{BookChange, JoinedTopic, PostState};
 use rusqlite::{Connection, Row, params};
 
 use super::{

@@ -6,8 +6,8 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_application::ports::Origin;
 use kukuri_domain::{AuthorId, SignedEvent, TopicId, UnixMs};
+use kukuri_ports::Origin;
 use rusqlite::{Connection, Row, params};
 
 use super::{

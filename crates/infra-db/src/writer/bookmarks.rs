@@ -1,6 +1,6 @@
 //! Notes about posts that the reader keeps.
 
-use kukuri_application::ports::BookmarkRecord;
+use kukuri_ports::BookmarkRecord;
 use rusqlite::{Connection, params};
 
 use crate::{convert::to_column, sql};

@@ -6,8 +6,8 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use kukuri_application::{ports::Commit, sync_set::LEFT_REMEMBERED_MS};
 use kukuri_domain::{AuthorId, EventId, TopicId, UnixMs, VerifiedEvent, event::is_post};
+use kukuri_ports::{Commit, sync_set::LEFT_REMEMBERED_MS};
 use rusqlite::{Connection, params};
 
 use super::{

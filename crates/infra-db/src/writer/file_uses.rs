@@ -3,11 +3,11 @@
 //! Owns the rows of `file_uses` and `photos`, in the transaction of the events. Whatever the order of
 //! arrival, the same rows result. Must never run a statement for a post without files.
 
-use kukuri_application::ports::UsedBy;
 use kukuri_domain::{
     SignedEvent, TopicId,
     event::{EDIT_KIND, Meaning, PhotoOf, membership::is_deletion},
 };
+use kukuri_ports::UsedBy;
 use rusqlite::{Connection, params};
 
 use super::{aside, events::Candidate};

@@ -3,8 +3,8 @@
 //! Owns the second attempt at a group that leaves or erases: with the spare room, and in steps that
 //! each fit into it. Must never spend the spare room on any other group.
 
-use kukuri_application::ports::{BookChange, StoreError};
 use kukuri_domain::TopicId;
+use kukuri_ports::{BookChange, StoreError};
 use rusqlite::Connection;
 
 use super::{Write, Writer, Written, connected, erasure, retention::BATCH};

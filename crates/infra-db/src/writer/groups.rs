@@ -4,8 +4,8 @@
 //! a copy of a forgotten secret in the file: while secrets change, SQLite overwrites what it frees.
 //! The log is the writer's matter.
 
-use kukuri_application::ports::GroupSecretName;
 use kukuri_domain::{TopicId, VerifiedEvent, topic::GroupId};
+use kukuri_ports::GroupSecretName;
 use rusqlite::{Connection, params};
 
 use crate::{convert::secret_columns, groups::SealedSecret, sql};

@@ -6,8 +6,8 @@
 
 use std::collections::HashSet;
 
-use kukuri_application::ports::PeerContact;
 use kukuri_domain::{PeerAddress, PeerId, TopicId, UnixMs, limits::PEER_ADDRESSES_MAX};
+use kukuri_ports::PeerContact;
 use rusqlite::{Connection, params};
 use sea_orm::EntityTrait as _;
 

@@ -7,11 +7,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use kukuri_application::{
-    ports::{horizon_max, kept_bytes},
-    sync_set::LEFT_REMEMBERED_MS,
-};
 use kukuri_domain::{AuthorId, SignedEvent, TopicId, UnixMs};
+use kukuri_ports::{horizon_max, kept_bytes, sync_set::LEFT_REMEMBERED_MS};
 use rusqlite::{Connection, Row, params};
 
 use super::{

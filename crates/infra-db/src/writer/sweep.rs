@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_application::ports::{AuthorBehind, spared_authors};
 use kukuri_domain::{AuthorId, SignedEvent, TopicId, UnixMs};
+use kukuri_ports::{AuthorBehind, spared_authors};
 use rusqlite::{Connection, Row, params};
 
 use super::{membership::optional_time, removal, retention::BATCH};

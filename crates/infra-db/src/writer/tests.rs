@@ -1,7 +1,7 @@
 //! Groups and failed groups, seen from inside.
 
 use futures_util::FutureExt as _;
-use kukuri_application::testing::{clock::ManualClock, contract};
+use kukuri_ports::testing::{clock::ManualClock, contract};
 
 use super::*;
 use crate::migrations;

@@ -5,15 +5,12 @@ use std::{
     sync::atomic::{AtomicBool, Ordering},
 };
 
-use kukuri_application::{
-    ports::{
-        EventLog as _, EventStore as _, GroupChange, Origin, SecretBytes, StoreError,
-        TopicBook as _,
-    },
-    testing::contract,
-};
 use kukuri_domain::{TopicKeys, UnixMs};
 use kukuri_infra_db::{DatabaseCopy, bring_up_to_date};
+use kukuri_ports::{
+    EventLog as _, EventStore as _, GroupChange, Origin, SecretBytes, StoreError, TopicBook as _,
+    testing::contract,
+};
 use rusqlite::Connection;
 
 use crate::{

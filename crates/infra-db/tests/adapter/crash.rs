@@ -9,11 +9,11 @@ use std::{
     process::{Command, Stdio},
 };
 
-use kukuri_application::{
-    ports::{EventLog as _, EventStore as _, GroupChange, GroupSecretName, Origin, TopicBook as _},
+use kukuri_domain::{EventId, UnixMs};
+use kukuri_ports::{
+    EventLog as _, EventStore as _, GroupChange, GroupSecretName, Origin, TopicBook as _,
     testing::contract,
 };
-use kukuri_domain::{EventId, UnixMs};
 
 use crate::{NOW, TOPIC, home, open, private_topics::unlocked};
 

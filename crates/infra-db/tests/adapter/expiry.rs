@@ -2,13 +2,12 @@
 
 use std::{sync::Arc, time::Duration};
 
-use kukuri_application::{
-    ports::{EventLog as _, EventStore as _, Origin, Timeline as _},
-    testing::deadline,
-    testing::{clock::ManualClock, vault::FakeIdentity},
-};
 use kukuri_domain::{UnixMs, VerifiedEvent, event::Draft};
 use kukuri_infra_db::{Database, OpenOptions};
+use kukuri_ports::{
+    EventLog as _, EventStore as _, Origin, Timeline as _,
+    testing::{clock::ManualClock, deadline, vault::FakeIdentity},
+};
 use tokio::time::{Instant, sleep};
 
 use crate::{NOW, TOPIC, change, count, files::AS_IN_SCHEMA_14, home};

@@ -5,11 +5,8 @@ use std::{fs, path::Path};
 #[cfg(target_os = "linux")]
 use futures_util::future::join_all;
 #[cfg(target_os = "linux")]
-use kukuri_application::ports::TopicBook as _;
-use kukuri_application::{
-    ports::{EventLog as _, EventStore as _, Origin, StoreError},
-    testing::contract,
-};
+use kukuri_ports::TopicBook as _;
+use kukuri_ports::{EventLog as _, EventStore as _, Origin, StoreError, testing::contract};
 
 #[cfg(target_os = "linux")]
 use crate::count;

@@ -3,15 +3,12 @@
 use std::sync::Arc;
 
 use futures_util::future::join_all;
-use kukuri_application::{
-    ports::{
-        EventLog as _, EventStore as _, JoinedTopic, Origin, PeerContact, StoreError,
-        TopicBook as _,
-    },
-    testing::{clock::ManualClock, contract},
-};
 use kukuri_domain::{Epoch, PeerAddress, PeerId, UnixMs, topic::Visibility};
 use kukuri_infra_db::{Database, OpenOptions};
+use kukuri_ports::{
+    EventLog as _, EventStore as _, JoinedTopic, Origin, PeerContact, StoreError, TopicBook as _,
+    testing::{clock::ManualClock, contract},
+};
 
 use crate::{NOW, TOPIC, change, count, fixture, home, open, open_read_only};
 

@@ -3,13 +3,6 @@
 use std::path::Path;
 
 use futures_util::future::join_all;
-use kukuri_application::{
-    ports::{
-        EventLog as _, EventStore as _, FileChange, FileIndex as _, FileKey, FileUse, FileUseQuery,
-        GroupChange, Origin, SecretBytes, TopicBook as _,
-    },
-    testing::{contract, vault::FakeIdentity},
-};
 use kukuri_domain::{
     FileId, TopicName, VerifiedEvent,
     event::{Draft, PhotoOf},
@@ -17,6 +10,11 @@ use kukuri_domain::{
     search::push_index_terms,
 };
 use kukuri_infra_db::Database;
+use kukuri_ports::{
+    EventLog as _, EventStore as _, FileChange, FileIndex as _, FileKey, FileUse, FileUseQuery,
+    GroupChange, Origin, SecretBytes, TopicBook as _,
+    testing::{contract, vault::FakeIdentity},
+};
 use rusqlite::{Connection, params};
 
 use crate::{NOW, TOPIC, change, home, indexed, number, open, private_topics::KEY};

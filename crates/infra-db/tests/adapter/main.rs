@@ -13,13 +13,12 @@ mod upgrade;
 
 use std::{ops::Deref, path::Path, sync::Arc, time::Duration};
 
-use kukuri_application::{
-    ports::{EventLog as _, EventStore as _, SecretBytes, StoreError},
-    testing::deadline,
-    testing::{clock::ManualClock, contract},
-};
 use kukuri_domain::{TopicId, UnixMs};
 use kukuri_infra_db::{Database, OpenOptions};
+use kukuri_ports::{
+    EventLog as _, EventStore as _, SecretBytes, StoreError,
+    testing::{clock::ManualClock, contract, deadline},
+};
 use rusqlite::Connection;
 use tempfile::TempDir;
 use tokio::time::{Instant, sleep};

@@ -3,16 +3,13 @@
 
 use std::{fs, path::Path, time::Duration};
 
-use kukuri_application::{
-    ports::{
-        EventLog as _, EventStore as _, GroupChange, GroupSecret, GroupSecretName, Origin,
-        SecretBytes, StoreError, TopicBook as _,
-    },
-    testing::contract,
-    testing::{deadline, within},
-};
 use kukuri_domain::{EventId, UnixMs, topic::GroupId};
 use kukuri_infra_db::Database;
+use kukuri_ports::{
+    EventLog as _, EventStore as _, GroupChange, GroupSecret, GroupSecretName, Origin, SecretBytes,
+    StoreError, TopicBook as _,
+    testing::{contract, deadline, within},
+};
 use rusqlite::Connection;
 use tokio::time::{Instant, sleep};
 

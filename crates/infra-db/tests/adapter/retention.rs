@@ -3,15 +3,12 @@
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
-use kukuri_application::{
-    ports::{
-        EventLog as _, EventStore as _, Identity as _, Origin, PreferenceStore as _, Timeline as _,
-    },
-    testing::{clock::ManualClock, contract, vault::FakeIdentity},
-    testing::{deadline, eventually},
-};
 use kukuri_domain::{AuthorId, UnixMs, VerifiedEvent, event::Draft};
 use kukuri_infra_db::Database;
+use kukuri_ports::{
+    EventLog as _, EventStore as _, Identity as _, Origin, PreferenceStore as _, Timeline as _,
+    testing::{clock::ManualClock, contract, deadline, eventually, vault::FakeIdentity},
+};
 use tokio::time::{Instant, sleep};
 
 use crate::{NOW, TOPIC, change, home, indexed, number, open, open_with, open_without_user};

@@ -1,16 +1,13 @@
 //! Searches while the index is made, after it was made, and from beside the writer.
 
-use kukuri_application::{
-    ports::{
-        EventLog as _, EventStore as _, Origin, PreferenceStore as _, SearchHit, Timeline as _,
-    },
-    testing::contract,
-    testing::deadline,
-};
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId, UnixMs, VerifiedEvent, search::SearchQuery,
 };
 use kukuri_infra_db::Database;
+use kukuri_ports::{
+    EventLog as _, EventStore as _, Origin, PreferenceStore as _, SearchHit, Timeline as _,
+    testing::{contract, deadline},
+};
 use tokio::time::Instant;
 
 use crate::{NOW, TOPIC, fixture, home, indexed, open, open_read_only};

@@ -12,15 +12,13 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use kukuri_application::{
-    ports::{
-        EventLog as _, EventStore as _, FileIndex as _, FileUseQuery, Origin, Page,
-        PreferenceStore as _, StoreError, Timeline as _, TopicBook as _,
-    },
-    testing::{clock::ManualClock, contract},
-};
 use kukuri_domain::{PeerId, TopicId, UnixMs};
 use kukuri_infra_db::{BACKUP_KEPT_DAYS, Database, OpenOptions};
+use kukuri_ports::{
+    EventLog as _, EventStore as _, FileIndex as _, FileUseQuery, Origin, Page,
+    PreferenceStore as _, StoreError, Timeline as _, TopicBook as _,
+    testing::{clock::ManualClock, contract},
+};
 use tempfile::TempDir;
 
 use crate::{

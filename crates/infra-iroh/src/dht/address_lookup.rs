@@ -17,8 +17,8 @@ use iroh::address_lookup::{
 };
 use iroh::{EndpointId, SecretKey, TransportAddr};
 use iroh_dns::pkarr::{SignedPacket, Timestamp};
-use kukuri_application::ports::Priority;
 use kukuri_domain::UnixMs;
+use kukuri_ports::Priority;
 use n0_mainline::MutableItem;
 use rand::Rng;
 use tokio::sync::watch;
@@ -28,9 +28,11 @@ use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
 use super::client::{DhtClient, DhtError, Lookup, LookupOptions, Overwrite, Width};
-use crate::address::{is_public, peer_address, public_addresses};
-use crate::copies::Copies;
-use crate::timer::sleep_until_some;
+use crate::{
+    address::{is_public, peer_address, public_addresses},
+    copies::Copies,
+    timer::sleep_until_some,
+};
 
 /// The name under which iroh reports addresses that came from here.
 pub const DHT_PROVENANCE: &str = "dht";

@@ -23,9 +23,10 @@ use std::net::SocketAddrV4;
 use std::sync::Arc;
 use std::time::Duration;
 
-use kukuri_application::meters::{TimeMeter, Times};
-use kukuri_application::ports::Priority;
-use kukuri_application::reasons::Reason;
+use kukuri_ports::{
+    Priority, Reason,
+    meters::{TimeMeter, Times},
+};
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, timeout_at};

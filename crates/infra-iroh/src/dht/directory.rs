@@ -10,9 +10,11 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use iroh::EndpointId;
-use kukuri_application::ports::Priority;
-use kukuri_domain::directory::{Directory, Seen, Slot, SlotKeys, slots_to_read};
-use kukuri_domain::{PeerId, SwarmId, TopicKeys, UnixMs};
+use kukuri_domain::{
+    PeerId, SwarmId, TopicKeys, UnixMs,
+    directory::{Directory, Seen, Slot, SlotKeys, slots_to_read},
+};
+use kukuri_ports::Priority;
 use n0_mainline::{MutableItem, SigningKey};
 use rand::Rng as _;
 use rand::seq::SliceRandom as _;

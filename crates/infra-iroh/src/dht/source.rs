@@ -10,15 +10,11 @@ use async_trait::async_trait;
 use futures_util::stream::{once, select_all, unfold};
 use futures_util::{Stream, StreamExt};
 use iroh::EndpointId;
-use kukuri_application::{
-    ports::{
-        Announced, Announcement, Candidate, CandidateStream, PeerSource, Priority, Query,
-        SourceError,
-    },
-    reasons::Reason,
-    views::{DhtView, DiscoveryView, TrafficView},
-};
 use kukuri_domain::{PeerId, directory::Slot, peer::SourceKind};
+use kukuri_ports::{
+    Announced, Announcement, Candidate, CandidateStream, DhtView, DiscoveryView, PeerSource,
+    Priority, Query, Reason, SourceError, TrafficView,
+};
 use tokio::time::Instant;
 use tracing::debug;
 

@@ -9,12 +9,12 @@ use iroh::{
     EndpointAddr,
     endpoint::{Connection, QuicTransportConfig},
 };
-use kukuri_application::ports::{Clock, FileStream, NetworkError};
 use kukuri_domain::{
     TopicKeys,
     limits::FILES_FRAME_BYTES_MAX,
     wire::{FileFrame, FileRefusal},
 };
+use kukuri_ports::{Clock, FileStream, NetworkError};
 
 use super::{SMALL_FRAME_BYTES_MAX, frames};
 use crate::{

@@ -8,11 +8,8 @@ use std::time::Duration;
 use async_trait::async_trait;
 use futures_util::{StreamExt as _, stream::unfold};
 use iroh::endpoint::{Connection, RecvStream, SendStream, VarInt};
-use kukuri_application::{
-    ports::{FileStream, FrameSender, NetworkError},
-    reasons::Reason,
-};
 use kukuri_domain::wire::FileFrame;
+use kukuri_ports::{FileStream, FrameSender, NetworkError, Reason};
 use tokio::{sync::oneshot, time::timeout};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;

@@ -13,11 +13,11 @@ use iroh::{
     endpoint::{Connection, VarInt},
     protocol::{AcceptError, ProtocolHandler},
 };
-use kukuri_application::ports::{AcceptedFileStream, Clock};
 use kukuri_domain::{
     PeerId,
     wire::{FileFrame, FileRefusal},
 };
+use kukuri_ports::{AcceptedFileStream, Clock};
 use tokio::{
     sync::{Semaphore, mpsc},
     task::JoinSet,

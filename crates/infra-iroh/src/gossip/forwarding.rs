@@ -11,7 +11,7 @@ use std::{collections::BTreeSet, time::Duration};
 use futures_util::{Stream, StreamExt as _};
 use iroh::EndpointId;
 use iroh_gossip::api::{ApiError, Event};
-use kukuri_application::ports::NetworkEvent;
+use kukuri_ports::NetworkEvent;
 use tokio::{
     sync::mpsc::error::TrySendError,
     time::{Instant, sleep_until},

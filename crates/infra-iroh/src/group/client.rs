@@ -6,7 +6,6 @@
 use std::time::Duration;
 
 use iroh::{EndpointAddr, endpoint::Connection};
-use kukuri_application::ports::{GroupAnswer, GroupError, GroupLog, GroupQuestion};
 use kukuri_domain::{
     limits::GROUP_ASK_BYTES_MAX,
     presence::Side,
@@ -14,6 +13,7 @@ use kukuri_domain::{
     topic::GroupId,
     wire::{GroupFrame, GroupRefusal, GroupRequest},
 };
+use kukuri_ports::{GroupAnswer, GroupError, GroupLog, GroupQuestion};
 use rand::Rng as _;
 
 use super::{Ends, comparing::compare, read, statements::give, write};

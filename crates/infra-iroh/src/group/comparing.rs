@@ -10,8 +10,8 @@
 
 use std::collections::HashSet;
 
-use kukuri_application::ports::{GroupAnswer, GroupLog};
 use kukuri_domain::{EventId, SignedEvent, limits::GROUP_NAMED_IDS_MAX};
+use kukuri_ports::{GroupAnswer, GroupLog};
 use tokio::{sync::oneshot, time::timeout};
 use tracing::debug;
 

@@ -9,8 +9,8 @@ use std::{
     time::Duration,
 };
 
-use kukuri_application::ports::{GroupAsked, GroupCall, GroupReply};
 use kukuri_domain::{PeerId, roster::RecognitionKey, topic::GroupId};
+use kukuri_ports::{GroupAsked, GroupCall, GroupReply};
 use tokio::{
     sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot},
     time::Instant,

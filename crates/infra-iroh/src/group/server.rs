@@ -10,7 +10,6 @@ use iroh::{
     endpoint::Connection,
     protocol::{AcceptError, ProtocolHandler},
 };
-use kukuri_application::ports::{GroupAsked, GroupReply};
 use kukuri_domain::{
     PeerId, SignedEvent,
     limits::GROUP_ASK_BYTES_MAX,
@@ -18,6 +17,7 @@ use kukuri_domain::{
     roster::RecognitionKey,
     wire::{GroupFrame, GroupRefusal, GroupRequest},
 };
+use kukuri_ports::{GroupAsked, GroupReply};
 use rand::Rng as _;
 use tokio::time::{Instant, sleep_until};
 

@@ -7,15 +7,12 @@ use std::{collections::VecDeque, future::pending, sync::Arc};
 
 use async_trait::async_trait;
 use futures_util::{StreamExt as _, stream};
-use kukuri_application::{
-    ports::{
-        Announced, Announcement, Candidate, CandidateStream, Clock, PeerSource, Query, SourceError,
-    },
-    reasons::Reason,
-    views::DiscoveryView,
-};
 use kukuri_domain::{
     PeerId, TopicKeys, UnixMs, limits::MDNS_TAGS_MAX, peer::SourceKind, presence::mdns_tag,
+};
+use kukuri_ports::{
+    Announced, Announcement, Candidate, CandidateStream, Clock, DiscoveryView, PeerSource, Query,
+    Reason, SourceError,
 };
 use tokio::sync::watch;
 

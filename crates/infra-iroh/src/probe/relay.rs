@@ -8,7 +8,7 @@ use std::time::Duration;
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use iroh::{RelayUrl, SecretKey, tls::default_provider};
 use iroh_relay::client::{ClientBuilder, ConnectError};
-use kukuri_application::ports::RelayKind;
+use kukuri_ports::RelayKind;
 use thiserror::Error;
 use tokio::time::timeout;
 

@@ -6,7 +6,7 @@
 
 use std::{io, net::SocketAddr, time::Duration};
 
-use kukuri_application::ports::UdpTarget;
+use kukuri_ports::UdpTarget;
 use tokio::{net::UdpSocket, task::JoinSet, time::timeout};
 
 use crate::dht::resolve;
@@ -129,7 +129,7 @@ fn quic_question() -> Vec<u8> {
 mod tests {
     use std::sync::Arc;
 
-    use kukuri_application::{ports::TopicNetwork as _, testing::clock::ManualClock};
+    use kukuri_ports::{TopicNetwork as _, testing::clock::ManualClock};
 
     use super::*;
     use crate::{Network, NetworkConfig, testnet::PrivateDht};

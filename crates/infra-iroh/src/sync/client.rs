@@ -6,15 +6,12 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use iroh::{EndpointAddr, endpoint::Connection};
-use kukuri_application::{
-    ports::{NetworkError, SyncAnswer, SyncRequest},
-    reasons::Reason,
-};
 use kukuri_domain::{
     EventId, SignedEvent, TopicKeys, UnixMs,
     limits::{SYNC_ANSWER_BYTES_MAX, SYNC_FRAME_BYTES_MAX},
     wire::{RefuseReason, SyncFrame, WireEvent},
 };
+use kukuri_ports::{NetworkError, Reason, SyncAnswer, SyncRequest};
 use tokio::time::timeout;
 
 use super::{EXCHANGE_TIMEOUT, PeerClocks, write};
@@ -23,7 +20,7 @@ use crate::{
     exchange::{Exchange, ExchangeError},
     handshake::Handshake,
     kept::KeptConnections,
-    meters::SyncMeter,
+    ports::meters::SyncMeter,
 };
 
 /// The asking side. Cheap to clone.

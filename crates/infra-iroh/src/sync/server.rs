@@ -9,19 +9,19 @@ use iroh::{
     endpoint::Connection,
     protocol::{AcceptError, ProtocolHandler},
 };
-use kukuri_application::ports::{Clock, NetworkEvent, SyncAnswer, SyncCall, SyncRequest};
 use kukuri_domain::{
     PeerId,
     limits::{SYNC_ANSWER_BYTES_MAX, SYNC_FRAME_BYTES_MAX},
     wire::{RefuseReason, SyncFrame},
 };
+use kukuri_ports::{Clock, NetworkEvent, SyncAnswer, SyncCall, SyncRequest};
 use tokio::sync::oneshot;
 
 use super::{EXCHANGE_TIMEOUT, PeerClocks, write};
 use crate::{
     exchange::{Exchange, ExchangeError},
     handshake::Handshake,
-    meters::SyncMeter,
+    ports::meters::SyncMeter,
     serving::{Service, serve_connection},
     shares::{SET_COST, Shares},
     topics::Topics,

@@ -5,10 +5,6 @@ use iroh::{
     Endpoint,
     endpoint::{Connection, ConnectionError, RecvStream, SendStream},
 };
-use kukuri_application::{
-    ports::{FileNetwork as _, FileStream, NetworkError, TopicNetwork as _},
-    testing::within,
-};
 use kukuri_domain::{
     FileId, PeerId, TopicKeys,
     file::FileHash,
@@ -17,6 +13,9 @@ use kukuri_domain::{
     wire::{FILES_ALPN, FileFrame, FileRefusal, Hello, PieceBytes, SYNC_ALPN, Welcome},
 };
 use kukuri_infra_iroh::Network;
+use kukuri_ports::{
+    FileNetwork as _, FileStream, NetworkError, TopicNetwork as _, testing::within,
+};
 
 use crate::support::{
     addresses, dial, framed, node, node_and_liar, now, pair, raw_addr, raw_id, read_frame, topic,

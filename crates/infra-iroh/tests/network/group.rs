@@ -3,12 +3,6 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use iroh::endpoint::Connection;
-use kukuri_application::{
-    ports::{
-        GroupAnswer, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply, TopicNetwork as _,
-    },
-    testing::contract::group_calls,
-};
 use kukuri_domain::{
     AuthorId, EventId, PeerId, SignedEvent,
     presence::{Side, group_proof},
@@ -16,6 +10,10 @@ use kukuri_domain::{
     wire::{GROUP_ALPN, GroupFrame, GroupRefusal, GroupRequest, WireEvent},
 };
 use kukuri_infra_iroh::Network;
+use kukuri_ports::{
+    GroupAnswer, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply, TopicNetwork as _,
+    testing::contract::group_calls,
+};
 use tokio::{
     sync::{mpsc, oneshot},
     time::{Instant, sleep},

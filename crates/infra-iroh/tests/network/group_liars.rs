@@ -5,16 +5,16 @@ use iroh::{
     Endpoint,
     endpoint::{Connection, RecvStream, SendStream},
 };
-use kukuri_application::{
-    ports::{GroupAnswer, GroupError, GroupLog, GroupQuestion, NetworkError, TopicNetwork as _},
-    testing::deadline,
-};
 use kukuri_domain::{
     EventId, PeerId,
     limits::{GROUP_ASK_BYTES_MAX, GROUP_FRAME_BYTES_MAX},
     presence::{Nonce, Side, group_proof},
     roster::EpochSecret,
     wire::{GROUP_ALPN, GroupFrame, GroupRequest},
+};
+use kukuri_ports::{
+    GroupAnswer, GroupError, GroupLog, GroupQuestion, NetworkError, TopicNetwork as _,
+    testing::deadline,
 };
 use tokio::time::timeout;
 

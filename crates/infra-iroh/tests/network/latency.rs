@@ -4,7 +4,7 @@
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use kukuri_application::ports::{NetworkEvent, SyncAnswer, SyncRequest, TopicNetwork as _};
+use kukuri_ports::{NetworkEvent, SyncAnswer, SyncRequest, TopicNetwork as _};
 
 use crate::support::{answer_one, dial, neighbour_up, next, node, now, pair, topic};
 

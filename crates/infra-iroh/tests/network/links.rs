@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::FutureExt as _;
-use kukuri_application::{
-    ports::{DialReport, NetworkError, NetworkEvent, TopicNetwork as _},
-    testing::{deadline, within},
-};
 use kukuri_domain::{PeerAddress, PeerId, limits::GOSSIP_PAYLOAD_BYTES_MAX, peer::PathKind};
 use kukuri_infra_iroh::{Network, NetworkConfig};
+use kukuri_ports::{
+    DialReport, NetworkError, NetworkEvent, TopicNetwork as _,
+    testing::{deadline, within},
+};
 use tokio::time::timeout;
 
 use crate::support::{
@@ -322,8 +322,8 @@ async fn a_stock_peer_that_does_not_meet_is_dialled_in_a_public_topic() {
     );
 }
 
-fn newest() -> kukuri_application::ports::SyncRequest {
-    kukuri_application::ports::SyncRequest::Newest {
+fn newest() -> kukuri_ports::SyncRequest {
+    kukuri_ports::SyncRequest::Newest {
         n: 10,
         before: None,
     }
@@ -386,7 +386,7 @@ async fn shutdown_tells_the_neighbours_and_closes_everything() {
 #[tokio::test]
 async fn mdns_that_is_off_says_so() {
     use futures_util::StreamExt as _;
-    use kukuri_application::ports::{PeerSource as _, Priority, Query, SourceError};
+    use kukuri_ports::{PeerSource as _, Priority, Query, SourceError};
     let a = start(NetworkConfig::loopback()).await;
     let source = a.mdns_source();
     let query = Query {

@@ -12,15 +12,13 @@ use bytes::Bytes;
 use futures_util::future::{join_all, try_join_all};
 use iroh::Endpoint;
 use iroh_gossip::net::GOSSIP_ALPN;
-use kukuri_application::ports::{
-    DialReport, SyncAnswer, SyncRequest, TopicLink, TopicNetwork as _,
-};
 use kukuri_domain::{
     TopicKeys,
     limits::MEET_TAGS_MAX,
     wire::{MEET_ALPN, MeetFrame},
 };
 use kukuri_infra_iroh::Network;
+use kukuri_ports::{DialReport, SyncAnswer, SyncRequest, TopicLink, TopicNetwork as _};
 use tokio::task::JoinSet;
 
 use crate::support::{

@@ -1,12 +1,12 @@
 //! Meeting: the topics that two nodes share, and nothing else.
 
-use kukuri_application::{
-    ports::{DialReport, NetworkError, TopicNetwork as _},
-    testing::{deadline, within},
-};
 use kukuri_domain::{
     limits::{MEET_FRAME_BYTES_MAX, MEET_TAGS_PAD},
     wire::{MEET_ALPN, MeetFrame},
+};
+use kukuri_ports::{
+    DialReport, NetworkError, TopicNetwork as _,
+    testing::{deadline, within},
 };
 use tokio::time::timeout;
 

@@ -19,10 +19,6 @@ use iroh::{
     address_lookup::{AddrFilter, AddressLookup as _, EndpointData, UserData},
 };
 use iroh_mdns_address_lookup::{DiscoveryEvent, MdnsAddressLookup};
-use kukuri_application::{
-    ports::{Clock, NetworkEvent, PeerSource as _, Priority, Query, TopicLink, TopicNetwork as _},
-    testing::{deadline, eventually},
-};
 use kukuri_domain::{
     Now, PeerId, TopicKeys,
     presence::mdns_tag,
@@ -30,6 +26,10 @@ use kukuri_domain::{
     wire::{decode_mdns_tags, encode_mdns_tags},
 };
 use kukuri_infra_iroh::{Network, NetworkConfig, NetworkMode, probe};
+use kukuri_ports::{
+    Clock, NetworkEvent, PeerSource as _, Priority, Query, TopicLink, TopicNetwork as _,
+    testing::{deadline, eventually},
+};
 use tokio::time::{Instant, timeout};
 
 use crate::support::{MachineClock, now, topic};
@@ -846,12 +846,8 @@ fn meeting_place() -> Arc<TopicKeys> {
     Arc::new(TopicKeys::of_invite(GroupId([1; 32]), &[2; 32]))
 }
 
-async fn dial(
-    network: &Network,
-    keys: &TopicKeys,
-    candidate: kukuri_application::ports::Candidate,
-) {
-    let kukuri_application::ports::Candidate {
+async fn dial(network: &Network, keys: &TopicKeys, candidate: kukuri_ports::Candidate) {
+    let kukuri_ports::Candidate {
         peer,
         addresses,
         is_member,

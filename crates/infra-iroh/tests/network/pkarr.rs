@@ -5,8 +5,8 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use kukuri_application::{ports::TopicNetwork as _, testing::deadline};
 use kukuri_infra_iroh::{Network, NetworkConfig, NetworkMode, dht::PublishedAddresses};
+use kukuri_ports::{TopicNetwork as _, testing::deadline};
 use tokio::{
     io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader},
     net::{TcpListener, TcpStream},

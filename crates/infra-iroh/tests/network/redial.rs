@@ -16,12 +16,9 @@ use iroh::{
     EndpointId, TransportAddr,
     address_lookup::{AddressLookup, EndpointData, EndpointInfo, Error, Item},
 };
-use kukuri_application::{
-    ports::{DialReport, TopicNetwork as _},
-    testing::deadline,
-};
 use kukuri_domain::PeerAddress;
 use kukuri_infra_iroh::{Network, NetworkConfig};
+use kukuri_ports::{DialReport, TopicNetwork as _, testing::deadline};
 use tokio::{net::UdpSocket, sync::watch, time::timeout};
 
 use crate::support::{MachineClock, addresses, fresh_secret, node, topic};

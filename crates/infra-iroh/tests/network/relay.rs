@@ -1,8 +1,8 @@
 //! Relays of one's own. A relay server would bring many crates, so this looks at whom a node turns
 //! to, and at no more.
 
-use kukuri_application::testing::deadline;
 use kukuri_infra_iroh::{NetworkConfig, NetworkMode};
+use kukuri_ports::testing::deadline;
 use tokio::{
     io::{AsyncBufReadExt as _, BufReader},
     net::TcpListener,

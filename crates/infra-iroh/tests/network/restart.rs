@@ -4,12 +4,9 @@ use std::{sync::Arc, time::Duration};
 
 use bytes::Bytes;
 use futures_util::FutureExt as _;
-use kukuri_application::{
-    ports::{TopicLink, TopicNetwork as _},
-    testing::within,
-};
 use kukuri_domain::TopicKeys;
 use kukuri_infra_iroh::{Network, NetworkConfig};
+use kukuri_ports::{TopicLink, TopicNetwork as _, testing::within};
 use tokio::time::timeout;
 
 use crate::support::{dial, fresh_secret, message, neighbour_up, node, start_as, topic};

@@ -12,16 +12,14 @@ use iroh::{
     Endpoint, EndpointAddr,
     endpoint::{PortmapperConfig, QuicTransportConfig, RecvStream, presets},
 };
-use kukuri_application::{
-    ports::{
-        Clock, NetworkError, NetworkEvent, SyncAnswer, SyncCall, TopicLink, TopicNetwork as _,
-    },
-    testing::deadline,
-};
 use kukuri_domain::{
     AuthorId, EventId, Now, PeerAddress, PeerId, SignedEvent, TopicKeys, UnixMs, wire::WireEvent,
 };
 use kukuri_infra_iroh::{Network, NetworkConfig};
+use kukuri_ports::{
+    Clock, NetworkError, NetworkEvent, SyncAnswer, SyncCall, TopicLink, TopicNetwork as _,
+    testing::deadline,
+};
 use tokio::{io::AsyncReadExt as _, time::timeout};
 
 #[derive(Debug)]
@@ -86,7 +84,7 @@ pub async fn dial(
     from: &Network,
     keys: &TopicKeys,
     to: &Network,
-) -> Result<kukuri_application::ports::DialReport, NetworkError> {
+) -> Result<kukuri_ports::DialReport, NetworkError> {
     from.dial(keys.swarm, to.local_peer(), addresses(to).await, true)
         .await
 }

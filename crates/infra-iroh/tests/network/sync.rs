@@ -4,10 +4,6 @@ use std::{net::SocketAddr, sync::Arc, time::Duration};
 
 use futures_util::{FutureExt as _, future::select_all};
 use iroh::endpoint::{RecvStream, SendStream};
-use kukuri_application::{
-    ports::{NetworkError, SyncAnswer, SyncRequest, TopicNetwork as _},
-    testing::deadline,
-};
 use kukuri_domain::{
     EventId, PeerAddress, UnixMs,
     limits::{IDS_PER_REQUEST_MAX, RECONCILE_BYTES_MAX, SYNC_FRAME_BYTES_MAX},
@@ -15,6 +11,7 @@ use kukuri_domain::{
     wire::{Hello, RefuseReason, SYNC_ALPN, SetSummary, SyncFrame, Welcome},
 };
 use kukuri_infra_iroh::{Network, NetworkConfig};
+use kukuri_ports::{NetworkError, SyncAnswer, SyncRequest, TopicNetwork as _, testing::deadline};
 use tokio::{runtime::Runtime, time::timeout};
 
 use crate::support::{
@@ -476,7 +473,7 @@ async fn asking(
 }
 
 /// Answers every call with a mebibyte; counts them.
-async fn answer_all(link: &mut kukuri_application::ports::TopicLink, answered: &mut usize) {
+async fn answer_all(link: &mut kukuri_ports::TopicLink, answered: &mut usize) {
     let events: Vec<_> = (1..=10).map(|n| event(n, 100_000)).collect();
     loop {
         let call = call(link).await;

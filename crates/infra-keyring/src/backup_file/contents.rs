@@ -3,10 +3,8 @@
 //! Owns their form inside the sealing, which never changes within a version of the file. Must never
 //! take a ticket along: a finder of the file could still let people in by it.
 
-use kukuri_application::ports::{
-    BackupContents, BackupGroup, GroupSecret, GroupSecretName, SecretBytes,
-};
 use kukuri_domain::{DeviceId, EventId, UnixMs, roster::MemberKey, topic::GroupId};
+use kukuri_ports::{BackupContents, BackupGroup, GroupSecret, GroupSecretName, SecretBytes};
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 

@@ -2,12 +2,12 @@
 
 use std::io::Cursor;
 
-use kukuri_application::ports::{BackupGroup, GroupSecret, GroupSecretName, SecretBytes};
 use kukuri_domain::{
     DeviceId, EventId, UnixMs,
     roster::{InviteKey, MemberKey},
     topic::GroupId,
 };
+use kukuri_ports::{BackupGroup, GroupSecret, GroupSecretName, SecretBytes};
 use proptest::prelude::*;
 use rstest::rstest;
 

@@ -11,7 +11,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::ports::VaultError;
+use kukuri_ports::VaultError;
 
 use super::format::VAULT_BYTES_MAX;
 

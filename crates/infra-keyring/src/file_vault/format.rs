@@ -23,7 +23,7 @@
 //! The entries are a postcard map from name (string) to secret (32 bytes). The hash protects
 //! against accidents, not against people: it tells a damaged file from a wrong passphrase.
 
-use kukuri_application::ports::{SecretBytes, SecretName, VaultError};
+use kukuri_ports::{SecretBytes, SecretName, VaultError};
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 

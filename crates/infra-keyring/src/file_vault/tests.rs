@@ -8,10 +8,8 @@ use std::{
     time::Instant,
 };
 
-use kukuri_application::{
-    keys::{KeySetupError, open_or_create_keys},
-    testing::contract_vault::check_vault,
-};
+use kukuri_application::keys::{KeySetupError, open_or_create_keys};
+use kukuri_ports::testing::contract_vault::check_vault;
 
 use super::*;
 use crate::passphrase::{Ask, PROMPT_ATTEMPTS_MAX, Passphrase};

@@ -4,7 +4,7 @@
 //! a BLAKE3 hash over the entry's name and all before. The hash tells a damaged or exchanged
 //! entry from a good one. Must never show the bytes in an error.
 
-use kukuri_application::ports::{SecretBytes, SecretName, VaultError};
+use kukuri_ports::{SecretBytes, SecretName, VaultError};
 use zeroize::Zeroizing;
 
 const MAGIC: &[u8] = b"kukuri\0";

@@ -17,7 +17,7 @@ use std::{
 };
 
 use keyring_core::{Entry, Error, api::CredentialStore};
-use kukuri_application::ports::VaultError;
+use kukuri_ports::VaultError;
 
 #[cfg(all(
     unix,

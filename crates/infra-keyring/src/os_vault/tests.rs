@@ -7,7 +7,7 @@ use std::sync::{
 };
 
 use keyring_core::{Error, api::CredentialStoreApi as _, mock};
-use kukuri_application::testing::contract_vault::check_vault;
+use kukuri_ports::testing::contract_vault::check_vault;
 use rstest::rstest;
 
 use super::*;

@@ -17,12 +17,11 @@ use std::{
 };
 
 use fake::{Fake, Manner};
-use kukuri_application::{
-    keys::{KeySetupError, clear_leftovers, move_keys, open_or_create_keys},
-    ports::{SecretBytes, SecretName, SecretVault as _, VaultError},
-    testing::contract_vault::check_vault,
-};
+use kukuri_application::keys::{KeySetupError, clear_leftovers, move_keys, open_or_create_keys};
 use kukuri_infra_keyring::{FileVault, KdfCost, OsVault, Passphrase, PassphraseSource};
+use kukuri_ports::{
+    SecretBytes, SecretName, SecretVault as _, VaultError, testing::contract_vault::check_vault,
+};
 use secret_service::{EncryptionType, blocking::SecretService};
 use session::{Session, within};
 

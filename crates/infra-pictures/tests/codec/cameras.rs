@@ -1,7 +1,7 @@
 //! Pictures come out right as cameras, phones and editors save them.
 
 use image::ImageFormat;
-use kukuri_application::ports::{Crop, NoPicture, Treatment};
+use kukuri_ports::{Crop, NoPicture, Treatment};
 use moxcms::ColorProfile;
 
 use crate::{files::*, support::*};

@@ -6,8 +6,8 @@ use std::sync::{
 };
 
 use image::ImageFormat::{self, Gif, Jpeg, Png, WebP};
-use kukuri_application::ports::{NoPicture, Picture, Treatment};
 use kukuri_domain::limits::PICTURE_BYTES_MAX;
+use kukuri_ports::{NoPicture, Picture, Treatment};
 use proptest::{prelude::*, sample::Index, test_runner::RngSeed};
 
 use crate::{files::*, support::*};

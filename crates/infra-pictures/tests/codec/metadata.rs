@@ -1,7 +1,7 @@
 //! Nothing but pixels leaves the codec.
 
 use image::ImageFormat;
-use kukuri_application::ports::{Crop, Treatment};
+use kukuri_ports::{Crop, Treatment};
 
 use crate::{files::*, support::*};
 

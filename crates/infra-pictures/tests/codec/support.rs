@@ -6,8 +6,8 @@ use std::{
 };
 
 use image::{DynamicImage, GenericImageView as _, ImageFormat};
-use kukuri_application::ports::{NoPicture, Picture, Pictures as _, PreviewSize, Treatment};
 use kukuri_infra_pictures::Codec;
+use kukuri_ports::{NoPicture, Picture, Pictures as _, PreviewSize, Treatment};
 
 pub fn preview(file: &[u8]) -> Result<Picture, NoPicture> {
     block_on(Codec::new().preview(file.to_vec().into(), PreviewSize::Small))

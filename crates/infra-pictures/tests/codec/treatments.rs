@@ -1,9 +1,9 @@
 //! Size, format and placeholder of what the codec makes.
 
 use image::{AnimationDecoder as _, GenericImageView as _, ImageFormat, RgbaImage, codecs};
-use kukuri_application::ports::{Crop, Pictures as _, PreviewSize, Treatment};
 use kukuri_domain::limits::PHOTO_BYTES_MAX;
 use kukuri_infra_pictures::Codec;
+use kukuri_ports::{Crop, Pictures as _, PreviewSize, Treatment};
 
 use crate::{files::*, support::*};
 

@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use kukuri_application::testing::contract_profile::{
-    check_archives, check_pairing_link, check_profiles,
+use kukuri_application::testing::{
+    contract::check_pairing_link,
+    contract_profile::{check_archives, check_profiles},
 };
 use kukuri_infra_keyring::{Passphrase, PassphraseSource};
 use kukuri_node::{Code, Home};

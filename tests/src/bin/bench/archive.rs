@@ -13,12 +13,9 @@ use anyhow::Context as _;
 use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::StreamExt as _;
-use kukuri_application::{
-    ports::{
-        DialReport, GroupAnswer, GroupCall, GroupError, GroupQuestion, NetworkChanges,
-        NetworkError, NetworkEvent, NetworkStatus, PeerPath, SyncAnswer, SyncRequest, TopicLink,
-        TopicNetwork,
-    },
+use kukuri_application::ports::{
+    DialReport, GroupAnswer, GroupCall, GroupError, GroupQuestion, NetworkChanges, NetworkError,
+    NetworkEvent, NetworkStatus, PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
     sync_set::SyncSet,
 };
 use kukuri_domain::{

@@ -9,10 +9,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use kukuri_application::{
-    ports::{EventLog as _, EventStore as _, Origin},
-    sync_set::SyncSet,
-};
+use kukuri_application::ports::{EventLog as _, EventStore as _, Origin, sync_set::SyncSet};
 use kukuri_domain::{
     EventId, EventOrder, SignedEvent, TopicKeys, TopicName, UnixMs, VerifiedEvent,
     event::{

@@ -100,35 +100,6 @@ remedies! {
     }
 }
 
-impl NoPicture {
-    /// The sentence that says why a picture is sent as a file.
-    pub fn words(self) -> Words {
-        let Words { en, ja } = self.reason();
-        Words::new(
-            format!("It is sent as a file: {en}."),
-            format!("ファイルとして送ります。{ja}。"),
-        )
-    }
-
-    fn reason(self) -> Words {
-        match self {
-            Self::Format => Words::new(
-                "kukuri shows only JPEG, PNG, GIF and WebP",
-                "表示できるのは JPEG、PNG、GIF、WebP だけです",
-            ),
-            Self::Heic => Words::new(
-                "kukuri cannot show HEIC, so save it as JPEG first",
-                "HEIC は表示できないため、先に JPEG で保存してください",
-            ),
-            Self::TooLarge => Words::new(
-                "kukuri shows pictures of up to 32 MiB and 50 megapixels",
-                "表示できるのは 32 MiB、5,000 万画素までです",
-            ),
-            Self::Damaged => Words::new("the picture is damaged", "画像が壊れています"),
-        }
-    }
-}
-
 impl super::fields::Field for NoPicture {
     fn text(&self, language: Language) -> String {
         self.reason().get(language).to_owned()

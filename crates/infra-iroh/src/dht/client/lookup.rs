@@ -9,7 +9,7 @@ use std::time::Duration;
 use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
 use futures_util::{FutureExt as _, StreamExt as _};
-use kukuri_application::ports::Priority;
+use kukuri_ports::Priority;
 use n0_mainline::{Id, MutableItem};
 use tokio::time::{Instant, sleep_until};
 

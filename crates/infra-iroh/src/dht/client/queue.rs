@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use kukuri_application::ports::Priority;
+use kukuri_ports::Priority;
 use n0_mainline::Id;
 use tokio::sync::oneshot;
 

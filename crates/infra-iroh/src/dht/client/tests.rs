@@ -2,8 +2,10 @@
 
 use std::net::SocketAddr;
 
-use kukuri_application::ports::Priority;
-use kukuri_application::testing::{deadline, eventually, within};
+use kukuri_ports::{
+    Priority,
+    testing::{deadline, eventually, within},
+};
 use n0_mainline::{MutableItem, SigningKey};
 use tokio::net::UdpSocket;
 

@@ -6,7 +6,7 @@
 use std::io::ErrorKind;
 
 use keyring_core::error::PlatformError;
-use kukuri_application::ports::VaultError;
+use kukuri_ports::VaultError;
 use secret_service::Error as Service;
 
 /// What an error of the store's means.

@@ -1,0 +1,160 @@
+//! Private topics as the profile keeps them: the statements, their secrets, and local records.
+//!
+//! Owns what one transaction changes. A statement and the secret that it needs are never apart.
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{
+    AuthorId, EventId, SignedEvent, TopicName,
+    roster::{Act, Statement},
+    roster::{InviteKey, MemberKey},
+    topic::GroupId,
+};
+
+use super::{JoinedTopic, SecretBytes};
+
+/// Small values by name that only this profile knows. They are not sealed, and backups carry them. A
+/// name begins with the module that owns it, as in `engine/stopped`.
+pub type Records = BTreeMap<String, Vec<u8>>;
+
+/// Records to set, or to delete (`None`).
+pub type RecordChanges = BTreeMap<String, Option<Vec<u8>>>;
+
+/// Changes records in memory as a [`TopicBook`](super::TopicBook) changes the stored ones.
+pub fn apply_records(records: &mut Records, changes: &RecordChanges) {
+    for (name, value) in changes {
+        match value {
+            Some(value) => records.insert(name.clone(), value.clone()),
+            None => records.remove(name),
+        };
+    }
+}
+
+/// Which secret of a private topic.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum GroupSecretName {
+    /// Of the epoch that this `Epoch` began.
+    Epoch(EventId),
+    /// The owner key.
+    Owner,
+    /// A member key of this profile.
+    Member(MemberKey),
+    /// The ticket of an invite that this profile made, or with which it wants to join.
+    Ticket(InviteKey),
+}
+
+impl GroupSecretName {
+    /// The statement to which the secret belongs, where there has to be one: without it nobody
+    /// could tell what the secret is for.
+    pub fn statement(&self, group: GroupId) -> Option<EventId> {
+        match self {
+            Self::Epoch(epoch) => Some(*epoch),
+            // The owner key signed what founds the topic.
+            Self::Owner => Some(EventId(group.0)),
+            // A person who was only invited knows no statement yet.
+            Self::Member(_) | Self::Ticket(_) => None,
+        }
+    }
+}
+
+/// A secret of a private topic.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct GroupSecret {
+    /// Which one.
+    pub name: GroupSecretName,
+    /// What it is.
+    pub bytes: SecretBytes,
+}
+
+/// A change of the joined topics that is part of a [`GroupChange`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum BookChange {
+    /// As [`TopicBook::join`](super::TopicBook::join).
+    Join(JoinedTopic),
+    /// As [`TopicBook::leave`](super::TopicBook::leave).
+    Leave,
+}
+
+/// What one transaction changes in a private topic.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct GroupChange {
+    /// The topic.
+    pub group: GroupId,
+    /// Statements to add, parents first. They are verified.
+    pub statements: Vec<SignedEvent>,
+    /// Secrets to add. One that is there already stays.
+    pub learned: Vec<GroupSecret>,
+    /// Secrets to delete for good, before others are added.
+    pub forgotten: Vec<GroupSecretName>,
+    /// People who never came in, as the statements say now. Their events leave the topic, also those
+    /// that arrive later.
+    pub shut_out: Vec<AuthorId>,
+    /// People who came in, as the statements say now. Events that left the topic come back.
+    pub let_in: Vec<AuthorId>,
+    /// Records of the topic to set or delete.
+    pub records: RecordChanges,
+    /// Joins or leaves the topic.
+    pub book: Option<BookChange>,
+}
+
+impl GroupChange {
+    /// A change of nothing yet.
+    pub fn new(group: GroupId) -> Self {
+        Self {
+            group,
+            statements: Vec::new(),
+            learned: Vec::new(),
+            forgotten: Vec::new(),
+            shut_out: Vec::new(),
+            let_in: Vec::new(),
+            records: RecordChanges::new(),
+            book: None,
+        }
+    }
+
+    /// The statements to which its secrets belong and that it does not bring. The topic has to
+    /// hold them already.
+    pub fn needed(&self) -> Vec<EventId> {
+        let names = self.learned.iter().map(|secret| secret.name);
+        let needed = names.filter_map(|name| name.statement(self.group));
+        let is_brought = |id: &EventId| self.statements.iter().any(|brought| brought.id() == *id);
+        needed.filter(|id| !is_brought(id)).collect()
+    }
+}
+
+/// A private topic of this profile.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StoredGroup {
+    /// The topic.
+    pub group: GroupId,
+    /// Its statements, parents first.
+    pub statements: Vec<SignedEvent>,
+    /// Its secrets; none if the store was not given the profile's key for them.
+    pub secrets: Vec<GroupSecret>,
+    /// Its records.
+    pub records: Records,
+}
+
+impl StoredGroup {
+    /// A topic of which nothing is stored yet.
+    pub fn new(group: GroupId) -> Self {
+        Self {
+            group,
+            statements: Vec::new(),
+            secrets: Vec::new(),
+            records: Records::new(),
+        }
+    }
+}
+
+/// The name that the founder gave; `None` while only a ticket says one.
+pub fn founded_name(group: &StoredGroup) -> Option<TopicName> {
+    // A newcomer stores its `Join` before it has the `Found`.
+    let mut statements = group.statements.iter();
+    let found = statements.find(|statement| statement.id().0 == group.group.0)?;
+    let found = found.clone().verify().ok()?;
+    match Statement::read(&found, group.group).ok()?.act() {
+        Act::Found { name, .. } => Some(name.clone()),
+        _ => None,
+    }
+}

@@ -1,0 +1,88 @@
+//! The ports: what the application asks of network, database, files, vault, signing key and clock.
+//!
+//! Owns one trait per consistency unit; one method is one transaction. The error variants are
+//! what a caller can act on, everything else is `Other` with its cause; no adapter's type shows.
+//! Must never name iroh, SQL or a keyring. Every port has a contract suite in
+//! `testing::contract`, run against the in-memory fake and against the real adapter.
+
+mod backup;
+mod book;
+mod file_network;
+mod file_store;
+mod group_calls;
+mod groups;
+pub mod meters;
+mod network;
+mod pairing;
+mod pictures;
+pub mod reason;
+mod source;
+mod status;
+mod store;
+pub mod sync_set;
+#[cfg(any(test, feature = "testing"))]
+pub mod testing;
+mod vault;
+
+use std::error::Error as StdError;
+
+use kukuri_domain::Now;
+
+pub use backup::{BackupContents, BackupGroup};
+pub use book::{JoinedTopic, KnownPeer, PeerContact, RememberedNames, TopicBook};
+pub use file_network::{AcceptedFileStream, FileNetwork, FileStream, FrameSender, Metering};
+pub use file_store::{
+    Cleaning, Examined, FileError, FileSource, FileStore, StagedFile, StoredFiles, UserFile,
+};
+pub use group_calls::{
+    GroupAnswer, GroupAsked, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply,
+};
+pub use groups::{
+    BookChange, GroupChange, GroupSecret, GroupSecretName, RecordChanges, Records, StoredGroup,
+    apply_records, founded_name,
+};
+pub use network::{
+    DialReport, NetworkChanges, NetworkError, NetworkEvent, NetworkStatus, OtherCopy, PeerPath,
+    SyncAnswer, SyncCall, SyncRequest, TopicLink, TopicNetwork,
+};
+pub use pairing::{PairingGuest, PairingHost, PairingLink, PairingListener};
+pub use pictures::{Crop, NoPicture, Picture, Pictures, PreviewSize, Treatment};
+pub use reason::Reason;
+#[cfg(any(test, feature = "testing"))]
+pub use source::MockPeerSource;
+pub use source::{
+    Announced, Announcement, Candidate, CandidateStream, Finder, PeerSource, Priority, Query,
+    SourceError,
+};
+pub use status::{DhtView, DiscoveryView, MdnsView, RelayView, TrafficView};
+pub use store::{
+    AuthorBehind, BookmarkRecord, COMPLETE_SHOWN_MAX, Commit, DELETED_SHOWN_MS, EDITS_DELETED_MAX,
+    Edited, EntryPage, EntryStore, EventLog, EventStore, InboxItem, InboxReason, LastReply, Origin,
+    Page, PostState, PreferenceStore, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX,
+    REPLIES_COUNTED_MAX, ReactionCount, Receipt, ReconcileError, ReplySummary, SearchHit,
+    StoreError, StoreTrouble, StoredBookmark, StoredEntry, StoredEvent, StoredPost, StoredProfile,
+    StoredQuote, Timeline, TopicSummary, horizon_max, kept_bytes, spared_authors,
+};
+pub use store::{
+    FileChange, FileIndex, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, ForgottenFile,
+    HOLDERS_MAX, UsedBy,
+};
+#[cfg(any(test, feature = "testing"))]
+pub use vault::MockSecretVault;
+pub use vault::{
+    Identity, IdentityError, KeyStore, SecretBytes, SecretName, SecretVault, VaultError,
+};
+
+/// The cause of an error that no caller can act on.
+pub type Source = Box<dyn StdError + Send + Sync>;
+
+/// The present. Real nodes read the machine's clocks; tests turn the hands themselves.
+pub trait Clock: Send + Sync {
+    /// Wall and monotonic time.
+    fn now(&self) -> Now;
+
+    /// Whether the system says that the wall time follows a time server; `None` if it does not say.
+    fn is_synchronised(&self) -> Option<bool> {
+        None
+    }
+}

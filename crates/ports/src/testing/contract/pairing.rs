@@ -1,0 +1,59 @@
+//! What every pairing link must do.
+
+use kukuri_domain::{DeviceId, PeerId, roster::PairingTicket, wire::PairingReply};
+
+use crate::{NetworkError, PairingLink, SecretBytes, testing::within};
+
+/// Checks the promises of [`PairingLink`].
+///
+/// # Panics
+/// When a promise is broken.
+pub async fn check_pairing_link(link: &dyn PairingLink) {
+    let listener = link.listen().await.expect("it listens");
+    let ticket = PairingTicket {
+        secret: [1; 32].into(),
+        host: listener.address().await,
+        until: u64::MAX,
+    };
+    let forged = PairingTicket {
+        secret: [2; 32].into(),
+        ..ticket.clone()
+    };
+    let (key, device) = (SecretBytes::new([3; 32]), DeviceId([4; 32]));
+    let reply = PairingReply {
+        identity: [5; 32],
+        statements: Vec::new(),
+        peer: PeerId([6; 32]),
+        addresses: Vec::new(),
+    };
+    for confirms in [false, true] {
+        let host = async {
+            let guest = listener.accept(&ticket).await.expect("a guest");
+            assert_eq!(guest.device(), device);
+            guest.reply(reply.clone()).await
+        };
+        let guests = async {
+            let stranger = SecretBytes::new([9; 32]);
+            let refused = link.connect(&stranger, &forged, DeviceId([9; 32])).await;
+            assert!(matches!(refused, Err(NetworkError::Refused { .. })));
+            let (got, host) = link.connect(&key, &ticket, device).await.expect("a reply");
+            assert_eq!(got, reply);
+            match confirms {
+                true => host.confirm().await.expect("the host waits"),
+                false => host.abort().await,
+            }
+        };
+        let (replied, ()) = within(futures_util::future::join(host, guests)).await;
+        assert_eq!(replied.is_ok(), confirms, "{replied:?}");
+    }
+    let host = async {
+        let guest = listener.accept(&ticket).await.expect("a guest");
+        guest.refuse().await;
+    };
+    let guest = link.connect(&key, &ticket, device);
+    let ((), refused) = within(futures_util::future::join(host, guest)).await;
+    assert!(matches!(refused, Err(NetworkError::Refused { .. })));
+    listener.close().await;
+    let closed = within(listener.accept(&ticket)).await;
+    assert!(matches!(closed, Err(NetworkError::Closed)));
+}

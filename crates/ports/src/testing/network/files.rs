@@ -1,0 +1,129 @@
+//! Files streams between fake networks: two channels that end when either node goes, or the path is cut.
+
+use async_trait::async_trait;
+use futures_util::{StreamExt as _, stream};
+use kukuri_domain::{PeerId, SwarmId, wire::FileFrame};
+use tokio::sync::mpsc;
+
+use super::{FakeNetwork, Hub, Reach, State};
+use crate::{AcceptedFileStream, FileNetwork, FileStream, FrameSender, NetworkError};
+
+/// Frames in flight, and streams that wait to be served.
+const CAPACITY: usize = 32;
+
+impl State {
+    pub(super) fn is_relayed(&self, ends: [PeerId; 2]) -> bool {
+        ends.iter()
+            .any(|peer| self.nodes.get(peer).is_some_and(|node| node.is_relayed))
+    }
+}
+
+impl Hub {
+    /// Whether the paths from and to `peer` run over a relay.
+    pub fn set_relayed(&self, peer: PeerId, is_relayed: bool) {
+        self.lock().nodes.entry(peer).or_default().is_relayed = is_relayed;
+    }
+
+    /// Makes `peer` like a release that neither sends nor understands [`FileFrame::Dropped`].
+    pub fn set_silent_about_drops(&self, peer: PeerId) {
+        self.lock()
+            .nodes
+            .entry(peer)
+            .or_default()
+            .is_silent_about_drops = true;
+    }
+
+    /// Opens a files stream to a member as if `from`, who need not exist, had proved the topic; `None` if it is not
+    /// joined or serves no files.
+    pub async fn inject_files(
+        &self,
+        topic: SwarmId,
+        to: PeerId,
+        from: PeerId,
+    ) -> Option<FileStream> {
+        let (topic, server) = {
+            let state = self.lock();
+            (
+                state.members.get(&(topic, to))?.topic,
+                state.file_servers.get(&to)?.clone(),
+            )
+        };
+        let ((requests, asked), (answers, answered)) =
+            (mpsc::channel(CAPACITY), mpsc::channel(CAPACITY));
+        let end = |frames, mut incoming: mpsc::Receiver<FileFrame>, from, to| FileStream {
+            incoming: stream::poll_fn(move |context| incoming.poll_recv(context)).boxed(),
+            outgoing: Box::new(Sender {
+                hub: self.clone(),
+                frames,
+                from,
+                to,
+            }),
+        };
+        let stream = end(answers, asked, to, from);
+        server
+            .send(AcceptedFileStream {
+                topic,
+                peer: from,
+                stream,
+            })
+            .await
+            .ok()?;
+        Some(end(requests, answered, from, to))
+    }
+}
+
+#[async_trait]
+impl FileNetwork for FakeNetwork {
+    async fn open_files(&self, topic: SwarmId, peer: PeerId) -> Result<FileStream, NetworkError> {
+        self.check(&self.hub.lock(), topic)?;
+        self.get_through(peer).await?;
+        let stream = self.hub.inject_files(topic, peer, self.peer).await;
+        stream.ok_or_else(|| NetworkError::Refused {
+            peer,
+            reason: "it is not in this topic".into(),
+        })
+    }
+
+    fn accept_files(&self) -> mpsc::Receiver<AcceptedFileStream> {
+        let (server, streams) = mpsc::channel(CAPACITY);
+        self.hub.lock().file_servers.insert(self.peer, server);
+        streams
+    }
+}
+
+struct Sender {
+    hub: Hub,
+    frames: mpsc::Sender<FileFrame>,
+    from: PeerId,
+    to: PeerId,
+}
+
+#[async_trait]
+impl FrameSender for Sender {
+    async fn send(&mut self, frame: FileFrame) -> Result<(), NetworkError> {
+        let is_cut = {
+            let state = self.hub.lock();
+            let is_silent = |peer| {
+                state
+                    .nodes
+                    .get(peer)
+                    .is_some_and(|it| it.is_silent_about_drops)
+            };
+            matches!(frame, FileFrame::Dropped(_)) && [self.from, self.to].iter().any(is_silent)
+                || state.nodes.contains_key(&self.to)
+                    && state.reach(self.from, self.to) != Reach::Open
+        };
+        match is_cut {
+            true => Err(NetworkError::Closed),
+            false => self
+                .frames
+                .send(frame)
+                .await
+                .map_err(|_| NetworkError::Closed),
+        }
+    }
+
+    fn is_relayed(&self) -> bool {
+        self.hub.lock().is_relayed([self.from, self.to])
+    }
+}

@@ -1,0 +1,544 @@
+//! A store of events in memory that fails, or lets its caller wait, as told.
+//!
+//! Owns the state that the fakes of the five store ports share. Must never be used outside tests:
+//! nothing in it survives.
+
+mod entries;
+mod files;
+mod log;
+mod preferences;
+mod quotes;
+mod retention;
+mod timeline;
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashMap},
+    sync::{
+        Arc, Mutex, MutexGuard, OnceLock,
+        atomic::{AtomicU64, Ordering},
+    },
+};
+
+use async_trait::async_trait;
+use kukuri_domain::{
+    AuthorId, EventId, EventOrder, FileId, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
+    event::{is_post, membership::Member},
+};
+use tokio::sync::watch;
+
+use crate::{
+    BookmarkRecord, Clock, Commit, EventStore, FileKey, FileRecord, ForgottenFile, GroupChange,
+    Origin, PostState, StoreError, StoredEvent, StoredProfile,
+};
+
+/// The next [`FileUse::sequence`](crate::FileUse::sequence), also of copies of a store.
+static NEXT_USE: AtomicU64 = AtomicU64::new(1);
+
+/// How a [`MemoryStore`] fails when it is to write.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum StoreFault {
+    /// [`StoreError::DiskFull`].
+    DiskFull,
+    /// [`StoreError::ReadOnly`].
+    ReadOnly,
+    /// [`StoreError::Other`].
+    Other,
+}
+
+impl StoreFault {
+    /// The error that the fault shows as.
+    pub fn error(self) -> StoreError {
+        match self {
+            StoreFault::DiskFull => StoreError::DiskFull("the fake's disk is full".into()),
+            StoreFault::ReadOnly => StoreError::ReadOnly("the fake is read-only".into()),
+            StoreFault::Other => StoreError::Other("the fake fails".into()),
+        }
+    }
+}
+
+/// Events in memory.
+pub struct MemoryStore {
+    clock: Arc<dyn Clock>,
+    ceiling: Option<u64>,
+    state: Mutex<State>,
+    is_held: watch::Sender<bool>,
+}
+
+#[derive(Default)]
+struct State {
+    /// When it was looked at last; each topic knows it too.
+    now: UnixMs,
+    topics: HashMap<TopicId, Topic>,
+    user: Option<AuthorId>,
+    muted: BTreeSet<AuthorId>,
+    profiles: HashMap<AuthorId, StoredProfile>,
+    files: BTreeMap<FileKey, FileRecord>,
+    forgotten: Vec<ForgottenFile>,
+    fault: Option<StoreFault>,
+    /// For so many more events.
+    room: Option<usize>,
+    commit_calls: Vec<(TopicId, Vec<EventId>, Origin)>,
+    is_closed: bool,
+    /// Writes that still succeed before a crash.
+    writes_until_crash: Option<usize>,
+    has_crashed: bool,
+}
+
+impl State {
+    /// Counts a write, and refuses it after a crash.
+    fn count_write(&mut self) -> Result<(), StoreError> {
+        match &mut self.writes_until_crash {
+            Some(0) => {
+                self.has_crashed = true;
+                return Err(StoreFault::Other.error());
+            }
+            Some(writes) => *writes -= 1,
+            None => {}
+        }
+        Ok(())
+    }
+}
+
+#[derive(Default)]
+struct Topic {
+    now: UnixMs,
+    rows: BTreeMap<EventOrder, Row>,
+    places: HashMap<EventId, EventOrder>,
+    /// The rows as the sync set sees them, until the next write.
+    members: OnceLock<Vec<Member>>,
+    read_up_to: Option<EventOrder>,
+    bookmarks: BTreeMap<EventId, BookmarkRecord>,
+    horizon: watch::Sender<UnixMs>,
+    is_private: bool,
+    first_seen: BTreeMap<AuthorId, UnixMs>,
+    /// Events that came so far.
+    arrived: u64,
+    /// Authors whose events do not belong here, and those events.
+    shut_out: BTreeMap<AuthorId, Vec<(VerifiedEvent, UnixMs)>>,
+}
+
+#[derive(Clone)]
+struct Row {
+    event: SignedEvent,
+    /// When it ends by itself (NIP-40).
+    until: Option<UnixMs>,
+    /// Its place in the order of arrival.
+    arrived: u64,
+    received_at: UnixMs,
+    own: Option<Own>,
+    /// The files that it names, each with the sequence number of that use.
+    files: Vec<(u64, FileId)>,
+}
+
+#[derive(Clone, Default)]
+struct Own {
+    sent_to: u32,
+    holders: BTreeMap<PeerId, UnixMs>,
+}
+
+impl Own {
+    /// Returns whether the peer is a new holder.
+    fn add_holder(&mut self, peer: PeerId, at: UnixMs) -> bool {
+        let is_new = !self.holders.contains_key(&peer);
+        self.holders.entry(peer).or_insert(at);
+        is_new
+    }
+
+    fn state(&self) -> PostState {
+        let held_by = u32::try_from(self.holders.len()).expect("fewer peers than 2^32");
+        PostState {
+            sent_to: self.sent_to,
+            held_by,
+        }
+    }
+}
+
+impl Row {
+    /// Whether a reader sees it as a post, unless its author is muted.
+    fn is_post_at(&self, now: UnixMs) -> bool {
+        is_post(self.event.kind()) && !self.has_expired(now)
+    }
+
+    fn has_expired(&self, now: UnixMs) -> bool {
+        self.until.is_some_and(|until| until <= now)
+    }
+
+    fn stored(&self) -> StoredEvent {
+        StoredEvent {
+            event: self.event.clone(),
+            received_at: self.received_at,
+            state: self.own.as_ref().map(Own::state).unwrap_or_default(),
+        }
+    }
+}
+
+impl Topic {
+    fn fork(&self) -> Self {
+        Self {
+            now: self.now,
+            rows: self.rows.clone(),
+            places: self.places.clone(),
+            members: self.members.clone(),
+            read_up_to: self.read_up_to,
+            bookmarks: self.bookmarks.clone(),
+            horizon: watch::Sender::new(self.horizon()),
+            is_private: self.is_private,
+            first_seen: self.first_seen.clone(),
+            arrived: self.arrived,
+            shut_out: self.shut_out.clone(),
+        }
+    }
+
+    fn own_mut(&mut self, id: &EventId) -> Option<&mut Own> {
+        let place = self.places.get(id)?;
+        self.rows.get_mut(place)?.own.as_mut()
+    }
+
+    fn put(&mut self, event: VerifiedEvent, origin: Origin, received_at: UnixMs) -> Commit {
+        let id = event.id();
+        if let Some(aside) = self.shut_out.get_mut(&event.author()) {
+            if aside.iter().all(|(known, _)| known.id() != id) {
+                aside.push((event, received_at));
+            }
+            return Commit { id, is_new: false };
+        }
+        let is_kept = origin == Origin::Local || !event.member().is_behind(self.horizon());
+        let is_new = is_kept && !self.places.contains_key(&id);
+        if is_new {
+            let own = (origin == Origin::Local).then(Own::default);
+            self.places.insert(id, event.order());
+            self.first_seen.entry(event.author()).or_insert(received_at);
+            let event = event.into_signed();
+            self.arrived += 1;
+            let files = event.files().into_iter();
+            let row = Row {
+                files: files
+                    .map(|file| (NEXT_USE.fetch_add(1, Ordering::Relaxed), file.id))
+                    .collect(),
+                arrived: self.arrived,
+                received_at,
+                own,
+                until: event.member().until,
+                event,
+            };
+            self.rows.insert(row.event.order(), row);
+        }
+        Commit { id, is_new }
+    }
+
+    /// See [`GroupChange::shut_out`].
+    fn shut_out(&mut self, author: AuthorId) {
+        let is_theirs = |_: &EventOrder, row: &mut Row| row.event.author() == author;
+        let gone: Vec<Row> = self
+            .rows
+            .extract_if(.., is_theirs)
+            .map(|(_, row)| row)
+            .collect();
+        let aside = self.shut_out.entry(author).or_default();
+        for row in gone {
+            self.places.remove(&row.event.id());
+            let event = row.event.verify().expect("it was verified before");
+            aside.push((event, row.received_at));
+        }
+    }
+
+    /// See [`GroupChange::let_in`].
+    fn let_in(&mut self, author: AuthorId) {
+        for (event, received_at) in self.shut_out.remove(&author).unwrap_or_default() {
+            self.put(event, Origin::Peer, received_at);
+        }
+    }
+}
+
+impl MemoryStore {
+    /// An empty store; `clock` says when an event was received.
+    pub fn new(clock: Arc<dyn Clock>) -> Self {
+        Self {
+            clock,
+            ceiling: None,
+            state: Mutex::default(),
+            is_held: watch::Sender::new(false),
+        }
+    }
+
+    /// With a ceiling for each topic, in bytes.
+    #[must_use]
+    pub fn with_ceiling(mut self, bytes: u64) -> Self {
+        self.ceiling = Some(bytes);
+        self
+    }
+
+    /// An open copy of all that is stored, without faults.
+    #[must_use]
+    pub fn fork(&self, clock: Arc<dyn Clock>) -> Self {
+        let state = self.state();
+        let topics = state.topics.iter().map(|(id, topic)| (*id, topic.fork()));
+        Self {
+            ceiling: self.ceiling,
+            state: Mutex::new(State {
+                topics: topics.collect(),
+                muted: state.muted.clone(),
+                profiles: state.profiles.clone(),
+                files: state.files.clone(),
+                forgotten: state.forgotten.clone(),
+                ..State::default()
+            }),
+            ..Self::new(clock)
+        }
+    }
+
+    /// Lets `writes` more writes succeed, here and in the book beside it. All later ones fail and change
+    /// nothing, as if the process had ended.
+    pub fn crash_after(&self, writes: usize) {
+        self.state().writes_until_crash = Some(writes);
+    }
+
+    /// Whether [`crash_after`](Self::crash_after) has made a write fail.
+    pub fn has_crashed(&self) -> bool {
+        self.state().has_crashed
+    }
+
+    /// Counts a write of the book beside it.
+    pub(super) fn count_write(&self) -> Result<(), StoreError> {
+        self.state().count_write()
+    }
+
+    /// From now on every write fails and changes nothing; `None` heals.
+    pub fn set_fault(&self, fault: Option<StoreFault>) {
+        self.state().fault = fault;
+    }
+
+    /// From now on there is room for so many more events, and a commit of more than are left fails
+    /// with [`StoreError::DiskFull`]; `None` for any number.
+    pub fn set_room(&self, events: Option<usize>) {
+        self.state().room = events;
+    }
+
+    /// From now on commits wait, uncommitted, until [`release_commits`](Self::release_commits).
+    pub fn hold_commits(&self) {
+        self.is_held.send_replace(true);
+    }
+
+    /// Lets the waiting commits and all later ones proceed.
+    pub fn release_commits(&self) {
+        self.is_held.send_replace(false);
+    }
+
+    /// Opens it again after `close`, as the next start would.
+    pub fn reopen(&self) {
+        self.state().is_closed = false;
+    }
+
+    /// What `commit` was called with, in order, also when it failed or still waits.
+    pub fn commit_calls(&self) -> Vec<(TopicId, Vec<EventId>, Origin)> {
+        self.state().commit_calls.clone()
+    }
+
+    /// The ids that a topic holds, past all faults.
+    pub fn ids(&self, topic: TopicId) -> BTreeSet<EventId> {
+        let state = self.state();
+        state
+            .topics
+            .get(&topic)
+            .map(|t| t.places.keys().copied().collect())
+            .unwrap_or_default()
+    }
+
+    /// Takes statements about the members of a private topic, which are nobody's own posts, and whose
+    /// events it keeps from now on. Returns whether events left or came back.
+    pub(super) fn change_group(
+        &self,
+        change: &GroupChange,
+        statements: Vec<VerifiedEvent>,
+    ) -> Result<bool, StoreError> {
+        let received_at = self.clock.now().unix;
+        self.write(change.group.local_id(), |t| {
+            t.is_private = true;
+            for statement in statements {
+                t.put(statement, Origin::Peer, received_at);
+            }
+            let before = t.rows.len();
+            change
+                .shut_out
+                .iter()
+                .for_each(|author| t.shut_out(*author));
+            let left = before - t.rows.len();
+            change.let_in.iter().for_each(|author| t.let_in(*author));
+            left > 0 || t.rows.len() > before
+        })
+    }
+
+    /// Deletes all events of a topic, with its read mark and bookmarks.
+    pub(super) fn erase(&self, topic: TopicId) -> Result<(), StoreError> {
+        self.write_all(|state| drop(state.topics.remove(&topic)))
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        let mut state = self.state.lock().expect("no holder of the lock panics");
+        state.now = self.clock.now().unix;
+        let now = state.now;
+        state.topics.values_mut().for_each(|topic| topic.now = now);
+        state
+    }
+
+    fn read<T: Default>(
+        &self,
+        topic: TopicId,
+        read: impl FnOnce(&Topic) -> T,
+    ) -> Result<T, StoreError> {
+        self.read_all(|state| state.topics.get(&topic).map(read).unwrap_or_default())
+    }
+
+    fn read_all<T>(&self, read: impl FnOnce(&State) -> T) -> Result<T, StoreError> {
+        let state = self.state();
+        match state.is_closed {
+            true => Err(StoreError::Closed),
+            false => Ok(read(&state)),
+        }
+    }
+
+    fn write<T>(
+        &self,
+        topic: TopicId,
+        write: impl FnOnce(&mut Topic) -> T,
+    ) -> Result<T, StoreError> {
+        self.write_all(|state| {
+            let topic = state.topics.entry(topic).or_default();
+            topic.members.take();
+            write(topic)
+        })
+    }
+
+    fn write_all<T>(&self, write: impl FnOnce(&mut State) -> T) -> Result<T, StoreError> {
+        let mut state = self.state();
+        if state.is_closed {
+            return Err(StoreError::Closed);
+        }
+        state.count_write()?;
+        match state.fault {
+            Some(fault) => Err(fault.error()),
+            None => Ok(write(&mut state)),
+        }
+    }
+}
+
+#[async_trait]
+impl EventStore for MemoryStore {
+    async fn close(&self) -> Result<(), StoreError> {
+        self.state().is_closed = true;
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        EventLog as _, TopicBook as _,
+        testing::{book::MemoryBook, clock::ManualClock, contract},
+    };
+
+    fn store() -> MemoryStore {
+        MemoryStore::new(Arc::new(ManualClock::new(UnixMs(1_700_000_000_000))))
+    }
+
+    #[tokio::test]
+    async fn the_fake_keeps_the_contract_of_the_log() {
+        contract::event_log(|| async { Box::new(store()) }).await;
+    }
+
+    #[tokio::test]
+    async fn the_fake_keeps_the_contract_of_the_timeline() {
+        contract::timeline(|| async { Box::new(store()) }).await;
+    }
+
+    #[tokio::test]
+    async fn the_fake_keeps_the_contract_of_entries() {
+        contract::entry_store(|| async { Box::new(store()) }).await;
+    }
+
+    #[tokio::test]
+    async fn the_fake_keeps_the_contract_of_preferences() {
+        contract::preference_store(|| async { Box::new(store()) }).await;
+    }
+
+    #[tokio::test]
+    async fn the_fake_keeps_to_its_ceiling() {
+        contract::event_store_with_ceiling(|ceiling, clock| async move {
+            let store = Arc::new(match ceiling {
+                Some(bytes) => MemoryStore::new(clock).with_ceiling(bytes),
+                None => MemoryStore::new(clock),
+            });
+            (store.clone(), Box::new(MemoryBook::beside(store)))
+        })
+        .await;
+    }
+
+    #[tokio::test]
+    async fn faults_change_nothing_and_heal() {
+        let (store, topic) = (store(), TopicId([1; 32]));
+        let event = contract::event(1, "hi", UnixMs(1_000));
+        store.set_fault(Some(StoreFault::DiskFull));
+        let failed = store
+            .commit(topic, vec![event.clone()], Origin::Local)
+            .await;
+        assert!(matches!(failed, Err(StoreError::DiskFull(_))), "{failed:?}");
+        assert_eq!(store.count(topic).await.expect("readable"), 0);
+        store.set_fault(None);
+        let commits = store
+            .commit(topic, vec![event.clone()], Origin::Local)
+            .await;
+        assert_eq!(
+            commits.expect("healed"),
+            [Commit {
+                id: event.id(),
+                is_new: true
+            }]
+        );
+        assert_eq!(store.commit_calls().len(), 2);
+    }
+
+    #[tokio::test]
+    async fn a_fork_has_what_was_written_before_a_crash() {
+        let (store, topic) = (Arc::new(store()), TopicId([1; 32]));
+        let book = MemoryBook::beside(store.clone());
+        let [first, second] = [1, 2].map(|n| contract::event(1, "hi", UnixMs(n)));
+        let commit = async |store: &MemoryStore, event: &VerifiedEvent| {
+            let events = vec![event.clone()];
+            store.commit(topic, events, Origin::Local).await
+        };
+        store.crash_after(2);
+        commit(&store, &first).await.expect("before the crash");
+        let nodes = vec!["127.0.0.1:1".to_owned()];
+        let remembered = book.remember_dht_nodes(nodes.clone()).await;
+        remembered.expect("before the crash");
+        assert!(!store.has_crashed());
+        commit(&store, &second).await.expect_err("after the crash");
+        let forgotten = book.remember_dht_nodes(Vec::new()).await;
+        forgotten.expect_err("after the crash");
+        assert!(store.has_crashed());
+
+        let fork = Arc::new(store.fork(store.clock.clone()));
+        let book = book.fork(fork.clone());
+        assert_eq!(book.dht_nodes().await.expect("readable"), nodes);
+        commit(&fork, &second).await.expect("the fork works");
+        assert_eq!(fork.ids(topic), [first.id(), second.id()].into());
+        assert_eq!(store.ids(topic), [first.id()].into());
+    }
+
+    #[tokio::test]
+    async fn held_commits_wait_for_their_release() {
+        let (store, topic) = (store(), TopicId([1; 32]));
+        store.hold_commits();
+        let commit = store.commit(
+            topic,
+            vec![contract::event(1, "hi", UnixMs(1))],
+            Origin::Peer,
+        );
+        tokio::pin!(commit);
+        let waits = futures_util::poll!(&mut commit).is_pending();
+        assert!(waits && store.ids(topic).is_empty());
+        store.release_commits();
+        assert!(commit.await.expect("released")[0].is_new);
+    }
+}

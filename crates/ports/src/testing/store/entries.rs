@@ -1,0 +1,145 @@
+//! The fake's entries. Every query scans all rows.
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
+
+use async_trait::async_trait;
+use kukuri_domain::{EntryKey, Hlc, SignedEvent, TopicId, UnixMs, entry::EntryRank};
+
+use super::{MemoryStore, Row, State, Topic};
+use crate::{EntryPage, EntryStore, StoreError, StoredEntry};
+
+#[async_trait]
+impl EntryStore for MemoryStore {
+    async fn entries(
+        &self,
+        topic: TopicId,
+        page: EntryPage,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read_all(|state| state.entries(topic, &page))
+    }
+
+    async fn entries_of(
+        &self,
+        topic: TopicId,
+        keys: Vec<EntryKey>,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read_all(|state| state.entries_of(topic, &keys))
+    }
+
+    async fn entry_writes(
+        &self,
+        topic: TopicId,
+        key: EntryKey,
+        limit: u32,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read_all(|state| state.entry_writes(topic, &key, limit))
+    }
+
+    async fn entry_clock(&self, topic: TopicId) -> Result<Hlc, StoreError> {
+        self.read_all(|state| state.entry_clock(topic))
+    }
+
+    async fn withdraw_entries(
+        &self,
+        topic: TopicId,
+        after: UnixMs,
+    ) -> Result<Vec<(SignedEvent, bool)>, StoreError> {
+        self.write(topic, |t| t.withdraw_entries(after))
+    }
+}
+
+impl State {
+    /// Every write of a topic, by key and rank.
+    fn writes(&self, topic: TopicId) -> BTreeMap<(EntryKey, EntryRank), &Row> {
+        let rows = self.topics.get(&topic).into_iter();
+        let rows = rows.flat_map(|t| t.rows.values());
+        let writes = rows.filter_map(|row| {
+            let entry = row.event.entry()?;
+            Some(((entry.key, entry.rank), row))
+        });
+        writes.collect()
+    }
+
+    /// The greatest write of each key.
+    fn greatest(&self, topic: TopicId) -> BTreeMap<EntryKey, &Row> {
+        let writes = self.writes(topic).into_iter();
+        writes.map(|((key, _), row)| (key, row)).collect()
+    }
+
+    pub(super) fn entries(&self, topic: TopicId, page: &EntryPage) -> Vec<StoredEntry> {
+        let is_live = |row: &&Row| {
+            let entry = row.event.entry();
+            entry.is_some_and(|entry| entry.is_live(self.now))
+        };
+        let meant = self.greatest(topic).into_iter().filter(|(key, _)| {
+            key.as_str().starts_with(&page.prefix)
+                && page.after.as_ref().is_none_or(|after| key > after)
+        });
+        let live = meant.map(|(_, row)| row).filter(is_live);
+        let live = live.take(page.limit as usize);
+        live.map(|row| self.entry(row)).collect()
+    }
+
+    pub(super) fn entries_of(&self, topic: TopicId, keys: &[EntryKey]) -> Vec<StoredEntry> {
+        let greatest = self.greatest(topic).into_iter();
+        let meant = greatest.filter(|(key, _)| keys.contains(key));
+        meant.map(|(_, row)| self.entry(row)).collect()
+    }
+
+    pub(super) fn entry_writes(
+        &self,
+        topic: TopicId,
+        wanted: &EntryKey,
+        limit: u32,
+    ) -> Vec<StoredEntry> {
+        let writes = self.writes(topic).into_iter().rev();
+        let meant = writes.filter(|((key, _), _)| key == wanted);
+        let meant = meant.take(limit as usize);
+        meant.map(|(_, row)| self.entry(row)).collect()
+    }
+
+    pub(super) fn entry_clock(&self, topic: TopicId) -> Hlc {
+        let clocks = self.writes(topic).into_keys();
+        let clocks = clocks.map(|(_, rank)| rank.clock);
+        clocks.max().unwrap_or_default()
+    }
+
+    fn entry(&self, row: &Row) -> StoredEntry {
+        let stored = row.stored();
+        StoredEntry {
+            name: self.name(row.event.author()),
+            event: stored.event,
+            received_at: stored.received_at,
+            state: stored.state,
+        }
+    }
+}
+
+impl Topic {
+    pub(super) fn withdraw_entries(&mut self, after: UnixMs) -> Vec<(SignedEvent, bool)> {
+        let is_meant = |row: &Row| {
+            let is_unheld = row.own.as_ref().is_some_and(|own| own.holders.is_empty());
+            is_unheld && row.event.entry().is_some() && row.event.order().at() > after
+        };
+        let rank = |row: &Row| row.event.entry().map(|entry| entry.rank);
+        let gone = self.rows.extract_if(.., |_, row| is_meant(row));
+        let mut gone: Vec<Row> = gone.map(|(_, row)| row).collect();
+        gone.sort_by_key(|row| Reverse(rank(row)));
+        let mut keys = BTreeSet::new();
+        let withdrawn = gone.into_iter().map(|row| {
+            self.places.remove(&row.event.id());
+            let key = row.event.entry().map(|entry| entry.key);
+            let others = self.rows.values();
+            let mut others =
+                others.filter(|other| other.event.entry().map(|entry| entry.key) == key);
+            let is_beaten =
+                others.any(|other| rank(other) > rank(&row) || other.arrived > row.arrived);
+            let is_wanted = keys.insert(key) && !is_beaten;
+            (row.event, is_wanted)
+        });
+        withdrawn.collect()
+    }
+}

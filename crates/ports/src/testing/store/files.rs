@@ -1,0 +1,203 @@
+//! The fake's index of files. It computes the uses from the events at each query.
+
+use std::{cell::LazyCell, cmp::Reverse, collections::BTreeMap};
+
+use async_trait::async_trait;
+use kukuri_domain::{EntryKey, SignedEvent, TopicId, entry::EntryRank, file::FileHash};
+
+use super::{MemoryStore, Row, State, Topic};
+use crate::{
+    FileChange, FileIndex, FileKey, FileRecord, FileUse, FileUseQuery, ForgottenFile, StoreError,
+    UsedBy,
+};
+
+impl Topic {
+    fn counts(&self, row: &Row) -> bool {
+        let deleted_at = self.deleted_at(row.event.id(), row.event.author());
+        match row.event.entry() {
+            Some(entry) => entry.expires_at.is_none_or(|at| at > self.now),
+            None => !row.has_expired(self.now) && deleted_at.is_none(),
+        }
+    }
+
+    /// Of each key, the rank of its last write and of its last deletion.
+    fn last_writes(&self) -> BTreeMap<EntryKey, (Option<EntryRank>, Option<EntryRank>)> {
+        let mut last = BTreeMap::<EntryKey, (Option<EntryRank>, Option<EntryRank>)>::new();
+        for entry in self.rows.values().filter_map(|row| row.event.entry()) {
+            let (write, deletion) = last.entry(entry.key).or_default();
+            *write = Some(entry.rank).max(*write);
+            *deletion = entry.value.is_none().then_some(entry.rank).max(*deletion);
+        }
+        last
+    }
+}
+
+impl State {
+    fn uses(&self) -> Vec<FileUse> {
+        let mut uses = Vec::new();
+        for (topic, state) in &self.topics {
+            let last_writes = LazyCell::new(|| state.last_writes());
+            for row in state
+                .rows
+                .values()
+                .filter(|row| !row.files.is_empty() && state.counts(row))
+            {
+                let mut is_overwritten = false;
+                if let Some(entry) = row.event.entry() {
+                    let (write, deletion) = last_writes[&entry.key];
+                    if deletion > Some(entry.rank) {
+                        continue;
+                    }
+                    is_overwritten = write > Some(entry.rank);
+                }
+                uses.extend(row.files.iter().map(|(sequence, file)| FileUse {
+                    sequence: *sequence,
+                    key: FileKey {
+                        topic: *topic,
+                        file: *file,
+                    },
+                    event: row.event.order(),
+                    author: row.event.author(),
+                    by: UsedBy::of(&row.event),
+                    is_overwritten,
+                }));
+            }
+        }
+        uses.sort_by_key(|named| named.sequence);
+        uses
+    }
+}
+
+#[async_trait]
+impl FileIndex for MemoryStore {
+    async fn file_uses(&self, query: FileUseQuery) -> Result<Vec<FileUse>, StoreError> {
+        let mut uses = self.read_all(State::uses)?;
+        match query {
+            FileUseQuery::After { sequence, limit } => {
+                uses.retain(|named| named.sequence > sequence);
+                uses.truncate(limit as usize);
+            }
+            FileUseQuery::Of(key) => {
+                uses.retain(|named| named.key == key);
+                uses.sort_by_key(|named| named.event);
+            }
+            FileUseQuery::By(author) => uses.retain(|named| named.author == author),
+            FileUseQuery::Posts {
+                topic,
+                before,
+                limit,
+            } => {
+                uses.retain(|named| named.key.topic == topic && named.by == UsedBy::Post);
+                uses.retain(|named| before.is_none_or(|before| named.event < before));
+                uses.sort_by_key(|named| Reverse(named.event));
+                let posts = uses
+                    .chunk_by(|a, b| a.event == b.event)
+                    .take(limit as usize);
+                uses = posts.flatten().copied().collect();
+            }
+        }
+        Ok(uses)
+    }
+
+    async fn photo_events(&self) -> Result<Vec<(TopicId, SignedEvent)>, StoreError> {
+        self.read_all(|state| {
+            let mut latest = BTreeMap::new();
+            for (id, topic) in &state.topics {
+                for row in topic.rows.values() {
+                    if let Some(of) = row.event.photo_of().filter(|_| topic.counts(row)) {
+                        latest.insert((*id, row.event.author(), of), (*id, row.event.clone()));
+                    }
+                }
+            }
+            latest.into_values().collect()
+        })
+    }
+
+    async fn file_records(&self, mut keys: Vec<FileKey>) -> Result<Vec<FileRecord>, StoreError> {
+        keys.sort();
+        keys.dedup();
+        self.read_all(|state| {
+            keys.iter()
+                .filter_map(|key| state.files.get(key))
+                .cloned()
+                .collect()
+        })
+    }
+
+    async fn all_file_records(
+        &self,
+        hash: Option<FileHash>,
+    ) -> Result<Vec<FileRecord>, StoreError> {
+        let is_meant =
+            |record: &&FileRecord| hash.is_none_or(|hash| record.key.file.hash() == hash);
+        self.read_all(|state| state.files.values().filter(is_meant).cloned().collect())
+    }
+
+    async fn unused_file_records(&self) -> Result<Vec<FileRecord>, StoreError> {
+        self.read_all(|state| {
+            let mut unused = state.files.clone();
+            if !unused.is_empty() {
+                state
+                    .uses()
+                    .iter()
+                    .for_each(|named| drop(unused.remove(&named.key)));
+            }
+            unused.into_values().collect()
+        })
+    }
+
+    async fn change_files(&self, changes: Vec<(FileKey, FileChange)>) -> Result<(), StoreError> {
+        self.write_all(|state| {
+            for (key, change) in changes {
+                let changed = FileRecord::changed(state.files.remove(&key), key, &change);
+                state.files.extend(changed.map(|record| (key, record)));
+            }
+        })
+    }
+
+    async fn forgotten_files(
+        &self,
+        among: Option<Vec<FileHash>>,
+    ) -> Result<Vec<ForgottenFile>, StoreError> {
+        let is_meant = |one: &&ForgottenFile| {
+            among
+                .as_ref()
+                .is_none_or(|among| among.contains(&one.file.hash()))
+        };
+        let mut forgotten: Vec<_> = self.read_all(|state| {
+            state
+                .forgotten
+                .iter()
+                .rev()
+                .filter(is_meant)
+                .cloned()
+                .collect()
+        })?;
+        forgotten.sort_by_key(|one| Reverse(one.at));
+        Ok(forgotten)
+    }
+
+    async fn forget_files(&self, files: Vec<ForgottenFile>) -> Result<(), StoreError> {
+        self.write_all(|state| {
+            for new in files {
+                if state
+                    .forgotten
+                    .iter()
+                    .all(|old| old.file.hash() != new.file.hash())
+                {
+                    state.forgotten.push(new);
+                }
+            }
+        })
+    }
+
+    async fn unforget_file(&self, hash: FileHash) -> Result<bool, StoreError> {
+        self.write_all(|state| {
+            state
+                .forgotten
+                .extract_if(.., |one| one.file.hash() == hash)
+                .count()
+                > 0
+        })
+    }
+}

@@ -1,0 +1,314 @@
+//! The fake's event log. It computes the sync set from the rules after every write.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+};
+
+use async_trait::async_trait;
+use kukuri_domain::{
+    AuthorId, EventId, EventOrder, PeerId, TopicId, UnixMs, VerifiedEvent,
+    event::{
+        Meaning,
+        membership::{Member, deleted_at, is_deletable, replaces},
+    },
+    wire::SetSummary,
+};
+use tokio::sync::watch;
+
+use super::{MemoryStore, Row, State, StoreFault, Topic};
+use crate::{
+    COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError, StoreError,
+    StoredEvent,
+    sync_set::{Step, SyncSet},
+};
+
+#[async_trait]
+impl EventLog for MemoryStore {
+    fn set_user(&self, user: AuthorId) {
+        self.state().user = Some(user);
+    }
+
+    async fn commit(
+        &self,
+        topic: TopicId,
+        events: Vec<VerifiedEvent>,
+        origin: Origin,
+    ) -> Result<Vec<Commit>, StoreError> {
+        let ids = events.iter().map(VerifiedEvent::id).collect();
+        self.state().commit_calls.push((topic, ids, origin));
+        self.is_held
+            .subscribe()
+            .wait_for(|held| !held)
+            .await
+            .expect("the sender lives in `self`");
+        if let Some(room) = &mut self.state().room {
+            let left = room.checked_sub(events.len());
+            *room = left.ok_or_else(|| StoreFault::DiskFull.error())?;
+        }
+        let received_at = self.clock.now().unix;
+        let commits = self.write(topic, |t| {
+            let events = events.into_iter();
+            events.map(|e| t.put(e, origin, received_at)).collect()
+        })?;
+        if let Some(ceiling) = self.ceiling {
+            self.state().keep_to(ceiling, topic);
+        }
+        Ok(commits)
+    }
+
+    async fn newest(
+        &self,
+        topic: TopicId,
+        limit: u32,
+        before: Option<EventOrder>,
+    ) -> Result<Vec<StoredEvent>, StoreError> {
+        self.read(topic, |t| {
+            let newest = t
+                .rows
+                .iter()
+                .rev()
+                .filter(|(order, row)| before.is_none_or(|b| **order < b) && t.is_live(row));
+            newest
+                .take(limit as usize)
+                .map(|(_, row)| row.stored())
+                .collect()
+        })
+    }
+
+    async fn get(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<StoredEvent>, StoreError> {
+        let ids: BTreeSet<EventId> = ids.into_iter().collect();
+        self.read(topic, |t| {
+            let places = ids.iter().filter_map(|id| t.places.get(id));
+            places
+                .filter_map(|place| t.rows.get(place))
+                .map(Row::stored)
+                .collect()
+        })
+    }
+
+    async fn get_live(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<StoredEvent>, StoreError> {
+        let ids: BTreeSet<EventId> = ids.into_iter().collect();
+        self.read(topic, |t| {
+            let rows = ids.iter().filter_map(|id| t.rows.get(t.places.get(id)?));
+            rows.filter(|row| t.is_live(row)).map(Row::stored).collect()
+        })
+    }
+
+    async fn missing(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<EventId>, StoreError> {
+        let held = self.read(topic, |t| t.places.keys().copied().collect::<BTreeSet<_>>())?;
+        Ok(ids.into_iter().filter(|id| !held.contains(id)).collect())
+    }
+
+    async fn count(&self, topic: TopicId) -> Result<u64, StoreError> {
+        self.read(topic, |t| t.rows.len() as u64)
+    }
+
+    async fn record_sent(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        neighbours: u32,
+    ) -> Result<(), StoreError> {
+        self.write(topic, |t| {
+            for id in ids {
+                // A broadcast that reached nobody tells nothing about an earlier one.
+                if let Some(own) = t.own_mut(&id).filter(|_| neighbours > 0) {
+                    own.sent_to = neighbours;
+                }
+            }
+        })
+    }
+
+    async fn record_held(
+        &self,
+        topic: TopicId,
+        peer: PeerId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<(EventId, PostState)>, StoreError> {
+        let now = self.clock.now().unix;
+        self.write(topic, |t| {
+            let mut grown = Vec::new();
+            for id in ids {
+                if let Some(own) = t.own_mut(&id)
+                    && own.add_holder(peer, now)
+                {
+                    grown.push((id, own.state()));
+                }
+            }
+            grown
+        })
+    }
+
+    async fn record_synced(
+        &self,
+        topic: TopicId,
+        peer: PeerId,
+        written: Range<UnixMs>,
+    ) -> Result<Vec<(EventId, PostState)>, StoreError> {
+        let now = self.clock.now().unix;
+        self.write(topic, |t| t.record_synced(peer, written, now))
+    }
+
+    async fn receipts(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        limit: u32,
+    ) -> Result<BTreeMap<EventId, Vec<Receipt>>, StoreError> {
+        self.read(topic, |t| {
+            let of_event = |id: EventId| {
+                let holders = t.row(&id)?.own.as_ref()?.holders.iter();
+                let receipts = holders.map(|(peer, at)| Receipt {
+                    peer: *peer,
+                    at: Some(*at),
+                });
+                Some((id, receipts.take(limit as usize).collect()))
+            };
+            ids.into_iter().filter_map(of_event).collect()
+        })
+    }
+
+    async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError> {
+        self.read(topic, |t| {
+            let unsent = t
+                .rows
+                .values()
+                .filter(|r| r.own.as_ref().is_some_and(|o| o.sent_to == 0) && t.is_live(r));
+            unsent.take(limit as usize).map(Row::stored).collect()
+        })
+    }
+
+    async fn horizon(&self, topic: TopicId) -> Result<watch::Receiver<UnixMs>, StoreError> {
+        let mut state = self.state();
+        match state.is_closed {
+            true => Err(StoreError::Closed),
+            false => Ok(state.topics.entry(topic).or_default().horizon.subscribe()),
+        }
+    }
+
+    async fn sync_summary(
+        &self,
+        topic: TopicId,
+        cut: UnixMs,
+        since: UnixMs,
+    ) -> Result<SetSummary, StoreError> {
+        self.read_all(|state| state.sync_set(topic).summary(cut, since))
+    }
+
+    async fn reconcile(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+        answer: Option<Vec<u8>>,
+    ) -> Result<Step, ReconcileError> {
+        let set = self.read_all(|state| state.sync_set(topic))?;
+        Ok(set.step(since, answer.as_deref())?)
+    }
+
+    async fn reconcile_answer(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+        message: Vec<u8>,
+    ) -> Result<Vec<u8>, ReconcileError> {
+        let set = self.read_all(|state| state.sync_set(topic))?;
+        Ok(set.respond(since, &message)?)
+    }
+}
+
+impl State {
+    pub(super) fn sync_set(&self, topic: TopicId) -> SyncSet {
+        let Some(topic) = self.topics.get(&topic) else {
+            return SyncSet::default();
+        };
+        let members = || topic.rows.values().map(|row| topic.member(row)).collect();
+        let members = topic.members.get_or_init(members).iter().copied();
+        let mut set = SyncSet::new(members, self.now);
+        set.forget_before(topic.horizon());
+        set
+    }
+}
+
+impl Topic {
+    /// See [`crate::EventLog::get_live`].
+    pub(super) fn is_live(&self, row: &Row) -> bool {
+        let (id, author) = (row.event.id(), row.event.author());
+        let deletes = |other: &Row| {
+            other.event.author() == author
+                && other.event.order().at() >= row.event.order().at()
+                && matches!(other.event.meaning(), Meaning::Deletion { targets } if targets.contains(&id))
+        };
+        let is_deleted = || {
+            is_deletable(row.event.kind(), row.event.member().is_keyed())
+                && self.rows.values().any(deletes)
+        };
+        let until = self.member(row).until;
+        until.is_none_or(|until| until > self.now && !(row.own.is_some() && is_deleted()))
+    }
+
+    /// A row as the set sees it, with what others did to it.
+    pub(super) fn member(&self, row: &Row) -> Member {
+        let event = &row.event;
+        let mut member = event.member();
+        let at = member.order.at();
+        let others = self.rows.values().map(|other| &other.event);
+        if let Some(this) = event.entry() {
+            let theirs = others.filter_map(|other| other.entry());
+            let same = theirs.filter(|other| other.key == this.key);
+            for greater in same.filter(|other| other.rank > this.rank) {
+                member.lose(this.rank, greater.rank);
+            }
+            return member;
+        }
+        for other in others.filter(|other| other.author() == event.author()) {
+            let other_at = other.order().at();
+            match other.meaning() {
+                Meaning::Deletion { targets }
+                    if is_deletable(event.kind(), member.is_keyed())
+                        && targets.contains(&event.id()) =>
+                {
+                    if let Some(until) = deleted_at(member.order, other_at) {
+                        member.end(until);
+                    }
+                }
+                _ if event.place().is_some()
+                    && other.place() == event.place()
+                    && replaces((other_at, other.id()), (at, event.id())) =>
+                {
+                    member.surpass(other_at);
+                    member.end(other_at);
+                }
+                _ => {}
+            }
+        }
+        member
+    }
+
+    pub(super) fn horizon(&self) -> UnixMs {
+        *self.horizon.borrow()
+    }
+
+    pub(super) fn record_synced(
+        &mut self,
+        peer: PeerId,
+        written: Range<UnixMs>,
+        now: UnixMs,
+    ) -> Vec<(EventId, PostState)> {
+        let own = self.rows.iter_mut().rev();
+        let own = own.filter(|(order, _)| written.contains(&order.at()));
+        let own = own.filter_map(|(order, row)| Some((order.id, row.own.as_mut()?)));
+        let mut grown = Vec::new();
+        for (id, own) in own {
+            if own.add_holder(peer, now) {
+                grown.push((id, own.state()));
+            }
+        }
+        grown.truncate(COMPLETE_SHOWN_MAX);
+        grown
+    }
+}

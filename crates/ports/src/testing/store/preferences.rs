@@ -1,0 +1,107 @@
+//! The fake's read marks, bookmarks and muted authors.
+
+use std::cmp::Reverse;
+
+use async_trait::async_trait;
+use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Meaning};
+
+use super::{MemoryStore, Row, State, Topic};
+use crate::{BookmarkRecord, PreferenceStore, StoreError, StoredBookmark};
+
+#[async_trait]
+impl PreferenceStore for MemoryStore {
+    async fn mark_read(&self, topic: TopicId, up_to: EventOrder) -> Result<(), StoreError> {
+        self.write(topic, |t| t.read_up_to = t.read_up_to.max(Some(up_to)))
+    }
+
+    async fn read_marks(&self) -> Result<Vec<(TopicId, EventOrder)>, StoreError> {
+        self.read_all(|state| {
+            let topics = state.topics.iter();
+            let marks = topics.filter_map(|(id, topic)| Some((*id, topic.read_up_to?)));
+            marks.collect()
+        })
+    }
+
+    async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, StoreError> {
+        self.write(note.topic, |t| t.set_bookmark(note))
+    }
+
+    async fn bookmark_records(&self) -> Result<Vec<BookmarkRecord>, StoreError> {
+        self.read_all(|state| {
+            let notes = state.topics.values().flat_map(|t| t.bookmarks.values());
+            notes.cloned().collect()
+        })
+    }
+
+    async fn bookmarks(
+        &self,
+        reader: AuthorId,
+        limit: u32,
+        before: Option<UnixMs>,
+    ) -> Result<Vec<StoredBookmark>, StoreError> {
+        self.read_all(|state| state.bookmarks(reader, limit, before))
+    }
+
+    async fn mute(&self, author: AuthorId) -> Result<bool, StoreError> {
+        self.write_all(|state| state.muted.insert(author))
+    }
+
+    async fn unmute(&self, author: AuthorId) -> Result<bool, StoreError> {
+        self.write_all(|state| state.muted.remove(&author))
+    }
+
+    async fn muted(&self) -> Result<Vec<AuthorId>, StoreError> {
+        self.read_all(|state| state.muted.iter().copied().collect())
+    }
+}
+
+impl Topic {
+    pub(super) fn set_bookmark(&mut self, note: BookmarkRecord) -> bool {
+        let known = self.bookmarks.get(&note.post);
+        let counts = known.is_none_or(|known| note.replaces(known));
+        if counts {
+            self.bookmarks.insert(note.post, note);
+        }
+        counts
+    }
+
+    pub(super) fn bookmarked_at(&self, post: EventId) -> Option<UnixMs> {
+        let note = self.bookmarks.get(&post)?;
+        note.is_kept.then_some(note.at)
+    }
+
+    /// Whether a post is kept, or what its author made of it.
+    pub(super) fn is_bookmarked(&self, row: &Row) -> bool {
+        let post = match row.event.meaning() {
+            Meaning::Edit { target, .. } => target,
+            _ => row.event.id(),
+        };
+        self.bookmarked_at(post).is_some()
+    }
+}
+
+impl State {
+    pub(super) fn bookmarks(
+        &self,
+        reader: AuthorId,
+        limit: u32,
+        before: Option<UnixMs>,
+    ) -> Vec<StoredBookmark> {
+        let mut kept = Vec::new();
+        for t in self.topics.values() {
+            for note in t.bookmarks.values() {
+                let is_asked_for = note.is_kept && before.is_none_or(|before| note.at < before);
+                let is_muted = t.row(&note.post).is_some_and(|row| self.is_muted(row));
+                if is_asked_for && !is_muted {
+                    kept.push(StoredBookmark {
+                        note: note.clone(),
+                        post: t.post(&note.post).map(|row| self.seen(t, row, reader)),
+                    });
+                }
+            }
+        }
+        kept.sort_by_key(|kept| Reverse((kept.note.at, kept.note.topic, kept.note.post)));
+        kept.truncate(limit as usize);
+        kept
+    }
+}

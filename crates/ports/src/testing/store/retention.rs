@@ -1,0 +1,143 @@
+//! The fake's ceiling. It measures a topic anew after every commit.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    AuthorId, EventOrder, TopicId, UnixMs,
+    event::{Meaning, is_post},
+};
+
+use super::{Row, State, Topic};
+use crate::{AuthorBehind, FileKey, TopicSummary, horizon_max, kept_bytes, spared_authors};
+
+/// What an event takes beside its texts, about.
+const ROW_BYTES: u64 = 512;
+
+fn bytes_of(row: &Row) -> u64 {
+    let tags = row.event.tags().flatten();
+    let tags: usize = tags.map(|text| text.len()).sum();
+    ROW_BYTES + (tags + row.event.content().len()) as u64
+}
+
+impl State {
+    /// Keeps a topic to the ceiling.
+    pub(super) fn keep_to(&mut self, ceiling: u64, id: TopicId) {
+        let (Some(user), Some(topic)) = (self.user, self.topics.get(&id)) else {
+            return;
+        };
+        if topic.sizes().recent_bytes() <= ceiling {
+            return;
+        }
+        let horizon = topic.next_horizon(ceiling);
+        let spared = self.spared(topic, horizon, user, ceiling);
+        let goes = |row: &&Row| {
+            let member = topic.member(row);
+            let is_spared = || spared.contains(&row.event.author()) || self.stays(id, row, user);
+            member.is_behind(horizon) && (member.is_keyed() || !is_spared())
+        };
+        let gone = topic.rows.values().filter(goes);
+        let gone: Vec<EventOrder> = gone.map(|row| row.event.order()).collect();
+        let topic = self.topics.entry(id).or_default();
+        topic.horizon.send_replace(horizon);
+        topic.remove(&gone);
+    }
+
+    fn spared(
+        &self,
+        topic: &Topic,
+        horizon: UnixMs,
+        user: AuthorId,
+        ceiling: u64,
+    ) -> BTreeSet<AuthorId> {
+        if topic.is_private {
+            return BTreeSet::new();
+        }
+        let mut sums: BTreeMap<AuthorId, u64> = BTreeMap::new();
+        for row in topic.rows.values() {
+            if row.event.order().at() < horizon && !row.event.member().is_keyed() {
+                *sums.entry(row.event.author()).or_default() += bytes_of(row);
+            }
+        }
+        sums.retain(|author, _| !self.muted.contains(author));
+        let authors = sums.into_iter().map(|(author, bytes)| AuthorBehind {
+            author,
+            bytes,
+            first_seen: topic.first_seen.get(&author).copied(),
+        });
+        spared_authors(authors.collect(), user, ceiling)
+    }
+
+    /// Whether an event stays behind the horizon whoever is spared.
+    fn stays(&self, id: TopicId, row: &Row, user: AuthorId) -> bool {
+        let (topic, author) = (&self.topics[&id], row.event.author());
+        let post = match row.event.meaning() {
+            Meaning::Edit { target, .. } => topic.row(&target),
+            _ => Some(row),
+        };
+        let is_kept = |file| {
+            let record = self.files.get(&FileKey { topic: id, file });
+            (topic.is_private && author == user) || record.is_some_and(|record| record.is_kept)
+        };
+        let has_kept_file = post.is_some_and(|post| {
+            is_post(post.event.kind())
+                && post.event.author() == author
+                && post.files.iter().any(|(_, file)| is_kept(*file))
+                && topic.deleted_at(post.event.id(), author).is_none()
+        });
+        let is_unsent = row.own.as_ref().is_some_and(|own| own.sent_to == 0);
+        is_unsent || has_kept_file || topic.is_bookmarked(row)
+    }
+}
+
+impl Topic {
+    /// A summary that has only the sizes.
+    pub(super) fn sizes(&self) -> TopicSummary {
+        let (mut sizes, horizon) = (TopicSummary::default(), self.horizon());
+        for row in self.rows.values() {
+            let bytes = bytes_of(row);
+            sizes.bytes += bytes;
+            if !row.event.member().is_keyed() {
+                sizes.spared_bytes += bytes * u64::from(row.event.order().at() < horizon);
+            } else if self.member(row).needed_until().is_none() {
+                sizes.current_bytes += bytes;
+            }
+        }
+        sizes
+    }
+
+    /// The earliest horizon that leaves no more recent events than a full topic keeps.
+    fn next_horizon(&self, ceiling: u64) -> UnixMs {
+        let (mut bytes, mut horizon) = (self.sizes().recent_bytes(), self.horizon());
+        let recent = self.rows.values().filter_map(|row| {
+            let member = self.member(row);
+            let until = member.needed_until()?;
+            (member.is_keyed() || until >= horizon).then(|| (until, bytes_of(row)))
+        });
+        let mut recent = Vec::from_iter(recent);
+        recent.sort();
+        for (until, size) in recent {
+            if bytes <= kept_bytes(ceiling) || until >= horizon_max(self.now) {
+                break;
+            }
+            bytes -= size;
+            horizon = horizon.max(UnixMs(until.0 + 1));
+        }
+        horizon
+    }
+
+    fn remove(&mut self, gone: &[EventOrder]) {
+        self.members.take();
+        let mut authors = BTreeSet::new();
+        for order in gone {
+            authors.extend(self.rows.remove(order).map(|row| row.event.author()));
+            self.places.remove(&order.id);
+        }
+        for Row { event, .. } in self.rows.values() {
+            if is_post(event.kind()) || event.place().is_some() {
+                authors.remove(&event.author());
+            }
+        }
+        self.first_seen
+            .retain(|author, _| !authors.contains(author));
+    }
+}

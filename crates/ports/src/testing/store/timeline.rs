@@ -1,0 +1,587 @@
+//! The fake's timeline. Every query scans all rows: the plain reference for the adapter's indexes.
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+    ops::RangeInclusive,
+};
+
+use async_trait::async_trait;
+use kukuri_domain::{
+    AuthorId, EventId, EventOrder, TopicId, UnixMs,
+    event::{Meaning, Profile, Reply, find_in_post, is_post},
+    search::SearchQuery,
+};
+
+use super::{MemoryStore, Row, State, Topic};
+use crate::{
+    DELETED_SHOWN_MS, Edited, InboxItem, InboxReason, LastReply, Page, REACTORS_NAMED_MAX,
+    ReactionCount, ReplySummary, SearchHit, StoreError, StoredPost, StoredProfile, Timeline,
+    TopicSummary,
+};
+
+#[async_trait]
+impl Timeline for MemoryStore {
+    async fn posts(
+        &self,
+        topic: TopicId,
+        page: Page,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        self.read_all(|state| state.page(topic, page, reader))
+    }
+
+    async fn thread(
+        &self,
+        topic: TopicId,
+        root: EventId,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        self.read_all(|state| state.thread(topic, root, limit, reader))
+    }
+
+    async fn posts_by_id(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        self.read_all(|state| state.by_id(topic, &ids, reader))
+    }
+
+    async fn posts_within(
+        &self,
+        topic: TopicId,
+        ids: RangeInclusive<EventId>,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        self.read_all(|state| state.within(topic, &ids, limit, reader))
+    }
+
+    async fn targets_of(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<Vec<EventId>, StoreError> {
+        self.read_all(|state| state.targets_of(topic, &ids))
+    }
+
+    async fn edits_of(&self, topic: TopicId, post: EventId) -> Result<Vec<EventId>, StoreError> {
+        self.read_all(|state| state.edits_of(topic, post))
+    }
+
+    async fn profile(&self, author: AuthorId) -> Result<Option<StoredProfile>, StoreError> {
+        self.read_all(|state| state.profile(author))
+    }
+
+    async fn profile_in(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+    ) -> Result<Option<StoredProfile>, StoreError> {
+        self.read_all(|state| state.profile_in(state.topics.get(&topic)?, author))
+    }
+
+    async fn record_profile(
+        &self,
+        author: AuthorId,
+        profile: Profile,
+        at: UnixMs,
+    ) -> Result<(), StoreError> {
+        self.write_all(|state| {
+            let noted = state.profiles.entry(author).or_insert(StoredProfile {
+                profile: profile.clone(),
+                at,
+            });
+            if at > noted.at {
+                *noted = StoredProfile { profile, at };
+            }
+        })
+    }
+
+    async fn names(&self, limit: u32) -> Result<Vec<(AuthorId, String)>, StoreError> {
+        self.read_all(|state| state.names(limit))
+    }
+
+    async fn authors_within(
+        &self,
+        topic: TopicId,
+        keys: RangeInclusive<AuthorId>,
+        limit: u32,
+    ) -> Result<Vec<AuthorId>, StoreError> {
+        self.read_all(|state| {
+            let rows = state.topics.get(&topic).into_iter();
+            let posts = rows.flat_map(|t| t.rows.values());
+            let posts = posts.filter(|row| is_post(row.event.kind()));
+            let authors = posts.map(|row| row.event.author());
+            let authors: BTreeSet<AuthorId> =
+                authors.filter(|author| keys.contains(author)).collect();
+            authors.into_iter().take(limit as usize).collect()
+        })
+    }
+
+    async fn search(
+        &self,
+        topics: Vec<TopicId>,
+        query: SearchQuery,
+        limit: u32,
+        before: Option<EventOrder>,
+        reader: AuthorId,
+    ) -> Result<Vec<SearchHit>, StoreError> {
+        self.read_all(|state| {
+            let mut found = Vec::new();
+            for topic in BTreeSet::from_iter(topics) {
+                let Some(t) = state.topics.get(&topic) else {
+                    continue;
+                };
+                for row in state.shown(topic) {
+                    if before.is_none_or(|before| row.event.order() < before)
+                        && !state.is_deleted(topic, row)
+                        && let stored = state.seen(t, row, reader)
+                        && let files = row.event.files()
+                        && let Some(matches) = find_in_post(&query, stored.text(), &files)
+                    {
+                        found.push(SearchHit {
+                            topic,
+                            stored,
+                            matches,
+                        });
+                    }
+                }
+            }
+            found.sort_by_key(|f| (Reverse(f.stored.event.order()), f.topic));
+            found.truncate(limit as usize);
+            found
+        })
+    }
+
+    async fn inbox(
+        &self,
+        topics: Vec<TopicId>,
+        reader: AuthorId,
+        limit: u32,
+        before: Option<UnixMs>,
+    ) -> Result<Vec<InboxItem>, StoreError> {
+        self.read_all(|state| state.inbox(&BTreeSet::from_iter(topics), reader, limit, before))
+    }
+
+    async fn summary(&self, topic: TopicId, reader: AuthorId) -> Result<TopicSummary, StoreError> {
+        let summary = self.read_all(|state| state.summary(topic, reader))?;
+        Ok(TopicSummary {
+            bytes_max: self.ceiling,
+            ..summary
+        })
+    }
+}
+
+impl Topic {
+    pub(super) fn row(&self, id: &EventId) -> Option<&Row> {
+        self.rows.get(self.places.get(id)?)
+    }
+
+    /// A post that a reader may see.
+    pub(super) fn post(&self, id: &EventId) -> Option<&Row> {
+        self.row(id).filter(|row| row.is_post_at(self.now))
+    }
+
+    /// The first post of the thread that a post answers in.
+    fn root(&self, row: &Row) -> Option<EventId> {
+        let mut root = named_root(row)?;
+        while let Some(upper) = self.row(&root).and_then(named_root) {
+            root = upper;
+        }
+        Some(root)
+    }
+
+    fn is_in_a_thread_only(&self, row: &Row) -> bool {
+        self.root(row)
+            .is_some_and(|root| self.post(&root).is_some())
+    }
+
+    pub(super) fn deleted_at(&self, id: EventId, author: AuthorId) -> Option<UnixMs> {
+        let deletions = self.rows.values().filter(|row| {
+            row.event.author() == author
+                && matches!(row.event.meaning(), Meaning::Deletion { targets } if targets.contains(&id))
+        });
+        deletions.map(|row| row.event.order().at()).min()
+    }
+
+    fn is_deleted(&self, row: &Row) -> bool {
+        let (id, author) = (row.event.id(), row.event.author());
+        self.deleted_at(id, author).is_some()
+    }
+
+    /// What the author of a post made of it, the latest first.
+    fn edits(&self, post: &Row) -> impl Iterator<Item = Edited> {
+        let (id, author) = (post.event.id(), post.event.author());
+        let rows = self.rows.values().rev();
+        let own = rows.filter(move |row| {
+            row.event.author() == author && !row.has_expired(self.now) && !self.is_deleted(row)
+        });
+        own.filter_map(move |row| match row.event.meaning() {
+            Meaning::Edit { target, text } if target == id => Some(Edited {
+                id: row.event.id(),
+                text: text.to_owned(),
+                at: row.event.order().at(),
+            }),
+            _ => None,
+        })
+    }
+
+    /// Why an answer of somebody else is for this reader, if it is.
+    fn why_in_inbox(&self, row: &Row, reply: Reply, reader: AuthorId) -> Option<InboxReason> {
+        let is_own = |id: &EventId| self.row(id).is_some_and(|row| row.event.author() == reader);
+        let root = self.root(row)?;
+        let is_begun = is_own(&root);
+        let has_written = is_begun || self.answers(root).any(|row| row.event.author() == reader);
+        let key = reader.to_string();
+        let is_named = row.event.tags().flatten().any(|part| *part == key);
+        let is_theirs = is_begun || (has_written && is_named);
+        is_theirs.then(|| match is_own(&reply.parent) {
+            true => InboxReason::Answer,
+            false => InboxReason::Thread,
+        })
+    }
+
+    fn answers(&self, root: EventId) -> impl Iterator<Item = &Row> {
+        let posts = self.rows.values();
+        posts.filter(move |row| row.is_post_at(self.now) && self.root(row) == Some(root))
+    }
+}
+
+fn named_root(row: &Row) -> Option<EventId> {
+    match row.event.meaning() {
+        Meaning::Post {
+            reply: Some(Reply { root, .. }),
+        } => Some(root),
+        _ => None,
+    }
+}
+
+impl State {
+    /// The topic's rows that a reader sees, newest first.
+    fn shown(&self, topic: TopicId) -> impl Iterator<Item = &Row> {
+        let rows = self.topics.get(&topic).into_iter();
+        rows.flat_map(|t| t.rows.values().rev())
+            .filter(|row| row.is_post_at(self.now) && !self.muted.contains(&row.event.author()))
+    }
+
+    fn summary(&self, topic: TopicId, reader: AuthorId) -> TopicSummary {
+        let Some(t) = self.topics.get(&topic) else {
+            return TopicSummary::default();
+        };
+        let is_unread =
+            |row: &&Row| row.event.author() != reader && Some(row.event.order()) > t.read_up_to;
+        TopicSummary {
+            events: t.rows.len() as u64,
+            posts: t.rows.values().filter(|r| r.is_post_at(t.now)).count() as u64,
+            unread: self.shown(topic).filter(is_unread).count() as u64,
+            last_post_at: self.shown(topic).next().map(|row| row.event.order().at()),
+            horizon: t.horizon(),
+            ..t.sizes()
+        }
+    }
+
+    pub(super) fn page(&self, topic: TopicId, page: Page, reader: AuthorId) -> Vec<StoredPost> {
+        let Some(t) = self.topics.get(&topic) else {
+            return Vec::new();
+        };
+        let long_ago = UnixMs(self.now.0.saturating_sub(DELETED_SHOWN_MS));
+        let is_asked_for = |row: &&Row| {
+            let order = row.event.order();
+            let is_gone = t
+                .deleted_at(order.id, row.event.author())
+                .is_some_and(|at| at <= long_ago);
+            page.before.is_none_or(|before| order < before)
+                && page
+                    .author
+                    .is_none_or(|author| row.event.author() == author)
+                && !(page.roots && t.is_in_a_thread_only(row))
+                && (!is_gone || (page.author.is_none() && t.answers(order.id).next().is_some()))
+        };
+        let asked = self.shown(topic).filter(is_asked_for);
+        let asked = asked.take(page.limit as usize);
+        asked.map(|row| self.seen(t, row, reader)).collect()
+    }
+
+    pub(super) fn thread(
+        &self,
+        topic: TopicId,
+        root: EventId,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Vec<StoredPost> {
+        let Some(t) = self.topics.get(&topic) else {
+            return Vec::new();
+        };
+        let answers: Vec<&Row> = t.answers(root).filter(|row| !self.is_muted(row)).collect();
+        let first = answers.len().saturating_sub(limit as usize);
+        let thread = t
+            .post(&root)
+            .into_iter()
+            .chain(answers[first..].iter().copied());
+        thread.map(|row| self.seen(t, row, reader)).collect()
+    }
+
+    pub(super) fn by_id(
+        &self,
+        topic: TopicId,
+        ids: &[EventId],
+        reader: AuthorId,
+    ) -> Vec<StoredPost> {
+        let Some(t) = self.topics.get(&topic) else {
+            return Vec::new();
+        };
+        let held = ids.iter().filter_map(|id| t.post(id));
+        held.map(|row| self.seen(t, row, reader)).collect()
+    }
+
+    pub(super) fn within(
+        &self,
+        topic: TopicId,
+        ids: &RangeInclusive<EventId>,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Vec<StoredPost> {
+        let Some(t) = self.topics.get(&topic) else {
+            return Vec::new();
+        };
+        let held = t.places.keys().filter(|id| ids.contains(id));
+        let mut held: Vec<&Row> = held.filter_map(|id| t.post(id)).collect();
+        held.sort_by_key(|row| row.event.id());
+        let held = held.into_iter().take(limit as usize);
+        held.map(|row| self.seen(t, row, reader)).collect()
+    }
+
+    /// See `Timeline::inbox`.
+    pub(super) fn inbox(
+        &self,
+        topics: &BTreeSet<TopicId>,
+        reader: AuthorId,
+        limit: u32,
+        before: Option<UnixMs>,
+    ) -> Vec<InboxItem> {
+        let mut all = Vec::new();
+        for topic in topics {
+            let Some(t) = self.topics.get(topic) else {
+                continue;
+            };
+            let mut items = Vec::new();
+            let is_shown = |row: &&Row| {
+                row.event.author() != reader
+                    && !self.is_muted(row)
+                    && !t.is_deleted(row)
+                    && !row.has_expired(self.now)
+            };
+            let mut reacted: BTreeMap<EventId, (&Row, BTreeSet<AuthorId>)> = BTreeMap::new();
+            for row in t.rows.values().filter(is_shown) {
+                match row.event.meaning() {
+                    Meaning::Post { reply } => {
+                        let reason = reply.and_then(|reply| t.why_in_inbox(row, reply, reader));
+                        let reason = reason.or_else(|| {
+                            let quote = row.event.quote()?;
+                            let is_own = quote.author == Some(reader)
+                                && self.topics.values().any(|t| {
+                                    let quoted = t.row(&quote.id);
+                                    quoted.is_some_and(|row| row.event.author() == reader)
+                                });
+                            let reason = match reply {
+                                None => InboxReason::Quote,
+                                Some(_) => InboxReason::Thread,
+                            };
+                            is_own.then_some(reason)
+                        });
+                        items.extend(reason.map(|reason| (reason, row, 0, row)));
+                    }
+                    Meaning::Reaction { target, .. } => {
+                        let (last, who) = reacted
+                            .entry(target)
+                            .or_insert_with(|| (row, BTreeSet::new()));
+                        *last = row;
+                        who.insert(row.event.author());
+                    }
+                    _ => {}
+                }
+            }
+            for (target, (last, who)) in reacted {
+                let own = t.post(&target).filter(|post| post.event.author() == reader);
+                let Some(post) = own.filter(|post| !t.is_deleted(post)) else {
+                    continue;
+                };
+                let others = u32::try_from(who.len() - 1).expect("few");
+                items.push((InboxReason::Reaction, last, others, post));
+            }
+            all.extend(
+                items
+                    .into_iter()
+                    .map(|(reason, last, others, post)| InboxItem {
+                        topic: *topic,
+                        reason,
+                        at: last.event.order().at(),
+                        by: last.event.author(),
+                        name: self.name(last.event.author()),
+                        others,
+                        reaction: match last.event.meaning() {
+                            Meaning::Reaction { content, .. } => Some(content.to_owned()),
+                            _ => None,
+                        },
+                        post: self.seen(t, post, reader),
+                    }),
+            );
+        }
+        all.retain(|item: &InboxItem| before.is_none_or(|before| item.at < before));
+        all.sort_by_key(|item| Reverse((item.at, item.post.event.id())));
+        all.truncate(limit as usize);
+        all
+    }
+
+    pub(super) fn targets_of(&self, topic: TopicId, ids: &[EventId]) -> Vec<EventId> {
+        let Some(t) = self.topics.get(&topic) else {
+            return Vec::new();
+        };
+        let target = |id: &EventId| match t.row(id)?.event.meaning() {
+            Meaning::Reaction { target, .. } | Meaning::Edit { target, .. } => Some(target),
+            _ => None,
+        };
+        ids.iter().filter_map(target).collect()
+    }
+
+    pub(super) fn edits_of(&self, topic: TopicId, post: EventId) -> Vec<EventId> {
+        let t = self.topics.get(&topic);
+        let post = t.and_then(|t| Some((t, t.post(&post)?)));
+        let edits = post.map(|(t, post)| t.edits(post).map(|edit| edit.id).collect());
+        edits.unwrap_or_default()
+    }
+
+    /// Whether a search passes over a post.
+    pub(super) fn is_deleted(&self, topic: TopicId, row: &Row) -> bool {
+        self.topics.get(&topic).is_some_and(|t| t.is_deleted(row))
+    }
+
+    pub(super) fn seen(&self, t: &Topic, row: &Row, reader: AuthorId) -> StoredPost {
+        let quote = self.quote(t, &row.event, row.received_at, reader);
+        StoredPost {
+            quote,
+            ..self.seen_alone(t, row, reader)
+        }
+    }
+
+    /// Without what it quotes.
+    pub(super) fn seen_alone(&self, t: &Topic, row: &Row, reader: AuthorId) -> StoredPost {
+        let (id, author) = (row.event.id(), row.event.author());
+        let stored = row.stored();
+        StoredPost {
+            event: stored.event,
+            received_at: stored.received_at,
+            state: stored.state,
+            name: self.name(author),
+            answers: self.count_answers(t, id),
+            reactions: self.count_reactions(t, id, reader),
+            deleted_at: t.deleted_at(id, author),
+            edited: t.edits(row).next(),
+            bookmarked_at: t.bookmarked_at(id),
+            quote: None,
+        }
+    }
+
+    pub(super) fn is_muted(&self, row: &Row) -> bool {
+        self.muted.contains(&row.event.author())
+    }
+
+    fn count_answers(&self, t: &Topic, root: EventId) -> ReplySummary {
+        let answers = t.answers(root);
+        let counted = answers.filter(|row| !self.is_muted(row) && !t.is_deleted(row));
+        let counted: Vec<&Row> = counted.collect();
+        ReplySummary {
+            count: u32::try_from(counted.len()).expect("few"),
+            last: counted.last().map(|row| LastReply {
+                author: row.event.author(),
+                name: self.name(row.event.author()),
+                at: row.event.order().at(),
+            }),
+        }
+    }
+
+    fn count_reactions(&self, t: &Topic, id: EventId, reader: AuthorId) -> Vec<ReactionCount> {
+        // Later ones of the same author take the place of earlier ones.
+        let mut latest: BTreeMap<(&str, AuthorId), &Row> = BTreeMap::new();
+        let is_there = |row: &&Row| !self.is_muted(row) && !row.has_expired(t.now);
+        for row in t.rows.values().filter(is_there) {
+            if let Meaning::Reaction { target, content } = row.event.meaning()
+                && target == id
+            {
+                latest.insert((content, row.event.author()), row);
+            }
+        }
+        let mut counts: Vec<ReactionCount> = Vec::new();
+        for ((content, author), row) in latest {
+            if t.is_deleted(row) {
+                continue;
+            }
+            if counts.last().is_none_or(|last| last.content != content) {
+                counts.push(ReactionCount {
+                    content: content.to_owned(),
+                    count: 0,
+                    own: None,
+                    by: Vec::new(),
+                });
+            }
+            if let Some(last) = counts.last_mut() {
+                last.count += 1;
+                if last.by.len() < REACTORS_NAMED_MAX {
+                    last.by.push((author, self.name(author)));
+                }
+                last.own = last.own.or((author == reader).then(|| row.event.id()));
+            }
+        }
+        counts
+    }
+
+    pub(super) fn name(&self, author: AuthorId) -> Option<String> {
+        let told = self.profile(author)?;
+        told.profile.name().map(str::to_owned)
+    }
+
+    pub(super) fn profile_in(&self, t: &Topic, author: AuthorId) -> Option<StoredProfile> {
+        // The kind first: every post asks for its author's name.
+        let is_profile = |row: &&Row| row.event.as_nostr().kind == nostr::event::Kind::Metadata;
+        let told = t.rows.values().filter(is_profile);
+        let told = told.filter(|row| row.event.author() == author);
+        let told = told.filter_map(|row| match row.event.meaning() {
+            Meaning::Profile(profile) => Some((row.event.order(), profile)),
+            _ => None,
+        });
+        // Of two at the same moment the lower id counts (NIP-01).
+        let latest = told.max_by_key(|(order, _)| (order.at(), Reverse(order.id)));
+        latest.map(|(order, profile)| StoredProfile {
+            profile,
+            at: order.at(),
+        })
+    }
+
+    pub(super) fn profile(&self, author: AuthorId) -> Option<StoredProfile> {
+        let told = self.topics.values();
+        let told = told.filter_map(|t| self.profile_in(t, author));
+        let noted = self.profiles.get(&author).cloned();
+        told.chain(noted).max_by_key(|told| told.at)
+    }
+
+    pub(super) fn names(&self, limit: u32) -> Vec<(AuthorId, String)> {
+        let authors = self.topics.values().flat_map(|t| t.rows.values());
+        let authors = authors.map(|row| row.event.author());
+        let mut authors: Vec<AuthorId> = authors.chain(self.profiles.keys().copied()).collect();
+        authors.sort();
+        authors.dedup();
+        let told = authors.into_iter();
+        let told = told.filter_map(|author| Some((author, self.profile(author)?)));
+        let told = told.filter(|(_, told)| told.profile.name().is_some());
+        let mut told: Vec<(AuthorId, StoredProfile)> = told.collect();
+        told.sort_by_key(|(_, told)| std::cmp::Reverse(told.at));
+        told.truncate(limit as usize);
+        told.into_iter()
+            .map(|(author, told)| (author, told.profile.name))
+            .collect()
+    }
+}
