@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use iroh_gossip::proto;
-use kukuri_application::{
+use kukuri_domain::{EventId, PeerId};
+use kukuri_protocol::{
     discovery::{self, Discovery},
     session::{self, Session},
 };
-use kukuri_domain::{EventId, PeerId};
 use rand_gossip::rngs::StdRng as GossipRng;
 
 use crate::{

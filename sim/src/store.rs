@@ -9,12 +9,12 @@ use std::{
     ops::Bound,
 };
 
-use kukuri_application::ports::{PeerContact, PostState, sync_set::SyncSet};
 use kukuri_domain::{
     AuthorId, EntryKey, EventId, EventOrder, Hlc, PeerId, UnixMs, VerifiedEvent,
     entry::{Entry, EntryRank},
     event::membership::Member,
 };
+use kukuri_ports::{PeerContact, PostState, sync_set::SyncSet};
 
 /// The events of a node.
 pub struct Store {

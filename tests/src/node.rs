@@ -15,14 +15,14 @@ use futures_util::StreamExt as _;
 use iroh::address_lookup::AddressLookup;
 use kukuri_application::{
     client::Services,
-    discovery::{self, ConfiguredPeersSource, KnownPeersSource},
-    engine::{self, Ports, Posted},
+    engine::{self, ConfiguredPeersSource, KnownPeersSource, Ports, Posted},
     files::{FileServices, FileSettings},
     keys::open_or_create_keys,
     ports::{
         Clock, EventLog as _, PeerContact, PeerSource, SecretBytes, SecretName, SecretVault as _,
         TopicBook as _, TopicNetwork as _,
     },
+    protocol::discovery,
     views::{Counters, ExplainView, PeerView, PostView, TopicEvent},
 };
 use kukuri_domain::{

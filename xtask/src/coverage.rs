@@ -31,6 +31,7 @@ const REQUIRED_PERCENT: f64 = 80.0;
 const MEASURED: &[(&str, &str)] = &[
     ("kukuri-domain", "crates/domain/src"),
     ("kukuri-ports", "crates/ports/src"),
+    ("kukuri-protocol", "crates/protocol/src"),
     ("kukuri-application", "crates/application/src"),
     ("kukuri-infra-iroh", "crates/infra-iroh/src"),
     ("kukuri-infra-db", "crates/infra-db/src"),

@@ -31,6 +31,17 @@ const IMPURE: &[&str] = &[
     "rusqlite*",
 ];
 
+/// Everything with I/O or a clock of its own. A random source that is given a seed has neither.
+const WITH_IO: &[&str] = &[
+    "tokio*",
+    "async-trait",
+    "futures*",
+    "getrandom",
+    "iroh*",
+    "sea-orm*",
+    "rusqlite*",
+];
+
 /// The libraries that adapters exist to hide.
 const ADAPTED: &[&str] = &[
     "iroh*",
@@ -69,8 +80,13 @@ pub const LAYERS: &[Layer] = &[
         must_not_use: ADAPTED,
     },
     Layer {
-        package: "kukuri-application",
+        package: "kukuri-protocol",
         may_know: &["kukuri-domain", "kukuri-ports"],
+        must_not_use: WITH_IO,
+    },
+    Layer {
+        package: "kukuri-application",
+        may_know: &["kukuri-domain", "kukuri-ports", "kukuri-protocol"],
         must_not_use: ADAPTED,
     },
     Layer {
@@ -207,7 +223,7 @@ pub const LAYERS: &[Layer] = &[
     // iroh-gossip's protocol is what it drives; sockets, disks and clocks it must not have.
     Layer {
         package: "kukuri-sim",
-        may_know: &["kukuri-domain", "kukuri-application"],
+        may_know: &["kukuri-domain", "kukuri-ports", "kukuri-protocol"],
         must_not_use: &[
             "iroh",
             "n0-mainline",

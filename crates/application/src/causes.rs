@@ -25,7 +25,7 @@ pub struct Conclusion {
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",
-        deserialize_with = "crate::views::known"
+        deserialize_with = "kukuri_protocol::json::known"
     )]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub diagnosis: Option<Diagnosis>,
@@ -83,7 +83,7 @@ pub struct Diagnosis {
     /// What does not work.
     pub cause: Cause,
     /// The remedy of the failure that a check met. It replaces that of the cause.
-    #[serde(default, deserialize_with = "crate::views::known")]
+    #[serde(default, deserialize_with = "kukuri_protocol::json::known")]
     #[cfg_attr(feature = "typescript", ts(type = "{ kind: string } | null"))]
     pub advice: Option<Box<Remedy>>,
 }

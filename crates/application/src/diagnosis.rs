@@ -15,8 +15,7 @@ use kukuri_domain::{
 
 use crate::{
     causes::Cause,
-    ports::{NetworkStatus, StoreTrouble},
-    reasons::Reason,
+    ports::{NetworkStatus, Reason, StoreTrouble},
     views::{AttemptResult, AttemptView, ExplainView, RelayView, Standing, TopicView},
 };
 

@@ -15,6 +15,7 @@ mod leaving;
 mod listeners;
 mod presence;
 mod private;
+mod sources;
 mod stopped;
 mod task_set;
 mod tasks;
@@ -38,6 +39,7 @@ use kukuri_domain::{
     peer::SourceKind,
     topic::Visibility,
 };
+use kukuri_protocol::{discovery, membership::ROTATE_DAYS, schedule::Schedule};
 use thiserror::Error;
 use tokio::{
     sync::{Notify, OnceCell, broadcast},
@@ -50,15 +52,12 @@ use tracing::{Instrument as _, error_span};
 use attempts::AttemptMeter;
 
 use crate::{
-    discovery,
     invitations::Notes,
-    membership::ROTATE_DAYS,
     ports::{
         Clock, EventStore, Identity, JoinedTopic, NetworkError, PeerSource, StoreError,
         StoredEvent, StoredGroup, TopicBook, TopicLink, TopicNetwork,
     },
     reserve::DiskReserve,
-    schedule::Schedule,
     topic_names,
     views::{NodeEvent, TopicEvent},
 };
@@ -73,6 +72,7 @@ pub(crate) use comparison::Comparison;
 pub use entries::{Condition, EntryWrite};
 pub use group::{GroupError, GroupHandle, Roster};
 pub use private::PrivateError;
+pub use sources::{ConfiguredPeersSource, KnownPeersSource};
 pub use stopped::Stopped;
 pub(crate) use stopped::record_leave;
 pub use topic::{PostError, Posted, TopicClosed, TopicHandle};

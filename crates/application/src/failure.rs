@@ -43,10 +43,10 @@ pub struct Failure {
     #[serde(skip)]
     pub hint_ja: Option<Box<str>>,
     /// The message as data. `None` if only the terminal has it, or if its kind is unknown.
-    #[serde(default, deserialize_with = "crate::views::known")]
+    #[serde(default, deserialize_with = "kukuri_protocol::json::known")]
     pub problem: Option<Box<Problem>>,
     /// The hint as data, likewise.
-    #[serde(default, deserialize_with = "crate::views::known")]
+    #[serde(default, deserialize_with = "kukuri_protocol::json::known")]
     pub remedy: Option<Box<Remedy>>,
 }
 

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     causes::Cause,
-    reasons::Reason,
+    ports::Reason,
     size::size_text,
     views::{FileUsage, Standing},
 };

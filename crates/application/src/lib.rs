@@ -16,7 +16,6 @@ mod confirmations;
 mod contacts;
 mod devices;
 pub mod diagnosis;
-pub mod discovery;
 pub mod doctor;
 pub mod engine;
 pub mod erase;
@@ -27,19 +26,13 @@ pub mod invitations;
 pub mod keys;
 mod last_copies;
 pub mod members;
-pub mod membership;
 pub mod notices;
 pub mod operations;
 pub mod pairing;
 pub mod ports;
 mod preferences;
-mod presence;
-pub mod reasons;
 pub mod rescue;
 mod reserve;
-pub mod safeguard;
-pub mod schedule;
-pub mod session;
 pub mod size;
 mod talks;
 pub mod topic_names;
@@ -47,6 +40,7 @@ pub mod views;
 
 pub use client::Client;
 pub use failure::{Code, Failure};
+pub use kukuri_protocol as protocol;
 
 #[cfg(any(test, feature = "testing"))]
 pub mod testing;

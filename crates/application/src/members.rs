@@ -7,8 +7,9 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, PeerId, UnixMs,
     limits::INVITE_JOINS_MAX,
-    roster::{Act, InviteKey, Log, MemberKey, SignerKey, State, Statement},
+    roster::{Act, InviteKey, Log, MemberKey, SignerKey, Statement},
 };
+use kukuri_protocol::membership::{end_of, is_open_invite};
 
 use crate::{
     engine::Roster,
@@ -129,18 +130,6 @@ impl<'a> Keys<'a> {
     fn written_at(&self, id: EventId) -> UnixMs {
         self.roster.written_at.get(&id).copied().unwrap_or_default()
     }
-}
-
-fn end_of(until: u64) -> Option<UnixMs> {
-    (until != 0).then(|| UnixMs(until.saturating_mul(1_000)))
-}
-
-/// Whether `statement` is an invite that counts, is not withdrawn, and has not ended by `now`.
-pub(crate) fn is_open_invite(statement: &Statement, state: &State, now: UnixMs) -> bool {
-    let Act::Invite { until, .. } = statement.act() else {
-        return false;
-    };
-    state.open_invites.contains(&statement.id()) && end_of(*until).is_none_or(|end| now < end)
 }
 
 /// Who is in with a device. Names of people are not known here.

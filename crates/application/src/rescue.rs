@@ -10,6 +10,7 @@ use kukuri_domain::{
     roster::{OwnerKey, OwnerSecret},
     topic::Visibility,
 };
+use kukuri_protocol::membership::{Me, Membership};
 use serde::Serialize;
 
 use crate::{
@@ -17,7 +18,6 @@ use crate::{
     engine::Stopped,
     failure::Failure,
     keys::{load_keys, random_secret},
-    membership::{Me, Membership},
     ports::{
         EventStore, FileChange, GroupChange, GroupSecretName, JoinedTopic, Origin, PeerContact,
         ProfileFiles, Salvage, SalvagedEvents, Salvager, StoredGroup, TopicBook, founded_name,

@@ -11,20 +11,20 @@ mod bookmarks;
 mod browsers;
 mod checklist;
 mod checks;
-mod counters;
 mod delivery;
 mod devices;
 mod discovery;
 mod entries;
 mod files;
-mod flow;
 mod inbox;
 mod json;
+mod machines;
 mod members;
 mod operations;
 mod people;
 mod preferences;
 mod presence;
+mod process;
 mod topics;
 
 use std::{collections::BTreeMap, net::SocketAddr, ops::Range};
@@ -38,9 +38,7 @@ use kukuri_domain::{
 };
 use serde::{Deserialize, Serialize, Serializer};
 
-use crate::ports::{
-    Edited, KeyStore, OtherCopy, PostState, ReactionCount, StoreTrouble, StoredPost,
-};
+use crate::ports::{Edited, KeyStore, OtherCopy, PostState, ReactionCount, StoredPost};
 
 pub use alerts::{Alert, Notice, NoticeKind, UnreadView};
 pub use backups::{
@@ -54,23 +52,25 @@ pub use browsers::{
 };
 pub use checklist::{ChecklistLine, ChecklistView, Cure, RemovedDeviceView};
 pub use checks::{CheckName, CheckResult, CheckView, ChecksView};
-pub use counters::Counters;
 pub use delivery::{DeliveryView, Reach, ReceiptsView, RecipientView};
 pub use devices::{DeviceKind, DeviceRemovedView, Loss, OwnDeviceView, OwnDevicesView};
-pub use discovery::{AttemptResult, AttemptView, ExplainView, SourceReasons, SourceView};
+pub use discovery::ExplainView;
 pub use entries::{EntryView, Outcome};
 pub use files::{
     Availability, FileDetails, FileProgress, FileState, FileUsage, FileView, ForgottenView,
     InspectedFile, KeptFiles, MissingFiles, PersonPhoto, PhotosView, TopicFile, TopicPhoto,
 };
-pub use flow::{FlowView, ProcessView};
 pub use inbox::{FoundedView, InboxItemView, InvitedView, RequestView, TalkView};
-pub(crate) use json::known;
 pub use kukuri_ports::{DhtView, DiscoveryView, MdnsView, RelayView, TrafficView};
+pub use kukuri_protocol::{
+    discovery::{AttemptResult, AttemptView, SourceReasons, SourceState, SourceView},
+    membership::Standing,
+    session::{Arrival, Counters, FlowView, StalledView},
+};
 pub use members::{
     Access, DeviceView, HeardView, InviteView, LogEntryView, LogView, LogWhat, MemberChange,
-    MemberView, MemberWarning, MembersView, OwnedTopicView, RemovalView, Role, Standing,
-    TicketPreview, TicketView,
+    MemberView, MemberWarning, MembersView, OwnedTopicView, RemovalView, Role, TicketPreview,
+    TicketView,
 };
 pub use operations::{
     OperationKind, OperationResult, OperationView, PairingOffer, ProgressView, Step,
@@ -78,20 +78,8 @@ pub use operations::{
 pub use people::{ContactView, NameMark, PersonView};
 pub use preferences::{Changed, NotificationView, NotifyLevel, TopicPreferences};
 pub use presence::{PersonPresence, PresenceView, TypingView};
+pub use process::ProcessView;
 pub use topics::{LeavePreview, LeftTopicView, NamedTopic, SyncView};
-
-/// How an event reached this node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-pub enum Arrival {
-    /// Written here.
-    Local,
-    /// By gossip, just now.
-    Live,
-    /// Over a stream, because it was asked for.
-    Fetched,
-}
 
 /// Something that happened in a topic, told to subscribers.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -702,18 +690,6 @@ pub struct InStepView {
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub last: UnixMs,
-}
-
-/// Nothing that others hold is stored, nor fetched, until the store takes it again.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-pub struct StalledView {
-    /// What is wrong with it.
-    pub reason: StoreTrouble,
-    /// Since when.
-    #[serde(with = "json::time")]
-    #[cfg_attr(feature = "typescript", ts(type = "string"))]
-    pub since: UnixMs,
 }
 
 /// A topic that the profile has joined.

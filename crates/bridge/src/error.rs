@@ -104,7 +104,7 @@ fn needs_terminal(remedy: &Remedy) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use kukuri_application::{membership::Refused, ports::StoreError};
+    use kukuri_application::{ports::StoreError, protocol::membership::Refused};
     use kukuri_node::Code;
 
     use super::*;

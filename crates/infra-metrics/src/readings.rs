@@ -3,8 +3,8 @@
 use std::{collections::HashMap, fmt};
 
 use kukuri_application::{
-    discovery::{EndedAttempt, Step},
     ports::meters::Times,
+    protocol::discovery::{EndedAttempt, Step},
 };
 use prometheus_client::{
     encoding::{EncodeMetric, MetricEncoder, NoLabelSet},

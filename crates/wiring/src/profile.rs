@@ -17,13 +17,13 @@ use async_trait::async_trait;
 use kukuri_application::{
     catalogue::problems::BackupProblem,
     keys::ProfileKeys,
-    membership::Me,
     operations::Progress,
     ports::{
         BackupGroup, Clock as _, EventStore, FileIndex as _, FileRecord, ProfileFiles,
         ProfileState, SecretBytes, SecretName, SecretVault, Snapshot, StagedDatabase, StoreError,
         TopicBook, VaultError,
     },
+    protocol::membership::Me,
     views::{BackupView, Step},
 };
 use kukuri_domain::{AuthorId, FileId};

@@ -13,11 +13,11 @@ use std::{
 
 use kukuri_application::{
     client::Services,
-    discovery::{self, ConfiguredPeersSource, KnownPeersSource},
-    engine::{self, Ports},
+    engine::{self, ConfiguredPeersSource, KnownPeersSource, Ports},
     files::FileServices,
     keys::ProfileKeys,
     ports::{Clock, NetworkError, PeerSource, TopicBook},
+    protocol::discovery,
     views::OtherCopyView,
 };
 use kukuri_infra_db::{Database, NamesFile, OpenOptions};

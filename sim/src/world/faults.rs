@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use iroh_gossip::proto;
-use kukuri_application::{
+use kukuri_domain::{EntryKey, EntryValue, Hlc, UnixMs, event::Draft, peer::SourceKind};
+use kukuri_protocol::{
     discovery::{self, Discovery},
     session::{self, Session},
 };
-use kukuri_domain::{EntryKey, EntryValue, Hlc, UnixMs, event::Draft, peer::SourceKind};
 use rand::Rng as _;
 use rand_gossip::{SeedableRng as _, rngs::StdRng as GossipRng};
 

@@ -1,11 +1,8 @@
 //! What discovery wants done: searching, announcing, dialling, remembering.
 
-use kukuri_application::{
-    discovery::{Effect, Input, Timer},
-    ports::{Announced, Candidate},
-    views::TopicEvent,
-};
 use kukuri_domain::{PeerId, peer::SourceKind};
+use kukuri_ports::{Announced, Candidate};
+use kukuri_protocol::discovery::{Effect, Event, Input, Timer};
 
 use super::{Inside, World};
 use crate::{
@@ -72,7 +69,7 @@ impl World {
                 let timer = Inside::DiscoveryTimer(timer, number);
                 self.after(after_ms.saturating_mul(1_000), node, timer);
             }
-            Effect::Emit(TopicEvent::State { state }) => {
+            Effect::Emit(Event::State { state }) => {
                 self.tell(|| format!("{node}: {}", state.code()));
             }
             Effect::Emit(_) => {}

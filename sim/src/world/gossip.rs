@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use iroh_gossip::proto::{self, InEvent, OutEvent, state::MessageKind};
-use kukuri_application::{discovery, session};
 use kukuri_domain::PeerId;
+use kukuri_protocol::{discovery, session};
 use rand::Rng as _;
 
 use super::{Inside, Why, World};

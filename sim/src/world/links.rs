@@ -5,8 +5,9 @@
 //! whose connection ended before it was a neighbour. And what `infra_iroh::gossip` does about it.
 
 use iroh_gossip::proto;
-use kukuri_application::{discovery, ports::DialReport, reasons::Reason};
 use kukuri_domain::PeerId;
+use kukuri_ports::{DialReport, Reason};
+use kukuri_protocol::discovery;
 
 use super::{Inside, Why, World};
 use crate::node::{Connection, ConnectionId, Life, Link, Sending};

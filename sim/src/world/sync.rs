@@ -2,15 +2,17 @@
 
 use bytes::Bytes;
 use iroh_gossip::proto::{Command, InEvent, Scope};
-use kukuri_application::{
-    discovery,
-    ports::{PostState, StoreTrouble, SyncAnswer, SyncRequest},
-    session::{Effect, Input, PostRefused, PostToken, Reconciled, Timer, UNSENT_PER_LOAD_MAX},
-    views::{Arrival, TopicEvent},
-};
 use kukuri_domain::{
     EventId, PeerId, SignedEvent, UnixMs, VerifiedEvent, limits::EVENT_FUTURE_MS_MAX,
     wire::GossipFrame,
+};
+use kukuri_ports::{PostState, StoreTrouble, SyncAnswer, SyncRequest};
+use kukuri_protocol::{
+    discovery,
+    session::{
+        Arrival, Effect, Event, Input, PostRefused, PostToken, Reconciled, Timer,
+        UNSENT_PER_LOAD_MAX,
+    },
 };
 use rand::Rng as _;
 
@@ -232,11 +234,11 @@ impl World {
         }
     }
 
-    fn shown(&mut self, node: usize, event: TopicEvent) {
+    fn shown(&mut self, node: usize, event: Event) {
         match event {
-            TopicEvent::Post { post, arrival } => {
-                let id = post.event.id();
-                let is_own = post.event.author() == self.nodes[node].author.id();
+            Event::Post { event, arrival, .. } => {
+                let id = event.id();
+                let is_own = event.author() == self.nodes[node].author.id();
                 if !self.nodes[node].store.holds(&id) {
                     self.breaks(format!("node {node} shows an event before it is stored"));
                 }
@@ -248,7 +250,7 @@ impl World {
                     self.breaks(format!("node {node} shows somebody's event as its own"));
                 }
             }
-            TopicEvent::Fetched { peer, new } => {
+            Event::Fetched { peer, new } => {
                 let from = self.number(&peer);
                 self.tell(|| format!("{node}: {new} fetched from {from}"));
             }

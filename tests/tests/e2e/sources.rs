@@ -6,12 +6,11 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use futures_util::{StreamExt as _, stream};
 use kukuri_application::{
-    discovery::Settings,
     ports::{
         Announced, Announcement, CandidateStream, Clock as _, PeerContact, PeerSource, Query,
-        SourceError, TopicBook as _,
+        Reason, SourceError, TopicBook as _,
     },
-    reasons::Reason,
+    protocol::discovery::Settings,
     testing::deadline,
     views::ExplainView,
 };

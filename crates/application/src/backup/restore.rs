@@ -13,6 +13,7 @@ use kukuri_domain::{
     AuthorId, DeviceId, PeerId, TopicId, TopicName,
     topic::{GroupId, Visibility},
 };
+use kukuri_protocol::membership::{Me, Membership};
 
 use super::{
     files::{self, Inventory},
@@ -24,7 +25,6 @@ use crate::{
     engine::Roster,
     failure::Failure,
     keys::{import_identity, of_setup, random_secret},
-    membership::{Me, Membership},
     operations::Progress,
     ports::{
         ArchiveReader, BackupContents, Clock, EventStore, FileUseQuery, GroupChange, ProfileFiles,

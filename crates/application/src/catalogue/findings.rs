@@ -7,8 +7,7 @@ use kukuri_domain::TopicName;
 use super::{Words, words};
 use crate::{
     findings::{Finding, TopicRoom},
-    reasons::Reason,
-    views::Standing,
+    ports::Reason,
 };
 
 impl Finding {
@@ -312,44 +311,7 @@ impl Finding {
     }
 }
 
-impl Standing {
-    /// The standing in every language.
-    pub fn words(self) -> Words {
-        match self {
-            Standing::Waiting => words!(
-                "waiting for a member who lets you in",
-                "入れてくれるメンバーを待っています"
-            ),
-            Standing::In => words!("you are a member", "メンバーです"),
-            Standing::Out => words!(
-                "this device is not in it any more",
-                "この端末はもう参加していません"
-            ),
-            Standing::Left => words!("you have left", "退出しました"),
-            Standing::InviteEnded => words!("the invite has ended", "招待の期限が切れています"),
-            Standing::InviteWithdrawn => {
-                words!("the invite was withdrawn", "招待は取り消されました")
-            }
-            Standing::InviteUsed => words!(
-                "somebody else has used the invite",
-                "招待はほかの人が使いました"
-            ),
-            Standing::Full => words!("the topic is full", "トピックは満員です"),
-            Standing::FalseTicket => {
-                words!("the ticket is false", "招待券の内容が正しくありません")
-            }
-            Standing::Unsigned => words!("your key could not sign", "鍵で署名できませんでした"),
-        }
-    }
-}
-
 impl fmt::Display for Finding {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.words().en)
-    }
-}
-
-impl fmt::Display for Standing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.words().en)
     }

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::{EventId, TopicRef};
+use kukuri_protocol::membership::Command;
 use serde_json::{Value, json};
 use tracing::{Instrument as _, error_span};
 
@@ -16,7 +17,6 @@ use crate::{
     Failure,
     browsers::{Attendance, Browsers, RequestKey, SignInStep},
     catalogue::problems::BrowserProblem,
-    membership::Command,
     views::{BrowserId, PostView, PushForm},
 };
 

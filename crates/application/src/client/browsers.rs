@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::{EventId, TopicId, TopicRef};
+use kukuri_protocol::membership::Command;
 
 use super::{Local, Stored};
 use crate::{
@@ -10,7 +11,6 @@ use crate::{
     browsers::Browsers,
     catalogue::problems::OperationProblem,
     members,
-    membership::Command,
     views::{BrowserOffer, BrowserView, BrowsersView, NewcomerView, WebObservation, WebReach},
 };
 

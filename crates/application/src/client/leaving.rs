@@ -4,13 +4,13 @@
 mod tests;
 
 use kukuri_domain::{TopicId, TopicName, TopicRef, topic::Visibility};
+use kukuri_protocol::membership::Refused;
 
 use super::{Local, Running, Stored, apart, names::check_name};
 use crate::{
     Code, Failure,
     catalogue::problems::{MemberProblem, TopicProblem},
     engine::{GroupError, PrivateError, Roster, record_leave},
-    membership::Refused,
     ports::StoredGroup,
     views::{HeardView, TopicView},
 };

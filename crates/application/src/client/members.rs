@@ -12,6 +12,7 @@ use kukuri_domain::{
     roster::{Act, Ticket},
     topic::Visibility,
 };
+use kukuri_protocol::membership::{Command, Done};
 
 use super::{Local, Running, Stored, apart, names::check_name, safety_words};
 use crate::{
@@ -21,7 +22,6 @@ use crate::{
     engine::{GroupHandle, PrivateError, Roster, TopicHandle},
     invitations::all_talks,
     members,
-    membership::{Command, Done},
     ports::TopicNetwork,
     preferences::InviteLabel,
     topic_names::Naming,

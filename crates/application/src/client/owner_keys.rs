@@ -6,15 +6,11 @@ use kukuri_domain::{
     TopicId, TopicRef,
     roster::{OwnerKey, Ticket},
 };
+use kukuri_protocol::membership::{Command, Done};
 use zeroize::Zeroizing;
 
 use super::{Client, Running, add_addresses, apart, members::group_of, names::check_name};
-use crate::{
-    Code, Failure,
-    catalogue::problems::MemberProblem,
-    engine::GroupHandle,
-    membership::{Command, Done},
-};
+use crate::{Code, Failure, catalogue::problems::MemberProblem, engine::GroupHandle};
 
 /// The topic of an owner key.
 enum KeyTopic {

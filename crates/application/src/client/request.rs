@@ -14,6 +14,7 @@ use kukuri_domain::{
     AuthorId, DeviceId, EntryKey, EventId, EventRef, FileId, PeerId, TopicId, TopicName, TopicRef,
     UnixMs,
 };
+use kukuri_protocol::membership::Command;
 use zeroize::Zeroizing;
 
 use super::{
@@ -28,7 +29,6 @@ use crate::{
     backup,
     causes::{Cause, Conclusion},
     engine::Condition,
-    membership::Command,
     ports::{Crop, PreviewSize},
     views::{
         AuthorView, BackupLacks, BackupView, BookmarkView, BrowserOffer, BrowserView, BrowsersView,

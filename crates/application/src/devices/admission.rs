@@ -6,15 +6,13 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::{DeviceId, PeerId, SignedEvent, TopicName};
-
-use super::{Devices, descriptions::Description, places::Reviewed, record::Status};
-use crate::{
-    Failure,
-    catalogue::problems::DeviceProblem,
+use kukuri_protocol::{
     membership::{Command, Refused},
     safeguard::Safeguard,
-    views::DeviceKind,
 };
+
+use super::{Devices, descriptions::Description, places::Reviewed, record::Status};
+use crate::{Failure, catalogue::problems::DeviceProblem, views::DeviceKind};
 
 impl Devices {
     /// Admits a device to every private topic of this person. Founds a devices' topic if none is open.

@@ -7,14 +7,11 @@ use kukuri_domain::{
     AuthorId, DeviceId, TopicId,
     roster::{MemberKey, MemberSecret},
 };
+use kukuri_protocol::membership::{Command, Done, Refused};
 use serde::{Deserialize, Serialize};
 
 use super::{Devices, PrivateTopic, entries::Entries, json, places::try_command, write};
-use crate::{
-    Failure,
-    engine::EntryWrite,
-    membership::{Command, Done, Refused},
-};
+use crate::{Failure, engine::EntryWrite};
 
 /// Key prefix of a sealed member key. Its public key follows.
 pub(super) const MEMBER: &str = "member/";

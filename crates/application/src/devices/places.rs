@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{DeviceId, EventId, PeerId};
+use kukuri_protocol::{membership::Command, safeguard::Safeguard};
 
 use super::{
     Devices, PrivateTopic,
@@ -14,7 +15,7 @@ use super::{
     own_keys::OwnKey,
     record::{Record, Status},
 };
-use crate::{Failure, engine::GroupError, membership::Command, safeguard::Safeguard};
+use crate::{Failure, engine::GroupError};
 
 /// The state after a review of the logs.
 pub(super) struct Reviewed {

@@ -6,12 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{DeviceId, PeerId, TopicId, UnixMs};
+use kukuri_protocol::safeguard::Safeguard;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     Failure,
     ports::{StoreError, TopicBook},
-    safeguard::Safeguard,
     views::{DeviceKind, Loss},
 };
 

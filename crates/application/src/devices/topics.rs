@@ -9,6 +9,7 @@ use kukuri_domain::{
     roster::MemberKey,
     topic::{GroupId, Visibility},
 };
+use kukuri_protocol::membership::Command;
 
 use super::{
     Devices, PrivateTopic,
@@ -22,7 +23,6 @@ use crate::{
     Failure,
     catalogue::problems::DeviceProblem,
     invitations::Talk,
-    membership::Command,
     ports::{GroupAnswer, GroupLog, GroupQuestion, JoinedTopic},
     views::Standing,
 };

@@ -8,8 +8,7 @@ use kukuri_domain::{
 use super::*;
 use crate::{
     causes::Conclusion,
-    reasons::SourceState,
-    views::{Counters, FlowView, PeerView, SourceReasons, SourceView, StalledView},
+    views::{Counters, FlowView, PeerView, SourceReasons, SourceState, SourceView, StalledView},
 };
 
 /// A public topic in which everybody was asked and nobody is there.

@@ -14,9 +14,9 @@ use crate::{
     diagnosis::tests::alone,
     engine::{Engine, Ports, Settings},
     ports::{
-        DatabaseFile, FileRoom, KeyStore, NodeState, RelayError, StoreError, TopicUsage, VaultError,
+        DatabaseFile, FileRoom, KeyStore, NodeState, Reason, RelayError, StoreError, TopicUsage,
+        VaultError,
     },
-    reasons::Reason,
     testing::{
         book::MemoryBook,
         clock::TokioClock,

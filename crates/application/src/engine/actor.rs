@@ -18,6 +18,11 @@ use kukuri_domain::{
     event::Verifier,
     peer::{ConnectionState, SourceKind},
 };
+use kukuri_protocol::{
+    discovery::{self, Discovery},
+    schedule::Schedule,
+    session::{self, PostRefused, PostToken, Session, Writers},
+};
 use tokio::{
     sync::{Notify, mpsc, oneshot, watch},
     time::{Instant, sleep_until},
@@ -40,7 +45,6 @@ use super::{
     topic::{Command, PostError, Snapshot, TopicHandle},
 };
 use crate::{
-    discovery::{self, Discovery},
     engine::attempts::AttemptMeter,
     invitations::Notes,
     ports::{
@@ -48,8 +52,6 @@ use crate::{
         TopicLink,
     },
     reserve::DiskReserve,
-    schedule::Schedule,
-    session::{self, PostRefused, PostToken, Session, Writers},
     views::{Arrival, Standing, TopicEvent},
 };
 
@@ -649,7 +651,7 @@ impl Actor {
                 let store = self.ports.store.clone();
                 self.tasks.spawn(load_unsent(store, topic));
             }
-            Effect::Emit(event) => self.emit(event),
+            Effect::Emit(event) => self.emit(event.into()),
             Effect::ShowProfile(author) => {
                 let (store, audience) = (self.ports.store.clone(), self.audience.clone());
                 self.tasks.spawn(show_profile(store, audience, author));

@@ -5,7 +5,7 @@ use std::{
     sync::{Mutex, PoisonError},
 };
 
-use crate::discovery::EndedAttempt;
+use kukuri_protocol::discovery::EndedAttempt;
 
 /// Counts the attempts of discovery in all topics.
 #[derive(Debug, Default)]

@@ -9,6 +9,7 @@ use std::{
 };
 
 use kukuri_domain::{SignedEvent, TopicId};
+use kukuri_protocol::membership::{Command, Membership};
 use tokio::{sync::mpsc, task::JoinHandle};
 use tokio_util::sync::CancellationToken;
 use tracing::{Instrument as _, error_span};
@@ -18,10 +19,7 @@ use super::{
     group::{FromTopic, Group},
     stopped::{self, is_leave_due},
 };
-use crate::{
-    membership::{Command, Membership},
-    ports::StoreError,
-};
+use crate::ports::StoreError;
 
 /// A membership that runs without its topic.
 pub(super) struct Hidden {

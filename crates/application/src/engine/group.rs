@@ -27,6 +27,13 @@ use kukuri_domain::{
     topic::GroupId,
     wire::GossipFrame,
 };
+use kukuri_protocol::{
+    membership::{
+        Answer, AskToken, Command, CommandToken, Done, Effect, Input, Membership, News, Question,
+        Way,
+    },
+    session::Writers,
+};
 use rand::{TryRngCore as _, rngs::OsRng};
 use tokio::{
     sync::{mpsc, oneshot, watch},
@@ -39,15 +46,10 @@ use super::{
     Ports, TopicHandle, actor::GroupLink, presence::PresenceBoard, stopped, task_set::TaskSet,
 };
 use crate::{
-    membership::{
-        Answer, AskToken, Command, CommandToken, Done, Effect, Input, Membership, News, Question,
-        Way,
-    },
     ports::{
         GroupCall, GroupChange, GroupReply, JoinedTopic, KnownPeer, PeerContact, PeerSource,
         Priority, Query, SecretBytes, StoreTrouble, TopicLink, TopicNetwork,
     },
-    session::Writers,
     views::{Arrival, MemberChange, Standing, TopicEvent},
 };
 use epochs::{Epochs, Following, NeighbourNews};

@@ -3,6 +3,7 @@
 //! Leaving must never delete a key. Only erasing does, and moving the owner key to a file.
 
 use kukuri_domain::{TopicId, roster::OwnerKey};
+use kukuri_protocol::membership::Refused;
 
 use super::{
     Engine, GroupError, PrivateError, Roster, Stopped, TopicHandle, finish,
@@ -12,7 +13,6 @@ use super::{
 use crate::{
     invitations::all_talks,
     members,
-    membership::Refused,
     ports::{GroupChange, GroupSecretName, StoreError},
     views::{LeavePreview, MemberView, Role, Standing, TopicEvent},
 };

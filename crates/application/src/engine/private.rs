@@ -14,6 +14,10 @@ use kukuri_domain::{
     roster::{MemberSecret, OwnerKey, Ticket},
     topic::{GroupId, Visibility},
 };
+use kukuri_protocol::{
+    membership::{Command, Me, Membership, Refused, is_left},
+    safeguard::Safeguard,
+};
 use thiserror::Error;
 
 use super::{
@@ -22,9 +26,7 @@ use super::{
     stopped,
 };
 use crate::{
-    membership::{Command, Me, Membership, Refused, is_left},
     ports::{GroupChange, GroupSecretName, JoinedTopic, StoreError, StoredGroup, founded_name},
-    safeguard::Safeguard,
     topic_names::{self, NameTaken, Naming},
     views::{Standing, TopicEvent},
 };

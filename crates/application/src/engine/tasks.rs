@@ -13,6 +13,10 @@ use kukuri_domain::{
     limits::{EVENT_FUTURE_MS_MAX, IDS_PER_REQUEST_MAX, SYNC_ANSWER_BYTES_MAX},
     peer::SourceKind,
 };
+use kukuri_protocol::{
+    discovery::{self, SourceFailure},
+    session::{self, Reconciled, SummaryFor, UNSENT_PER_LOAD_MAX},
+};
 use rand::seq::IteratorRandom as _;
 use tokio::{
     sync::mpsc,
@@ -21,15 +25,12 @@ use tokio::{
 
 use super::{Ports, audience::Audience};
 use crate::{
-    discovery::{self, Failure},
     invitations::Notes,
     ports::{
-        Candidate, Commit, EventLog, NetworkError, PeerContact, PeerSource, Query, ReconcileError,
-        SourceError, StoreError, StoredEvent, SyncAnswer, SyncCall, SyncRequest, Timeline,
-        TopicLink,
+        Candidate, Commit, EventLog, NetworkError, PeerContact, PeerSource, Query, Reason,
+        ReconcileError, SourceError, StoreError, StoredEvent, SyncAnswer, SyncCall, SyncRequest,
+        Timeline, TopicLink,
     },
-    reasons::Reason,
-    session::{self, Reconciled, SummaryFor, UNSENT_PER_LOAD_MAX},
     views::{AuthorView, EntryView, TopicEvent},
 };
 
@@ -122,7 +123,7 @@ pub(super) async fn search(
     let outcome = match timeout_ms {
         Some(ms) => match timeout(Duration::from_millis(ms), run).await {
             Ok(outcome) => outcome,
-            Err(_) => Err(Failure::TimedOut),
+            Err(_) => Err(SourceFailure::TimedOut),
         },
         None => run.await,
     };
@@ -132,12 +133,12 @@ pub(super) async fn search(
     }
 }
 
-pub(super) fn failure(error: SourceError) -> Failure {
+pub(super) fn failure(error: SourceError) -> SourceFailure {
     match error {
-        SourceError::Timeout(_) => Failure::TimedOut,
-        SourceError::Unreachable(why) => Failure::Unreachable(why),
-        SourceError::Unavailable(why) | SourceError::Failed(why) => Failure::Failed(why),
-        SourceError::Other(cause) => Failure::Failed(Reason::other(cause)),
+        SourceError::Timeout(_) => SourceFailure::TimedOut,
+        SourceError::Unreachable(why) => SourceFailure::Unreachable(why),
+        SourceError::Unavailable(why) | SourceError::Failed(why) => SourceFailure::Failed(why),
+        SourceError::Other(cause) => SourceFailure::Failed(Reason::other(cause)),
     }
 }
 

@@ -25,10 +25,9 @@ use super::*;
 use crate::{
     ports::{
         Announced, Announcement, Candidate, CandidateStream, EntryStore as _, EventLog as _,
-        NetworkEvent, PeerContact, PreferenceStore as _, Query, SourceError, SyncAnswer,
+        NetworkEvent, PeerContact, PreferenceStore as _, Query, Reason, SourceError, SyncAnswer,
         SyncRequest, Timeline as _,
     },
-    reasons::Reason,
     testing::{
         book::MemoryBook,
         clock::TokioClock,

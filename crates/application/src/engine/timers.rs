@@ -2,9 +2,8 @@
 
 use std::{collections::HashMap, sync::LazyLock, time::Duration};
 
+use kukuri_protocol::{discovery, session};
 use tokio::time::Instant;
-
-use crate::{discovery, session};
 
 /// A timer that runs for so long fires together with those of other topics.
 const LONG_MS: u64 = 10_000;

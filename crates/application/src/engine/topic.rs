@@ -20,6 +20,7 @@ use kukuri_domain::{
     peer::ConnectionState,
     wire::SetSummary,
 };
+use kukuri_protocol::{discovery::Neighbour, safeguard::Safeguard, session::Agreement};
 use thiserror::Error;
 use tokio::sync::{Notify, broadcast, mpsc, oneshot};
 
@@ -27,10 +28,7 @@ use super::{Ports, audience::Audience, group::GroupHandle, listeners::Listeners}
 use crate::{
     causes::{Conclusion, Diagnosis},
     diagnosis,
-    discovery::Neighbour,
     ports::{BookmarkRecord, IdentityError, Page, PostState, StoreError, StoredEvent},
-    safeguard::Safeguard,
-    session::Agreement,
     views::{
         AttemptView, AuthorView, Counters, ExplainView, FlowView, InStepView, PeerView, PostView,
         SourceView, StalledView, TopicEvent, TopicView,

@@ -8,6 +8,7 @@ use kukuri_domain::{
     search::SearchQueryError,
     topic::TopicNameError,
 };
+use kukuri_protocol::membership::Refused;
 
 use super::{Code, Failure};
 use crate::{
@@ -15,7 +16,6 @@ use crate::{
         FileProblem, MemberProblem, MemberRemedy, NodeProblem, PostProblem, TopicProblem,
     },
     engine::{GroupError, JoinError, PostError, TopicClosed},
-    membership::Refused,
     ports::{IdentityError, StoreTrouble},
     views::Standing,
 };

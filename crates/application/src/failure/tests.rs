@@ -7,12 +7,12 @@ use kukuri_domain::{
     search::SearchQueryError,
     topic::TopicNameError,
 };
+use kukuri_protocol::membership::Refused;
 use serde_json::json;
 
 use super::*;
 use crate::{
     catalogue::problems::{KeyProblem, KeyRemedy},
-    membership::Refused,
     ports::VaultError,
 };
 

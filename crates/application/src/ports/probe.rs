@@ -12,7 +12,7 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::TopicName;
 
-use crate::{Client, Failure, reasons::Reason, views::FileUsage};
+use crate::{Client, Failure, ports::Reason, views::FileUsage};
 
 /// Single observations. A method with a `limit` gives up after it; resolving names may take longer.
 #[async_trait]

@@ -7,11 +7,10 @@ use std::{
 
 use async_trait::async_trait;
 use kukuri_domain::{AuthorId, DeviceId, FileId};
+use kukuri_protocol::membership::Me;
 
 use super::{BackupGroup, EventStore, FileRecord, FileUse, SecretBytes, SecretVault, TopicBook};
-use crate::{
-    failure::Failure, keys::ProfileKeys, membership::Me, operations::Progress, views::BackupView,
-};
+use crate::{failure::Failure, keys::ProfileKeys, operations::Progress, views::BackupView};
 
 /// The folder of a profile, whose node may or may not run. Whoever changes it holds its lock.
 #[async_trait]

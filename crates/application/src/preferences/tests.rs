@@ -16,8 +16,7 @@ use crate::{
     Client, Code, Failure,
     catalogue::problems::FrontEndProblem,
     client::{FrontEnd, InboxQuery, NodeEvents, Params, Profile, Request, Services},
-    discovery::ConfiguredPeersSource,
-    engine::{Engine, EntryWrite, Ports, Settings},
+    engine::{ConfiguredPeersSource, Engine, EntryWrite, Ports, Settings},
     ports::{Clock, GroupChange, JoinedTopic, KeyStore},
     testing::{
         book::MemoryBook,

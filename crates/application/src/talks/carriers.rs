@@ -6,6 +6,7 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use kukuri_domain::{AuthorId, TopicId};
+use kukuri_protocol::safeguard::Safeguard;
 
 use crate::{
     Failure,
@@ -13,7 +14,6 @@ use crate::{
     invitations::all_talks,
     members,
     ports::EventStore,
-    safeguard::Safeguard,
     views::Standing,
 };
 

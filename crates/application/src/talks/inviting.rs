@@ -8,6 +8,7 @@ use kukuri_domain::{
     AuthorId, TopicName, UnixMs,
     limits::{INVITATION_MS, TOPIC_PERSONS_MAX},
 };
+use kukuri_protocol::membership::{Command, Done};
 
 use super::{Talks, carriers::Carrier, joined::Phase};
 use crate::{
@@ -17,7 +18,6 @@ use crate::{
     devices::Devices,
     engine::TopicHandle,
     invitations::all_talks,
-    membership::{Command, Done},
     topic_names::Naming,
 };
 

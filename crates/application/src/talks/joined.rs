@@ -7,12 +7,12 @@ use kukuri_domain::{
     roster::{Act, InviteKey, Join, Log, Statement},
     topic::GroupId,
 };
+use kukuri_protocol::membership::is_open_invite;
 
 use super::DAY_MS;
 use crate::{
     engine::{Roster, TopicHandle},
     invitations::{Received, Talk, stays_mine},
-    members::is_open_invite,
     views::Standing,
 };
 

@@ -7,6 +7,7 @@ use kukuri_domain::{
     event::{INVITATION_KIND, Meaning},
     roster::Ticket,
 };
+use kukuri_protocol::safeguard::Safeguard;
 use rstest::rstest;
 use tokio::time::sleep;
 
@@ -20,7 +21,6 @@ use crate::{
     operations::Progress,
     pairing::{accept, parse_ticket},
     ports::{EventLog as _, Identity as _, PeerContact, TopicBook as _},
-    safeguard::Safeguard,
     testing::{
         book::MemoryBook,
         eventually,

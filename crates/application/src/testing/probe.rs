@@ -15,9 +15,9 @@ use tokio::time::sleep;
 use crate::{
     Failure,
     ports::{
-        DatabaseFile, FileRoom, NodeState, Probe, RelayError, RelayKind, UdpTarget, VaultState,
+        DatabaseFile, FileRoom, NodeState, Probe, Reason, RelayError, RelayKind, UdpTarget,
+        VaultState,
     },
-    reasons::Reason,
 };
 
 /// The number of nodes in the fake DHT.

@@ -11,6 +11,7 @@ use std::{
 
 use async_trait::async_trait;
 use kukuri_domain::{AuthorId, DeviceId, FileId, UnixMs};
+use kukuri_protocol::membership::Me;
 use tokio::{runtime::Handle, task::JoinSet};
 
 use super::{
@@ -28,12 +29,10 @@ use crate::{
     browsers::BrowserServices,
     catalogue::problems::{BackupProblem, FileProblem, KeyProblem},
     client::{Client, Profile, Services},
-    discovery::KnownPeersSource,
-    engine::{Engine, Ports, Settings},
+    engine::{Engine, KnownPeersSource, Ports, Settings},
     failure::Failure,
     files::{FileServices, FileSettings},
     keys::{ProfileKeys, open_or_create_keys},
-    membership::Me,
     operations::Progress,
     ports::{
         ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup, Clock, EventStore,

@@ -1,50 +1,9 @@
 //! Who belongs to a private topic, as people and scripts see it.
 
-use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, TopicName, UnixMs, wire::GroupRefusal};
+use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, PostView, json};
-
-/// Whether this device belongs to a private topic.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-pub enum Standing {
-    /// It waits for a member who lets it in.
-    Waiting,
-    /// It is in.
-    In,
-    /// Somebody removed it, or the invite by which it came was withdrawn.
-    Out,
-    /// The user left.
-    Left,
-    /// The invite has ended.
-    InviteEnded,
-    /// The invite was withdrawn.
-    InviteWithdrawn,
-    /// The invite was for one person, who has come.
-    InviteUsed,
-    /// The topic has as many members as it can have.
-    Full,
-    /// What the ticket says is not true.
-    FalseTicket,
-    /// The key of the person could not sign.
-    Unsigned,
-}
-
-impl Standing {
-    /// What a refused admission means.
-    pub fn refused(reason: GroupRefusal) -> Self {
-        match reason {
-            GroupRefusal::Ended => Self::InviteEnded,
-            GroupRefusal::Withdrawn => Self::InviteWithdrawn,
-            GroupRefusal::Used => Self::InviteUsed,
-            GroupRefusal::Full => Self::Full,
-            // Another member may say something else.
-            GroupRefusal::Unknown | GroupRefusal::Busy | GroupRefusal::NoSecret => Self::Waiting,
-        }
-    }
-}
 
 /// What happened to somebody in a private topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -17,7 +17,7 @@ mod world;
 
 use std::{env, fs, num::NonZero, ops::Range, sync::mpsc, thread};
 
-use kukuri_application::safeguard::Safeguard;
+use kukuri_application::protocol::safeguard::Safeguard;
 
 use runs::Run;
 use simulation::Verdicts;

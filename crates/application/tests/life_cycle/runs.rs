@@ -2,7 +2,7 @@
 
 use std::{fmt, sync::Once};
 
-use kukuri_application::safeguard::Safeguard;
+use kukuri_application::protocol::safeguard::Safeguard;
 
 use crate::{
     acts::lines,

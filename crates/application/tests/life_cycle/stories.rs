@@ -1,6 +1,6 @@
 //! Stories of past faults. Each must hold with its safeguard, and fail without it.
 
-use kukuri_application::safeguard::Safeguard;
+use kukuri_application::protocol::safeguard::Safeguard;
 use rstest::rstest;
 
 use crate::{acts::lines, runs::Run};

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 use kukuri_application::{
     Client, Failure,
     backup::{self, Replace, Restore},
-    discovery::ConfiguredPeersSource,
+    engine::ConfiguredPeersSource,
     erase,
     files::FileSettings,
     operations::Progress,

@@ -6,8 +6,8 @@ use ::config::{Value, ValueKind};
 use kukuri_application::{
     catalogue::problems::FileRemedy,
     files::{Fetch, FileSettings},
-    membership::ROTATE_DAYS,
     ports::KeyStore,
+    protocol::membership::ROTATE_DAYS,
 };
 use kukuri_domain::{TopicName, peer::PeerSpec};
 use serde::{Deserialize, Serialize};

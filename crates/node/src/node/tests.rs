@@ -10,8 +10,7 @@ use std::{
 
 use futures_util::StreamExt as _;
 use kukuri_application::{
-    discovery::ConfiguredPeersSource,
-    engine::EntryWrite,
+    engine::{ConfiguredPeersSource, EntryWrite},
     ports::{
         Clock, EventLog as _, InboxReason, JoinedTopic, Origin, PeerSource, Timeline as _,
         TopicNetwork as _,

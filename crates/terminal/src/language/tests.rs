@@ -5,8 +5,8 @@ use std::{collections::BTreeSet, fmt::Debug};
 use kukuri_application::{
     causes::{Cause, Conclusion, Diagnosis},
     findings::Finding,
-    reasons::{Reason, SourceState},
-    views::{CheckName, CheckResult, CheckView, SourceReasons, SourceView},
+    ports::Reason,
+    views::{CheckName, CheckResult, CheckView, SourceReasons, SourceState, SourceView},
 };
 use kukuri_domain::{PeerId, peer::SourceKind};
 use kukuri_node::Code;

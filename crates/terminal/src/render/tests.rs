@@ -5,11 +5,10 @@ mod standing;
 
 use chrono::FixedOffset;
 use kukuri_application::{
-    ports::PostState,
-    reasons::{Reason, SourceState},
+    ports::{PostState, Reason},
     views::{
         Availability, Counters, EditedView, FileView, FlowView, ReactionView, SourceReasons,
-        SourceView, TopicView,
+        SourceState, SourceView, TopicView,
     },
 };
 use kukuri_domain::{

@@ -12,8 +12,7 @@ use kukuri_application::{
     catalogue::Language,
     causes::{Cause, Conclusion, Diagnosis},
     findings::{Finding, TopicRoom},
-    ports::{InboxReason, KeyStore, PostState, StoreError, StoreTrouble},
-    reasons::{Reason, SourceState},
+    ports::{InboxReason, KeyStore, PostState, Reason, StoreError, StoreTrouble},
     views::{
         Access, Arrival, AttemptResult, AttemptView, AuthorView, BackupView, BookmarkView,
         CheckName, CheckResult, CheckView, ChecklistLine, ChecklistView, ChecksView, ContactView,
@@ -25,8 +24,8 @@ use kukuri_application::{
         OwnDeviceView, OwnDevicesView, PairingOffer, ParentState, ParentView, PeerView, PersonView,
         PostView, ProcessView, ProfileView, ProgressView, QuoteView, ReactionView, ReceiptsView,
         RecipientView, RelayView, RemovedDeviceView, RepliesView, RequestView, Role, SourceReasons,
-        SourceView, StalledView, Standing, StatusView, Step, TicketPreview, TicketView, TopicEvent,
-        TopicView, TrafficView,
+        SourceState, SourceView, StalledView, Standing, StatusView, Step, TicketPreview,
+        TicketView, TopicEvent, TopicView, TrafficView,
     },
 };
 use kukuri_bridge::{AppError, news::NewsBatch, start::AppState, start::KeyStep};

@@ -13,10 +13,10 @@ use kukuri_application::{
     catalogue::problems::FileProblem,
     files::measure,
     ports::{
-        Clock as _, DatabaseFile, FileRoom, KeyStore, NodeState, Probe, RelayError, RelayKind,
-        StoreError, Timeline as _, TopicBook as _, TopicUsage, UdpTarget, VaultError, VaultState,
+        Clock as _, DatabaseFile, FileRoom, KeyStore, NodeState, Probe, Reason, RelayError,
+        RelayKind, StoreError, Timeline as _, TopicBook as _, TopicUsage, UdpTarget, VaultError,
+        VaultState,
     },
-    reasons::Reason,
 };
 use kukuri_domain::AuthorId;
 use kukuri_infra_db::{Database, check_room};

@@ -2,7 +2,7 @@
 
 use crate::{
     Failure,
-    catalogue::{Language, Words},
+    catalogue::Language,
     ports::{FileError, NoPicture},
 };
 

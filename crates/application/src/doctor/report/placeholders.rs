@@ -285,7 +285,7 @@ fn replaced(text: &str, name: &str, placeholder: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{causes::Cause, reasons::Reason};
+    use crate::{causes::Cause, ports::Reason};
 
     const PEER: &str = "3f2a00000000000000000000000000000000000000000000000000000000beef";
 

@@ -10,21 +10,21 @@ use std::{
 
 use futures_util::FutureExt as _;
 use kukuri_domain::{PeerId, TopicKeys, peer::SourceKind};
+use kukuri_protocol::{
+    discovery::{self, Discovery, SourceFailure},
+    schedule::Schedule,
+};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 use tracing::{Instrument as _, error_span};
 
 use super::Actor;
 use crate::{
-    discovery::{self, Discovery, Failure},
     engine::{
         tasks::{Done, failure, search, with_addresses},
         timers::Timer,
     },
-    ports::{Announcement, PeerSource, Query},
-    reasons::Reason,
-    schedule::Schedule,
-    views::TopicEvent,
+    ports::{Announcement, PeerSource, Query, Reason},
 };
 
 /// Attempts of an announcement that a source may make before it counts as hanging.
@@ -146,8 +146,8 @@ impl Actor {
                 let after_ms = self.lock_schedule().turn(topic, turn, after_ms, now_ms);
                 self.timers.start(Timer::Discovery(timer), after_ms);
             }
-            Effect::Emit(TopicEvent::State { .. }) => self.show_state(),
-            Effect::Emit(event) => self.emit(event),
+            Effect::Emit(discovery::Event::State { .. }) => self.show_state(),
+            Effect::Emit(event) => self.emit(event.into()),
         }
     }
 
@@ -193,7 +193,7 @@ impl Actor {
             };
             let outcome = match timeout(limit, port.announce(announcement)).await {
                 Ok(result) => result.map_err(failure),
-                Err(_) => Err(Failure::TimedOut),
+                Err(_) => Err(SourceFailure::TimedOut),
             };
             discovery::Input::AnnounceEnded { minute, outcome }
         });

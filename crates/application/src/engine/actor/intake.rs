@@ -6,8 +6,7 @@
 use std::collections::VecDeque;
 
 use kukuri_domain::{EventId, PeerId, SignedEvent, limits::IDS_PER_REQUEST_MAX};
-
-use crate::session::VerifyToken;
+use kukuri_protocol::session::VerifyToken;
 
 /// Signature checks under way at once: one more than a small machine has cores, so that none of them
 /// idles until the next batch is handed over. What arrives meanwhile forms the next batch.

@@ -17,14 +17,12 @@ use kukuri_domain::{
     roster::EpochKeys,
     wire::{self, GossipFrame, PresenceFrame},
 };
+use kukuri_protocol::membership::Followed;
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
 use super::{network::Current, presence};
-use crate::{
-    membership::Followed,
-    ports::{NetworkEvent, TopicLink, TopicNetwork},
-};
+use crate::ports::{NetworkEvent, TopicLink, TopicNetwork};
 
 /// The epochs that a membership wants to be followed.
 #[derive(Debug, Clone, Default)]

@@ -5,16 +5,12 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use kukuri_domain::{PeerId, SwarmId, topic::GroupId};
+use kukuri_protocol::membership::{Command, Done, Refused};
 use thiserror::Error;
 use tokio::sync::{mpsc, oneshot, watch};
 
 use super::{Roster, network::Current, presence};
-use crate::{
-    engine::topic::TopicClosed,
-    membership::{Command, Done, Refused},
-    ports::StoreTrouble,
-    views::Standing,
-};
+use crate::{engine::topic::TopicClosed, ports::StoreTrouble, views::Standing};
 
 /// What a node asks of a private topic.
 #[derive(Debug)]
@@ -108,12 +104,12 @@ impl GroupHandle {
         self.standing.borrow().standing
     }
 
-    /// See [`Membership::put_off_as`](crate::membership::Membership::put_off_as).
+    /// See [`Membership::put_off_as`](kukuri_protocol::membership::Membership::put_off_as).
     pub fn put_off_as(&self) -> Option<Standing> {
         self.standing.borrow().put_off_as
     }
 
-    /// See [`Membership::is_device_removed`](crate::membership::Membership::is_device_removed).
+    /// See [`Membership::is_device_removed`](kukuri_protocol::membership::Membership::is_device_removed).
     pub fn is_device_removed(&self) -> bool {
         self.standing.borrow().is_device_removed
     }

@@ -5,6 +5,7 @@
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use kukuri_domain::{EventId, PeerAddress, PeerId, TopicId, wire::PresenceFrame};
+use kukuri_protocol::{membership::Membership, presence::Presence};
 use tokio::{
     sync::{mpsc, watch},
     task::JoinSet,
@@ -14,13 +15,9 @@ use tokio_util::sync::CancellationToken;
 use tracing::Instrument as _;
 
 use super::epochs::Following;
-use crate::{
-    engine::{
-        Ports,
-        presence::{MemberDevice, PresenceBoard, SAVE_EVERY_MS, TopicPresence},
-    },
-    membership::Membership,
-    presence::Presence,
+use crate::engine::{
+    Ports,
+    presence::{MemberDevice, PresenceBoard, SAVE_EVERY_MS, TopicPresence},
 };
 
 /// Inputs that may wait: the reports of a large topic, which all answer one request.

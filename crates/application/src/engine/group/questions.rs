@@ -6,13 +6,11 @@
 use std::collections::HashSet;
 
 use kukuri_domain::{EventId, PeerAddress, PeerId, SignedEvent, VerifiedEvent, topic::GroupId};
+use kukuri_protocol::membership::{Answer, Question};
 use tokio::sync::oneshot;
 
-use crate::{
-    membership::{Answer, Question},
-    ports::{
-        GroupAnswer, GroupAsked, GroupError, GroupLog, GroupQuestion, GroupReply, TopicNetwork,
-    },
+use crate::ports::{
+    GroupAnswer, GroupAsked, GroupError, GroupLog, GroupQuestion, GroupReply, TopicNetwork,
 };
 
 /// Statements that are checked among other tasks; more go to a thread of their own.

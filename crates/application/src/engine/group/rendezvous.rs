@@ -17,6 +17,10 @@ use futures_util::{StreamExt as _, future::join_all};
 use kukuri_domain::{
     PeerId, TopicKeys, UnixMs, peer::SourceKind, roster::InviteKey, topic::GroupId,
 };
+use kukuri_protocol::{
+    membership::{EndingInvite, Membership},
+    safeguard::Safeguard,
+};
 use tokio::{
     sync::{Semaphore, mpsc},
     task::{AbortHandle, JoinSet},
@@ -26,11 +30,9 @@ use tracing::{Instrument as _, error_span};
 
 use crate::{
     engine::Ports,
-    membership::{EndingInvite, Membership},
     ports::{
         Announced, Announcement, Clock, PeerSource, Priority, Query, SourceError, TopicNetwork,
     },
-    safeguard::Safeguard,
 };
 
 /// Time between two listings in the DHT. Readers also ask the previous half hour's slot in the first

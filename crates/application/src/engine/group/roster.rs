@@ -6,10 +6,10 @@ use kukuri_domain::{
     AuthorId, DeviceId, EventId, PeerId, SignedEvent, UnixMs,
     roster::{Act, Log, MemberKey, State, Statement},
 };
+use kukuri_protocol::membership::{Me, Membership};
 
 use crate::{
     engine::stopped::is_leave_due,
-    membership::{Me, Membership},
     ports::{GroupSecretName, SecretBytes, StoredGroup},
     views::Standing,
 };

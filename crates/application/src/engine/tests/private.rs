@@ -3,12 +3,12 @@
 mod life_cycle;
 
 use kukuri_domain::{AuthorId, roster::Ticket};
+use kukuri_protocol::membership::{Command, Done, Refused};
 
 use super::*;
 use crate::{
     engine::{GroupHandle, PostError, PrivateError},
     members,
-    membership::{Command, Done, Refused},
     ports::{StoreTrouble, TopicBook as _},
     views::{LogWhat, MemberChange, Role, Standing},
 };

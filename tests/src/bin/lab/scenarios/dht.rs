@@ -14,7 +14,7 @@ use std::{
 use anyhow::Context as _;
 use futures_util::future::try_join_all;
 use kukuri_application::{
-    reasons::Reason,
+    ports::Reason,
     views::{AttemptResult, AttemptView},
 };
 use kukuri_domain::{TopicKeys, TopicName, peer::SourceKind};

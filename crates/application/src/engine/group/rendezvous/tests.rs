@@ -8,11 +8,11 @@ use std::{
 use async_trait::async_trait;
 use futures_util::stream;
 use kukuri_domain::{SwarmId, TopicName};
+use kukuri_protocol::membership::{Command, Done};
 
 use super::*;
 use crate::{
     engine::{Engine, Settings},
-    membership::{Command, Done},
     ports::{Candidate, CandidateStream},
     testing::{
         book::MemoryBook, clock::TokioClock, network::Hub, store::MemoryStore, vault::FakeIdentity,

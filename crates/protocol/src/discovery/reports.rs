@@ -1,0 +1,226 @@
+//! What discovery reports about its topic: its neighbours, its attempts and its sources.
+
+use std::fmt;
+
+use kukuri_domain::{
+    PeerId, UnixMs,
+    language::Words,
+    peer::{ConnectionState, FoundBy, SourceKind},
+    words,
+};
+use kukuri_ports::{Reason, reason::seconds};
+use serde::{Deserialize, Serialize};
+
+use crate::json;
+
+/// What happened to the neighbours, for whoever listens to the topic.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Event {
+    /// A peer became a neighbour.
+    PeerJoined {
+        /// Who.
+        peer: PeerId,
+        /// How it was found.
+        found_by: FoundBy,
+        /// How long after the search began.
+        after_ms: u64,
+    },
+    /// A neighbour is gone.
+    PeerLeft {
+        /// Who.
+        peer: PeerId,
+    },
+    /// The topic is connected in another way.
+    State {
+        /// In which.
+        state: ConnectionState,
+    },
+}
+
+/// How an attempt of discovery ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum AttemptResult {
+    /// Still going on.
+    Running,
+    /// A member was found or reached.
+    Found,
+    /// It worked, but there was nobody.
+    Nothing,
+    /// It failed.
+    Failed,
+    /// It did not answer in time.
+    TimedOut,
+    /// Our own record was published.
+    Published,
+    /// It was not tried.
+    Skipped,
+}
+
+impl AttemptResult {
+    /// The name that JSON uses.
+    pub fn code(self) -> &'static str {
+        match self {
+            AttemptResult::Running => "running",
+            AttemptResult::Found => "found",
+            AttemptResult::Nothing => "nothing",
+            AttemptResult::Failed => "failed",
+            AttemptResult::TimedOut => "timed_out",
+            AttemptResult::Published => "published",
+            AttemptResult::Skipped => "skipped",
+        }
+    }
+}
+
+/// One attempt of discovery.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct AttemptView {
+    /// By which path.
+    pub source: SourceKind,
+    /// Which peer, where one is meant.
+    pub peer: Option<PeerId>,
+    /// When it began.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub started_at: UnixMs,
+    /// Milliseconds from joining the topic to its begin.
+    pub started_after_ms: u64,
+    /// How long it took, once it ended.
+    pub took_ms: Option<u64>,
+    /// How it ended.
+    pub result: AttemptResult,
+    /// Why, in English.
+    pub detail: String,
+    /// The same as data. `None` while it goes on, and from a node of another version.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "json::known"
+    )]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub reason: Option<Reason>,
+    /// The same in every language. `None` while it goes on, and from an older node.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub words: Option<Words>,
+}
+
+/// Where one path of discovery stands.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct SourceView {
+    /// Which path.
+    pub source: SourceKind,
+    /// Whether the configuration has it on.
+    pub enabled: bool,
+    /// In English: "tried at 0.0 s", "listening", "waits".
+    pub state: String,
+    /// In English: what came of it.
+    pub result: String,
+    /// Both as data. `None` from a node of another version.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "json::known"
+    )]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub reasons: Option<SourceReasons>,
+}
+
+impl SourceView {
+    /// A path that stands like this.
+    pub fn new(source: SourceKind, enabled: bool, reasons: SourceReasons) -> Self {
+        let result: Vec<String> = reasons.result.iter().map(Reason::to_string).collect();
+        Self {
+            source,
+            enabled,
+            state: reasons.state.to_string(),
+            result: match result.is_empty() {
+                true => "-".to_owned(),
+                false => result.join("; "),
+            },
+            reasons: Some(reasons),
+        }
+    }
+}
+
+/// Where one path of discovery stands, as data.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct SourceReasons {
+    /// Where it stands.
+    pub state: SourceState,
+    /// What came of it; nothing if nothing has.
+    pub result: Vec<Reason>,
+}
+
+/// Where a source of members stands.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum SourceState {
+    /// The configuration names nobody to ask.
+    NotConfigured,
+    /// The configuration has it off.
+    Off,
+    /// It found somebody.
+    FoundAt {
+        /// Milliseconds from joining the topic.
+        after_ms: u64,
+    },
+    /// It tells by itself who is there.
+    Listening,
+    /// It is asked when nothing else has helped.
+    Waits,
+    /// Others have found somebody.
+    NotNeeded,
+    /// It is being asked, and it is not known any more since when.
+    Asking,
+    /// It is being asked.
+    AskingSince {
+        /// Milliseconds from joining the topic.
+        after_ms: u64,
+    },
+    /// It was not asked, or so long ago that it is not known any more.
+    NotTried,
+    /// It was asked.
+    TriedAt {
+        /// Milliseconds from joining the topic.
+        after_ms: u64,
+    },
+}
+
+impl SourceState {
+    /// The state in every language.
+    pub fn words(&self) -> Words {
+        match self {
+            SourceState::NotConfigured => words!("-", "-"),
+            SourceState::Off => words!("off", "オフ"),
+            SourceState::FoundAt { after_ms } => {
+                let secs = seconds(*after_ms);
+                words!("found at {secs} s", "{secs} 秒で発見")
+            }
+            SourceState::Listening => words!("listening", "待ち受け中"),
+            SourceState::Waits => words!("waits", "待機中"),
+            SourceState::NotNeeded => words!("not needed", "不要"),
+            SourceState::Asking => words!("asking", "問い合わせ中"),
+            SourceState::AskingSince { after_ms } => {
+                let secs = seconds(*after_ms);
+                words!("asking since {secs} s", "{secs} 秒から問い合わせ中")
+            }
+            SourceState::NotTried => words!("not tried yet", "未実施"),
+            SourceState::TriedAt { after_ms } => {
+                let secs = seconds(*after_ms);
+                words!("tried at {secs} s", "{secs} 秒に確認")
+            }
+        }
+    }
+}
+
+impl fmt::Display for SourceState {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.words().en)
+    }
+}

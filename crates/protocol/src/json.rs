@@ -1,0 +1,108 @@
+//! Forms in JSON that differ from the type in memory. Times are RFC 3339 in UTC with milliseconds.
+
+use chrono::{DateTime, SecondsFormat};
+use kukuri_domain::UnixMs;
+use serde::{Deserialize, Deserializer, Serializer, de};
+
+/// `None` beyond the calendar, which is written as null.
+fn text_of(at: UnixMs) -> Option<String> {
+    // Beyond the calendar, too.
+    let at = DateTime::from_timestamp_millis(i64::try_from(at.0).ok()?)?;
+    Some(at.to_rfc3339_opts(SecondsFormat::Millis, true))
+}
+
+fn time_of(text: &str) -> Option<UnixMs> {
+    // The caller names the text.
+    let at = DateTime::parse_from_rfc3339(text).ok()?;
+    // Before 1970: no time of ours.
+    u64::try_from(at.timestamp_millis()).ok().map(UnixMs)
+}
+
+/// A value that a newer version may say in a way that is not known here: then it is none.
+///
+/// # Errors
+/// Only if the input is no JSON.
+pub fn known<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    deserializer: D,
+) -> Result<Option<T>, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(untagged)]
+    enum Form<T> {
+        Known(T),
+        Other(de::IgnoredAny),
+    }
+    Ok(match Form::deserialize(deserializer)? {
+        Form::Known(value) => Some(value),
+        Form::Other(_) => None,
+    })
+}
+
+/// A point in time.
+pub mod time {
+    use super::*;
+
+    /// Writes it.
+    ///
+    /// # Errors
+    /// Those of the serializer.
+    pub fn serialize<S: Serializer>(at: &UnixMs, serializer: S) -> Result<S::Ok, S::Error> {
+        time_option::serialize(&Some(*at), serializer)
+    }
+
+    /// Reads it.
+    ///
+    /// # Errors
+    /// If the text is no time.
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<UnixMs, D::Error> {
+        let at = time_option::deserialize(deserializer)?;
+        // A time beyond the calendar was written as null.
+        Ok(at.unwrap_or(UnixMs(u64::MAX)))
+    }
+}
+
+/// A point in time, or none.
+pub mod time_option {
+    use super::*;
+
+    /// Writes it.
+    ///
+    /// # Errors
+    /// Those of the serializer.
+    pub fn serialize<S: Serializer>(at: &Option<UnixMs>, serializer: S) -> Result<S::Ok, S::Error> {
+        match at.and_then(text_of) {
+            Some(text) => serializer.serialize_some(&text),
+            None => serializer.serialize_none(),
+        }
+    }
+
+    /// Reads it.
+    ///
+    /// # Errors
+    /// If the text is no time.
+    pub fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Option<UnixMs>, D::Error> {
+        let text = Option::<String>::deserialize(deserializer)?;
+        let parse = |text: String| {
+            time_of(&text).ok_or_else(|| de::Error::custom(format!("'{text}' is no time")))
+        };
+        text.map(parse).transpose()
+    }
+}
+#[cfg(test)]
+mod tests {
+    use kukuri_domain::UnixMs;
+
+    use super::{text_of, time_of};
+
+    #[test]
+    fn times_are_utc_with_milliseconds() {
+        let at = UnixMs(1_795_253_201_114);
+        let text = text_of(at).expect("within the calendar");
+        assert_eq!(text, "2026-11-21T09:26:41.114Z");
+        assert_eq!(time_of(&text), Some(at));
+        assert_eq!(time_of("2026-11-21T10:26:41.114+01:00"), Some(at));
+        assert_eq!(time_of("yesterday"), None);
+        assert_eq!(text_of(UnixMs(u64::MAX)), None);
+    }
+}

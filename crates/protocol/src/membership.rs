@@ -1,0 +1,400 @@
+//! One private topic as its member acts in it: a pure, synchronous state machine.
+//!
+//! Owns: who is let in, what the user's commands write, which epochs this device uses, to whom it
+//! tells a secret, and how it finds the others again. `domain::roster` says what statements mean. Must
+//! never do I/O, read a clock or make randomness: `handle(input, now)` returns effects, which the
+//! engine (or a simulator) carries out and answers with further inputs. Nothing is told before it is
+//! stored, and a secret is told to nobody but an endpoint that has a place.
+//!
+//! Each input may change what is due. So every input is followed by the same look at everything that
+//! time and the state ask for: `entering` (a newcomer asks to be admitted), `seeking` (secrets),
+//! `following` (epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach),
+//! `introducing` (a log that names nobody else), `telling` (changes that no member has heard),
+//! `unmet` (members who do not know this device), `comeback` (an owner's return), `closing` (used invites)
+//! and `refresh` (commands that wait for other members' logs). `admission` and `dismissal` answer peers,
+//! `commands` and `leaving` the user.
+
+mod admission;
+mod asking;
+mod closing;
+mod comeback;
+mod commands;
+mod dismissal;
+mod entering;
+mod entropy;
+mod epochs;
+mod following;
+mod founding;
+mod hearing;
+mod introducing;
+mod invites;
+mod io;
+mod keys;
+mod leaving;
+mod ledger;
+mod lots;
+mod meeting;
+mod news;
+mod ownership;
+mod presence;
+mod records;
+mod refresh;
+mod restoring;
+mod returning;
+mod seeking;
+mod standing;
+mod telling;
+mod tries;
+mod unmet;
+mod writing;
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashMap},
+    mem,
+};
+
+use kukuri_domain::{
+    AuthorId, EventId, Now, PeerId, TopicName, VerifiedEvent,
+    roster::{
+        Act, EpochSecret, Log, MemberKey, MemberSecret, OwnerSecret, Place, SignerKey, State,
+        Statement,
+    },
+    topic::GroupId,
+};
+use kukuri_ports::{GroupSecretName, SecretBytes, StoredGroup};
+use rand::{SeedableRng as _, rngs::StdRng};
+
+use admission::Admission;
+use asking::About;
+use closing::Closing;
+use comeback::Comeback;
+use dismissal::Dismissed;
+use entering::Entering;
+use entropy::Entropy;
+use epochs::Beginning;
+use following::Following;
+use founding::Claiming;
+use ledger::Ledger;
+use lots::Lots;
+use presence::Presence;
+use refresh::Refresh;
+use returning::Returning;
+use seeking::Seeking;
+use telling::Telling;
+use tries::Tries;
+
+pub use leaving::is_left;
+pub use lots::ROTATE_DAYS;
+pub use meeting::EndingInvite;
+pub use telling::Unheard;
+
+pub use invites::{end_of, is_open_invite};
+pub use io::{
+    Answer, AskToken, Command, CommandToken, Done, Effect, Followed, Input, Me, News, Question,
+    Refused, Way,
+};
+pub use standing::Standing;
+
+/// One private topic.
+pub struct Membership {
+    me: Me,
+    group: GroupId,
+    /// `None` while a newcomer has not been given it.
+    log: Option<Log>,
+    /// What the log says. Says that nobody is in while there is no log.
+    state: State,
+    /// The member keys that have left.
+    departed: BTreeSet<MemberKey>,
+    /// The events of all statements that entered.
+    events: HashMap<EventId, VerifiedEvent>,
+    /// Those of statements that wait for others.
+    early: HashMap<EventId, VerifiedEvent>,
+    /// Own statements, and such as came over a stream, of which gossip has to tell the others.
+    fresh: Vec<VerifiedEvent>,
+
+    owner: Option<OwnerSecret>,
+    /// One for each time that this profile joined, and those that paired devices gave it.
+    members: Vec<MemberSecret>,
+    secrets: BTreeMap<EventId, EpochSecret>,
+    /// For secrets.
+    entropy: Entropy,
+    /// For choices that need not be secret.
+    rng: StdRng,
+
+    ledger: Ledger,
+    asked: BTreeMap<AskToken, (PeerId, About)>,
+    next_ask: AskToken,
+    claiming: Option<Claiming>,
+    beginning: Option<Beginning>,
+    entering: Entering,
+    comeback: Option<Comeback>,
+    telling: Telling,
+    /// The peers that are shown a log that names no other person.
+    former_peers: Tries,
+    /// The members whose logs may not name this device.
+    unmet: Tries,
+    seeking: Seeking,
+    following: Following,
+    lots: Lots,
+    presence: Presence,
+    returning: Returning,
+    admission: Admission,
+    dismissed: Dismissed,
+    closing: Closing,
+    refreshes: Vec<Refresh>,
+    /// Who is known to write more than one key may.
+    exceeding: BTreeSet<SignerKey>,
+    /// The user left on this device. What remains is to tell the others.
+    has_left: bool,
+    /// Whether this device was in when the state was computed last.
+    was_in: bool,
+    wakes_at_ms: Option<u64>,
+}
+
+impl Membership {
+    /// A topic of which this profile has nothing yet but a ticket, which comes as
+    /// [`Command::Accept`]. `random` is from the operating system.
+    pub fn new(me: Me, group: GroupId, random: &SecretBytes) -> Self {
+        let mut entropy = Entropy::new(random);
+        let rng = StdRng::from_seed(entropy.draw());
+        Self {
+            me,
+            group,
+            log: None,
+            state: State::default(),
+            departed: BTreeSet::new(),
+            events: HashMap::new(),
+            early: HashMap::new(),
+            fresh: Vec::new(),
+            owner: None,
+            members: Vec::new(),
+            secrets: BTreeMap::new(),
+            entropy,
+            rng,
+            ledger: Ledger::new(group),
+            asked: BTreeMap::new(),
+            next_ask: 0,
+            claiming: None,
+            beginning: None,
+            entering: Entering::default(),
+            comeback: None,
+            telling: Telling::default(),
+            former_peers: Tries::eager(),
+            unmet: Tries::patient(),
+            seeking: Seeking::default(),
+            following: Following::default(),
+            lots: Lots::default(),
+            presence: Presence::default(),
+            returning: Returning::default(),
+            admission: Admission::default(),
+            dismissed: Dismissed::default(),
+            closing: Closing::default(),
+            refreshes: Vec::new(),
+            exceeding: BTreeSet::new(),
+            has_left: false,
+            was_in: false,
+            wakes_at_ms: None,
+        }
+    }
+
+    /// The topic as the profile has it; `None` if what is stored does not fit together. The statements
+    /// must be verified: who stored them did that.
+    pub fn stored(me: Me, stored: StoredGroup, random: &SecretBytes) -> Option<Self> {
+        let mut this = Self::new(me, stored.group, random);
+        this.has_left = is_left(&stored);
+        this.entering = Entering::stored(&stored.records, me, stored.group);
+        this.comeback = records::read(&stored.records, records::COMEBACK);
+        this.telling = Telling::stored(&stored.records);
+        this.unmet = unmet::stored(&stored.records);
+        for secret in stored.secrets {
+            let bytes = *secret.bytes.expose();
+            match secret.name {
+                GroupSecretName::Epoch(id) => {
+                    this.secrets.insert(id, EpochSecret::from_bytes(bytes));
+                }
+                GroupSecretName::Owner => this.owner = Some(OwnerSecret::new(bytes)?),
+                GroupSecretName::Member(_) => this.members.push(MemberSecret::new(bytes)?),
+                GroupSecretName::Ticket(_) => {}
+            }
+        }
+        let events = stored.statements.into_iter();
+        let events: Vec<VerifiedEvent> = events
+            .map(|event| event.verify().ok())
+            .collect::<Option<_>>()?;
+        // Earlier releases stored a newcomer's `Join` before the `Found`.
+        let (found, others): (Vec<_>, Vec<_>) = events
+            .into_iter()
+            .partition(|event| event.id().0 == stored.group.0);
+        if found.is_empty() {
+            if let Some(join) = others.into_iter().next_back() {
+                this.resume_stored_join(join);
+            }
+            return Some(this);
+        }
+        let events: Vec<VerifiedEvent> = found.into_iter().chain(others).collect();
+        let statements = events
+            .iter()
+            .map(|event| Statement::read(event, this.group));
+        let statements: Vec<Statement> = statements.collect::<Result<_, _>>().ok()?;
+        this.log = Some(Log::stored(statements)?);
+        this.events = events
+            .into_iter()
+            .map(|event| (event.id(), event))
+            .collect();
+        let log = this.log.as_ref()?;
+        (this.state, this.departed) = (log.state(), leaving::departed(log));
+        this.was_in = this.is_in();
+        this.ledger.begin_with(&this.state.authors);
+        Some(this)
+    }
+
+    /// Takes one input and returns what is to be done, in order. `now.mono_ms` must not go back.
+    #[must_use = "effects that are not carried out are lost"]
+    pub fn handle(&mut self, input: Input, now: Now) -> Vec<Effect> {
+        match input {
+            Input::Start => self.start(now),
+            Input::Command { token, command } => self.command(token, command, now),
+            Input::Drawn(random) => self.entropy.add(&random),
+            Input::ClaimSigned(event) => self.claim_signed(event, now),
+            Input::EpochSigned(event) => self.epoch_signed(event, now),
+            Input::Stored(is_done) => self.ledger.stored(is_done, now.mono_ms),
+            Input::Heard { from, way, events } => {
+                self.heard(from, way, events, now);
+            }
+            Input::Asked {
+                ask,
+                peer,
+                question,
+            } => self.asked_by(ask, peer, question, now),
+            Input::Answered { ask, answer } => self.answered(ask, answer, now),
+            Input::NeighbourUp { epoch, peer } => self.neighbour_up(epoch, peer, now),
+            Input::NeighbourDown { epoch, peer } => self.presence.down(epoch, peer, now),
+            Input::Candidate(peer) => self.candidate(peer),
+            Input::Listed(peer) => self.listed(peer),
+            Input::NetworkChanged => self.network_changed(now),
+            Input::Tick => self.wakes_at_ms = None,
+        }
+        self.look_at_everything(now);
+        self.ledger.take()
+    }
+
+    /// What the log says.
+    pub fn state(&self) -> &State {
+        &self.state
+    }
+
+    /// Where this device stands, as its user is told.
+    pub fn standing(&self) -> Standing {
+        match self.entering.refusal() {
+            _ if self.is_entering() => Standing::Waiting,
+            _ if self.has_left => Standing::Left,
+            Some(refusal) => refusal,
+            None if self.is_in() => Standing::In,
+            None => Standing::Out,
+        }
+    }
+
+    /// Whether this device takes part: it has a place by a key that has not left, and its user has not
+    /// left here.
+    pub fn is_in(&self) -> bool {
+        !self.has_left && self.own_places().next().is_some()
+    }
+
+    /// Whether this device is out while its person is still in with another one.
+    pub fn is_device_removed(&self) -> bool {
+        self.standing() == Standing::Out && self.state.places_of(self.me.person).next().is_some()
+    }
+
+    /// Whether this device waits to be let in.
+    pub fn is_entering(&self) -> bool {
+        let claiming = self.claiming.as_ref();
+        self.entering.is_waiting()
+            || claiming.is_some_and(|claiming| claiming.is_by_ticket() || !self.is_in())
+    }
+
+    /// The statements that this device has.
+    pub fn log(&self) -> Option<&Log> {
+        self.log.as_ref()
+    }
+
+    fn start(&mut self, now: Now) {
+        self.returning.start(now);
+        self.closing.look_anew();
+        self.start_claiming();
+    }
+
+    /// Does what is due. Each part says when it wants to be asked again.
+    fn look_at_everything(&mut self, now: Now) {
+        self.finish_comeback(now);
+        let wakes = [
+            self.poll_refreshes(now),
+            self.keep_entering(now),
+            self.expire_refusal(now),
+            self.ask_former_peers(now),
+            self.keep_telling(now),
+            self.return_to_others(now),
+            self.dial_unmet(now),
+            self.seek_secrets(now),
+            self.follow_epochs(now),
+            self.draw_lot(now),
+            self.close_invites(now),
+        ];
+        let fresh = mem::take(&mut self.fresh);
+        if !fresh.is_empty() {
+            self.ledger.push(Effect::Broadcast(fresh));
+        }
+        // What one command writes is stored together, so a signature is waited for.
+        let may_store = self.claiming.is_none() && self.beginning.is_none();
+        if may_store {
+            self.ledger.flush(&self.state.authors, now.mono_ms);
+        }
+        if self.entropy.is_used() {
+            self.ledger.push_at_once(Effect::Draw);
+        }
+        let retry_at_ms = self.ledger.wakes_at_ms().filter(|_| may_store);
+        let wakes = wakes.into_iter().chain([retry_at_ms]);
+        let next = wakes.flatten().min();
+        if let Some(at_ms) = next
+            && self.wakes_at_ms != next
+        {
+            self.wakes_at_ms = next;
+            self.ledger.push_at_once(Effect::Wake { at_ms });
+        }
+    }
+
+    /// The places of this device, without those by keys that have left.
+    fn own_places(&self) -> impl Iterator<Item = &Place> {
+        self.state.places.iter().filter(|place| {
+            (place.device, place.endpoint) == (self.me.device, self.me.endpoint)
+                && !self.departed.contains(&place.member)
+        })
+    }
+
+    /// Whose devices are at this endpoint.
+    fn persons_at(&self, peer: PeerId) -> impl Iterator<Item = AuthorId> {
+        let places = self.state.places.iter();
+        let places = places.filter(move |place| place.endpoint == peer);
+        let members = places.filter_map(move |place| self.state.members.get(&place.member));
+        members.flat_map(|member| member.people.iter().copied())
+    }
+
+    /// Whether a member key that is in belongs to this person.
+    fn is_own(&self, member: MemberKey) -> bool {
+        let member = self.state.members.get(&member);
+        member.is_some_and(|member| member.people.contains(&self.me.person))
+    }
+
+    /// The places of other persons' devices.
+    fn others_places(&self) -> impl Iterator<Item = &Place> {
+        let places = self.state.places.iter();
+        places.filter(|place| !self.is_own(place.member))
+    }
+
+    /// The name of the topic, as its `Found` says.
+    fn name(&self) -> Option<&TopicName> {
+        match self.log.as_ref()?.statements().next()?.act() {
+            Act::Found { name, .. } => Some(name),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,246 @@
+//! What the user wants, as statements.
+//!
+//! Owns who may do what, and what each command writes. What one writes is stored together. Must never
+//! write half of a command: it is checked before the first statement.
+
+use kukuri_domain::{
+    AuthorId, EventId, Now, PeerId,
+    limits::{OPEN_INVITES_MAX, TICKET_PEERS_MAX},
+    peer::PeerSpec,
+    roster::{Act, Log, MemberKey, Ticket},
+};
+use kukuri_ports::GroupSecretName;
+
+use super::{Command, CommandToken, Done, Membership, Refused};
+use crate::membership::is_open_invite;
+
+impl Membership {
+    pub(super) fn command(&mut self, token: CommandToken, command: Command, now: Now) {
+        // A command that will be refused does not wait.
+        match command {
+            _ if !self.is_in() => self.execute(token, command, now),
+            Command::Withdraw { invite, since } if self.check_withdrawal(invite, since).is_ok() => {
+                self.refresh_before(token, command, None, now);
+            }
+            Command::Remove { person, since } if self.plan_removal(person, since).is_ok() => {
+                self.refresh_before(token, command, Some(person), now);
+            }
+            _ => self.execute(token, command, now),
+        }
+    }
+
+    pub(super) fn execute(&mut self, token: CommandToken, command: Command, now: Now) {
+        let outcome = match command {
+            Command::Accept(ticket) => match self.accept(token, ticket) {
+                Ok(()) => return,
+                Err(refused) => Err(refused),
+            },
+            Command::TakeOwnerKey(key) if !self.is_in() => match self.reclaim(token, *key) {
+                Ok(()) => return,
+                Err(refused) => Err(refused),
+            },
+            Command::Return => match self.begin_comeback(token) {
+                Ok(()) => return,
+                Err(refused) => Err(refused),
+            },
+            Command::Leave => Ok(self.leave_topic(now)),
+            Command::TakeLog(events) => self.take_log(events),
+            Command::Rotate if self.is_in() => return self.begin_epoch(Some(token), now),
+            // Keys outlast the membership.
+            Command::CopyMemberKeys => Ok(self.copy_member_keys()),
+            Command::TakeMemberKey(member) => self.take_member_key(member),
+            Command::CopyOwnerKey if self.owner.is_some() => self.copy_owner_key(now),
+            Command::ForgetOwnerKey if self.owner.is_some() => self.forget_owner_key(),
+            _ if self.is_device_removed() => Err(Refused::DeviceRemoved),
+            _ if !self.is_in() => Err(Refused::NotAMember),
+            Command::Rotate => Err(Refused::NotAMember),
+            Command::Invite { once, until } => self.invite(once, until, now).map(Done::Invited),
+            Command::Withdraw { invite, since } => self.withdraw(invite, since, now),
+            Command::Remove { person, since } => self.remove(person, since, now),
+            Command::NameAdmin(person) => self.name_admin(person, now),
+            Command::AddDevice { device, endpoint } => self.add_device(device, endpoint, now),
+            Command::PutOut(device) => self.put_out(device, now),
+            Command::ReportLoss(device) => self.report_loss(device, now),
+            Command::CopyOwnerKey | Command::ForgetOwnerKey => Err(Refused::NotTheOwner),
+            Command::TakeOwnerKey(key) => self.take_owner_key(key.secret),
+            Command::CopyMemberKey => self.copy_member_key(),
+        };
+        self.done(Some(token), outcome);
+    }
+
+    fn invite(&mut self, once: bool, until: u64, now: Now) -> Result<Ticket, Refused> {
+        self.admin().ok_or_else(|| self.why_no_admin())?;
+        let statements = self.log.iter().flat_map(Log::statements);
+        let open = statements.filter(|statement| is_open_invite(statement, &self.state, now.unix));
+        if open.count() >= OPEN_INVITES_MAX {
+            return Err(Refused::Full);
+        }
+        let name = self.name().cloned().ok_or(Refused::NotAMember)?;
+        let secret = self.entropy.invite();
+        let key = secret.key();
+        let invite = Act::Invite { key, once, until };
+        let id = self.write_as_member(&invite, None, now)?;
+        self.await_hearing(id);
+        self.ledger
+            .learn(GroupSecretName::Ticket(key), secret.expose());
+        self.look_anew();
+        Ok(Ticket {
+            secret,
+            group: self.group,
+            name,
+            inviter: self.me.person,
+            until,
+            once,
+            peers: self.whom_to_ask([], TICKET_PEERS_MAX, now),
+        })
+    }
+
+    /// Whom a newcomer finds: this device, others of this person, members who were here lately, then `rest`.
+    pub(super) fn whom_to_ask(
+        &self,
+        rest: impl IntoIterator<Item = PeerId>,
+        most: usize,
+        now: Now,
+    ) -> Vec<PeerSpec> {
+        let own = self.state.places_of(self.me.person);
+        let own = own.map(|place| place.endpoint);
+        let seen = self.presence.seen_lately(now);
+        let seen = seen.filter(|peer| self.state.has_place(*peer));
+        let mut peers: Vec<PeerId> = vec![self.me.endpoint];
+        for peer in own.chain(seen).chain(rest) {
+            if !peers.contains(&peer) {
+                peers.push(peer);
+            }
+        }
+        let specs = peers.into_iter().take(most);
+        let specs = specs.map(|peer| PeerSpec {
+            peer,
+            addresses: Vec::new(),
+        });
+        specs.collect()
+    }
+
+    fn withdraw(
+        &mut self,
+        invite: Option<EventId>,
+        since: Option<EventId>,
+        now: Now,
+    ) -> Result<Done, Refused> {
+        self.check_withdrawal(invite, since)?;
+        let parents = since.as_ref().map(std::slice::from_ref);
+        let id = self.write_as_member(&Act::Withdraw(invite), parents, now)?;
+        self.await_hearing(id);
+        self.look_anew();
+        Ok(Done::Stored)
+    }
+
+    fn check_withdrawal(
+        &self,
+        invite: Option<EventId>,
+        since: Option<EventId>,
+    ) -> Result<(), Refused> {
+        self.admin().ok_or_else(|| self.why_no_admin())?;
+        self.check_there(since)?;
+        match invite.is_some_and(|id| !self.state.open_invites.contains(&id)) {
+            true => Err(Refused::NoSuchThing),
+            false => Ok(()),
+        }
+    }
+
+    /// The member keys to remove, and whether the owner key must sign.
+    fn plan_removal(
+        &self,
+        person: AuthorId,
+        since: Option<EventId>,
+    ) -> Result<(Vec<MemberKey>, bool), Refused> {
+        let keys = self.keys_of(person)?;
+        self.check_there(since)?;
+        let is_admin = |key: &MemberKey| self.state.members[key].is_admin;
+        let by_owner = since.is_some() || keys.iter().any(is_admin) || self.admin().is_none();
+        if by_owner && self.owner.is_none() {
+            return Err(match self.admin() {
+                Some(_) => Refused::NotTheOwner,
+                None => self.why_no_admin(),
+            });
+        }
+        Ok((keys, by_owner))
+    }
+
+    /// Old tickets could bring the person back, so all invites are withdrawn first. That includes ended
+    /// ones, which a member with a wrong clock would still accept.
+    fn remove(
+        &mut self,
+        person: AuthorId,
+        since: Option<EventId>,
+        now: Now,
+    ) -> Result<Done, Refused> {
+        let (keys, by_owner) = self.plan_removal(person, since)?;
+        if self.admin().is_none() && !self.state.open_invites.is_empty() {
+            // The owner key cannot withdraw invites, so its holder becomes an admin.
+            let own = self.member_key().ok_or(Refused::NotTheFirstDevice)?;
+            self.write_as_owner(&Act::Admin(own), None, now)?;
+            self.look_anew();
+        }
+        if self.admin().is_some() {
+            self.write_as_member(&Act::Withdraw(None), None, now)?;
+        }
+        let parents = since.as_ref().map(std::slice::from_ref);
+        for key in keys {
+            let remove = Act::Remove(key);
+            let id = match by_owner {
+                true => self.write_as_owner(&remove, parents, now)?,
+                false => self.write_as_member(&remove, parents, now)?,
+            };
+            self.await_hearing(id);
+        }
+        self.look_anew();
+        if self.is_in() {
+            self.returning.record_removal(now);
+            self.begin_epoch(None, now);
+        }
+        Ok(Done::Stored)
+    }
+
+    fn name_admin(&mut self, person: AuthorId, now: Now) -> Result<Done, Refused> {
+        if self.owner.is_none() {
+            return Err(Refused::NotTheOwner);
+        }
+        let mut keys = self.keys_of(person)?;
+        keys.retain(|key| !self.departed.contains(key));
+        if keys.is_empty() {
+            return Err(Refused::NoSuchPerson);
+        }
+        for key in keys {
+            let id = self.write_as_owner(&Act::Admin(key), None, now)?;
+            self.await_hearing(id);
+        }
+        self.look_anew();
+        Ok(Done::Stored)
+    }
+
+    /// Why this device cannot sign as an admin.
+    fn why_no_admin(&self) -> Refused {
+        match self.own_places().any(|place| self.is_admin(place.member)) {
+            true => Refused::NotTheFirstDevice,
+            false => Refused::NotAnAdmin,
+        }
+    }
+
+    /// The person's member keys that are in, also those that have left.
+    fn keys_of(&self, person: AuthorId) -> Result<Vec<MemberKey>, Refused> {
+        let members = self.state.members.iter();
+        let keys = members.filter(|(_, member)| member.people.contains(&person));
+        let keys: Vec<MemberKey> = keys.map(|(key, _)| *key).collect();
+        match keys.is_empty() {
+            true => Err(Refused::NoSuchPerson),
+            false => Ok(keys),
+        }
+    }
+
+    fn check_there(&self, statement: Option<EventId>) -> Result<(), Refused> {
+        match statement.is_some_and(|id| !self.events.contains_key(&id)) {
+            true => Err(Refused::NoSuchThing),
+            false => Ok(()),
+        }
+    }
+}

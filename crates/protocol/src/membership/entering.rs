@@ -1,0 +1,518 @@
+//! A newcomer asks members to admit it.
+//!
+//! Owns the own `Join` until a member has taken it. It is stored in a record, outside the log, so a
+//! refused one never counts. Must never believe a ticket: its topic, and who invites, must stand in the
+//! log that a member gives.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{
+    AuthorId, Now, PeerId, SignedEvent, TopicName, VerifiedEvent,
+    roster::{Act, InviteKey, Log, MemberKey, Statement, Ticket},
+    topic::GroupId,
+    wire::GroupRefusal,
+};
+use kukuri_ports::Records;
+use rand::Rng;
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Answer, CommandToken, Done, Effect, EndingInvite, Me, Membership, News, Question, Refused, Way,
+    asking::About, founding::Claimant, records, tries::Tries,
+};
+use crate::membership::Standing;
+
+/// Peers who are asked at once.
+const ASKED_AT_ONCE_MAX: usize = 8;
+
+/// `Join`s that are kept for the case that their tickets are used again.
+const ATTEMPTS_MAX: usize = 8;
+
+/// Peers from a meeting place that one wait asks. A further one replaces the oldest.
+const LISTED_MAX: usize = 256;
+
+/// How long a device that is in shows the refusal of a ticket as its standing, in milliseconds.
+const REFUSAL_SHOWN_MS: u64 = 30_000;
+
+/// The own `Join`s that are not in the log.
+#[derive(Debug, Default)]
+pub(super) struct Entering {
+    /// The newest last.
+    attempts: Vec<Attempt>,
+    /// Present while the newest attempt has no outcome.
+    wait: Option<Wait>,
+    /// A refusal that this device got while it was in, and until when it is shown. It is not stored.
+    brief_refusal: Option<(Standing, u64)>,
+}
+
+/// The use of one ticket.
+#[derive(Debug)]
+struct Attempt {
+    invite: InviteKey,
+    join: VerifiedEvent,
+    /// `None` for a `Join` that an earlier release stored.
+    ticket: Option<TicketClaims>,
+    /// Why the wait ended; [`Standing::Out`] if the user ended it.
+    outcome: Option<Standing>,
+}
+
+/// A ticket without its secret.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct TicketClaims {
+    name: TopicName,
+    inviter: AuthorId,
+    until: u64,
+    peers: Vec<PeerId>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Record {
+    join: SignedEvent,
+    ticket: Option<TicketClaims>,
+    outcome: Option<Standing>,
+}
+
+#[derive(Debug)]
+struct Wait {
+    peers: Tries,
+    /// Those of them that only a meeting place named, the oldest first.
+    listed: Vec<PeerId>,
+    listed_refusal: Option<Standing>,
+    /// Those that answered when they were asked last, and those that did not.
+    answering: BTreeSet<PeerId>,
+    silent: BTreeSet<PeerId>,
+    /// A member refused the log of this device, which believes that it is in.
+    is_doubted: bool,
+    /// The log gave this device a place and knew the invite before the wait, and no member has confirmed
+    /// that. A device that left without a member key has not seen the `PutOut` that followed.
+    may_be_stale: bool,
+}
+
+impl Attempt {
+    /// `None` if `join` is not a `Join` of this device: a backup may bring that of another.
+    fn new(join: VerifiedEvent, me: Me, group: GroupId) -> Option<Self> {
+        let statement = Statement::read(&join, group).ok()?;
+        let Act::Join(said) = statement.act() else {
+            return None;
+        };
+        let claim = said.claim;
+        ((claim.device, claim.endpoint) == (me.device, me.endpoint)).then_some(Self {
+            invite: claim.invite,
+            join,
+            ticket: None,
+            outcome: None,
+        })
+    }
+
+    fn member(&self) -> MemberKey {
+        MemberKey(self.join.author().0)
+    }
+
+    fn peers(&self) -> impl Iterator<Item = PeerId> {
+        self.ticket.iter().flat_map(|ticket| &ticket.peers).copied()
+    }
+}
+
+impl Wait {
+    fn new(attempt: &Attempt) -> Self {
+        let mut peers = Tries::eager();
+        for peer in attempt.peers() {
+            peers.add(peer, 0);
+        }
+        Self {
+            peers,
+            listed: Vec::new(),
+            listed_refusal: None,
+            answering: BTreeSet::new(),
+            silent: BTreeSet::new(),
+            is_doubted: false,
+            may_be_stale: true,
+        }
+    }
+
+    fn record_answer(&mut self, peer: PeerId, has_answered: bool) {
+        let (to, from) = match has_answered {
+            true => (&mut self.answering, &mut self.silent),
+            false => (&mut self.silent, &mut self.answering),
+        };
+        from.remove(&peer);
+        if self.peers.contains(peer) {
+            to.insert(peer);
+        }
+    }
+}
+
+impl Entering {
+    pub(super) fn stored(stored: &Records, me: Me, group: GroupId) -> Self {
+        let stored: Vec<Record> = records::read(stored, records::JOINS).unwrap_or_default();
+        let attempts = stored.into_iter().filter_map(|record| {
+            Some(Attempt {
+                ticket: record.ticket,
+                outcome: record.outcome,
+                ..Attempt::new(record.join.verify().ok()?, me, group)?
+            })
+        });
+        let attempts: Vec<Attempt> = attempts.collect();
+        let waiting = attempts.last().filter(|last| last.outcome.is_none());
+        let wait = waiting.map(Wait::new);
+        Self {
+            attempts,
+            wait,
+            brief_refusal: None,
+        }
+    }
+
+    pub(super) fn is_waiting(&self) -> bool {
+        self.wait.is_some()
+    }
+
+    /// Why the last ticket did not let this device in.
+    pub(super) fn refusal(&self) -> Option<Standing> {
+        let outcome = self.attempts.last()?.outcome;
+        let brief = self.brief_refusal.map(|(refusal, _)| refusal);
+        brief.or(outcome.filter(|outcome| *outcome != Standing::Out))
+    }
+
+    /// Asks everybody again: the network has changed.
+    pub(super) fn try_anew(&mut self, now: Now, rng: &mut impl Rng) {
+        if let Some(wait) = &mut self.wait {
+            wait.peers.begin_anew(now.mono_ms, rng);
+        }
+    }
+
+    /// Records how a peer answered a `Show`. If this device is out, it may get the `Join` next.
+    pub(super) fn shown(&mut self, peer: PeerId, answer: Option<&Answer>) {
+        if let Some(wait) = self.wait.as_mut().filter(|wait| wait.peers.contains(peer)) {
+            wait.record_answer(peer, answer.is_some());
+            wait.is_doubted |= answer == Some(&Answer::Refuse(GroupRefusal::Unknown));
+        }
+    }
+
+    /// Records that the log is no older than the wait.
+    pub(super) fn trust_log(&mut self) {
+        if let Some(wait) = &mut self.wait {
+            wait.may_be_stale = false;
+        }
+    }
+
+    fn waiting(&self) -> Option<&Attempt> {
+        self.attempts.last().filter(|_| self.is_waiting())
+    }
+}
+
+impl Membership {
+    /// What peers answer while this device waits to be let in; `None` if none does. A refusal is that of
+    /// a peer from the meeting place. It ends no wait, because anybody may be listed.
+    pub fn put_off_as(&self) -> Option<Standing> {
+        let wait = self.entering.wait.as_ref()?;
+        let is_answered = !wait.answering.is_empty();
+        wait.listed_refusal
+            .or(is_answered.then_some(Standing::Waiting))
+    }
+
+    /// The invite by which this device waits to join, if it has an end and so a meeting place.
+    pub fn awaited_invite(&self) -> Option<EndingInvite> {
+        let attempt = self.entering.waiting()?;
+        let (key, until) = (attempt.invite, attempt.ticket.as_ref()?.until);
+        (until != 0).then_some(EndingInvite { key, until })
+    }
+
+    /// Uses a ticket. If a new `Join` is needed, the command is done when the person has signed.
+    pub(super) fn accept(&mut self, token: CommandToken, ticket: Ticket) -> Result<(), Refused> {
+        if ticket.group != self.group {
+            return Err(Refused::OtherTopic);
+        }
+        if self.claiming.is_some() {
+            return Err(Refused::AlreadyIn);
+        }
+        let invite = ticket.secret.key();
+        let earlier = self.entering.attempts.iter().find(|attempt| {
+            attempt.invite == invite
+                && !self.events.contains_key(&attempt.join.id())
+                && self.member_secret(attempt.member()).is_some()
+        });
+        let earlier = earlier.map(|attempt| attempt.join.clone());
+        if self.is_in() && self.knows_invite(invite) {
+            self.end_attempts();
+        } else if let Some(join) = earlier {
+            self.begin_wait(&ticket, join);
+        } else {
+            let secret = ticket.secret.clone();
+            self.claim(secret, Claimant::Newcomer(token, Box::new(ticket)));
+            self.start_claiming();
+            return Ok(());
+        }
+        self.done(Some(token), Ok(Done::Stored));
+        Ok(())
+    }
+
+    /// Stores `join` as the waiting one. It replaces the wait for another ticket.
+    pub(super) fn begin_wait(&mut self, ticket: &Ticket, join: VerifiedEvent) {
+        let peers = ticket.peers.iter().map(|spec| spec.peer);
+        let attempt = Attempt {
+            invite: ticket.secret.key(),
+            join,
+            ticket: Some(TicketClaims {
+                name: ticket.name.clone(),
+                inviter: ticket.inviter,
+                until: ticket.until,
+                peers: peers.filter(|peer| *peer != self.me.endpoint).collect(),
+            }),
+            outcome: None,
+        };
+        let is_repeated = self.entering.waiting().map(|last| last.invite) == Some(attempt.invite);
+        match self.entering.wait.as_mut().filter(|_| is_repeated) {
+            Some(wait) => {
+                for peer in attempt.peers() {
+                    wait.listed.retain(|listed| *listed != peer);
+                    wait.peers.hurry(peer, 0);
+                }
+            }
+            None => {
+                self.cancel_wait();
+                self.entering.wait = Some(Wait::new(&attempt));
+            }
+        }
+        self.entering.brief_refusal = None;
+        let attempts = &mut self.entering.attempts;
+        attempts.retain(|earlier| earlier.invite != attempt.invite);
+        attempts.push(attempt);
+        attempts.drain(..attempts.len().saturating_sub(ATTEMPTS_MAX));
+        self.store_attempts();
+        self.undo_leave();
+    }
+
+    /// Waits with a `Join` that an earlier release stored among the statements. Whom to ask comes as
+    /// [`super::Input::Candidate`].
+    pub(super) fn resume_stored_join(&mut self, join: VerifiedEvent) {
+        if self.entering.attempts.is_empty()
+            && !self.has_left
+            && let Some(attempt) = Attempt::new(join, self.me, self.group)
+            && self.member_secret(attempt.member()).is_some()
+        {
+            self.entering.wait = Some(Wait::new(&attempt));
+            self.entering.attempts.push(attempt);
+        }
+    }
+
+    pub(super) fn cancel_wait(&mut self) {
+        self.end_wait(Standing::Out);
+    }
+
+    /// Forgets all tickets, because this device is in.
+    pub(super) fn end_attempts(&mut self) {
+        if !self.entering.attempts.is_empty() {
+            self.entering = Entering::default();
+            self.ledger.delete_record(records::JOINS);
+            self.ledger.push(Effect::Tell(News::In));
+        }
+    }
+
+    pub(super) fn candidate(&mut self, peer: PeerId) {
+        if peer == self.me.endpoint {
+            return;
+        }
+        if let Some(wait) = &mut self.entering.wait {
+            wait.peers.add(peer, 0);
+        } else if self.state.has_place(peer) {
+            self.compare_with(peer);
+        } else if !self.name().is_some_and(TopicName::is_of_devices) {
+            // The devices' topic never names another person, and is no business of configured peers.
+            self.introduce_to(peer);
+        }
+    }
+
+    pub(super) fn listed(&mut self, peer: PeerId) {
+        let Some(wait) = &mut self.entering.wait else {
+            return;
+        };
+        if peer == self.me.endpoint || wait.peers.contains(peer) {
+            return;
+        }
+        if wait.listed.len() >= LISTED_MAX {
+            let oldest = wait.listed.remove(0);
+            wait.peers.retain(|peer| *peer != oldest);
+            wait.answering.remove(&oldest);
+            wait.silent.remove(&oldest);
+        }
+        wait.listed.push(peer);
+        wait.peers.add(peer, 0);
+    }
+
+    pub(super) fn expire_refusal(&mut self, now: Now) -> Option<u64> {
+        let (_, until_ms) = self.entering.brief_refusal?;
+        if now.mono_ms < until_ms {
+            return Some(until_ms);
+        }
+        self.entering.brief_refusal = None;
+        if self.is_in() {
+            self.ledger.push(Effect::Tell(News::In));
+        }
+        None
+    }
+
+    pub(super) fn keep_entering(&mut self, now: Now) -> Option<u64> {
+        let is_in = self.is_in();
+        if !(is_in && self.knows_invite(self.entering.waiting()?.invite)) {
+            self.entering.trust_log();
+        } else if !self.entering.wait.as_ref()?.may_be_stale {
+            self.end_attempts();
+            return None;
+        }
+        let attempt = self.entering.waiting()?;
+        let (invite, join) = (attempt.invite, attempt.join.clone());
+        let known = attempt.peers().filter(|peer| self.state.has_place(*peer));
+        let known: BTreeSet<PeerId> = known.collect();
+        // A dial that fails takes ten seconds. It must not use up the short pauses meanwhile.
+        let mut busy = self.peers_asked(|about| matches!(about, About::Enter(_) | About::Show));
+        let wait = self.entering.wait.as_mut()?;
+        // A device that believes it is in compares logs first, so that it does not use up the ticket.
+        // Peers that its log does not name never see the log, and get the `Join` if the others are silent.
+        let is_checking = is_in && !wait.is_doubted;
+        if is_checking && !known.is_subset(&wait.silent) {
+            busy.extend(wait.peers.all().filter(|peer| !known.contains(peer)));
+        }
+        let peers = &mut wait.peers;
+        let due = peers.take_due_except(&busy, now.mono_ms, ASKED_AT_ONCE_MAX, &mut self.rng);
+        busy.extend(&due);
+        let next_ms = peers.next_ms_except(&busy);
+        for peer in due {
+            match is_checking && self.state.has_place(peer) {
+                true => self.show_log(peer),
+                false => self.ask(peer, About::Enter(invite), Question::Enter(join.clone())),
+            }
+        }
+        // Peers that are due already have their turn when another one has answered.
+        next_ms.filter(|at_ms| *at_ms > now.mono_ms)
+    }
+
+    /// Handles the answer to the `Enter` by `invite`. A member may say yes after another has said no.
+    pub(super) fn entry_answered(
+        &mut self,
+        peer: PeerId,
+        invite: InviteKey,
+        answer: Option<Answer>,
+        now: Now,
+    ) {
+        let is_awaited = self.entering.waiting().map(|last| last.invite) == Some(invite);
+        let mut wait = self.entering.wait.as_mut().filter(|_| is_awaited);
+        if let Some(wait) = &mut wait {
+            wait.record_answer(peer, answer.is_some());
+        }
+        let may_end_wait =
+            wait.is_some_and(|wait| wait.peers.contains(peer) && !wait.listed.contains(&peer));
+        let (outcome, news) = match answer {
+            Some(Answer::Log { give, .. }) => match self.let_in(peer, invite, give, now) {
+                Ok(()) => return,
+                Err(FalseTicket) => (Standing::FalseTicket, News::FalseTicket),
+            },
+            Some(Answer::Refuse(reason)) => (Standing::refused(reason), News::NotLetIn(reason)),
+            Some(Answer::Key(_)) | None => return,
+        };
+        // After some refusals another member may know more, or have time.
+        if outcome == Standing::Waiting {
+            return;
+        }
+        if may_end_wait {
+            if self.is_in() {
+                self.cancel_wait();
+                self.entering.brief_refusal = Some((outcome, now.mono_ms + REFUSAL_SHOWN_MS));
+            } else {
+                self.end_wait(outcome);
+            }
+            self.ledger.push(Effect::Tell(news));
+        } else if let Some(wait) = self.entering.wait.as_mut().filter(|_| is_awaited) {
+            wait.listed_refusal = Some(outcome);
+        }
+    }
+
+    /// Takes the log of a member who has taken the `Join` by `invite`.
+    fn let_in(
+        &mut self,
+        peer: PeerId,
+        invite: InviteKey,
+        mut give: Vec<VerifiedEvent>,
+        now: Now,
+    ) -> Result<(), FalseTicket> {
+        let mut attempts = self.entering.attempts.iter();
+        let attempt = attempts.find(|attempt| attempt.invite == invite);
+        let Some(attempt) = attempt.filter(|_| !self.has_left) else {
+            return Ok(());
+        };
+        // Nobody sends back what came from here.
+        if give.iter().all(|event| event.id() != attempt.join.id()) {
+            give.push(attempt.join.clone());
+        }
+        let statements = give.iter();
+        let statements = statements.filter_map(|event| Statement::read(event, self.group).ok());
+        let statements: Vec<Statement> = statements.collect();
+        let found = statements.iter().find(|one| one.id().0 == self.group.0);
+        let trial = self.log.clone().or_else(|| Log::new(found?.clone()));
+        let Some(mut trial) = trial else {
+            // It may have an empty log itself; others have not.
+            return Ok(());
+        };
+        trial.add_all(statements);
+        let claims = attempt.ticket.as_ref();
+        if claims.is_some_and(|claims| !is_true(claims, invite, &trial)) {
+            return Err(FalseTicket);
+        }
+        self.begin_log(&give);
+        self.hear(Some(peer), Way::Stream, give);
+        // All of it is known where it came from.
+        self.fresh.clear();
+        if self.is_in() {
+            self.end_attempts();
+            self.returning.is_new_here();
+            self.compared(peer, now);
+        }
+        Ok(())
+    }
+
+    /// Ends the wait. The member key stays, because another member may have taken the `Join`.
+    fn end_wait(&mut self, outcome: Standing) {
+        if self.entering.wait.take().is_some()
+            && let Some(attempt) = self.entering.attempts.last_mut()
+        {
+            attempt.outcome = Some(outcome);
+            self.store_attempts();
+        }
+    }
+
+    fn store_attempts(&mut self) {
+        let attempts = self.entering.attempts.iter().map(|attempt| Record {
+            join: attempt.join.clone().into_signed(),
+            ticket: attempt.ticket.clone(),
+            outcome: attempt.outcome,
+        });
+        let attempts: Vec<Record> = attempts.collect();
+        self.ledger.set_record(records::JOINS, &attempts);
+    }
+
+    fn knows_invite(&self, invite: InviteKey) -> bool {
+        let mut statements = self.log.iter().flat_map(Log::statements);
+        statements.any(|one| matches!(one.act(), Act::Invite { key, .. } if *key == invite))
+    }
+}
+
+/// The log contradicts the ticket.
+struct FalseTicket;
+
+/// Whether the topic has the name that the ticket says, and the person who it says invites did so.
+fn is_true(claims: &TicketClaims, invite: InviteKey, log: &Log) -> bool {
+    let mut has_name = false;
+    let mut inviters_keys = BTreeSet::new();
+    log.statements().any(|statement| {
+        match statement.act() {
+            Act::Found { name, .. } => has_name = *name == claims.name,
+            Act::Join(join) if join.claim.person == claims.inviter => {
+                inviters_keys.insert(statement.by());
+            }
+            Act::Invite { key, .. } if *key == invite => {
+                return has_name && inviters_keys.contains(&statement.by());
+            }
+            _ => {}
+        }
+        false
+    })
+}

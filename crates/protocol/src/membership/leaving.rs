@@ -1,0 +1,86 @@
+//! Leaving a topic, and coming back with a paired device.
+//!
+//! Owns the record that the user left. Must never delete an owner key or a member key: it may be the
+//! only copy.
+
+use std::{collections::BTreeSet, mem};
+
+use kukuri_domain::{
+    Now, VerifiedEvent,
+    roster::{Log, MemberKey},
+};
+use kukuri_ports::{GroupSecretName, StoredGroup};
+
+use super::{Done, Effect, Membership, News, Refused, Way, records};
+use crate::safeguard::Safeguard;
+
+/// Whether the user left this topic on this device.
+pub fn is_left(stored: &StoredGroup) -> bool {
+    stored.records.contains_key(records::LEFT)
+}
+
+/// The member keys of `log` that have left.
+pub(super) fn departed(log: &Log) -> BTreeSet<MemberKey> {
+    match Safeguard::RefuseLeftKeys.is_on() {
+        true => log.departures().into_keys().collect(),
+        false => BTreeSet::new(),
+    }
+}
+
+impl Membership {
+    /// Whether the user left on this device.
+    pub fn has_left(&self) -> bool {
+        self.has_left
+    }
+
+    /// Puts out every device that a key here has brought. The others then begin an epoch without this
+    /// person. A device without a member key writes nothing: a paired device puts it out.
+    pub(super) fn leave_topic(&mut self, now: Now) -> Done {
+        if self.has_left {
+            return Done::Stored;
+        }
+        if self.is_in() {
+            self.end_places(&self.places_by_held_keys(), now);
+            // A member who heard it by gossip would refuse this device, which then could not know that
+            // it was heard. So the neighbours get it over a stream, and pass it on.
+            self.fresh.clear();
+            for peer in self.presence.neighbours() {
+                if self.state.has_place(peer) {
+                    self.compare_with(peer);
+                }
+            }
+        }
+        self.cancel_wait();
+        self.cancel_comeback();
+        for epoch in mem::take(&mut self.secrets).into_keys() {
+            self.ledger.forget(GroupSecretName::Epoch(epoch));
+        }
+        if !Safeguard::KeepKeysOnLeave.is_on() {
+            self.owner = None;
+            self.ledger.forget(GroupSecretName::Owner);
+        }
+        (self.has_left, self.was_in) = (true, false);
+        self.ledger.set_record(records::LEFT, &true);
+        self.look_anew();
+        self.ledger.push(Effect::Tell(News::Left));
+        Done::Stored
+    }
+
+    /// Deletes the record that the user left.
+    pub(super) fn undo_leave(&mut self) {
+        if mem::take(&mut self.has_left) {
+            self.ledger.delete_record(records::LEFT);
+            self.look_anew();
+        }
+    }
+
+    pub(super) fn take_log(&mut self, events: Vec<VerifiedEvent>) -> Result<Done, Refused> {
+        self.begin_log(&events).ok_or(Refused::NotAMember)?;
+        // The device that gave it tells the others.
+        self.hear(None, Way::Gossip, events);
+        if self.own_places().next().is_some() {
+            self.undo_leave();
+        }
+        Ok(Done::Stored)
+    }
+}

@@ -1,0 +1,200 @@
+//! Changes that no other member has heard yet.
+//!
+//! A statement is heard when another person's device with a place has completed a comparison of logs
+//! that began after the statement was stored. Until then this device asks members, also after a restart
+//! and after leaving. Must never count gossip, which has no receipt.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{EventId, Now, PeerId};
+use kukuri_ports::Records;
+use serde::{Deserialize, Serialize};
+
+use super::{AskToken, Membership, asking::About, records, tries::Tries};
+use crate::safeguard::Safeguard;
+
+/// Devices that are asked at once, apart from the neighbours.
+const DIALLED_AT_ONCE_MAX: usize = 8;
+
+/// How long neighbours have to answer before other devices are dialled, in milliseconds.
+const NEIGHBOURS_FIRST_MS: u64 = 2_000;
+
+/// What this device has changed and no other person has heard.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Unheard {
+    /// The statements. Empty if the device left and had no key to say so.
+    pub statements: BTreeSet<EventId>,
+    /// The person's other devices that are known to have all of them.
+    pub own_devices: BTreeSet<PeerId>,
+    /// Whether this device still tries to tell somebody. It does not if no other person has a place, or
+    /// if it is out and a member has refused it.
+    pub is_pending: bool,
+}
+
+#[derive(Debug)]
+pub(super) struct Telling {
+    /// Each with the last question that was asked before it was written.
+    statements: BTreeMap<EventId, AskToken>,
+    own_devices: BTreeSet<PeerId>,
+    /// A member refused this device after it went out.
+    is_refused: bool,
+    tries: Tries,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+struct Record {
+    statements: Vec<EventId>,
+    is_refused: bool,
+}
+
+impl Default for Telling {
+    fn default() -> Self {
+        Self::stored(&Records::new())
+    }
+}
+
+impl Telling {
+    pub(super) fn stored(stored: &Records) -> Self {
+        let record: Record = records::read(stored, records::UNHEARD).unwrap_or_default();
+        Self {
+            statements: record.statements.into_iter().map(|id| (id, 0)).collect(),
+            own_devices: BTreeSet::new(),
+            is_refused: record.is_refused,
+            tries: Tries::eager(),
+        }
+    }
+
+    pub(super) fn is_unheard(&self, id: EventId) -> bool {
+        self.statements.contains_key(&id)
+    }
+
+    /// Asks a peer next, because it can be reached now.
+    pub(super) fn hurry(&mut self, peer: PeerId, now: Now) {
+        if self.tries.contains(peer) {
+            self.tries.hurry(peer, now.mono_ms);
+        }
+    }
+}
+
+impl Membership {
+    /// What no other person has heard yet; `None` if there is nothing.
+    pub fn unheard(&self) -> Option<Unheard> {
+        let Telling {
+            statements,
+            own_devices,
+            ..
+        } = &self.telling;
+        let has_left_silently = self.has_left && self.own_places().next().is_some();
+        (!statements.is_empty() || has_left_silently).then(|| Unheard {
+            statements: statements.keys().copied().collect(),
+            own_devices: own_devices.clone(),
+            is_pending: self.is_telling(),
+        })
+    }
+
+    /// Whether this device has to keep running, so that another person hears of a change.
+    pub fn is_telling(&self) -> bool {
+        self.has_news() && self.others_places().next().is_some()
+    }
+
+    /// Records that a statement has to reach another person.
+    pub(super) fn await_hearing(&mut self, id: EventId) {
+        self.telling.statements.insert(id, self.next_ask);
+        self.telling.own_devices.clear();
+        self.telling.is_refused = false;
+        self.telling.tries = Tries::eager();
+        self.store_unheard();
+    }
+
+    /// The same for statements that the own device `from` delivered. It may not have told anybody else.
+    pub(super) fn await_hearing_of_own_device(&mut self, from: PeerId, ids: &[EventId]) {
+        let has_all = self.telling.statements.is_empty();
+        for id in ids {
+            self.await_hearing(*id);
+        }
+        if has_all && !ids.is_empty() {
+            self.telling.own_devices.insert(from);
+        }
+    }
+
+    /// Records that `peer` has served the comparison `ask`, and so has all that was written before it.
+    pub(super) fn told(&mut self, peer: PeerId, ask: AskToken) {
+        let statements = &self.telling.statements;
+        if statements.is_empty() {
+            return;
+        }
+        if self.is_of_another_person(peer) {
+            self.telling.statements.retain(|_, before| *before >= ask);
+            self.store_unheard();
+        } else if statements.values().all(|before| *before < ask)
+            && self.endpoints_named(Some(self.me.person)).contains(&peer)
+        {
+            self.telling.own_devices.insert(peer);
+        }
+    }
+
+    /// Records that `peer` does not serve this device. Once it is out, that is how members answer.
+    pub(super) fn refused_by(&mut self, peer: PeerId) {
+        if self.has_news() && !self.is_in() && self.is_of_another_person(peer) {
+            self.telling.is_refused = true;
+            self.store_unheard();
+        }
+    }
+
+    pub(super) fn keep_telling(&mut self, now: Now) -> Option<u64> {
+        if !self.has_news() {
+            return None;
+        }
+        let endpoints = self.state.places.iter().map(|place| place.endpoint);
+        let audience: BTreeSet<PeerId> = endpoints
+            .filter(|peer| *peer != self.me.endpoint && !self.telling.own_devices.contains(peer))
+            .collect();
+        let neighbours = self.presence.neighbours();
+        let is_one_near = self
+            .others_places()
+            .any(|place| neighbours.contains(&place.endpoint));
+        let mut busy = self.peers_asked(|about| matches!(about, About::Log | About::Show));
+        let free = DIALLED_AT_ONCE_MAX.saturating_sub(busy.difference(&neighbours).count());
+
+        let tries = &mut self.telling.tries;
+        tries.retain(|peer| audience.contains(peer));
+        for peer in &audience {
+            let is_later = is_one_near && !neighbours.contains(peer);
+            let after_ms = if is_later { NEIGHBOURS_FIRST_MS } else { 0 };
+            tries.add(*peer, now.mono_ms + after_ms);
+        }
+        let far = audience.difference(&neighbours).chain(&busy).copied();
+        let mut due = tries.take_due_except(&far.collect(), now.mono_ms, usize::MAX, &mut self.rng);
+        due.extend(tries.take_due_except(&busy, now.mono_ms, free, &mut self.rng));
+        busy.extend(&due);
+        // Peers that are due already have their turn when another one has answered.
+        let next_ms = tries.next_ms_except(&busy);
+        for peer in due {
+            self.compare_with(peer);
+        }
+        next_ms.filter(|at_ms| *at_ms > now.mono_ms)
+    }
+
+    /// Whether something is unheard and this device has not given up.
+    fn has_news(&self) -> bool {
+        !self.telling.statements.is_empty()
+            && (self.is_in() || (!self.telling.is_refused && Safeguard::KeepTelling.is_on()))
+    }
+
+    fn is_of_another_person(&self, peer: PeerId) -> bool {
+        self.others_places().any(|place| place.endpoint == peer)
+    }
+
+    fn store_unheard(&mut self) {
+        let record = Record {
+            statements: self.telling.statements.keys().copied().collect(),
+            is_refused: self.telling.is_refused,
+        };
+        if record.statements.is_empty() {
+            self.telling = Telling::default();
+            self.ledger.delete_record(records::UNHEARD);
+        } else {
+            self.ledger.set_record(records::UNHEARD, &record);
+        }
+    }
+}

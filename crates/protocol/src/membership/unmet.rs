@@ -1,0 +1,68 @@
+//! Members who cannot find this device, because their logs may not name it.
+//!
+//! A member who was offline may know a person only by the device that has been lost since, and would stay
+//! with its thief. A device from a backup may be in with a log that nobody else has. So a device that was
+//! restored, or that adds or puts out another, dials them until it has compared logs, also after a restart.
+
+use kukuri_domain::{Now, PeerId};
+use kukuri_ports::Records;
+
+use super::{Membership, asking::About, records, tries::Tries};
+
+/// Comparisons that may be under way when another one is begun.
+const ASKED_AT_ONCE_MAX: usize = 8;
+
+/// The peers that a stored topic still seeks.
+pub(super) fn stored(stored: &Records) -> Tries {
+    let mut unmet = Tries::patient();
+    for peer in records::read::<Vec<PeerId>>(stored, records::UNMET).unwrap_or_default() {
+        unmet.add(peer, 0);
+    }
+    unmet
+}
+
+impl Membership {
+    pub(super) fn seek(&mut self, peers: impl IntoIterator<Item = PeerId>, now: Now) {
+        for peer in peers.into_iter().filter(|peer| *peer != self.me.endpoint) {
+            self.unmet.hurry(peer, now.mono_ms);
+        }
+        self.store_unmet();
+    }
+
+    pub(super) fn seek_everybody(&mut self, now: Now) {
+        let places = self.state.places.iter();
+        self.seek(Vec::from_iter(places.map(|place| place.endpoint)), now);
+    }
+
+    /// Records that `peer` has compared logs with this device.
+    pub(super) fn met(&mut self, peer: PeerId) {
+        if self.unmet.contains(peer) {
+            self.unmet.retain(|other| *other != peer);
+            self.store_unmet();
+        }
+    }
+
+    pub(super) fn dial_unmet(&mut self, now: Now) -> Option<u64> {
+        self.unmet.next_ms().filter(|_| self.is_in())?;
+        self.unmet.retain(|peer| self.state.has_place(*peer));
+        let busy = self.peers_asked(|about| matches!(about, About::Log | About::Show));
+        let free = ASKED_AT_ONCE_MAX.saturating_sub(busy.len());
+        for peer in self
+            .unmet
+            .take_due_except(&busy, now.mono_ms, free, &mut self.rng)
+        {
+            self.compare_with(peer);
+        }
+        // Peers that are due already have their turn when another one has answered.
+        let next_ms = self.unmet.next_ms_except(&busy);
+        next_ms.filter(|at_ms| *at_ms > now.mono_ms)
+    }
+
+    fn store_unmet(&mut self) {
+        let peers: Vec<PeerId> = self.unmet.all().collect();
+        match peers.is_empty() {
+            true => self.ledger.delete_record(records::UNMET),
+            false => self.ledger.set_record(records::UNMET, &peers),
+        }
+    }
+}

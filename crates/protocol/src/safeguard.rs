@@ -1,0 +1,98 @@
+//! Switches for the rules that keep the life cycle of private topics safe.
+//!
+//! The simulation turns one off to show that its invariants notice. Without the feature `testing` every
+//! safeguard is on, and nothing can turn one off.
+
+/// A rule that the simulation can do without.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Safeguard {
+    /// A repeated `accept` deletes no key that the profile had.
+    KeepKeysOnAccept,
+    /// Leaving deletes no owner key and no member key.
+    KeepKeysOnLeave,
+    /// A member key that has left brings no device back.
+    RefuseLeftKeys,
+    /// No node withdraws an invite because it has ended.
+    KeepEndedInvites,
+    /// A log that names no other person is shown to neighbours.
+    ShowLogToNeighbours,
+    /// The loss of a full device closes the devices' topic.
+    CloseDevicesTopic,
+    /// A device reports a loss in the topics that it shares with unpaired devices.
+    ReportLosses,
+    /// The node remembers a removed device, and puts it out of topics that it learns of later.
+    RememberRemovedDevices,
+    /// A full device gets the member keys of the person.
+    ShareMemberKeys,
+    /// A person's devices return to a topic with them.
+    ReturnDevices,
+    /// A request goes only through private topics, if two people share one.
+    PrivateRequests,
+    /// A `Show` that rests on a new `Join` passes the checks of an `Enter`.
+    CheckShownJoins,
+    /// A `Join` enters the own log only after a member has taken it.
+    HoldBackJoins,
+    /// A member tells a device that it is out.
+    TellWhoIsOut,
+    /// A device that left tells the others until one has heard.
+    KeepTelling,
+    /// Members list themselves at the meeting place of an invite.
+    MeetingPlaces,
+    /// A plain member's device saves its last epochs for removals.
+    SaveEpochs,
+    /// Only a device with a place in a private topic is given its files, or asked for them.
+    GiveFilesToMembersOnly,
+}
+
+impl Safeguard {
+    /// Whether the rule applies.
+    #[cfg(not(any(test, feature = "testing")))]
+    pub const fn is_on(self) -> bool {
+        true
+    }
+}
+
+#[cfg(any(test, feature = "testing"))]
+mod switches {
+    use std::cell::Cell;
+
+    use super::Safeguard;
+
+    thread_local! {
+        static OFF: Cell<Option<Safeguard>> = const { Cell::new(None) };
+    }
+
+    impl Safeguard {
+        /// Every safeguard.
+        pub const ALL: [Self; 18] = [
+            Self::KeepKeysOnAccept,
+            Self::KeepKeysOnLeave,
+            Self::RefuseLeftKeys,
+            Self::KeepEndedInvites,
+            Self::ShowLogToNeighbours,
+            Self::CloseDevicesTopic,
+            Self::ReportLosses,
+            Self::RememberRemovedDevices,
+            Self::ShareMemberKeys,
+            Self::ReturnDevices,
+            Self::PrivateRequests,
+            Self::CheckShownJoins,
+            Self::HoldBackJoins,
+            Self::TellWhoIsOut,
+            Self::KeepTelling,
+            Self::MeetingPlaces,
+            Self::SaveEpochs,
+            Self::GiveFilesToMembersOnly,
+        ];
+
+        /// Turns one safeguard off, or none, for all nodes that run on this thread.
+        pub fn turn_off(safeguard: Option<Self>) {
+            OFF.set(safeguard);
+        }
+
+        /// Whether the rule applies.
+        pub fn is_on(self) -> bool {
+            OFF.get() != Some(self)
+        }
+    }
+}

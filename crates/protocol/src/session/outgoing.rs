@@ -1,0 +1,179 @@
+//! Own posts on their way out.
+//!
+//! Owns the answer to the caller that posts, and the sending of what was written while nobody was there.
+//! Must never hand to gossip what the store has not.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use kukuri_domain::{
+    EventId, Now, PeerId, SignedEvent, VerifiedEvent,
+    event::{AdmissionError, admit, may_lie_ahead},
+    limits::GOSSIP_PAYLOAD_BYTES_MAX,
+    topic::Visibility,
+    wire::{GossipFrame, SEALABLE_BYTES_MAX},
+};
+use kukuri_ports::{Origin, PostState};
+
+use super::{Arrival, Effect, PostRefused, PostToken, Session, Timer, storing::PendingCommit};
+use crate::session::Event;
+
+/// Own events that [`Effect::LoadUnsent`] loads at once: a quarter second of broadcasts, paced
+/// so that the neighbours' buckets are not overrun.
+pub const UNSENT_PER_LOAD_MAX: u32 = 256;
+
+/// Milliseconds between two such loads. 256 a second stay below what a peer accepts unasked
+/// ([`kukuri_domain::limits::PEER_EVENTS_PER_SECOND`]).
+const UNSENT_EVERY_MS: u64 = 1_000;
+
+/// Own events that are remembered as broadcast, some loads' worth: the store's note of it may
+/// come later than the next load.
+pub(super) const SENT_REMEMBERED_MAX: usize = 4_096;
+
+impl Session {
+    /// Takes an own post.
+    pub(super) fn post(&mut self, token: PostToken, event: VerifiedEvent, now: Now) {
+        if !self.may_write() {
+            let result = Err(PostRefused::NotAMember);
+            self.push(Effect::PostDone { token, result });
+            return;
+        }
+        if let Err(reason) = admit(&event, self.topic.tag(), now.unix)
+            && !(reason == AdmissionError::Future && may_lie_ahead(&event))
+        {
+            let result = Err(PostRefused::NotAdmitted(reason));
+            self.push(Effect::PostDone { token, result });
+            return;
+        }
+        let fingerprint = self.in_flight.fingerprint(&event.clone().into_signed());
+        self.in_flight.accept(event.id(), fingerprint);
+        let pending = PendingCommit::Post {
+            token,
+            event: event.clone(),
+        };
+        self.commit(vec![event], Origin::Local, pending);
+    }
+
+    /// An own post is in the store.
+    pub(super) fn post_stored(
+        &mut self,
+        token: PostToken,
+        event: VerifiedEvent,
+        is_new: bool,
+        now: Now,
+    ) {
+        let state = PostState {
+            sent_to: self.takers(event.order().at(), now),
+            held_by: 0,
+        };
+        self.push(Effect::PostDone {
+            token,
+            result: Ok(state),
+        });
+        self.wrote(event.order().at());
+        let event = event.into_signed();
+        let frame = self.announcing(&event);
+        let id = event.id();
+        if is_new {
+            self.show(event, Arrival::Local, now);
+        }
+        if state.sent_to > 0 {
+            self.push(Effect::NoteSent {
+                ids: vec![id],
+                neighbours: state.sent_to,
+            });
+            // Last, since the runtime goes on with the task that it woke last.
+            self.broadcast_own(id, frame);
+        }
+    }
+
+    /// Own posts go out from now on, or wait. While they wait, what others wrote is still fetched.
+    pub(super) fn may_talk(&mut self, may_talk: bool, now: Now) {
+        if std::mem::replace(&mut self.may_talk, may_talk) || !may_talk {
+            return;
+        }
+        self.load_unsent();
+        // None of them was offered anything yet.
+        let neighbours: Vec<PeerId> = self.neighbours.keys().copied().collect();
+        for peer in neighbours {
+            self.sync_with(peer, now);
+        }
+    }
+
+    /// Whether own posts go out.
+    pub fn is_allowed_to_talk(&self) -> bool {
+        self.may_talk
+    }
+
+    /// Asks for own events that nobody was sent yet.
+    pub(super) fn load_unsent(&mut self) {
+        if self.may_talk && !self.is_loading_unsent && !self.neighbours.is_empty() {
+            self.is_loading_unsent = true;
+            self.push(Effect::LoadUnsent);
+        }
+    }
+
+    /// Sends own stored events that nobody was sent yet, but for those that nobody takes yet.
+    pub(super) fn unsent(&mut self, events: Vec<SignedEvent>, now: Now) {
+        self.is_loading_unsent = false;
+        let may_be_more = events.len() >= UNSENT_PER_LOAD_MAX as usize;
+        let mut sent: BTreeMap<u32, Vec<EventId>> = BTreeMap::new();
+        for event in events {
+            let (id, takers) = (event.id(), self.takers(event.order().at(), now));
+            // A commit that is about to be announced broadcasts by itself.
+            if takers == 0 || self.sent.contains(&id) || self.in_flight.is_accepted(&id) {
+                continue;
+            }
+            self.seen.insert(id);
+            let frame = self.announcing(&event);
+            self.broadcast_own(id, frame);
+            sent.entry(takers).or_default().push(id);
+        }
+        if sent.is_empty() {
+            return;
+        }
+        for (neighbours, ids) in sent {
+            self.push(Effect::NoteSent {
+                ids: ids.clone(),
+                neighbours,
+            });
+            let state = PostState {
+                sent_to: neighbours,
+                held_by: 0,
+            };
+            self.held(ids.into_iter().map(|id| (id, state)).collect());
+        }
+        if may_be_more {
+            self.push(Effect::StartTimer {
+                timer: Timer::Unsent,
+                after_ms: UNSENT_EVERY_MS,
+            });
+        }
+    }
+
+    /// Own posts came further.
+    pub(super) fn held(&mut self, held: Vec<(EventId, PostState)>) {
+        for (id, state) in held {
+            self.push(Effect::Emit(Event::PostState { id, state }));
+        }
+    }
+
+    fn broadcast_own(&mut self, id: EventId, frame: Bytes) {
+        self.sent.insert(id);
+        self.push(Effect::Broadcast(frame));
+    }
+
+    /// The frame that announces a stored event: the event itself where it fits, its id otherwise.
+    fn announcing(&self, event: &SignedEvent) -> Bytes {
+        let longest = match self.topic.visibility {
+            Visibility::Public => GOSSIP_PAYLOAD_BYTES_MAX,
+            // It will be sealed.
+            Visibility::Private => SEALABLE_BYTES_MAX,
+        };
+        let bytes = GossipFrame::Event(event.to_wire()).encode();
+        match bytes.len() <= longest {
+            true => bytes.into(),
+            false => GossipFrame::Have(vec![event.id()]).encode().into(),
+        }
+    }
+}

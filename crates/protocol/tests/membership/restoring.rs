@@ -1,0 +1,77 @@
+//! A backup on another device: the same person, in place of what was lost.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::roster::Act;
+use kukuri_protocol::membership::{Command, Input};
+
+use crate::world::World;
+
+#[test]
+fn a_restored_device_takes_the_place_of_the_lost_one() {
+    for seed in 0..5 {
+        let mut world = World::with_members(seed, 4);
+        let backup = world.nodes[0].disk.clone().expect("it is stored");
+        // Node 3 leaves, and becomes the new machine of the founder.
+        assert!(world.command(3, Command::Leave).is_ok());
+        world.run_for(5_000);
+        world.crash(0);
+        world.crash(3);
+        let lost = BTreeSet::from([world.nodes[0].me.device]);
+        world.restore(backup, 3, &lost);
+        world.run_until("the others go on with the new device", 120_000, |world| {
+            world.is_one(1..4) && !world.sees(1, 0)
+        });
+        assert!(world.command(3, Command::Rotate).is_ok(), "seed {seed}");
+
+        // The lost one wakes up with all its keys, and nobody answers it.
+        world.start(0);
+        world.run_for(120_000);
+        assert!(!(1..4).any(|other| world.sees(other, 0)), "seed {seed}");
+        world.run_until("the others are one", 60_000, |world| world.is_one(1..4));
+        let epoch = world.nodes[1].sends_in.expect("they talk");
+        assert!(!world.has_secret(0, epoch), "seed {seed}");
+    }
+}
+
+#[test]
+fn the_new_device_comes_before_the_old_one_goes() {
+    let mut world = World::with_members(7, 2);
+    let backup = world.nodes[0].disk.clone().expect("it is stored");
+    let before = backup.statements.len();
+    world.crash(0);
+    world.crash(1);
+    let lost = BTreeSet::from([world.nodes[0].me.device]);
+    world.restore(backup, 1, &lost);
+    let log = world.machine(1).log().expect("it has one");
+    let new: Vec<&Act> = log.statements().skip(before).map(|new| new.act()).collect();
+    let (device, endpoint) = (world.nodes[1].me.device, world.nodes[1].me.endpoint);
+    let expected = [
+        Act::Device { device, endpoint },
+        Act::PutOut(world.nodes[0].me.device),
+    ];
+    assert_eq!(new[..2], [&expected[0], &expected[1]]);
+    assert!(world.is_in(1));
+}
+
+#[test]
+fn a_backup_from_before_anybody_joined_finds_the_members() {
+    for is_lost in [false, true] {
+        let mut world = crate::coming::founded(2);
+        let backup = world.backup(0);
+        let ticket = world.invite(0, true);
+        world.accept(1, &ticket);
+        world.run_until("one is in", 30_000, |world| world.is_one([0, 1]));
+        world.crash(0);
+        let new = world.device_of(0);
+        let lost = is_lost.then_some(world.nodes[0].me.device);
+        world.restore_own(backup, new, &lost.into_iter().collect());
+        if is_lost {
+            // It begins an epoch of its own, so only a configured peer helps.
+            world.run_for(30_000);
+            assert!(!world.sees(new, 1));
+            world.tell(new, Input::Candidate(world.nodes[1].me.endpoint));
+        }
+        world.run_until("they meet", 60_000, |world| world.is_one([1, new]));
+    }
+}
