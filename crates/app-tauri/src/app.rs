@@ -15,8 +15,10 @@ use std::sync::{
 
 use kukuri_application::{
     backup::Restore,
-    catalogue::problems::FrontEndProblem,
-    causes::{Cause, Conclusion},
+    catalogue::{
+        causes::{Cause, Conclusion},
+        problems::FrontEndProblem,
+    },
     client::PendingDeletions,
     operations::Progress,
     views::{ChecksView, StatusView},

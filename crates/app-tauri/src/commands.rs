@@ -9,8 +9,10 @@ pub mod members;
 pub mod requests;
 
 use kukuri_application::{
-    catalogue::problems::FrontEndProblem,
-    causes::{Cause, Conclusion},
+    catalogue::{
+        causes::{Cause, Conclusion},
+        problems::FrontEndProblem,
+    },
     views::{ChecksView, DiscoveryView},
 };
 use kukuri_bridge::{AppError, news::NewsBatch, start, start::AppState};

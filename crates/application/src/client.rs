@@ -6,6 +6,7 @@
 
 mod alerts;
 mod authors;
+mod backup_lacks;
 mod bookmarks;
 mod browser_requests;
 mod browsers;
@@ -27,6 +28,7 @@ mod names;
 mod operations;
 mod owner_key_files;
 mod owner_keys;
+pub mod pairing;
 mod pending_deletions;
 mod people;
 mod posts;
@@ -47,9 +49,12 @@ mod tests;
 mod titles;
 mod unread;
 
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 
-pub use crate::{engine::EntryWrite, files::FileForm, preferences::INBOX_MARKS_MAX};
+pub use crate::{
+    engine::EntryWrite,
+    use_cases::{files::FileForm, preferences::INBOX_MARKS_MAX},
+};
 use kukuri_domain::{AuthorId, EventId, PeerId, TopicName, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
@@ -59,10 +64,12 @@ use tracing::{Instrument as _, error_span};
 use crate::Code;
 use crate::{
     Failure,
-    browsers::{BrowserServices, Browsers},
     engine::{Engine, Ports},
-    files::{FileServices, Library},
     ports::{Clock, EventStore, KeyStore, TopicBook},
+    use_cases::{
+        browsers::{BrowserServices, Browsers},
+        files::{FileServices, Library},
+    },
     views::{InviteView, PeerView, PostView, TicketView, TopicView},
 };
 use local::Local;
@@ -74,8 +81,6 @@ pub use entries::{Entries, EntryForm, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX};
 
 pub use events::{NodeEvents, TopicEvents};
 pub use front_end::FrontEnd;
-pub use members::best_addresses;
-pub(crate) use members::{add_addresses, is_on_loopback};
 pub use owner_key_files::{OwnerAct, OwnerKeyFile};
 pub use pending_deletions::PendingDeletions;
 pub use redaction::redact_deleted;
@@ -199,7 +204,26 @@ enum Way {
     Remote(Arc<dyn RemoteNode>),
 }
 
+/// A [`Client`] that does not keep its node alive, for a server that the node itself holds.
+#[derive(Clone, Default)]
+pub struct WeakClient(Weak<Running>);
+
+impl WeakClient {
+    /// The client; `None` once the node is gone.
+    pub fn upgrade(&self) -> Option<Client> {
+        Some(Local::Running(self.0.upgrade()?).client())
+    }
+}
+
 impl Client {
+    /// A weak handle to a node in this process. That of any other client never upgrades.
+    pub fn downgrade(&self) -> WeakClient {
+        match &self.way {
+            Way::Local(Local::Running(node)) => WeakClient(Arc::downgrade(node)),
+            _ => WeakClient::default(),
+        }
+    }
+
     /// Whether the node ran in another process that has ended. Every request fails from then on.
     pub fn is_lost(&self) -> bool {
         match &self.way {
@@ -239,11 +263,12 @@ impl Client {
             way: Way::Local(Local::Running(Arc::new(running))),
         };
         if let Some(browsers) = browsers {
-            tasks.spawn(
-                browsers
-                    .run(client.clone())
-                    .instrument(error_span!("browsers")),
-            );
+            let client = client.clone();
+            let run = browsers.run(move || {
+                let client = client.clone();
+                Box::pin(async move { Ok(client.alerts().await?.0) })
+            });
+            tasks.spawn(run.instrument(error_span!("browsers")));
         }
         client
     }

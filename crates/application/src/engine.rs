@@ -5,16 +5,23 @@
 //! decided by the pure machines, how to do it by the ports.
 
 mod actor;
+mod addresses;
 mod attempts;
 mod audience;
 mod comparison;
+pub(crate) mod contacts;
+pub mod diagnosis;
 mod entries;
+mod failures;
 mod farewell;
 mod group;
+pub mod invitations;
 mod leaving;
 mod listeners;
+pub mod members;
 mod presence;
 mod private;
+pub(crate) mod reserve;
 mod sources;
 mod stopped;
 mod task_set;
@@ -23,6 +30,7 @@ mod tasks;
 mod tests;
 mod timers;
 mod topic;
+pub mod topic_names;
 
 use std::{
     collections::HashMap,
@@ -49,24 +57,23 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 use tracing::{Instrument as _, error_span};
 
-use attempts::AttemptMeter;
-
 use crate::{
-    invitations::Notes,
     ports::{
         Clock, EventStore, Identity, JoinedTopic, NetworkError, PeerSource, StoreError,
         StoredEvent, StoredGroup, TopicBook, TopicLink, TopicNetwork,
     },
-    reserve::DiskReserve,
-    topic_names,
     views::{NodeEvent, TopicEvent},
 };
 use actor::{Actor, GroupLink, Setup};
 use audience::{Audience, NAMES_MAX};
 use farewell::Hidden;
 use group::Group;
+use invitations::Notes;
 use presence::PresenceBoard;
+use reserve::DiskReserve;
 
+pub(crate) use addresses::{add_addresses, best_addresses, is_on_loopback};
+pub use attempts::AttemptMeter;
 pub use audience::EventFilter;
 pub(crate) use comparison::Comparison;
 pub use entries::{Condition, EntryWrite};

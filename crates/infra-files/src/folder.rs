@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use async_trait::async_trait;
 use bytes::Bytes;
+use kukuri_domain::{FileId, file::Outline};
 use kukuri_ports::{
     Examined, FileError, FileKey, FileSource, FileStore, PreviewSize, StagedFile, StoredFiles,
     UserFile,

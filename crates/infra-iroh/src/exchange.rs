@@ -11,7 +11,7 @@ use thiserror::Error;
 use tokio::time::timeout;
 
 use crate::{
-    ports::meters::FrameBytes,
+    meters::FrameBytes,
     shares::Account,
     stream::{StreamError, read_frame, write_frame},
 };

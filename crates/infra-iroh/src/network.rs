@@ -61,7 +61,7 @@ use crate::{
     mdns::{Learnt, Mdns, MdnsSource},
     meet::MeetServer,
     meetings::Meetings,
-    ports::meters::{self, LibraryCounter, SyncMeter},
+    meters::{self, LibraryCounter, SyncMeter},
     serving::STREAMS_PER_CONNECTION_MAX,
     shares::EXCHANGES_PER_PEER_MAX,
     sync::{PeerClocks, SyncClient, SyncServer},

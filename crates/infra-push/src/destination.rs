@@ -2,7 +2,7 @@
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 
-use kukuri_application::ports::PushError;
+use kukuri_application::browsers::PushError;
 use url::{Host, Url};
 
 /// Checks what the URL itself shows.

@@ -12,7 +12,7 @@ use std::{
 use async_trait::async_trait;
 use data_encoding::BASE64URL_NOPAD;
 use kukuri_application::{
-    ports::{PushError, PushService},
+    browsers::{PushError, PushService},
     views::PushForm,
 };
 use p256::ecdsa::{Signature, SigningKey, signature::Signer as _};

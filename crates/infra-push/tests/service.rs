@@ -14,7 +14,7 @@ use axum::{
 };
 use data_encoding::BASE64URL_NOPAD;
 use kukuri_application::{
-    ports::{PushError, PushService as _},
+    browsers::{PushError, PushService as _},
     testing::browsers,
     views::PushForm,
 };

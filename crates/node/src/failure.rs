@@ -2,8 +2,8 @@
 
 use std::{io, path::Path};
 
+pub use kukuri_application::catalogue::failure::{Code, Exit, Failure};
 use kukuri_application::catalogue::problems::{FileProblem, FileRemedy, KeyProblem, NodeProblem};
-pub use kukuri_application::failure::{Code, Exit, Failure};
 
 use crate::{
     ConfigError, Home, HomeError, IdentityFileError, LockError, ProfileLock,

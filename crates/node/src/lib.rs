@@ -20,7 +20,7 @@ pub use config::{ConfigError, Settings};
 pub use failure::{Code, Exit, Failure};
 pub use home::{Home, HomeError};
 pub use identity_file::{IdentityFile, IdentityFileError, PublicKeys};
+pub use kukuri_application::catalogue::size;
 pub use kukuri_application::client::{self, Client, NodeEvents, TopicEvents};
-pub use kukuri_application::size;
 pub use lock::{LockError, ProfileLock};
 pub use node::{Node, Parts};

@@ -6,8 +6,8 @@
 use std::{sync::Arc, time::Duration};
 
 use kukuri_application::{
-    engine::{self, Engine, Ports},
-    ports::{KeyStore, StoreError, meters::AttemptMeter},
+    engine::{self, AttemptMeter, Engine, Ports},
+    ports::{KeyStore, StoreError},
 };
 use thiserror::Error;
 use tokio::{

@@ -15,7 +15,9 @@ pub mod meters;
 mod network;
 mod pairing;
 mod pictures;
+mod probe;
 pub mod reason;
+mod salvage;
 mod source;
 mod status;
 mod store;
@@ -47,7 +49,9 @@ pub use network::{
 };
 pub use pairing::{PairingGuest, PairingHost, PairingLink, PairingListener};
 pub use pictures::{Crop, NoPicture, Picture, Pictures, PreviewSize, Treatment};
+pub use probe::{RelayKind, UdpTarget};
 pub use reason::Reason;
+pub use salvage::{Salvage, SalvagedEvents};
 #[cfg(any(test, feature = "testing"))]
 pub use source::MockPeerSource;
 pub use source::{

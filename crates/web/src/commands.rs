@@ -5,8 +5,7 @@ use std::sync::Arc;
 use axum::{body::Body, extract::State, http::HeaderMap, response::Response};
 use kukuri_application::{
     browsers::RequestKey,
-    catalogue::problems::NodeProblem,
-    causes::Cause,
+    catalogue::{causes::Cause, problems::NodeProblem},
     client::redact_deleted,
     ports::Crop,
     views::{BrowserId, BrowserView, PushForm},

@@ -5,15 +5,16 @@ use std::{
     net::{IpAddr, Ipv4Addr, SocketAddr},
     ops::Range,
     path::PathBuf,
-    sync::Arc,
+    sync::{Arc, OnceLock},
     time::Duration,
 };
 
 use async_trait::async_trait;
 use futures_util::future::BoxFuture;
 use kukuri_application::{
+    browsers::{WebAddress, WebListener},
     catalogue::problems::BrowserProblem,
-    ports::{WebAddress, WebListener},
+    client::WeakClient,
     views::{WebObservation, WebReach},
 };
 use kukuri_domain::TopicName;
@@ -60,6 +61,7 @@ pub struct ServerConfig {
 /// The web server of one node. It has no task and no socket while its port is closed.
 pub struct Server {
     config: ServerConfig,
+    client: OnceLock<WeakClient>,
     open: Mutex<Option<Open>>,
     stop: CancellationToken,
     tasks: TaskTracker,
@@ -82,10 +84,16 @@ impl Server {
     pub fn new(config: ServerConfig) -> Self {
         Self {
             config,
+            client: OnceLock::new(),
             open: Mutex::default(),
             stop: CancellationToken::new(),
             tasks: TaskTracker::new(),
         }
+    }
+
+    /// Names the node that it serves. The port does not open before that.
+    pub fn attach(&self, client: &Client) {
+        self.client.get_or_init(|| client.downgrade());
     }
 
     /// Closes the port for good, and gives requests that are under way a moment to finish.
@@ -106,8 +114,9 @@ impl Server {
         }
     }
 
-    async fn open_site(&self, client: &Client) -> Result<Open, Failure> {
-        let (config, client) = (self.config.clone(), client.clone());
+    async fn open_site(&self) -> Result<Open, Failure> {
+        let client = self.client.get().and_then(WeakClient::upgrade);
+        let (config, client) = (self.config.clone(), client.ok_or_else(Failure::closed)?);
         let (stop, tasks) = (self.stop.child_token(), self.tasks.clone());
         let site = spawn_blocking(move || {
             let page = Page::load(config.settings.page.as_deref())?;
@@ -188,19 +197,14 @@ impl WebListener for Server {
         self.config.settings.listen.is_some()
     }
 
-    async fn listen(
-        &self,
-        client: &Client,
-        reach: WebReach,
-        may_move: bool,
-    ) -> Result<(), Failure> {
+    async fn listen(&self, reach: WebReach, may_move: bool) -> Result<(), Failure> {
         let mut slot = self.open.lock().await;
         if self.stop.is_cancelled() {
             return Err(Failure::closed());
         }
         let open = match &mut *slot {
             Some(open) => open,
-            None => slot.insert(self.open_site(client).await?),
+            None => slot.insert(self.open_site().await?),
         };
         let ip = self.wanted_ip(reach);
         if open.port.as_ref().is_some_and(|it| it.address.ip() == ip) {

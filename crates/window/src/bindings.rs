@@ -17,7 +17,7 @@ use std::{
 };
 
 use kukuri_application::{
-    causes::Conclusion,
+    catalogue::causes::Conclusion,
     ports::Crop,
     views::{
         AuthorView, BackupLacks, BookmarkView, BrowserOffer, BrowserView, BrowsersView, ChecksView,

@@ -6,8 +6,9 @@ mod writer;
 use std::io;
 
 use kukuri_application::{
+    backup::{ArchiveReader, ArchiveWriter, Archives},
     catalogue::problems::{BackupProblem, KeyProblem},
-    ports::{ArchiveReader, ArchiveWriter, Archives, VaultError},
+    ports::VaultError,
 };
 use kukuri_infra_keyring::{BackupError, Passphrase, PassphraseSource};
 use kukuri_node::{Failure, Home, home::in_home_folder};

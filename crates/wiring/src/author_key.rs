@@ -6,7 +6,8 @@
 use kukuri_application::{
     catalogue::problems::KeyProblem,
     keys::{Imported, import_identity, load_identity},
-    ports::{ProfileFiles as _, SecretBytes},
+    ports::SecretBytes,
+    profile::ProfileFiles as _,
 };
 use kukuri_domain::AuthorId;
 use kukuri_infra_keyring::public_key_of;

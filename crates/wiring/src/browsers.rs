@@ -4,10 +4,9 @@ use std::{fs, io, path::PathBuf, sync::Arc};
 
 use async_trait::async_trait;
 use kukuri_application::{
-    browsers::BrowserServices,
+    browsers::{BrowserRecord, BrowserServices, BrowserStore},
     catalogue::problems::FileProblem,
     keys::ProfileKeys,
-    ports::{BrowserRecord, BrowserStore},
 };
 use kukuri_infra_iroh::{best_local_address, https::HttpsConfig};
 use kukuri_infra_push::{PushConfig, WebPush};

@@ -5,7 +5,7 @@ mod probe;
 use std::sync::Arc;
 
 use kukuri_application::{
-    causes::{Cause, Conclusion},
+    catalogue::causes::{Cause, Conclusion},
     doctor::{Doctor, Setup},
     views::{CheckView, ChecksView},
 };
@@ -28,7 +28,9 @@ pub async fn run(
 
 /// [`Doctor::root_cause`] for this profile.
 pub async fn behind(place: &Place, client: &Client, shown: Option<Cause>) -> Conclusion {
-    doctor(place).root_cause(client, shown).await
+    doctor(place)
+        .root_cause(Arc::new(client.clone()), shown)
+        .await
 }
 
 pub(crate) fn doctor(place: &Place) -> Doctor {

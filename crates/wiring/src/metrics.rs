@@ -3,7 +3,7 @@
 use std::{io, net::SocketAddr, sync::Arc};
 
 use kukuri_application::{
-    Client, Code, Failure, catalogue::problems::NodeProblem, ports::meters::AttemptMeter,
+    Client, Code, Failure, catalogue::problems::NodeProblem, engine::AttemptMeter,
 };
 use kukuri_infra_db::Database;
 use kukuri_infra_iroh::{Network, dht::DhtClient};

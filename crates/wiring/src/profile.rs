@@ -19,10 +19,10 @@ use kukuri_application::{
     keys::ProfileKeys,
     operations::Progress,
     ports::{
-        BackupGroup, Clock as _, EventStore, FileIndex as _, FileRecord, ProfileFiles,
-        ProfileState, SecretBytes, SecretName, SecretVault, Snapshot, StagedDatabase, StoreError,
-        TopicBook, VaultError,
+        BackupGroup, Clock as _, EventStore, FileIndex as _, FileRecord, SecretBytes, SecretName,
+        SecretVault, StoreError, TopicBook, VaultError,
     },
+    profile::{ProfileFiles, ProfileState, Snapshot, StagedDatabase},
     protocol::membership::Me,
     views::{BackupView, Step},
 };

@@ -469,6 +469,9 @@ impl Running {
             self.metrics = Some(server.await?);
         }
         if !is_brief {
+            if let Some(web) = &self.web {
+                web.attach(&self.client());
+            }
             self.client().serve_browsers().await?;
         }
         Ok(())

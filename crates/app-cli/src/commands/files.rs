@@ -10,7 +10,7 @@ pub mod photos;
 use std::time::Duration;
 
 use kukuri_application::{
-    size::size_text,
+    catalogue::size::size_text,
     views::{FileState, FileView, ForgottenView, NamedTopic},
 };
 use kukuri_domain::{AuthorId, TopicRef};

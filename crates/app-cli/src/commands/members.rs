@@ -8,8 +8,7 @@ pub(super) mod secrets;
 use std::{path::Path, time::Duration};
 
 use kukuri_application::{
-    catalogue::problems::MemberRemedy,
-    causes::Cause,
+    catalogue::{causes::Cause, problems::MemberRemedy},
     views::{AuthorView, Standing, TopicEvent, TopicView},
 };
 use kukuri_domain::{AuthorId, EventId, EventRef, TopicName, TopicRef, roster::Ticket};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use kukuri_application::causes::Cause;
+use kukuri_application::catalogue::causes::Cause;
 use kukuri_domain::{TopicRef, peer::ConnectionState};
 use kukuri_node::{Client, Failure};
 use kukuri_terminal::{console::Console, heard, language::say, newcomer::backup_advice, render};

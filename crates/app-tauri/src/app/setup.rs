@@ -6,11 +6,11 @@
 use std::sync::{Arc, MutexGuard, PoisonError};
 
 use kukuri_application::{
-    backup::{Replace, Restore},
+    backup::{Archives as _, Replace, Restore},
     catalogue::problems::BackupProblem,
     operations::Progress,
     pairing,
-    ports::{Archives as _, Clock as _},
+    ports::Clock as _,
     views::{Loss, OpenedBackupView, OperationKind},
 };
 use kukuri_bridge::{AppError, start::AppState};
@@ -82,7 +82,8 @@ impl App {
             return Ok(state);
         };
         let client = self.client().await?;
-        pairing::wait_for_topics(&client, client.peer_id(), &progress).await?;
+        kukuri_application::client::pairing::wait_for_topics(&client, client.peer_id(), &progress)
+            .await?;
         self.state(&client).await
     }
 

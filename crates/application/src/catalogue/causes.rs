@@ -1,481 +1,274 @@
-//! The wording of causes and their remedies.
+//! What has to be mended, as data: the one cause in which `doctor` and `explain` end.
+//!
+//! Owns the order of causes, and the codes by which programs know them. Must never rename one.
+//! `words` has their wording.
 
-use std::fmt;
+mod words;
 
-use super::{Words, words};
-use crate::causes::Cause;
+use serde::{Deserialize, Serialize};
 
-impl Cause {
-    /// What is wrong.
-    pub fn words(self) -> Words {
-        match self {
-            Cause::DiskFull => words!(
-                "the disk is full, and kukuri can store nothing",
-                "ディスクに空きがなく、何も保存できません"
-            ),
-            Cause::DiskLow => words!(
-                "the disk is nearly full, so kukuri stores no posts of others in public topics",
-                "ディスクの空きが少ないため、公開トピックのほかの人の投稿を保存していません"
-            ),
-            Cause::ReadOnly => words!(
-                "the database cannot be written",
-                "データベースに書き込めません"
-            ),
-            Cause::DatabaseDamaged => {
-                words!("the database is damaged", "データベースが壊れています")
-            }
-            Cause::OldProgram => words!(
-                "this version of kukuri is too old for the database, which a newer one made",
-                "データベースは新しいバージョンの kukuri のもので、このバージョンでは読めません"
-            ),
-            Cause::Database => words!("the database cannot be used", "データベースが使えません"),
-            Cause::KeyringLocked => words!(
-                "the keyring is locked, and without the keys in it no node starts",
-                "キーリングがロックされています。中の鍵がないとノードは起動しません"
-            ),
-            Cause::KeyringSlow => words!(
-                "the keyring does not answer, and without the keys in it no node starts",
-                "キーリングが応答しません。中の鍵がないとノードは起動しません"
-            ),
-            Cause::NoKeyring => words!(
-                "no keyring is available here, and without the keys in it no node starts",
-                "ここにはキーリングがありません。中の鍵がないとノードは起動しません"
-            ),
-            Cause::Keys => words!(
-                "the keys cannot be read, and without them no node starts",
-                "鍵が読めません。鍵がないとノードは起動しません"
-            ),
-            Cause::ProfileInUse => words!(
-                "another program has this profile, and is no node that answers",
-                "応答するノードではないプログラムが、このプロファイルを使っています"
-            ),
-            Cause::NodeVersion => words!(
-                "the running node is of another version than this program",
-                "動作中のノードとこのプログラムのバージョンが違います"
-            ),
-            Cause::Node => words!(
-                "the running node does not answer",
-                "動作中のノードが応答しません"
-            ),
-            Cause::NodeKilled => words!(
-                "something killed the last node: a time limit of its service, a lack of memory, or a power cut",
-                "前のノードが強制終了されました。サービスの時間制限、メモリー不足、停電などが考えられます"
-            ),
-            Cause::PortTaken => words!(
-                "another program has the port that kukuri is to use",
-                "kukuri が使うポートを、ほかのプログラムが使っています"
-            ),
-            Cause::WebClosed => words!(
-                "the node cannot serve browsers",
-                "ノードはブラウザーからの接続を受け付けられません"
-            ),
-            Cause::WebCertificate => words!(
-                "the certificate has ended, and browsers refuse the page",
-                "証明書の期限が切れていて、ブラウザーがページを開けません"
-            ),
-            Cause::WebPublicUrl => words!(
-                "the public address does not lead to this node",
-                "公開アドレスがこのノードにつながっていません"
-            ),
-            Cause::WebLoopback => words!(
-                "only browsers on this machine reach the node",
-                "この端末のブラウザーからしかノードに届きません"
-            ),
-            Cause::WrongInterface => words!(
-                "the node listens on an interface by which nobody reaches it",
-                "ノードが待ち受けているインターフェースには、誰からも届きません"
-            ),
-            Cause::ClockAhead => words!(
-                "this machine's clock is wrong, and others refuse its posts",
-                "この端末の時計がずれていて、投稿がほかのメンバーに拒否されます"
-            ),
-            Cause::ClockBehind => words!(
-                "this machine's clock is wrong, and posts of others come late",
-                "この端末の時計がずれていて、ほかのメンバーの投稿が遅れて届きます"
-            ),
-            Cause::FalseNames => words!(
-                "the name server of this network answers falsely, as before the login to a guest network",
-                "このネットワークのネームサーバーは、ゲスト用ネットワークのログイン前のように、偽のアドレスを返します"
-            ),
-            Cause::Proxy => words!(
-                "no relay can be reached through the proxy",
-                "プロキシ経由でどのリレーにも届きません"
-            ),
-            Cause::ProxyIgnored => words!(
-                "no relay can be reached without a proxy, and kukuri cannot use the one that is set",
-                "プロキシなしではどのリレーにも届かず、設定されているプロキシは kukuri では使えません"
-            ),
-            Cause::RelayCertificate => words!(
-                "the certificate of the relay is not trusted",
-                "リレーの証明書を信頼できません"
-            ),
-            Cause::NoInternet => words!(
-                "this machine has no way to the internet",
-                "この端末からインターネットに届きません"
-            ),
-            Cause::NoNetwork => words!(
-                "this machine is not connected to any network",
-                "この端末はどのネットワークにも接続されていません"
-            ),
-            Cause::UdpBlocked => words!(
-                "UDP to the internet is blocked by this network (TCP works)",
-                "このネットワークはインターネットへの UDP を遮断しています（TCP は使えます）"
-            ),
-            Cause::Dht => words!("the DHT cannot be reached", "DHT に届きません"),
-            Cause::Removed => words!(
-                "you or this device were removed from a private topic",
-                "あなたかこの端末が、ある非公開のトピックから外されました"
-            ),
-            Cause::InviteEnded => words!(
-                "the invite to a private topic ended before a member let you in",
-                "非公開のトピックに入る前に、招待の期限が切れました"
-            ),
-            Cause::InviteWithdrawn => words!(
-                "the invite to a private topic was withdrawn",
-                "非公開のトピックへの招待は取り消されました"
-            ),
-            Cause::InviteUsed => words!(
-                "the invite to a private topic was for one person, and somebody else has used it",
-                "非公開のトピックへの招待は一人用で、ほかの人がすでに使いました"
-            ),
-            Cause::NotInTopic => words!(
-                "this device does not belong to one of your private topics",
-                "この端末は、ある非公開のトピックのメンバーではありません"
-            ),
-            Cause::OtherSecret => words!(
-                "members answer, and have another secret of this private topic",
-                "メンバーは応答しますが、この非公開のトピックの別の秘密を使っています"
-            ),
-            Cause::NoSecretYet => words!(
-                "you are a member of a private topic, and its secret is not here yet",
-                "非公開のトピックのメンバーですが、その秘密がまだ届いていません"
-            ),
-            Cause::NoLogYet => words!(
-                "a peer answers, and has not sent the log of the private topic yet",
-                "相手は応答しますが、非公開のトピックの記録がまだ届いていません"
-            ),
-            Cause::NoMemberOnline => words!(
-                "no member of a private topic has answered this device yet",
-                "ある非公開のトピックのメンバーから、まだ応答がありません"
-            ),
-            Cause::OtherVersion => words!(
-                "a member speaks another version of kukuri's protocol",
-                "あるメンバーの kukuri は、別のバージョンのプロトコルを使っています"
-            ),
-            Cause::PeerElsewhere => words!(
-                "a peer answers, and has not joined this topic",
-                "相手は応答しますが、このトピックに参加していません"
-            ),
-            Cause::RelayOnly => words!(
-                "UDP is blocked: a relay works, but members are not found by the name of a topic",
-                "UDP が遮断されています。リレーは使えますが、トピックの名前ではメンバーを見つけられません"
-            ),
-            Cause::RelayDown => words!(
-                "no relay can be reached, and some members may need one",
-                "どのリレーにも届きません。リレーがないとつながらないメンバーもいます"
-            ),
-            Cause::NoWayThrough => words!(
-                "members were found, but no packet gets through: NATs or firewalls are on both sides, and no relay helps",
-                "メンバーは見つかりましたが、パケットが届きません。双方が NAT やファイアウォールの内側にいて、助けるリレーもありません"
-            ),
-            Cause::NameOrClock => words!(
-                "kukuri runs on other machines of this network, and none of them is in this topic",
-                "このネットワークのほかの端末で kukuri が動いていますが、どれもこのトピックにいません"
-            ),
-            Cause::AllOff => words!(
-                "every way of finding members is switched off",
-                "メンバーを探す方法がすべて無効です"
-            ),
-            Cause::CheckHangs => words!(
-                "a check did not end: the disk or the network of this machine does not respond",
-                "検査が終わりませんでした。この端末のディスクかネットワークが応答していません"
-            ),
-            Cause::ClockOff => words!(
-                "this machine's clock is wrong, and posts stand in a wrong order",
-                "この端末の時計がずれていて、投稿の順序が乱れます"
-            ),
-            Cause::TimeLimit => words!(
-                "the DHT does not answer within its time limit",
-                "DHT が制限時間内に応答しません"
-            ),
-            Cause::PkarrRelayDown => words!(
-                "no Pkarr relay answers, and members that need one do not find this node's address",
-                "どの Pkarr リレーも応答しません。それが必要なメンバーは、このノードのアドレスを見つけられません"
-            ),
-            Cause::Multicast => words!(
-                "members on the same LAN are not found by multicast",
-                "同じ LAN のメンバーをマルチキャストで見つけられません"
-            ),
-            Cause::ClocksDiffer => words!(
-                "the clocks of this machine and of a member differ",
-                "この端末の時計とメンバーの時計が合っていません"
-            ),
-            Cause::ClockOfMember => words!(
-                "the clock of a member is wrong; this machine's clock is right",
-                "あるメンバーの時計がずれています。この端末の時計は合っています"
-            ),
-            Cause::LostDevice => words!(
-                "a device that you removed may still read private topics, or return to them",
-                "外した端末が、まだ非公開のトピックを読めるか、戻ってこられる可能性があります"
-            ),
-            Cause::KnowsNobody => words!(
-                "this device knows no other member of this private topic",
-                "この端末は、この非公開のトピックのほかのメンバーを知りません"
-            ),
-            Cause::NobodyElse => words!(
-                "everything works, and nobody else is in the topic now",
-                "すべて正常ですが、今このトピックにはほかに誰もいません"
-            ),
+use crate::catalogue::{Remedy, Words};
+
+/// What a diagnosis ends in. All of it is empty if nothing has to be mended.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Conclusion {
+    /// The first thing that has to be mended, in English; `None` if nothing has to.
+    #[serde(default)]
+    pub cause: Option<String>,
+    /// How, in English.
+    #[serde(default)]
+    pub remedy: Option<String>,
+    /// The cause in a word, for programs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub cause_code: Option<String>,
+    /// All of it as data. `None` from a node that knows causes which this program does not.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "kukuri_protocol::json::known"
+    )]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub diagnosis: Option<Diagnosis>,
+    /// The cause in every language. `None` from an older node.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub cause_words: Option<Words>,
+    /// The remedy in every language, without commands. `None` from an older node.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub remedy_words: Option<Words>,
+}
+
+impl Conclusion {
+    /// Of all that was found, what has to be mended first.
+    pub fn of(found: impl IntoIterator<Item = Diagnosis>) -> Self {
+        let mut found: Vec<Diagnosis> = found.into_iter().collect();
+        // It explains why the DHT is silent, and is no reason to hide the causes in between.
+        if found.iter().any(|found| found.cause == Cause::RelayOnly) {
+            found.retain(|found| found.cause != Cause::Dht);
         }
+        let first = found.into_iter().min_by_key(|found| found.cause);
+        first.into()
     }
 
-    /// What to do about it, without any command or flag.
-    pub fn remedy(self) -> Words {
-        match self {
-            Cause::DiskFull => words!(
-                "make room on this disk; kukuri goes on by itself",
-                "ディスクに空きを作ってください。kukuri は自動で続けます"
-            ),
-            Cause::DiskLow => words!(
-                "make room on this disk, or lower storage.disk_free_min",
-                "ディスクに空きを作るか、storage.disk_free_min を小さくしてください"
-            ),
-            Cause::ReadOnly => words!(
-                "make the profile's folder and files writable for this user",
-                "プロファイルのフォルダーとファイルをこのユーザーが書き込めるようにしてください"
-            ),
-            Cause::DatabaseDamaged | Cause::Database => words!(
-                "do not delete kukuri.db, which holds the keys of your private topics and all posts; restore a backup into a new profile, or rescue what can still be read",
-                "kukuri.db は消さないでください。非公開のトピックの鍵とすべての投稿が入っています。バックアップを新しいプロファイルに復元するか、まだ読めるものを救出してください"
-            ),
-            Cause::OldProgram => words!(
-                "use the newer version of kukuri",
-                "新しいバージョンの kukuri を使ってください"
-            ),
-            Cause::KeyringLocked => words!(
-                "unlock it, by logging in to the desktop or in its own program, and try again",
-                "デスクトップにログインするか、キーリングのプログラムでロックを解除して、もう一度試してください"
-            ),
-            Cause::KeyringSlow => words!(
-                "look for a window of the keyring that waits for you, or restart the keyring",
-                "入力を待っているキーリングのウィンドウがないか探すか、キーリングを再起動してください"
-            ),
-            Cause::NoKeyring => words!(
-                "start the keyring of this desktop session, or keep the keys of a new profile in a file",
-                "このデスクトップのキーリングを起動するか、新しいプロファイルの鍵をファイルに保管してください"
-            ),
-            Cause::Keys => words!(
-                "see where the keys of this profile are",
-                "このプロファイルの鍵の保存先を確認してください"
-            ),
-            Cause::ProfileInUse => words!(
-                "close that program, or use another profile",
-                "そのプログラムを終えるか、別のプロファイルを使ってください"
-            ),
-            Cause::NodeVersion => words!(
-                "use the same version of kukuri for both, or stop that one first",
-                "両方に同じバージョンの kukuri を使うか、先に動いている方を止めてください"
-            ),
-            Cause::Node => words!(
-                "stop that process and start it again",
-                "そのプロセスを止めて、起動し直してください"
-            ),
-            Cause::NodeKilled => words!(
-                "start it again; if that repeats itself, raise the limits of the service",
-                "起動し直してください。繰り返すときは、サービスの制限を緩めてください"
-            ),
-            Cause::PortTaken => words!(
-                "close that program, or choose another port in network.bind or metrics.addr",
-                "そのプログラムを終えるか、network.bind か metrics.addr で別のポートを選んでください"
-            ),
-            Cause::WebClosed => words!(
-                "mend what the check of browsers names, and check again",
-                "ブラウザーの項目に出ている問題を直して、もう一度調べてください"
-            ),
-            Cause::WebCertificate => words!(
-                "renew the file that web.certificate names; without that setting, restart the node",
-                "web.certificate のファイルを更新してください。この設定がなければ、ノードを起動し直してください"
-            ),
-            Cause::WebPublicUrl => words!(
-                "correct web.public_url, or start the proxy and let it pass the Host header on unchanged",
-                "web.public_url を直すか、プロキシを起動して Host ヘッダーをそのまま渡すようにしてください"
-            ),
-            Cause::WebLoopback => words!(
-                "for a phone, set web.listen to 0.0.0.0 with that port, or name your proxy in web.public_url",
-                "スマートフォンから使うには、web.listen を 0.0.0.0 と同じポートにするか、web.public_url にプロキシのアドレスを設定してください"
-            ),
-            Cause::WrongInterface => words!(
-                "leave out network.bind to listen on every interface, or set it to an address of the right one",
-                "network.bind を外してすべてのインターフェースで待ち受けるか、正しいもののアドレスを設定してください"
-            ),
-            Cause::ClockAhead | Cause::ClockBehind | Cause::ClockOff => words!(
-                "set the clock, best by switching on network time",
-                "時計を合わせてください。ネットワーク時刻を有効にするのが確実です"
-            ),
-            Cause::FalseNames => words!(
-                "log in to the network with a browser, or use another name server",
-                "ブラウザーでネットワークにログインするか、別のネームサーバーを使ってください"
-            ),
-            Cause::Proxy => words!(
-                "check the address and the password in HTTPS_PROXY, and whether the proxy allows the relay; if the relay needs no proxy, name it in NO_PROXY",
-                "HTTPS_PROXY のアドレスとパスワード、プロキシがリレーへの接続を許可しているかを確かめてください。プロキシが不要なリレーは NO_PROXY に書きます"
-            ),
-            Cause::ProxyIgnored => words!(
-                "if this network needs a proxy, name an HTTP proxy in HTTPS_PROXY; otherwise check the network and the relay",
-                "このネットワークにプロキシが必要なら、HTTPS_PROXY に HTTP プロキシを指定してください。不要なら、ネットワークとリレーを確かめてください"
-            ),
-            Cause::RelayCertificate => words!(
-                "if a private CA signed it, set network.ca_file to that CA's certificate; otherwise check the relay's name and this machine's clock",
-                "プライベート CA が発行した証明書なら、その CA の証明書を network.ca_file に設定してください。そうでなければ、リレーの名前とこの端末の時計を確かめてください"
-            ),
-            Cause::NoInternet => words!(
-                "check the network; behind a proxy set HTTPS_PROXY; on a LAN without internet set network.mode to lan",
-                "ネットワークを確認してください。プロキシがあれば HTTPS_PROXY を設定します。インターネットのない LAN では network.mode を lan にします"
-            ),
-            Cause::NoNetwork => words!(
-                "switch on Wi-Fi or plug in the cable; kukuri then connects by itself",
-                "Wi-Fi をオンにするか、ケーブルをつないでください。kukuri は自動で再接続します"
-            ),
-            Cause::UdpBlocked => words!(
-                "allow outgoing UDP; or use a relay over HTTPS (network.mode = \"internet\", network.relays), and join by a ticket or by network.peers",
-                "外向きの UDP を許可してください。または HTTPS で届くリレーを使い（network.mode は internet、network.relays）、招待券か network.peers で参加してください"
-            ),
-            Cause::Dht => words!(
-                "set discovery.dht.bootstrap to nodes that answer, or name peers in network.peers",
-                "discovery.dht.bootstrap に応答するノードを設定するか、network.peers に相手を書いてください"
-            ),
-            Cause::Removed | Cause::NotInTopic => words!(
-                "ask an admin for a ticket, and join with it",
-                "管理者に招待券を頼み、それで参加してください"
-            ),
-            Cause::InviteEnded | Cause::InviteWithdrawn => words!(
-                "ask an admin for a new ticket, and join with it",
-                "管理者に新しい招待券を頼み、それで参加してください"
-            ),
-            Cause::InviteUsed => words!(
-                "tell the person who invited you, and ask for a new ticket",
-                "招待した人にそのことを伝え、新しい招待券を頼んでください"
-            ),
-            Cause::OtherSecret => words!(
-                "leave kukuri running until a member sends the new one, or ask an admin for a ticket",
-                "メンバーが新しい秘密を送るまで kukuri を動かしておくか、管理者に招待券を頼んでください"
-            ),
-            Cause::NoSecretYet => words!(
-                "leave kukuri running until a member who has the secret is online",
-                "秘密を持つメンバーがオンラインになるまで、kukuri を動かしておいてください"
-            ),
-            Cause::NoLogYet => words!(
-                "leave kukuri running; if nothing changes, that peer has left or does not know the invite: ask for a new ticket",
-                "kukuri を動かしておいてください。変わらなければ、相手は退出したか招待を知らないので、新しい招待券を頼んでください"
-            ),
-            Cause::NoMemberOnline => words!(
-                "ask a member to start their node; yours goes on asking while it runs",
-                "メンバーにノードの起動を頼んでください。あなたのノードは動いている間、頼み続けます"
-            ),
-            Cause::OtherVersion => words!(
-                "use the newest version of kukuri on both sides",
-                "双方で最新の kukuri を使ってください"
-            ),
-            Cause::PeerElsewhere => words!(
-                "join the topic there, by the same name letter by letter",
-                "相手の側でも、一字一句同じ名前でこのトピックに参加してください"
-            ),
-            Cause::RelayOnly => words!(
-                "tickets and remembered members work; for a new public topic set network.peers to a member's endpoint id and address, or allow outgoing UDP",
-                "招待券と、以前につながったメンバーは使えます。新しい公開トピックでは、メンバーのエンドポイント ID とアドレスを network.peers に設定するか、外向きの UDP を許可してください"
-            ),
-            Cause::RelayDown => words!(
-                "see whether the relay in network.relays runs, or leave the setting out to use the public ones",
-                "network.relays のリレーが動いているか確かめるか、設定を外して公開のリレーを使ってください"
-            ),
-            Cause::NoWayThrough => words!(
-                "use relays, or open kukuri's UDP port on one side",
-                "リレーを使うか、どちらかの側で kukuri の UDP ポートを開けてください"
-            ),
-            Cause::NameOrClock => words!(
-                "compare the name of the topic letter by letter, then the clocks",
-                "トピックの名前を一字ずつ比べ、次に時計を比べてください"
-            ),
-            Cause::AllOff => words!(
-                "switch one on, such as discovery.mdns.enabled, or name peers in network.peers",
-                "discovery.mdns.enabled などを有効にするか、network.peers に相手を書いてください"
-            ),
-            Cause::CheckHangs => words!(
-                "try again; if the same check hangs again, look at the disk or the name server that it needs",
-                "もう一度試してください。同じ検査がまた止まるなら、それが使うディスクかネームサーバーを調べてください"
-            ),
-            Cause::TimeLimit => words!(
-                "raise discovery.dht.timeout_ms, or see why this network is slow or loses packets",
-                "discovery.dht.timeout_ms を大きくするか、ネットワークが遅い原因やパケットが失われる原因を調べてください"
-            ),
-            Cause::PkarrRelayDown => words!(
-                "see whether the relay in network.pkarr_relays runs, and whether its address is right",
-                "network.pkarr_relays のリレーが動いているか、そのアドレスが正しいか確かめてください"
-            ),
-            Cause::Multicast => words!(
-                "connect to a network, or allow multicast on this one (guest networks often forbid it)",
-                "ネットワークに接続するか、マルチキャストを許可してください（ゲスト用のネットワークでは禁止されていることがよくあります）"
-            ),
-            Cause::ClocksDiffer => words!(
-                "look which of the two is wrong, and set it, best by switching on network time",
-                "どちらがずれているか確かめて合わせてください。ネットワーク時刻を有効にするのが確実です"
-            ),
-            Cause::ClockOfMember => words!(
-                "ask that member to set the clock, best by switching on network time",
-                "その人に、時計を合わせるよう頼んでください。ネットワーク時刻を有効にするのが確実です"
-            ),
-            Cause::LostDevice => words!(
-                "follow the checklist in the list of your devices",
-                "端末の一覧にあるチェックリストに従ってください"
-            ),
-            Cause::KnowsNobody => words!(
-                "invite somebody; if people joined after your backup was made, name the node of one of them in network.peers",
-                "誰かを招待してください。バックアップの後に参加した人がいるなら、その人のノードを network.peers に書いてください"
-            ),
-            Cause::NobodyElse => words!(
-                "tell others the name of the topic, or invite them if it is private; leave kukuri running, and it connects when they come",
-                "トピックの名前をほかの人に伝えてください。非公開のトピックには招待が必要です。kukuri を動かしておけば、来た人と自動でつながります"
-            ),
-        }
-    }
-
-    /// The remedy with its command or flag, if it has one. Terminals show it, and JSON carries its
-    /// English.
-    pub fn remedy_with_command(self) -> Words {
-        let Words { en, ja } = self.remedy();
-        let run = |command: &str| words!("{en}: {command}", "{ja}: {command}");
-        match self {
-            Cause::Keys => run("kukuri status"),
-            Cause::DatabaseDamaged | Cause::Database => run("kukuri rescue"),
-            Cause::Node => run("kukuri up"),
-            Cause::LostDevice => run("kukuri device list"),
-            Cause::Removed | Cause::InviteEnded | Cause::InviteWithdrawn | Cause::NotInTopic => {
-                run("kukuri topic accept")
-            }
-            Cause::ProfileInUse => words!(
-                "close that program, or use another profile with --profile NAME",
-                "そのプログラムを終えるか、--profile NAME で別のプロファイルを使ってください"
-            ),
-            Cause::NodeKilled => words!(
-                "start it again: kukuri up; if that repeats itself, raise the limits of the service",
-                "起動し直してください: kukuri up。繰り返すときは、サービスの制限を緩めてください"
-            ),
-            Cause::RelayOnly => words!(
-                "tickets and remembered members work; for a new public topic set network.peers to the peer that /status shows on a member's machine, or allow outgoing UDP",
-                "招待券と、以前につながったメンバーは使えます。新しい公開トピックでは、メンバーの端末で /status が示す相手を network.peers に設定するか、外向きの UDP を許可してください"
-            ),
-            Cause::NoWayThrough => words!(
-                "use relays (network.mode = \"internet\"), or open the UDP port that `kukuri status` shows on one side",
-                "リレーを使うか（network.mode = \"internet\"）、どちらかの側で `kukuri status` が示す UDP ポートを開けてください"
-            ),
-            _ => Words { en, ja },
+    /// The same in English only, which is the form that `--json` prints.
+    pub fn in_english(self) -> Self {
+        Self {
+            diagnosis: None,
+            cause_words: None,
+            remedy_words: None,
+            ..self
         }
     }
 }
 
-impl fmt::Display for Cause {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.words().en)
+impl From<Option<Diagnosis>> for Conclusion {
+    fn from(diagnosis: Option<Diagnosis>) -> Self {
+        let found = diagnosis.as_ref();
+        Self {
+            cause: found.map(|found| found.cause.to_string()),
+            remedy: found.map(|found| found.remedy(Cause::remedy_with_command).en),
+            cause_code: found.map(|found| found.cause.code().to_owned()),
+            cause_words: found.map(|found| found.cause.words()),
+            remedy_words: found.map(|found| found.remedy(Cause::remedy)),
+            diagnosis,
+        }
+    }
+}
+
+/// The first thing that has to be mended, and how.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Diagnosis {
+    /// What does not work.
+    pub cause: Cause,
+    /// The remedy of the failure that a check met. It replaces that of the cause.
+    #[serde(default, deserialize_with = "kukuri_protocol::json::known")]
+    #[cfg_attr(feature = "typescript", ts(type = "{ kind: string } | null"))]
+    pub advice: Option<Box<Remedy>>,
+}
+
+impl Diagnosis {
+    /// The advice, or else this remedy of the cause.
+    fn remedy(&self, of_cause: fn(Cause) -> Words) -> Words {
+        let advice = self.advice.as_deref();
+        advice.map_or_else(|| of_cause(self.cause), Remedy::words)
+    }
+}
+
+impl From<Cause> for Diagnosis {
+    fn from(cause: Cause) -> Self {
+        let advice = None;
+        Self { cause, advice }
+    }
+}
+
+macro_rules! causes {
+    ($($(#[$doc:meta])* $name:ident = $code:literal,)*) => {
+        /// Something that has to be mended. Of several the least is named: what is greater may follow
+        /// from it.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+        #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+        pub enum Cause {
+            $($(#[$doc])* #[serde(rename = $code)] $name,)*
+        }
+
+        impl Cause {
+            /// Every cause.
+            pub const ALL: &[Cause] = &[$(Cause::$name),*];
+
+            /// The word in JSON.
+            pub fn code(self) -> &'static str {
+                match self {
+                    $(Cause::$name => $code,)*
+                }
+            }
+        }
+    };
+}
+
+causes! {
+    /// The disk is full.
+    DiskFull = "disk_full",
+    /// The database cannot be written.
+    ReadOnly = "read_only",
+    /// The database is damaged.
+    DatabaseDamaged = "database_damaged",
+    /// A newer version made the database.
+    OldProgram = "old_program",
+    /// The database cannot be used.
+    Database = "database",
+    /// The disk is below its reserve.
+    DiskLow = "disk_low",
+
+    /// The keyring is locked.
+    KeyringLocked = "keyring_locked",
+    /// The keyring does not answer in time.
+    KeyringSlow = "keyring_slow",
+    /// There is no keyring.
+    NoKeyring = "no_keyring",
+    /// The keys cannot be read.
+    Keys = "keys",
+
+    /// Another program has the profile.
+    ProfileInUse = "profile_in_use",
+    /// The running node and this program are of different versions.
+    NodeVersion = "node_version",
+    /// The running node does not answer.
+    Node = "node",
+    /// Something killed the last node.
+    NodeKilled = "node_killed",
+    /// A configured port is taken.
+    PortTaken = "port_taken",
+    /// The node listens on an interface that does not lead to the others.
+    WrongInterface = "wrong_interface",
+
+    /// The clock is ahead: others refuse what is written here.
+    ClockAhead = "clock_ahead",
+    /// The clock is behind: what others write comes late.
+    ClockBehind = "clock_behind",
+
+    /// The name server answers falsely.
+    FalseNames = "false_names",
+    /// The proxy does not open a tunnel to a relay.
+    Proxy = "proxy",
+    /// No relay answers directly, and the environment names a proxy that a node cannot use.
+    ProxyIgnored = "proxy_ignored",
+    /// The certificate of a relay is not trusted.
+    RelayCertificate = "relay_certificate",
+    /// There is no way to the internet.
+    NoInternet = "no_internet",
+    /// No interface is up but the loopback.
+    NoNetwork = "no_network",
+    /// The network lets no UDP through.
+    UdpBlocked = "udp_blocked",
+    /// The DHT cannot be reached.
+    Dht = "dht",
+
+    /// Somebody removed this device from a private topic.
+    Removed = "removed",
+    /// The invite to a private topic has ended.
+    InviteEnded = "invite_ended",
+    /// The invite was withdrawn.
+    InviteWithdrawn = "invite_withdrawn",
+    /// Somebody else has used the invite.
+    InviteUsed = "invite_used",
+    /// This device does not belong to a private topic.
+    NotInTopic = "not_in_topic",
+    /// Members have another secret of a private topic than this device.
+    OtherSecret = "other_secret",
+    /// This device belongs to a private topic, and lacks its secret.
+    NoSecretYet = "no_secret_yet",
+    /// A peer answers a newcomer without the log: it is busy, has left, or does not know the invite.
+    NoLogYet = "no_log_yet",
+    /// No member of a private topic has answered yet.
+    NoMemberOnline = "no_member_online",
+
+    /// Members speak another version of the protocol.
+    OtherVersion = "other_version",
+    /// A peer answers, and is not in the topic.
+    PeerElsewhere = "peer_elsewhere",
+    /// The network lets no UDP through, and a relay works.
+    RelayOnly = "relay_only",
+    /// No relay can be reached.
+    RelayDown = "relay_down",
+    /// Members were found, and nothing gets through to them.
+    NoWayThrough = "no_way_through",
+    /// The LAN has nodes of kukuri, and none of them shows the topic.
+    NameOrClock = "name_or_clock",
+    /// Every way of finding members is switched off.
+    AllOff = "all_off",
+
+    /// A check of `doctor` did not end.
+    CheckHangs = "check_hangs",
+
+    /// A device was removed, and its checklist has open steps.
+    LostDevice = "lost_device",
+    /// The log of a private topic names no other person, though it may be older than their joins.
+    KnowsNobody = "knows_nobody",
+
+    /// Browsers are signed in, and their port cannot be opened.
+    WebClosed = "web_closed",
+    /// The certificate for browsers has ended.
+    WebCertificate = "web_certificate",
+    /// The public address for browsers does not lead to this node.
+    WebPublicUrl = "web_public_url",
+    /// The port for browsers is configured on the loopback, without a proxy.
+    WebLoopback = "web_loopback",
+
+    /// The clock is wrong by less than what others refuse.
+    ClockOff = "clock_off",
+    /// The DHT needs more time than it gets.
+    TimeLimit = "time_limit",
+    /// No configured Pkarr relay answers.
+    PkarrRelayDown = "pkarr_relay_down",
+    /// Multicast is not possible.
+    Multicast = "multicast",
+    /// The clocks of this machine and of a member differ.
+    ClocksDiffer = "clocks_differ",
+    /// The clock of a member is wrong.
+    ClockOfMember = "clock_of_member",
+    /// Nobody else is there.
+    NobodyElse = "nobody_else",
+}
+
+impl Cause {
+    /// Whether a topic shows only what follows from it, so that a look at the machine and its network
+    /// may find more.
+    pub fn is_effect(self) -> bool {
+        matches!(
+            self,
+            Cause::NoNetwork
+                | Cause::Dht
+                | Cause::RelayDown
+                | Cause::NoWayThrough
+                | Cause::NameOrClock
+                | Cause::TimeLimit
+                | Cause::Multicast
+                | Cause::NobodyElse
+        )
     }
 }
 
@@ -484,17 +277,55 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_terminal_is_told_commands_and_flags() {
-        let commands = ["--", "`", ": kukuri ", " /"];
+    fn each_cause_has_its_own_code() {
         for cause in Cause::ALL {
-            let Words { en, ja } = cause.remedy();
-            let names = |command: &&str| en.contains(command) || ja.contains(command);
-            assert!(!commands.iter().any(names), "{en} {ja}");
+            let same = Cause::ALL.iter().filter(|other| {
+                other.code() == cause.code() || other.to_string() == cause.to_string()
+            });
+            assert_eq!(same.count(), 1, "{cause:?}");
+            let json = serde_json::to_string(cause).expect("JSON");
+            assert_eq!(json, format!("\"{}\"", cause.code()));
         }
-        assert_eq!(
-            Cause::Node.remedy_with_command().en,
-            "stop that process and start it again: kukuri up"
-        );
-        assert_eq!(Cause::Dht.remedy_with_command(), Cause::Dht.remedy());
+    }
+
+    #[test]
+    fn of_several_causes_the_one_that_may_explain_the_others_is_named() {
+        let check = |found: &[Cause], expected: Option<Cause>| {
+            let found = found.iter().map(|cause| Diagnosis::from(*cause));
+            let conclusion = Conclusion::of(found);
+            assert_eq!(conclusion.cause, expected.map(|cause| cause.to_string()));
+        };
+        check(&[], None);
+        let table: [(&[Cause], Cause); 11] = [
+            (&[Cause::Dht, Cause::RelayOnly], Cause::RelayOnly),
+            (
+                &[Cause::Dht, Cause::RelayOnly, Cause::Removed],
+                Cause::Removed,
+            ),
+            (&[Cause::UdpBlocked, Cause::Proxy], Cause::Proxy),
+            (&[Cause::Dht, Cause::UdpBlocked], Cause::UdpBlocked),
+            (&[Cause::UdpBlocked, Cause::FalseNames], Cause::FalseNames),
+            (&[Cause::NobodyElse, Cause::Multicast], Cause::Multicast),
+            (&[Cause::NoWayThrough, Cause::RelayDown], Cause::RelayDown),
+            (
+                &[Cause::NoWayThrough, Cause::WrongInterface],
+                Cause::WrongInterface,
+            ),
+            (&[Cause::Dht, Cause::KeyringLocked], Cause::KeyringLocked),
+            (&[Cause::KeyringSlow, Cause::DiskFull], Cause::DiskFull),
+            (&[Cause::Multicast, Cause::Removed], Cause::Removed),
+        ];
+        for (found, expected) in table {
+            check(found, Some(expected));
+        }
+    }
+
+    #[test]
+    fn a_cause_of_a_later_version_stays_readable() {
+        let said = r#"{"cause":"the moon is full","remedy":"wait","cause_code":"moon",
+            "diagnosis":{"cause":"moon","advice":null}}"#;
+        let read: Conclusion = serde_json::from_str(said).expect("a conclusion");
+        assert_eq!(read.cause.as_deref(), Some("the moon is full"));
+        assert_eq!(read.diagnosis, None);
     }
 }

@@ -1,330 +1,319 @@
-//! The wording of what `doctor` finds.
+//! The findings of `doctor`, as data. `causes` has what follows from them.
+//!
+//! `words` has their wording.
 
-use std::fmt;
+mod words;
+
+use std::net::IpAddr;
 
 use kukuri_domain::TopicName;
+use kukuri_protocol::membership::Standing;
+use serde::{Deserialize, Serialize};
 
-use super::{Words, words};
-use crate::{
-    findings::{Finding, TopicRoom},
-    ports::Reason,
-};
+use crate::{catalogue::causes::Cause, ports::Reason};
 
-impl Finding {
-    /// The finding in every language.
-    pub fn words(&self) -> Words {
-        match self {
-            Finding::NodeRuns { version } => {
-                words!("runs, version {version}", "動作中、バージョン {version}")
-            }
-            Finding::NoNode => words!(
-                "none is running for this profile",
-                "このプロファイルのノードは動いていません"
-            ),
-            Finding::NodeKilled => words!(
-                "none is running, and the last one was killed",
-                "動いているノードがなく、前のノードは強制終了されました"
-            ),
-            Finding::NodeStarts => words!("a node is starting", "ノードが起動中です"),
-            Finding::NodeSilent => words!(
-                "the node's control socket exists but did not reply",
-                "制御ソケットはありますが、ノードが応答しません"
-            ),
-            Finding::NodeCopied { address } => words!(
-                "this profile runs a second time, at {address}: its folder was copied",
-                "フォルダーが複製され、このプロファイルが {address} でも動いています"
-            ),
-            Finding::ProfileHeld { holder } => words!(
-                "none answers, and {holder} has the profile",
-                "{holder} がプロファイルを使っていて、応答しません"
-            ),
-            Finding::Listens { port } => words!(
-                "the node listens on UDP port {port}",
-                "ノードは UDP ポート {port} で待ち受けています"
-            ),
-            Finding::PortFree => words!(
-                "the configured port is free",
-                "設定したポートは空いています"
-            ),
-            Finding::AnyPort => words!(
-                "none is configured, any free one is taken",
-                "設定なし。空いているポートを使います"
-            ),
-            Finding::PortTaken { port } => words!(
-                "another program has port {port}",
-                "ほかのプログラムがポート {port} を使っています"
-            ),
-            Finding::NoSuchAddress { address } => words!(
-                "no interface of this machine has the address {address}",
-                "この端末のどのインターフェースにも {address} がありません"
-            ),
-            Finding::BoundElsewhere { address, usual } => words!(
-                "the node listens on {address} only, and this machine reaches others by {usual}",
-                "{address} だけで待ち受けていますが、この端末は {usual} で外とつながっています"
-            ),
-            Finding::NoDatabase => words!("there is none yet", "まだありません"),
-            Finding::DatabaseSound {
-                size,
-                largest: None,
-            } => words!(
-                "{size}, looked through without finding damage",
-                "{size}、破損なし"
-            ),
-            Finding::DatabaseSound {
-                size,
-                largest:
-                    Some(TopicRoom {
-                        topic,
-                        stored,
-                        most,
-                    }),
-            } => words!(
-                "{size}, looked through without finding damage; #{topic} takes {stored} of at most {most}",
-                "{size}、破損なし。#{topic} は {stored}（上限 {most}）"
-            ),
-            Finding::DatabaseOpens { size, secs } => words!(
-                "{size}, opens; looking through all of it takes more than {secs} s",
-                "{size}、開けます。全体を調べるには {secs} 秒以上かかります"
-            ),
-            Finding::FilesFit { size, most: None } => {
-                words!("{size}, without a ceiling", "{size}（上限なし）")
-            }
-            Finding::FilesFit {
-                size,
-                most: Some(most),
-            } => words!("{size} of at most {most}", "{size}（上限 {most}）"),
-            Finding::FilesAtCeiling {
-                size,
-                most,
-                own,
-                kept,
-                private,
-            } => words!(
-                "{size}, and the ceiling is {most}: {own} are yours, {kept} kept, {private} from others in private topics. At the ceiling, files of others are removed or not fetched; yours and kept ones stay. Raise storage.files_bytes_max, or keep fewer files",
-                "{size}（上限 {most}）。自分のファイルが {own}、残すファイルが {kept}、非公開トピックのほかの人のファイルが {private} です。上限に達すると、ほかの人のファイルは削除されるか、取得されなくなります。自分のファイルと残すファイルは消えません。storage.files_bytes_max を増やすか、残すファイルを減らしてください"
-            ),
-            Finding::FilesDiskLow { size, free, least } => words!(
-                "{size}; fetching waits, as the disk has {free} free and {least} must stay free: make room, or lower storage.disk_free_min",
-                "{size}。ディスクの空きが {free} で、{least} は残す設定のため、取得を止めています。空きを作るか、storage.disk_free_min を減らしてください"
-            ),
-            Finding::KeyringWorks { took_ms } => words!(
-                "the system's keyring, self-test {took_ms} ms",
-                "システムのキーリング、自己テスト {took_ms} ms"
-            ),
-            Finding::SealedFile => words!(
-                "a file sealed with a passphrase, readable",
-                "パスフレーズで封じたファイル、読み取り可"
-            ),
-            Finding::NoSealedFile => words!(
-                "the sealed file is made at the first start",
-                "封じたファイルは最初の起動時に作られます"
-            ),
-            Finding::ClockNotCompared => words!(
-                "no member has told its time yet",
-                "まだ誰からも時刻を聞いていません"
-            ),
-            Finding::ClockAlone => words!(
-                "no member has told its time yet, and the system follows no time server",
-                "まだ誰からも時刻を聞いておらず、システムも時刻サーバーに合わせていません"
-            ),
-            Finding::ClockSynchronised => words!(
-                "the system follows a time server",
-                "システムが時刻サーバーに合わせています"
-            ),
-            Finding::ClockAgrees { members: 1 } => {
-                words!("agrees with 1 member", "メンバー 1 人の時計と合っています")
-            }
-            Finding::ClockAgrees { members } => words!(
-                "agrees with {members} members",
-                "メンバー {members} 人の時計と合っています"
-            ),
-            Finding::ClocksOfOthers { time, members, of } => words!(
-                "the clock of {members} of {of} members is {time} off, probably not this one",
-                "{of} 人のうち {members} 人の時計と {time} の差。ずれているのは相手の時計のようです"
-            ),
-            Finding::ClockAhead {
-                time,
-                members,
-                of,
-                is_wrong,
-            } => {
-                let Words { en, ja } = doubt(*is_wrong);
-                words!(
-                    "{time} ahead of {members} of {of} members{en}",
-                    "{of} 人のうち {members} 人の時計より {time} 進んでいます{ja}"
-                )
-            }
-            Finding::ClockBehind {
-                time,
-                members,
-                of,
-                is_wrong,
-            } => {
-                let Words { en, ja } = doubt(*is_wrong);
-                words!(
-                    "{time} behind {members} of {of} members{en}",
-                    "{of} 人のうち {members} 人の時計より {time} 遅れています{ja}"
-                )
-            }
-            Finding::SwitchedOff => words!("switched off by the configuration", "設定で無効"),
-            Finding::DhtKnown { nodes } => words!(
-                "{nodes} nodes in the table of the running node",
-                "動作中のノードの表に {nodes} ノード"
-            ),
-            Finding::DhtAnswers { nodes } => words!(
-                "answers, {nodes} nodes in the table",
-                "応答あり、表に {nodes} ノード"
-            ),
-            Finding::DhtSilent { asked, secs, why } => {
-                let why = why.as_ref().map(|why| format!(" ({why})"));
-                let why = why.unwrap_or_default();
-                words!(
-                    "no answer from any of {asked} bootstrap nodes in {secs} s{why}",
-                    "{asked} 個のブートストラップノードから {secs} 秒以内に応答なし{why}"
-                )
-            }
-            Finding::MulticastWorks => words!("multicast works", "マルチキャストが使えます"),
-            Finding::NoMulticast { why } => {
-                let why = Box::new(why.clone());
-                Reason::NoMulticast { why }.words()
-            }
-            Finding::UdpWorks => words!(
-                "packets go to the internet and come back",
-                "インターネットとの間でパケットが往復します"
-            ),
-            Finding::UdpWorksToConfigured => words!(
-                "packets go to the configured DHT nodes and come back",
-                "設定した DHT ノードとの間でパケットが往復します"
-            ),
-            Finding::ConfiguredSilent => words!(
-                "only the configured DHT nodes are asked, and none answers",
-                "設定した DHT ノードだけに問い合わせ、どれも応答しません"
-            ),
-            Finding::InternetNotAsked => words!(
-                "nothing on the internet is asked",
-                "インターネットには問い合わせません"
-            ),
-            Finding::UdpWorksWithoutDht => words!(
-                "packets come back, though not from the DHT",
-                "DHT 以外とは往復できます"
-            ),
-            Finding::UdpBlocked => words!("blocked; TCP works", "遮断されています。TCP は使えます"),
-            Finding::FalseNames => words!(
-                "the name server gives an address for a name that does not exist",
-                "存在しない名前にネームサーバーがアドレスを返します"
-            ),
-            Finding::NoInternet { why } => words!(
-                "nothing on the internet answers, TCP neither: {why}",
-                "インターネットから応答がなく、TCP も使えません: {why}"
-            ),
-            Finding::RelayConnected => words!("the node is connected to one", "接続しています"),
-            Finding::RelayAnswers => words!("one answers", "応答します"),
-            Finding::NoRelay { why: Some(why) } => {
-                words!("none answers: {why}", "応答しません: {why}")
-            }
-            Finding::NoRelay { why: None } => words!("none answers", "応答しません"),
-            Finding::MembersHere { topics, of } => words!(
-                "connected in {topics} of {of} topics",
-                "{of} 個のトピックのうち {topics} 個でつながっています"
-            ),
-            Finding::StillLooking => words!(
-                "nobody was found yet, kukuri is looking",
-                "まだ誰も見つからず、探しています"
-            ),
-            Finding::TopicTrouble { cause, topic } => in_topic(topic, cause.words()),
-            Finding::InPrivateTopics { topics: 1 } => words!(
-                "you are a member of 1 topic",
-                "1 個のトピックのメンバーです"
-            ),
-            Finding::InPrivateTopics { topics } => words!(
-                "you are a member of {topics} topics",
-                "{topics} 個のトピックのメンバーです"
-            ),
-            Finding::NotInTopic { topic, standing } => in_topic(topic, standing.words()),
-            Finding::ChecklistOpen => words!(
-                "a device that you removed is not shut out everywhere yet",
-                "外した端末を、まだすべてのトピックからは締め出せていません"
-            ),
-            Finding::NoTopicSecret { topic } => words!(
-                "#{topic}: its secret is not here yet",
-                "#{topic}: 秘密がまだ届いていません"
-            ),
-            Finding::WebServed { url } => words!("served at {url}", "{url} で待ち受けています"),
-            Finding::WebOnLoopback { address } => words!(
-                "served at {address}, which no phone reaches",
-                "{address} で待ち受けていますが、スマートフォンからは届きません"
-            ),
-            Finding::CertificateEnded { date } => words!(
-                "the certificate ended on {date}",
-                "証明書は {date} に期限が切れました"
-            ),
-            Finding::PublicUrlWrong { url, cause } => words!(
-                "{url} does not lead here: {cause}",
-                "{url} はこのノードにつながっていません: {cause}"
-            ),
-            Finding::Unfinished { secs } => words!(
-                "the check did not end within {secs} s",
-                "検査が {secs} 秒以内に終わりませんでした"
-            ),
-            Finding::Failed { code, text } => {
-                Words::new(text, crate::Code::from(code.clone()).meaning().ja)
-            }
-        }
-    }
+/// What a check found, or why nothing was looked at. Sizes and times are texts such as "1.2 MiB" and
+/// "58 min", which are the same in every language.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum Finding {
+    /// A node runs.
+    NodeRuns {
+        /// Its version.
+        version: String,
+    },
+    /// No node runs for this profile.
+    NoNode,
+    /// No node runs, and the last one did not end in order.
+    NodeKilled,
+    /// A node is coming up.
+    NodeStarts,
+    /// A node has the control socket, and does not answer on it.
+    NodeSilent,
+    /// The profile runs a second time, from a copy of its folder.
+    NodeCopied {
+        /// Where.
+        address: String,
+    },
+    /// No node answers, and another process has the profile.
+    ProfileHeld {
+        /// Who, as far as it is known.
+        holder: String,
+    },
 
-    /// The finding for a narrow column: shorter, where a short form exists.
-    pub fn brief(&self) -> Words {
-        match self {
-            Finding::NodeRuns { version } => words!("version {version}", "バージョン {version}"),
-            Finding::Listens { port } => words!("UDP port {port}", "UDP ポート {port}"),
-            Finding::DatabaseSound {
-                size,
-                largest: None,
-            } => words!("{size}, sound", "{size}、破損なし"),
-            Finding::KeyringWorks { took_ms } => {
-                words!("answers in {took_ms} ms", "{took_ms} ms で応答")
-            }
-            Finding::SealedFile => words!("sealed file, readable", "ファイル、読み出し可"),
-            Finding::ClockNotCompared => words!("not compared yet", "まだ比べていません"),
-            Finding::ClockSynchronised | Finding::ClockAgrees { .. } => {
-                words!("right", "合っています")
-            }
-            Finding::ClockAhead {
-                time,
-                is_wrong: true,
-                ..
-            } => words!("{time} ahead", "{time} 進んでいます"),
-            Finding::ClockBehind {
-                time,
-                is_wrong: true,
-                ..
-            } => words!("{time} behind", "{time} 遅れています"),
-            Finding::DhtKnown { nodes } | Finding::DhtAnswers { nodes } => {
-                words!("{nodes} nodes known", "{nodes} ノードを把握")
-            }
-            Finding::MulticastWorks => words!("works", "使えます"),
-            Finding::UdpWorks => words!("works", "往復できます"),
-            Finding::RelayConnected => words!("works", "接続しています"),
-            Finding::RelayAnswers => words!("works", "応答します"),
-            _ => self.words(),
-        }
-    }
+    /// The running node has its UDP port.
+    Listens {
+        /// Which.
+        port: u16,
+    },
+    /// A node can have the configured ports.
+    PortFree,
+    /// Nothing is configured: a node takes any free port.
+    AnyPort,
+    /// Another program has a configured port.
+    PortTaken {
+        /// Which.
+        port: u16,
+    },
+    /// No interface of this machine has the configured address.
+    NoSuchAddress {
+        /// Which.
+        address: IpAddr,
+    },
+    /// The node listens where others do not reach it.
+    BoundElsewhere {
+        /// The only address on which it listens.
+        address: IpAddr,
+        /// The one by which this machine reaches others.
+        usual: IpAddr,
+    },
+
+    /// The profile has no database yet.
+    NoDatabase,
+    /// The database is without damage.
+    DatabaseSound {
+        /// Its size.
+        size: String,
+        /// The topic that takes most of it, if it has a ceiling.
+        largest: Option<TopicRoom>,
+    },
+    /// The database opens, and looking through all of it took too long.
+    DatabaseOpens {
+        /// Its size.
+        size: String,
+        /// How long it was looked through.
+        secs: u64,
+    },
+
+    /// Files have room.
+    FilesFit {
+        /// What they take.
+        size: String,
+        /// Their ceiling, if they have one.
+        most: Option<String>,
+    },
+    /// Own, kept and private files are about to fill the ceiling, or have.
+    FilesAtCeiling {
+        /// What files take.
+        size: String,
+        /// Their ceiling.
+        most: String,
+        /// What the user's own take.
+        #[serde(default)]
+        own: String,
+        /// What the kept ones take.
+        #[serde(default)]
+        kept: String,
+        /// What the others of private topics take.
+        #[serde(default)]
+        private: String,
+    },
+    /// The disk has too little room to fetch files.
+    FilesDiskLow {
+        /// What files take.
+        size: String,
+        /// The free room.
+        free: String,
+        /// The room that files leave free.
+        least: String,
+    },
+
+    /// The system's keyring works.
+    KeyringWorks {
+        /// How long its self-test took.
+        took_ms: u64,
+    },
+    /// The sealed file can be read.
+    SealedFile,
+    /// The sealed file is not there yet.
+    NoSealedFile,
+
+    /// No member has told its time.
+    ClockNotCompared,
+    /// No member has told its time, and the system follows no time server.
+    ClockAlone,
+    /// The system follows a time server.
+    ClockSynchronised,
+    /// The clock agrees with those of the members.
+    ClockAgrees {
+        /// How many have told their time.
+        members: u32,
+    },
+    /// Clocks of members differ, and are probably wrong.
+    ClocksOfOthers {
+        /// By how much.
+        time: String,
+        /// How many.
+        members: u32,
+        /// How many have told their time.
+        of: u32,
+    },
+    /// The clock is ahead of those of members.
+    ClockAhead {
+        /// By how much.
+        time: String,
+        /// Of how many.
+        members: u32,
+        /// How many have told their time.
+        of: u32,
+        /// Whether it is probably the wrong one.
+        is_wrong: bool,
+    },
+    /// The clock is behind those of members.
+    ClockBehind {
+        /// By how much.
+        time: String,
+        /// Behind how many.
+        members: u32,
+        /// How many have told their time.
+        of: u32,
+        /// Whether it is probably the wrong one.
+        is_wrong: bool,
+    },
+
+    /// The configuration has it off.
+    SwitchedOff,
+    /// The running node knows nodes of the DHT.
+    DhtKnown {
+        /// How many.
+        nodes: usize,
+    },
+    /// The DHT answers.
+    DhtAnswers {
+        /// How many nodes are known by that.
+        nodes: usize,
+    },
+    /// No bootstrap node of the DHT answers.
+    DhtSilent {
+        /// How many were asked.
+        asked: usize,
+        /// For how long it was waited.
+        secs: u64,
+        /// What the last attempt failed with.
+        why: Option<String>,
+    },
+
+    /// This machine sends and hears multicast.
+    MulticastWorks,
+    /// This machine can send no multicast.
+    NoMulticast {
+        /// Why.
+        why: Reason,
+    },
+
+    /// UDP packets to the internet are answered.
+    UdpWorks,
+    /// UDP packets to the configured nodes of the DHT are answered.
+    UdpWorksToConfigured,
+    /// The configured nodes of the DHT do not answer, and nobody else is asked.
+    ConfiguredSilent,
+    /// Nobody on the internet is asked.
+    InternetNotAsked,
+    /// UDP packets are answered, although no node of the DHT answers.
+    UdpWorksWithoutDht,
+    /// The internet answers by TCP, and not by UDP.
+    UdpBlocked,
+    /// The name server gives an address for a name that does not exist.
+    FalseNames,
+    /// The internet answers neither by UDP nor by TCP.
+    NoInternet {
+        /// What the last attempt failed with.
+        why: String,
+    },
+
+    /// The node is connected to a relay.
+    RelayConnected,
+    /// A relay answers.
+    RelayAnswers,
+    /// No relay answers.
+    NoRelay {
+        /// What the last attempt failed with, where that is known.
+        why: Option<String>,
+    },
+
+    /// Members are connected.
+    MembersHere {
+        /// In how many topics.
+        topics: usize,
+        /// Of how many that are joined.
+        of: usize,
+    },
+    /// Nobody was found yet, and not everybody was asked.
+    StillLooking,
+    /// Something keeps a topic from working.
+    TopicTrouble {
+        /// What keeps them away from one of the topics.
+        cause: Cause,
+        /// Which topic.
+        topic: TopicName,
+    },
+
+    /// This device belongs to each private topic that the profile has joined.
+    InPrivateTopics {
+        /// How many there are.
+        topics: usize,
+    },
+    /// It does not belong to one of them.
+    NotInTopic {
+        /// Which.
+        topic: TopicName,
+        /// Where it stands.
+        standing: Standing,
+    },
+    /// The checklist of a removed device has open steps.
+    ChecklistOpen,
+    /// It belongs to one, and no member has told it the secret yet.
+    NoTopicSecret {
+        /// Which.
+        topic: TopicName,
+    },
+
+    /// Browsers are served.
+    WebServed {
+        /// Where.
+        url: String,
+    },
+    /// Browsers are served on the loopback only.
+    WebOnLoopback {
+        /// The socket.
+        address: String,
+    },
+    /// The certificate for browsers has ended.
+    CertificateEnded {
+        /// On which day.
+        date: String,
+    },
+    /// The public address for browsers does not lead to this node.
+    PublicUrlWrong {
+        /// The address.
+        url: String,
+        /// What a request to it met, in English.
+        cause: String,
+    },
+
+    /// The check was given up.
+    Unfinished {
+        /// After how long.
+        secs: u64,
+    },
+    /// What a command would fail with.
+    Failed {
+        /// The code of the error, by which other languages say it.
+        code: String,
+        /// Its exact words, in English.
+        text: String,
+    },
 }
 
-impl fmt::Display for Finding {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.words().en)
-    }
-}
-
-fn in_topic(topic: &TopicName, Words { en, ja }: Words) -> Words {
-    words!("#{topic}: {en}", "#{topic}: {ja}")
-}
-
-/// The suffix for two clocks that differ, unless ours is known to be the wrong one.
-fn doubt(is_wrong: bool) -> Words {
-    match is_wrong {
-        true => Words::new("", ""),
-        false => words!("; one of both is wrong", "。どちらかがずれています"),
-    }
+/// How much room a topic takes, and may take.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct TopicRoom {
+    /// Which topic.
+    pub topic: TopicName,
+    /// What it takes.
+    pub stored: String,
+    /// What it may take.
+    pub most: String,
 }

@@ -6,7 +6,7 @@
 //! # Adding a problem
 //!
 //! Add a row to the `problems!` table of its area, and make a failure with `.into()`, or with
-//! [`Failure::caused`](crate::failure::Failure::caused) if an error has its causes:
+//! [`Failure::caused`](crate::catalogue::failure::Failure::caused) if an error has its causes:
 //!
 //! ```text
 //! NoBookmark { post: EventRef } => NoEvent,                  // variant, fields and public code

@@ -40,7 +40,7 @@ const RECOUNT: Duration = Duration::from_secs(60);
 const KEY_CHARS: usize = 12;
 
 /// The alerts of a node, in order.
-pub struct Alerts(BoxStream<'static, Alert>);
+pub struct Alerts(pub(super) BoxStream<'static, Alert>);
 
 impl Alerts {
     /// The next alert; `None` when a node in another process is gone. Cancel-safe.

@@ -15,8 +15,8 @@ use super::{
 use crate::Code;
 use crate::{
     Failure,
-    browsers::{Attendance, Browsers, RequestKey, SignInStep},
     catalogue::problems::BrowserProblem,
+    use_cases::browsers::{Attendance, Browsers, RequestKey, SignInStep},
     views::{BrowserId, PostView, PushForm},
 };
 
@@ -26,7 +26,7 @@ impl Client {
     /// # Errors
     /// When the configuration names the port, and it cannot be opened.
     pub async fn serve_browsers(&self) -> Result<(), Failure> {
-        self.sessions()?.serve(self).await
+        self.sessions()?.serve().await
     }
 
     /// Uses up a code for the browser that calls itself `agent`.
@@ -70,7 +70,7 @@ impl Client {
     /// # Errors
     /// [`Code::DiskFull`] and its kin.
     pub async fn sign_out(&self, browser: &BrowserId) -> Result<(), Failure> {
-        self.sessions()?.sign_out(self, browser).await
+        self.sessions()?.sign_out(browser).await
     }
 
     /// Returns once a browser is not signed in.

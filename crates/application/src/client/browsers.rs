@@ -8,9 +8,9 @@ use kukuri_protocol::membership::Command;
 use super::{Local, Stored};
 use crate::{
     Failure,
-    browsers::Browsers,
     catalogue::problems::OperationProblem,
-    members,
+    engine::members,
+    use_cases::browsers::Browsers,
     views::{BrowserOffer, BrowserView, BrowsersView, NewcomerView, WebObservation, WebReach},
 };
 
@@ -29,12 +29,12 @@ impl Local {
         asks: bool,
     ) -> Result<BrowserOffer, Failure> {
         let browsers = self.stored().browsers()?;
-        browsers.offer(&self.client(), name, reach, asks).await
+        browsers.offer(name, reach, asks).await
     }
 
     pub(super) async fn answer_browser(&self, id: u32, is_allowed: bool) -> Result<(), Failure> {
         let browsers = self.stored().browsers()?;
-        browsers.answer(&self.client(), id, is_allowed).await
+        browsers.answer(id, is_allowed).await
     }
 
     pub(super) async fn list_browsers(&self) -> Result<BrowsersView, Failure> {
@@ -75,7 +75,7 @@ impl Local {
         let invites = self.fill_invites(&mut view).await?;
         let closes = close_invites && !invites.is_empty();
         let node = closes.then(|| self.node()).transpose()?;
-        browsers.sign_out(&self.client(), &view.id).await?;
+        browsers.sign_out(&view.id).await?;
         if let Some(node) = node {
             // One topic that refuses must not leave the invites of the others open.
             let mut closed = Ok(());
@@ -96,7 +96,7 @@ impl Local {
 
     pub(super) async fn check_web(&self) -> Result<Option<WebObservation>, Failure> {
         match &self.stored().browsers {
-            Some(browsers) => browsers.observe(&self.client()).await,
+            Some(browsers) => browsers.observe().await,
             None => Ok(None),
         }
     }

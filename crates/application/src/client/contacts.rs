@@ -7,10 +7,12 @@ use kukuri_domain::{AuthorId, topic::Visibility};
 use super::{Local, Running, authors::NAMES_MAX};
 use crate::{
     Failure,
-    contacts::{Namesakes, known_people},
-    invitations::all_talks,
-    members,
-    preferences::{Named, Nickname},
+    engine::{
+        contacts::{Namesakes, known_people},
+        invitations::all_talks,
+        members,
+    },
+    use_cases::preferences::{Named, Nickname},
     views::{AuthorView, ContactView, NameMark},
 };
 

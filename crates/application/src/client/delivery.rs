@@ -13,11 +13,13 @@ use tokio::sync::OnceCell;
 use super::{Running, Stored};
 use crate::{
     Failure,
-    engine::Roster,
-    files::Claims,
-    invitations::{Talk, all_talks},
-    members,
+    engine::{
+        Roster,
+        invitations::{Talk, all_talks},
+        members,
+    },
     ports::{FileKey, Receipt, StoredGroup},
+    use_cases::files::Claims,
     views::{DeliveryView, ReceiptsView, RecipientView},
 };
 

@@ -12,10 +12,9 @@ use crate::Code;
 use crate::{
     Failure,
     catalogue::problems::{FrontEndProblem, PostProblem},
-    engine::{Condition, EntryWrite, Posted, TopicHandle},
+    engine::{Condition, EntryWrite, Posted, TopicHandle, topic_names::SPELLING_KEY},
     ports::{EntryPage, StoredEntry},
-    preferences,
-    topic_names::SPELLING_KEY,
+    use_cases::preferences,
     views::EntryView,
 };
 

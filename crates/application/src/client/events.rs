@@ -5,7 +5,7 @@ use tokio::sync::broadcast::{self, error::RecvError};
 
 use super::RemoteEvents;
 use crate::{
-    preferences,
+    use_cases::preferences,
     views::{NodeEvent, TopicEvent},
 };
 

@@ -16,9 +16,9 @@ use crate::Code;
 use crate::{
     Failure,
     catalogue::problems::{AttachmentProblem, UserFileProblem},
-    files::{Files, Library},
-    members,
+    engine::members,
     ports::{Crop, FileChange, FileKey, FileUse, FileUseQuery, PreviewSize, UsedBy},
+    use_cases::files::{Files, Library},
     views::{
         Availability, EntryView, FileDetails, FileProgress, FileUsage, FileView, ForgottenView,
         InspectedFile, PhotosView, PostView, TopicEvent,

@@ -3,7 +3,7 @@
 use kukuri_domain::{PeerId, TopicRef};
 
 use super::Stored;
-use crate::{Failure, last_copies, ports::FileUseQuery, views::FileTotal};
+use crate::{Failure, ports::FileUseQuery, use_cases::last_copies, views::FileTotal};
 
 impl Stored {
     pub(super) async fn files_only_here(

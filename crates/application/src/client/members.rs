@@ -6,9 +6,7 @@
 use std::collections::HashMap;
 
 use kukuri_domain::{
-    AuthorId, PeerAddress, TopicId, TopicName, TopicRef, UnixMs,
-    limits::TICKET_ADDRESSES_MAX,
-    peer::PeerSpec,
+    AuthorId, TopicId, TopicName, TopicRef, UnixMs,
     roster::{Act, Ticket},
     topic::Visibility,
 };
@@ -17,14 +15,15 @@ use kukuri_protocol::membership::{Command, Done};
 use super::{Local, Running, Stored, apart, names::check_name, safety_words};
 use crate::{
     Code, Failure,
-    catalogue::problems::TalkProblem,
-    causes::{Cause, Conclusion},
-    engine::{GroupHandle, PrivateError, Roster, TopicHandle},
-    invitations::all_talks,
-    members,
-    ports::TopicNetwork,
-    preferences::InviteLabel,
-    topic_names::Naming,
+    catalogue::{
+        causes::{Cause, Conclusion},
+        problems::TalkProblem,
+    },
+    engine::{
+        GroupHandle, Roster, TopicHandle, add_addresses, invitations::all_talks, is_on_loopback,
+        members, topic_names::Naming,
+    },
+    use_cases::preferences::InviteLabel,
     views::{
         AuthorView, ExplainView, InviteView, LeavePreview, LogView, LogWhat, MemberWarning,
         MembersView, RemovalView, TicketView, TopicView,
@@ -235,70 +234,16 @@ impl Running {
     }
 }
 
-/// Fills in the best known addresses of a ticket's peers.
-pub(crate) async fn add_addresses(
-    network: &dyn TopicNetwork,
-    specs: &mut [PeerSpec],
-    is_on_loopback: bool,
-) {
-    for spec in specs {
-        let known = network.addresses_of(spec.peer).await;
-        spec.addresses = best_addresses(known, is_on_loopback, TICKET_ADDRESSES_MAX);
-    }
-}
-
-/// Whether the node listens only on loopback addresses, as in a local trial.
-pub(crate) async fn is_on_loopback(network: &dyn TopicNetwork) -> bool {
-    let listen = network.status().await.listen;
-    !listen.is_empty() && listen.iter().all(|socket| socket.ip().is_loopback())
-}
-
 pub(super) fn group_of(topic: &TopicHandle) -> Result<&GroupHandle, Failure> {
     topic
         .group()
         .ok_or_else(|| Failure::not_private(&topic.name()))
 }
 
-impl From<PrivateError> for Failure {
-    fn from(error: PrivateError) -> Self {
-        match error {
-            PrivateError::Join(error) => error.into(),
-            PrivateError::Group(error) => error.into(),
-            PrivateError::Name(error) => error.into(),
-        }
-    }
-}
-
 /// The name on this profile for a topic that its founder calls `name`.
 pub(super) fn naming(name: &TopicName, local_name: Option<TopicName>) -> Result<Naming, Failure> {
     local_name.iter().chain([name]).try_for_each(check_name)?;
     Ok(Naming::chosen_or(local_name, name))
-}
-
-/// Chooses at most `most` addresses for a ticket from `ranked`, which has the best first: the best IP
-/// address, then one that is reached from other networks, then the rest.
-pub fn best_addresses(
-    mut ranked: Vec<PeerAddress>,
-    is_on_loopback: bool,
-    most: usize,
-) -> Vec<PeerAddress> {
-    ranked.retain(|address| Ticket::may_name(address, is_on_loopback));
-    let mut take = |is_wanted: fn(&PeerAddress) -> bool| {
-        let index = ranked.iter().position(is_wanted)?;
-        Some(ranked.remove(index))
-    };
-    let direct = take(|address| matches!(address, PeerAddress::Ip(_)));
-    let remote = take(|address| matches!(address, PeerAddress::Relay(_)))
-        .or_else(|| take(|address| matches!(address, PeerAddress::Ip(at) if !is_private(at.ip()))));
-    let first = direct.into_iter().chain(remote);
-    first.chain(ranked).take(most).collect()
-}
-
-fn is_private(ip: std::net::IpAddr) -> bool {
-    match ip {
-        std::net::IpAddr::V4(ip) => ip.is_private() || ip.is_loopback(),
-        std::net::IpAddr::V6(ip) => ip.is_unique_local() || ip.is_loopback(),
-    }
 }
 
 /// A cache of authors' names.
@@ -321,30 +266,5 @@ impl<'a> NameCache<'a> {
         *author = self.stored.profile_of(author.pubkey).await?.author;
         self.known.insert(author.pubkey, author.name.clone());
         Ok(())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_ticket_names_the_best_address_and_one_for_other_networks() {
-        let check = |ranked: &[&str], is_on_loopback, expected: &[&str]| {
-            let parse = |texts: &[&str]| -> Vec<PeerAddress> {
-                let parsed = texts.iter().map(|text| text.parse().expect("an address"));
-                parsed.collect()
-            };
-            let best = best_addresses(parse(ranked), is_on_loopback, 2);
-            assert_eq!(best, parse(expected), "{ranked:?}");
-        };
-        let (lan, bridge, public) = ("192.168.1.5:1", "172.17.0.1:1", "203.0.113.7:1");
-        let (relay, loopback) = ("https://relay.example/", "127.0.0.1:1");
-        check(&[relay, lan, public, bridge], false, &[lan, relay]);
-        check(&[relay, public, bridge], false, &[public, relay]);
-        check(&[lan, bridge, public], false, &[lan, public]);
-        check(&[loopback, lan, bridge], false, &[lan, bridge]);
-        check(&[loopback], true, &[loopback]);
-        check(&[loopback], false, &[]);
     }
 }

@@ -12,10 +12,9 @@ use super::{Running, Stored};
 use crate::{
     Code, Failure,
     catalogue::problems::{TalkRemedy, TopicProblem, TopicRemedy},
-    devices,
+    engine::topic_names::{self, NameTaken, Reserved},
     ports::JoinedTopic,
-    preferences::Named,
-    topic_names::{self, NameTaken, Reserved},
+    use_cases::{device_record, preferences::Named},
     views::{LeftTopicView, TopicView},
 };
 
@@ -38,7 +37,7 @@ impl Stored {
         let mut joined = self.joined().await?;
         if matches!(topic, TopicRef::Name(name) if name.is_of_devices()) {
             // Closed devices' topics have that name too.
-            let current = devices::current_topic(self.book.as_ref()).await?;
+            let current = device_record::current_topic(self.book.as_ref()).await?;
             joined.retain(|topic| {
                 topic.visibility == Visibility::Public || Some(topic.id) == current
             });

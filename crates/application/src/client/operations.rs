@@ -2,13 +2,10 @@
 
 use zeroize::Zeroizing;
 
-use super::{Client, Local, Way};
+use super::{Client, Local, Way, pairing};
 use crate::{
-    backup,
-    catalogue::problems::OperationProblem,
-    failure::Failure,
-    keys::check_new_passphrase,
-    pairing,
+    catalogue::{failure::Failure, problems::OperationProblem},
+    use_cases::{backup, keys::check_new_passphrase},
     views::{BackupView, DeviceKind, OperationKind, OperationResult, OperationView, PairingOffer},
 };
 

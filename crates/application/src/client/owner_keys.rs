@@ -9,8 +9,12 @@ use kukuri_domain::{
 use kukuri_protocol::membership::{Command, Done};
 use zeroize::Zeroizing;
 
-use super::{Client, Running, add_addresses, apart, members::group_of, names::check_name};
-use crate::{Code, Failure, catalogue::problems::MemberProblem, engine::GroupHandle};
+use super::{Client, Running, apart, members::group_of, names::check_name};
+use crate::{
+    Code, Failure,
+    catalogue::problems::MemberProblem,
+    engine::{GroupHandle, add_addresses},
+};
 
 /// The topic of an owner key.
 enum KeyTopic {

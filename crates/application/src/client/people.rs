@@ -5,7 +5,11 @@
 use kukuri_domain::{AuthorId, TopicId, TopicName};
 
 use super::{Local, Running, Stored};
-use crate::{Failure, engine::TopicHandle, members, views::PersonView};
+use crate::{
+    Failure,
+    engine::{TopicHandle, members},
+    views::PersonView,
+};
 
 impl Local {
     pub(super) async fn person(&self, author: AuthorId) -> Result<PersonView, Failure> {

@@ -6,7 +6,7 @@ use super::{InboxQuery, Running, Stored};
 use crate::{
     Failure,
     engine::TopicHandle,
-    preferences::{InviteLabel, Named, Nickname, Reader, Writer},
+    use_cases::preferences::{InviteLabel, Named, Nickname, Reader, Writer},
     views::{AuthorView, NotifyLevel, TopicPreferences},
 };
 

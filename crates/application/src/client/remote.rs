@@ -10,7 +10,10 @@ use serde_json::Value;
 use super::{Profile, Request};
 #[cfg(doc)]
 use crate::Code;
-use crate::{catalogue::problems::NodeProblem, failure::Failure, views::NodeEvent};
+use crate::{
+    catalogue::{failure::Failure, problems::NodeProblem},
+    views::NodeEvent,
+};
 
 /// A connection to a node in another process. Its subscriptions end with it.
 #[async_trait]

@@ -19,15 +19,14 @@ use zeroize::Zeroizing;
 
 use super::{
     BookmarkQuery, Client, DeviceAdmission, Entries, EntryForm, EntryQuery, FileForm, FindQuery,
-    FrontEnd, InboxQuery, Posts, ReadQuery, Way, composed,
+    FrontEnd, InboxQuery, Posts, ReadQuery, Way, backup_lacks, composed,
     front_end::Query as _,
     table::{Method, Params, Pending, argument, owned, requests, topics},
 };
 #[cfg(doc)]
 use crate::Code;
 use crate::{
-    backup,
-    causes::{Cause, Conclusion},
+    catalogue::causes::{Cause, Conclusion},
     engine::Condition,
     ports::{Crop, PreviewSize},
     views::{
@@ -956,7 +955,7 @@ requests! {
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
     "backup.lacks" [Window] BackupLacks { since: UnixMs } -> BackupLacks,
-    pub fn backup_lacks(client) = backup::lacks(client, since);
+    pub fn backup_lacks(client) = backup_lacks::lacks(client, since);
 
     /// Makes a ticket with which another device becomes this person, and waits for that device for ten
     /// minutes. It ends the ticket before. The device is limited unless `kind` says otherwise.
@@ -1054,7 +1053,7 @@ requests! {
     /// # Errors
     /// When the sessions cannot be read.
     "web.end_codes" [Window] WebEndCodes -> usize,
-    pub fn end_browser_codes = local.stored().browsers()?.end_codes(&local.client());
+    pub fn end_browser_codes = local.stored().browsers()?.end_codes();
 
     /// Looks at the port for browsers, its certificate and its public address; `None` if nobody needs it.
     ///

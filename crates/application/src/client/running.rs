@@ -11,16 +11,19 @@ use tracing::{Instrument as _, error_span};
 use super::{NodeEvents, Profile, Stored, TopicEvents, delivery::Deliveries};
 use crate::{
     Failure,
-    browsers::{BrowserServices, Browsers, RequestKey},
-    confirmations::Confirmations,
-    devices::Devices,
-    doctor::Doctor,
     engine::{Engine, Ports, Posted, TopicHandle},
-    files::{FileForm, FileServices, Files, Library},
-    operations::Operations,
-    ports::{Archives, FileNetwork, Metering, PairingLink, PeerSource, ProfileFiles, TopicNetwork},
-    reserve::DiskReserve,
-    talks::Talks,
+    ports::{FileNetwork, Metering, PairingLink, PeerSource, TopicNetwork},
+    use_cases::{
+        backup::Archives,
+        browsers::{BrowserServices, Browsers, RequestKey},
+        confirmations::Confirmations,
+        devices::Devices,
+        doctor::Doctor,
+        files::{FileForm, FileServices, Files, Library},
+        operations::Operations,
+        profile::ProfileFiles,
+        talks::Talks,
+    },
     views::{
         DiscoveryView, ExplainView, PeerView, PostView, ProcessView, SentView, StatusView,
         TopicView,
@@ -79,7 +82,7 @@ impl Running {
         tasks: &mut JoinSet<()>,
     ) -> Self {
         if let Some(files) = &services.files {
-            engine.keep_reserve(DiskReserve::of(files));
+            engine.keep_reserve(files.reserve());
         }
         let devices = Devices::new(engine.clone(), ports.clone(), services.host_name.as_deref());
         tasks.spawn(devices.clone().run().instrument(error_span!("devices")));

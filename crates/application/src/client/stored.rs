@@ -16,10 +16,9 @@ use super::{
 };
 use crate::{
     Code, Failure,
-    browsers::Browsers,
     engine::Roster,
-    files::Library,
     ports::{Clock, EventStore, InboxItem, InboxReason, JoinedTopic, Page, SearchHit, TopicBook},
+    use_cases::{browsers::Browsers, files::Library},
     views::{
         AuthorView, Counters, DiscoveryView, FlowView, FoundView, InboxItemView, PostView,
         ProcessView, ProfileView, Standing, StatusView, TopicView, TrafficView,

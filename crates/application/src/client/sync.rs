@@ -14,10 +14,9 @@ use tokio::time::{Instant, sleep, timeout, timeout_at};
 use super::{Client, Running};
 use crate::{
     Failure,
-    engine::{Comparison, TopicHandle},
-    files::Files,
-    members,
+    engine::{Comparison, TopicHandle, members},
     ports::StoreError,
+    use_cases::files::Files,
     views::{MissingFiles, Standing, SyncView},
 };
 

@@ -7,7 +7,7 @@ use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, TopicRef, topic::Grou
 use super::{Running, Stored, apart, members::naming, names::check_name};
 use crate::{
     Failure,
-    invitations::{all_received, all_talks, newest_request},
+    engine::invitations::{all_received, all_talks, newest_request},
     views::{Changed, FoundedView, InvitedView, NodeEvent, RequestView, TalkView, TopicView},
 };
 

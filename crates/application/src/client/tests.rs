@@ -8,17 +8,18 @@ use tokio::time::{sleep, timeout};
 use super::{Alerts, Client, EntryQuery, InboxQuery, ReadQuery};
 use crate::{
     Code,
-    backup::Replace,
-    engine::EntryWrite,
-    operations::Progress,
-    pairing::{accept, parse_ticket},
+    engine::{EntryWrite, topic_names::SPELLING_KEY},
     ports::{PeerContact, TopicBook as _},
     testing::{
         network::{Hub, Request, address_of},
         pairing::FakeLink,
         profile::{FakeNode, FakeProfile},
     },
-    topic_names::SPELLING_KEY,
+    use_cases::{
+        backup::Replace,
+        operations::Progress,
+        pairing::{accept, parse_ticket},
+    },
     views::{
         Alert, DeliveryView, InboxItemView, NameMark, Notice, NoticeKind, NotifyLevel, ParentState,
         PostView, TopicView,

@@ -12,11 +12,12 @@ use kukuri_domain::{EntryKey, TopicId, TopicName, TopicRef, topic::Visibility};
 use super::{Running, Stored};
 use crate::{
     Failure,
-    devices::write,
-    engine::TopicHandle,
+    engine::{
+        TopicHandle,
+        topic_names::{SPELLING_KEY, spelling_of},
+    },
     ports::founded_name,
-    preferences::{Named, Nickname},
-    topic_names::{SPELLING_KEY, spelling_of},
+    use_cases::preferences::{Named, Nickname, write},
     views::{Standing, TopicView},
 };
 

@@ -10,7 +10,7 @@ use super::{InboxQuery, Stored};
 use crate::{
     Failure,
     ports::{InboxReason, JoinedTopic},
-    preferences::Named,
+    use_cases::preferences::Named,
     views::{InboxItemView, NotificationView, NotifyLevel, PostView, UnreadView},
 };
 

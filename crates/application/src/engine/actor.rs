@@ -45,13 +45,11 @@ use super::{
     topic::{Command, PostError, Snapshot, TopicHandle},
 };
 use crate::{
-    engine::attempts::AttemptMeter,
-    invitations::Notes,
+    engine::{attempts::AttemptMeter, invitations::Notes, reserve::DiskReserve},
     ports::{
         Candidate, NetworkEvent, PostState, Priority, StoreError, StoreTrouble, SyncRequest,
         TopicLink,
     },
-    reserve::DiskReserve,
     views::{Arrival, Standing, TopicEvent},
 };
 

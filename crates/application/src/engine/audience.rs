@@ -12,8 +12,10 @@ use std::{
 use kukuri_domain::{AuthorId, PeerId, TopicId, TopicKeys, TopicName};
 use tokio::sync::{Notify, OwnedMutexGuard, broadcast};
 
-use crate::topic_names::SPELLING_KEY;
-use crate::views::{AuthorView, Changed, NamedTopic, NodeEvent, TopicEvent};
+use crate::{
+    engine::topic_names::SPELLING_KEY,
+    views::{AuthorView, Changed, NamedTopic, NodeEvent, TopicEvent},
+};
 
 /// Events of all topics that a subscriber may lag behind before it is told to read again.
 const NEWS_CAPACITY: usize = 4_096;

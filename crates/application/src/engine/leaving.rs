@@ -11,8 +11,7 @@ use super::{
     stopped::{self, record_leave},
 };
 use crate::{
-    invitations::all_talks,
-    members,
+    engine::{invitations::all_talks, members},
     ports::{GroupChange, GroupSecretName, StoreError},
     views::{LeavePreview, MemberView, Role, Standing, TopicEvent},
 };

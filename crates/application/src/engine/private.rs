@@ -26,8 +26,8 @@ use super::{
     stopped,
 };
 use crate::{
+    engine::topic_names::{self, NameTaken, Naming},
     ports::{GroupChange, GroupSecretName, JoinedTopic, StoreError, StoredGroup, founded_name},
-    topic_names::{self, NameTaken, Naming},
     views::{Standing, TopicEvent},
 };
 

@@ -25,7 +25,7 @@ use tokio::{
 
 use super::{Ports, audience::Audience};
 use crate::{
-    invitations::Notes,
+    engine::invitations::Notes,
     ports::{
         Candidate, Commit, EventLog, NetworkError, PeerContact, PeerSource, Query, Reason,
         ReconcileError, SourceError, StoreError, StoredEvent, SyncAnswer, SyncCall, SyncRequest,

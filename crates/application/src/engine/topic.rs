@@ -26,8 +26,8 @@ use tokio::sync::{Notify, broadcast, mpsc, oneshot};
 
 use super::{Ports, audience::Audience, group::GroupHandle, listeners::Listeners};
 use crate::{
-    causes::{Conclusion, Diagnosis},
-    diagnosis,
+    catalogue::causes::{Conclusion, Diagnosis},
+    engine::diagnosis,
     ports::{BookmarkRecord, IdentityError, Page, PostState, StoreError, StoredEvent},
     views::{
         AttemptView, AuthorView, Counters, ExplainView, FlowView, InStepView, PeerView, PostView,

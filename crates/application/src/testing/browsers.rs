@@ -10,9 +10,9 @@ use kukuri_domain::{EventId, TopicId, UnixMs};
 use serde_json::Value;
 
 use crate::{
-    Client, Failure,
+    Failure,
     catalogue::{Language, problems::FileProblem},
-    ports::{
+    use_cases::browsers::{
         BrowserRecord, BrowserStore, JournalEntry, PushError, PushService, WebAddress, WebListener,
     },
     views::{BrowserId, PushForm, WebObservation, WebReach},
@@ -63,7 +63,7 @@ impl WebListener for FakeListener {
         false
     }
 
-    async fn listen(&self, _: &Client, reach: WebReach, _: bool) -> Result<(), Failure> {
+    async fn listen(&self, reach: WebReach, _: bool) -> Result<(), Failure> {
         *lock(&self.0) = Some(reach);
         Ok(())
     }

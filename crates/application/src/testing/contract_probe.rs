@@ -3,7 +3,10 @@
 use std::{io::ErrorKind, net::SocketAddr, time::Duration};
 
 use super::{deadline, within};
-use crate::ports::{NodeState, Probe, RelayError, RelayKind, UdpTarget, VaultState};
+use crate::{
+    ports::{RelayKind, UdpTarget},
+    use_cases::doctor::{NodeState, Probe, RelayError, VaultState},
+};
 
 /// The limit for a host that never answers.
 const SHORT: Duration = Duration::from_millis(200);

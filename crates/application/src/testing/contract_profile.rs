@@ -9,13 +9,17 @@ use std::{
 use kukuri_domain::{DeviceId, FileId, TopicKeys, UnixMs, file::Digest, topic::GroupId};
 
 use crate::{
-    Code, erase,
-    keys::{import_identity, load_identity},
-    operations::Progress,
+    Code,
     ports::{
-        ArchiveWriter, Archives, BackupContents, BackupGroup, FileChange, FileKey, GroupSecret,
-        GroupSecretName, JoinedTopic, ProfileFiles, ProfileState, SecretBytes, SecretName,
-        StagedDatabase,
+        BackupContents, BackupGroup, FileChange, FileKey, GroupSecret, GroupSecretName,
+        JoinedTopic, SecretBytes, SecretName,
+    },
+    use_cases::{
+        backup::{ArchiveWriter, Archives},
+        erase,
+        keys::{import_identity, load_identity},
+        operations::Progress,
+        profile::{ProfileFiles, ProfileState, StagedDatabase},
     },
     views::Step,
 };

@@ -14,10 +14,8 @@ use tokio::time::sleep;
 
 use crate::{
     Failure,
-    ports::{
-        DatabaseFile, FileRoom, NodeState, Probe, Reason, RelayError, RelayKind, UdpTarget,
-        VaultState,
-    },
+    ports::{Reason, RelayKind, UdpTarget},
+    use_cases::doctor::{DatabaseFile, FileRoom, NodeState, Probe, RelayError, VaultState},
 };
 
 /// The number of nodes in the fake DHT.

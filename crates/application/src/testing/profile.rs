@@ -26,19 +26,24 @@ use super::{
     vault::{FakeIdentity, FakeVault},
 };
 use crate::{
-    browsers::BrowserServices,
-    catalogue::problems::{BackupProblem, FileProblem, KeyProblem},
+    catalogue::{
+        failure::Failure,
+        problems::{BackupProblem, FileProblem, KeyProblem},
+    },
     client::{Client, Profile, Services},
     engine::{Engine, KnownPeersSource, Ports, Settings},
-    failure::Failure,
-    files::{FileServices, FileSettings},
-    keys::{ProfileKeys, open_or_create_keys},
-    operations::Progress,
     ports::{
-        ArchiveReader, ArchiveWriter, Archives, BackupContents, BackupGroup, Clock, EventStore,
-        FileIndex as _, FileRecord, FileUseQuery, GroupChange, Identity as _, KeyStore, PeerSource,
-        ProfileFiles, ProfileState, SecretBytes, SecretVault, Snapshot, StagedDatabase,
-        StagedFiles, StoreError, TopicBook,
+        BackupContents, BackupGroup, Clock, EventStore, FileIndex as _, FileRecord, FileUseQuery,
+        GroupChange, Identity as _, KeyStore, PeerSource, SecretBytes, SecretVault, StoreError,
+        TopicBook,
+    },
+    use_cases::{
+        backup::{ArchiveReader, ArchiveWriter, Archives},
+        browsers::BrowserServices,
+        files::{FileServices, FileSettings},
+        keys::{ProfileKeys, open_or_create_keys},
+        operations::Progress,
+        profile::{ProfileFiles, ProfileState, Snapshot, StagedDatabase, StagedFiles},
     },
     views::{BackupView, Step},
 };

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::json;
-use crate::{catalogue::Words, causes::Conclusion, findings::Finding};
+use crate::catalogue::{Words, causes::Conclusion, findings::Finding};
 
 /// How the check of something that a node needs ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use kukuri_domain::peer::ConnectionState;
 use serde::{Deserialize, Serialize};
 
 use super::{AttemptView, PeerView, SourceView, TopicView};
-use crate::causes::Conclusion;
+use crate::catalogue::causes::Conclusion;
 
 /// Why a topic is connected the way it is.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,7 +4,10 @@ use kukuri_domain::{Attachment, AuthorId, FileId, SignedEvent, TopicId, UnixMs, 
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, json};
-use crate::ports::{Cleaning, FileKey, FileRecord, FileStatus, NoPicture};
+use crate::{
+    catalogue::{findings::Finding, size::size_text},
+    ports::{Cleaning, FileKey, FileRecord, FileStatus, NoPicture},
+};
 
 /// A file of a post or of an entry.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -306,4 +309,17 @@ pub struct TopicPhoto {
     pub topic_id: TopicId,
     /// The picture.
     pub photo: TopicFile,
+}
+
+impl FileUsage {
+    /// The warning for files that are near their ceiling; `None` while they have room.
+    pub fn warning(&self) -> Option<Finding> {
+        Some(Finding::FilesAtCeiling {
+            most: size_text(self.ceiling_bytes.filter(|_| self.is_nearly_full)?),
+            size: size_text(self.bytes),
+            own: size_text(self.own_bytes),
+            kept: size_text(self.kept_bytes),
+            private: size_text(self.private_bytes),
+        })
+    }
 }

@@ -4,13 +4,14 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use kukuri_application::{
     Client, Failure,
-    backup::{self, Replace, Restore},
+    backup::{self, Archives as _, Replace, Restore},
     engine::ConfiguredPeersSource,
     erase,
     files::FileSettings,
     operations::Progress,
     pairing,
-    ports::{Archives as _, Clock as _, ProfileFiles as _, TopicNetwork as _},
+    ports::{Clock as _, TopicNetwork as _},
+    profile::ProfileFiles as _,
     testing::{
         clock::TokioClock,
         network::{FakeDirectory, Hub},

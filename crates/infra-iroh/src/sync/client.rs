@@ -20,7 +20,7 @@ use crate::{
     exchange::{Exchange, ExchangeError},
     handshake::Handshake,
     kept::KeptConnections,
-    ports::meters::SyncMeter,
+    meters::SyncMeter,
 };
 
 /// The asking side. Cheap to clone.

@@ -21,7 +21,7 @@ use super::{EXCHANGE_TIMEOUT, PeerClocks, write};
 use crate::{
     exchange::{Exchange, ExchangeError},
     handshake::Handshake,
-    ports::meters::SyncMeter,
+    meters::SyncMeter,
     serving::{Service, serve_connection},
     shares::{SET_COST, Shares},
     topics::Topics,

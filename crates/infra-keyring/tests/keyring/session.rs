@@ -14,7 +14,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use kukuri_ports::testing::deadline;
+use kukuri_application::testing::deadline;
 
 /// Names the folder of the inner run.
 const INNER: &str = "KUKURI_TEST_KEYRING_FOLDER";

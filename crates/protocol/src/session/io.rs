@@ -218,10 +218,6 @@ pub enum SummaryFor {
 
 /// What a session wants done.
 #[derive(Debug)]
-#[expect(
-    clippy::large_enum_variant,
-    reason = "the large one is a post that is shown: a box would cost each of them an allocation"
-)]
 pub enum Effect {
     /// Check signatures, off the session's thread.
     Verify {

@@ -3,8 +3,10 @@
 use std::{collections::BTreeSet, fmt::Debug};
 
 use kukuri_application::{
-    causes::{Cause, Conclusion, Diagnosis},
-    findings::Finding,
+    catalogue::{
+        causes::{Cause, Conclusion, Diagnosis},
+        findings::Finding,
+    },
     ports::Reason,
     views::{CheckName, CheckResult, CheckView, SourceReasons, SourceState, SourceView},
 };

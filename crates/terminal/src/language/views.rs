@@ -4,8 +4,7 @@
 //! stays English.
 
 use kukuri_application::{
-    causes::Conclusion,
-    findings::Finding,
+    catalogue::{causes::Conclusion, findings::Finding},
     views::{AttemptView, CheckView, SourceView, Standing},
 };
 

@@ -3,7 +3,7 @@
 //! Must never decide what is wrong: the checks have done that.
 
 use kukuri_application::{
-    causes::Conclusion,
+    catalogue::causes::Conclusion,
     views::{CheckResult, CheckView, ChecksView},
 };
 
@@ -53,9 +53,11 @@ pub(super) fn cause(found: &Conclusion) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use kukuri_application::{
-        catalogue::problems::NodeRemedy,
-        causes::{Cause, Diagnosis},
-        findings::Finding,
+        catalogue::{
+            causes::{Cause, Diagnosis},
+            findings::Finding,
+            problems::NodeRemedy,
+        },
         views::CheckName,
     };
 

@@ -5,9 +5,8 @@
 use std::path::Path;
 
 use chrono::{Local, TimeZone};
-use kukuri_application::{
-    findings::Finding,
-    views::{Availability, FileDetails, FileState, FileUsage, FileView, ForgottenView, PostView},
+use kukuri_application::views::{
+    Availability, FileDetails, FileState, FileUsage, FileView, ForgottenView, PostView,
 };
 use kukuri_domain::{UnixMs, file::MediaKind};
 use kukuri_node::size::size_text;
@@ -206,7 +205,7 @@ pub(crate) fn with_doubt(claim: String, unconfirmed_since: Option<UnixMs>) -> St
 
 /// The warning of `kukuri status` for files that are near their ceiling.
 pub fn files_warning(usage: &FileUsage) -> Option<String> {
-    let finding = chosen(Finding::of_files(usage)?.words());
+    let finding = chosen(usage.warning()?.words());
     Some(say!(
         "files take {finding}",
         "ファイルの使用量は {finding}",

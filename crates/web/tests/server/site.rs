@@ -78,14 +78,16 @@ impl Site {
             local_address: || Box::pin(async { None }),
             client_tls: Arc::new(trusting(roots.clone())),
         });
+        let server = Arc::new(server);
         let mut profile = FakeProfile::default();
         profile.browsers = Some(BrowserServices {
             store: Arc::new(MemoryBrowsers::default()),
-            listener: Some(Arc::new(server)),
+            listener: Some(server.clone()),
             push: Some(Arc::new(FakePush::default())),
         });
         let node = profile.start(&Hub::new(), &FakeLink::default()).await;
         let client = node.client.clone();
+        server.attach(&client);
         client.serve_browsers().await.expect("it serves");
         client.create_private(family()).await.expect("founded");
         let offer = client.add_browser(None, WebReach::Machine, true).await;

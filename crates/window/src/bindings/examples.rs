@@ -9,9 +9,11 @@ mod files;
 use std::fmt::Write as _;
 
 use kukuri_application::{
-    catalogue::Language,
-    causes::{Cause, Conclusion, Diagnosis},
-    findings::{Finding, TopicRoom},
+    catalogue::{
+        Language,
+        causes::{Cause, Conclusion, Diagnosis},
+        findings::{Finding, TopicRoom},
+    },
     ports::{InboxReason, KeyStore, PostState, Reason, StoreError, StoreTrouble},
     views::{
         Access, Arrival, AttemptResult, AttemptView, AuthorView, BackupView, BookmarkView,

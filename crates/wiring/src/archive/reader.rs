@@ -9,10 +9,8 @@ use std::{
 };
 
 use kukuri_application::{
-    catalogue::problems::BackupProblem,
-    operations::Progress,
-    ports::{ArchiveReader, BackupContents},
-    views::Step,
+    backup::ArchiveReader, catalogue::problems::BackupProblem, operations::Progress,
+    ports::BackupContents, views::Step,
 };
 use kukuri_infra_keyring::{BackupError, PassphraseSource, SealedBackup};
 use kukuri_node::Failure;

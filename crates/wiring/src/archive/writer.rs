@@ -9,10 +9,8 @@ use std::{
 };
 
 use kukuri_application::{
-    catalogue::problems::BackupProblem,
-    operations::Progress,
-    ports::{ArchiveWriter, BackupContents},
-    views::Step,
+    backup::ArchiveWriter, catalogue::problems::BackupProblem, operations::Progress,
+    ports::BackupContents, views::Step,
 };
 use kukuri_infra_keyring::{
     BackupError, KdfCost, Passphrase, PassphraseSource, SealedBackup, write_backup,

@@ -11,11 +11,11 @@ use std::{
 use async_trait::async_trait;
 use kukuri_application::{
     catalogue::problems::FileProblem,
+    doctor::{DatabaseFile, FileRoom, NodeState, Probe, RelayError, TopicUsage, VaultState},
     files::measure,
     ports::{
-        Clock as _, DatabaseFile, FileRoom, KeyStore, NodeState, Probe, Reason, RelayError,
-        RelayKind, StoreError, Timeline as _, TopicBook as _, TopicUsage, UdpTarget, VaultError,
-        VaultState,
+        Clock as _, KeyStore, Reason, RelayKind, StoreError, Timeline as _, TopicBook as _,
+        UdpTarget, VaultError,
     },
 };
 use kukuri_domain::AuthorId;
@@ -49,7 +49,7 @@ impl Probe for SystemProbe {
     async fn node(&self) -> NodeState {
         let home = &self.0.home;
         match control::attach(home).await {
-            Ok(Some(client)) => NodeState::Running(client),
+            Ok(Some(client)) => NodeState::Running(Arc::new(client)),
             Ok(None) if ProfileLock::was_killed(home) => NodeState::Killed,
             Ok(None) if !ProfileLock::is_taken(home) => NodeState::Absent,
             Ok(None) if ProfileLock::is_starting(home) => NodeState::Starting,

@@ -15,7 +15,8 @@ use std::{
 use async_trait::async_trait;
 use kukuri_application::{
     catalogue::problems::{FileProblem, Problem},
-    ports::{EventStore as _, Salvage, SalvagedEvents, Salvager, SecretBytes, SetAside},
+    ports::{EventStore as _, Salvage, SalvagedEvents, SecretBytes},
+    rescue::{Salvager, SetAside},
 };
 use kukuri_domain::{FileId, TopicId};
 use kukuri_infra_db::{NamesFile, salvage};

@@ -12,7 +12,8 @@ use std::{
 use async_trait::async_trait;
 use kukuri_application::{
     catalogue::problems::BackupProblem,
-    ports::{EventStore, SecretBytes, StagedDatabase, StagedFiles, TopicBook},
+    ports::{EventStore, SecretBytes, TopicBook},
+    profile::{StagedDatabase, StagedFiles},
 };
 use kukuri_infra_db::{Database, NamesFile, OpenOptions, bring_up_to_date};
 use kukuri_node::{Failure, Home, home, platform::SystemClock};

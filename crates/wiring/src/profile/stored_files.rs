@@ -10,7 +10,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::ports::StagedFiles;
+use kukuri_application::profile::StagedFiles;
 use kukuri_domain::{FileId, TopicId};
 use kukuri_infra_files::{FOLDERS, Folder};
 use kukuri_node::{Failure, home};

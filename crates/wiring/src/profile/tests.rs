@@ -73,7 +73,7 @@ fn files_keep_the_contract() {
     });
     #[cfg(unix)]
     for name in ["", "/dev/null"] {
-        use kukuri_application::ports::Archives as _;
+        use kukuri_application::backup::Archives as _;
         let refused = files.create(name, "a passphrase").err();
         assert_eq!(refused.map(|failure| failure.code), Some(Code::Usage));
     }

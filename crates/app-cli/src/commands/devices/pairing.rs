@@ -6,10 +6,7 @@
 use std::{path::Path, time::Duration};
 
 use kukuri_application::{
-    backup::Replace,
-    pairing::{self, Host},
-    ports::Clock as _,
-    views::DeviceKind,
+    backup::Replace, client::pairing::Host, pairing, ports::Clock as _, views::DeviceKind,
 };
 use kukuri_domain::{PeerId, TopicName, topic::Visibility};
 use kukuri_node::{Client, Failure, platform::SystemClock};
@@ -171,7 +168,7 @@ async fn wait_for_topics(
     guard: &StopGuard,
 ) -> Result<bool, Failure> {
     watched(console, guard, async |progress| {
-        pairing::wait_for_topics(client, peer, progress).await
+        kukuri_application::client::pairing::wait_for_topics(client, peer, progress).await
     })
     .await
 }

@@ -1,7 +1,7 @@
 //! The meaning of each public code, which heads a failure that has no problem: one that only the
 //! terminal has, or one from a node of another version.
 
-use crate::{catalogue::Words, failure::Code};
+use crate::catalogue::{Words, failure::Code};
 
 macro_rules! meanings {
     ($($code:ident => $en:literal, $ja:literal;)*) => {

@@ -31,9 +31,9 @@ macro_rules! problems {
 
         #[allow(unused_imports, unused_variables, reason = "not every row has every column")]
         impl $table {
-            pub(super) fn code(&self) -> $crate::failure::Code {
+            pub(super) fn code(&self) -> $crate::catalogue::failure::Code {
                 match self {
-                    $(Self::$name { .. } => $crate::failure::Code::$code,)*
+                    $(Self::$name { .. } => $crate::catalogue::failure::Code::$code,)*
                 }
             }
 
@@ -138,7 +138,7 @@ macro_rules! problem_areas {
             Problem { $($area($table),)* }
         }
 
-        $(impl From<$table> for $crate::failure::Failure {
+        $(impl From<$table> for $crate::catalogue::failure::Failure {
             fn from(problem: $table) -> Self {
                 Problem::from(problem).into()
             }
@@ -146,7 +146,7 @@ macro_rules! problem_areas {
 
         impl Problem {
             /// The public code, which also decides the exit code.
-            pub fn code(&self) -> $crate::failure::Code {
+            pub fn code(&self) -> $crate::catalogue::failure::Code {
                 match self {
                     $(Self::$area(row) => row.code(),)*
                 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Problem, Remedy};
-use crate::failure::Code;
+use crate::catalogue::failure::Code;
 
 fn rows(
     tables: &'static [&'static [[&'static str; 3]]],

@@ -7,7 +7,7 @@ use tokio::time::{Instant, sleep, timeout};
 
 use crate::{
     Client, Code,
-    causes::Cause,
+    catalogue::causes::Cause,
     ports::TopicBook as _,
     testing::{
         eventually,

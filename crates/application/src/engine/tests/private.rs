@@ -7,8 +7,7 @@ use kukuri_protocol::membership::{Command, Done, Refused};
 
 use super::*;
 use crate::{
-    engine::{GroupHandle, PostError, PrivateError},
-    members,
+    engine::{GroupHandle, PostError, PrivateError, members},
     ports::{StoreTrouble, TopicBook as _},
     views::{LogWhat, MemberChange, Role, Standing},
 };

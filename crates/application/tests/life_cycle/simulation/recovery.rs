@@ -1,7 +1,7 @@
 //! The end of a run: the thieves stop, and each person does what their checklist says (invariant 7).
 
 use kukuri_application::{
-    causes::Cause,
+    catalogue::causes::Cause,
     views::{ChecklistLine, ChecklistView, Cure},
 };
 

@@ -1,7 +1,7 @@
 //! How members are looked for and found.
 
 use kukuri_application::{
-    causes::{Cause, Conclusion, Diagnosis},
+    catalogue::causes::{Cause, Conclusion, Diagnosis},
     views::{AttemptResult, AttemptView, ExplainView, PeerView},
 };
 

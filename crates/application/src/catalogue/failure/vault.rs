@@ -1,0 +1,54 @@
+//! Why the keys of a profile could not be opened.
+
+use std::error::Error;
+
+use super::Failure;
+use crate::{
+    catalogue::problems::{KeyProblem, KeyRemedy},
+    ports::VaultError,
+};
+
+impl From<&VaultError> for Failure {
+    fn from(error: &VaultError) -> Self {
+        if was_interrupted(error) {
+            return Failure::interrupted();
+        }
+        let problem = match error {
+            VaultError::PassphraseNeeded => KeyProblem::PassphraseNeeded,
+            VaultError::WrongPassphrase => KeyProblem::WrongPassphrase,
+            VaultError::PaddedPassphrase(file) => {
+                let file = file.display().to_string();
+                let failure = Self::from(KeyProblem::PaddedPassphrase);
+                return failure.remedy(KeyRemedy::TrimPassphrase { file });
+            }
+            VaultError::Corrupt(cause) => KeyProblem::VaultDamaged {
+                cause: cause.clone(),
+            },
+            VaultError::Locked(_) => KeyProblem::VaultLocked,
+            VaultError::Access(_) => KeyProblem::VaultInaccessible,
+            VaultError::Exists => KeyProblem::VaultEntryExists,
+            VaultError::Changed => KeyProblem::VaultEntryChanged,
+            // Only a keyring fails in these ways, and its caller names the problem.
+            VaultError::Unavailable(_)
+            | VaultError::Refused(_)
+            | VaultError::Slow { .. }
+            | VaultError::NotAKey { .. } => KeyProblem::VaultFailed {
+                cause: error.to_string(),
+            },
+        };
+        Self::caused(problem, error)
+    }
+}
+
+/// Whether somebody pressed Ctrl-C when the passphrase was asked for.
+fn was_interrupted(error: &VaultError) -> bool {
+    let mut cause = error.source();
+    while let Some(error) = cause {
+        let io = error.downcast_ref::<std::io::Error>();
+        if io.is_some_and(|error| error.kind() == std::io::ErrorKind::Interrupted) {
+            return true;
+        }
+        cause = error.source();
+    }
+    false
+}

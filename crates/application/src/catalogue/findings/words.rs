@@ -1,0 +1,332 @@
+//! The wording of what `doctor` finds.
+
+use std::fmt;
+
+use kukuri_domain::{TopicName, words};
+
+use crate::{
+    catalogue::{
+        Words,
+        findings::{Finding, TopicRoom},
+    },
+    ports::Reason,
+};
+
+impl Finding {
+    /// The finding in every language.
+    pub fn words(&self) -> Words {
+        match self {
+            Finding::NodeRuns { version } => {
+                words!("runs, version {version}", "動作中、バージョン {version}")
+            }
+            Finding::NoNode => words!(
+                "none is running for this profile",
+                "このプロファイルのノードは動いていません"
+            ),
+            Finding::NodeKilled => words!(
+                "none is running, and the last one was killed",
+                "動いているノードがなく、前のノードは強制終了されました"
+            ),
+            Finding::NodeStarts => words!("a node is starting", "ノードが起動中です"),
+            Finding::NodeSilent => words!(
+                "the node's control socket exists but did not reply",
+                "制御ソケットはありますが、ノードが応答しません"
+            ),
+            Finding::NodeCopied { address } => words!(
+                "this profile runs a second time, at {address}: its folder was copied",
+                "フォルダーが複製され、このプロファイルが {address} でも動いています"
+            ),
+            Finding::ProfileHeld { holder } => words!(
+                "none answers, and {holder} has the profile",
+                "{holder} がプロファイルを使っていて、応答しません"
+            ),
+            Finding::Listens { port } => words!(
+                "the node listens on UDP port {port}",
+                "ノードは UDP ポート {port} で待ち受けています"
+            ),
+            Finding::PortFree => words!(
+                "the configured port is free",
+                "設定したポートは空いています"
+            ),
+            Finding::AnyPort => words!(
+                "none is configured, any free one is taken",
+                "設定なし。空いているポートを使います"
+            ),
+            Finding::PortTaken { port } => words!(
+                "another program has port {port}",
+                "ほかのプログラムがポート {port} を使っています"
+            ),
+            Finding::NoSuchAddress { address } => words!(
+                "no interface of this machine has the address {address}",
+                "この端末のどのインターフェースにも {address} がありません"
+            ),
+            Finding::BoundElsewhere { address, usual } => words!(
+                "the node listens on {address} only, and this machine reaches others by {usual}",
+                "{address} だけで待ち受けていますが、この端末は {usual} で外とつながっています"
+            ),
+            Finding::NoDatabase => words!("there is none yet", "まだありません"),
+            Finding::DatabaseSound {
+                size,
+                largest: None,
+            } => words!(
+                "{size}, looked through without finding damage",
+                "{size}、破損なし"
+            ),
+            Finding::DatabaseSound {
+                size,
+                largest:
+                    Some(TopicRoom {
+                        topic,
+                        stored,
+                        most,
+                    }),
+            } => words!(
+                "{size}, looked through without finding damage; #{topic} takes {stored} of at most {most}",
+                "{size}、破損なし。#{topic} は {stored}（上限 {most}）"
+            ),
+            Finding::DatabaseOpens { size, secs } => words!(
+                "{size}, opens; looking through all of it takes more than {secs} s",
+                "{size}、開けます。全体を調べるには {secs} 秒以上かかります"
+            ),
+            Finding::FilesFit { size, most: None } => {
+                words!("{size}, without a ceiling", "{size}（上限なし）")
+            }
+            Finding::FilesFit {
+                size,
+                most: Some(most),
+            } => words!("{size} of at most {most}", "{size}（上限 {most}）"),
+            Finding::FilesAtCeiling {
+                size,
+                most,
+                own,
+                kept,
+                private,
+            } => words!(
+                "{size}, and the ceiling is {most}: {own} are yours, {kept} kept, {private} from others in private topics. At the ceiling, files of others are removed or not fetched; yours and kept ones stay. Raise storage.files_bytes_max, or keep fewer files",
+                "{size}（上限 {most}）。自分のファイルが {own}、残すファイルが {kept}、非公開トピックのほかの人のファイルが {private} です。上限に達すると、ほかの人のファイルは削除されるか、取得されなくなります。自分のファイルと残すファイルは消えません。storage.files_bytes_max を増やすか、残すファイルを減らしてください"
+            ),
+            Finding::FilesDiskLow { size, free, least } => words!(
+                "{size}; fetching waits, as the disk has {free} free and {least} must stay free: make room, or lower storage.disk_free_min",
+                "{size}。ディスクの空きが {free} で、{least} は残す設定のため、取得を止めています。空きを作るか、storage.disk_free_min を減らしてください"
+            ),
+            Finding::KeyringWorks { took_ms } => words!(
+                "the system's keyring, self-test {took_ms} ms",
+                "システムのキーリング、自己テスト {took_ms} ms"
+            ),
+            Finding::SealedFile => words!(
+                "a file sealed with a passphrase, readable",
+                "パスフレーズで封じたファイル、読み取り可"
+            ),
+            Finding::NoSealedFile => words!(
+                "the sealed file is made at the first start",
+                "封じたファイルは最初の起動時に作られます"
+            ),
+            Finding::ClockNotCompared => words!(
+                "no member has told its time yet",
+                "まだ誰からも時刻を聞いていません"
+            ),
+            Finding::ClockAlone => words!(
+                "no member has told its time yet, and the system follows no time server",
+                "まだ誰からも時刻を聞いておらず、システムも時刻サーバーに合わせていません"
+            ),
+            Finding::ClockSynchronised => words!(
+                "the system follows a time server",
+                "システムが時刻サーバーに合わせています"
+            ),
+            Finding::ClockAgrees { members: 1 } => {
+                words!("agrees with 1 member", "メンバー 1 人の時計と合っています")
+            }
+            Finding::ClockAgrees { members } => words!(
+                "agrees with {members} members",
+                "メンバー {members} 人の時計と合っています"
+            ),
+            Finding::ClocksOfOthers { time, members, of } => words!(
+                "the clock of {members} of {of} members is {time} off, probably not this one",
+                "{of} 人のうち {members} 人の時計と {time} の差。ずれているのは相手の時計のようです"
+            ),
+            Finding::ClockAhead {
+                time,
+                members,
+                of,
+                is_wrong,
+            } => {
+                let Words { en, ja } = doubt(*is_wrong);
+                words!(
+                    "{time} ahead of {members} of {of} members{en}",
+                    "{of} 人のうち {members} 人の時計より {time} 進んでいます{ja}"
+                )
+            }
+            Finding::ClockBehind {
+                time,
+                members,
+                of,
+                is_wrong,
+            } => {
+                let Words { en, ja } = doubt(*is_wrong);
+                words!(
+                    "{time} behind {members} of {of} members{en}",
+                    "{of} 人のうち {members} 人の時計より {time} 遅れています{ja}"
+                )
+            }
+            Finding::SwitchedOff => words!("switched off by the configuration", "設定で無効"),
+            Finding::DhtKnown { nodes } => words!(
+                "{nodes} nodes in the table of the running node",
+                "動作中のノードの表に {nodes} ノード"
+            ),
+            Finding::DhtAnswers { nodes } => words!(
+                "answers, {nodes} nodes in the table",
+                "応答あり、表に {nodes} ノード"
+            ),
+            Finding::DhtSilent { asked, secs, why } => {
+                let why = why.as_ref().map(|why| format!(" ({why})"));
+                let why = why.unwrap_or_default();
+                words!(
+                    "no answer from any of {asked} bootstrap nodes in {secs} s{why}",
+                    "{asked} 個のブートストラップノードから {secs} 秒以内に応答なし{why}"
+                )
+            }
+            Finding::MulticastWorks => words!("multicast works", "マルチキャストが使えます"),
+            Finding::NoMulticast { why } => {
+                let why = Box::new(why.clone());
+                Reason::NoMulticast { why }.words()
+            }
+            Finding::UdpWorks => words!(
+                "packets go to the internet and come back",
+                "インターネットとの間でパケットが往復します"
+            ),
+            Finding::UdpWorksToConfigured => words!(
+                "packets go to the configured DHT nodes and come back",
+                "設定した DHT ノードとの間でパケットが往復します"
+            ),
+            Finding::ConfiguredSilent => words!(
+                "only the configured DHT nodes are asked, and none answers",
+                "設定した DHT ノードだけに問い合わせ、どれも応答しません"
+            ),
+            Finding::InternetNotAsked => words!(
+                "nothing on the internet is asked",
+                "インターネットには問い合わせません"
+            ),
+            Finding::UdpWorksWithoutDht => words!(
+                "packets come back, though not from the DHT",
+                "DHT 以外とは往復できます"
+            ),
+            Finding::UdpBlocked => words!("blocked; TCP works", "遮断されています。TCP は使えます"),
+            Finding::FalseNames => words!(
+                "the name server gives an address for a name that does not exist",
+                "存在しない名前にネームサーバーがアドレスを返します"
+            ),
+            Finding::NoInternet { why } => words!(
+                "nothing on the internet answers, TCP neither: {why}",
+                "インターネットから応答がなく、TCP も使えません: {why}"
+            ),
+            Finding::RelayConnected => words!("the node is connected to one", "接続しています"),
+            Finding::RelayAnswers => words!("one answers", "応答します"),
+            Finding::NoRelay { why: Some(why) } => {
+                words!("none answers: {why}", "応答しません: {why}")
+            }
+            Finding::NoRelay { why: None } => words!("none answers", "応答しません"),
+            Finding::MembersHere { topics, of } => words!(
+                "connected in {topics} of {of} topics",
+                "{of} 個のトピックのうち {topics} 個でつながっています"
+            ),
+            Finding::StillLooking => words!(
+                "nobody was found yet, kukuri is looking",
+                "まだ誰も見つからず、探しています"
+            ),
+            Finding::TopicTrouble { cause, topic } => in_topic(topic, cause.words()),
+            Finding::InPrivateTopics { topics: 1 } => words!(
+                "you are a member of 1 topic",
+                "1 個のトピックのメンバーです"
+            ),
+            Finding::InPrivateTopics { topics } => words!(
+                "you are a member of {topics} topics",
+                "{topics} 個のトピックのメンバーです"
+            ),
+            Finding::NotInTopic { topic, standing } => in_topic(topic, standing.words()),
+            Finding::ChecklistOpen => words!(
+                "a device that you removed is not shut out everywhere yet",
+                "外した端末を、まだすべてのトピックからは締め出せていません"
+            ),
+            Finding::NoTopicSecret { topic } => words!(
+                "#{topic}: its secret is not here yet",
+                "#{topic}: 秘密がまだ届いていません"
+            ),
+            Finding::WebServed { url } => words!("served at {url}", "{url} で待ち受けています"),
+            Finding::WebOnLoopback { address } => words!(
+                "served at {address}, which no phone reaches",
+                "{address} で待ち受けていますが、スマートフォンからは届きません"
+            ),
+            Finding::CertificateEnded { date } => words!(
+                "the certificate ended on {date}",
+                "証明書は {date} に期限が切れました"
+            ),
+            Finding::PublicUrlWrong { url, cause } => words!(
+                "{url} does not lead here: {cause}",
+                "{url} はこのノードにつながっていません: {cause}"
+            ),
+            Finding::Unfinished { secs } => words!(
+                "the check did not end within {secs} s",
+                "検査が {secs} 秒以内に終わりませんでした"
+            ),
+            Finding::Failed { code, text } => {
+                Words::new(text, crate::Code::from(code.clone()).meaning().ja)
+            }
+        }
+    }
+
+    /// The finding for a narrow column: shorter, where a short form exists.
+    pub fn brief(&self) -> Words {
+        match self {
+            Finding::NodeRuns { version } => words!("version {version}", "バージョン {version}"),
+            Finding::Listens { port } => words!("UDP port {port}", "UDP ポート {port}"),
+            Finding::DatabaseSound {
+                size,
+                largest: None,
+            } => words!("{size}, sound", "{size}、破損なし"),
+            Finding::KeyringWorks { took_ms } => {
+                words!("answers in {took_ms} ms", "{took_ms} ms で応答")
+            }
+            Finding::SealedFile => words!("sealed file, readable", "ファイル、読み出し可"),
+            Finding::ClockNotCompared => words!("not compared yet", "まだ比べていません"),
+            Finding::ClockSynchronised | Finding::ClockAgrees { .. } => {
+                words!("right", "合っています")
+            }
+            Finding::ClockAhead {
+                time,
+                is_wrong: true,
+                ..
+            } => words!("{time} ahead", "{time} 進んでいます"),
+            Finding::ClockBehind {
+                time,
+                is_wrong: true,
+                ..
+            } => words!("{time} behind", "{time} 遅れています"),
+            Finding::DhtKnown { nodes } | Finding::DhtAnswers { nodes } => {
+                words!("{nodes} nodes known", "{nodes} ノードを把握")
+            }
+            Finding::MulticastWorks => words!("works", "使えます"),
+            Finding::UdpWorks => words!("works", "往復できます"),
+            Finding::RelayConnected => words!("works", "接続しています"),
+            Finding::RelayAnswers => words!("works", "応答します"),
+            _ => self.words(),
+        }
+    }
+}
+
+impl fmt::Display for Finding {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.words().en)
+    }
+}
+
+fn in_topic(topic: &TopicName, Words { en, ja }: Words) -> Words {
+    words!("#{topic}: {en}", "#{topic}: {ja}")
+}
+
+/// The suffix for two clocks that differ, unless ours is known to be the wrong one.
+fn doubt(is_wrong: bool) -> Words {
+    match is_wrong {
+        true => Words::new("", ""),
+        false => words!("; one of both is wrong", "。どちらかがずれています"),
+    }
+}

@@ -1,0 +1,68 @@
+//! The parts of a pairing that need a running node: the host, and the wait for the new device's topics.
+//!
+//! The identity travels over the pairing link and no other way. Must never send it before the guest is in the
+//! private topics, and never give the guest a member key before it has confirmed.
+
+mod host;
+#[cfg(test)]
+mod tests;
+
+use std::time::Duration;
+
+use kukuri_domain::{PeerId, TopicName};
+use tokio::time::{Instant, sleep};
+
+use crate::{
+    catalogue::failure::{Code, Failure},
+    client::Client,
+    use_cases::operations::Progress,
+    views::Step,
+};
+
+pub use host::Host;
+
+/// How long a new device is given to get its topics. The rest follows whenever both nodes run.
+const TOPICS_WITHIN: Duration = Duration::from_secs(60);
+
+/// How often its topics are counted.
+const POLL_EVERY: Duration = Duration::from_millis(200);
+
+/// Waits until the device `peer` has all topics of its person, for at most a minute or until `progress`
+/// is cancelled. Returns whether it has all.
+///
+/// # Errors
+/// Those of [`Client::own_devices`].
+pub async fn wait_for_topics(
+    client: &Client,
+    peer: PeerId,
+    progress: &Progress,
+) -> Result<bool, Failure> {
+    let until = Instant::now() + TOPICS_WITHIN;
+    progress.set(Step::Topics, 0, 0);
+    let polling = async {
+        loop {
+            let own = client.own_devices().await?;
+            let lacks = match own.devices.iter().find(|device| device.peer_id == peer) {
+                // Until its first sync, this device does not know what it lacks.
+                Some(device) if device.is_this && !has_synced(client).await? => None,
+                device => device.and_then(|device| device.lacks),
+            };
+            if lacks == Some(0) || Instant::now() > until {
+                return Ok(lacks == Some(0));
+            }
+            let here = own.topics.saturating_sub(lacks.unwrap_or(own.topics));
+            progress.set(Step::Topics, here, own.topics);
+            sleep(POLL_EVERY).await;
+        }
+    };
+    match progress.unless_cancelled(polling).await {
+        Err(failure) if failure.code == Code::Interrupted => Ok(false),
+        polled => polled,
+    }
+}
+
+/// Whether this device has synced the devices' topic with another one.
+async fn has_synced(client: &Client) -> Result<bool, Failure> {
+    let shared = client.topic(TopicName::of_devices()).await?;
+    Ok(shared.complete_with > Some(0))
+}

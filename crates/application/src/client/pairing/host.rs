@@ -1,0 +1,168 @@
+//! The side of the device that is the person already.
+
+use std::time::Duration;
+
+use kukuri_domain::{
+    DeviceId, PeerId, SignedEvent, UnixMs, limits::PAIRING_ADDRESSES_MAX, roster::PairingTicket,
+    wire::PairingReply,
+};
+use tokio::time::timeout;
+use zeroize::Zeroizing;
+
+use crate::{
+    catalogue::{failure::Failure, problems::PairingProblem},
+    client::Client,
+    engine::best_addresses,
+    ports::{PairingGuest, PairingLink, PairingListener, SecretBytes},
+    use_cases::{
+        keys::{load_identity, random_secret},
+        operations::Progress,
+        profile::ProfileFiles,
+    },
+    views::{DeviceKind, Loss, Step},
+};
+
+/// How long a ticket is valid.
+const VALID_FOR: Duration = Duration::from_secs(10 * 60);
+
+/// A guest that never confirmed was given no member key and no owner key.
+const FAILED_GUEST: Loss = Loss {
+    is_wiped: true,
+    had_owner_keys: false,
+};
+
+/// A device that waits for another one of its person.
+pub struct Host {
+    client: Client,
+    kind: DeviceKind,
+    identity: SecretBytes,
+    listener: Box<dyn PairingListener>,
+    ticket: PairingTicket,
+    text: Zeroizing<String>,
+}
+
+impl Host {
+    /// Opens the vault and an endpoint, and makes a ticket for a device of this kind. `client` belongs to
+    /// the profile's node.
+    ///
+    /// # Errors
+    /// [`Failure`]; [`Code::Refused`](crate::Code::Refused) on a limited device.
+    pub async fn start(
+        client: Client,
+        profile: &dyn ProfileFiles,
+        link: &dyn PairingLink,
+        kind: DeviceKind,
+    ) -> Result<Self, Failure> {
+        if !client.own_devices().await?.can_add {
+            return Err(PairingProblem::OnlyFirstDeviceAdds.into());
+        }
+        let identity = load_identity(profile.vault()?.as_ref()).await?;
+        let secret = random_secret().map_err(|error| Failure::from(&error))?;
+        let listener = link.listen().await?;
+        let mut host = listener.address().await;
+        let is_on_loopback = link.is_on_loopback();
+        host.addresses = best_addresses(host.addresses, is_on_loopback, PAIRING_ADDRESSES_MAX);
+        let until = client.now().secs() + VALID_FOR.as_secs();
+        let ticket = PairingTicket::new(client.author(), secret.expose(), host, until);
+        let text = match ticket.host.addresses.is_empty() {
+            true => Err(PairingProblem::NoAddress.into()),
+            false => ticket.encode(is_on_loopback).map_err(Failure::from),
+        };
+        if text.is_err() {
+            listener.close().await;
+        }
+        Ok(Self {
+            text: text?,
+            client,
+            kind,
+            identity,
+            listener,
+            ticket,
+        })
+    }
+
+    /// The ticket. The first device that uses it becomes this person.
+    pub fn ticket(&self) -> &str {
+        &self.text
+    }
+
+    /// When the ticket expires.
+    pub fn expires_at(&self) -> UnixMs {
+        UnixMs(self.ticket.until * 1_000)
+    }
+
+    /// Waits for a device with the ticket, and adds it. Cancelling `progress` ends only the wait.
+    ///
+    /// # Errors
+    /// [`Failure`]; a device that was new is then in no private topic, unless it only failed to become
+    /// a full one. [`Code::Network`](crate::Code::Network) when the ticket expires.
+    pub async fn run(self, progress: &Progress) -> Result<PeerId, Failure> {
+        let accepting = async {
+            let accepted = timeout(VALID_FOR, self.listener.accept(&self.ticket)).await;
+            Ok(accepted.map_err(|_elapsed| PairingProblem::NoDeviceCame)??)
+        };
+        let added = match progress.unless_cancelled(accepting).await {
+            Ok(guest) => {
+                progress.set(Step::Adding, 0, 0);
+                self.add(guest).await
+            }
+            Err(failure) => Err(failure),
+        };
+        self.listener.close().await;
+        added
+    }
+
+    async fn add(&self, guest: Box<dyn PairingGuest>) -> Result<PeerId, Failure> {
+        let (peer, device) = (guest.peer(), guest.device());
+        let was_known = self.has_device(peer, device).await?;
+        if let Err(failure) = self.admit(guest).await {
+            // A new guest may be in some topics by now, and must read nothing. A known one keeps what it
+            // had, and for a removed one the user's answers about its loss stay.
+            if !was_known && self.has_device(peer, device).await? {
+                self.client.remove_device(peer, FAILED_GUEST).await?;
+            }
+            return Err(failure);
+        }
+        tracing::info!(peer = %peer.short(), "a device was added");
+        if let Err(failure) = self.client.confirm_device(peer, self.kind).await {
+            let cause = failure.in_one_line();
+            match self.kind {
+                DeviceKind::Full => return Err(PairingProblem::NotMadeFull { cause }.into()),
+                // A node of an earlier release lacks the request, and its guests are limited anyway.
+                DeviceKind::Limited => tracing::warn!(%cause, "failed to record the pairing"),
+            }
+        }
+        Ok(peer)
+    }
+
+    /// Whether a private topic admits this endpoint or this device key as the person's.
+    async fn has_device(&self, peer: PeerId, device: DeviceId) -> Result<bool, Failure> {
+        let own = self.client.own_devices().await?.devices;
+        Ok(own
+            .iter()
+            .any(|one| one.peer_id == peer || one.device == device))
+    }
+
+    async fn admit(&self, guest: Box<dyn PairingGuest>) -> Result<(), Failure> {
+        let (peer, device) = (guest.peer(), guest.device());
+        let admission = match self.client.add_device(device, peer).await {
+            Ok(admission) => admission,
+            Err(failure) => {
+                guest.refuse().await;
+                return Err(failure);
+            }
+        };
+        let statements = admission.statements.iter().map(SignedEvent::to_wire);
+        let reply = PairingReply {
+            identity: *self.identity.expose(),
+            statements: statements.collect(),
+            peer: self.client.peer_id(),
+            addresses: admission.addresses,
+        };
+        let replied = guest.reply(reply).await;
+        replied.map_err(|error| {
+            let cause = error.to_string();
+            PairingProblem::GuestBrokeOff { cause }.into()
+        })
+    }
+}

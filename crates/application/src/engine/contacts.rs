@@ -1,0 +1,165 @@
+//! The people whom the user knows, and the rule that tells strangers and namesakes from them.
+//!
+//! Must never let a stranger put a mark on a known person: anybody can take any name.
+
+use std::collections::{BTreeSet, HashMap};
+
+use kukuri_domain::{AuthorId, search::comparable_name};
+
+use crate::{
+    Failure,
+    engine::{Engine, invitations::all_talks, members},
+    ports::EventStore,
+    views::{AuthorView, ContactView, NameMark},
+};
+
+/// The members of the private topics that this device is in, and the people of its talks.
+pub(crate) async fn known_people(
+    engine: &Engine,
+    store: &dyn EventStore,
+) -> Result<BTreeSet<AuthorId>, Failure> {
+    let mut known = BTreeSet::new();
+    for topic in engine.all_topics().await {
+        // A topic that has ended meanwhile has no roster.
+        if let Some(group) = topic.group()
+            && let Ok(roster) = group.roster().await
+            && roster.is_in
+        {
+            let members = members::members(&roster).members.into_iter();
+            known.extend(members.map(|member| member.author.pubkey));
+        }
+    }
+    let talks = all_talks(store).await?.into_iter();
+    let joined = talks.filter(|talk| engine.topic(&talk.topic).is_some());
+    known.extend(joined.map(|talk| talk.person));
+    Ok(known)
+}
+
+/// Who has which name. Every front end marks names by [`Namesakes::mark`].
+pub(crate) struct Namesakes {
+    own: AuthorId,
+    contacts: HashMap<AuthorId, ContactView>,
+    /// The user and the known people, by the name under which they are shown.
+    shown: Bearers,
+    /// The known people who have a nickname, by their own name.
+    renamed: Bearers,
+    strangers: Bearers,
+}
+
+impl Namesakes {
+    /// `everybody` has the names that this profile has stored.
+    pub(crate) fn new(
+        own: &AuthorView,
+        contacts: &[ContactView],
+        everybody: Vec<(AuthorId, String)>,
+    ) -> Self {
+        let [mut shown, mut renamed, mut strangers] = <[Bearers; 3]>::default();
+        shown.add(own.pubkey, own.name.as_deref());
+        for contact in contacts.iter().filter(|contact| contact.is_known) {
+            let (key, name) = (contact.author.pubkey, contact.author.name.as_deref());
+            shown.add(key, contact.nickname.as_deref().or(name));
+            renamed.add(key, contact.nickname.as_ref().and(name));
+        }
+        // Known people may be among them: their names make a lookalike first.
+        for (key, name) in everybody {
+            strangers.add(key, Some(&name));
+        }
+        let by_key = contacts.iter().map(|it| (it.author.pubkey, it.clone()));
+        Self {
+            own: own.pubkey,
+            contacts: by_key.collect(),
+            shown,
+            renamed,
+            strangers,
+        }
+    }
+
+    pub(crate) fn mark(&self, author: &AuthorView) -> NameMark {
+        let (key, contact) = (author.pubkey, self.contacts.get(&author.pubkey));
+        let nickname = contact.and_then(|contact| contact.nickname.as_deref());
+        let name = nickname.or(author.name.as_deref());
+        let Some(name) = name.filter(|_| key != self.own).map(comparable_name) else {
+            return NameMark::Plain;
+        };
+        let is_among = |bearers: &Bearers| bearers.has_other(&name, key);
+        match contact.is_some_and(|contact| contact.is_known) {
+            true if is_among(&self.shown) => NameMark::Namesake,
+            true => NameMark::Plain,
+            false if is_among(&self.shown) || is_among(&self.renamed) => NameMark::Lookalike,
+            false if is_among(&self.strangers) => NameMark::StrangerWithNamesake,
+            false => NameMark::Stranger,
+        }
+    }
+}
+
+/// People by their comparable name.
+#[derive(Default)]
+struct Bearers(HashMap<String, Vec<AuthorId>>);
+
+impl Bearers {
+    fn add(&mut self, key: AuthorId, name: Option<&str>) {
+        if let Some(name) = name {
+            self.0.entry(comparable_name(name)).or_default().push(key);
+        }
+    }
+
+    fn has_other(&self, name: &str, key: AuthorId) -> bool {
+        let mut bearers = self.0.get(name).into_iter().flatten();
+        bearers.any(|other| *other != key)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn strangers_and_namesakes_are_marked() {
+        use NameMark::*;
+        // The name, the nickname, and whether the user knows them. The first is the user.
+        let people = [
+            (Some("Aya"), None, false, Plain),
+            (Some("aya"), None, true, Namesake),
+            (Some("Mika"), None, true, Namesake),
+            (Some("ＭＩＫＡ"), None, true, Namesake),
+            (Some("Mika"), Some("Mika next door"), true, Plain),
+            (Some("Ken"), None, true, Plain),
+            (Some("Hiro"), Some("Papa"), true, Plain),
+            (Some("みなと"), None, true, Plain),
+            (Some("!"), None, true, Plain),
+            (Some("?"), None, true, Plain),
+            (None, None, true, Plain),
+            (None, None, false, Plain),
+            (Some("Ｋ e\u{200d}N.\u{3164}"), None, false, Lookalike),
+            (Some("み\u{200b}なと"), None, false, Lookalike),
+            (Some("Kenji"), Some("Ken"), false, Lookalike),
+            (Some("hiro"), None, false, Lookalike),
+            (Some("papa"), None, false, Lookalike),
+            (Some("A Y A"), None, false, Lookalike),
+            (Some("Aoi"), None, false, StrangerWithNamesake),
+            (Some("aoi"), None, false, StrangerWithNamesake),
+            (Some("Taro"), None, false, Stranger),
+        ];
+        let (mut authors, mut contacts, mut everybody) = (Vec::new(), Vec::new(), Vec::new());
+        for (key, (name, nickname, is_known, _)) in (0_u8..).zip(people) {
+            let author = AuthorView {
+                pubkey: AuthorId([key; 32]),
+                name: name.map(str::to_owned),
+            };
+            everybody.extend(name.map(|name| (author.pubkey, name.to_owned())));
+            if is_known || nickname.is_some() {
+                contacts.push(ContactView {
+                    author: author.clone(),
+                    nickname: nickname.map(str::to_owned),
+                    is_known,
+                    has_namesake: false,
+                });
+            }
+            authors.push(author);
+        }
+        let namesakes = Namesakes::new(&authors[0], &contacts, everybody);
+        for (author, (.., expected)) in authors.iter().zip(people) {
+            assert_eq!(namesakes.mark(author), expected, "{:?}", author.name);
+        }
+    }
+}

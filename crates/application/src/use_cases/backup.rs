@@ -1,0 +1,182 @@
+//! Backup and restore: a profile goes into one sealed file, and comes out of it on another machine.
+//!
+//! Owns the steps of a backup: copy the database, seal it with the secrets and the files, read the
+//! archive back, and only then give it its name. Must never put a ticket into a backup, and never
+//! replace a backup by one that lacks some of its files, unless the user allows that.
+
+mod archive;
+mod files;
+mod packing;
+mod restore;
+#[cfg(test)]
+mod tests;
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use kukuri_domain::{AuthorId, DeviceId, FileId, UnixMs};
+
+use crate::{
+    catalogue::{failure::Failure, problems::BackupProblem, size::size_text},
+    ports::{BackupContents, Clock, GroupSecretName},
+    use_cases::{
+        devices,
+        keys::{ProfileKeys, load_keys},
+        operations::Progress,
+        profile::ProfileFiles,
+    },
+    views::{BackupView, FileTotal, MissingKeyView},
+};
+
+pub use archive::{ArchiveReader, ArchiveWriter, Archives};
+use files::Inventory;
+use packing::{Packer, Unpacker};
+pub use restore::{Replace, Restore, check_restorable};
+
+/// What the user has chosen for a backup.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Options {
+    /// Include everybody's files, not only the own and the kept ones.
+    pub all_files: bool,
+    /// Replace an earlier backup even if it has files that the new one lacks.
+    pub allow_fewer_files: bool,
+}
+
+/// Makes a backup of a profile, whether its node runs or not.
+///
+/// # Errors
+/// [`Failure`]; then there is no new file, and an old one is as it was.
+pub async fn make(
+    profile: Arc<dyn ProfileFiles>,
+    mut archive: Box<dyn ArchiveWriter>,
+    options: Options,
+    clock: Arc<dyn Clock>,
+    progress: &Progress,
+) -> Result<BackupView, Failure> {
+    let vault = profile.vault()?;
+    if !profile.state()?.has_database {
+        let profile = profile.name();
+        return Err(BackupProblem::NothingToBackUp { profile }.into());
+    }
+    // Fail before anybody types a passphrase.
+    archive.check()?;
+    let keys = load_keys(vault.as_ref()).await?;
+    let missing_keys = missing_keys(profile.as_ref(), &keys).await;
+    // A database of an earlier release cannot be read before its migration, and still deserves a backup.
+    let missing_keys = missing_keys.unwrap_or_else(|failure| {
+        tracing::warn!(why = %failure.in_one_line(), "failed to list the keys that a backup lacks");
+        Vec::new()
+    });
+    let steps = move |progress: &Progress| {
+        archive.begin()?;
+        let required = match options.allow_fewer_files {
+            true => BTreeSet::new(),
+            false => replaced_files(archive.as_ref(), progress)?,
+        };
+        let plan = Plan {
+            made_at: clock.now().unix,
+            all_files: options.all_files,
+            required,
+        };
+        let made = BackupView {
+            missing_keys,
+            ..write(profile.as_ref(), &keys, archive, &plan, progress)?
+        };
+        tracing::info!(made.file_bytes, "a backup was made");
+        profile.record_backup(&made);
+        Ok(made)
+    };
+    progress.blocking(steps).await
+}
+
+/// The keys of the person that are not on this device.
+async fn missing_keys(
+    profile: &dyn ProfileFiles,
+    keys: &ProfileKeys,
+) -> Result<Vec<MissingKeyView>, Failure> {
+    let person = AuthorId(profile.public_key(&keys.identity_secret)?);
+    let book = profile.read_book(Some(&keys.database_key)).await?;
+    devices::missing_keys(book.as_ref(), person).await
+}
+
+/// The files in the backup that `archive` would replace.
+fn replaced_files(
+    archive: &dyn ArchiveWriter,
+    progress: &Progress,
+) -> Result<BTreeSet<FileId>, Failure> {
+    let mut unpacker = Unpacker::checking();
+    // Nobody can restore a damaged backup, so it has no file to lose.
+    Ok(match archive.read_replaced(&mut unpacker, progress)? {
+        true => unpacker.finish().unwrap_or_default(),
+        false => BTreeSet::new(),
+    })
+}
+
+/// What is decided before a backup is written.
+struct Plan {
+    made_at: UnixMs,
+    all_files: bool,
+    /// The files without which the backup must not get its name.
+    required: BTreeSet<FileId>,
+}
+
+impl Plan {
+    fn check(&self, files: &BTreeSet<FileId>, file: &str) -> Result<(), Failure> {
+        match FileTotal::of(self.required.difference(files)) {
+            FileTotal { count: 0, .. } => Ok(()),
+            FileTotal { count, bytes } => {
+                let (file, size) = (file.to_owned(), size_text(bytes));
+                Err(BackupProblem::BackupHasMoreFiles { file, count, size }.into())
+            }
+        }
+    }
+}
+
+fn write(
+    profile: &dyn ProfileFiles,
+    keys: &ProfileKeys,
+    mut archive: Box<dyn ArchiveWriter>,
+    plan: &Plan,
+    progress: &Progress,
+) -> Result<BackupView, Failure> {
+    let author = AuthorId(profile.public_key(&keys.identity_secret)?);
+    let mut snapshot = profile.snapshot(&keys.database_key, author, progress)?;
+    for group in &mut snapshot.groups {
+        // A ticket would let a finder of the file in, and is of no use in a restored profile.
+        let secrets = &mut group.secrets;
+        secrets.retain(|secret| !matches!(secret.name, GroupSecretName::Ticket(_)));
+    }
+    let contents = BackupContents {
+        made_at: plan.made_at,
+        device: DeviceId(profile.public_key(&keys.device_key)?),
+        identity: keys.identity_secret.clone(),
+        groups: snapshot.groups,
+    };
+    let file = archive.name();
+    let inventory = Inventory::new(&snapshot.files, &snapshot.own_uses);
+    let mut packer = Packer::new(profile, inventory.to_back_up(plan.all_files));
+    plan.check(packer.waiting(), &file)?;
+    let packed_bytes = packer.bytes();
+    let file_bytes = archive.write(
+        &contents,
+        (&mut snapshot.database, snapshot.bytes),
+        (&mut packer, packed_bytes),
+        progress,
+    )?;
+    // Free the room of the copy before the slow check.
+    drop(snapshot.database);
+    let (included, mut unpacker) = (packer.finish(), Unpacker::checking());
+    // A file may have turned out to be damaged.
+    plan.check(&included, &file)?;
+    let read = archive.read_back(&mut unpacker, progress)?;
+    if read.is_some_and(|read| read != contents || unpacker.finish().as_ref() != Some(&included)) {
+        return Err(BackupProblem::BackupNotKept { file }.into());
+    }
+    archive.publish()?;
+    Ok(BackupView {
+        file,
+        file_bytes,
+        made_at: plan.made_at,
+        missing_keys: Vec::new(),
+        files: inventory.summary(&included),
+    })
+}

@@ -1,0 +1,98 @@
+//! The sealed file of a backup.
+//!
+//! An archive knows its location and where its passphrase comes from. Its methods block, and may ask
+//! a user for the passphrase.
+
+use std::io::{Read, Write};
+
+use crate::{catalogue::failure::Failure, ports::BackupContents, use_cases::operations::Progress};
+
+/// Opens archives by file name, for a caller that has the passphrase at hand.
+pub trait Archives: Send + Sync {
+    /// Prepares to write a file that does not exist yet.
+    ///
+    /// # Errors
+    /// If the name is that of no regular file, or the passphrase is empty.
+    fn create(&self, file: &str, passphrase: &str) -> Result<Box<dyn ArchiveWriter>, Failure>;
+
+    /// Opens a file and checks its header.
+    ///
+    /// # Errors
+    /// If it is missing or no backup.
+    fn open(&self, file: &str, passphrase: &str) -> Result<Box<dyn ArchiveReader>, Failure>;
+}
+
+/// An archive that is to be written. Dropping it before `publish` leaves no file.
+pub trait ArchiveWriter: Send {
+    /// Its name in messages.
+    fn name(&self) -> String;
+
+    /// Checks, without asking or changing anything, that the archive may be written.
+    ///
+    /// # Errors
+    /// If its name is taken, or the location is not writable.
+    fn check(&self) -> Result<(), Failure>;
+
+    /// Obtains the passphrase and opens the output. Comes before `write`.
+    ///
+    /// # Errors
+    /// If there is no passphrase, or the output does not open.
+    fn begin(&mut self) -> Result<(), Failure>;
+
+    /// Writes the packed files of the backup that `publish` would replace. Comes after `begin`. Returns
+    /// `false` if there is no such backup, or it has no files, or it is damaged.
+    ///
+    /// # Errors
+    /// If that backup may have files and does not open, or `progress` is cancelled.
+    fn read_replaced(&self, files: &mut dyn Write, progress: &Progress) -> Result<bool, Failure>;
+
+    /// Seals the contents, the database and the packed files, each given with its length. The files may
+    /// be empty. Returns the size of the archive.
+    ///
+    /// # Errors
+    /// If the disk fails, or `progress` is cancelled.
+    fn write(
+        &mut self,
+        contents: &BackupContents,
+        database: (&mut dyn Read, u64),
+        files: (&mut dyn Read, u64),
+        progress: &Progress,
+    ) -> Result<u64, Failure>;
+
+    /// Reads and authenticates all that was written, and writes the packed files. `None` for a pipe,
+    /// which cannot be read back.
+    ///
+    /// # Errors
+    /// If it does not open, or `progress` is cancelled.
+    fn read_back(
+        &mut self,
+        files: &mut dyn Write,
+        progress: &Progress,
+    ) -> Result<Option<BackupContents>, Failure>;
+
+    /// Gives the archive its name.
+    ///
+    /// # Errors
+    /// If the name was taken meanwhile.
+    fn publish(self: Box<Self>) -> Result<(), Failure>;
+}
+
+/// An archive whose header is valid.
+pub trait ArchiveReader: Send {
+    /// Its name in messages.
+    fn name(&self) -> String;
+
+    /// Its size.
+    fn file_bytes(&self) -> u64;
+
+    /// Unlocks it, authenticates all of it, and writes its database and its packed files.
+    ///
+    /// # Errors
+    /// If the passphrase is wrong, the archive is damaged, or `progress` is cancelled.
+    fn extract(
+        self: Box<Self>,
+        database: &mut dyn Write,
+        files: &mut dyn Write,
+        progress: &Progress,
+    ) -> Result<BackupContents, Failure>;
+}

@@ -1,0 +1,69 @@
+//! Which files a backup holds: those that the user posted from any device, and the kept ones.
+//!
+//! Other files can be fetched again, and would make a backup as large as the ceiling for files. They
+//! are in it only if the user asks for all.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{FileId, file::PieceSet};
+
+use crate::{
+    ports::{FileChange, FileKey, FileRecord, FileStatus, FileUse},
+    use_cases::last_copies::{files_where, own_files},
+    views::{BackupFilesView, FileTotal},
+};
+
+/// The files of a profile, as a backup sorts them.
+pub(super) struct Inventory {
+    /// Whether they are here or not.
+    own_or_kept: BTreeSet<FileId>,
+    whole: BTreeSet<FileId>,
+}
+
+impl Inventory {
+    /// `own_uses` are the uses by the user's author.
+    pub(super) fn new(records: &[FileRecord], own_uses: &[FileUse]) -> Self {
+        Self {
+            own_or_kept: &own_files(records, own_uses) | &files_where(records, |one| one.is_kept),
+            whole: files_where(records, FileRecord::is_whole),
+        }
+    }
+
+    /// The files that belong into a backup.
+    pub(super) fn to_back_up(&self, all_files: bool) -> BTreeSet<FileId> {
+        match all_files {
+            true => self.whole.clone(),
+            false => &self.whole & &self.own_or_kept,
+        }
+    }
+
+    /// What a backup with the files `included` holds and lacks. `None` if there is nothing to say.
+    pub(super) fn summary(&self, included: &BTreeSet<FileId>) -> Option<BackupFilesView> {
+        let others = FileTotal::of(included.difference(&self.own_or_kept));
+        let summary = BackupFilesView {
+            included: FileTotal::of(included.intersection(&self.own_or_kept)),
+            others: (others.count > 0).then_some(others),
+            left_out: FileTotal::of((&self.whole - &self.own_or_kept).difference(included)),
+            missing: FileTotal::of(self.own_or_kept.difference(included)),
+        };
+        (summary != BackupFilesView::default()).then_some(summary)
+    }
+}
+
+/// The changes after which the records claim no bytes but those of `included`.
+pub(super) fn changes_after_restore(
+    records: &[FileRecord],
+    included: &BTreeSet<FileId>,
+) -> Vec<(FileKey, FileChange)> {
+    let change = |record: &FileRecord| {
+        let FileRecord { key, status, .. } = *record;
+        match status {
+            FileStatus::Whole if !included.contains(&key.file) => Some((key, FileChange::Lose)),
+            FileStatus::Wanted | FileStatus::Stopped => {
+                Some((key, FileChange::Progress(PieceSet::empty(key.file))))
+            }
+            FileStatus::Whole | FileStatus::Evicted => None,
+        }
+    };
+    records.iter().filter_map(change).collect()
+}

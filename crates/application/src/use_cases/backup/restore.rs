@@ -1,0 +1,294 @@
+//! Restoring a profile from a backup.
+//!
+//! Owns the order: the database and the files are staged, and published last. Until then the profile is empty for
+//! everybody else, and the restore can be repeated. Must never touch a profile that was used, and never
+//! give a device the keys of another one.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashMap},
+    sync::Arc,
+};
+
+use kukuri_domain::{
+    AuthorId, DeviceId, PeerId, TopicId, TopicName,
+    topic::{GroupId, Visibility},
+};
+use kukuri_protocol::membership::{Me, Membership};
+
+use super::{
+    files::{self, Inventory},
+    packing::Unpacker,
+};
+use crate::{
+    catalogue::{failure::Failure, problems::BackupProblem},
+    engine::Roster,
+    ports::{
+        BackupContents, Clock, EventStore, FileUseQuery, GroupChange, StoreError, StoredGroup,
+        TopicBook,
+    },
+    use_cases::{
+        backup::ArchiveReader,
+        devices::{device_names, record_lost},
+        keys::{import_identity, of_setup, random_secret},
+        operations::Progress,
+        profile::{ProfileFiles, StagedDatabase},
+    },
+    views::{AuthorView, BackupView, EarlierDeviceView, Loss, OpenedBackupView, RestoredView},
+};
+
+/// Which existing profile a restore or a pairing may replace.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Replace {
+    /// None.
+    Never,
+    /// One that was created but never used, as at the window's first start.
+    Unused,
+}
+
+impl Replace {
+    pub(crate) async fn allows(self, profile: &dyn ProfileFiles) -> Result<bool, Failure> {
+        match self {
+            Self::Never => profile
+                .state()
+                .map(|state| !state.has_database && !state.has_old_vault),
+            Self::Unused => profile.is_unused().await,
+        }
+    }
+}
+
+/// Refuses a profile that a restore must not replace.
+///
+/// # Errors
+/// [`Code::ProfileExists`](crate::Code::ProfileExists).
+pub async fn check_restorable(profile: &dyn ProfileFiles, replace: Replace) -> Result<(), Failure> {
+    match replace.allows(profile).await? {
+        true => Ok(()),
+        false => Err(exists(profile)),
+    }
+}
+
+fn exists(profile: &dyn ProfileFiles) -> Failure {
+    let (profile, folder) = (profile.name(), profile.folder());
+    BackupProblem::ProfileExists { profile, folder }.into()
+}
+
+/// An opened backup whose database is staged. Dropping it leaves the profile as it was.
+pub struct Restore {
+    profile: Arc<dyn ProfileFiles>,
+    contents: BackupContents,
+    author: AuthorId,
+    // These two are dropped before `database` deletes their file.
+    store: Arc<dyn EventStore>,
+    book: Arc<dyn TopicBook>,
+    database: Box<dyn StagedDatabase>,
+    clock: Arc<dyn Clock>,
+    names: HashMap<GroupId, TopicName>,
+    /// The backup itself, which becomes the profile's last one.
+    backup: BackupView,
+}
+
+impl Restore {
+    /// Opens a backup and stages its database and its files. The caller holds the profile's lock.
+    ///
+    /// # Errors
+    /// [`Failure`]; then nothing has changed.
+    pub async fn open(
+        profile: Arc<dyn ProfileFiles>,
+        replace: Replace,
+        archive: Box<dyn ArchiveReader>,
+        clock: Arc<dyn Clock>,
+        progress: &Progress,
+    ) -> Result<Self, Failure> {
+        check_restorable(profile.as_ref(), replace).await?;
+        let (file, file_bytes) = (archive.name(), archive.file_bytes());
+        let mut database = profile.stage_database();
+        let damaged = BackupProblem::BackupDamaged { file: file.clone() };
+        let extracting = progress.blocking(move |progress| {
+            let mut unpacker = Unpacker::staging(database.files());
+            let contents = archive.extract(&mut database, &mut unpacker, progress)?;
+            let included = unpacker.finish().ok_or(damaged)?;
+            database.finish_snapshot()?;
+            Ok((contents, included, database))
+        });
+        let (contents, included, mut database) = extracting.await?;
+        let author = AuthorId(profile.public_key(&contents.identity)?);
+        // An interrupted restore leaves keys behind. Only a backup of the same author continues it.
+        let is_other = profile.state()?.author.is_some_and(|known| known != author);
+        if replace == Replace::Never && is_other {
+            return Err(exists(profile.as_ref()));
+        }
+        let (store, book) = database.open().await?;
+        let records = store.all_file_records(None).await?;
+        let own_uses = store.file_uses(FileUseQuery::By(author)).await?;
+        let changes = files::changes_after_restore(&records, &included);
+        store.change_files(changes).await?;
+        let joined = book.joined().await?;
+        let names = joined.into_iter().map(|topic| (topic.id, topic.name));
+        let names: BTreeMap<TopicId, TopicName> = names.collect();
+        let groups = contents.groups.iter().map(|group| group.group);
+        let names = groups.filter_map(|id| Some((id, names.get(&id.local_id())?.clone())));
+        Ok(Self {
+            profile,
+            names: names.collect(),
+            backup: BackupView {
+                file,
+                file_bytes,
+                made_at: contents.made_at,
+                missing_keys: Vec::new(),
+                files: Inventory::new(&records, &own_uses).summary(&included),
+            },
+            contents,
+            author,
+            store,
+            book,
+            database,
+            clock,
+        })
+    }
+
+    /// What the backup holds.
+    ///
+    /// # Errors
+    /// [`Failure`] when the database cannot be read.
+    pub async fn view(&self) -> Result<OpenedBackupView, Failure> {
+        let mut view = OpenedBackupView {
+            author: self.author_view().await?,
+            made_at: self.contents.made_at,
+            topics: 0,
+            private_topics: 0,
+            posts: 0,
+            devices: self.devices().await?,
+            files: self.backup.files,
+        };
+        let joined = self.book.joined().await?;
+        for topic in joined.iter().filter(|topic| !topic.name.is_of_devices()) {
+            view.topics += 1;
+            view.private_topics += u32::from(topic.visibility == Visibility::Private);
+            view.posts += self.store.summary(topic.id, self.author).await?.posts;
+        }
+        Ok(view)
+    }
+
+    async fn author_view(&self) -> Result<AuthorView, Failure> {
+        let stored = self.store.profile(self.author).await?;
+        Ok(AuthorView {
+            pubkey: self.author,
+            name: stored.and_then(|stored| stored.profile.name().map(str::to_owned)),
+        })
+    }
+
+    /// The earlier devices of this person that can read private topics.
+    ///
+    /// # Errors
+    /// [`Failure`] when the database cannot be read.
+    pub async fn devices(&self) -> Result<Vec<EarlierDeviceView>, Failure> {
+        let mut devices: BTreeMap<(DeviceId, PeerId), Vec<TopicName>> = BTreeMap::new();
+        for group in self.book.groups().await? {
+            let Some(name) = self.names.get(&group.group) else {
+                continue;
+            };
+            // A join that still waits has no log.
+            let Some(roster) = Roster::stored(group, self.contents.made_at) else {
+                continue;
+            };
+            for own in roster.state.places_of(self.author) {
+                let topics = devices.entry((own.device, own.endpoint)).or_default();
+                let name = shown(name).filter(|name| !topics.contains(name));
+                topics.extend(name);
+            }
+        }
+        // A profile that has lost only its database is still the same device.
+        let this = self.profile.state()?.device;
+        devices.retain(|(device, _), _| Some(*device) != this);
+        let names = device_names(self.book.as_ref()).await?;
+        let devices = devices
+            .into_iter()
+            .map(|((device, peer_id), topics)| EarlierDeviceView {
+                peer_id,
+                device,
+                name: names.get(&device).cloned(),
+                made_backup: device == self.contents.device,
+                topics,
+            });
+        Ok(devices.collect())
+    }
+
+    /// Makes the keys of this device, adds it to the private topics, removes the lost devices, and
+    /// publishes the database. `lost` are some of [`devices`](Self::devices). The profile remembers them,
+    /// and its node removes them wherever it gets a key later.
+    ///
+    /// # Errors
+    /// [`Failure`]; then the same backup can be restored again.
+    pub async fn finish(
+        self,
+        lost: &[EarlierDeviceView],
+        loss: Loss,
+    ) -> Result<RestoredView, Failure> {
+        check_restorable(self.profile.as_ref(), Replace::Unused).await?;
+        let vault = self.profile.choose_vault().await?;
+        let is_new = self.profile.state()?.author.is_none();
+        let imported = import_identity(vault.as_ref(), is_new, self.contents.identity.clone());
+        let imported = imported.await;
+        let (keys, _) = imported.map_err(|error| of_setup(vault.kind(), &error))?;
+        let me = self.profile.record_keys(&keys)?;
+        self.database.unlock(&keys.database_key);
+        let mut restored = RestoredView {
+            author: self.author_view().await?,
+            made_at: self.contents.made_at,
+            topics: Vec::new(),
+            closed: Vec::new(),
+            lost: lost.iter().map(|device| device.peer_id).collect(),
+            files: self.backup.files,
+        };
+        for group in &self.contents.groups {
+            let learned = GroupChange {
+                learned: group.secrets.clone(),
+                ..GroupChange::new(group.group)
+            };
+            self.book.change_group(learned).await?;
+        }
+        let now = self.clock.now();
+        let lost = Vec::from_iter(lost.iter().map(|one| (one.device, one.peer_id)));
+        if !lost.is_empty() {
+            record_lost(self.book.as_ref(), &lost, loss, now.unix).await?;
+        }
+        let lost: BTreeSet<DeviceId> = lost.into_iter().map(|(device, _)| device).collect();
+        for group in self.book.groups().await? {
+            // A topic that was left needs no device.
+            let Some(name) = self.names.get(&group.group) else {
+                continue;
+            };
+            let mut membership = membership(me, group)?;
+            match membership.restore(&lost, now) {
+                Ok(change) => {
+                    self.book.change_group(change).await?;
+                }
+                Err(refused) => {
+                    tracing::info!(%refused, "the backup does not open a private topic")
+                }
+            }
+            match membership.is_in() {
+                true => restored.topics.extend(shown(name)),
+                false => restored.closed.extend(shown(name)),
+            }
+        }
+        restored.topics.sort();
+        restored.closed.sort();
+        self.store.close().await?;
+        self.database.publish()?;
+        self.profile.record_backup(&self.backup);
+        Ok(restored)
+    }
+}
+
+fn membership(me: Me, group: StoredGroup) -> Result<Membership, Failure> {
+    let cause = "the log of a private topic does not fit together";
+    let seed = random_secret().map_err(|error| Failure::from(&error))?;
+    let membership = Membership::stored(me, group, &seed);
+    Ok(membership.ok_or_else(|| StoreError::Corrupt(cause.into()))?)
+}
+
+/// The name for users, who never see the devices' topic.
+fn shown(name: &TopicName) -> Option<TopicName> {
+    (!name.is_of_devices()).then(|| name.clone())
+}

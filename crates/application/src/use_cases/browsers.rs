@@ -1,0 +1,212 @@
+//! The browsers that show this node: signing in and out, their sessions, and when the port is open.
+//!
+//! A browser is a screen of the node, and holds no key of the person. The port is open while the
+//! configuration names it, a browser is signed in, or a code is open. Must never keep a cookie or a token
+//! on the disk, only their hashes.
+
+mod offers;
+mod ports;
+mod push;
+mod repeats;
+mod secret;
+mod sessions;
+mod sign_in;
+#[cfg(test)]
+mod tests;
+
+use std::{
+    collections::HashMap,
+    sync::{Arc, OnceLock},
+    time::Duration,
+};
+
+use tokio::{
+    sync::{MappedMutexGuard, Mutex, MutexGuard, watch},
+    time::sleep,
+};
+
+use crate::{
+    Failure,
+    catalogue::problems::BrowserProblem,
+    ports::Clock,
+    views::{BrowserId, WebObservation, WebReach},
+};
+use offers::Offers;
+pub use ports::{
+    BrowserRecord, BrowserStore, JournalEntry, PushError, PushService, WebAddress, WebListener,
+};
+use push::PendingAlerts;
+pub use repeats::RequestKey;
+use sessions::Session;
+pub use sessions::{Attendance, Credentials};
+pub use sign_in::SignInStep;
+
+/// The adapters for browsers.
+#[derive(Clone)]
+pub struct BrowserServices {
+    /// Where the sessions are.
+    pub store: Arc<dyn BrowserStore>,
+    /// The port; `None` without a node.
+    pub listener: Option<Arc<dyn WebListener>>,
+    /// Sends notifications; `None` without a node.
+    pub push: Option<Arc<dyn PushService>>,
+}
+
+/// The browsers of a profile.
+pub(crate) struct Browsers {
+    services: BrowserServices,
+    clock: Arc<dyn Clock>,
+    /// Set once the node serves browsers. A node that ends with its command never does.
+    is_serving: OnceLock<()>,
+    /// Read from the store at the first use.
+    state: Mutex<Option<State>>,
+    /// Signals each change of the records or the offers.
+    changes: watch::Sender<()>,
+}
+
+#[derive(Default)]
+struct State {
+    records: Vec<BrowserRecord>,
+    sessions: HashMap<BrowserId, Arc<Session>>,
+    offers: Offers,
+}
+
+impl Browsers {
+    pub(crate) fn new(services: BrowserServices, clock: Arc<dyn Clock>) -> Self {
+        Self {
+            services,
+            clock,
+            is_serving: OnceLock::new(),
+            state: Mutex::default(),
+            changes: watch::Sender::new(()),
+        }
+    }
+
+    /// Begins to serve browsers, and opens the port if any needs it.
+    ///
+    /// # Errors
+    /// Those of [`WebListener::listen`] if the port is configured. Otherwise the node goes on without it.
+    pub(crate) async fn serve(&self) -> Result<(), Failure> {
+        self.is_serving.get_or_init(|| ());
+        let opened = async { self.adjust_port(&*self.state().await?).await };
+        let opened = opened.await;
+        self.changes.send_replace(());
+        match opened {
+            Err(failure) if !self.listener()?.is_configured() => {
+                tracing::warn!(why = %failure.in_one_line(), "failed to serve the signed-in browsers");
+                Ok(())
+            }
+            opened => opened,
+        }
+    }
+
+    /// Ends codes when their time is over, and sends push messages for the alerts that `subscribe` returns.
+    pub(crate) async fn run(self: Arc<Self>, subscribe: impl Fn() -> PendingAlerts) {
+        tokio::join!(self.end_offers(), self.send_notices(subscribe));
+    }
+
+    async fn end_offers(&self) {
+        let mut changes = self.changes.subscribe();
+        loop {
+            let next_end = {
+                let state = self.state.lock().await;
+                state.as_ref().and_then(|state| state.offers.next_end())
+            };
+            let left = next_end.map(|end| end.0.saturating_sub(self.clock.now().unix.0));
+            tokio::select! {
+                // The sender lives as long as `self`.
+                _ = changes.changed() => continue,
+                () = sleep(Duration::from_millis(left.unwrap_or(0))), if left.is_some() => {}
+            }
+            if let Ok(mut state) = self.state().await {
+                state.offers.remove_ended(self.clock.now().unix);
+                self.narrow_port(&state).await;
+                self.changes.send_replace(());
+            }
+        }
+    }
+
+    /// The port for `doctor`; `None` if nobody needs it.
+    ///
+    /// # Errors
+    /// Why it cannot be opened, or could not be with these settings.
+    pub(crate) async fn observe(&self) -> Result<Option<WebObservation>, Failure> {
+        let Ok(listener) = self.listener() else {
+            return Ok(None);
+        };
+        self.adjust_port(&*self.state().await?).await?;
+        listener.observe().await
+    }
+
+    /// Opens the port as far as the browsers and codes need it, or closes it.
+    async fn adjust_port(&self, state: &State) -> Result<(), Failure> {
+        let Ok(listener) = self.listener() else {
+            return Ok(());
+        };
+        let of_browsers = signed_in(&state.records).map(|record| record.reach);
+        let configured = listener.is_configured().then_some(WebReach::Network);
+        let needed = of_browsers.chain(state.offers.reaches()).chain(configured);
+        match needed.max() {
+            Some(reach) => {
+                let may_move = signed_in(&state.records).next().is_none();
+                listener.listen(reach, may_move).await?
+            }
+            None => listener.close().await,
+        }
+        Ok(())
+    }
+
+    /// Adjusts the port after something has ended. That stays ended if this fails.
+    async fn narrow_port(&self, state: &State) {
+        if let Err(failure) = self.adjust_port(state).await {
+            tracing::warn!(why = %failure.in_one_line(), "failed to adjust the port for browsers");
+        }
+    }
+
+    fn listener(&self) -> Result<&dyn WebListener, Failure> {
+        let listener = self.is_serving.get().and(self.services.listener.as_deref());
+        Ok(listener.ok_or(BrowserProblem::NoLastingNode)?)
+    }
+
+    async fn state(&self) -> Result<MappedMutexGuard<'_, State>, Failure> {
+        let mut state = self.state.lock().await;
+        if state.is_none() {
+            let records = self.services.store.load().await?;
+            state.get_or_insert_default().records = records;
+        }
+        Ok(MutexGuard::map(state, Option::get_or_insert_default))
+    }
+
+    /// Changes the records, on the disk first.
+    async fn update<T>(
+        &self,
+        state: &mut State,
+        change: impl FnOnce(&mut Vec<BrowserRecord>) -> Result<T, Failure>,
+    ) -> Result<T, Failure> {
+        let mut records = state.records.clone();
+        let result = change(&mut records)?;
+        self.services.store.save(&records).await?;
+        state.records = records;
+        self.changes.send_replace(());
+        Ok(result)
+    }
+
+    /// Changes the record of one browser.
+    async fn update_record(
+        &self,
+        browser: &BrowserId,
+        change: impl FnOnce(&mut BrowserRecord),
+    ) -> Result<(), Failure> {
+        let change = |records: &mut Vec<BrowserRecord>| {
+            let record = records.iter_mut().find(|record| record.id == *browser);
+            let record = record.filter(|record| record.is_signed_in());
+            change(record.ok_or(BrowserProblem::SignedOut)?);
+            Ok(())
+        };
+        self.update(&mut *self.state().await?, change).await
+    }
+}
+
+fn signed_in(records: &[BrowserRecord]) -> impl Iterator<Item = &BrowserRecord> {
+    records.iter().filter(|record| record.is_signed_in())
+}

@@ -1,0 +1,142 @@
+//! What serving browsers needs of the system: a place for sessions, a TCP port, and push services.
+
+use async_trait::async_trait;
+use kukuri_domain::{EventId, TopicId, UnixMs};
+use serde::{Deserialize, Serialize};
+use thiserror::Error;
+
+use crate::{
+    Failure,
+    views::{BrowserId, PushForm, WebObservation, WebReach},
+};
+
+/// A signed-in browser. It holds nothing with which one could sign in.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BrowserRecord {
+    /// Its id.
+    pub id: BrowserId,
+    /// The user's name for it, unique among the browsers.
+    pub name: String,
+    /// What it calls itself.
+    pub agent: String,
+    /// Where the port must be open for it.
+    pub reach: WebReach,
+    /// BLAKE3 of its cookie, in hexadecimal.
+    pub cookie_hash: String,
+    /// BLAKE3 of its token, in hexadecimal.
+    pub token_hash: String,
+    /// When it signed in.
+    pub signed_in_at: UnixMs,
+    /// When it last made a request, to within minutes.
+    pub last_used_at: UnixMs,
+    /// The invites that it made.
+    pub invites: Vec<(TopicId, EventId)>,
+    /// Its latest posts, oldest first.
+    pub journal: Vec<JournalEntry>,
+    /// Where it gets notifications while its page is closed.
+    pub push: Option<PushForm>,
+}
+
+impl BrowserRecord {
+    /// Whether it has a session. One without is kept for its invites, and has no hashes.
+    pub fn is_signed_in(&self) -> bool {
+        !self.cookie_hash.is_empty()
+    }
+}
+
+/// The event that was signed for a request. It is recorded before the event is stored.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JournalEntry {
+    /// The id that the page gave the request.
+    pub request: String,
+    /// The topic.
+    pub topic: TopicId,
+    /// The event.
+    pub event: EventId,
+}
+
+/// Keeps the signed-in browsers of a profile. They are in no backup and on no other device.
+#[async_trait]
+pub trait BrowserStore: Send + Sync {
+    /// The records as they were last saved; none for a profile that never had any.
+    ///
+    /// # Errors
+    /// When they cannot be read.
+    async fn load(&self) -> Result<Vec<BrowserRecord>, Failure>;
+
+    /// Replaces all records. When it returns `Ok`, they are on the disk.
+    ///
+    /// # Errors
+    /// [`Code::DiskFull`](crate::Code::DiskFull) and its kin; then the earlier ones stay.
+    async fn save(&self, records: &[BrowserRecord]) -> Result<(), Failure>;
+}
+
+/// Where a browser finds the page.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WebAddress {
+    /// The origin, without a final slash.
+    pub url: String,
+    /// SHA-256 of the certificate, if it is self-signed.
+    pub fingerprint: Option<String>,
+    /// Whether only this machine reaches it.
+    pub is_local: bool,
+}
+
+/// The TCP port for browsers.
+#[async_trait]
+pub trait WebListener: Send + Sync {
+    /// Whether the configuration names its address. It then stays open, and `reach` means nothing.
+    fn is_configured(&self) -> bool;
+
+    /// Opens the port or changes its reach. Open connections stay.
+    /// With `may_move`, no session belongs to the port's number, so a taken one is given up.
+    ///
+    /// # Errors
+    /// When the port is taken, the certificate is unusable, or the program has no page.
+    async fn listen(&self, reach: WebReach, may_move: bool) -> Result<(), Failure>;
+
+    /// Closes the port. Requests that are under way may finish; this does not wait for them.
+    async fn close(&self);
+
+    /// The address for a browser with this reach; `None` while the port is closed.
+    async fn address(&self, reach: WebReach) -> Option<WebAddress>;
+
+    /// Looks at the port, the certificate and the public address; `None` while the port is closed.
+    ///
+    /// # Errors
+    /// While the port is closed: the setting that would keep it from opening.
+    async fn observe(&self) -> Result<Option<WebObservation>, Failure>;
+}
+
+/// Why a push message was not delivered.
+#[derive(Debug, Clone, PartialEq, Eq, Error)]
+pub enum PushError {
+    /// The subscription has ended.
+    #[error("the subscription has ended")]
+    Gone,
+    /// Its keys are malformed, or its address is no public `https:` address.
+    #[error("{0}")]
+    Refused(String),
+    /// The service is unreachable, or reports an error.
+    #[error("{0}")]
+    Failed(String),
+}
+
+/// Sends Web Push messages.
+#[async_trait]
+pub trait PushService: Send + Sync {
+    /// The key by which push services know this node (RFC 8292), in base64url.
+    fn public_key(&self) -> String;
+
+    /// Checks the form of a subscription. It sends nothing.
+    ///
+    /// # Errors
+    /// [`PushError::Refused`].
+    fn check(&self, subscription: &PushForm) -> Result<(), PushError>;
+
+    /// Encrypts a message for the browser, and hands it to its push service.
+    ///
+    /// # Errors
+    /// [`PushError`].
+    async fn send(&self, subscription: &PushForm, message: Vec<u8>) -> Result<(), PushError>;
+}

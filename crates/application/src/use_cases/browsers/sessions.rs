@@ -1,0 +1,257 @@
+//! The signed-in browsers: recognising, naming and signing out.
+
+use std::sync::Arc;
+
+use kukuri_domain::{EventId, TopicId};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio_util::sync::CancellationToken;
+
+use super::{Browsers, State, repeats::Answers, secret, signed_in};
+use crate::{
+    Failure,
+    catalogue::problems::BrowserProblem,
+    use_cases::browsers::BrowserRecord,
+    views::{BrowserId, BrowserView, BrowsersView, WebReach, one_line},
+};
+
+pub(super) const BROWSERS_MAX: usize = 32;
+
+/// Event streams of one browser: one for each visible window.
+pub(super) const STREAMS_MAX: usize = 8;
+
+const NAME_CHARS_MAX: usize = 64;
+
+/// Invites of one browser that are remembered.
+const INVITES_MAX: usize = 256;
+
+/// How old the stored time of the last use may be.
+const LAST_USE_MS: u64 = 5 * 60 * 1_000;
+
+/// The two secrets of a session.
+#[derive(Clone)]
+pub struct Credentials {
+    /// For the cookie. Browsers send it to every port of the host.
+    pub cookie: String,
+    /// For the page's storage, which belongs to one origin.
+    pub token: String,
+}
+
+/// What the node knows of a session while it runs.
+pub(super) struct Session {
+    pub(super) answers: Answers,
+    signed_out: CancellationToken,
+    streams: Arc<Semaphore>,
+}
+
+impl Default for Session {
+    fn default() -> Self {
+        Self {
+            answers: Answers::default(),
+            signed_out: CancellationToken::new(),
+            streams: Arc::new(Semaphore::new(STREAMS_MAX)),
+        }
+    }
+}
+
+/// Counts a browser as online until it is dropped. An online browser gets no push message.
+#[derive(Debug)]
+pub struct Attendance {
+    _stream: OwnedSemaphorePermit,
+}
+
+impl State {
+    pub(super) fn record(&self, browser: &BrowserId) -> Result<&BrowserRecord, BrowserProblem> {
+        let record = signed_in(&self.records).find(|record| record.id == *browser);
+        record.ok_or(BrowserProblem::SignedOut)
+    }
+
+    pub(super) fn is_online(&self, browser: &BrowserId) -> bool {
+        let session = self.sessions.get(browser);
+        session.is_some_and(|session| session.streams.available_permits() < STREAMS_MAX)
+    }
+
+    pub(super) fn view(&self, record: &BrowserRecord) -> BrowserView {
+        BrowserView {
+            id: record.id.clone(),
+            name: record.name.clone(),
+            agent: record.agent.clone(),
+            signed_in_at: record.signed_in_at,
+            last_used_at: record.last_used_at,
+            is_online: self.is_online(&record.id),
+            has_push: record.push.is_some(),
+            open_invites: record.invites.len(),
+            newcomers: Vec::new(),
+            is_signed_out: !record.is_signed_in(),
+        }
+    }
+}
+
+impl Browsers {
+    /// The browser that has this cookie, and this token if one is given.
+    pub(crate) async fn authenticate(
+        &self,
+        cookie: &str,
+        token: Option<&str>,
+    ) -> Result<BrowserId, Failure> {
+        let (cookie_hash, token_hash) = (secret::hash(cookie), token.map(secret::hash));
+        let is_meant = |record: &&BrowserRecord| {
+            let has_token = |hash: &String| *hash == record.token_hash;
+            record.cookie_hash == cookie_hash && token_hash.as_ref().is_none_or(has_token)
+        };
+        let mut state = self.state().await?;
+        let index = state.records.iter().position(|record| is_meant(&record));
+        let record = &mut state.records[index.ok_or(BrowserProblem::SignedOut)?];
+        let (id, now) = (record.id.clone(), self.clock.now().unix);
+        let before = std::mem::replace(&mut record.last_used_at, now);
+        if before.0 / LAST_USE_MS != now.0 / LAST_USE_MS {
+            // A full disk must not keep a browser from reading.
+            if let Err(failure) = self.services.store.save(&state.records).await {
+                tracing::warn!(why = %failure.in_one_line(), "failed to record a browser's last use");
+            }
+        }
+        Ok(id)
+    }
+
+    pub(super) async fn session(&self, browser: &BrowserId) -> Result<Arc<Session>, Failure> {
+        let mut state = self.state().await?;
+        state.record(browser)?;
+        Ok(state.sessions.entry(browser.clone()).or_default().clone())
+    }
+
+    pub(crate) async fn attend(&self, browser: &BrowserId) -> Result<Attendance, Failure> {
+        let stream = self.session(browser).await?.streams.clone();
+        let full = |_| BrowserProblem::TooManyStreams { limit: STREAMS_MAX };
+        let _stream = stream.try_acquire_owned().map_err(full)?;
+        Ok(Attendance { _stream })
+    }
+
+    /// Returns once the browser is not signed in.
+    pub(crate) async fn signed_out(&self, browser: &BrowserId) {
+        if let Ok(session) = self.session(browser).await {
+            session.signed_out.cancelled().await;
+        }
+    }
+
+    pub(crate) async fn list(&self) -> Result<BrowsersView, Failure> {
+        let state = self.state().await?;
+        let address = match self.listener() {
+            Ok(listener) => listener.address(WebReach::Network).await,
+            Err(_) => None,
+        };
+        Ok(BrowsersView {
+            address: address.map(|address| address.url),
+            browsers: state.records.iter().map(|it| state.view(it)).collect(),
+        })
+    }
+
+    /// The browser with this id or name.
+    pub(crate) async fn find(&self, typed: &str) -> Result<BrowserView, Failure> {
+        let state = self.state().await?;
+        let by_id = state.records.iter().find(|record| record.id.0 == typed);
+        // One that is signed out may have the name of another.
+        let mut records = signed_in(&state.records).chain(&state.records);
+        let by_name = || records.find(|it| is_named(it, typed.trim()));
+        let browser = one_line(typed);
+        let record = by_id.or_else(by_name);
+        Ok(state.view(record.ok_or(BrowserProblem::NoBrowser { browser })?))
+    }
+
+    pub(crate) async fn rename(&self, browser: &BrowserId, name: &str) -> Result<(), Failure> {
+        let rename = |records: &mut Vec<BrowserRecord>| {
+            let index = records.iter().position(|record| record.id == *browser);
+            let index = index.ok_or(BrowserProblem::SignedOut)?;
+            // It may keep its name, in another case.
+            records[index].name.clear();
+            records[index].name = checked_name(name, records)?;
+            Ok(())
+        };
+        self.update(&mut *self.state().await?, rename).await
+    }
+
+    /// Ends a session and its streams. The record stays if the browser has made invites.
+    pub(crate) async fn sign_out(&self, browser: &BrowserId) -> Result<(), Failure> {
+        let mut state = self.state().await?;
+        let sign_out = |records: &mut Vec<BrowserRecord>| {
+            records.retain(|record| record.id != *browser || !record.invites.is_empty());
+            if let Some(record) = records.iter_mut().find(|record| record.id == *browser) {
+                record.cookie_hash.clear();
+                record.token_hash.clear();
+                record.journal.clear();
+                record.push = None;
+            }
+            Ok(())
+        };
+        self.update(&mut state, sign_out).await?;
+        if let Some(session) = state.sessions.remove(browser) {
+            session.signed_out.cancel();
+        }
+        self.narrow_port(&state).await;
+        Ok(())
+    }
+
+    /// Drops the record of a browser that is signed out.
+    pub(crate) async fn forget(&self, browser: &BrowserId) -> Result<(), Failure> {
+        let forget = |records: &mut Vec<BrowserRecord>| {
+            records.retain(|record| record.id != *browser || record.is_signed_in());
+            Ok(())
+        };
+        self.update(&mut *self.state().await?, forget).await
+    }
+
+    /// The invites that a browser has made, open or not.
+    pub(crate) async fn invites(
+        &self,
+        browser: &BrowserId,
+    ) -> Result<Vec<(TopicId, EventId)>, Failure> {
+        let state = self.state().await?;
+        let record = state.records.iter().find(|record| record.id == *browser);
+        Ok(record.map(|it| it.invites.clone()).unwrap_or_default())
+    }
+
+    pub(crate) async fn record_invite(
+        &self,
+        browser: &BrowserId,
+        topic: TopicId,
+        invite: EventId,
+    ) -> Result<(), Failure> {
+        self.update_record(browser, |record| {
+            let excess = record.invites.len().saturating_sub(INVITES_MAX - 1);
+            record.invites.drain(..excess);
+            record.invites.push((topic, invite));
+        })
+        .await
+    }
+}
+
+fn is_named(record: &BrowserRecord, name: &str) -> bool {
+    record.name.to_lowercase() == name.to_lowercase()
+}
+
+/// A name that the user typed.
+pub(super) fn checked_name(name: &str, others: &[BrowserRecord]) -> Result<String, Failure> {
+    let (name, limit) = (name.trim().to_owned(), NAME_CHARS_MAX);
+    if !(1..=limit).contains(&name.chars().count()) || name.contains(char::is_control) {
+        return Err(BrowserProblem::BrowserNameInvalid { limit }.into());
+    }
+    match signed_in(others).any(|other| is_named(other, &name)) {
+        true => Err(BrowserProblem::BrowserNameTaken { name }.into()),
+        false => Ok(name),
+    }
+}
+
+/// The name, with a number if another browser has it.
+pub(super) fn unused_name(name: &str, others: &[BrowserRecord]) -> String {
+    let numbered = (2..).map(|number| format!("{name} {number}"));
+    let mut names = std::iter::once(name.to_owned()).chain(numbered);
+    let unused = names.find(|name| !signed_in(others).any(|other| is_named(other, name)));
+    unused.expect("the numbers outlast the browsers")
+}
+
+/// What a browser calls itself, as one short line.
+pub(super) fn shown_agent(agent: &str) -> String {
+    let agent: String = one_line(agent).chars().take(NAME_CHARS_MAX).collect();
+    match agent.is_empty() {
+        true => "Browser".to_owned(),
+        false => agent,
+    }
+}

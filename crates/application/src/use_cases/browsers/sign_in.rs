@@ -1,0 +1,202 @@
+//! From a code to a session: the user makes a code, a browser redeems it, and the user allows that browser.
+
+use std::time::Duration;
+
+use kukuri_domain::roster::safety_word;
+use tokio::time::{Instant, timeout_at};
+
+use super::{
+    Browsers, Credentials, State,
+    offers::Stage,
+    secret,
+    sessions::{BROWSERS_MAX, checked_name, shown_agent, unused_name},
+};
+use crate::{
+    Failure,
+    catalogue::problems::BrowserProblem,
+    use_cases::browsers::BrowserRecord,
+    views::{BrowserId, BrowserOffer, OfferState, WebReach},
+};
+
+/// How long a browser's question for the answer stays open. Proxies give up after a minute.
+const WAIT_MAX: Duration = Duration::from_secs(25);
+
+/// How far a browser has come.
+#[derive(Clone)]
+pub enum SignInStep {
+    /// The user has yet to allow it.
+    Asking {
+        /// The three words that the node shows too.
+        words: String,
+        /// The secret with which the browser asks for the answer.
+        claim: String,
+    },
+    /// It has a session.
+    SignedIn(Credentials),
+}
+
+impl Browsers {
+    /// Makes a code, and opens the port for it.
+    pub(crate) async fn offer(
+        &self,
+        name: Option<&str>,
+        reach: WebReach,
+        asks: bool,
+    ) -> Result<BrowserOffer, Failure> {
+        let listener = self.listener()?;
+        let mut state = self.state().await?;
+        check_room(&state.records)?;
+        let name = name.map(|name| checked_name(name, &state.records));
+        let now = self.clock.now().unix;
+        let (offer, long, code) = state.offers.add(name.transpose()?, reach, asks, now)?;
+        let (id, expires_at) = (offer.id, offer.ends_at);
+        if let Err(failure) = self.adjust_port(&state).await {
+            state.offers.remove(id);
+            self.narrow_port(&state).await;
+            return Err(failure);
+        }
+        self.changes.send_replace(());
+        let address = listener.address(reach).await.ok_or_else(Failure::closed)?;
+        Ok(BrowserOffer {
+            id,
+            url: format!("{}/#code={long}", address.url),
+            code,
+            expires_at,
+            address: address.url,
+            fingerprint: address.fingerprint,
+            is_local: address.is_local,
+        })
+    }
+
+    pub(crate) async fn offer_state(&self, id: u32) -> Result<OfferState, Failure> {
+        let mut state = self.state().await?;
+        let offer = state.offers.by_id(id, self.clock.now().unix);
+        Ok(match offer.map(|offer| offer.stage.clone()) {
+            Some(Stage::Open) => OfferState::Waiting,
+            Some(Stage::Asking { words, agent }) => OfferState::Asking { words, agent },
+            Some(Stage::SignedIn(browser, _)) => match state.record(&browser) {
+                Ok(record) => OfferState::SignedIn {
+                    browser: state.view(record),
+                },
+                Err(_) => OfferState::Ended,
+            },
+            Some(Stage::Refused) | None => OfferState::Ended,
+        })
+    }
+
+    /// Allows the browser that asks, or ends the code.
+    pub(crate) async fn answer(&self, id: u32, is_allowed: bool) -> Result<(), Failure> {
+        let mut state = self.state().await?;
+        let offer = state.offers.by_id(id, self.clock.now().unix);
+        match (offer.as_ref().map(|offer| offer.stage.clone()), is_allowed) {
+            (Some(Stage::SignedIn(..)), _) => {}
+            (Some(Stage::Asking { agent, .. }), true) => {
+                self.create_session(&mut state, id, agent).await?;
+            }
+            (_, true) => return Err(BrowserProblem::NobodyAsks.into()),
+            (_, false) => {
+                offer.into_iter().for_each(|it| it.stage = Stage::Refused);
+                self.changes.send_replace(());
+                self.narrow_port(&state).await;
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn end_codes(&self) -> Result<usize, Failure> {
+        let mut state = self.state().await?;
+        let ended = state.offers.refuse_all();
+        self.changes.send_replace(());
+        self.narrow_port(&state).await;
+        Ok(ended)
+    }
+
+    /// Uses up a code for a browser.
+    pub(crate) async fn redeem(&self, code: &str, agent: &str) -> Result<SignInStep, Failure> {
+        let mut state = self.state().await?;
+        let offer = state.offers.by_code(code, self.clock.now().unix);
+        let (offer, agent) = (offer.ok_or(BrowserProblem::WrongCode)?, shown_agent(agent));
+        if !offer.asks {
+            let id = offer.id;
+            let credentials = self.create_session(&mut state, id, agent).await?;
+            return Ok(SignInStep::SignedIn(credentials));
+        }
+        let words = rand::random::<[u64; 3]>().map(safety_word).join(" ");
+        let claim = secret::long();
+        offer.claim_hash = Some(secret::hash(&claim));
+        offer.stage = Stage::Asking {
+            words: words.clone(),
+            agent,
+        };
+        Ok(SignInStep::Asking { words, claim })
+    }
+
+    /// Waits a while for the user's answer.
+    pub(crate) async fn await_answer(&self, claim: &str) -> Result<SignInStep, Failure> {
+        let (mut changes, until) = (self.changes.subscribe(), Instant::now() + WAIT_MAX);
+        loop {
+            let stage = {
+                let mut state = self.state().await?;
+                let offer = state.offers.by_claim(claim, self.clock.now().unix);
+                offer.ok_or(BrowserProblem::WrongCode)?.stage.clone()
+            };
+            match stage {
+                Stage::SignedIn(_, credentials) => return Ok(SignInStep::SignedIn(credentials)),
+                Stage::Open | Stage::Refused => return Err(BrowserProblem::SignInRefused.into()),
+                Stage::Asking { words, .. } => {
+                    if timeout_at(until, changes.changed()).await.is_err() {
+                        let claim = claim.to_owned();
+                        return Ok(SignInStep::Asking { words, claim });
+                    }
+                }
+            }
+        }
+    }
+
+    async fn create_session(
+        &self,
+        state: &mut State,
+        offer_id: u32,
+        agent: String,
+    ) -> Result<Credentials, Failure> {
+        let now = self.clock.now().unix;
+        let offer = state.offers.by_id(offer_id, now);
+        let offer = offer.ok_or(BrowserProblem::WrongCode)?;
+        let credentials = Credentials {
+            cookie: secret::long(),
+            token: secret::long(),
+        };
+        let id = BrowserId(format!("{:08x}", rand::random::<u32>()));
+        let record = BrowserRecord {
+            id: id.clone(),
+            name: unused_name(offer.name.as_ref().unwrap_or(&agent), &state.records),
+            agent,
+            reach: offer.reach,
+            cookie_hash: secret::hash(&credentials.cookie),
+            token_hash: secret::hash(&credentials.token),
+            signed_in_at: now,
+            last_used_at: now,
+            invites: Vec::new(),
+            journal: Vec::new(),
+            push: None,
+        };
+        let add = |records: &mut Vec<BrowserRecord>| {
+            check_room(records)?;
+            records.push(record);
+            Ok(())
+        };
+        self.update(state, add).await?;
+        if let Some(offer) = state.offers.by_id(offer_id, now) {
+            offer.stage = Stage::SignedIn(id, credentials.clone());
+        }
+        Ok(credentials)
+    }
+}
+
+fn check_room(records: &[BrowserRecord]) -> Result<(), BrowserProblem> {
+    let limit = BROWSERS_MAX;
+    match super::signed_in(records).count() < limit {
+        true => Ok(()),
+        false => Err(BrowserProblem::TooManyBrowsers { limit }),
+    }
+}

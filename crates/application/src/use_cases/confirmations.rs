@@ -1,0 +1,160 @@
+//! Asks the members of a private topic who are no neighbours whether they have the user's posts.
+//!
+//! Only neighbours send receipts, and a device has about five. Without this, a larger family would seldom see
+//! that everybody has a post. Must never ask in a public topic, nor a device that is not online.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    time::Duration,
+};
+
+use futures_util::future::join_all;
+use kukuri_domain::{EventId, PeerId, TopicId, limits::IDS_PER_FRAME_MAX};
+use tokio::{
+    sync::Notify,
+    time::{Instant, timeout_at},
+};
+
+use crate::{
+    Failure,
+    engine::{Engine, Ports, members},
+    ports::Page,
+};
+
+/// The time that gossip and the neighbours' receipts get before anybody is asked.
+const FIRST_DELAY: Duration = Duration::from_secs(2);
+
+/// The delay doubles up to this while somebody has not confirmed.
+const DELAY_MAX: Duration = Duration::from_secs(64);
+
+/// The devices of one topic that are asked at once.
+const ASKED_MAX: usize = 16;
+
+/// Collects the receipts that do not come by themselves. Cheap to clone.
+#[derive(Clone)]
+pub(crate) struct Confirmations {
+    engine: Engine,
+    ports: Ports,
+    /// The topics with posts of this run that somebody may not have confirmed.
+    open: Arc<Mutex<BTreeMap<TopicId, Round>>>,
+    posted: Arc<Notify>,
+}
+
+/// The next round of questions in a topic.
+#[derive(Clone, Copy)]
+struct Round {
+    at: Instant,
+    /// The rounds since the last post.
+    number: u32,
+}
+
+impl Confirmations {
+    pub(crate) fn new(engine: Engine, ports: Ports) -> Self {
+        Self {
+            engine,
+            ports,
+            open: Arc::default(),
+            posted: Arc::default(),
+        }
+    }
+
+    /// The user has posted in this private topic.
+    pub(crate) fn expect(&self, topic: TopicId) {
+        self.schedule(topic, 0);
+        self.posted.notify_one();
+    }
+
+    /// Asks whenever a round is due, until the future is dropped.
+    pub(crate) async fn run(self) {
+        loop {
+            let next = self.open().values().map(|round| round.at).min();
+            match next {
+                Some(at) => drop(timeout_at(at, self.posted.notified()).await),
+                None => self.posted.notified().await,
+            }
+            for (topic, round) in self.take_due() {
+                match Box::pin(self.ask(topic, round.number)).await {
+                    Ok(true) => self.schedule(topic, round.number.saturating_add(1)),
+                    Ok(false) => {}
+                    Err(failure) => {
+                        tracing::debug!(why = %failure.in_one_line(), "failed to ask for receipts");
+                    }
+                }
+            }
+        }
+    }
+
+    fn schedule(&self, topic: TopicId, number: u32) {
+        let delay = FIRST_DELAY.saturating_mul(2_u32.saturating_pow(number));
+        let at = Instant::now() + delay.min(DELAY_MAX);
+        let mut open = self.open();
+        let round = open.entry(topic).or_insert(Round { at, number });
+        (round.at, round.number) = (round.at.min(at), round.number.min(number));
+    }
+
+    fn take_due(&self) -> BTreeMap<TopicId, Round> {
+        let (now, mut open) = (Instant::now(), self.open());
+        let (due, later) = open.iter().partition(|(_, round)| round.at <= now);
+        *open = later;
+        due
+    }
+
+    /// Asks one device of each person who lacks a receipt. Returns whether there is such a person.
+    async fn ask(&self, id: TopicId, round: u32) -> Result<bool, Failure> {
+        let Some(topic) = self.engine.topic(&id) else {
+            return Ok(false);
+        };
+        let Some(group) = topic.group() else {
+            return Ok(false);
+        };
+        let (store, me) = (&self.ports.store, self.ports.identity.author());
+        let page = Page {
+            author: Some(me),
+            ..Page::newest(IDS_PER_FRAME_MAX as u32)
+        };
+        let mut posts = store.posts(id, page, me).await?;
+        posts.retain(|post| post.deleted_at.is_none());
+        let ids = Vec::from_iter(posts.iter().map(|post| post.event.id()));
+        let receipts = store.receipts(id, ids, u32::MAX).await?;
+        let neighbours = BTreeSet::from_iter(topic.peers().await?.into_iter().map(|peer| peer.id));
+        let people = self.engine.presence().view().await?.people;
+        let online = BTreeSet::from_iter(people.into_iter().flat_map(|one| one.online_devices));
+        let roster = group.roster().await?;
+
+        let (mut is_open, mut questions) = (false, Vec::<(PeerId, Vec<EventId>)>::new());
+        for member in members::members(&roster).members {
+            let mut devices = Vec::from_iter(member.devices.iter().map(|device| device.peer_id));
+            let lacking = receipts
+                .iter()
+                .filter(|(_, got)| !got.iter().any(|one| devices.contains(&one.peer)));
+            let lacking = Vec::from_iter(lacking.map(|(id, _)| *id));
+            if member.author.pubkey == me || lacking.is_empty() {
+                continue;
+            }
+            is_open = roster.is_in;
+            devices.retain(|device| online.contains(device) && !neighbours.contains(device));
+            // Take turns, so that a device that cannot be reached does not hide the others.
+            if let Some(turn) = (round as usize).checked_rem(devices.len()) {
+                questions.push((devices[turn], lacking));
+            }
+        }
+        let first = (round as usize)
+            .saturating_mul(ASKED_MAX)
+            .checked_rem(questions.len());
+        questions.rotate_left(first.unwrap_or(0));
+        questions.truncate(ASKED_MAX);
+        let mut asking = Vec::new();
+        for (peer, ids) in questions {
+            asking.push(topic.confirm_with(peer, ids));
+        }
+        for recorded in join_all(asking).await {
+            recorded?;
+        }
+        Ok(is_open)
+    }
+
+    fn open(&self) -> MutexGuard<'_, BTreeMap<TopicId, Round>> {
+        self.open.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

@@ -1,0 +1,195 @@
+//! What this device remembers about the other devices of its person.
+//!
+//! Owns one record of the profile, which backups carry and no other device can write. Must never forget a
+//! removed device, nor that a device was full.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{DeviceId, PeerId, TopicId, UnixMs, topic::Visibility};
+use kukuri_protocol::safeguard::Safeguard;
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    Failure,
+    ports::{JoinedTopic, StoreError, TopicBook},
+    views::{DeviceKind, Loss},
+};
+
+const KEY: &str = "devices/record";
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Record {
+    /// The devices' topic in use.
+    pub(crate) current: Option<TopicId>,
+    /// That topic, and the earlier ones.
+    pub(crate) topics: BTreeMap<TopicId, TopicRecord>,
+    pub(crate) removed: BTreeMap<DeviceId, Removal>,
+    pub(crate) names: BTreeMap<DeviceId, String>,
+    /// When this device last took part in a pairing.
+    pub(crate) paired_at: Option<UnixMs>,
+}
+
+/// The state of one devices' topic.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct TopicRecord {
+    status: Status,
+    /// A device that is missing here counts as full.
+    pub(crate) kinds: BTreeMap<DeviceId, DeviceKind>,
+    /// The devices that had a place when the topic was last in use.
+    pub(crate) paired: BTreeSet<DeviceId>,
+    /// The items whose change this device has begun to apply, until its `last/` entry is written.
+    pub(crate) applying: BTreeSet<String>,
+    /// Whether the preferences were copied out of the closed topic.
+    pub(crate) has_copied_preferences: bool,
+}
+
+/// Whether the sync trusts a devices' topic.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Status {
+    #[default]
+    Open,
+    /// A full device may be lost. The sync pauses until the node knows.
+    Suspended,
+    /// A full device is lost. Only a pairing resumes the sync.
+    Closed,
+}
+
+/// A removed device.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Removal {
+    pub(crate) endpoint: PeerId,
+    pub(crate) at: UnixMs,
+    /// The user's answers; `None` if the node learned of the removal from a log.
+    pub(crate) loss: Option<Loss>,
+}
+
+impl Record {
+    pub(crate) async fn load(book: &dyn TopicBook) -> Result<Self, Failure> {
+        let Some(bytes) = book.records().await?.remove(KEY) else {
+            return Ok(Self::default());
+        };
+        let record = serde_json::from_slice(&bytes);
+        Ok(record.map_err(|error| StoreError::Corrupt(error.into()))?)
+    }
+
+    /// Applies `change` to the stored record, and stores the result if it differs. The caller orders
+    /// the updates.
+    pub(crate) async fn update<T>(
+        book: &dyn TopicBook,
+        change: impl FnOnce(&mut Self) -> T,
+    ) -> Result<(Self, T), Failure> {
+        let before = Self::load(book).await?;
+        let mut record = before.clone();
+        let outcome = change(&mut record);
+        if record != before {
+            let bytes = serde_json::to_vec(&record).map_err(Failure::unexpected)?;
+            let changes = [(KEY.to_owned(), Some(bytes))];
+            book.change_records(changes.into()).await?;
+        }
+        Ok((record, outcome))
+    }
+
+    pub(crate) fn topic_mut(&mut self, id: TopicId) -> &mut TopicRecord {
+        self.topics.entry(id).or_default()
+    }
+
+    pub(crate) fn status(&self, id: TopicId) -> Status {
+        self.topics
+            .get(&id)
+            .map(TopicRecord::status)
+            .unwrap_or_default()
+    }
+
+    pub(crate) fn kind(&self, id: TopicId, device: DeviceId) -> Option<DeviceKind> {
+        self.topics.get(&id)?.kinds.get(&device).copied()
+    }
+
+    /// The device's kind in every devices' topic that knows it.
+    pub(crate) fn kinds_of(&self, device: DeviceId) -> impl Iterator<Item = DeviceKind> {
+        let topics = self.topics.values();
+        topics.filter_map(move |topic| topic.kinds.get(&device).copied())
+    }
+
+    /// Whether the device was seen as limited, and never as full.
+    pub(crate) fn is_limited(&self, device: DeviceId) -> bool {
+        self.kinds_of(device).next().is_some()
+            && self
+                .kinds_of(device)
+                .all(|kind| kind == DeviceKind::Limited)
+    }
+
+    /// Makes `id` the devices' topic in use, and closes all others.
+    pub(crate) fn switch_to(&mut self, id: TopicId) {
+        for (_, topic) in self.topics.iter_mut().filter(|(other, _)| **other != id) {
+            topic.status = Status::Closed;
+        }
+        let topic = self.topic_mut(id);
+        topic.status = Status::Open;
+        topic.has_copied_preferences = false;
+        self.current = Some(id);
+    }
+
+    /// Records a removal. Of several, the first time and the user's last answers count.
+    pub(crate) fn remove(&mut self, device: DeviceId, removal: Removal) {
+        let known = self.removed.entry(device).or_insert(removal);
+        known.loss = removal.loss.or(known.loss);
+    }
+}
+
+impl TopicRecord {
+    pub(crate) fn status(&self) -> Status {
+        self.status
+    }
+
+    /// Changes the status, unless the topic is closed.
+    pub(crate) fn set_status(&mut self, status: Status) {
+        if Safeguard::CloseDevicesTopic.is_on() && self.status != Status::Closed {
+            self.status = status;
+        }
+    }
+
+    /// Records a device's kind. A full device stays full, because it keeps the key.
+    pub(crate) fn see(&mut self, device: DeviceId, kind: DeviceKind) {
+        let known = self.kinds.entry(device).or_insert(kind);
+        if kind == DeviceKind::Full {
+            *known = kind;
+        }
+    }
+}
+
+impl Removal {
+    pub(crate) fn is_wiped(&self) -> bool {
+        self.loss.is_some_and(|loss| loss.is_wiped)
+    }
+}
+
+/// The devices' topic in use. Closed ones stay joined under the same name.
+pub(crate) async fn current_topic(book: &dyn TopicBook) -> Result<Option<TopicId>, Failure> {
+    current_of(&Record::load(book).await?, book).await
+}
+
+/// The devices' topic whose entries count as preferences. Those of a closed one count only until the node
+/// has copied them.
+pub(crate) async fn preferences_topic(book: &dyn TopicBook) -> Result<Option<TopicId>, Failure> {
+    let record = Record::load(book).await?;
+    let is_copied = |id: &TopicId| {
+        let topic = record.topics.get(id);
+        topic.is_some_and(|topic| topic.has_copied_preferences)
+    };
+    Ok(current_of(&record, book).await?.filter(|id| !is_copied(id)))
+}
+
+async fn current_of(record: &Record, book: &dyn TopicBook) -> Result<Option<TopicId>, Failure> {
+    let joined = devices_topics(book).await?.into_iter();
+    let rank = |topic: &JoinedTopic| (record.current == Some(topic.id), topic.joined_at);
+    Ok(joined.max_by_key(rank).map(|topic| topic.id))
+}
+
+pub(crate) async fn devices_topics(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, Failure> {
+    let mut joined = book.joined().await?;
+    joined.retain(|topic| topic.visibility == Visibility::Private && topic.name.is_of_devices());
+    Ok(joined)
+}

@@ -1,0 +1,460 @@
+//! Sync between the devices of one person.
+//!
+//! Owns the devices' topic, a private topic that only they share. The synced state is a set of entries in
+//! it, so it is replicated and stored like any other entries. Must never share anything with another
+//! person's device.
+
+mod admission;
+mod bookmarks;
+mod checklist;
+mod closing;
+mod descriptions;
+mod entries;
+mod keys;
+mod merge;
+mod names;
+mod overview;
+mod own_keys;
+mod places;
+mod records;
+mod removal;
+mod stored;
+#[cfg(test)]
+mod tests;
+mod topics;
+
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
+
+use kukuri_domain::{DeviceId, EventId, TopicId, TopicKeys, TopicName};
+use tokio::{
+    sync::{Mutex, Notify},
+    time::sleep,
+};
+
+use crate::{
+    Failure,
+    engine::{
+        Engine, EntryWrite, GroupHandle, Ports, Roster, Stopped, TopicHandle,
+        invitations::all_talks,
+    },
+    use_cases::{
+        device_record::{Record, Status},
+        preferences::{self, json, write},
+    },
+    views::{Standing, TopicEvent},
+};
+use entries::{Entries, LAST};
+use merge::{Item, Items, Step, TopicEntry, steps, with_applied};
+use names::NAME;
+use own_keys::{OwnKey, OwnKeys};
+pub(crate) use stored::{
+    change_devices_topic, check_devices_topic, device_names, missing_keys, record_lost,
+};
+
+const WRITES_PER_BATCH: usize = 256;
+
+/// Changes within this time are published together.
+const DEBOUNCE: Duration = Duration::from_millis(100);
+
+/// The delay before an incomplete sync is retried. It doubles each time, up to the maximum.
+const RETRY_DELAY: Duration = Duration::from_secs(2);
+const RETRY_DELAY_MAX: Duration = Duration::from_secs(5 * 60);
+
+/// Syncs this device with the person's other devices. Cheap to clone.
+#[derive(Clone)]
+pub(crate) struct Devices {
+    engine: Engine,
+    ports: Ports,
+    pub(crate) preferences: preferences::Writer,
+    /// Wakes the sync loop.
+    changed: Arc<Notify>,
+    /// Held during a sync, so that no change is applied twice.
+    syncing: Arc<Mutex<()>>,
+    /// Held from a review of the logs until its places and keys are given, so that no removal falls in
+    /// between. Never held while the network is asked.
+    placing: Arc<Mutex<()>>,
+    /// Held while the record changes.
+    recording: Arc<Mutex<()>>,
+    host_name: Option<String>,
+}
+
+/// A private topic that runs, as it was at one moment.
+pub(crate) struct PrivateTopic {
+    pub(crate) topic: TopicHandle,
+    group: GroupHandle,
+    roster: Roster,
+    own: OwnKeys,
+}
+
+impl PrivateTopic {
+    fn id(&self) -> TopicId {
+        self.topic.keys().id
+    }
+
+    fn is_of_devices(&self) -> bool {
+        self.topic.keys().is_of_devices()
+    }
+
+    fn is_in(&self) -> bool {
+        self.roster.standing == Standing::In
+    }
+
+    /// The member keys whose secrets are on this device.
+    fn held_keys(&self) -> impl Iterator<Item = &OwnKey> {
+        self.roster
+            .member_keys
+            .iter()
+            .filter_map(|id| self.own.keys.get(id))
+    }
+
+    /// The statements that another member has yet to hear.
+    fn unheard(&self) -> BTreeSet<EventId> {
+        match self.roster.is_pending {
+            true => self.roster.unheard.clone(),
+            false => BTreeSet::new(),
+        }
+    }
+
+    async fn write_entries(&self, mut writes: Vec<EntryWrite>) -> Result<(), Failure> {
+        while !writes.is_empty() {
+            let next = writes.split_off(WRITES_PER_BATCH.min(writes.len()));
+            self.topic.write_entries(writes).await?;
+            writes = next;
+        }
+        Ok(())
+    }
+}
+
+impl Devices {
+    pub(crate) fn new(engine: Engine, ports: Ports, host_name: Option<&str>) -> Self {
+        Self {
+            preferences: preferences::Writer::new(engine.clone(), ports.clone()),
+            engine,
+            ports,
+            changed: Arc::default(),
+            syncing: Arc::default(),
+            placing: Arc::default(),
+            recording: Arc::default(),
+            // A host name that is no valid name leaves the device unnamed.
+            host_name: host_name.and_then(|name| descriptions::checked_name(name).ok()),
+        }
+    }
+
+    /// Triggers a sync after a local change that emits no event.
+    pub(crate) fn changed(&self) {
+        self.changed.notify_one();
+    }
+
+    /// Syncs after each change and retries with backoff, until the future is dropped.
+    pub(crate) async fn run(self) {
+        self.engine.notify_on(triggers_sync, &self.changed);
+        self.engine.notify_on_log_change(&self.changed);
+        let mut delay = RETRY_DELAY;
+        loop {
+            let is_synced = self.sync_once().await.unwrap_or_else(|failure| {
+                tracing::info!(why = %failure.in_one_line(), "failed to sync with the other devices");
+                false
+            });
+            delay = match is_synced {
+                true => RETRY_DELAY,
+                false => RETRY_DELAY_MAX.min(delay * 2),
+            };
+            tokio::select! {
+                biased;
+                () = self.changed.notified() => {}
+                () = sleep(delay), if !is_synced => {}
+            }
+            sleep(DEBOUNCE).await;
+        }
+    }
+
+    /// The devices' topic, if it is open and this device is in.
+    pub(crate) async fn shared(&self) -> Result<Option<PrivateTopic>, Failure> {
+        let mut topics = self
+            .load(self.engine.topics_with(TopicKeys::is_of_devices))
+            .await;
+        if topics.is_empty() {
+            return Ok(None);
+        }
+        let record = self.record().await?;
+        let current = self
+            .position_of_current(&record, &topics)
+            .map(|at| topics.swap_remove(at));
+        Ok(current.filter(|topic| topic.is_in() && record.status(topic.id()) == Status::Open))
+    }
+
+    fn me(&self) -> DeviceId {
+        DeviceId(self.ports.device.author().0)
+    }
+
+    async fn record(&self) -> Result<Record, Failure> {
+        Record::load(self.ports.book.as_ref()).await
+    }
+
+    async fn update<T>(
+        &self,
+        change: impl FnOnce(&mut Record) -> T,
+    ) -> Result<(Record, T), Failure> {
+        let _one_at_a_time = self.recording.lock().await;
+        Record::update(self.ports.book.as_ref(), change).await
+    }
+
+    /// The joined private topics, by name.
+    async fn private_topics(&self) -> Vec<PrivateTopic> {
+        self.load(self.engine.all_topics().await).await
+    }
+
+    async fn load(&self, topics: Vec<TopicHandle>) -> Vec<PrivateTopic> {
+        let mut loaded = Vec::new();
+        for topic in topics {
+            // A topic that has ended meanwhile has no roster.
+            if let Some(group) = topic.group().cloned()
+                && let Ok(roster) = group.roster().await
+            {
+                loaded.push(PrivateTopic {
+                    own: OwnKeys::of(&roster, self.ports.identity.author()),
+                    topic,
+                    group,
+                    roster,
+                });
+            }
+        }
+        // Devices' topics share their name.
+        loaded.sort_by_cached_key(|topic| (topic.topic.name(), topic.id()));
+        loaded
+    }
+
+    /// Where in `topics` the devices' topic in use is. A profile of an earlier release has recorded none.
+    fn position_of_current(&self, record: &Record, topics: &[PrivateTopic]) -> Option<usize> {
+        let person = self.ports.identity.author();
+        topics.iter().position(|topic| {
+            let members = topic.roster.state.members.values();
+            // Somebody else may have founded one under this name.
+            let is_own = members
+                .flat_map(|member| &member.people)
+                .all(|one| *one == person);
+            let is_meant = record.current.map_or(topic.is_in(), |id| id == topic.id());
+            topic.is_of_devices() && is_own && is_meant
+        })
+    }
+
+    /// Updates the places, and then the shared state. Returns `false` if something needs a retry.
+    async fn sync_once(&self) -> Result<bool, Failure> {
+        let _one_at_a_time = self.syncing.lock().await;
+        if self.engine.topics_with(TopicKeys::is_of_devices).is_empty()
+            && self.record().await?.removed.is_empty()
+        {
+            return Ok(true);
+        }
+        let mut reviewed = self.update_places(&BTreeSet::new()).await?;
+        if !reviewed.doubts.is_empty() {
+            let compared = self.resolve(&reviewed.doubts, &reviewed.others).await?;
+            reviewed = self.update_places(&compared).await?;
+        }
+        for (id, topic) in &reviewed.record.topics {
+            if topic.status() == Status::Closed && !topic.has_copied_preferences {
+                self.preferences.keep_locally(*id).await?;
+                self.update(|record| record.topic_mut(*id).has_copied_preferences = true)
+                    .await?;
+            }
+        }
+        match reviewed.open {
+            Some((shared, entries)) => self.sync_entries(&reviewed.record, &shared, entries).await,
+            None => Ok(reviewed.doubts.is_empty()),
+        }
+    }
+
+    /// Applies the changes of other devices and publishes the local ones.
+    async fn sync_entries(
+        &self,
+        record: &Record,
+        shared: &PrivateTopic,
+        entries: Entries,
+    ) -> Result<bool, Failure> {
+        let (me, id) = (self.me(), shared.id());
+        let Entries {
+            items, names, last, ..
+        } = &entries;
+        let before = last.get(&me);
+        let (mut local, unsettled) = self.local_items().await?;
+        let out = self.keep_stopped_topics(&mut local, items, before).await?;
+        let applying = record.topics.get(&id).map(|topic| topic.applying.clone());
+        let base = with_applied(
+            before.cloned().unwrap_or_default(),
+            &applying.unwrap_or_default(),
+            &local,
+        );
+        let steps = steps(&local, items, &base);
+        let mut to_apply: BTreeSet<String> = steps
+            .iter()
+            .filter(|(_, step)| *step == Step::Apply)
+            .map(|(item, _)| item.short())
+            .collect();
+        let begun = to_apply.clone();
+        self.update(|record| record.topic_mut(id).applying.extend(begun))
+            .await?;
+
+        let mut writes = Vec::new();
+        // Deleting a removed device's entry wakes the other devices, which may hold member keys that
+        // this one lacks.
+        for device in last
+            .keys()
+            .filter(|device| record.removed.contains_key(device))
+        {
+            writes.push(write(&format!("{LAST}{device}"), None)?);
+        }
+        for (item, step) in steps {
+            let value = items.get(&item);
+            match step {
+                // No other device could join this topic yet.
+                Step::Publish if unsettled.contains(&item) => drop(local.remove(&item)),
+                Step::Publish => {
+                    writes.push(write(&item.to_string(), local.get(&item).cloned())?);
+                    // A topic that is joined again gets a new name.
+                    if let Item::Topic(id) = item
+                        && !local.contains_key(&item)
+                        && names.contains_key(&id)
+                    {
+                        writes.push(write(&format!("{NAME}{id}"), None)?);
+                    }
+                }
+                // An earlier step may have waited for the network while the user removed a device.
+                Step::Apply if !self.is_open(id).await? => return Ok(true),
+                Step::Apply => match self.apply(item, value, shared).await {
+                    Ok(()) => {
+                        to_apply.remove(&item.short());
+                        match value.cloned() {
+                            Some(value) => local.insert(item, value),
+                            None => local.remove(&item),
+                        };
+                    }
+                    Err(failure) => {
+                        tracing::info!(item = %item.short(), why = %failure.in_one_line(), "failed to apply a change of another device");
+                    }
+                },
+            }
+        }
+        if !self.is_open(id).await? {
+            return Ok(true);
+        }
+        self.apply_names(names).await?;
+        writes.extend(self.merge_read_marks(&entries.read, shared).await?);
+        writes.extend(self.merge_bookmarks(&entries.bookmarks, shared).await?);
+        writes.extend(self.merge_declined(&entries.declined).await?);
+        let now: BTreeSet<String> = local.keys().map(Item::short).collect();
+        if before != Some(&now) {
+            writes.push(write(&format!("{LAST}{me}"), Some(json(&now)?))?);
+        }
+        shared.write_entries(writes).await?;
+        let is_applied = to_apply.is_empty();
+        self.update(|record| record.topic_mut(id).applying = to_apply)
+            .await?;
+        self.preferences.share_pending(&shared.topic).await?;
+        Ok(self.return_to_topics(&out, &entries, shared).await? && is_applied)
+    }
+
+    async fn is_open(&self, id: TopicId) -> Result<bool, Failure> {
+        Ok(self.record().await?.status(id) == Status::Open)
+    }
+
+    /// Adds to `local` the private topics that this device stopped or erased while it was not in. That is
+    /// no leave, so the other devices stay. Returns these topics, and the running ones that it is out of.
+    async fn keep_stopped_topics(
+        &self,
+        local: &mut Items,
+        shared: &Items,
+        last: Option<&BTreeSet<String>>,
+    ) -> Result<BTreeSet<TopicId>, Failure> {
+        let mut out = BTreeSet::new();
+        for (item, value) in shared {
+            let Item::Topic(id) = *item else { continue };
+            if local.contains_key(item) {
+                let topic = self.engine.topic(&id);
+                let standing = topic.and_then(|topic| topic.group().map(GroupHandle::standing));
+                if standing
+                    .is_some_and(|standing| ![Standing::In, Standing::Left].contains(&standing))
+                {
+                    out.insert(id);
+                }
+            } else if last.is_some_and(|last| last.contains(&item.short()))
+                && TopicEntry::is_private(value)
+                && self.engine.stopped(id).await? != Some(Stopped::Left)
+            {
+                local.insert(*item, value.clone());
+                out.insert(id);
+            }
+        }
+        Ok(out)
+    }
+
+    /// Returns this device's items, and the topics among them that do not run or have not admitted it.
+    async fn local_items(&self) -> Result<(Items, BTreeSet<Item>), Failure> {
+        let (mut items, mut unsettled) = (Items::new(), BTreeSet::new());
+        for author in self.ports.store.muted().await? {
+            items.insert(Item::Muted(author), "1".to_owned());
+        }
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        for topic in self.engine.all_topics().await {
+            let keys = topic.keys();
+            if keys.is_of_devices() {
+                continue;
+            }
+            let entry = TopicEntry {
+                name: topic.name(),
+                found: topic.group().map(|group| EventId(group.id().0)),
+                with: talks
+                    .iter()
+                    .find(|talk| talk.topic == keys.id)
+                    .map(|talk| talk.person),
+            };
+            let item = Item::Topic(keys.id);
+            let mut group = topic.group().into_iter();
+            if group.any(|group| group.standing() != Standing::In) {
+                unsettled.insert(item);
+            }
+            items.insert(item, json(&entry)?);
+        }
+        // A joined topic that does not run is still joined. Omitting it would make the others leave it.
+        for topic in self.ports.book.joined().await? {
+            let item = Item::Topic(topic.id);
+            if !topic.name.is_of_devices() && !items.contains_key(&item) {
+                items.insert(item, String::new());
+                unsettled.insert(item);
+            }
+        }
+        Ok((items, unsettled))
+    }
+
+    /// Applies a change of another device. No value means that it removed the item.
+    async fn apply(
+        &self,
+        item: Item,
+        value: Option<&String>,
+        shared: &PrivateTopic,
+    ) -> Result<(), Failure> {
+        match (item, value) {
+            (Item::Muted(author), Some(_)) => drop(self.engine.mute(author).await?),
+            (Item::Muted(author), None) => drop(self.engine.unmute(author).await?),
+            (Item::Topic(id), None) => drop(self.engine.leave(id).await?),
+            (Item::Topic(_), Some(topic)) => {
+                let topic = serde_json::from_str::<TopicEntry>(topic);
+                let topic = topic.map_err(Failure::unexpected)?;
+                self.join(topic, shared).await?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Whether an event may mean a change to apply or to publish.
+fn triggers_sync(topic: &TopicName, event: &TopicEvent) -> bool {
+    match event {
+        TopicEvent::Entry { .. } | TopicEvent::PeerJoined { .. } => topic.is_of_devices(),
+        TopicEvent::TopicJoined
+        | TopicEvent::TopicLeft
+        | TopicEvent::Standing { .. }
+        | TopicEvent::Read
+        | TopicEvent::Resync => true,
+        _ => false,
+    }
+}

@@ -1,0 +1,104 @@
+//! The host's side of a pairing: it adds a guest as a limited device, and then makes it full.
+//!
+//! A guest that breaks off has no key, so its removal does not close the devices' topic. Must never add
+//! a removed device.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{DeviceId, PeerId, SignedEvent, TopicName};
+use kukuri_protocol::{
+    membership::{Command, Refused},
+    safeguard::Safeguard,
+};
+
+use super::{Devices, descriptions::Description, places::Reviewed};
+use crate::{
+    Failure, catalogue::problems::DeviceProblem, use_cases::device_record::Status,
+    views::DeviceKind,
+};
+
+impl Devices {
+    /// Admits a device to every private topic of this person. Founds a devices' topic if none is open.
+    /// Returns that topic's membership log.
+    pub(crate) async fn admit(
+        &self,
+        device: DeviceId,
+        endpoint: PeerId,
+    ) -> Result<Vec<SignedEvent>, Failure> {
+        let placing = self.placing.lock().await;
+        let mut reviewed = self.review(&BTreeSet::new()).await?;
+        if reviewed.record.removed.contains_key(&device) {
+            return Err(DeviceProblem::RemovedDevice { peer_id: endpoint }.into());
+        }
+        if reviewed.open.is_none() {
+            reviewed = self.found_topic(&reviewed).await?;
+        }
+        let (shared, _) = reviewed.open.as_ref().ok_or_else(Failure::closed)?;
+        if !shared.roster.has_member_key {
+            return Err(Refused::NotTheFirstDevice.into());
+        }
+        let id = shared.id();
+        if shared.own.added(device).is_none() {
+            let limited = Description {
+                name: reviewed.record.names.get(&device).cloned(),
+                kind: Some(DeviceKind::Limited),
+            };
+            shared.write_entries(vec![limited.write(device)?]).await?;
+        }
+        shared
+            .group
+            .command(Command::AddDevice { device, endpoint })
+            .await?;
+        drop(placing);
+        self.sync_once().await?;
+        let group = self.ports.book.group(id).await?;
+        Ok(group.map_or_else(Vec::new, |group| group.statements))
+    }
+
+    /// Completes the pairing of an admitted device. A device that is full stays full.
+    pub(crate) async fn confirm(&self, peer_id: PeerId, kind: DeviceKind) -> Result<(), Failure> {
+        let _one_at_a_time = self.placing.lock().await;
+        let Reviewed { record, open, .. } = self.review(&BTreeSet::new()).await?;
+        let no_device = || DeviceProblem::NoDevice { peer_id };
+        let (shared, entries) = open.ok_or_else(no_device)?;
+        let mut places = shared.own.places().into_iter();
+        let place = places.find(|(device, endpoint)| {
+            *endpoint == peer_id && !record.removed.contains_key(device)
+        });
+        let (device, _) = place.ok_or_else(no_device)?;
+        let mut writes = Vec::new();
+        if kind == DeviceKind::Full && Safeguard::ShareMemberKeys.is_on() {
+            let full = Description {
+                kind: Some(kind),
+                ..entries.description(device)
+            };
+            writes = vec![
+                full.write(device)?,
+                self.seal_common_key(&shared, device).await?,
+            ];
+        }
+        // The record comes first: this node must know of every device that may have the key.
+        let (now, is_full) = (self.ports.clock.now().unix, !writes.is_empty());
+        let updated = self.update(|record| {
+            record.paired_at = Some(now);
+            if is_full {
+                record.topic_mut(shared.id()).see(device, DeviceKind::Full);
+            }
+        });
+        updated.await?;
+        shared.write_entries(writes).await
+    }
+
+    /// Founds a devices' topic in place of the earlier ones.
+    async fn found_topic(&self, before: &Reviewed) -> Result<Reviewed, Failure> {
+        let id = self.engine.found(TopicName::of_devices()).await?.keys().id;
+        let updated = self.update(|record| {
+            for topic in before.topics().filter(|topic| topic.is_of_devices()) {
+                record.topic_mut(topic.id()).set_status(Status::Closed);
+            }
+            record.switch_to(id);
+        });
+        updated.await?;
+        self.review(&BTreeSet::new()).await
+    }
+}

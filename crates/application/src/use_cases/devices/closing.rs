@@ -1,0 +1,299 @@
+//! When the loss of a device closes the devices' topic.
+//!
+//! Pure. A full device has the topic's member key, so its thief can add devices there for ever. Must never
+//! leave the topic open while a full device may be lost, and never take half a leave for a removal.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{DeviceId, EventId, TopicId};
+
+use super::{checklist::is_exposed, own_keys::OwnKeys};
+use crate::{
+    use_cases::device_record::{Record, Removal, Status},
+    views::DeviceKind,
+};
+
+/// What this device knows while it is in the devices' topic.
+pub(super) struct Evidence<'a> {
+    pub(super) me: DeviceId,
+    pub(super) id: TopicId,
+    /// The log of the devices' topic.
+    pub(super) shared: &'a OwnKeys,
+    /// Whether this device has that topic's member key.
+    pub(super) is_full: bool,
+    /// The kinds that the topic's entries state.
+    pub(super) kinds: &'a BTreeMap<DeviceId, DeviceKind>,
+    /// The other private topics that this device is in.
+    pub(super) others: Vec<(TopicId, &'a OwnKeys)>,
+    /// The `PutOut`s there after whose arrival this device has compared logs.
+    pub(super) compared: &'a BTreeSet<EventId>,
+}
+
+/// The `PutOut`s, by topic, that may be half a leave. A comparison of logs tells.
+pub(super) type Doubts = BTreeMap<TopicId, BTreeSet<EventId>>;
+
+/// Records the removals that the logs show, and sets the status of the devices' topic.
+pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
+    let Evidence { me, id, shared, .. } = *evidence;
+    // The thief can write to a closed topic, so nothing there counts.
+    if record.status(id) == Status::Closed {
+        return Doubts::new();
+    }
+    record_kinds(record, evidence);
+    for (key, put_out) in shared
+        .removals()
+        .filter(|(_, put_out)| put_out.device != me)
+    {
+        if let Some(added) = key.added.get(&put_out.device) {
+            let removal = Removal {
+                endpoint: added.endpoint,
+                at: put_out.at,
+                loss: None,
+            };
+            record.remove(put_out.device, removal);
+        }
+    }
+    let doubts = review_other_topics(record, evidence);
+    let mut status = match doubts.is_empty() {
+        true => Status::Open,
+        false => Status::Suspended,
+    };
+    for (device, removal) in &record.removed {
+        if shared.added(*device).is_none() {
+            continue;
+        }
+        let is_by_user = removal.loss.is_some();
+        let stays = shared.has_place(*device) && !evidence.is_full;
+        status = match record.kind(id, *device) {
+            Some(DeviceKind::Limited) if !(is_by_user && stays) => continue,
+            // The log travels ahead of the entry that may call the device limited.
+            None if !is_by_user => Status::Suspended,
+            _ => Status::Closed,
+        };
+        if status == Status::Closed {
+            break;
+        }
+    }
+    record.topic_mut(id).set_status(status);
+    doubts
+}
+
+fn record_kinds(record: &mut Record, evidence: &Evidence<'_>) {
+    let Evidence { me, id, shared, .. } = *evidence;
+    let founder = shared.founder().map(|key| key.made_by);
+    if !record.topics.contains_key(&id) {
+        // An earlier release stated no kinds, and gave the key to no device that it paired.
+        let earlier = shared.removals().map(|(_, put_out)| put_out.device);
+        let earlier = earlier.filter(|device| Some(*device) != founder);
+        let earlier = earlier.filter(|device| !record.removed.contains_key(device));
+        let kinds = earlier
+            .map(|device| (device, DeviceKind::Limited))
+            .collect();
+        record.topic_mut(id).kinds = kinds;
+    }
+    let topic = record.topic_mut(id);
+    if let Some(founder) = founder {
+        topic.kinds.entry(founder).or_insert(DeviceKind::Full);
+    }
+    if evidence.is_full {
+        topic.see(me, DeviceKind::Full);
+    }
+    for (device, kind) in evidence.kinds {
+        if shared.added(*device).is_some() {
+            topic.see(*device, *kind);
+        }
+    }
+    topic.paired = shared.places().into_keys().collect();
+}
+
+/// Finds full devices that were put out elsewhere after their pairing. A device that was restored from an
+/// older backup is not in the devices' topic, and can report a loss only that way.
+fn review_other_topics(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
+    let Evidence { me, id, shared, .. } = *evidence;
+    let mut doubts = Doubts::new();
+    // Removals that this review finds must not discredit each other.
+    let before = record.clone();
+    for (topic, keys) in &evidence.others {
+        for (key, put_out) in keys.removals() {
+            let device = put_out.device;
+            let Some(paired) = shared
+                .added(device)
+                .filter(|paired| paired.at <= put_out.at)
+            else {
+                continue;
+            };
+            if device == me
+                || before.removed.contains_key(&device)
+                || before.kind(id, device) == Some(DeviceKind::Limited)
+            {
+                continue;
+            }
+            if !evidence.compared.contains(&put_out.id) {
+                doubts.entry(*topic).or_default().insert(put_out.id);
+            } else if is_exposed(&before, key) {
+                // The thief may have written it, so the user decides about the device.
+                record.topic_mut(id).set_status(Status::Closed);
+            } else {
+                let removal = Removal {
+                    endpoint: paired.endpoint,
+                    at: put_out.at,
+                    loss: None,
+                };
+                record.remove(device, removal);
+            }
+        }
+    }
+    doubts
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_domain::{PeerId, UnixMs};
+    use rstest::rstest;
+
+    use super::*;
+    use crate::{
+        use_cases::devices::own_keys::{
+            OwnKey,
+            examples::{device, key, keys},
+        },
+        views::{
+            DeviceKind::{Full, Limited},
+            Loss,
+        },
+    };
+
+    const FOUNDER: u8 = 1;
+    const ME: u8 = 2;
+    const OTHER: u8 = 3;
+    const STRANGER: u8 = 4;
+    const SHARED: TopicId = TopicId([1; 32]);
+
+    /// The three devices were paired at the time 10. `family` is the key in another topic.
+    struct Case {
+        record: Record,
+        shared: OwnKey,
+        family: OwnKey,
+        is_full: bool,
+        kind: Option<DeviceKind>,
+        is_compared: bool,
+    }
+
+    fn case(kind: Option<DeviceKind>) -> Case {
+        let all = key(FOUNDER, 0).adding(ME, 10).adding(OTHER, 10);
+        let mut record = Record::default();
+        record.switch_to(SHARED);
+        Case {
+            record,
+            shared: all.clone().with(|key| key.is_founder = true),
+            family: all,
+            is_full: true,
+            kind,
+            is_compared: true,
+        }
+    }
+
+    impl Case {
+        fn user_removes(mut self, n: u8) -> Self {
+            let removal = Removal {
+                endpoint: PeerId([n; 32]),
+                at: UnixMs(20),
+                loss: Some(Loss::default()),
+            };
+            self.record.remove(device(n), removal);
+            self
+        }
+
+        fn put_out(mut self, n: u8) -> Self {
+            self.shared = self.shared.putting_out(n, 20);
+            self
+        }
+
+        fn put_out_in_family(mut self, at: u64) -> Self {
+            self.family = self.family.putting_out(OTHER, at);
+            self
+        }
+
+        fn with(mut self, change: fn(&mut Self)) -> Self {
+            change(&mut self);
+            self
+        }
+
+        /// Returns the status, and whether `OTHER` counts as removed.
+        fn review(&mut self) -> (Status, bool) {
+            let (shared, family) = (keys([self.shared.clone()]), keys([self.family.clone()]));
+            let kinds = self.kind.map(|kind| (device(OTHER), kind));
+            let compared = self.is_compared.then_some(EventId([OTHER; 32]));
+            let evidence = Evidence {
+                me: device(ME),
+                id: SHARED,
+                shared: &shared,
+                is_full: self.is_full,
+                kinds: &kinds.into_iter().collect(),
+                others: vec![(TopicId([2; 32]), &family)],
+                compared: &compared.into_iter().collect(),
+            };
+            review(&mut self.record, &evidence);
+            let is_removed = self.record.removed.contains_key(&device(OTHER));
+            (self.record.status(SHARED), is_removed)
+        }
+    }
+
+    #[rstest]
+    #[case::nothing_is_lost(case(Some(Full)), Status::Open, false)]
+    #[case::the_user_removes_a_full_device(case(Some(Full)).user_removes(OTHER), Status::Closed, true)]
+    #[case::the_user_removes_a_limited_one(case(Some(Limited)).user_removes(OTHER), Status::Open, true)]
+    #[case::the_user_removes_an_old_one(case(None).user_removes(OTHER), Status::Closed, true)]
+    #[case::the_user_removes_an_unpaired_one(case(None).user_removes(STRANGER), Status::Open, false)]
+    #[case::this_device_cannot_put_it_out(
+        case(Some(Limited)).user_removes(OTHER).with(|case| case.is_full = false), Status::Closed, true)]
+    #[case::the_log_puts_out_a_full_device(case(Some(Full)).put_out(OTHER), Status::Closed, true)]
+    #[case::the_log_puts_out_the_founder(case(None).put_out(FOUNDER), Status::Closed, false)]
+    #[case::the_log_puts_out_a_limited_one(case(Some(Limited)).put_out(OTHER), Status::Open, true)]
+    #[case::the_entry_has_not_arrived(case(None).put_out(OTHER), Status::Suspended, true)]
+    #[case::an_earlier_release_put_it_out(
+        case(None).put_out(OTHER).with(|case| case.record = Record::default()), Status::Open, true)]
+    #[case::an_earlier_release_put_out_the_founder(
+        case(None).put_out(FOUNDER).with(|case| case.record = Record::default()), Status::Closed, false)]
+    #[case::another_topic_puts_out_a_full_device(case(Some(Full)).put_out_in_family(20), Status::Closed, true)]
+    #[case::another_topic_puts_out_a_limited_one(case(Some(Limited)).put_out_in_family(20), Status::Open, false)]
+    #[case::it_was_paired_afterwards(case(Some(Full)).put_out_in_family(5), Status::Open, false)]
+    #[case::it_may_be_half_a_leave(
+        case(Some(Full)).put_out_in_family(20).with(|case| case.is_compared = false), Status::Suspended, false)]
+    #[case::it_was_a_leave(
+        case(Some(Full)).put_out_in_family(20).with(|case| case.family.has_left = true), Status::Open, false)]
+    #[case::a_thief_has_the_key_that_put_it_out(
+        case(Some(Full)).with(|case| case.family.made_by = device(STRANGER)).user_removes(STRANGER).put_out_in_family(30), Status::Closed, false)]
+    fn the_rules_for_closing(
+        #[case] mut case: Case,
+        #[case] status: Status,
+        #[case] is_removed: bool,
+    ) {
+        assert_eq!(case.review(), (status, is_removed));
+    }
+
+    #[test]
+    fn a_late_entry_ends_the_suspension() {
+        for (kind, status) in [(Limited, Status::Open), (Full, Status::Closed)] {
+            let mut case = case(None).put_out(OTHER);
+            assert_eq!(case.review().0, Status::Suspended);
+            case.kind = Some(kind);
+            assert_eq!(case.review().0, status);
+        }
+    }
+
+    #[test]
+    fn a_device_that_was_full_cannot_pass_as_limited() {
+        let mut case = case(Some(Full));
+        case.review();
+        case.kind = Some(Limited);
+        assert_eq!(case.put_out(OTHER).review().0, Status::Closed);
+    }
+
+    #[test]
+    fn a_closed_topic_removes_no_further_device() {
+        let mut case = case(Some(Full)).put_out(FOUNDER);
+        case.review();
+        assert_eq!(case.put_out(OTHER).review(), (Status::Closed, false));
+    }
+}

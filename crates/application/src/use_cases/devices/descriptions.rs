@@ -1,0 +1,98 @@
+//! The name and the kind of each device, as entries of the devices' topic.
+//!
+//! Must never show a name that another device wrote without checking it.
+
+use kukuri_domain::{DeviceId, PeerId, event::Profile};
+use serde::{Deserialize, Serialize};
+
+use super::{Devices, PrivateTopic, entries::Entries, json, write};
+use crate::{
+    Failure, catalogue::problems::DeviceProblem, engine::EntryWrite,
+    use_cases::device_record::Record, views::DeviceKind,
+};
+
+/// Key prefix of a device's description. The device's key follows.
+pub(super) const DEVICE: &str = "device/";
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Description {
+    pub(super) name: Option<String>,
+    pub(super) kind: Option<DeviceKind>,
+}
+
+impl Description {
+    pub(super) fn write(&self, device: DeviceId) -> Result<EntryWrite, Failure> {
+        write(&format!("{DEVICE}{device}"), Some(json(self)?))
+    }
+}
+
+/// Trims a device's name. The rules for a person's name apply.
+pub(super) fn checked_name(text: &str) -> Result<String, Failure> {
+    Profile::new(text, None)?;
+    Ok(text.trim().to_owned())
+}
+
+impl Devices {
+    /// Names this device, or the one at `peer_id`. Without an open devices' topic the name stays here.
+    pub(crate) async fn rename_device(
+        &self,
+        peer_id: Option<PeerId>,
+        name: &str,
+    ) -> Result<(), Failure> {
+        let name = checked_name(name)?;
+        let _one_at_a_time = self.placing.lock().await;
+        let reviewed = self.review(&Default::default()).await?;
+        let device = match peer_id.filter(|peer| *peer != self.ports.network.local_peer()) {
+            None => self.me(),
+            Some(peer_id) => {
+                let mut places = reviewed.topics().flat_map(|topic| topic.own.places());
+                let place = places.find(|(_, endpoint)| *endpoint == peer_id);
+                place.ok_or(DeviceProblem::NoDevice { peer_id })?.0
+            }
+        };
+        if let Some((shared, entries)) = &reviewed.open
+            && shared.own.has_place(device)
+        {
+            let description = Description {
+                name: Some(name.clone()),
+                ..entries.description(device)
+            };
+            shared
+                .write_entries(vec![description.write(device)?])
+                .await?;
+        }
+        self.update(|record| record.names.insert(device, name))
+            .await?;
+        Ok(())
+    }
+
+    /// The name of a device. This one has its host's name until the user chooses another.
+    pub(super) fn name_of(&self, record: &Record, device: DeviceId) -> Option<String> {
+        let default = || self.host_name.clone().filter(|_| device == self.me());
+        record.names.get(&device).cloned().or_else(default)
+    }
+
+    /// Writes this device's description, if the entry differs. The caller holds `placing`.
+    pub(super) async fn describe_self(
+        &self,
+        record: &Record,
+        shared: &PrivateTopic,
+        entries: &Entries,
+    ) -> Result<(), Failure> {
+        let (me, written) = (self.me(), entries.description(self.me()));
+        let kind = match shared.roster.has_member_key {
+            true => DeviceKind::Full,
+            // The host calls it full before it has opened the key.
+            false => written.kind.unwrap_or(DeviceKind::Limited),
+        };
+        let description = Description {
+            name: self.name_of(record, me),
+            kind: Some(kind),
+        };
+        if description != written {
+            shared.write_entries(vec![description.write(me)?]).await?;
+        }
+        Ok(())
+    }
+}

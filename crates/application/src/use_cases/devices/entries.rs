@@ -1,0 +1,147 @@
+//! The entries of the devices' topic: their keys, and how they are read and written.
+//!
+//! Must never fail on an unknown entry: another device may run a later version.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    str::FromStr,
+};
+
+use kukuri_domain::{
+    DeviceId, EntryKey, EntryValue, EventId, EventOrder, TopicId, TopicName, UnixMs,
+    roster::MemberKey,
+};
+use serde::de::DeserializeOwned;
+
+use super::{
+    Devices, PrivateTopic, bookmarks,
+    descriptions::{DEVICE, Description, checked_name},
+    keys::{KEY, MEMBER, SealedKey},
+    merge::{Item, Items},
+    names::NAME,
+};
+use crate::{
+    Failure,
+    ports::{BookmarkRecord, EntryPage, StoredEntry},
+    views::DeviceKind,
+};
+
+/// Key prefix of the items that a device had at its last sync. The device's id follows.
+pub(super) const LAST: &str = "last/";
+
+/// Key prefix of a read mark. The topic's id follows.
+pub(super) const READ: &str = "read/";
+
+/// Key prefix of a bookmark. The ids of the topic and the post follow.
+pub(super) const BOOKMARK: &str = "bookmark/";
+
+/// Key prefix of a declined request. The id of its event follows.
+pub(super) const DECLINED: &str = "declined/";
+
+const ENTRIES_PER_PAGE: u32 = 500;
+
+/// The parsed entries of the devices' topic.
+#[derive(Default)]
+pub(super) struct Entries {
+    pub(super) items: Items,
+    /// The names that the user gave private topics by renaming them.
+    pub(super) names: BTreeMap<TopicId, TopicName>,
+    /// The read mark of each topic.
+    pub(super) read: BTreeMap<TopicId, EventOrder>,
+    /// Bookmarks, including removed ones.
+    pub(super) bookmarks: BTreeMap<(TopicId, EventId), BookmarkRecord>,
+    /// The items that each device had at its last sync.
+    pub(super) last: BTreeMap<DeviceId, BTreeSet<String>>,
+    /// Requests that were declined, and when.
+    pub(super) declined: BTreeMap<EventId, UnixMs>,
+    /// The member keys of other topics, sealed for the full devices.
+    pub(super) member_keys: BTreeMap<MemberKey, SealedKey>,
+    /// This topic's member key, sealed for each device that was paired as full.
+    pub(super) common_keys: BTreeMap<DeviceId, SealedKey>,
+    descriptions: BTreeMap<DeviceId, Description>,
+}
+
+impl Entries {
+    pub(super) fn description(&self, device: DeviceId) -> Description {
+        self.descriptions.get(&device).cloned().unwrap_or_default()
+    }
+
+    /// The kind of each device. One that was sent the key is full, whatever its description says.
+    pub(super) fn kinds(&self) -> BTreeMap<DeviceId, DeviceKind> {
+        let stated = self.descriptions.iter();
+        let stated = stated.filter_map(|(device, description)| Some((*device, description.kind?)));
+        let full = self
+            .common_keys
+            .keys()
+            .map(|device| (*device, DeviceKind::Full));
+        let mut kinds: BTreeMap<DeviceId, DeviceKind> = stated.collect();
+        kinds.extend(full);
+        kinds
+    }
+
+    /// The names of devices, without invalid ones.
+    pub(super) fn names_of_devices(&self) -> impl Iterator<Item = (DeviceId, String)> {
+        self.descriptions
+            .iter()
+            .filter_map(|(device, description)| {
+                Some((*device, checked_name(description.name.as_ref()?).ok()?))
+            })
+    }
+}
+
+impl Devices {
+    pub(super) async fn entries(&self, shared: &PrivateTopic) -> Result<Entries, Failure> {
+        let (mut all, mut after) = (Entries::default(), None);
+        loop {
+            let page = EntryPage {
+                prefix: String::new(),
+                after: after.take(),
+                limit: ENTRIES_PER_PAGE,
+            };
+            let id = shared.topic.keys().id;
+            let entries: Vec<StoredEntry> = self.ports.store.entries(id, page).await?;
+            for entry in entries.iter().filter_map(|stored| stored.event.entry()) {
+                let Some(EntryValue::Text(value)) = &entry.value else {
+                    continue;
+                };
+                if let Some(item) = Item::of(&entry.key) {
+                    all.items.insert(item, value.to_string());
+                } else if let Some((topic, name)) = parse_entry(NAME, &entry.key, value) {
+                    all.names.insert(topic, name);
+                } else if let Some((topic, mark)) = parse_entry(READ, &entry.key, value) {
+                    all.read.insert(topic, mark);
+                } else if let Some(record) = bookmarks::read(&entry.key, value) {
+                    all.bookmarks.insert((record.topic, record.post), record);
+                } else if let Some((device, last)) = parse_entry(LAST, &entry.key, value) {
+                    all.last.insert(device, last);
+                } else if let Some((request, at)) = parse_entry(DECLINED, &entry.key, value) {
+                    all.declined.insert(request, at);
+                } else if let Some((member, key)) = parse_entry(MEMBER, &entry.key, value) {
+                    all.member_keys.insert(member, key);
+                } else if let Some((device, key)) = parse_entry(KEY, &entry.key, value) {
+                    all.common_keys.insert(device, key);
+                } else if let Some((device, description)) = parse_entry(DEVICE, &entry.key, value) {
+                    all.descriptions.insert(device, description);
+                }
+                // Skip other entries: they are preferences, or come from a later version.
+            }
+            match entries.last().and_then(|stored| stored.event.entry()) {
+                Some(last) if entries.len() == ENTRIES_PER_PAGE as usize => {
+                    after = Some(last.key.clone())
+                }
+                _ => return Ok(all),
+            }
+        }
+    }
+}
+
+/// Parses the rest of a key after `prefix`, and the JSON value. Returns `None` for another prefix or an
+/// unknown format.
+fn parse_entry<K: FromStr, V: DeserializeOwned>(
+    prefix: &str,
+    key: &EntryKey,
+    value: &str,
+) -> Option<(K, V)> {
+    let key = key.as_str().strip_prefix(prefix)?.parse().ok()?;
+    Some((key, serde_json::from_str(value).ok()?))
+}

@@ -1,0 +1,209 @@
+//! The member keys of this person in one private topic, and the devices that each added and put out.
+//!
+//! Pure. It is all that the rules for closing and the checklist read of a membership log.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    AuthorId, DeviceId, EventId, PeerId, UnixMs,
+    roster::{Act, MemberKey},
+};
+
+use crate::engine::Roster;
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct OwnKeys {
+    pub(super) keys: BTreeMap<MemberKey, OwnKey>,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct OwnKey {
+    /// The device that joined with it.
+    pub(super) made_by: DeviceId,
+    pub(super) made_at: UnixMs,
+    /// Whether it founded the topic.
+    pub(super) is_founder: bool,
+    /// Whether it is a member. A key that has left still is, until an admin removes it.
+    pub(super) is_in: bool,
+    pub(super) is_admin: bool,
+    pub(super) has_left: bool,
+    /// Every device that it ever added, and the one that made it.
+    pub(super) added: BTreeMap<DeviceId, Added>,
+    /// Those that have a place by it now.
+    pub(super) places: BTreeSet<DeviceId>,
+    pub(super) put_outs: Vec<PutOut>,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Added {
+    pub(super) endpoint: PeerId,
+    pub(super) at: UnixMs,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(super) struct PutOut {
+    pub(super) id: EventId,
+    pub(super) device: DeviceId,
+    pub(super) at: UnixMs,
+}
+
+impl OwnKeys {
+    pub(super) fn of(roster: &Roster, person: AuthorId) -> Self {
+        let mut keys: BTreeMap<MemberKey, OwnKey> = BTreeMap::new();
+        let Some(log) = &roster.log else {
+            return Self { keys };
+        };
+        let written_at = |id: EventId| roster.written_at.get(&id).copied().unwrap_or_default();
+        // A key's `Join` precedes its other statements.
+        for statement in log.statements() {
+            let (by, id) = (MemberKey(statement.by().0), statement.id());
+            let at = written_at(id);
+            match (statement.act(), keys.get_mut(&by)) {
+                (Act::Join(join), None) if join.claim.person == person => {
+                    let (device, endpoint) = (join.claim.device, join.claim.endpoint);
+                    keys.insert(by, OwnKey::new(device, Added { endpoint, at }));
+                }
+                (&Act::Device { device, endpoint }, Some(key)) => {
+                    key.added.entry(device).or_insert(Added { endpoint, at });
+                }
+                (&Act::PutOut(device), Some(key)) => key.put_outs.push(PutOut { id, device, at }),
+                _ => {}
+            }
+        }
+        // The owner key names the founder before anybody else.
+        let namings = log
+            .statements()
+            .filter_map(|statement| match statement.act() {
+                Act::Admin(key) => {
+                    Some((log.depth(statement.id()), written_at(statement.id()), *key))
+                }
+                _ => None,
+            });
+        let founder = namings.min().map(|(_, _, key)| key);
+        let departures = match keys.values().any(|key| !key.put_outs.is_empty()) {
+            true => log.departures(),
+            false => BTreeMap::new(),
+        };
+        for (id, key) in &mut keys {
+            let member = roster.state.members.get(id);
+            key.is_in = member.is_some();
+            key.is_admin = member.is_some_and(|member| member.is_admin);
+            key.is_founder = founder == Some(*id);
+            key.has_left = departures.contains_key(id);
+            let places = roster
+                .state
+                .places
+                .iter()
+                .filter(|place| place.member == *id);
+            key.places = places.map(|place| place.device).collect();
+        }
+        Self { keys }
+    }
+
+    /// When a key first added the device.
+    pub(super) fn added(&self, device: DeviceId) -> Option<Added> {
+        let all = self.keys.values().filter_map(|key| key.added.get(&device));
+        all.min_by_key(|added| added.at).copied()
+    }
+
+    pub(super) fn has_place(&self, device: DeviceId) -> bool {
+        self.keys.values().any(|key| key.places.contains(&device))
+    }
+
+    /// The devices that have a place, with their endpoints.
+    pub(super) fn places(&self) -> BTreeMap<DeviceId, PeerId> {
+        let added = self.keys.values().flat_map(|key| {
+            let added = key.added.iter();
+            added.filter(|(device, _)| key.places.contains(device))
+        });
+        added
+            .map(|(device, added)| (*device, added.endpoint))
+            .collect()
+    }
+
+    /// The `PutOut`s that remove a device, with their keys. Those of a key that has left are its leave.
+    pub(super) fn removals(&self) -> impl Iterator<Item = (&OwnKey, PutOut)> {
+        let keys = self.keys.values().filter(|key| !key.has_left);
+        keys.flat_map(|key| key.put_outs.iter().map(move |put_out| (key, *put_out)))
+    }
+
+    /// The key that founded the topic, if it is this person's.
+    pub(super) fn founder(&self) -> Option<&OwnKey> {
+        self.keys.values().find(|key| key.is_founder)
+    }
+}
+
+impl OwnKey {
+    /// A plain member's key right after its `Join`.
+    pub(super) fn new(device: DeviceId, added: Added) -> Self {
+        Self {
+            made_by: device,
+            made_at: added.at,
+            is_founder: false,
+            is_in: true,
+            is_admin: false,
+            has_left: false,
+            added: [(device, added)].into(),
+            places: [device].into(),
+            put_outs: Vec::new(),
+        }
+    }
+
+    /// Whether it can still add devices.
+    pub(super) fn is_usable(&self) -> bool {
+        self.is_in && !self.has_left
+    }
+}
+
+/// Builders for the tables of the rules. A device, its endpoint and a key are named by one byte.
+#[cfg(test)]
+pub(super) mod examples {
+    use super::*;
+
+    pub(in crate::use_cases::devices) fn device(n: u8) -> DeviceId {
+        DeviceId([n; 32])
+    }
+
+    fn added(n: u8, at: u64) -> Added {
+        Added {
+            endpoint: PeerId([n; 32]),
+            at: UnixMs(at),
+        }
+    }
+
+    /// A key that the device `n` made.
+    pub(in crate::use_cases::devices) fn key(n: u8, at: u64) -> OwnKey {
+        OwnKey::new(device(n), added(n, at))
+    }
+
+    pub(in crate::use_cases::devices) fn keys(keys: impl IntoIterator<Item = OwnKey>) -> OwnKeys {
+        let ids = (0..=u8::MAX).map(|n| MemberKey([n; 32]));
+        OwnKeys {
+            keys: ids.zip(keys).collect(),
+        }
+    }
+
+    impl OwnKey {
+        pub(in crate::use_cases::devices) fn adding(mut self, n: u8, at: u64) -> Self {
+            self.added.insert(device(n), added(n, at));
+            self.places.insert(device(n));
+            self
+        }
+
+        /// The statement's id is named by the same byte as the device.
+        pub(in crate::use_cases::devices) fn putting_out(mut self, n: u8, at: u64) -> Self {
+            self.places.remove(&device(n));
+            self.put_outs.push(PutOut {
+                id: EventId([n; 32]),
+                device: device(n),
+                at: UnixMs(at),
+            });
+            self
+        }
+
+        pub(in crate::use_cases::devices) fn with(mut self, change: fn(&mut Self)) -> Self {
+            change(&mut self);
+            self
+        }
+    }
+}

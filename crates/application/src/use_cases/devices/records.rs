@@ -1,0 +1,103 @@
+//! Sync of read marks, bookmarks and declined requests.
+//!
+//! Each has a merge rule of its own, so it needs no state from the last sync.
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{EventId, EventOrder, TopicId, UnixMs};
+
+use super::{
+    Devices, PrivateTopic, bookmarks,
+    entries::{DECLINED, READ},
+    json, write,
+};
+use crate::{
+    Failure,
+    engine::{
+        EntryWrite, TopicHandle,
+        invitations::{Answer, all_received},
+    },
+    ports::BookmarkRecord,
+};
+
+impl Devices {
+    /// Merges read marks: the greatest wins. Returns the writes for those that the other devices lack.
+    pub(super) async fn merge_read_marks(
+        &self,
+        theirs: &BTreeMap<TopicId, EventOrder>,
+        shared: &PrivateTopic,
+    ) -> Result<Vec<EntryWrite>, Failure> {
+        let ours: BTreeMap<TopicId, EventOrder> =
+            self.ports.store.read_marks().await?.into_iter().collect();
+        let topics = self.engine.topics().into_iter();
+        let topics = topics.map(|topic| (topic.keys().id, topic));
+        let topics: BTreeMap<TopicId, TopicHandle> = topics.collect();
+        for (id, mark) in theirs {
+            if let Some(topic) = topics.get(id)
+                && ours.get(id) < Some(mark)
+            {
+                topic.mark_read(*mark).await?;
+            }
+        }
+        // A single device has nobody to publish them to.
+        let is_alone = shared.roster.state.places.len() < 2;
+        let ours = ours.iter().filter(|(id, mark)| {
+            !is_alone && topics.contains_key(id) && theirs.get(id) < Some(*mark)
+        });
+        ours.map(|(id, mark)| write(&format!("{READ}{id}"), Some(json(mark)?)))
+            .collect()
+    }
+
+    /// Merges bookmarks: the later record wins. Returns the writes for those that the other devices lack.
+    pub(super) async fn merge_bookmarks(
+        &self,
+        theirs: &BTreeMap<(TopicId, EventId), BookmarkRecord>,
+        shared: &PrivateTopic,
+    ) -> Result<Vec<EntryWrite>, Failure> {
+        let ours = self.ports.store.bookmark_records().await?;
+        let by_post = ours
+            .iter()
+            .map(|record| ((record.topic, record.post), record));
+        let by_post: BTreeMap<(TopicId, EventId), &BookmarkRecord> = by_post.collect();
+        for (post, record) in theirs {
+            if by_post.get(post).is_none_or(|known| record.replaces(known)) {
+                match self.engine.topic(&record.topic) {
+                    Some(topic) => topic.set_bookmark(record.clone()).await?,
+                    None => self.ports.store.set_bookmark(record.clone()).await?,
+                };
+            }
+        }
+        // A single device has nobody to publish them to.
+        if shared.roster.state.places.len() < 2 {
+            return Ok(Vec::new());
+        }
+        let unpublished = ours.iter().filter(|record| {
+            let known = theirs.get(&(record.topic, record.post));
+            known.is_none_or(|known| record.replaces(known))
+        });
+        unpublished.map(bookmarks::write).collect()
+    }
+
+    /// Declines the requests that another device declined. Returns the writes for those declined here.
+    pub(super) async fn merge_declined(
+        &self,
+        theirs: &BTreeMap<EventId, UnixMs>,
+    ) -> Result<Vec<EntryWrite>, Failure> {
+        let (notes, now) = (self.engine.notes(), self.ports.clock.now().unix);
+        let mut writes = Vec::new();
+        for request in all_received(self.ports.store.as_ref()).await? {
+            match (request.answer, theirs.get(&request.id)) {
+                (None, Some(at)) => notes.answer(&request, Answer::Declined(*at)).await?,
+                (Some(Answer::Declined(at)), None) if request.until > now => {
+                    let declined = write(&format!("{DECLINED}{}", request.id), Some(json(&at)?))?;
+                    writes.push(EntryWrite {
+                        ttl_ms: Some(request.until.0 - now.0),
+                        ..declined
+                    });
+                }
+                _ => {}
+            }
+        }
+        Ok(writes)
+    }
+}

@@ -1,0 +1,115 @@
+//! Removes a device at the user's request.
+//!
+//! Owns the order: the node records the removal before it writes a statement, so that it finishes after a
+//! crash. Must never remove another person's device.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{DeviceId, PeerId};
+
+use super::{Devices, PrivateTopic, checklist::had_key, places::Reviewed};
+use crate::{
+    Failure,
+    catalogue::problems::DeviceProblem,
+    use_cases::device_record::{Removal, Status},
+    views::{DeviceRemovedView, Loss},
+};
+
+impl Devices {
+    /// Puts a device out of every private topic, now and later. For a removed device it only records the
+    /// user's new answers.
+    pub(crate) async fn remove(
+        &self,
+        peer_id: PeerId,
+        loss: Loss,
+    ) -> Result<DeviceRemovedView, Failure> {
+        let _one_at_a_time = self.placing.lock().await;
+        let before = self.review(&BTreeSet::new()).await?;
+        let devices = devices_at(&before, peer_id);
+        if devices.is_empty() {
+            return Err(DeviceProblem::NoDevice { peer_id }.into());
+        }
+        let removal = Removal {
+            endpoint: peer_id,
+            at: self.ports.clock.now().unix,
+            loss: Some(loss),
+        };
+        let recorded = self.update(|record| {
+            for device in &devices {
+                if let Some((shared, _)) = &before.open
+                    && may_be_a_copy(&before, shared, *device)
+                {
+                    record.topic_mut(shared.id()).set_status(Status::Closed);
+                }
+                record.remove(*device, removal);
+            }
+        });
+        recorded.await?;
+        // The sync retries what fails here, and wakes the devices that hold other keys.
+        self.changed();
+        let reviewed = self.review(&BTreeSet::new()).await?;
+        self.put_out(&reviewed, &devices).await?;
+
+        let record = &reviewed.record;
+        let mut view = DeviceRemovedView {
+            peer_id,
+            topics: Vec::new(),
+            kept: Vec::new(),
+            has_key_of: Vec::new(),
+            is_closed: record
+                .current
+                .is_some_and(|id| record.status(id) != Status::Open),
+        };
+        let has_place =
+            |topic: &PrivateTopic| devices.iter().any(|device| topic.own.has_place(*device));
+        let was_in = before
+            .topics()
+            .filter(|topic| !topic.is_of_devices() && has_place(topic));
+        let was_in: BTreeSet<_> = was_in.map(PrivateTopic::id).collect();
+        for topic in self.private_topics().await {
+            if !was_in.contains(&topic.id()) {
+                continue;
+            }
+            if has_place(&topic) {
+                view.kept.push(topic.topic.name());
+                continue;
+            }
+            view.topics.push(topic.topic.name());
+            let mut keys = topic.own.keys.values().filter(|key| key.is_in);
+            if keys.any(|key| {
+                devices
+                    .iter()
+                    .any(|device| had_key(record, *device, &removal, key))
+            }) {
+                view.has_key_of.push(topic.topic.name());
+            }
+        }
+        Ok(view)
+    }
+}
+
+/// The devices with this endpoint that have a place, or were removed before.
+fn devices_at(reviewed: &Reviewed, peer_id: PeerId) -> Vec<DeviceId> {
+    let removed = reviewed.record.removed.iter();
+    let removed = removed.map(|(device, removal)| (*device, removal.endpoint));
+    let all = reviewed
+        .topics()
+        .flat_map(|topic| topic.own.places())
+        .chain(removed);
+    let devices = all.filter(|(_, endpoint)| *endpoint == peer_id);
+    let devices: BTreeSet<DeviceId> = devices.map(|(device, _)| device).collect();
+    devices.into_iter().collect()
+}
+
+/// Whether an unknown device appeared after the devices' topic was founded. It may come from the backup of a
+/// full device, and not have shown itself in that topic yet.
+fn may_be_a_copy(reviewed: &Reviewed, shared: &PrivateTopic, device: DeviceId) -> bool {
+    let record = &reviewed.record;
+    let added = reviewed
+        .topics()
+        .filter_map(|topic| topic.own.added(device));
+    let appeared_at = added.map(|added| added.at).min();
+    !record.removed.contains_key(&device)
+        && record.kinds_of(device).next().is_none()
+        && appeared_at >= shared.own.founder().map(|key| key.made_at)
+}

@@ -1,0 +1,141 @@
+//! What a restore, a pairing and a backup need of the devices while no node runs.
+//!
+//! Must never change the record beside a running node, which orders its own updates.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    AuthorId, DeviceId, PeerId, TopicId, UnixMs,
+    roster::{Act, Statement},
+    topic::GroupId,
+};
+
+use super::own_keys::OwnKeys;
+use crate::{
+    Failure,
+    catalogue::problems::DeviceProblem,
+    engine::Roster,
+    ports::{GroupSecretName, TopicBook, founded_name},
+    use_cases::device_record::{Record, Removal, devices_topics},
+    views::{DeviceKind, KeyKind, Loss, MissingKeyView},
+};
+
+/// The names that the profile knows for its person's devices.
+pub(crate) async fn device_names(
+    book: &dyn TopicBook,
+) -> Result<BTreeMap<DeviceId, String>, Failure> {
+    Ok(Record::load(book).await?.names)
+}
+
+/// Records the lost devices of a restored profile. Before its node gives any place or key, it closes the
+/// devices' topic if one of them is full.
+pub(crate) async fn record_lost(
+    book: &dyn TopicBook,
+    lost: &[(DeviceId, PeerId)],
+    loss: Loss,
+    now: UnixMs,
+) -> Result<(), Failure> {
+    let recorded = Record::update(book, |record| {
+        for &(device, endpoint) in lost {
+            let removal = Removal {
+                endpoint,
+                at: now,
+                loss: Some(loss),
+            };
+            record.remove(device, removal);
+        }
+    });
+    recorded.await.map(drop)
+}
+
+/// Refuses a host's devices' topic in which a device that this one removed has a place, or had the key.
+pub(crate) async fn check_devices_topic(
+    book: &dyn TopicBook,
+    roster: &Roster,
+) -> Result<(), Failure> {
+    let (record, id) = (Record::load(book).await?, id_of(roster)?);
+    for (device, removal) in &record.removed {
+        let mut places = roster.state.places.iter();
+        if places.any(|place| place.device == *device)
+            || record.kind(id, *device) == Some(DeviceKind::Full)
+        {
+            let peer_id = removal.endpoint;
+            return Err(DeviceProblem::RemovedDeviceThere { peer_id }.into());
+        }
+    }
+    Ok(())
+}
+
+/// Makes a host's devices' topic the one in use, and closes the others.
+pub(crate) async fn change_devices_topic(
+    book: &dyn TopicBook,
+    roster: &Roster,
+    now: UnixMs,
+) -> Result<(), Failure> {
+    let (id, joined) = (id_of(roster)?, devices_topics(book).await?);
+    let changed = Record::update(book, |record| {
+        for topic in joined {
+            record.topic_mut(topic.id);
+        }
+        record.switch_to(id);
+        record.paired_at = Some(now);
+        let topic = record.topic_mut(id);
+        // The host has kept the topic open after these removals.
+        for statement in statements(roster) {
+            if let Act::PutOut(device) = statement.act() {
+                topic.see(*device, DeviceKind::Limited);
+            }
+        }
+    });
+    changed.await.map(drop)
+}
+
+/// The keys of this person, in joined private topics, that the profile lacks. Nobody needs the owner key
+/// of a talk.
+pub(crate) async fn missing_keys(
+    book: &dyn TopicBook,
+    person: AuthorId,
+) -> Result<Vec<MissingKeyView>, Failure> {
+    let (mut groups, mut missing) = (book.groups().await?, Vec::new());
+    for topic in book.joined().await? {
+        let at = groups
+            .iter()
+            .position(|group| group.group.local_id() == topic.id);
+        let Some(at) = at.filter(|_| !topic.name.is_of_devices()) else {
+            continue;
+        };
+        let group = groups.swap_remove(at);
+        let held: BTreeSet<GroupSecretName> =
+            group.secrets.iter().map(|secret| secret.name).collect();
+        let is_talk = founded_name(&group).is_some_and(|name| name.invited_to_talk().is_some());
+        let Some(roster) = Roster::stored(group, UnixMs::default()) else {
+            continue;
+        };
+        let own = OwnKeys::of(&roster, person);
+        let usable = own.keys.iter().filter(|(_, key)| key.is_usable());
+        let usable: BTreeSet<_> = usable.map(|(id, _)| GroupSecretName::Member(*id)).collect();
+        let lacks_member = !usable.is_empty() && usable.is_disjoint(&held);
+        let lacks_owner =
+            !is_talk && own.founder().is_some() && !held.contains(&GroupSecretName::Owner);
+        for (key, lacks) in [
+            (KeyKind::Member, lacks_member),
+            (KeyKind::Owner, lacks_owner),
+        ] {
+            if lacks {
+                let topic = topic.name.clone();
+                missing.push(MissingKeyView { topic, key });
+            }
+        }
+    }
+    Ok(missing)
+}
+
+fn statements(roster: &Roster) -> impl Iterator<Item = &Statement> {
+    roster.log.iter().flat_map(|log| log.statements())
+}
+
+fn id_of(roster: &Roster) -> Result<TopicId, Failure> {
+    let found = statements(roster).next();
+    let found = found.ok_or_else(|| Failure::unexpected("the devices' topic has no log"))?;
+    Ok(GroupId(found.id().0).local_id())
+}

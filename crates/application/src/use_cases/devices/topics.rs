@@ -1,0 +1,217 @@
+//! Keeps all devices of a person in the same topics.
+//!
+//! Owns entering a topic that another device joined, and the logs that the sync fetches for itself.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    EventId, PeerId, SignedEvent, TopicId, TopicKeys,
+    roster::MemberKey,
+    topic::{GroupId, Visibility},
+};
+use kukuri_protocol::membership::Command;
+
+use super::{
+    Devices, PrivateTopic,
+    closing::Doubts,
+    entries::Entries,
+    merge::{Item, TopicEntry},
+    own_keys::{OwnKey, OwnKeys},
+    places::try_command,
+};
+use crate::{
+    Failure,
+    catalogue::problems::DeviceProblem,
+    engine::invitations::Talk,
+    ports::{GroupAnswer, GroupLog, GroupQuestion, JoinedTopic},
+    views::Standing,
+};
+
+/// Exchanges that one comparison of logs may take.
+const EXCHANGES_MAX: usize = 8;
+
+/// Members that one sync asks about a doubtful `PutOut`. Each that is away costs a timeout.
+const WITNESSES_MAX: usize = 4;
+
+impl Devices {
+    /// Joins a topic that another device has joined.
+    pub(super) async fn join(
+        &self,
+        topic: TopicEntry,
+        shared: &PrivateTopic,
+    ) -> Result<(), Failure> {
+        let Some(found) = topic.found else {
+            let keys = TopicKeys::public(topic.name);
+            let joined = JoinedTopic {
+                id: keys.id,
+                name: keys.name,
+                visibility: Visibility::Public,
+                epoch: keys.epoch,
+                joined_at: self.ports.clock.now().unix,
+            };
+            self.ports.book.join(joined).await?;
+            self.engine.resume(keys.id).await?;
+            return Ok(());
+        };
+        let group = GroupId(found.0);
+        // Reserve the name, so that nobody joins a public topic by it while this device waits for the log.
+        let reserved = self
+            .ports
+            .book
+            .name_private(group.local_id(), topic.name.clone());
+        reserved.await?;
+        let log = self.fetch_log(group, shared).await?;
+        if let Some(person) = topic.with {
+            let talk = Talk {
+                topic: group.local_id(),
+                person,
+                asked_at: None,
+                moved_from: None,
+            };
+            self.engine.notes().note_talk(&talk).await?;
+        }
+        let entered = self
+            .engine
+            .enter_with_keys(group, topic.name, log, Vec::new());
+        entered.await?;
+        // The log gives this device no place yet.
+        match self.engine.topic(&group.local_id()) {
+            Some(_) => Ok(()),
+            None => Err(DeviceProblem::DevicesSilent.into()),
+        }
+    }
+
+    /// Enters again where this device is out and its person has come back with a new member key. Returns
+    /// `false` if that needs a retry. `out` are the topics that this device has not left, and is not in.
+    pub(super) async fn return_to_topics(
+        &self,
+        out: &BTreeSet<TopicId>,
+        entries: &Entries,
+        shared: &PrivateTopic,
+    ) -> Result<bool, Failure> {
+        let (me, mut is_done) = (self.me(), true);
+        for id in out {
+            let entry = entries.items.get(&Item::Topic(*id));
+            // A later version may have written another form.
+            let Some(entry) =
+                entry.and_then(|entry| serde_json::from_str::<TopicEntry>(entry).ok())
+            else {
+                continue;
+            };
+            let sent = entries.member_keys.iter();
+            let sent = sent.filter(|(_, sealed)| sealed.topic == Some(*id));
+            let sent: Vec<MemberKey> = sent.map(|(key, _)| *key).collect();
+            if sent.is_empty() {
+                continue;
+            }
+            let roster = self.engine.roster(*id).await?;
+            let own = roster.map(|roster| OwnKeys::of(&roster, self.ports.identity.author()));
+            let own = own.unwrap_or_default();
+            let is_spent = |key: &OwnKey| !key.is_usable() || key.added.contains_key(&me);
+            if sent
+                .iter()
+                .any(|key| !own.keys.get(key).is_some_and(is_spent))
+                && let Err(failure) = self.join(entry, shared).await
+            {
+                tracing::info!(why = %failure.in_one_line(), "failed to return to a private topic");
+                is_done = false;
+            }
+        }
+        Ok(is_done)
+    }
+
+    /// Compares logs in the topics with doubtful `PutOut`s. Returns those for which a member answered.
+    pub(super) async fn resolve(
+        &self,
+        doubts: &Doubts,
+        topics: &[PrivateTopic],
+    ) -> Result<BTreeSet<EventId>, Failure> {
+        let mut compared = BTreeSet::new();
+        for topic in topics {
+            if let Some(put_outs) = doubts.get(&topic.id())
+                && self.compare_logs(topic).await?
+            {
+                compared.extend(put_outs);
+            }
+        }
+        Ok(compared)
+    }
+
+    async fn compare_logs(&self, topic: &PrivateTopic) -> Result<bool, Failure> {
+        let Some(stored) = self.ports.book.group(topic.id()).await? else {
+            return Ok(false);
+        };
+        let places = topic.roster.state.places.iter();
+        let seen_at =
+            places.map(|place| (place.endpoint, topic.roster.seen_at.get(&place.endpoint)));
+        let mut seen_at: BTreeMap<PeerId, _> = seen_at.collect();
+        seen_at.remove(&self.ports.network.local_peer());
+        let mut peers: Vec<PeerId> = seen_at.keys().copied().collect();
+        peers.sort_by_key(|peer| std::cmp::Reverse(seen_at[peer]));
+        for peer in peers.into_iter().take(WITNESSES_MAX) {
+            let Some(lacked) = self
+                .ask_log(stored.group, peer, stored.statements.clone())
+                .await
+            else {
+                continue;
+            };
+            // A forged statement counts for nothing.
+            let genuine = lacked.into_iter().filter_map(|event| event.verify().ok());
+            try_command(topic, Command::TakeLog(genuine.collect())).await?;
+            return Ok(topic.group.standing() == Standing::In);
+        }
+        Ok(false)
+    }
+
+    /// Fetches the membership log of a private topic from a device that has admitted this one to it.
+    async fn fetch_log(
+        &self,
+        group: GroupId,
+        shared: &PrivateTopic,
+    ) -> Result<Vec<SignedEvent>, Failure> {
+        let mut others = shared.own.places();
+        others.remove(&self.me());
+        for peer in others.into_values() {
+            match self.ask_log(group, peer, Vec::new()).await {
+                Some(log) if !log.is_empty() => return Ok(log),
+                _ => {}
+            }
+        }
+        Err(DeviceProblem::DevicesSilent.into())
+    }
+
+    /// All statements that a peer has beyond `known`; `None` if it refuses or breaks off.
+    async fn ask_log(
+        &self,
+        group: GroupId,
+        peer: PeerId,
+        mut known: Vec<SignedEvent>,
+    ) -> Option<Vec<SignedEvent>> {
+        let before = known.len();
+        for _ in 0..EXCHANGES_MAX {
+            let question = GroupQuestion::Log(GroupLog::new(known.clone()));
+            match self
+                .ports
+                .network
+                .ask_group(group, peer, Vec::new(), question)
+                .await
+            {
+                Ok(GroupAnswer::Log {
+                    lacked,
+                    is_complete,
+                }) => {
+                    known.extend(lacked);
+                    if is_complete {
+                        return Some(known.split_off(before));
+                    }
+                }
+                Ok(GroupAnswer::Key(_)) => break,
+                Err(error) => {
+                    tracing::debug!(%error, peer = %peer.short(), "no log of a topic");
+                    break;
+                }
+            }
+        }
+        None
+    }
+}

@@ -1,0 +1,298 @@
+//! Checks what a node needs, one thing after another: for `kukuri doctor`, the window and scripts.
+//!
+//! Owns which checks run, their order and their time limits. A [`Probe`] observes, and `judge` draws
+//! the conclusions. Must never wait without a limit: a check that hangs is a finding.
+
+mod judge;
+mod members;
+mod network;
+mod probe;
+mod profile;
+mod relays;
+pub mod report;
+#[cfg(test)]
+mod tests;
+mod web;
+
+use std::{convert::Infallible, net::SocketAddr, sync::Arc, time::Duration};
+
+use tokio::time::{Instant, timeout};
+
+use crate::{
+    Failure,
+    catalogue::{
+        causes::{Cause, Conclusion, Diagnosis},
+        findings::Finding,
+    },
+    views::{CheckName, CheckResult, CheckView, ChecksView, StatusView},
+};
+
+pub use probe::{
+    DatabaseFile, FileRoom, NodeReports, NodeState, Probe, RelayError, TopicUsage, VaultState,
+};
+use relays::RelayCheck;
+
+/// How long any check may take. The keyring, which may wait for its password, gives up earlier.
+const CHECK_MAX: Duration = Duration::from_secs(45);
+
+/// The checks of one profile.
+#[derive(Clone)]
+pub struct Doctor {
+    /// What a node of the profile would use.
+    pub setup: Arc<Setup>,
+    /// Observes it.
+    pub probe: Arc<dyn Probe>,
+}
+
+/// The ports and servers of a node, with the defaults filled in. The checks contact no others.
+#[derive(Debug, Clone, Default)]
+pub struct Setup {
+    /// The configured UDP sockets.
+    pub bind: Vec<SocketAddr>,
+    /// The TCP socket for metrics.
+    pub metrics: Option<SocketAddr>,
+    /// The addresses of the configured peers.
+    pub peers: Vec<SocketAddr>,
+    /// Whether multicast DNS is on.
+    pub mdns_enabled: bool,
+    /// Whether the DHT is on.
+    pub dht_enabled: bool,
+    /// The bootstrap nodes of the DHT, as `host:port`.
+    pub dht_bootstrap: Vec<String>,
+    /// Whether the configuration names them. Such a DHT may be a private one, without internet.
+    pub is_dht_configured: bool,
+    /// Whether relays are on.
+    pub relays_enabled: bool,
+    /// The URLs of the relays.
+    pub relay_urls: Vec<String>,
+    /// The same as `host:port`.
+    pub relay_hosts: Vec<String>,
+    /// The URLs of the Pkarr relays.
+    pub pkarr_urls: Vec<String>,
+}
+
+impl Doctor {
+    /// Runs every check, and passes each to `on_check` as it ends. Without a `client` it looks for the
+    /// profile's node itself.
+    ///
+    /// # Errors
+    /// That of `on_check`, which ends the run. A failed check is no error.
+    pub async fn run<E>(
+        &self,
+        client: Option<Arc<dyn NodeReports>>,
+        on_check: impl FnMut(&CheckView) -> Result<(), E>,
+    ) -> Result<ChecksView, E> {
+        let mut run = Run::new(on_check);
+        let (mut node, mut is_held) = (None, false);
+        let attach = async {
+            let outcome;
+            (outcome, node) = profile::node(&*self.probe, client).await;
+            is_held = !matches!(outcome.finding, Finding::NoNode | Finding::NodeKilled);
+            outcome
+        };
+        run.check(CheckName::Node, attach).await?;
+        let node = node.as_ref();
+        run.check(CheckName::Database, profile::database(&*self.probe))
+            .await?;
+        // The check of the database reports one that fails or hangs.
+        if let Ok(Ok(Some(room))) = timeout(CHECK_MAX, self.probe.files()).await
+            && let Some(outcome) = judge::files(&room)
+        {
+            run.check(CheckName::Files, async { outcome }).await?;
+        }
+        run.check(CheckName::Keyring, profile::vault(&*self.probe))
+            .await?;
+        self.check_network(&mut run, node).await?;
+        let web = async {
+            match node {
+                Some(node) => web::check(&*node.client).await,
+                // The port may be that of a node which does not answer.
+                None if is_held => None,
+                None => web::check_settings(&*self.probe).await,
+            }
+        };
+        if let Ok(Some(outcome)) = timeout(CHECK_MAX, web).await {
+            run.check(CheckName::Web, async { outcome }).await?;
+        }
+        if let Some(Node { client, status }) = node {
+            if let Some(outcome) = members::standing(&status.topics) {
+                let private = members::private(&**client, outcome);
+                run.check(CheckName::PrivateTopics, private).await?;
+            }
+            if !status.topics.is_empty() {
+                let members = members::connected(&**client, &status.topics);
+                run.check(CheckName::Members, members).await?;
+            }
+        }
+        Ok(run.finish())
+    }
+
+    /// What has to be mended first for a topic that shows this cause, or none. A full disk always
+    /// counts, because an idle topic does not notice it. The network counts if the cause may follow
+    /// from it. The causes of other topics never count.
+    pub async fn root_cause(
+        &self,
+        client: Arc<dyn NodeReports>,
+        shown: Option<Cause>,
+    ) -> Conclusion {
+        let mut found: Vec<Diagnosis> = shown.into_iter().map(Diagnosis::from).collect();
+        // Only `run` reports a write that hangs, or fails for an unknown reason.
+        if let Ok(Err(failure)) = timeout(CHECK_MAX, self.probe.room()).await
+            && let Some(cause) = judge::cause_of(failure.code)
+        {
+            found.push(cause.into());
+        } else if let Some(shown) = shown
+            && (shown.is_effect() || shown == Cause::NoMemberOnline)
+        {
+            // Without an answer of the node, the checks observe for themselves.
+            let node = timeout(CHECK_MAX, Node::of(client)).await;
+            let node = node.ok().and_then(Result::ok);
+            let relay = node.as_ref().map(|node| node.status.discovery.relay);
+            if shown.is_effect() || relay.is_some_and(|relay| relay.enabled && !relay.connected) {
+                let mut run = Run::new(ignore);
+                let Ok(()) = self.check_network(&mut run, node.as_ref()).await;
+                found.extend(run.finish().conclusion.diagnosis);
+            }
+        }
+        Conclusion::of(found)
+    }
+
+    /// Runs every check, for a caller that shows no progress.
+    pub async fn run_quietly(&self, client: Option<Arc<dyn NodeReports>>) -> ChecksView {
+        let Ok(checks) = self.run(client, ignore).await;
+        checks
+    }
+
+    /// Checks what can keep a node from its peers.
+    async fn check_network<E>(
+        &self,
+        run: &mut Run<impl FnMut(&CheckView) -> Result<(), E>>,
+        node: Option<&Node>,
+    ) -> Result<(), E> {
+        run.check(CheckName::Clock, network::clock(self, node))
+            .await?;
+        run.check(CheckName::Port, network::port(self, node))
+            .await?;
+        let dht = run.check(CheckName::Dht, network::dht(self, node)).await?;
+        run.check(CheckName::Lan, network::lan(self)).await?;
+        let relay = RelayCheck::new(self, node);
+        run.check(CheckName::Udp, network::udp(self, dht, node, &relay))
+            .await?;
+        run.check(CheckName::Relay, relay.outcome()).await?;
+        if !self.setup.pkarr_urls.is_empty() {
+            run.check(CheckName::PkarrRelay, relays::pkarr_relay(self))
+                .await?;
+        }
+        Ok(())
+    }
+}
+
+fn ignore(_: &CheckView) -> Result<(), Infallible> {
+    Ok(())
+}
+
+/// A running node, with its status at the start of the checks.
+struct Node {
+    client: Arc<dyn NodeReports>,
+    status: StatusView,
+}
+
+impl Node {
+    async fn of(client: Arc<dyn NodeReports>) -> Result<Self, Failure> {
+        let status = client.status().await?;
+        Ok(Self { client, status })
+    }
+}
+
+/// The checks of one run so far.
+struct Run<F> {
+    checks: Vec<CheckView>,
+    diagnoses: Vec<Diagnosis>,
+    on_check: F,
+}
+
+impl<F> Run<F> {
+    fn new(on_check: F) -> Self {
+        Self {
+            checks: Vec::new(),
+            diagnoses: Vec::new(),
+            on_check,
+        }
+    }
+
+    async fn check<E>(
+        &mut self,
+        name: CheckName,
+        check: impl Future<Output = Outcome>,
+    ) -> Result<CheckResult, E>
+    where
+        F: FnMut(&CheckView) -> Result<(), E>,
+    {
+        let started = Instant::now();
+        let outcome = timeout(CHECK_MAX, check).await;
+        let outcome = outcome.unwrap_or_else(|_elapsed| judge::unfinished(name, CHECK_MAX));
+        self.diagnoses.extend(outcome.diagnosis);
+        let took_ms = millis(started.elapsed());
+        let view = CheckView::new(name, outcome.result, outcome.finding, took_ms);
+        (self.on_check)(&view)?;
+        self.checks.push(view);
+        Ok(outcome.result)
+    }
+
+    fn finish(self) -> ChecksView {
+        ChecksView {
+            checks: self.checks,
+            conclusion: Conclusion::of(self.diagnoses),
+        }
+    }
+}
+
+fn millis(time: Duration) -> u64 {
+    u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
+}
+
+/// How a check ended.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct Outcome {
+    result: CheckResult,
+    finding: Finding,
+    /// What has to be mended, and how.
+    diagnosis: Option<Diagnosis>,
+}
+
+impl Outcome {
+    /// As it should be.
+    fn ok(finding: Finding) -> Self {
+        Self::new(CheckResult::Ok, finding)
+    }
+
+    /// Not as it should be, and not fatal.
+    fn warn(finding: Finding) -> Self {
+        Self::new(CheckResult::Warn, finding)
+    }
+
+    /// It does not work.
+    fn fails(finding: Finding) -> Self {
+        Self::new(CheckResult::Fails, finding)
+    }
+
+    /// It was not looked at, and why.
+    fn skipped(why: Finding) -> Self {
+        Self::new(CheckResult::Skipped, why)
+    }
+
+    fn new(result: CheckResult, finding: Finding) -> Self {
+        let diagnosis = None;
+        Self {
+            result,
+            finding,
+            diagnosis,
+        }
+    }
+
+    /// Names what has to be mended.
+    fn with_cause(self, diagnosis: impl Into<Diagnosis>) -> Self {
+        let diagnosis = Some(diagnosis.into());
+        Self { diagnosis, ..self }
+    }
+}

@@ -1,0 +1,422 @@
+//! Judges observations: the result of a check, and the cause that it names.
+//!
+//! Pure. The order of causes is that of [`Cause`].
+
+use std::{
+    io,
+    net::{IpAddr, SocketAddr},
+    time::Duration,
+};
+
+use kukuri_domain::{
+    ClockView, Epoch, TopicName,
+    clock::{ClockEffect, Suspect},
+};
+
+use super::Outcome;
+use crate::{
+    Code, Failure,
+    catalogue::{
+        causes::{Cause, Diagnosis},
+        findings::Finding,
+        size::size_text,
+    },
+    engine::diagnosis,
+    use_cases::doctor::FileRoom,
+    views::{CheckName, CheckResult, Standing},
+};
+
+/// A check that met the failure of a command. `otherwise` is the cause if its code has none.
+pub(super) fn failed(failure: Failure, otherwise: Cause) -> Outcome {
+    let finding = finding_of(&failure);
+    let cause = cause_of(failure.code).unwrap_or(otherwise);
+    let advice = failure.remedy;
+    Outcome::fails(finding).with_cause(Diagnosis { cause, advice })
+}
+
+pub(super) fn finding_of(failure: &Failure) -> Finding {
+    Finding::Failed {
+        code: failure.code.as_str().to_owned(),
+        text: failure.in_one_line(),
+    }
+}
+
+/// A check that did not end within `limit`.
+pub(super) fn unfinished(name: CheckName, limit: Duration) -> Outcome {
+    use CheckName::{
+        Clock, Database, Dht, Files, Keyring, Lan, Members, Node, PkarrRelay, Port, PrivateTopics,
+        Relay, Udp, Web,
+    };
+    let cause = match name {
+        // These wait for nothing but the node.
+        Node | Clock | Members | PrivateTopics => Cause::Node,
+        Keyring => Cause::KeyringSlow,
+        Database | Files | Port | Dht | Lan | Udp | Relay | PkarrRelay | Web => Cause::CheckHangs,
+    };
+    let secs = limit.as_secs();
+    Outcome::fails(Finding::Unfinished { secs }).with_cause(cause)
+}
+
+/// The cause behind a failure of this kind; `None` where it says too little.
+pub(super) fn cause_of(code: Code) -> Option<Cause> {
+    Some(match code {
+        Code::DiskFull => Cause::DiskFull,
+        Code::ReadOnly => Cause::ReadOnly,
+        Code::Corrupt => Cause::DatabaseDamaged,
+        Code::NewerSchema => Cause::OldProgram,
+        Code::VaultLocked => Cause::KeyringLocked,
+        Code::VaultSlow => Cause::KeyringSlow,
+        Code::NoKeyring => Cause::NoKeyring,
+        _ => return None,
+    })
+}
+
+/// Whether files can be fetched; `None` if they can and there are none. Posts do not depend on it, so it
+/// names no cause.
+pub(super) fn files(room: &FileRoom) -> Option<Outcome> {
+    let (size, ceiling) = (size_text(room.usage.bytes), room.usage.ceiling_bytes);
+    let wanted = room.wanted_bytes.max(1);
+    let is_low = |free: &u64| *free < room.free_bytes_min.saturating_add(wanted);
+    if let Some(free) = room.free_bytes.filter(is_low) {
+        let (free, least) = (size_text(free), size_text(room.free_bytes_min));
+        return Some(Outcome::warn(Finding::FilesDiskLow { size, free, least }));
+    }
+    if let Some(finding) = room.usage.warning() {
+        return Some(Outcome::warn(finding));
+    }
+    let most = ceiling.map(size_text);
+    (room.usage.bytes > 0).then(|| Outcome::ok(Finding::FilesFit { size, most }))
+}
+
+/// Whether others can reach a node that listens there. `usual` is the address by which this machine
+/// reaches others, where that matters.
+pub(super) fn listening(listen: &[SocketAddr], usual: Option<IpAddr>) -> Outcome {
+    let Some(first) = listen.first() else {
+        return Outcome::skipped(Finding::AnyPort);
+    };
+    let leads = |usual: IpAddr| {
+        let mut ips = listen.iter().map(SocketAddr::ip);
+        ips.any(|ip| ip.is_unspecified() || ip == usual)
+    };
+    match usual {
+        Some(usual) if !leads(usual) => {
+            let address = first.ip();
+            Outcome::warn(Finding::BoundElsewhere { address, usual })
+                .with_cause(Cause::WrongInterface)
+        }
+        _ => Outcome::ok(Finding::Listens { port: first.port() }),
+    }
+}
+
+/// Whether a node could have the configured ports, each with what came of trying it.
+pub(super) fn ports(tried: impl Iterator<Item = (SocketAddr, io::Result<()>)>) -> Outcome {
+    let mut outcome = Outcome::skipped(Finding::AnyPort);
+    for (address, bound) in tried {
+        let port = address.port();
+        let address = address.ip();
+        match bound.map_err(|error| error.kind()) {
+            Err(io::ErrorKind::AddrInUse) => {
+                return Outcome::fails(Finding::PortTaken { port }).with_cause(Cause::PortTaken);
+            }
+            Err(io::ErrorKind::AddrNotAvailable) => {
+                return Outcome::fails(Finding::NoSuchAddress { address })
+                    .with_cause(Cause::WrongInterface);
+            }
+            // A node does without a family of addresses that this machine does not have.
+            Ok(()) | Err(_) => outcome = Outcome::ok(Finding::PortFree),
+        }
+    }
+    outcome
+}
+
+/// What members and the system say about this machine's clock. A clock that only one member
+/// contradicts is not called wrong.
+pub(super) fn clock(view: &ClockView) -> Outcome {
+    let Some(dispute) = &view.dispute else {
+        return match (view.members, view.is_synchronised) {
+            (0, None) => Outcome::skipped(Finding::ClockNotCompared),
+            (0, Some(true)) => Outcome::ok(Finding::ClockSynchronised),
+            (0, Some(false)) => Outcome::warn(Finding::ClockAlone),
+            (members, _) => Outcome::ok(Finding::ClockAgrees { members }),
+        };
+    };
+    let time = short(dispute.ahead_ms.unsigned_abs());
+    let (members, of) = (dispute.members, view.members);
+    let is_wrong = dispute.suspect == Suspect::Ours;
+    let finding = match (dispute.suspect, dispute.ahead_ms > 0) {
+        (Suspect::Theirs, _) => Finding::ClocksOfOthers { time, members, of },
+        (Suspect::Ours | Suspect::Unclear, true) => Finding::ClockAhead {
+            time,
+            members,
+            of,
+            is_wrong,
+        },
+        (Suspect::Ours | Suspect::Unclear, false) => Finding::ClockBehind {
+            time,
+            members,
+            of,
+            is_wrong,
+        },
+    };
+    let outcome = match (dispute.suspect, dispute.effect) {
+        (Suspect::Theirs, _) => Outcome::ok(finding),
+        (Suspect::Ours, ClockEffect::Refused | ClockEffect::Unseen) => Outcome::fails(finding),
+        _ => Outcome::warn(finding),
+    };
+    outcome.with_cause(diagnosis::own_clock(view).unwrap_or(Cause::ClockOfMember))
+}
+
+/// Whether this device belongs to these private topics; `None` if there are none.
+pub(super) fn private_topics<'a>(
+    topics: impl Iterator<Item = (&'a TopicName, Standing, Epoch)>,
+) -> Option<Outcome> {
+    let (mut joined, mut without_secret) = (0, None);
+    for (topic, standing, epoch) in topics {
+        if standing != Standing::In {
+            let topic = topic.clone();
+            let outcome = Outcome::warn(Finding::NotInTopic { topic, standing });
+            // Only the node knows whether somebody answers: `members::private` asks it.
+            let cause = diagnosis::standing(standing, epoch, None);
+            return Some(outcome.with_cause(cause.unwrap_or(Cause::NotInTopic)));
+        }
+        joined += 1;
+        if epoch == Epoch(0) {
+            without_secret.get_or_insert(topic);
+        }
+    }
+    match without_secret.cloned() {
+        Some(topic) => {
+            let outcome = Outcome::warn(Finding::NoTopicSecret { topic });
+            Some(outcome.with_cause(Cause::NoSecretYet))
+        }
+        None => (joined > 0).then(|| Outcome::ok(Finding::InPrivateTopics { topics: joined })),
+    }
+}
+
+/// "12 s", "58 min": the same in every language.
+fn short(ms: u64) -> String {
+    match ms / 1_000 {
+        secs @ 0..90 => format!("{secs} s"),
+        secs => format!("{} min", secs / 60),
+    }
+}
+
+/// What the DHT says about UDP, since an answer of it is one by UDP; `None` where it says nothing.
+/// Where configured nodes are is not known: a private DHT needs no internet.
+pub(super) fn udp_by_dht(dht: CheckResult, is_configured: bool) -> Option<Outcome> {
+    match (dht, is_configured) {
+        (CheckResult::Skipped, _) => Some(Outcome::skipped(Finding::InternetNotAsked)),
+        (CheckResult::Ok, false) => Some(Outcome::ok(Finding::UdpWorks)),
+        (CheckResult::Ok, true) => Some(Outcome::ok(Finding::UdpWorksToConfigured)),
+        (CheckResult::Warn | CheckResult::Fails, _) => None,
+    }
+}
+
+/// What TCP says about UDP that nobody answers: why it failed, or `None`. A machine that refuses was
+/// reached.
+pub(super) fn udp_by_tcp(error: Option<io::Error>, is_configured: bool) -> Outcome {
+    match error {
+        Some(error) if error.kind() != io::ErrorKind::ConnectionRefused => match is_configured {
+            // Nothing follows about the internet, so that it is not said to be blocked.
+            true => Outcome::skipped(Finding::ConfiguredSilent),
+            false => {
+                let why = error.to_string();
+                Outcome::fails(Finding::NoInternet { why }).with_cause(Cause::NoInternet)
+            }
+        },
+        _ => Outcome::fails(Finding::UdpBlocked).with_cause(Cause::UdpBlocked),
+    }
+}
+
+/// A network that blocks UDP still carries tickets and remembered members if a relay works.
+pub(super) fn udp_beside_relay(udp: Outcome, has_relay: bool) -> Outcome {
+    match udp.finding {
+        Finding::UdpBlocked | Finding::NoInternet { .. } if has_relay => {
+            Outcome::warn(Finding::UdpBlocked).with_cause(Cause::RelayOnly)
+        }
+        _ => udp,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn cause(outcome: &Outcome) -> Option<Cause> {
+        outcome.diagnosis.as_ref().map(|found| found.cause)
+    }
+
+    #[test]
+    fn what_keeps_a_device_out_of_a_private_topic_is_named() {
+        let (family, team) = ("family".parse().expect("a name"), "team".parse());
+        let team = team.expect("a name");
+        let check =
+            |topics: &[(&TopicName, Standing, u64)], detail: &str, expected: Option<Cause>| {
+                let topics = topics
+                    .iter()
+                    .map(|(name, standing, epoch)| (*name, *standing, Epoch(*epoch)));
+                let outcome = private_topics(topics).expect("there are some");
+                assert_eq!(outcome.finding.to_string(), detail);
+                assert_eq!(cause(&outcome), expected);
+            };
+        use Standing::{In, InviteEnded, Out, Waiting};
+        check(
+            &[(&family, In, 3), (&team, In, 1)],
+            "you are a member of 2 topics",
+            None,
+        );
+        let removed = "#team: this device is not in it any more";
+        check(
+            &[(&family, In, 3), (&team, Out, 1)],
+            removed,
+            Some(Cause::Removed),
+        );
+        check(
+            &[(&family, InviteEnded, 0)],
+            "#family: the invite has ended",
+            Some(Cause::InviteEnded),
+        );
+        let nobody = Some(Cause::NoMemberOnline);
+        let waits = "#family: waiting for a member who lets you in";
+        check(&[(&family, Waiting, 0)], waits, nobody);
+        let lacks = "#family: its secret is not here yet";
+        check(
+            &[(&family, In, 0), (&team, In, 1)],
+            lacks,
+            Some(Cause::NoSecretYet),
+        );
+        assert_eq!(private_topics(std::iter::empty()), None);
+    }
+
+    #[test]
+    fn kinds_of_failures_have_causes() {
+        assert_eq!(cause_of(Code::DiskFull), Some(Cause::DiskFull));
+        assert_eq!(cause_of(Code::VaultSlow), Some(Cause::KeyringSlow));
+        assert_eq!(cause_of(Code::Vault), None);
+    }
+
+    #[test]
+    fn a_node_on_the_wrong_interface_is_named_where_nobody_reaches_it() {
+        let check = |listen: &str, usual: Option<&str>, expected| {
+            let listen = [listen.parse().expect("an address")];
+            let usual = usual.map(|usual| usual.parse().expect("an address"));
+            let outcome = listening(&listen, usual);
+            assert_eq!(cause(&outcome), expected, "{outcome:?}");
+        };
+        let wrong = Some(Cause::WrongInterface);
+        check("10.1.0.2:4001", Some("192.168.1.7"), wrong);
+        check("127.0.0.1:4001", Some("192.168.1.7"), wrong);
+        check("192.168.1.7:4001", Some("192.168.1.7"), None);
+        check("0.0.0.0:4001", Some("192.168.1.7"), None);
+        check("[::]:4001", Some("192.168.1.7"), None);
+        // Somebody is connected, or there is no other way.
+        check("127.0.0.1:4001", None, None);
+    }
+
+    #[test]
+    fn ports_that_a_node_cannot_have_are_named() {
+        let address = |text: &str| text.parse::<SocketAddr>().expect("an address");
+        let free = (address("0.0.0.0:4001"), Ok(()));
+        let failing = |kind: io::ErrorKind| (address("10.0.0.1:9464"), Err(kind.into()));
+        let check = |tried: Vec<(SocketAddr, io::Result<()>)>, detail: &str, expected| {
+            let outcome = ports(tried.into_iter());
+            assert_eq!(outcome.finding.to_string(), detail);
+            assert_eq!(cause(&outcome), expected);
+        };
+        check(vec![], "none is configured, any free one is taken", None);
+        check(vec![free], "the configured port is free", None);
+        let taken = "another program has port 9464";
+        let in_use = failing(io::ErrorKind::AddrInUse);
+        check(vec![in_use], taken, Some(Cause::PortTaken));
+        let gone = "no interface of this machine has the address 10.0.0.1";
+        let not_there = failing(io::ErrorKind::AddrNotAvailable);
+        check(vec![not_there], gone, Some(Cause::WrongInterface));
+    }
+
+    #[test]
+    fn blocked_udp_is_told_from_no_internet() {
+        let check = |error: Option<io::ErrorKind>, is_configured, expected| {
+            let outcome = udp_by_tcp(error.map(Into::into), is_configured);
+            assert_eq!(cause(&outcome), expected, "{error:?} {is_configured}");
+        };
+        let blocked = Some(Cause::UdpBlocked);
+        for is_configured in [false, true] {
+            check(None, is_configured, blocked);
+            let refused = io::ErrorKind::ConnectionRefused;
+            check(Some(refused), is_configured, blocked);
+        }
+        let late = Some(io::ErrorKind::TimedOut);
+        check(late, false, Some(Cause::NoInternet));
+        check(late, true, None);
+    }
+
+    #[test]
+    fn a_relay_that_works_changes_the_advice_for_blocked_udp() {
+        let check = |udp, has_relay| cause(&udp_beside_relay(udp, has_relay));
+        let blocked = || udp_by_tcp(None, false);
+        assert_eq!(check(blocked(), true), Some(Cause::RelayOnly));
+        assert_eq!(check(blocked(), false), Some(Cause::UdpBlocked));
+        assert_eq!(check(Outcome::ok(Finding::UdpWorksWithoutDht), true), None);
+    }
+
+    #[test]
+    fn what_a_configured_dht_says_is_not_taken_for_the_internet() {
+        let check = |dht, is_configured, expected: Option<(CheckResult, &str)>| {
+            let outcome = udp_by_dht(dht, is_configured);
+            let found = outcome.map(|outcome| (outcome.result, outcome.finding.to_string()));
+            let expected = expected.map(|(result, detail)| (result, detail.to_owned()));
+            assert_eq!(found, expected, "{dht:?} {is_configured}");
+        };
+        let (ok, fails) = (CheckResult::Ok, CheckResult::Fails);
+        let internet = "packets go to the internet and come back";
+        check(ok, false, Some((CheckResult::Ok, internet)));
+        let private = "packets go to the configured DHT nodes and come back";
+        check(ok, true, Some((CheckResult::Ok, private)));
+        check(fails, false, None);
+        check(fails, true, None);
+        let nothing = "nothing on the internet is asked";
+        let skipped = CheckResult::Skipped;
+        for is_configured in [false, true] {
+            check(skipped, is_configured, Some((skipped, nothing)));
+        }
+    }
+
+    #[test]
+    fn one_wrong_peer_does_not_make_our_clock_wrong() {
+        const MIN: i64 = 60_000;
+        let check = |ahead_of_us_ms: &[i64], is_synchronised, expected: (CheckResult, &str)| {
+            let outcome = clock(&ClockView::of(ahead_of_us_ms.to_vec(), is_synchronised));
+            let (result, detail) = (outcome.result, outcome.finding.to_string());
+            assert_eq!((result, detail.as_str()), expected);
+        };
+        use CheckResult::{Fails, Ok, Skipped, Warn};
+        let theirs = "the clock of 1 of 2 members is 58 min off, probably not this one";
+        check(&[-58 * MIN, 0], None, (Ok, theirs));
+        check(&[58 * MIN, 0], None, (Ok, theirs));
+        check(&[120, 300, 0], None, (Ok, "agrees with 3 members"));
+        let ahead = "58 min ahead of 2 of 3 members";
+        check(&[-58 * MIN, -58 * MIN, 90 * MIN], None, (Fails, ahead));
+        check(
+            &[30_000, 30_000],
+            None,
+            (Warn, "30 s behind 2 of 2 members"),
+        );
+        let unclear = "11 min ahead of 1 of 1 members; one of both is wrong";
+        check(&[-11 * MIN], None, (Warn, unclear));
+        check(&[], None, (Skipped, "no member has told its time yet"));
+        check(&[], Some(true), (Ok, "the system follows a time server"));
+        let unknown = "no member has told its time yet, and the system follows no time server";
+        check(&[], Some(false), (Warn, unknown));
+    }
+
+    #[test]
+    fn what_a_wrong_clock_does_is_named() {
+        let of = |clocks: &[i64]| cause(&clock(&ClockView::of(clocks.to_vec(), None)));
+        assert_eq!(of(&[-3_600_000; 2]), Some(Cause::ClockAhead));
+        assert_eq!(of(&[3_600_000; 2]), Some(Cause::ClockBehind));
+        assert_eq!(of(&[60_000; 2]), Some(Cause::ClockOff));
+        assert_eq!(of(&[3_600_000]), Some(Cause::ClocksDiffer));
+        assert_eq!(of(&[3_600_000, 0]), Some(Cause::ClockOfMember));
+        assert_eq!(of(&[0]), None);
+    }
+}

@@ -1,0 +1,77 @@
+//! Checks the joined topics: whether this device belongs to them, and whether members are connected.
+
+use kukuri_domain::{TopicName, TopicRef};
+
+use super::{Outcome, judge};
+use crate::{
+    catalogue::{
+        causes::{Cause, Diagnosis},
+        findings::Finding,
+    },
+    use_cases::doctor::NodeReports,
+    views::TopicView,
+};
+
+/// Topics about which the node is asked. With more, the first ones tell enough.
+const ASKED_MAX: usize = 16;
+
+/// Somebody in any topic shows that the node works: then an empty topic is no fault.
+pub(super) async fn connected(client: &dyn NodeReports, topics: &[TopicView]) -> Outcome {
+    let has_members = topics.iter().filter(|topic| topic.neighbours > 0).count();
+    let mut found: Option<(TopicName, Diagnosis)> = None;
+    for topic in topics.iter().take(ASKED_MAX) {
+        // A topic that was left meanwhile has nothing to say.
+        let Ok(explained) = client.explain(TopicRef::from(&topic.name)).await else {
+            continue;
+        };
+        let Some(diagnosis) = explained.conclusion.diagnosis else {
+            continue;
+        };
+        if explained.peers.is_empty() && has_members > 0 {
+            continue;
+        }
+        let is_first = found
+            .as_ref()
+            .is_none_or(|(_, first)| diagnosis.cause < first.cause);
+        if is_first {
+            found = Some((topic.name.clone(), diagnosis));
+        }
+    }
+    match found {
+        Some((topic, diagnosis)) => {
+            let cause = diagnosis.cause;
+            Outcome::warn(Finding::TopicTrouble { cause, topic }).with_cause(diagnosis)
+        }
+        None if has_members > 0 => Outcome::ok(Finding::MembersHere {
+            topics: has_members,
+            of: topics.len(),
+        }),
+        None => Outcome::skipped(Finding::StillLooking),
+    }
+}
+
+/// Whether this device belongs to the private ones of these topics; `None` if there are none.
+pub(super) fn standing(topics: &[TopicView]) -> Option<Outcome> {
+    let private = topics
+        .iter()
+        .filter_map(|topic| Some((&topic.name, topic.standing?, topic.epoch)));
+    judge::private_topics(private)
+}
+
+/// Refines the outcome of [`standing`]: only the node knows whether a peer has answered, and what the
+/// loss of a device has left to do.
+pub(super) async fn private(client: &dyn NodeReports, outcome: Outcome) -> Outcome {
+    // A node that does not answer is the finding of another check.
+    let devices = client.own_devices().await;
+    if devices.is_ok_and(|devices| devices.checklist.is_open()) {
+        return Outcome::warn(Finding::ChecklistOpen).with_cause(Cause::LostDevice);
+    }
+    // A topic that was left meanwhile has nothing to add.
+    if let Finding::NotInTopic { topic, .. } = &outcome.finding
+        && let Ok(explained) = client.explain(TopicRef::from(topic)).await
+        && explained.conclusion.diagnosis == Some(Cause::NoLogYet.into())
+    {
+        return outcome.with_cause(Cause::NoLogYet);
+    }
+    outcome
+}

@@ -1,0 +1,143 @@
+//! Checks what can keep a node from its peers: the clock, its port, the DHT, the LAN and UDP.
+//!
+//! Must never contact a host that a node would not contact.
+
+use std::time::Duration;
+
+use kukuri_domain::{ClockView, peer::PathKind};
+
+use super::{Doctor, Node, Outcome, Setup, judge, relays::RelayCheck};
+use crate::{
+    catalogue::{causes::Cause, findings::Finding},
+    ports::UdpTarget,
+    views::CheckResult,
+};
+
+/// How long the DHT may take to answer.
+const DHT_MAX: Duration = Duration::from_secs(5);
+
+/// How long TCP may take.
+const TCP_MAX: Duration = Duration::from_secs(3);
+
+/// How long UDP may take, with one repetition.
+const UDP_MAX: Duration = Duration::from_secs(2);
+
+/// How long a multicast packet may take to come back.
+const MULTICAST_MAX: Duration = Duration::from_secs(1);
+
+pub(super) async fn clock(doctor: &Doctor, node: Option<&Node>) -> Outcome {
+    let peers = match node {
+        Some(node) if node.status.clock.members > 0 => return judge::clock(&node.status.clock),
+        // An older node reports only the skew of each peer.
+        Some(node) => node.client.all_peers().await,
+        None => Ok(Vec::new()),
+    };
+    match peers {
+        Ok(peers) => {
+            let ahead_ms = peers.iter().filter_map(|peer| peer.clock_skew_ms).collect();
+            judge::clock(&ClockView::of(
+                ahead_ms,
+                doctor.probe.is_clock_synchronised(),
+            ))
+        }
+        Err(failure) => Outcome::fails(judge::finding_of(&failure)).with_cause(Cause::Node),
+    }
+}
+
+/// The port of the running node, or the ports that one would need.
+pub(super) async fn port(Doctor { setup, probe }: &Doctor, node: Option<&Node>) -> Outcome {
+    if let Some(Node { status, .. }) = node {
+        let is_alone = status.topics.iter().all(|topic| topic.neighbours == 0);
+        let usual = match is_alone && !status.topics.is_empty() {
+            true => probe.usual_address().await,
+            // With a neighbour, the interface is not the wrong one.
+            false => None,
+        };
+        return judge::listening(&status.listen, usual);
+    }
+    let udp = setup.bind.iter().map(|at| (*at, probe.bind_udp(*at)));
+    let metrics = setup.metrics.map(|at| (at, probe.bind_tcp(at)));
+    judge::ports(udp.chain(metrics))
+}
+
+pub(super) async fn dht(Doctor { setup, probe }: &Doctor, node: Option<&Node>) -> Outcome {
+    if !setup.dht_enabled {
+        return Outcome::skipped(Finding::SwitchedOff);
+    }
+    if let Some(dht) = node.map(|node| &node.status.discovery.dht)
+        && dht.bootstrapped
+    {
+        let nodes = dht.table_nodes;
+        return Outcome::ok(Finding::DhtKnown { nodes });
+    }
+    match probe.dht(&setup.dht_bootstrap, DHT_MAX).await {
+        Ok(nodes) => Outcome::ok(Finding::DhtAnswers { nodes }),
+        Err(why) => {
+            let (asked, secs) = (setup.dht_bootstrap.len(), DHT_MAX.as_secs());
+            Outcome::fails(Finding::DhtSilent { asked, secs, why }).with_cause(Cause::Dht)
+        }
+    }
+}
+
+pub(super) async fn lan(Doctor { setup, probe }: &Doctor) -> Outcome {
+    if !setup.mdns_enabled {
+        return Outcome::skipped(Finding::SwitchedOff);
+    }
+    match probe.multicast(MULTICAST_MAX).await {
+        Ok(()) => Outcome::ok(Finding::MulticastWorks),
+        Err(why) => Outcome::warn(Finding::NoMulticast { why }).with_cause(Cause::Multicast),
+    }
+}
+
+/// If the DHT is silent, tries other hosts by UDP and then by TCP. This tells a network that blocks
+/// UDP from one that is down. Behind a proxy, TCP goes to the proxy.
+pub(super) async fn udp(
+    doctor: &Doctor,
+    dht: CheckResult,
+    node: Option<&Node>,
+    relay: &RelayCheck<'_>,
+) -> Outcome {
+    if let Some(outcome) = judge::udp_by_dht(dht, doctor.setup.is_dht_configured) {
+        return outcome;
+    }
+    let (relay, outcome) = tokio::join!(relay.outcome(), udp_without_dht(doctor, node));
+    judge::udp_beside_relay(outcome, relay.result == CheckResult::Ok)
+}
+
+async fn udp_without_dht(Doctor { setup, probe }: &Doctor, node: Option<&Node>) -> Outcome {
+    if probe.has_false_names().await {
+        return Outcome::fails(Finding::FalseNames).with_cause(Cause::FalseNames);
+    }
+    if has_direct_peer(node).await || probe.udp(&udp_targets(setup), UDP_MAX).await {
+        return Outcome::ok(Finding::UdpWorksWithoutDht);
+    }
+    let mut hosts = setup.dht_bootstrap.clone();
+    if !setup.is_dht_configured {
+        match probe.proxy() {
+            Ok(Some(proxy)) => hosts = vec![proxy],
+            // The check of the relay names a proxy that is ignored.
+            Ok(None) | Err(_) => hosts.extend_from_slice(&setup.relay_hosts),
+        }
+    }
+    judge::udp_by_tcp(
+        probe.tcp(&hosts, TCP_MAX).await.err(),
+        setup.is_dht_configured,
+    )
+}
+
+/// Whether packets from beyond this network arrive.
+async fn has_direct_peer(node: Option<&Node>) -> bool {
+    let Some(node) = node else { return false };
+    // A node that has just ended has no peers.
+    let peers = node.client.all_peers().await.unwrap_or_default();
+    peers.iter().any(|peer| peer.path == PathKind::Direct)
+}
+
+fn udp_targets(setup: &Setup) -> Vec<UdpTarget> {
+    let mut targets = Vec::from_iter(setup.peers.iter().copied().map(UdpTarget::Node));
+    targets.extend(setup.dht_bootstrap.iter().cloned().map(UdpTarget::Dht));
+    if !setup.is_dht_configured {
+        targets.extend(setup.relay_hosts.iter().cloned().map(UdpTarget::Relay));
+    }
+    targets
+}

@@ -1,0 +1,117 @@
+//! Checks the profile: its node, its database and its vault.
+
+use std::{sync::Arc, time::Duration};
+
+use tokio::time::{Instant, sleep, timeout};
+
+use super::{Node, Outcome, judge, millis};
+use crate::{
+    catalogue::{
+        causes::Cause,
+        findings::{Finding, TopicRoom},
+        size::size_text,
+    },
+    use_cases::doctor::{NodeReports, NodeState, Probe, TopicUsage, VaultState},
+};
+
+/// How long the search of the whole database may take.
+const INTEGRITY_MAX: Duration = Duration::from_secs(20);
+
+/// How long a command that ends by itself may hold the profile.
+const BRIEF_MAX: Duration = Duration::from_secs(5);
+
+/// The pause between two probes of a locked profile.
+const BRIEF_RETRY: Duration = Duration::from_millis(50);
+
+/// Finds the running node, unless the caller has its client.
+pub(super) async fn node(
+    probe: &dyn Probe,
+    client: Option<Arc<dyn NodeReports>>,
+) -> (Outcome, Option<Node>) {
+    let state = match client {
+        Some(client) => NodeState::Running(client),
+        None => settled_state(probe).await,
+    };
+    let fails = |finding, cause: Cause| Outcome::fails(finding).with_cause(cause);
+    let outcome = match state {
+        NodeState::Running(client) => return running(client).await,
+        NodeState::Absent => Outcome::skipped(Finding::NoNode),
+        NodeState::Killed => Outcome::warn(Finding::NodeKilled).with_cause(Cause::NodeKilled),
+        NodeState::Starting => Outcome::skipped(Finding::NodeStarts),
+        NodeState::Locked(holder) => fails(Finding::ProfileHeld { holder }, Cause::ProfileInUse),
+        NodeState::Silent => fails(Finding::NodeSilent, Cause::Node),
+        NodeState::Refused(why) => fails(judge::finding_of(&why), Cause::Node),
+        NodeState::Foreign(why) => fails(judge::finding_of(&why), Cause::ProfileInUse),
+        NodeState::OtherVersion(why) => fails(judge::finding_of(&why), Cause::NodeVersion),
+    };
+    (outcome, None)
+}
+
+/// Gives a short command time to end, and a node time to start.
+async fn settled_state(probe: &dyn Probe) -> NodeState {
+    let started = Instant::now();
+    loop {
+        match probe.node().await {
+            NodeState::Starting | NodeState::Locked(_) if started.elapsed() < BRIEF_MAX => {}
+            state => return state,
+        }
+        sleep(BRIEF_RETRY).await;
+    }
+}
+
+async fn running(client: Arc<dyn NodeReports>) -> (Outcome, Option<Node>) {
+    let version = client.version().to_owned();
+    let node = match Node::of(client).await {
+        Ok(node) => node,
+        Err(failure) => {
+            let outcome = Outcome::fails(judge::finding_of(&failure));
+            return (outcome.with_cause(Cause::Node), None);
+        }
+    };
+    let outcome = match node.status.other_copy.clone() {
+        Some(other) => Outcome::warn(Finding::NodeCopied {
+            address: other.address,
+        }),
+        None => Outcome::ok(Finding::NodeRuns { version }),
+    };
+    (outcome, Some(node))
+}
+
+pub(super) async fn database(probe: &dyn Probe) -> Outcome {
+    let checked = async {
+        probe.room().await?;
+        let Some(file) = probe.database().await? else {
+            return Ok(Outcome::skipped(Finding::NoDatabase));
+        };
+        let size = size_text(file.bytes);
+        let Ok(integrity) = timeout(INTEGRITY_MAX, probe.integrity()).await else {
+            let secs = INTEGRITY_MAX.as_secs();
+            return Ok(Outcome::ok(Finding::DatabaseOpens { size, secs }));
+        };
+        let largest = largest_topic(file.topics);
+        integrity.map(|()| Outcome::ok(Finding::DatabaseSound { size, largest }))
+    };
+    let checked = checked.await;
+    checked.unwrap_or_else(|failure| judge::failed(failure, Cause::Database))
+}
+
+/// The first of the largest topics, if it has a ceiling.
+fn largest_topic(topics: Vec<TopicUsage>) -> Option<TopicRoom> {
+    let largest = topics.into_iter().rev().max_by_key(|topic| topic.bytes)?;
+    Some(TopicRoom {
+        topic: largest.name,
+        stored: size_text(largest.bytes),
+        most: size_text(largest.bytes_max?),
+    })
+}
+
+pub(super) async fn vault(probe: &dyn Probe) -> Outcome {
+    match probe.vault().await {
+        Ok(VaultState::Keyring(took)) => Outcome::ok(Finding::KeyringWorks {
+            took_ms: millis(took),
+        }),
+        Ok(VaultState::SealedFile) => Outcome::ok(Finding::SealedFile),
+        Ok(VaultState::NoSealedFile) => Outcome::skipped(Finding::NoSealedFile),
+        Err(failure) => judge::failed(failure, Cause::Keys),
+    }
+}

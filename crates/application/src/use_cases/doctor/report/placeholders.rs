@@ -1,0 +1,367 @@
+//! Redacts texts for a public report.
+//!
+//! A text keeps only numbers, and the words that kukuri, its libraries or the system use themselves
+//! (`words.txt`). A name or an id gets a placeholder such as `topic-1`, the same one everywhere.
+//! Everything else is dropped, so a text of a later version shows too little rather than too much.
+
+use std::{
+    collections::{BTreeMap, HashMap, HashSet},
+    net::{IpAddr, SocketAddr},
+    sync::OnceLock,
+};
+
+/// Stands for what was left out.
+const LEFT_OUT: &str = "…";
+
+/// The words that may stay, in small letters.
+const WORDS: &str = include_str!("words.txt");
+
+/// Digits by which an id is known in messages for people.
+const SHORT_ID_DIGITS: usize = 8;
+
+/// The longest number that stays. Longer ones may be of a telephone or an account.
+const NUMBER_DIGITS_MAX: usize = 7;
+
+/// What a name or an id is of.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Kind {
+    Topic,
+    Person,
+    Peer,
+    Address,
+    Path,
+    Id,
+}
+
+impl Kind {
+    fn word(self) -> &'static str {
+        match self {
+            Kind::Topic => "topic",
+            Kind::Person => "person",
+            Kind::Peer => "peer",
+            Kind::Address => "address",
+            Kind::Path => "path",
+            Kind::Id => "id",
+        }
+    }
+}
+
+/// The placeholders of one report.
+#[derive(Debug, Default)]
+pub(super) struct Placeholders {
+    counts: BTreeMap<Kind, usize>,
+    /// By what the thing is called, in small letters.
+    by_name: HashMap<String, String>,
+}
+
+impl Placeholders {
+    /// The placeholder of a thing that has all these names.
+    pub(super) fn of(&mut self, kind: Kind, names: &[&str]) -> String {
+        let keys = names.iter().map(|name| name.trim().to_lowercase());
+        let keys: Vec<String> = keys.filter(|key| !key.is_empty()).collect();
+        let known = keys.iter().find_map(|key| self.by_name.get(key)).cloned();
+        let placeholder = known.unwrap_or_else(|| {
+            let count = self.counts.entry(kind).or_default();
+            *count += 1;
+            format!("{}-{count}", kind.word())
+        });
+        for key in keys {
+            // Messages call an id by its beginning.
+            if is_id(&key) && key.len() > SHORT_ID_DIGITS {
+                let short = key[..SHORT_ID_DIGITS].to_owned();
+                self.by_name
+                    .entry(short)
+                    .or_insert_with(|| placeholder.clone());
+            }
+            self.by_name
+                .entry(key)
+                .or_insert_with(|| placeholder.clone());
+        }
+        placeholder
+    }
+
+    /// An address, or the name of a host. Those that every machine has stay.
+    pub(super) fn address(&mut self, text: &str) -> String {
+        let ip = match (text.parse::<SocketAddr>(), text.parse::<IpAddr>()) {
+            (Ok(address), _) => Some(address.ip()),
+            (_, Ok(ip)) => Some(ip),
+            _ => None,
+        };
+        match ip {
+            Some(ip) if ip.is_loopback() || ip.is_unspecified() => text.to_owned(),
+            Some(ip) => self.of(Kind::Address, &[&ip.to_string()]),
+            None => self.of(Kind::Address, &[text]),
+        }
+    }
+
+    /// The text with placeholders for what is known, and without what is not.
+    pub(super) fn text(&mut self, text: &str) -> String {
+        let text = self.with_known_names(text);
+        let text = self.without_addresses(&text);
+        let mut shown: Vec<String> = Vec::new();
+        for part in text.split_whitespace() {
+            let part = self.part(part);
+            let is_repeated = part == LEFT_OUT && shown.last().is_some_and(|last| last == LEFT_OUT);
+            if !is_repeated {
+                shown.push(part);
+            }
+        }
+        shown.join(" ")
+    }
+
+    /// Puts placeholders for the names that are no single words, or that say something by themselves.
+    fn with_known_names(&self, text: &str) -> String {
+        let mut names: Vec<(&String, &String)> = self.by_name.iter().collect();
+        // The longest first: it may contain another one.
+        names.sort_by_key(|(name, _)| (std::cmp::Reverse(name.len()), *name));
+        let (mut text, mut lower) = (text.to_owned(), text.to_lowercase());
+        for (name, placeholder) in names {
+            if !lower.contains(name.as_str()) {
+                continue;
+            }
+            let mut words = name.split(|c: char| !c.is_alphanumeric());
+            let is_telling = words.any(|word| !word.is_empty() && !is_plain(word));
+            text = match is_telling {
+                true => replaced(&text, name, placeholder),
+                // Such a word may as well be one of a message.
+                false => replaced(&text, &format!("#{name}"), &format!("#{placeholder}")),
+            };
+            lower = text.to_lowercase();
+        }
+        text
+    }
+
+    /// Puts placeholders for IP addresses, which consist of numbers and signs.
+    fn without_addresses(&mut self, text: &str) -> String {
+        let is_part = |c: char| c.is_ascii_hexdigit() || matches!(c, ':' | '.' | '[' | ']');
+        let mut shown = String::new();
+        let mut rest = text;
+        while let Some(begin) = rest.find(is_part) {
+            let (before, from) = rest.split_at(begin);
+            let end = from.find(|c| !is_part(c)).unwrap_or(from.len());
+            let (run, after) = from.split_at(end);
+            shown.push_str(before);
+            match address_in(run) {
+                Some(address) => {
+                    let (left, right) = run.split_once(address).unwrap_or_default();
+                    shown.push_str(&format!("{left}{}{right}", self.address(address)));
+                }
+                None if looks_like_ipv6(run) => shown.push_str(LEFT_OUT),
+                None => shown.push_str(run),
+            }
+            rest = after;
+        }
+        shown.push_str(rest);
+        shown
+    }
+
+    /// What stands between two spaces.
+    fn part(&mut self, part: &str) -> String {
+        let is_edge = |c: char| !c.is_alphanumeric() && !matches!(c, '/' | '~' | '…' | '%');
+        let core = part.trim_matches(is_edge);
+        let Some(at) = part.find(core).filter(|_| !core.is_empty()) else {
+            return edges(part);
+        };
+        let (before, after) = (edges(&part[..at]), edges(&part[at + core.len()..]));
+        let is_named = part[..at].ends_with('#');
+        format!("{before}{}{after}", self.core(core, is_named))
+    }
+
+    fn core(&mut self, core: &str, is_named: bool) -> String {
+        if is_placeholder(core) {
+            return core.to_owned();
+        }
+        if is_named {
+            return self.of(Kind::Topic, &[core]);
+        }
+        if let Some((name, value)) = core.split_once('=') {
+            return format!("{}={}", self.part(name), self.part(value));
+        }
+        if core.parse::<IpAddr>().is_ok()
+            || core.parse::<SocketAddr>().is_ok()
+            || core.contains("://")
+        {
+            return self.address(core);
+        }
+        if is_id(core) {
+            return self.of(Kind::Id, &[core]);
+        }
+        let mut words = core
+            .split(|c: char| !c.is_alphanumeric())
+            .filter(|word| !word.is_empty());
+        if words.all(is_plain) && core.chars().all(|c| c.is_ascii() || c == '…' || c == 'µ') {
+            return core.to_owned();
+        }
+        match core.contains(['/', '\\']) {
+            true => self.of(Kind::Path, &[core]),
+            false => LEFT_OUT.to_owned(),
+        }
+    }
+}
+
+/// The address in a run of digits and signs: marks of the sentence around it are none of it.
+fn address_in(run: &str) -> Option<&str> {
+    let is_address = |text: &&str| {
+        // The end of a word and a mark may look like one: "node::".
+        let has_digits = text.contains(|c: char| c.is_ascii_digit());
+        has_digits && (text.parse::<SocketAddr>().is_ok() || text.parse::<IpAddr>().is_ok())
+    };
+    let sentence = run.trim_end_matches([':', '.']);
+    let (open, closed) = (
+        sentence.trim_start_matches('['),
+        sentence.trim_end_matches(']'),
+    );
+    let inner = open.trim_end_matches(']');
+    [run, sentence, open, closed, inner]
+        .into_iter()
+        .find(is_address)
+}
+
+/// Whether a run of digits and signs may be a part of an address. A time has two signs.
+fn looks_like_ipv6(run: &str) -> bool {
+    let has_digits = run.contains(|c: char| c.is_ascii_digit());
+    has_digits && (run.matches(':').count() > 2 || run.contains("::") && run.len() > 5)
+}
+
+/// Punctuation of sentences and of Rust's forms for programmers; another sign may be a letter of its
+/// own.
+fn edges(text: &str) -> String {
+    text.chars().filter(char::is_ascii_punctuation).collect()
+}
+
+/// Whether a word says nothing about anybody: kukuri says it itself, or it is a number.
+fn is_plain(word: &str) -> bool {
+    static KNOWN: OnceLock<HashSet<&str>> = OnceLock::new();
+    let known = KNOWN.get_or_init(|| WORDS.lines().collect());
+    let digits = word.chars().take_while(char::is_ascii_digit).count();
+    let (number, rest) = word.split_at(digits);
+    let is_short = number.len() <= NUMBER_DIGITS_MAX;
+    is_short && (rest.is_empty() || known.contains(rest.to_lowercase().as_str()))
+}
+
+/// Whether this is an id, or the beginning of one.
+fn is_id(text: &str) -> bool {
+    text.len() >= SHORT_ID_DIGITS && text.chars().all(|c| c.is_ascii_hexdigit())
+}
+
+fn is_placeholder(text: &str) -> bool {
+    use Kind::{Address, Id, Path, Peer, Person, Topic};
+    let Some((word, number)) = text.rsplit_once('-') else {
+        return false;
+    };
+    let is_number = !number.is_empty() && number.chars().all(|c| c.is_ascii_digit());
+    let kinds = [Topic, Person, Peer, Address, Path, Id];
+    is_number && number.len() <= NUMBER_DIGITS_MAX && kinds.iter().any(|kind| kind.word() == word)
+}
+
+/// Replaces a name, in whatever letters it is written, where it is no part of a longer word.
+fn replaced(text: &str, name: &str, placeholder: &str) -> String {
+    let lower = text.to_lowercase();
+    // Some letters change their length with their case; then the places are not the same.
+    if lower.len() != text.len() || !lower.contains(name) {
+        return match lower.contains(name) {
+            true => lower.replace(name, placeholder),
+            false => text.to_owned(),
+        };
+    }
+    let is_letter = |c: Option<char>| c.is_some_and(|c| c.is_ascii_alphanumeric());
+    let (mut shown, mut from) = (String::new(), 0);
+    for (at, _) in lower.match_indices(name) {
+        let end = at + name.len();
+        if at < from
+            || is_letter(lower[..at].chars().next_back())
+            || is_letter(lower[end..].chars().next())
+        {
+            continue;
+        }
+        shown.push_str(&text[from..at]);
+        shown.push_str(placeholder);
+        from = end;
+    }
+    shown.push_str(&text[from..]);
+    shown
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{catalogue::causes::Cause, ports::Reason};
+
+    const PEER: &str = "3f2a00000000000000000000000000000000000000000000000000000000beef";
+
+    fn placeholders() -> Placeholders {
+        let mut placeholders = Placeholders::default();
+        placeholders.of(Kind::Topic, &["Grandma's birthday", "aa11bb22cc33"]);
+        placeholders.of(Kind::Topic, &["node"]);
+        placeholders.of(Kind::Person, &["Zoë"]);
+        placeholders.of(Kind::Peer, &[PEER]);
+        placeholders
+    }
+
+    #[track_caller]
+    fn check(text: &str, expected: &str) {
+        assert_eq!(placeholders().text(text), expected);
+    }
+
+    #[test]
+    fn known_things_have_placeholders() {
+        check(
+            "#grandma's birthday: the disk is full",
+            "#topic-1: the disk is full",
+        );
+        check("aa11bb22 is not joined", "topic-1 is not joined");
+        check("a node of #node", "a node of #topic-2");
+        check("Zoë left", "person-1 left");
+        check(
+            "peer=3f2a0000 no answer in 10 s",
+            "peer=peer-1 no answer in 10 s",
+        );
+        check(PEER, "peer-1");
+    }
+
+    #[test]
+    fn unknown_things_are_left_out_or_numbered() {
+        check("failed: Mallory Quastel cheats", "failed: …");
+        check("#plans is not joined", "#topic-3 is not joined");
+        check(
+            "no connection to 203.0.113.7:4001",
+            "no connection to address-1",
+        );
+        check("listen=[0.0.0.0:4001]", "listen=[0.0.0.0:4001]");
+        check(
+            "/home/mika/notes.txt cannot be written",
+            "path-1 cannot be written",
+        );
+        check("from [2001:470:1:2::3]:4001.", "from address-1.");
+        check("2001:470:1:2::3 and fe80::1%3", "address-1 and address-2%3");
+        check("at 16:50:29", "at 16:50:29");
+        check("https://relay.example.org/ closed", "address-1 closed");
+        check("deadbeefdeadbeef was asked", "id-1 was asked");
+        check("call 0901234567890", "call id-1");
+        check("明日の予定", "…");
+    }
+
+    #[test]
+    fn the_same_thing_has_the_same_placeholder() {
+        let mut placeholders = placeholders();
+        let first = placeholders.text("from 203.0.113.7:1 to 203.0.113.8:1");
+        assert_eq!(first, "from address-1 to address-2");
+        assert_eq!(placeholders.text("203.0.113.8"), "address-2");
+    }
+
+    #[test]
+    fn what_kukuri_says_itself_stays() {
+        let reasons = [
+            Reason::NobodyOnLan,
+            Reason::TimedOut,
+            Reason::NoAnswer { secs: 10 },
+            Reason::PublishedAt { after_ms: 1_400 },
+        ];
+        let said = reasons.iter().map(ToString::to_string);
+        let causes = Cause::ALL.iter().map(ToString::to_string);
+        for text in said.chain(causes) {
+            let shown = Placeholders::default().text(&text);
+            assert_eq!(shown, text, "words.txt lacks a word of it");
+        }
+    }
+}

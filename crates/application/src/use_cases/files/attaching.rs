@@ -1,0 +1,440 @@
+//! Turns files of the user into files of an event.
+//!
+//! Must never let an event name a file before it is on the disk, nor let a file's location leave without the
+//! user's word.
+
+use std::path::{Path, PathBuf};
+
+use bytes::Bytes;
+use data_encoding::BASE64;
+use kukuri_domain::{
+    Attachment, TopicId,
+    file::{MediaKind, MediaType, replace_timestamps, safe_name, with_ending},
+    limits::{FILE_ALT_CHARS_MAX, FILE_BYTES_MAX, PICTURE_BYTES_MAX, POST_FILES_MAX},
+};
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Files, Library,
+    room::{Need, Pin},
+};
+use crate::{
+    Failure,
+    catalogue::{
+        problems::{AttachmentProblem, UserFileProblem},
+        size::size_text,
+    },
+    ports::{
+        Cleaning, Crop, Examined, FileError, FileKey, FileSource, NoPicture, Picture, PreviewSize,
+        Treatment,
+    },
+    views::InspectedFile,
+};
+
+/// Endings that make a user expect a picture.
+const PICTURE_ENDINGS: [&str; 6] = ["gif", "jpeg", "jpg", "png", "svg", "webp"];
+
+/// Digits of its hash that replace the time in the name of a picture.
+const NAME_HASH_DIGITS: usize = 6;
+
+/// A file of the user that is to go with a post.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FileForm {
+    /// Its absolute path.
+    pub path: String,
+    /// A description for those who cannot see it.
+    #[serde(default)]
+    pub alt: Option<String>,
+    /// Send it byte for byte, with its metadata.
+    #[serde(default)]
+    pub original: bool,
+    /// Send it even if its bytes say where it was taken.
+    #[serde(default)]
+    pub with_location: bool,
+}
+
+impl FileForm {
+    /// A file without a description, which loses its metadata.
+    pub fn new(path: impl Into<String>) -> Self {
+        Self {
+            path: path.into(),
+            alt: None,
+            original: false,
+            with_location: false,
+        }
+    }
+}
+
+/// A file of the user that exists, and has an allowed size.
+struct Opened {
+    path: PathBuf,
+    name: String,
+    size: u64,
+    media: MediaType,
+}
+
+impl Opened {
+    /// Fails if a later read has found another size.
+    fn check_size(&self, size: u64) -> Result<(), Failure> {
+        if size != self.size {
+            return Err(unreadable(&self.path, FileError::Changed));
+        }
+        Ok(())
+    }
+}
+
+/// A file as it will be stored.
+pub(super) struct Prepared {
+    file: Opened,
+    source: FileSource,
+    picture: Option<Picture>,
+    alt: Option<String>,
+}
+
+impl Prepared {
+    fn unchanged(file: Opened) -> Self {
+        Self {
+            source: FileSource::Path(file.path.clone()),
+            file,
+            picture: None,
+            alt: None,
+        }
+    }
+
+    fn cleaned(file: Opened) -> Self {
+        Self {
+            source: FileSource::Cleaned(file.path.clone()),
+            ..Self::unchanged(file)
+        }
+    }
+
+    /// A picture that has lost its time loses it in its name too. A part of its hash keeps names apart.
+    fn encoded(file: Opened, picture: Picture) -> Self {
+        let hash = blake3::hash(&picture.bytes).to_hex();
+        let name = replace_timestamps(&file.name, &hash.as_str()[..NAME_HASH_DIGITS]);
+        Self::picture(Opened { name, ..file }, picture)
+    }
+
+    fn picture(file: Opened, picture: Picture) -> Self {
+        let media = MediaType::sniff(&picture.bytes);
+        let (name, size) = (
+            with_ending(&file.name, media.ending),
+            picture.bytes.len() as u64,
+        );
+        Self {
+            file: Opened {
+                name,
+                size,
+                media,
+                ..file
+            },
+            source: FileSource::Bytes(picture.bytes.clone()),
+            picture: Some(picture),
+            alt: None,
+        }
+    }
+}
+
+impl Library {
+    /// What a file is, and how it would be sent.
+    pub(crate) async fn inspect(
+        &self,
+        path: &str,
+        with_preview: bool,
+    ) -> Result<InspectedFile, Failure> {
+        let file = self.open(path).await?;
+        let found = self.examine(&file).await?;
+        let (mut preview, mut no_picture) = (None, None);
+        if let Some(bytes) = self.image_bytes(&file).await? {
+            match whole(&file, bytes) {
+                Ok(bytes) => match self.pictures.preview(bytes, PreviewSize::Small).await {
+                    Ok(picture) => preview = Some(picture.bytes),
+                    Err(why) => no_picture = Some(why),
+                },
+                Err(why) => no_picture = Some(why),
+            }
+        } else if file
+            .name
+            .rsplit_once('.')
+            .is_some_and(|(_, it)| PICTURE_ENDINGS.contains(&&*it.to_lowercase()))
+        {
+            no_picture = Some(NoPicture::Format);
+        }
+        let data_url = |bytes: Bytes| {
+            format!(
+                "data:{};base64,{}",
+                MediaType::sniff(&bytes).mime,
+                BASE64.encode(&bytes)
+            )
+        };
+        Ok(InspectedFile {
+            kind: if no_picture.is_some() {
+                MediaKind::Other
+            } else {
+                file.media.kind()
+            },
+            name: file.name,
+            size: file.size,
+            no_picture,
+            has_location: found.has_location,
+            cleaning: match preview {
+                Some(_) => Cleaning::Metadata,
+                None => found.cleaning,
+            },
+            preview: preview.filter(|_| with_preview).map(data_url),
+        })
+    }
+
+    /// Prepares the files of a post.
+    pub(super) async fn prepare_all(&self, forms: Vec<FileForm>) -> Result<Vec<Prepared>, Failure> {
+        if forms.len() > POST_FILES_MAX {
+            return Err(AttachmentProblem::TooManyFiles {
+                files: forms.len(),
+                limit: POST_FILES_MAX,
+            }
+            .into());
+        }
+        let mut prepared = Vec::new();
+        for form in forms {
+            let chars = form
+                .alt
+                .as_deref()
+                .map_or(0, |alt| alt.trim().chars().count());
+            if chars > FILE_ALT_CHARS_MAX {
+                return Err(AttachmentProblem::LongAltText {
+                    chars,
+                    limit: FILE_ALT_CHARS_MAX,
+                }
+                .into());
+            }
+            let alt = form.alt.as_deref().and_then(Attachment::description);
+            prepared.push(Prepared {
+                alt,
+                ..self.prepare(&form).await?
+            });
+        }
+        Ok(prepared)
+    }
+
+    /// Prepares the value of an entry.
+    pub(super) async fn prepare_value(&self, path: &str) -> Result<Prepared, Failure> {
+        self.open(path).await.map(Prepared::unchanged)
+    }
+
+    /// Prepares the photo of a person or a topic. Its name is nobody's business.
+    pub(super) async fn prepare_photo(&self, path: &str, crop: Crop) -> Result<Prepared, Failure> {
+        let file = self.open(path).await?;
+        let bytes = whole(
+            &file,
+            self.image_bytes(&file).await?.ok_or(NoPicture::Format)?,
+        )?;
+        let picture = self.pictures.prepare(bytes, Treatment::Photo(crop)).await?;
+        Ok(Prepared::picture(
+            Opened {
+                name: "photo".to_owned(),
+                ..file
+            },
+            picture,
+        ))
+    }
+
+    async fn prepare(&self, form: &FileForm) -> Result<Prepared, Failure> {
+        let file = self.open(&form.path).await?;
+        let treatment = if form.original {
+            Treatment::Original
+        } else {
+            Treatment::Encode
+        };
+        let bytes = self.image_bytes(&file).await?;
+        // What cannot be decoded is sent as a file.
+        let picture = match bytes.map(|bytes| whole(&file, bytes)) {
+            Some(Ok(bytes)) => self.pictures.prepare(bytes, treatment).await.ok(),
+            _ => None,
+        };
+        let picture = match picture {
+            Some(picture) if !form.original => return Ok(Prepared::encoded(file, picture)),
+            original => original,
+        };
+        let found = self.examine(&file).await?;
+        if found.cleaning != Cleaning::None && !form.original {
+            return Ok(Prepared::cleaned(file));
+        }
+        if found.has_location && !form.with_location {
+            return Err(AttachmentProblem::LocationInFile { name: file.name }.into());
+        }
+        Ok(match picture {
+            Some(picture) => Prepared::picture(file, picture),
+            None => Prepared::unchanged(file),
+        })
+    }
+
+    async fn examine(&self, file: &Opened) -> Result<Examined, Failure> {
+        let found = self.store.examine(&file.path).await;
+        found.map_err(|error| unreadable(&file.path, error))
+    }
+
+    async fn open(&self, path: &str) -> Result<Opened, Failure> {
+        let peeked = self
+            .store
+            .peek(Path::new(path), MediaType::HEAD_BYTES as u64)
+            .await;
+        let peeked = peeked.map_err(|error| unreadable(Path::new(path), error))?;
+        let name = safe_name(path);
+        match peeked.size {
+            0 => Err(AttachmentProblem::EmptyFile { name }.into()),
+            size if size > FILE_BYTES_MAX => Err(AttachmentProblem::FileTooLarge {
+                name,
+                limit: size_text(FILE_BYTES_MAX),
+            }
+            .into()),
+            size => Ok(Opened {
+                path: path.into(),
+                name,
+                size,
+                media: MediaType::sniff(&peeked.head),
+            }),
+        }
+    }
+
+    /// As much of any sort of image as may be decoded.
+    async fn image_bytes(&self, file: &Opened) -> Result<Option<Bytes>, Failure> {
+        if !file.media.mime.starts_with("image/") {
+            return Ok(None);
+        }
+        let peeked = self.store.peek(&file.path, PICTURE_BYTES_MAX).await;
+        let peeked = peeked.map_err(|error| unreadable(&file.path, error))?;
+        file.check_size(peeked.size)?;
+        Ok(Some(peeked.head))
+    }
+
+    /// Stores a file for a topic. It stays at least as long as its pin.
+    pub(super) async fn import(
+        &self,
+        topic: TopicId,
+        prepared: Prepared,
+    ) -> Result<(Attachment, Pin<'_>), Failure> {
+        let Prepared {
+            file,
+            source,
+            picture,
+            alt,
+        } = prepared;
+        self.recover().await?;
+        self.disk_reserve.check(file.size).await?;
+        let _reservation = self.reserve(Need::of_new_file(topic, file.size)).await?;
+        let staged = self
+            .store
+            .stage(source)
+            .await
+            .map_err(|error| unreadable(&file.path, error))?;
+        file.check_size(staged.digest().outline.file().size())?;
+        let attachment = Attachment {
+            alt,
+            dimensions: picture
+                .as_ref()
+                .map(|picture| (picture.width, picture.height)),
+            blurhash: picture.map(|picture| picture.blurhash),
+            ..Attachment::new(staged.digest(), file.media, &file.name)
+        };
+        let key = FileKey {
+            topic,
+            file: attachment.id,
+        };
+        let pin = self.room.pin(key);
+        self.add_own(key, staged).await?;
+        Ok((attachment, pin))
+    }
+}
+
+fn whole(file: &Opened, bytes: Bytes) -> Result<Bytes, NoPicture> {
+    (file.size <= PICTURE_BYTES_MAX)
+        .then_some(bytes)
+        .ok_or(NoPicture::TooLarge)
+}
+
+fn unreadable(path: &Path, error: FileError) -> Failure {
+    match error {
+        FileError::Unreadable(cause) => UserFileProblem::FileUnreadable {
+            file: path.display().to_string(),
+            cause: cause.to_string(),
+        }
+        .into(),
+        FileError::Changed => AttachmentProblem::FileChanged {
+            name: safe_name(&path.to_string_lossy()),
+        }
+        .into(),
+        other => other.into(),
+    }
+}
+
+impl Files {
+    /// Stores the files of a post, and has `publish` store the event that names them.
+    pub(crate) async fn attach<T, F: Future<Output = Result<T, Failure>>>(
+        &self,
+        topic: TopicId,
+        forms: Vec<FileForm>,
+        publish: impl FnOnce(Vec<Attachment>) -> F,
+    ) -> Result<T, Failure> {
+        self.publish_with(topic, self.library.prepare_all(forms).await?, publish)
+            .await
+    }
+
+    /// Like [`attach`](Self::attach), for one file that stays byte for byte.
+    pub(crate) async fn attach_value<T, F: Future<Output = Result<T, Failure>>>(
+        &self,
+        topic: TopicId,
+        path: &str,
+        publish: impl FnOnce(Vec<Attachment>) -> F,
+    ) -> Result<T, Failure> {
+        self.publish_with(
+            topic,
+            vec![self.library.prepare_value(path).await?],
+            publish,
+        )
+        .await
+    }
+
+    /// If anything fails, no file stays.
+    pub(super) async fn publish_with<T, F: Future<Output = Result<T, Failure>>>(
+        &self,
+        topic: TopicId,
+        files: Vec<Prepared>,
+        publish: impl FnOnce(Vec<Attachment>) -> F,
+    ) -> Result<T, Failure> {
+        let mut keys = Vec::new();
+        let published = async {
+            let (mut attachments, mut pins) = (Vec::new(), Vec::new());
+            for file in files {
+                let (attachment, pin) = self.library.import(topic, file).await?;
+                keys.push(FileKey {
+                    topic,
+                    file: attachment.id,
+                });
+                attachments.push(attachment);
+                pins.push(pin);
+            }
+            publish(attachments).await
+        };
+        let published = Box::pin(published).await;
+        match &published {
+            Ok(_) => {
+                keys.iter().for_each(|key| self.hand_out(*key));
+                self.cancel(&keys).await;
+            }
+            Err(_) if keys.is_empty() => {}
+            Err(_) => self.release(topic).await,
+        }
+        published
+    }
+
+    /// Removes the files of a topic that no event names, after the user has deleted something there.
+    pub(crate) async fn release(&self, topic: TopicId) {
+        match self.library.release(topic).await {
+            Ok(removed) => self.cancel(&removed).await,
+            Err(failure) => {
+                tracing::warn!(why = %failure.in_one_line(), "failed to remove unused files")
+            }
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! What takes the room of files, and in which order it may go.
+//!
+//! Must never offer a kept file or an own one for eviction, except an own value that was overwritten.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{FileId, TopicId, UnixMs};
+
+use super::{FileServices, policy::DAY_MS};
+use crate::{
+    Failure,
+    ports::{EventStore, FileKey, FileRecord, FileStatus, FileUseQuery, TopicBook},
+    use_cases::doctor::FileRoom,
+    views::FileUsage,
+};
+
+/// The share of the ceiling, in percent, from which the user is warned.
+const NEARLY_FULL_PERCENT: u64 = 80;
+
+/// The records of all files, with what decides their rank.
+pub(super) struct Inventory {
+    pub(super) records: Vec<FileRecord>,
+    private: BTreeSet<TopicId>,
+    /// The files that only overwritten values name.
+    overwritten: BTreeSet<FileKey>,
+    pub(super) preview_bytes: u64,
+}
+
+/// How much it matters that a file stays. The lowest rank is evicted first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    /// Of a public topic: never looked at, or overwritten.
+    Unseen,
+    Public,
+    /// An overwritten value of a private topic.
+    Overwritten,
+    Private,
+    Kept,
+    Own,
+}
+
+/// Bytes on the disk: a whole file, which is stored once for all topics, or the part of one topic.
+pub(super) struct Item<'a> {
+    pub(super) records: Vec<&'a FileRecord>,
+    pub(super) rank: Rank,
+}
+
+impl Item<'_> {
+    pub(super) fn bytes(&self) -> u64 {
+        self.records[0].pieces.bytes()
+    }
+}
+
+/// The room that the files of a profile take and have. It needs no node.
+///
+/// # Errors
+/// When the database cannot be read.
+pub async fn measure(
+    index: &dyn EventStore,
+    book: &dyn TopicBook,
+    files: &FileServices,
+) -> Result<FileRoom, Failure> {
+    // Previews that cannot be listed only make the sum smaller.
+    let preview_bytes = files.store.preview_bytes().await.unwrap_or(0);
+    let inventory = Inventory::read(index, book, preview_bytes).await?;
+    let wanted = inventory.records.iter();
+    let wanted = wanted.filter(|record| record.status == FileStatus::Wanted);
+    Ok(FileRoom {
+        usage: inventory.usage(files.settings.bytes_max),
+        wanted_bytes: wanted.map(|it| it.key.file.size()).max().unwrap_or(0),
+        free_bytes: files.store.free_bytes().await,
+        free_bytes_min: files.settings.disk_free_min,
+    })
+}
+
+/// The private topics of a profile, joined or left.
+pub(super) async fn private_topics(book: &dyn TopicBook) -> Result<BTreeSet<TopicId>, Failure> {
+    let names = book.private_names().await?;
+    Ok(names.into_iter().map(|(topic, _)| topic).collect())
+}
+
+impl Inventory {
+    pub(super) async fn read(
+        index: &dyn EventStore,
+        book: &dyn TopicBook,
+        preview_bytes: u64,
+    ) -> Result<Self, Failure> {
+        let records = index.all_file_records(None).await?;
+        let uses = index.file_uses(FileUseQuery::ALL).await?;
+        let lost = uses.iter().filter(|named| named.is_overwritten);
+        let mut overwritten = BTreeSet::from_iter(lost.map(|named| named.key));
+        for named in uses.iter().filter(|named| !named.is_overwritten) {
+            overwritten.remove(&named.key);
+        }
+        Ok(Self {
+            records,
+            private: private_topics(book).await?,
+            overwritten,
+            preview_bytes,
+        })
+    }
+
+    pub(super) fn is_private(&self, topic: TopicId) -> bool {
+        self.private.contains(&topic)
+    }
+
+    /// Adds up the records.
+    pub(super) fn usage(&self, ceiling_bytes: Option<u64>) -> FileUsage {
+        let mut usage = FileUsage {
+            bytes: self.preview_bytes,
+            preview_bytes: self.preview_bytes,
+            ceiling_bytes,
+            ..FileUsage::default()
+        };
+        for item in self.items() {
+            usage.bytes += item.bytes();
+            if !item.records[0].is_whole() {
+                continue;
+            }
+            usage.files += 1;
+            match item.rank {
+                Rank::Own => usage.own_bytes += item.bytes(),
+                Rank::Kept => usage.kept_bytes += item.bytes(),
+                Rank::Private => usage.private_bytes += item.bytes(),
+                Rank::Unseen | Rank::Public => usage.public_bytes += item.bytes(),
+                Rank::Overwritten => {}
+            }
+            let is_lone = item.records.iter().all(|record| record.holders.is_empty());
+            usage.only_here += u64::from(item.rank == Rank::Own && is_lone);
+        }
+        let is_lacked = |record: &&FileRecord| match record.status {
+            FileStatus::Wanted => true,
+            FileStatus::Evicted => self.rank(record) == Rank::Private,
+            FileStatus::Whole | FileStatus::Stopped => false,
+        };
+        let lacked = self.records.iter().filter(is_lacked);
+        let largest = lacked.map(|it| it.key.file.size()).max().unwrap_or(0);
+        let lasting = usage.own_bytes + usage.kept_bytes + usage.private_bytes;
+        usage.is_nearly_full = ceiling_bytes.is_some_and(|ceiling| {
+            lasting >= ceiling / 100 * NEARLY_FULL_PERCENT || lasting + largest > ceiling
+        });
+        usage
+    }
+
+    /// What may be evicted, in order: by rank, and of equal ones first what was looked at longest ago. It leaves out
+    /// the `busy` files, and parts that were asked for within a day.
+    pub(super) fn victims(&self, busy: &BTreeSet<FileKey>, now: UnixMs) -> Vec<Item<'_>> {
+        let is_in_use = |record: &&FileRecord| {
+            busy.contains(&record.key)
+                || record.status == FileStatus::Wanted && now.0 < record.used_at.0 + DAY_MS
+        };
+        let mut items = self.items();
+        items.retain(|item| item.rank < Rank::Kept && !item.records.iter().any(is_in_use));
+        items
+            .sort_by_cached_key(|item| (item.rank, item.records.iter().map(|it| it.used_at).max()));
+        items
+    }
+
+    fn items(&self) -> Vec<Item<'_>> {
+        let mut items = BTreeMap::<(FileId, Option<TopicId>), Item<'_>>::new();
+        for record in self.records.iter().filter(|it| !it.pieces.is_empty()) {
+            let part = (!record.is_whole()).then_some(record.key.topic);
+            let item = items.entry((record.key.file, part)).or_insert(Item {
+                records: Vec::new(),
+                rank: Rank::Unseen,
+            });
+            item.records.push(record);
+            item.rank = item.rank.max(self.rank(record));
+        }
+        items.into_values().collect()
+    }
+
+    fn rank(&self, record: &FileRecord) -> Rank {
+        let is_overwritten = self.overwritten.contains(&record.key);
+        match self.is_private(record.key.topic) {
+            _ if record.is_own && !is_overwritten => Rank::Own,
+            _ if record.is_kept => Rank::Kept,
+            true if is_overwritten => Rank::Overwritten,
+            true => Rank::Private,
+            false if is_overwritten || record.is_hidden => Rank::Unseen,
+            false => Rank::Public,
+        }
+    }
+}

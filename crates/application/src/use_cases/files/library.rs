@@ -1,0 +1,547 @@
+//! The files that this device has: their records in the index, and their bytes in the store.
+//!
+//! Bytes are added before their record and removed after it, so a crash leaves at most bytes without a record.
+//! Must never remove bytes that a record of any topic still needs.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::PathBuf,
+    sync::Arc,
+};
+
+use kukuri_domain::{
+    FileId, PeerId, TopicId, UnixMs,
+    file::{FileHash, MediaKind, MediaType, Outline, PieceSet, with_ending},
+    limits::PICTURE_BYTES_MAX,
+};
+use serde::{Serialize, de::DeserializeOwned};
+use tokio::sync::{Mutex, OnceCell, RwLock, Semaphore};
+
+use super::{
+    FileServices, FileSettings,
+    inventory::{self, Inventory},
+    photos::NO_TOPIC,
+    room::{Need, Room},
+};
+use crate::{
+    Failure,
+    catalogue::problems::AttachmentProblem,
+    engine::reserve::DiskReserve,
+    ports::{
+        Clock, EventStore, FileChange, FileError, FileKey, FileRecord, FileStatus, FileStore,
+        FileUseQuery, ForgottenFile, NoPicture, Pictures, PreviewSize, RecordChanges, StagedFile,
+        TopicBook,
+    },
+    views::{Availability, FileState, FileUsage},
+};
+
+/// How old the time of the last look at a file may be before it is written again.
+const USE_RESOLUTION_MS: u64 = 60 * 60 * 1_000;
+
+/// Pictures that are read and decoded at once.
+const DECODES_MAX: usize = 2;
+
+pub(crate) struct Library {
+    pub(super) index: Arc<dyn EventStore>,
+    book: Arc<dyn TopicBook>,
+    pub(super) store: Arc<dyn FileStore>,
+    pub(super) pictures: Arc<dyn Pictures>,
+    pub(super) clock: Arc<dyn Clock>,
+    pub(super) settings: FileSettings,
+    pub(super) room: Room,
+    pub(super) disk_reserve: DiskReserve,
+    /// Held for reading while bytes and their record are added, and for writing while they are removed.
+    pub(super) gate: RwLock<()>,
+    decoding: Semaphore,
+    /// Held while a record of the profile is changed.
+    updating: Mutex<()>,
+    recovered: OnceCell<()>,
+}
+
+/// What a look for unused files has done.
+pub(super) struct Sweep {
+    pub(super) removed: Vec<FileKey>,
+    /// Whether the grace period of an own file is running.
+    pub(super) is_waiting: bool,
+}
+
+impl Library {
+    pub(crate) fn new(
+        index: Arc<dyn EventStore>,
+        book: Arc<dyn TopicBook>,
+        clock: Arc<dyn Clock>,
+        services: FileServices,
+    ) -> Self {
+        let disk_reserve = services.reserve();
+        let FileServices {
+            store,
+            pictures,
+            settings,
+        } = services;
+        Self {
+            index,
+            book,
+            store,
+            pictures,
+            clock,
+            settings,
+            room: Room::default(),
+            disk_reserve,
+            gate: RwLock::default(),
+            decoding: Semaphore::new(DECODES_MAX),
+            updating: Mutex::default(),
+            recovered: OnceCell::new(),
+        }
+    }
+
+    /// What the records say of each file.
+    pub(crate) async fn availability(
+        &self,
+        keys: &[FileKey],
+    ) -> Result<Vec<Availability>, Failure> {
+        if keys.is_empty() {
+            return Ok(Vec::new());
+        }
+        let records = self.index.file_records(keys.to_vec()).await?;
+        let records = BTreeMap::from_iter(records.iter().map(|record| (record.key, record)));
+        // A forgotten file has no record.
+        let unknown = keys.iter().filter(|key| !records.contains_key(key));
+        let forgotten = self
+            .forgotten_among(&Vec::from_iter(unknown.copied()))
+            .await?;
+        let (claims, now) = (self.claims().await?, self.now());
+        let of = |key: &FileKey| match records.get(key) {
+            Some(record) => Availability {
+                unconfirmed_since: (record.holders.iter())
+                    .filter_map(|holder| claims.unconfirmed_since(record, *holder, now))
+                    .min(),
+                ..Availability::from(*record)
+            },
+            None if forgotten.contains(&key.file.hash()) => Availability {
+                state: FileState::Forgotten,
+                ..Availability::default()
+            },
+            None => Availability::default(),
+        };
+        Ok(keys.iter().map(of).collect())
+    }
+
+    pub(crate) async fn usage(&self) -> Result<FileUsage, Failure> {
+        Ok(self.inventory().await?.usage(self.settings.bytes_max))
+    }
+
+    pub(super) async fn inventory(&self) -> Result<Inventory, Failure> {
+        let preview_bytes = self.store.preview_bytes().await?;
+        Inventory::read(self.index.as_ref(), self.book.as_ref(), preview_bytes).await
+    }
+
+    pub(super) async fn private_topics(&self) -> Result<BTreeSet<TopicId>, Failure> {
+        inventory::private_topics(self.book.as_ref()).await
+    }
+
+    /// Records that the user wants a file, and whether it is to be kept.
+    pub(crate) async fn want(&self, key: FileKey, is_kept: bool) -> Result<(), Failure> {
+        let _adding = self.gate.read().await;
+        if !self.forgotten_among(&[key]).await?.is_empty() {
+            return Err(AttachmentProblem::FileForgotten.into());
+        }
+        let changes = [
+            Some(FileChange::Want(self.now())),
+            is_kept.then_some(FileChange::Keep(true)),
+        ];
+        self.change(
+            changes
+                .into_iter()
+                .flatten()
+                .map(|change| (key, change))
+                .collect(),
+        )
+        .await
+    }
+
+    /// Removes files for good. Returns the records that they had.
+    pub(crate) async fn forget(
+        &self,
+        files: Vec<(FileId, String)>,
+    ) -> Result<Vec<FileKey>, Failure> {
+        let (_removing, at) = (self.gate.write().await, self.now());
+        let mut keys = Vec::new();
+        for (file, _) in &files {
+            let records = self.index.all_file_records(Some(file.hash())).await?;
+            keys.extend(records.iter().map(|record| record.key));
+        }
+        // In this order a crash leaves nothing that is forgotten and still served.
+        self.discard(&keys, FileChange::Remove).await?;
+        let files = files
+            .into_iter()
+            .map(|(file, name)| ForgottenFile { file, name, at });
+        self.index.forget_files(files.collect()).await?;
+        Ok(keys)
+    }
+
+    /// Removes the files of a topic that no event names, after the user has deleted something there.
+    pub(crate) async fn release(&self, topic: TopicId) -> Result<Vec<FileKey>, Failure> {
+        let grace_ms = |of| (of == topic).then_some(0);
+        let removed = self.remove_unused(grace_ms).await?.removed;
+        if !removed.is_empty() {
+            self.tidy_claims(&self.index.all_file_records(None).await?)
+                .await?;
+        }
+        Ok(removed)
+    }
+
+    /// Removes the files that no event names. Own ones first stay for the grace period of their topic, and for good
+    /// where it has none.
+    pub(super) async fn remove_unused(
+        &self,
+        grace_ms: impl Fn(TopicId) -> Option<u64>,
+    ) -> Result<Sweep, Failure> {
+        let (now, mut due, mut noticed) = (self.now(), Vec::new(), Vec::new());
+        let mut is_waiting = false;
+        for FileRecord {
+            key,
+            is_own,
+            unused_since,
+            ..
+        } in self.index.unused_file_records().await?
+        {
+            match (grace_ms(key.topic), unused_since) {
+                _ if key.topic == NO_TOPIC || self.room.is_pinned(&key) => {}
+                (grace, _) if !is_own || grace == Some(0) => due.push(key),
+                (None, _) => {}
+                (Some(grace), Some(since)) if now.0.abs_diff(since.0) >= grace => due.push(key),
+                (Some(_), Some(_)) => is_waiting = true,
+                (Some(_), None) => noticed.push((key, FileChange::Unused(Some(now)))),
+            }
+        }
+        is_waiting |= !noticed.is_empty();
+        self.change(noticed).await?;
+        let mut removed = Vec::new();
+        if !due.is_empty() {
+            let _removing = self.gate.write().await;
+            for key in due {
+                // It may have been posted meanwhile.
+                if !self.room.is_pinned(&key)
+                    && self
+                        .index
+                        .file_uses(FileUseQuery::Of(key))
+                        .await?
+                        .is_empty()
+                {
+                    removed.push(key);
+                }
+            }
+            self.discard(&removed, FileChange::Remove).await?;
+        }
+        Ok(Sweep {
+            removed,
+            is_waiting,
+        })
+    }
+
+    /// Checks a file that is here for this topic, and returns where it lies.
+    pub(crate) async fn locate(&self, key: FileKey) -> Result<PathBuf, Failure> {
+        self.touch(key).await?;
+        self.verify(key.file).await
+    }
+
+    /// A copy that another program may open, if the file's bytes are of a harmless kind.
+    pub(crate) async fn copy_for_opening(
+        &self,
+        key: FileKey,
+        name: &str,
+    ) -> Result<PathBuf, Failure> {
+        self.locate(key).await?;
+        let media = MediaType::sniff(&self.store.read_piece(key.file, 0).await?);
+        if media.kind() == MediaKind::Other {
+            return Err(AttachmentProblem::NotOpened {
+                name: name.to_owned(),
+            }
+            .into());
+        }
+        self.disk_reserve.check(key.file.size()).await?;
+        Ok(self
+            .store
+            .copy_for_opening(key.file, &with_ending(name, media.ending))
+            .await?)
+    }
+
+    /// A picture of our own making.
+    pub(crate) async fn preview(
+        &self,
+        key: FileKey,
+        size: PreviewSize,
+    ) -> Result<PathBuf, Failure> {
+        self.touch(key).await?;
+        if let Some(path) = self.store.preview(key.file, size).await {
+            return Ok(path);
+        }
+        if key.file.size() > PICTURE_BYTES_MAX {
+            return Err(NoPicture::TooLarge.into());
+        }
+        // Only those that are being decoded are in memory.
+        let _turn = self.decoding.acquire().await;
+        self.verify(key.file).await?;
+        let mut bytes = Vec::with_capacity(key.file.size() as usize);
+        for index in 0..key.file.pieces() {
+            bytes.extend(self.store.read_piece(key.file, index).await?);
+        }
+        let picture = self.pictures.preview(bytes.into(), size).await?;
+        let reservation = self
+            .reserve(Need::of(key, picture.bytes.len() as u64, false))
+            .await;
+        if reservation.is_err() {
+            // What is here must be shown all the same.
+            self.store.clear_previews().await?;
+        }
+        let _adding = self.gate.read().await;
+        self.whole_record(key).await?;
+        Ok(self
+            .store
+            .put_preview(key.file, size, picture.bytes)
+            .await?)
+    }
+
+    pub(crate) async fn change(&self, changes: Vec<(FileKey, FileChange)>) -> Result<(), Failure> {
+        if !changes.is_empty() {
+            self.index.change_files(changes).await?;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn record(&self, key: FileKey) -> Result<Option<FileRecord>, Failure> {
+        Ok(self.index.file_records(vec![key]).await?.pop())
+    }
+
+    pub(super) async fn forgotten_among(
+        &self,
+        keys: &[FileKey],
+    ) -> Result<BTreeSet<FileHash>, Failure> {
+        if keys.is_empty() {
+            return Ok(BTreeSet::new());
+        }
+        let hashes = keys.iter().map(|key| key.file.hash()).collect();
+        let forgotten = self.index.forgotten_files(Some(hashes)).await?;
+        Ok(forgotten.iter().map(|one| one.file.hash()).collect())
+    }
+
+    /// Makes records and bytes agree, once in each process. Nothing may be added before.
+    pub(super) async fn recover(&self) -> Result<(), Failure> {
+        let recover = async || {
+            let _removing = self.gate.write().await;
+            let stored = self.store.clean_up().await?;
+            let (whole, parts) = (
+                BTreeSet::from_iter(stored.whole),
+                BTreeSet::from_iter(stored.parts),
+            );
+            let (mut needed, mut begun, mut changes) =
+                (BTreeSet::new(), BTreeSet::new(), Vec::new());
+            for record in self.index.all_file_records(None).await? {
+                let key = record.key;
+                if record.is_whole() {
+                    needed.insert(key.file);
+                    changes.extend((!whole.contains(&key.file)).then_some((key, FileChange::Lose)));
+                } else if !record.pieces.is_empty() {
+                    begun.insert(key);
+                    let reset = (key, FileChange::Progress(PieceSet::empty(key.file)));
+                    changes.extend((!parts.contains(&key)).then_some(reset));
+                }
+            }
+            self.change(changes).await?;
+            for file in whole.difference(&needed) {
+                self.store.remove(*file).await?;
+            }
+            for key in parts.difference(&begun) {
+                self.store.remove_part(*key).await?;
+            }
+            Ok::<_, Failure>(())
+        };
+        self.recovered.get_or_try_init(recover).await.copied()
+    }
+
+    /// Stores an own file for a topic. Posting a forgotten file takes the forgetting back.
+    pub(super) async fn add_own(
+        &self,
+        key: FileKey,
+        staged: Box<dyn StagedFile>,
+    ) -> Result<(), Failure> {
+        let _adding = self.gate.read().await;
+        if !self.forgotten_among(&[key]).await?.is_empty() {
+            self.index.unforget_file(key.file.hash()).await?;
+        }
+        staged.commit().await?;
+        self.change(vec![(
+            key,
+            FileChange::Complete {
+                at: self.now(),
+                is_own: true,
+            },
+        )])
+        .await
+    }
+
+    /// Lets a file that is here count in another topic, in which the user posts it. Returns whether it is here.
+    pub(crate) async fn share(&self, from: FileKey, to: TopicId) -> Result<bool, Failure> {
+        let _adding = self.gate.read().await;
+        let is_here = self
+            .record(from)
+            .await?
+            .is_some_and(|record| record.is_whole());
+        if is_here {
+            let key = FileKey { topic: to, ..from };
+            let complete = FileChange::Complete {
+                at: self.now(),
+                is_own: true,
+            };
+            self.change(vec![(key, complete)]).await?;
+        }
+        Ok(is_here)
+    }
+
+    /// Saves the pieces of a part. A part that is no longer wanted is removed.
+    pub(super) async fn checkpoint(&self, key: FileKey, pieces: PieceSet) -> Result<(), Failure> {
+        if !self.is_unfinished(key).await? {
+            return Ok(self.store.remove_part(key).await?);
+        }
+        match self.store.sync_part(key).await {
+            Ok(()) => self.change(vec![(key, FileChange::Progress(pieces))]).await,
+            Err(FileError::Missing) => {
+                self.change(vec![(key, FileChange::Progress(PieceSet::empty(key.file)))])
+                    .await
+            }
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// Makes a part whole. The pieces of `earlier` attempts are checked again: they have lain on the disk. Returns
+    /// whether the file is here now.
+    pub(super) async fn complete(
+        &self,
+        key: FileKey,
+        outline: &Outline,
+        earlier: &PieceSet,
+        holders: &[PeerId],
+    ) -> Result<bool, Failure> {
+        let mut sound = PieceSet::empty(key.file);
+        for index in 0..key.file.pieces() {
+            if !earlier.contains(index)
+                || self
+                    .store
+                    .read_part(key, index)
+                    .await
+                    .is_ok_and(|bytes| outline.is_piece(index, &bytes))
+            {
+                sound.insert(index);
+            }
+        }
+        let _adding = self.gate.read().await;
+        if !sound.is_full() || !self.is_unfinished(key).await? {
+            return self.checkpoint(key, sound).await.map(|()| false);
+        }
+        self.store.complete(key, outline).await?;
+        self.open_claims(key.topic, holders).await?;
+        let holders = holders.iter().map(|peer| FileChange::Holder(*peer));
+        let changes = holders.chain([FileChange::Complete {
+            at: self.now(),
+            is_own: false,
+        }]);
+        self.change(changes.map(|change| (key, change)).collect())
+            .await?;
+        Ok(true)
+    }
+
+    /// Checks a whole file. One that is damaged is removed, so that it can be fetched again.
+    pub(super) async fn verify(&self, file: FileId) -> Result<PathBuf, Failure> {
+        let verified = self.store.verify(file).await;
+        if matches!(verified, Err(FileError::Missing)) {
+            let _removing = self.gate.write().await;
+            let records = self.index.all_file_records(Some(file.hash())).await?;
+            let whole = records
+                .iter()
+                .filter(|record| record.key.file == file && record.is_whole());
+            if let Err(failure) = self
+                .discard(&Vec::from_iter(whole.map(|it| it.key)), FileChange::Lose)
+                .await
+            {
+                tracing::debug!(why = %failure.in_one_line(), "failed to remove a damaged file");
+            }
+        }
+        Ok(verified?)
+    }
+
+    /// Changes records so that they need no bytes, and removes those. The caller holds the gate for writing.
+    pub(super) async fn discard(
+        &self,
+        keys: &[FileKey],
+        change: FileChange,
+    ) -> Result<(), Failure> {
+        self.change(keys.iter().map(|key| (*key, change.clone())).collect())
+            .await?;
+        for key in keys {
+            self.store.remove_part(*key).await?;
+            let others = self.index.all_file_records(Some(key.file.hash())).await?;
+            if !others
+                .iter()
+                .any(|other| other.key.file == key.file && other.is_whole())
+            {
+                self.store.remove(key.file).await?;
+            }
+            self.room.freed(*key, change == FileChange::Evict);
+        }
+        Ok(())
+    }
+
+    /// A record of the profile. One that is missing or does not parse is the default.
+    pub(super) async fn profile_record<T: Default + DeserializeOwned>(
+        &self,
+        name: &str,
+    ) -> Result<T, Failure> {
+        let bytes = self.book.records().await?.remove(name).unwrap_or_default();
+        Ok(serde_json::from_slice(&bytes).unwrap_or_default())
+    }
+
+    /// Changes a record of the profile. It writes only what differs.
+    pub(super) async fn update_profile_record<T: Default + Serialize + DeserializeOwned, R>(
+        &self,
+        name: &str,
+        change: impl FnOnce(&mut T) -> R,
+    ) -> Result<R, Failure> {
+        let _one_at_a_time = self.updating.lock().await;
+        let mut value: T = self.profile_record(name).await?;
+        let before = serde_json::to_vec(&value).map_err(Failure::unexpected)?;
+        let result = change(&mut value);
+        let after = serde_json::to_vec(&value).map_err(Failure::unexpected)?;
+        if after != before {
+            let changes = RecordChanges::from([(name.to_owned(), Some(after))]);
+            self.book.change_records(changes).await?;
+        }
+        Ok(result)
+    }
+
+    pub(super) fn now(&self) -> UnixMs {
+        self.clock.now().unix
+    }
+
+    /// Records that somebody looks at a file, which must be here.
+    async fn touch(&self, key: FileKey) -> Result<(), Failure> {
+        let (record, now) = (self.whole_record(key).await?, self.now());
+        if now.0.abs_diff(record.used_at.0) >= USE_RESOLUTION_MS {
+            // A database that cannot be written only makes eviction less fair.
+            let _ = self.change(vec![(key, FileChange::Use(now))]).await;
+        }
+        Ok(())
+    }
+
+    async fn whole_record(&self, key: FileKey) -> Result<FileRecord, Failure> {
+        let record = self.record(key).await?.filter(FileRecord::is_whole);
+        record.ok_or_else(|| AttachmentProblem::FileNotHere.into())
+    }
+
+    async fn is_unfinished(&self, key: FileKey) -> Result<bool, Failure> {
+        let status = self.record(key).await?.map(|record| record.status);
+        Ok(matches!(
+            status,
+            Some(FileStatus::Wanted | FileStatus::Stopped)
+        ))
+    }
+}

@@ -1,0 +1,135 @@
+//! The members of a topic who may have a file.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashMap},
+    sync::{Arc, Mutex},
+    time::Duration,
+};
+
+use kukuri_domain::{AuthorId, PeerId, TopicId, UnixMs, peer::PathKind};
+use tokio::time::Instant;
+
+use super::lock;
+use crate::engine::{Ports, TopicHandle, members};
+
+/// How long a list is used: thousands of small files share one.
+const FRESH_FOR: Duration = Duration::from_secs(1);
+
+/// Members of a public topic that were met earlier, and are asked after the neighbours.
+const KNOWN_MAX: u32 = 16;
+
+/// The members of a topic at one moment.
+#[derive(Debug, Default)]
+pub(super) struct Members {
+    /// Each neighbour, and since when it is one.
+    pub(super) neighbours: BTreeMap<PeerId, UnixMs>,
+    /// The endpoints of each person: of all in a private topic, of the neighbours in a public one.
+    pub(super) endpoints: BTreeMap<AuthorId, BTreeSet<PeerId>>,
+    /// Whether there are neighbours, and all are reached over a relay.
+    pub(super) is_relayed: bool,
+    others: Vec<PeerId>,
+}
+
+impl Members {
+    /// The endpoints of an author.
+    pub(super) fn of(&self, author: AuthorId) -> impl Iterator<Item = PeerId> {
+        self.endpoints.get(&author).into_iter().flatten().copied()
+    }
+
+    /// Whom to ask for a file of this author, the most promising first. A member may stand twice.
+    pub(super) fn candidates(&self, author: AuthorId, holders: &[PeerId]) -> Vec<PeerId> {
+        let likely = || self.of(author).chain(holders.iter().copied());
+        let near = likely().filter(|peer| self.neighbours.contains_key(peer));
+        let neighbours = self.neighbours.keys().copied();
+        near.chain(neighbours)
+            .chain(likely())
+            .chain(self.others.iter().copied())
+            .collect()
+    }
+}
+
+/// Reads the members of topics.
+pub(super) struct Directory {
+    ports: Ports,
+    recent: Mutex<HashMap<TopicId, (Instant, Arc<Members>)>>,
+    /// The neighbours of each topic at the last [`Directory::new_neighbours`].
+    met: Mutex<HashMap<TopicId, BTreeMap<PeerId, UnixMs>>>,
+}
+
+impl Directory {
+    pub(super) fn new(ports: Ports) -> Self {
+        Self {
+            ports,
+            recent: Mutex::default(),
+            met: Mutex::default(),
+        }
+    }
+
+    /// The members of a topic, at most a second ago.
+    pub(super) async fn members(&self, topic: &TopicHandle) -> Arc<Members> {
+        let recent = lock(&self.recent).get(&topic.keys().id).cloned();
+        match recent {
+            Some((at, members)) if at.elapsed() < FRESH_FOR && !members.neighbours.is_empty() => {
+                members
+            }
+            _ => self.read(topic).await,
+        }
+    }
+
+    /// The neighbours that have come, or come back, since the last call.
+    pub(super) async fn new_neighbours(&self, topic: &TopicHandle) -> Vec<PeerId> {
+        let now = self.read(topic).await.neighbours.clone();
+        let before = lock(&self.met)
+            .insert(topic.keys().id, now.clone())
+            .unwrap_or_default();
+        let new = now
+            .into_iter()
+            .filter(|(peer, since)| before.get(peer) != Some(since));
+        new.map(|(peer, _)| peer).collect()
+    }
+
+    /// What cannot be read is left out: a topic that was left has no members.
+    async fn read(&self, topic: &TopicHandle) -> Arc<Members> {
+        let (id, peers) = (topic.keys().id, topic.peers().await.unwrap_or_default());
+        let mut members = Members {
+            neighbours: peers
+                .iter()
+                .map(|peer| (peer.id, peer.connected_at))
+                .collect(),
+            is_relayed: !peers.is_empty() && peers.iter().all(|peer| peer.path == PathKind::Relay),
+            ..Members::default()
+        };
+        if let Some(group) = topic.group() {
+            members.endpoints = members::endpoints(&group.roster().await.unwrap_or_default());
+            members.others = group.endpoints().iter().copied().collect();
+        } else {
+            for (peer, author) in peers
+                .iter()
+                .filter_map(|peer| Some((peer.id, peer.author.as_ref()?)))
+            {
+                members
+                    .endpoints
+                    .entry(author.pubkey)
+                    .or_default()
+                    .insert(peer);
+            }
+            for known in self
+                .ports
+                .book
+                .known_peers(id, KNOWN_MAX)
+                .await
+                .unwrap_or_default()
+            {
+                members.others.push(known.peer);
+                if !members.neighbours.contains_key(&known.peer) {
+                    self.ports.network.remember(known.peer, known.addresses);
+                }
+            }
+        }
+        let members = Arc::new(members);
+        let mut recent = lock(&self.recent);
+        recent.retain(|_, (at, _)| at.elapsed() < FRESH_FOR);
+        recent.insert(id, (Instant::now(), members.clone()));
+        members
+    }
+}

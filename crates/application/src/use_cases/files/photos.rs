@@ -1,0 +1,362 @@
+//! The photos of people and of private topics.
+//!
+//! A photo is an event in each private topic, and the latest counts. The user's own is the latest that any of their
+//! devices has set; each device repeats it in the topics that lack it. Must never publish one in a public topic.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use kukuri_domain::{
+    Attachment, AuthorId, SignedEvent, TopicId, UnixMs, event::PhotoOf, topic::Visibility,
+};
+use tokio::time::sleep;
+
+use super::Files;
+use crate::{
+    Failure,
+    catalogue::problems::AttachmentProblem,
+    engine::{TopicHandle, members},
+    ports::{Crop, FileChange, FileKey, RecordChanges},
+    views::{Changed, NodeEvent, PersonPhoto, PhotosView, Role, Standing, TopicEvent, TopicPhoto},
+};
+
+/// The topic under which this device keeps the photo that was set on it: there may be no private topic yet.
+pub(super) const NO_TOPIC: TopicId = TopicId([0; 32]);
+
+/// The profile's record of that photo: its time, and its tag unless it was removed.
+const RECORD: &str = "photo";
+type Record = (UnixMs, Option<Vec<String>>);
+
+/// The least time between two looks at the photos.
+const PAUSE: Duration = Duration::from_millis(250);
+
+/// A photo that was set or removed.
+#[derive(Debug, Clone)]
+struct Photo {
+    at: UnixMs,
+    topic: TopicId,
+    file: Option<Attachment>,
+}
+
+impl Photo {
+    fn of(topic: TopicId, event: &SignedEvent) -> Self {
+        Self {
+            at: event.order().at(),
+            topic,
+            file: event.files().pop(),
+        }
+    }
+
+    fn key(&self) -> Option<FileKey> {
+        self.file.as_ref().map(|file| FileKey {
+            topic: self.topic,
+            file: file.id,
+        })
+    }
+
+    /// Orders photos so that all devices find the same one latest.
+    fn rank(&self) -> (UnixMs, Option<kukuri_domain::FileId>) {
+        (self.at, self.file.as_ref().map(|file| file.id))
+    }
+}
+
+impl Files {
+    /// The photos that count and are here.
+    pub(crate) async fn photos(&self) -> Result<PhotosView, Failure> {
+        let (events, muted) = (self.photo_events().await?, self.ports.store.muted().await?);
+        let mut people = BTreeMap::<AuthorId, Vec<Photo>>::new();
+        let mut topics = BTreeMap::<TopicId, Vec<Photo>>::new();
+        people.insert(
+            self.ports.identity.author(),
+            Vec::from_iter(self.local_photo().await?),
+        );
+        for (id, event) in events
+            .iter()
+            .filter(|(_, event)| !muted.contains(&event.author()))
+        {
+            let photos = match (event.photo_of(), self.engine.topic(id)) {
+                (Some(PhotoOf::Person), _) => people.entry(event.author()).or_default(),
+                (_, Some(topic)) if admins(&topic).await.contains(&event.author()) => {
+                    topics.entry(*id).or_default()
+                }
+                _ => continue,
+            };
+            photos.push(Photo::of(*id, event));
+        }
+        let mut view = PhotosView::default();
+        for (author, photos) in people {
+            let photo = self.latest_here(&photos).await?;
+            view.people.extend(photo.map(|key| PersonPhoto {
+                author,
+                photo: key.into(),
+            }));
+        }
+        for (topic_id, photos) in topics {
+            let photo = self.latest_here(&photos).await?;
+            view.topics.extend(photo.map(|key| TopicPhoto {
+                topic_id,
+                photo: key.into(),
+            }));
+        }
+        Ok(view)
+    }
+
+    /// Sets or removes the user's photo, in every private topic and in those to come.
+    pub(crate) async fn set_own_photo(&self, picture: Option<(&str, Crop)>) -> Result<(), Failure> {
+        let _one_at_a_time = self.publishing_photos.lock().await;
+        let earlier = self.own_photos(&self.photo_events().await?).await?;
+        let at = self.after(earlier.iter().map(|photo| photo.at));
+        let (file, _pin) = match picture {
+            Some((path, crop)) => {
+                let prepared = self.library.prepare_photo(path, crop).await?;
+                Some(self.library.import(NO_TOPIC, prepared).await?).unzip()
+            }
+            None => (None, None),
+        };
+        self.set_local_photo(at, file.as_ref()).await?;
+        self.photos_changed.notify_one();
+        self.spread_own_photo().await
+    }
+
+    /// Sets or removes the photo of a private topic.
+    pub(crate) async fn set_topic_photo(
+        &self,
+        topic: &TopicHandle,
+        picture: Option<(&str, Crop)>,
+    ) -> Result<(), Failure> {
+        let (_one_at_a_time, id) = (self.publishing_photos.lock().await, topic.keys().id);
+        if !admins(topic).await.contains(&self.ports.identity.author()) {
+            return Err(AttachmentProblem::PhotoOnlyByAdmin.into());
+        }
+        let mut earlier = self.photo_events().await?;
+        earlier.retain(|(topic, event)| *topic == id && event.photo_of() == Some(PhotoOf::Topic));
+        let at = self.after(earlier.iter().map(|(_, event)| event.order().at()));
+        let prepared = match picture {
+            Some((path, crop)) => vec![self.library.prepare_photo(path, crop).await?],
+            None => Vec::new(),
+        };
+        let publish = |files: Vec<Attachment>| async move {
+            self.publish_photo(topic, PhotoOf::Topic, files.first(), at, &earlier)
+                .await
+        };
+        self.publish_with(id, prepared, publish).await
+    }
+
+    /// Repeats the own photo in new topics, and tells the listeners when any photo has changed.
+    pub(super) async fn follow_photos(&self) {
+        let filter = |_: &_, event: &TopicEvent| {
+            use TopicEvent::{Member, PostChanged, Resync, Standing, TopicJoined, TopicLeft};
+            matches!(
+                event,
+                PostChanged { .. }
+                    | Member { .. }
+                    | Standing { .. }
+                    | TopicJoined
+                    | TopicLeft
+                    | Resync
+            )
+        };
+        self.engine.notify_on(filter, &self.photos_changed);
+        let mut shown = PhotosView::default();
+        loop {
+            let spread = async {
+                let _one_at_a_time = self.publishing_photos.lock().await;
+                self.spread_own_photo().await
+            };
+            if let Err(failure) = spread.await {
+                tracing::debug!(why = %failure.in_one_line(), "failed to publish the own photo");
+            }
+            match self.photos().await {
+                Ok(photos) if photos == shown => {}
+                Ok(photos) => {
+                    shown = photos;
+                    self.engine.broadcast(NodeEvent::changed(Changed::Photos));
+                }
+                Err(failure) => {
+                    tracing::debug!(why = %failure.in_one_line(), "failed to read the photos")
+                }
+            }
+            sleep(PAUSE).await;
+            self.photos_changed.notified().await;
+        }
+    }
+
+    async fn spread_own_photo(&self) -> Result<(), Failure> {
+        let mut events = self.photo_events().await?;
+        let photos = self.own_photos(&events).await?;
+        let Some(latest) = photos.iter().max_by_key(|photo| photo.rank()) else {
+            return Ok(());
+        };
+        let source = self.latest_here(&photos).await?;
+        let outdated = photos
+            .iter()
+            .filter(|photo| photo.topic == NO_TOPIC && photo.key().is_some());
+        for local in outdated.filter(|photo| photo.rank() < latest.rank()) {
+            self.set_local_photo(local.at, None).await?;
+        }
+        events.retain(|(_, event)| event.photo_of() == Some(PhotoOf::Person));
+        for topic in self.engine.topics() {
+            let id = topic.keys().id;
+            let is_due = match photos.iter().find(|photo| photo.topic == id) {
+                Some(there) => there.rank() < latest.rank(),
+                None => latest.file.is_some(),
+            };
+            if !is_due
+                || topic
+                    .group()
+                    .is_none_or(|group| group.standing() != Standing::In)
+            {
+                continue;
+            }
+            let key = source.map(|source| FileKey {
+                topic: id,
+                ..source
+            });
+            let _pin = key.map(|key| self.library.room.pin(key));
+            let is_here = match source {
+                Some(source) => self.library.share(source, id).await?,
+                None => latest.file.is_none(),
+            };
+            if is_here {
+                self.publish_photo(
+                    &topic,
+                    PhotoOf::Person,
+                    latest.file.as_ref(),
+                    latest.at,
+                    &events,
+                )
+                .await?;
+                key.into_iter().for_each(|key| self.hand_out(key));
+            }
+        }
+        Ok(())
+    }
+
+    /// Publishes a photo, and deletes the own one among the `earlier` events of that topic.
+    async fn publish_photo(
+        &self,
+        topic: &TopicHandle,
+        of: PhotoOf,
+        file: Option<&Attachment>,
+        at: UnixMs,
+        earlier: &[(TopicId, SignedEvent)],
+    ) -> Result<(), Failure> {
+        let (id, me) = (topic.keys().id, self.ports.identity.author());
+        topic.set_photo(of, file, at).await?;
+        let kept = file.map(|file| {
+            (
+                FileKey {
+                    topic: id,
+                    file: file.id,
+                },
+                FileChange::Keep(true),
+            )
+        });
+        self.library.change(Vec::from_iter(kept)).await?;
+        for (_, event) in earlier
+            .iter()
+            .filter(|(topic, event)| *topic == id && event.author() == me)
+        {
+            topic.delete(event.id()).await?;
+            self.release(id).await;
+        }
+        Ok(())
+    }
+
+    /// The photo events of the joined private topics.
+    async fn photo_events(&self) -> Result<Vec<(TopicId, SignedEvent)>, Failure> {
+        let mut events = self.ports.store.photo_events().await?;
+        if !events.is_empty() {
+            let joined = self.ports.book.joined().await?.into_iter();
+            let private = BTreeSet::from_iter(
+                joined
+                    .filter(|it| it.visibility == Visibility::Private)
+                    .map(|it| it.id),
+            );
+            events.retain(|(topic, _)| private.contains(topic));
+        }
+        Ok(events)
+    }
+
+    async fn own_photos(&self, events: &[(TopicId, SignedEvent)]) -> Result<Vec<Photo>, Failure> {
+        let me = self.ports.identity.author();
+        let own = events
+            .iter()
+            .filter(|(_, event)| event.author() == me && event.photo_of() == Some(PhotoOf::Person));
+        let local = self.local_photo().await?;
+        Ok(own
+            .map(|(topic, event)| Photo::of(*topic, event))
+            .chain(local)
+            .collect())
+    }
+
+    /// Replaces the photo that was set on this device, and removes the file of the old one.
+    async fn set_local_photo(&self, at: UnixMs, file: Option<&Attachment>) -> Result<(), Failure> {
+        let old = self.local_photo().await?.and_then(|photo| photo.key());
+        let record: Record = (at, file.map(Attachment::to_tag));
+        let record = serde_json::to_vec(&record).map_err(Failure::unexpected)?;
+        self.ports
+            .book
+            .change_records(RecordChanges::from([(RECORD.to_owned(), Some(record))]))
+            .await?;
+        if let Some(old) = old.filter(|old| Some(old.file) != file.map(|file| file.id)) {
+            let _removing = self.library.gate.write().await;
+            self.library.discard(&[old], FileChange::Remove).await?;
+        }
+        Ok(())
+    }
+
+    async fn local_photo(&self) -> Result<Option<Photo>, Failure> {
+        let bytes = self.ports.book.records().await?.remove(RECORD);
+        // The topics still have a photo whose record does not parse.
+        let record = bytes.and_then(|bytes| serde_json::from_slice::<Record>(&bytes).ok());
+        Ok(record.map(|(at, tag)| Photo {
+            at,
+            topic: NO_TOPIC,
+            file: tag.and_then(|tag| Attachment::from_tag(&tag)),
+        }))
+    }
+
+    /// The latest of these photos, in a topic for which it is here.
+    async fn latest_here(&self, photos: &[Photo]) -> Result<Option<FileKey>, Failure> {
+        let latest = photos.iter().map(Photo::rank).max();
+        let keys = Vec::from_iter(
+            photos
+                .iter()
+                .filter(|photo| Some(photo.rank()) == latest)
+                .filter_map(Photo::key),
+        );
+        if keys.is_empty() {
+            return Ok(None);
+        }
+        let records = self.ports.store.file_records(keys).await?;
+        Ok(records
+            .iter()
+            .filter(|record| record.is_whole())
+            .map(|record| record.key)
+            .max())
+    }
+
+    /// The present, or a time after all of these.
+    fn after(&self, times: impl Iterator<Item = UnixMs>) -> UnixMs {
+        times.fold(self.library.now(), |at, earlier| {
+            at.max(UnixMs(earlier.0.saturating_add(1)))
+        })
+    }
+}
+
+/// Nobody in a public topic, or in one that has ended.
+async fn admins(topic: &TopicHandle) -> Vec<AuthorId> {
+    let Some(group) = topic.group() else {
+        return Vec::new();
+    };
+    let members = members::members(&group.roster().await.unwrap_or_default())
+        .members
+        .into_iter();
+    members
+        .filter(|member| member.role != Role::Member)
+        .map(|member| member.author.pubkey)
+        .collect()
+}

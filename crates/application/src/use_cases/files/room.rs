@@ -1,0 +1,235 @@
+//! The ceiling for files: reserving room below it, and evicting.
+//!
+//! Must never evict a file of a private topic for a public one, nor for a file that would not fit afterwards. Must
+//! never refuse an own file because of the ceiling.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem,
+    sync::Mutex,
+    time::Duration,
+};
+
+use kukuri_domain::TopicId;
+use tokio::{sync::Notify, time::Instant};
+
+use super::{
+    Library,
+    inventory::{Item, Rank},
+    lock,
+};
+use crate::{
+    Failure,
+    catalogue::{problems::AttachmentProblem, size::size_text},
+    ports::{FileChange, FileKey, FileRecord},
+};
+
+/// Eviction frees this share of the ceiling more than is needed, so that not each new file reads all records.
+const SLACK_DIVISOR: u64 = 50;
+
+/// How long files are refused without another look after no room could be made.
+const FULL_PERIOD: Duration = Duration::from_secs(10);
+
+#[derive(Default)]
+pub(super) struct Room {
+    state: Mutex<State>,
+    /// Held while room is made.
+    making: tokio::sync::Mutex<()>,
+    has_dropped: Notify,
+}
+
+#[derive(Default)]
+struct State {
+    /// At least the bytes that are stored or reserved; `None` until they were counted.
+    used: Option<u64>,
+    /// The most that could be freed for a topic when that was too little, and when.
+    obtainable: BTreeMap<TopicId, (u64, Instant)>,
+    reservations: Vec<(Option<FileKey>, u64)>,
+    /// Own files whose events are about to be stored.
+    pins: Vec<FileKey>,
+    /// What was removed since the last [`Room::dropped`], and whether it was evicted.
+    dropped: Vec<(FileKey, bool)>,
+}
+
+/// Bytes that need room.
+#[derive(Clone, Copy)]
+pub(super) struct Need {
+    topic: TopicId,
+    key: Option<FileKey>,
+    bytes: u64,
+    is_own: bool,
+}
+
+impl Need {
+    /// For a file that is fetched, including its part, or for a preview of it.
+    pub(super) fn of(key: FileKey, bytes: u64, is_own: bool) -> Self {
+        Self {
+            topic: key.topic,
+            key: Some(key),
+            bytes,
+            is_own,
+        }
+    }
+
+    /// For an own file whose hash is not known yet.
+    pub(super) fn of_new_file(topic: TopicId, bytes: u64) -> Self {
+        Self {
+            topic,
+            key: None,
+            bytes,
+            is_own: true,
+        }
+    }
+}
+
+/// Room for bytes that are being written. Their file is not evicted meanwhile.
+pub(super) struct Reservation<'a>(&'a Room, (Option<FileKey>, u64));
+
+/// Keeps a file that no event names yet from being removed.
+pub(super) struct Pin<'a>(&'a Room, FileKey);
+
+impl Room {
+    pub(super) fn pin(&self, key: FileKey) -> Pin<'_> {
+        lock(&self.state).pins.push(key);
+        Pin(self, key)
+    }
+
+    pub(super) fn is_pinned(&self, key: &FileKey) -> bool {
+        lock(&self.state).pins.contains(key)
+    }
+
+    /// Waits until files were removed, and returns each with whether it was evicted.
+    pub(super) async fn dropped(&self) -> Vec<(FileKey, bool)> {
+        self.has_dropped.notified().await;
+        mem::take(&mut lock(&self.state).dropped)
+    }
+
+    /// A file was removed.
+    pub(super) fn freed(&self, key: FileKey, is_evicted: bool) {
+        let mut state = lock(&self.state);
+        state.obtainable.clear();
+        state.dropped.push((key, is_evicted));
+        self.has_dropped.notify_one();
+    }
+
+    /// Whether a recent look has shown that so many bytes do not fit.
+    fn is_full(&self, topic: TopicId, bytes: u64) -> bool {
+        let obtainable = lock(&self.state).obtainable.get(&topic).copied();
+        obtainable.is_some_and(|(most, at)| bytes > most && at.elapsed() < FULL_PERIOD)
+    }
+}
+
+impl Drop for Reservation<'_> {
+    fn drop(&mut self) {
+        remove_one(&mut lock(&self.0.state).reservations, &self.1);
+    }
+}
+
+impl Drop for Pin<'_> {
+    fn drop(&mut self) {
+        remove_one(&mut lock(&self.0.state).pins, &self.1);
+    }
+}
+
+fn remove_one<T: PartialEq>(items: &mut Vec<T>, item: &T) {
+    if let Some(index) = items.iter().position(|other| other == item) {
+        items.swap_remove(index);
+    }
+}
+
+impl Library {
+    /// Fails if the rest of a file is known not to fit. It evicts nothing.
+    pub(super) async fn check_room(&self, record: &FileRecord) -> Result<(), Failure> {
+        let size = record.key.file.size();
+        let rest = size - record.pieces.bytes();
+        match self.settings.bytes_max.filter(|_| !record.is_own) {
+            Some(ceiling) if size > ceiling || self.room.is_full(record.key.topic, rest) => {
+                Err(ceiling_reached(ceiling))
+            }
+            _ => self.disk_reserve.check(rest).await,
+        }
+    }
+
+    /// Makes room below the ceiling. An own file may pass it.
+    pub(super) async fn reserve(&self, need: Need) -> Result<Reservation<'_>, Failure> {
+        let _one_at_a_time = self.room.making.lock().await;
+        let (reservation, used) = {
+            let (mut state, reserved) = (lock(&self.room.state), (need.key, need.bytes));
+            state.reservations.push(reserved);
+            state.used = state.used.map(|used| used + need.bytes);
+            (Reservation(&self.room, reserved), state.used)
+        };
+        let is_passed = |ceiling: &u64| used.is_none_or(|used| used > *ceiling);
+        if let Some(ceiling) = self.settings.bytes_max.filter(is_passed) {
+            let is_known_full = need.is_own && self.room.is_full(need.topic, need.bytes);
+            if !is_known_full && !self.make_room(ceiling, need).await? && !need.is_own {
+                return Err(ceiling_reached(ceiling));
+            }
+        }
+        Ok(reservation)
+    }
+
+    /// Counts what is stored and reserved, and evicts what is above the ceiling. `need` is the latest reservation.
+    /// Returns whether it fits.
+    async fn make_room(&self, ceiling: u64, need: Need) -> Result<bool, Failure> {
+        let _removing = self.gate.write().await;
+        let (reserved, busy) = {
+            let state = lock(&self.room.state);
+            let busy = state
+                .reservations
+                .iter()
+                .filter_map(|(key, _)| *key)
+                .chain(state.pins.iter().copied());
+            (
+                state
+                    .reservations
+                    .iter()
+                    .map(|(_, bytes)| bytes)
+                    .sum::<u64>(),
+                BTreeSet::from_iter(busy),
+            )
+        };
+        let mut inventory = self.inventory().await?;
+        inventory
+            .records
+            .retain(|record| record.is_whole() || !busy.contains(&record.key));
+        let mut used = inventory.usage(None).bytes + reserved;
+        let mut victims = inventory.victims(&busy, self.now());
+        if !inventory.is_private(need.topic) {
+            victims.retain(|item| item.rank <= Rank::Public);
+        }
+        let evictable = inventory.preview_bytes + victims.iter().map(Item::bytes).sum::<u64>();
+        let (fits, obtainable) = (
+            used - evictable <= ceiling,
+            (ceiling + evictable + need.bytes).saturating_sub(used),
+        );
+        if used > ceiling && (fits || need.is_own) {
+            self.store.clear_previews().await?;
+            used -= inventory.preview_bytes;
+            let mut evicted = Vec::new();
+            for item in victims {
+                if used <= ceiling - ceiling / SLACK_DIVISOR || !fits && item.rank == Rank::Private
+                {
+                    break;
+                }
+                used -= item.bytes();
+                evicted.extend(item.records.iter().map(|record| record.key));
+            }
+            self.discard(&evicted, FileChange::Evict).await?;
+        }
+        let mut state = lock(&self.room.state);
+        state.used = Some(used);
+        if !fits {
+            let full = (obtainable, Instant::now());
+            state.obtainable.insert(need.topic, full);
+        }
+        Ok(fits)
+    }
+}
+
+fn ceiling_reached(ceiling: u64) -> Failure {
+    AttachmentProblem::FileCeilingReached {
+        ceiling: size_text(ceiling),
+    }
+    .into()
+}

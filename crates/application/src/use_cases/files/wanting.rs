@@ -1,0 +1,362 @@
+//! Puts files into the queue: because the user asks, or because the policy allows it.
+//!
+//! Must never want a forgotten file, nor by itself an overwritten value, one that the user has stopped, or
+//! somebody else's that was evicted.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use kukuri_domain::{AuthorId, FileId, TopicId, topic::Visibility};
+use tokio::{
+    sync::OnceCell,
+    time::{sleep, timeout},
+};
+
+use super::{
+    Fetch, Files, RETRY_DELAY,
+    policy::{self, Conditions, DailyBudget, Origin, Trigger},
+    queue::Priority,
+};
+use crate::{
+    Failure,
+    engine::contacts,
+    ports::{FileChange, FileKey, FileStatus, FileUse, FileUseQuery, UsedBy},
+    use_cases::preferences::Reader,
+    views::TopicEvent,
+};
+
+/// New uses that are considered together.
+const PAGE_USES: u32 = 256;
+
+/// How often the node looks whether a costly connection has become cheap.
+const COSTLY_RECHECK: Duration = Duration::from_secs(10);
+
+/// The profile's record of the [`DailyBudget`].
+const BUDGET: &str = "files/budget";
+
+/// How far the stored events have been considered.
+#[derive(Default)]
+pub(super) struct Arrivals {
+    /// The sequence number of the last use.
+    sequence: u64,
+    /// The uses that wait for a connection that is neither metered nor relayed.
+    postponed: BTreeMap<TopicId, Vec<FileUse>>,
+}
+
+/// The user's relation to authors, read at most once and only if a public topic needs it.
+type Origins = OnceCell<BTreeMap<AuthorId, Origin>>;
+
+impl Files {
+    /// Fetches a file that the user asks for. Its record must be wanted.
+    pub(crate) async fn fetch(&self, key: FileKey) {
+        self.queue.push(key, Priority::Asked);
+        self.announce(&[key]).await;
+    }
+
+    /// Fetches and shows those of the files in view that the policy allows.
+    pub(crate) async fn look_at(&self, keys: &[FileKey]) -> Result<(), Failure> {
+        let uses = self.unmuted_uses(keys).await?;
+        self.consider(uses.clone(), Trigger::View).await?;
+        self.unhide(keys, &uses).await
+    }
+
+    /// Shows the hidden files that are not only a stranger's.
+    async fn unhide(&self, keys: &[FileKey], uses: &[FileUse]) -> Result<(), Failure> {
+        let records = self.ports.store.file_records(keys.to_vec()).await?;
+        let (origins, mut shown) = (Origins::new(), Vec::new());
+        for record in records.iter().filter(|record| record.is_hidden) {
+            for named in uses.iter().filter(|named| named.key == record.key) {
+                if self.origin(named.author, false, &origins).await? != Origin::Stranger {
+                    shown.push(record.key);
+                    break;
+                }
+            }
+        }
+        let changes = shown.iter().map(|key| (*key, FileChange::Unhide));
+        self.library.change(changes.collect()).await?;
+        self.announce(&shown).await;
+        Ok(())
+    }
+
+    /// Queues a file again whose bytes were lost, where its records say so.
+    pub(crate) async fn requeue(&self, file: FileId) -> Result<(), Failure> {
+        let records = self.ports.store.all_file_records(Some(file.hash())).await?;
+        records.iter().for_each(|record| self.queue.resume(record));
+        Ok(())
+    }
+
+    /// Considers the files of every stored event once: at the start, and then as they come.
+    pub(super) async fn follow_arrivals(&self) {
+        let arrived = self.woken_by(|_, event| match event {
+            TopicEvent::Post { post, .. } => !post.files.is_empty(),
+            TopicEvent::Entry { entry } => entry.file.is_some(),
+            TopicEvent::PostChanged { .. } | TopicEvent::Resync => true,
+            _ => false,
+        });
+        loop {
+            match self.consider_arrivals().await {
+                Ok(false) => arrived.notified().await,
+                // Either way it is time.
+                Ok(true) => drop(timeout(COSTLY_RECHECK, arrived.notified()).await),
+                Err(failure) => {
+                    tracing::debug!(why = %failure.in_one_line(), "failed to look at new files");
+                    sleep(RETRY_DELAY).await;
+                }
+            }
+        }
+    }
+
+    /// Considers the uses that are new, and those that have waited for a cheap connection. Returns whether some
+    /// still wait.
+    pub(super) async fn consider_arrivals(&self) -> Result<bool, Failure> {
+        let mut arrivals = self.arrivals.lock().await;
+        for topic in Vec::from_iter(arrivals.postponed.keys().copied()) {
+            if !self.is_costly(topic).await {
+                for uses in arrivals.postponed[&topic].chunks(PAGE_USES as usize) {
+                    // They may have been deleted or overwritten meanwhile.
+                    let keys = Vec::from_iter(uses.iter().map(|named| named.key));
+                    let uses = self.unmuted_uses(&keys).await?;
+                    self.consider(uses, Trigger::Arrival).await?;
+                }
+                arrivals.postponed.remove(&topic);
+            }
+        }
+        loop {
+            let query = FileUseQuery::After {
+                sequence: arrivals.sequence,
+                limit: PAGE_USES,
+            };
+            let mut uses = self.ports.store.file_uses(query).await?;
+            let Some(last) = uses.last().map(|named| named.sequence) else {
+                return Ok(!arrivals.postponed.is_empty());
+            };
+            self.remove_muted(&mut uses).await?;
+            for named in self.consider(uses, Trigger::Arrival).await?.postponed {
+                let of_topic = arrivals.postponed.entry(named.key.topic);
+                of_topic.or_default().push(named);
+            }
+            arrivals.sequence = last;
+        }
+    }
+
+    /// The files of a topic that wait for a cheap connection.
+    pub(super) async fn postponed(&self, topic: TopicId) -> BTreeSet<FileId> {
+        let arrivals = self.arrivals.lock().await;
+        let uses = arrivals.postponed.get(&topic).into_iter().flatten();
+        uses.map(|named| named.key.file).collect()
+    }
+
+    /// The uses of these files, without those that [`remove_muted`](Self::remove_muted) removes.
+    pub(super) async fn unmuted_uses(&self, keys: &[FileKey]) -> Result<Vec<FileUse>, Failure> {
+        let mut uses = Vec::new();
+        for key in keys {
+            uses.extend(self.ports.store.file_uses(FileUseQuery::Of(*key)).await?);
+        }
+        self.remove_muted(&mut uses).await?;
+        Ok(uses)
+    }
+
+    /// Removes the uses by muted authors. An archive of private topics serves the whole family, so it ignores whom
+    /// its person has muted there.
+    pub(super) async fn remove_muted(&self, uses: &mut Vec<FileUse>) -> Result<(), Failure> {
+        let muted = self.ports.store.muted().await?;
+        let archived = match self.library.settings.fetch {
+            Fetch::Private if !muted.is_empty() => self.library.private_topics().await?,
+            _ => BTreeSet::new(),
+        };
+        uses.retain(|named| !muted.contains(&named.author) || archived.contains(&named.key.topic));
+        Ok(())
+    }
+
+    /// Wants the files that the policy allows.
+    pub(super) async fn consider(
+        &self,
+        uses: Vec<FileUse>,
+        trigger: Trigger,
+    ) -> Result<Considered, Failure> {
+        // Nothing may be forgotten between the check and the record.
+        let _adding = self.library.gate.read().await;
+        let keys = Vec::from_iter(uses.iter().map(|named| named.key));
+        let records = self.ports.store.file_records(keys.clone()).await?;
+        let records = BTreeMap::from_iter(records.iter().map(|record| (record.key, record)));
+        let forgotten = self.library.forgotten_among(&keys).await?;
+        let (me, origins) = (self.ports.identity.author(), Origins::new());
+        let (mut topics, mut considered) = (BTreeMap::new(), Considered::default());
+        let (mut changes, mut queued) = (Vec::new(), Vec::new());
+        for named in uses {
+            let (key, record) = (named.key, records.get(&named.key));
+            let is_own = named.author == me;
+            let is_new = match record.map(|record| record.status) {
+                None => !forgotten.contains(&key.file.hash()),
+                // Earlier releases evicted own files.
+                Some(FileStatus::Evicted) => is_own,
+                Some(FileStatus::Stopped) => false,
+                Some(status) => {
+                    if considered.heeded.insert(key) && status == FileStatus::Wanted {
+                        queued.push(key);
+                    }
+                    false
+                }
+            };
+            if is_new && !named.is_overwritten && !considered.heeded.contains(&key) {
+                let topic = match topics.get(&key.topic) {
+                    Some(topic) => *topic,
+                    None => self.conditions(key.topic).await?,
+                };
+                topics.insert(key.topic, topic);
+                let Some(topic) = topic else { continue };
+                match self.admit(&named, trigger, topic, &origins).await? {
+                    Admission::Now => {
+                        changes.extend(self.wants(&named, trigger, topic));
+                        considered.heeded.insert(key);
+                        queued.push(key);
+                    }
+                    Admission::WhenCheap => considered.postponed.push(named),
+                    Admission::Never => {}
+                }
+            }
+            let has_record = record.is_some() || considered.heeded.contains(&key);
+            if is_own && has_record && !record.is_some_and(|record| record.is_own) {
+                changes.push((key, FileChange::Own));
+            }
+        }
+        self.library.change(changes).await?;
+        let priority = match trigger {
+            Trigger::View => Priority::Viewed,
+            Trigger::Arrival | Trigger::Keep => Priority::Background,
+        };
+        for key in queued {
+            self.queue.push(key, priority);
+        }
+        Ok(considered)
+    }
+
+    /// The changes that want a file unasked.
+    fn wants(
+        &self,
+        named: &FileUse,
+        trigger: Trigger,
+        topic: Conditions,
+    ) -> impl Iterator<Item = (FileKey, FileChange)> + use<> {
+        // Of a history that does not fit below the ceiling, the newest files stay.
+        let at = match trigger {
+            Trigger::View => self.library.now(),
+            Trigger::Arrival | Trigger::Keep => self.library.now().min(named.event.at()),
+        };
+        let want = match topic.is_private || named.author == self.ports.identity.author() {
+            true => FileChange::Want(at),
+            false => FileChange::WantHidden(at),
+        };
+        // Nobody could ask for an evicted photo again.
+        let keep = (named.by == UsedBy::Photo).then_some(FileChange::Keep(true));
+        let key = named.key;
+        let changes = [want].into_iter().chain(keep);
+        changes.map(move |change| (key, change))
+    }
+
+    /// Applies the policy to a file, and charges it to the budget of public topics.
+    async fn admit(
+        &self,
+        named: &FileUse,
+        trigger: Trigger,
+        topic: Conditions,
+        origins: &Origins,
+    ) -> Result<Admission, Failure> {
+        let (settings, size) = (&self.library.settings, named.key.file.size());
+        // A photo is always in view.
+        let trigger = match named.by {
+            UsedBy::Photo if topic.is_private => Trigger::View,
+            UsedBy::Photo => return Ok(Admission::Never),
+            UsedBy::Post | UsedBy::Entry => trigger,
+        };
+        let origin = self.origin(named.author, topic.is_private, origins).await?;
+        let fits = |topic| size <= policy::size_max(settings, trigger, origin, topic);
+        let cheap = Conditions {
+            is_costly: false,
+            ..topic
+        };
+        let is_charged = matches!(origin, Origin::Contact | Origin::Shown)
+            && !policy::is_archived(settings, topic.is_private);
+        Ok(match (fits(topic), fits(cheap)) {
+            (true, _) if !is_charged || self.charge(named.author, size).await? => Admission::Now,
+            (false, true) => Admission::WhenCheap,
+            _ => Admission::Never,
+        })
+    }
+
+    /// Charges a file to the daily budget, if it fits.
+    async fn charge(&self, author: AuthorId, bytes: u64) -> Result<bool, Failure> {
+        let now = self.library.now();
+        let charge = |budget: &mut DailyBudget| budget.charge(author, bytes, now);
+        self.library.update_profile_record(BUDGET, charge).await
+    }
+
+    async fn origin(
+        &self,
+        author: AuthorId,
+        is_private: bool,
+        origins: &Origins,
+    ) -> Result<Origin, Failure> {
+        let me = self.ports.identity.author();
+        if author == me {
+            return Ok(Origin::Own);
+        }
+        if is_private {
+            return Ok(Origin::Member);
+        }
+        let read = async || {
+            let (store, book) = (self.ports.store.as_ref(), self.ports.book.as_ref());
+            let shown = Reader::open(store, book, me).await?.shown_authors().await?;
+            let shown = shown.into_iter().map(|author| (author, Origin::Shown));
+            let known = contacts::known_people(&self.engine, store).await?;
+            let known = known.into_iter().map(|author| (author, Origin::Contact));
+            Ok::<_, Failure>(shown.chain(known).collect())
+        };
+        let origins = origins.get_or_try_init(read).await?;
+        Ok(origins.get(&author).copied().unwrap_or(Origin::Stranger))
+    }
+
+    /// `None` for a topic that was left.
+    async fn conditions(&self, topic: TopicId) -> Result<Option<Conditions>, Failure> {
+        let Some(joined) = self.ports.book.joined_topic(topic).await? else {
+            return Ok(None);
+        };
+        Ok(Some(Conditions {
+            is_private: joined.visibility == Visibility::Private,
+            is_costly: self.is_costly(topic).await,
+        }))
+    }
+
+    async fn is_costly(&self, topic: TopicId) -> bool {
+        match self.engine.topic(&topic) {
+            _ if self.is_metered().await => true,
+            Some(topic) => self.directory.members(&topic).await.is_relayed,
+            None => false,
+        }
+    }
+
+    pub(super) async fn is_metered(&self) -> bool {
+        match (self.library.settings.is_metered, &self.metering) {
+            (None, Some(metering)) => metering.is_metered().await,
+            (set, _) => set.unwrap_or(false),
+        }
+    }
+}
+
+/// What came of the uses that were considered.
+#[derive(Default)]
+pub(super) struct Considered {
+    /// The files that are here or wanted now.
+    pub(super) heeded: BTreeSet<FileKey>,
+    /// The uses that only the cost of the connection keeps back.
+    postponed: Vec<FileUse>,
+}
+
+/// When the policy allows a file.
+enum Admission {
+    Now,
+    WhenCheap,
+    Never,
+}

@@ -1,0 +1,201 @@
+//! Turns the errors of a vault into failures.
+//!
+//! A vault that is a file and one that is a keyring fail with the same variants of one error, and
+//! need different advice. All of these end with the exit code of vaults.
+
+use crate::{
+    Code, Failure,
+    catalogue::problems::{KeyProblem, KeyRemedy},
+    ports::{KeyStore, VaultError},
+    use_cases::keys::{KeySetupError, MoveError},
+};
+
+/// What a vault of this kind said.
+pub fn of_vault(store: KeyStore, error: &VaultError) -> Failure {
+    if store != KeyStore::Os {
+        return error.into();
+    }
+    let problem = match error {
+        VaultError::Unavailable(_) => KeyProblem::NoKeyring,
+        VaultError::Locked(_) => KeyProblem::KeyringLocked,
+        VaultError::Refused(_) => KeyProblem::KeyringRefused,
+        VaultError::Slow { waited_ms } => KeyProblem::KeyringSlow {
+            waited_s: waited_ms / 1_000,
+        },
+        VaultError::NotAKey { entry, why } => KeyProblem::NotAKey {
+            entry: entry.clone(),
+            cause: why.clone(),
+        },
+        VaultError::Access(_) => KeyProblem::KeyringUnreachable,
+        VaultError::PassphraseNeeded
+        | VaultError::WrongPassphrase
+        | VaultError::PaddedPassphrase(_)
+        | VaultError::Exists
+        | VaultError::Changed
+        | VaultError::Corrupt(_) => return error.into(),
+    };
+    Failure::caused(problem, error)
+}
+
+/// What the keyring said when a profile was to be made: there is another way for it.
+pub fn of_first_start(error: &VaultError) -> Failure {
+    if let VaultError::Unavailable(_) = error {
+        return Failure::caused(KeyProblem::NoKeyringForNewProfile, error);
+    }
+    let mut failure = of_vault(KeyStore::Os, error);
+    match failure.remedy.take() {
+        Some(repair) => failure.remedy(KeyRemedy::RepairOrAvoidKeyring { repair }),
+        None => failure.remedy(KeyRemedy::KeepKeysInFile),
+    }
+}
+
+/// Why the keys of a start are not there.
+pub fn of_setup(store: KeyStore, error: &KeySetupError) -> Failure {
+    if store != KeyStore::Os {
+        return error.into();
+    }
+    match error {
+        KeySetupError::Load { source, .. } | KeySetupError::Create { source, .. } => {
+            of_vault(store, source)
+        }
+        KeySetupError::Missing { .. } => Failure::from(error).remedy(KeyRemedy::LogInToKeyring),
+        KeySetupError::Random(_) => error.into(),
+    }
+}
+
+/// Why keys were not moved.
+pub fn of_move(error: &MoveError) -> Failure {
+    let problem = match *error {
+        MoveError::Load {
+            store, ref source, ..
+        }
+        | MoveError::Create {
+            store, ref source, ..
+        } => {
+            return of_vault(store, source).detail("no key was moved");
+        }
+        MoveError::Leftover { store, ref source } => {
+            return of_vault(store, source).context(KeyProblem::KeysLeftOver { store });
+        }
+        MoveError::Occupied { store, name } => KeyProblem::StoreOccupied {
+            store,
+            secret: name.code().to_owned(),
+        },
+        MoveError::Missing { store, name } => KeyProblem::NothingToMove {
+            store,
+            secret: name.code().to_owned(),
+        },
+        MoveError::NotKept { store, name } => KeyProblem::KeyNotKept {
+            store,
+            secret: name.code().to_owned(),
+        },
+        MoveError::Record(_) => KeyProblem::StoreNotRecorded,
+    };
+    Failure::caused(problem, error)
+}
+
+/// For a passphrase that only a backup or a copy of a key has. `need` says who needs it.
+pub fn of_passphrase(error: &VaultError, need: &str) -> Failure {
+    if let VaultError::PassphraseNeeded = error {
+        // Only the terminal has this failure: the window always asks.
+        let message = format!("{need}, and there is no terminal to ask on");
+        return Failure::new(Code::MissingPassphrase, message)
+            .remedy(KeyRemedy::GivePassphraseFile);
+    }
+    let failure = Failure::from(error);
+    match failure.code {
+        // The remedy for the profile's passphrase would lead to another file.
+        Code::VaultLocked => Failure::caused(KeyProblem::PassphraseUnreadable, error),
+        _ => failure,
+    }
+}
+
+impl From<&KeySetupError> for Failure {
+    fn from(error: &KeySetupError) -> Self {
+        match error {
+            KeySetupError::Load { source, .. } | KeySetupError::Create { source, .. } => {
+                source.into()
+            }
+            KeySetupError::Missing { name } => {
+                let secret = name.code().to_owned();
+                KeyProblem::KeysMissing { secret }.into()
+            }
+            KeySetupError::Random(_) => Self::caused(KeyProblem::NoRandomBytes, error),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::catalogue::failure::Exit;
+
+    fn all() -> Vec<VaultError> {
+        vec![
+            VaultError::Unavailable("no bus".into()),
+            VaultError::Locked("dismissed".into()),
+            VaultError::Refused("access denied".into()),
+            VaultError::Slow { waited_ms: 30_000 },
+            VaultError::NotAKey {
+                entry: "root@1".into(),
+                why: "7 bytes".into(),
+            },
+            VaultError::Access("gone".into()),
+        ]
+    }
+
+    #[test]
+    fn each_way_of_a_keyring_to_fail_has_its_own_words_and_advice() {
+        let failures: Vec<Failure> = all()
+            .iter()
+            .map(|error| of_vault(KeyStore::Os, error))
+            .collect();
+        for (index, failure) in failures.iter().enumerate() {
+            assert_eq!(failure.exit(), Exit::Vault);
+            assert!(failure.message.contains("keyring"), "{failure:?}");
+            assert!(failure.hint.is_some(), "{failure:?}");
+            for other in &failures[index + 1..] {
+                assert_ne!(failure.message, other.message);
+            }
+        }
+        assert_eq!(failures[0].details, ["no bus"]);
+        assert_eq!(failures[3].message, "the keyring has not answered for 30 s");
+    }
+
+    #[test]
+    fn a_new_profile_is_told_the_exact_settings() {
+        for error in all() {
+            let hint = of_first_start(&error).hint.expect("there is one");
+            assert!(hint.contains("KUKURI_KEYRING__STORE=file"), "{hint}");
+            assert!(hint.contains("KUKURI_KEYRING__PASSPHRASE_FILE="), "{hint}");
+        }
+    }
+
+    #[test]
+    fn a_profile_with_keys_is_not_sent_elsewhere() {
+        for error in all() {
+            let hint = of_vault(KeyStore::Os, &error).hint.expect("there is one");
+            assert!(!hint.contains("STORE=file"), "{hint}");
+        }
+    }
+
+    #[test]
+    fn a_file_keeps_its_own_advice() {
+        let failure = of_vault(KeyStore::File, &VaultError::WrongPassphrase);
+        assert!(failure.message.contains("passphrase"), "{failure:?}");
+    }
+
+    #[test]
+    fn what_is_left_in_a_store_is_named() {
+        let failure = of_move(&MoveError::Leftover {
+            store: KeyStore::Os,
+            source: VaultError::Locked("dismissed".into()),
+        });
+        assert!(
+            failure.message.contains("'os' may still hold a copy"),
+            "{failure:?}"
+        );
+        assert_eq!(failure.details[0], "the keyring is locked");
+        assert_eq!(failure.code, Code::VaultLocked);
+    }
+}

@@ -1,0 +1,73 @@
+//! The handle that an operation shares with whoever watches or cancels it.
+
+use std::io;
+
+use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
+
+use crate::{
+    catalogue::failure::Failure,
+    views::{ProgressView, Step},
+};
+
+/// The progress of one operation, and the request to cancel it. Cheap to clone.
+#[derive(Debug, Clone, Default)]
+pub struct Progress {
+    state: watch::Sender<ProgressView>,
+    cancel: CancellationToken,
+}
+
+impl Progress {
+    /// Asks the operation to undo what it began, and to fail as interrupted.
+    pub fn cancel(&self) {
+        self.cancel.cancel();
+    }
+
+    /// How far the operation is.
+    pub fn get(&self) -> ProgressView {
+        *self.state.borrow()
+    }
+
+    /// Reports how far a step is.
+    ///
+    /// # Errors
+    /// Once it is cancelled, so that a loop that copies ends between two pieces.
+    pub fn report(&self, step: Step, done: u64, total: u64) -> io::Result<()> {
+        self.set(step, done, total);
+        match self.cancel.is_cancelled() {
+            true => Err(io::Error::other("the operation was cancelled")),
+            false => Ok(()),
+        }
+    }
+
+    pub(crate) fn set(&self, step: Step, done: u64, total: u64) {
+        self.state.send_replace(ProgressView { step, done, total });
+    }
+
+    pub(crate) fn watch(&self) -> watch::Receiver<ProgressView> {
+        self.state.subscribe()
+    }
+
+    /// Runs `work`, and drops it when the operation is cancelled.
+    pub(crate) async fn unless_cancelled<T>(
+        &self,
+        work: impl Future<Output = Result<T, Failure>>,
+    ) -> Result<T, Failure> {
+        let done = self.cancel.run_until_cancelled(work).await;
+        done.unwrap_or_else(|| Err(Failure::interrupted()))
+    }
+
+    /// Runs `work` on the blocking pool. After a cancellation, its failure counts as an interruption.
+    pub(crate) async fn blocking<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let progress = self.clone();
+        let done = tokio::task::spawn_blocking(move || work(&progress)).await;
+        let done = done.map_err(Failure::unexpected)?;
+        done.map_err(|failure| match self.cancel.is_cancelled() {
+            true => Failure::interrupted(),
+            false => failure,
+        })
+    }
+}

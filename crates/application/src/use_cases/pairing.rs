@@ -1,0 +1,304 @@
+//! Pairing, on the new device: it becomes the same person as the host.
+//!
+//! Must never replace a profile that was used. The host's side needs a node, and is in `client::pairing`.
+
+use kukuri_domain::{
+    DeviceId, Epoch, SignedEvent, TopicName, UnixMs,
+    roster::PairingTicket,
+    topic::{GroupId, Visibility},
+    wire::{PairingReply, WireEvent},
+};
+
+use crate::{
+    catalogue::{failure::Failure, problems::PairingProblem},
+    engine::Roster,
+    ports::{
+        Clock, GroupChange, JoinedTopic, NetworkError, PairingHost, PairingLink, PeerContact,
+        SecretBytes, SecretName, SecretVault, StoredGroup, TopicBook,
+    },
+    use_cases::{
+        backup::Replace,
+        devices::{change_devices_topic, check_devices_topic},
+        keys::{
+            ProfileKeys, import_identity, load_keys, of_setup, of_vault,
+            open_or_create_device_keys, renew_device_keys,
+        },
+        operations::Progress,
+        profile::{ProfileFiles, StagedDatabase},
+    },
+    views::Step,
+};
+
+/// Refuses a profile that no ticket can pair: a used one that does not say whose it is.
+///
+/// # Errors
+/// [`Code::ProfileExists`](crate::Code::ProfileExists).
+pub async fn check_pairable(profile: &dyn ProfileFiles, replace: Replace) -> Result<(), Failure> {
+    match profile.state()?.author.is_some() || is_new(profile, replace).await? {
+        true => Ok(()),
+        false => Err(has_identity(profile)),
+    }
+}
+
+/// Refuses a ticket of another person for a used profile. The profile's node may run.
+///
+/// # Errors
+/// [`Code::ProfileExists`](crate::Code::ProfileExists).
+pub async fn check_ticket(
+    profile: &dyn ProfileFiles,
+    replace: Replace,
+    ticket: &PairingTicket,
+) -> Result<(), Failure> {
+    let author = profile.state()?.author;
+    match author.is_some_and(|author| ticket.is_from(author)) || is_new(profile, replace).await? {
+        true => Ok(()),
+        false => Err(has_identity(profile)),
+    }
+}
+
+/// Whether a pairing may give the profile its identity and its database.
+async fn is_new(profile: &dyn ProfileFiles, replace: Replace) -> Result<bool, Failure> {
+    let has_keys = replace == Replace::Never && profile.state()?.author.is_some();
+    Ok(!has_keys && replace.allows(profile).await?)
+}
+
+fn has_identity(profile: &dyn ProfileFiles) -> Failure {
+    let (profile, folder) = (profile.name(), profile.folder());
+    PairingProblem::HasIdentity { profile, folder }.into()
+}
+
+/// Parses a device ticket that has not expired.
+///
+/// # Errors
+/// [`Code::Ticket`](crate::Code::Ticket).
+pub fn parse_ticket(
+    text: &str,
+    link: &dyn PairingLink,
+    now: UnixMs,
+) -> Result<PairingTicket, Failure> {
+    let ticket = PairingTicket::parse(text, link.is_on_loopback())?;
+    match ticket.until < now.secs() {
+        true => Err(PairingProblem::DeviceTicketExpired.into()),
+        false => Ok(ticket),
+    }
+}
+
+/// Makes a new profile the person who made the ticket. A used profile of that person keeps all its data,
+/// and changes to the host's devices' topic. The caller holds the profile's lock.
+///
+/// Cancelling `progress` has an effect only until the host replies. From then on, at [`Step::Adding`],
+/// do not drop this future: the host counts on this device.
+///
+/// # Errors
+/// [`Failure`]; then the profile has the identity and the database that it had. Only if the disk fails
+/// after the confirmation does the identity stay; a pairing with a new ticket then completes the profile.
+pub async fn accept(
+    profile: &dyn ProfileFiles,
+    replace: Replace,
+    link: &dyn PairingLink,
+    ticket: &PairingTicket,
+    clock: &dyn Clock,
+    progress: &Progress,
+) -> Result<(), Failure> {
+    check_ticket(profile, replace, ticket).await?;
+    let guest = Guest {
+        profile,
+        link,
+        ticket,
+        clock,
+        progress,
+    };
+    match is_new(profile, replace).await? {
+        true => guest.pair_new().await,
+        false => guest.pair_again().await,
+    }
+}
+
+struct Guest<'a> {
+    profile: &'a dyn ProfileFiles,
+    link: &'a dyn PairingLink,
+    ticket: &'a PairingTicket,
+    clock: &'a dyn Clock,
+    progress: &'a Progress,
+}
+
+impl Guest<'_> {
+    async fn pair_new(&self) -> Result<(), Failure> {
+        let opening = async {
+            let vault = self.profile.choose_vault().await?;
+            let keys = open_or_create_device_keys(vault.as_ref(), true).await;
+            let keys = keys.map_err(|error| of_setup(vault.kind(), &error))?;
+            Ok((vault, keys))
+        };
+        let (vault, keys) = self.progress.unless_cancelled(opening).await?;
+        let device = DeviceId(self.profile.public_key(&keys.device_key)?);
+        match self
+            .become_person(vault.as_ref(), &keys.endpoint_key, device)
+            .await
+        {
+            Ok((database, keys)) => {
+                database.publish()?;
+                self.profile.record_keys(&keys).map(drop)
+            }
+            Err(failure) => {
+                // The host may have removed these keys, and would refuse them for ever.
+                if let Err(error) = renew_device_keys(vault.as_ref()).await {
+                    tracing::warn!(%error, "failed to renew the device keys");
+                }
+                Err(failure)
+            }
+        }
+    }
+
+    /// Stores the identity, stages a database with the devices' topic, and confirms. Device sync brings
+    /// all else.
+    async fn become_person(
+        &self,
+        vault: &dyn SecretVault,
+        endpoint_key: &SecretBytes,
+        device: DeviceId,
+    ) -> Result<(Box<dyn StagedDatabase>, ProfileKeys), Failure> {
+        let (reply, host) = self.connect(endpoint_key, device).await?;
+        let (identity, now) = (SecretBytes::new(reply.identity), self.clock.now().unix);
+        let storing = async {
+            let topic = HostTopic::read(&reply, device, now)?;
+            let mut database = self.profile.stage_database();
+            let (store, book) = database.open().await?;
+            topic.join(book.as_ref(), &reply, now).await?;
+            store.close().await?;
+            let before = vault.load(SecretName::Identity).await;
+            let before = before.map_err(|error| of_vault(vault.kind(), &error))?;
+            let imported = import_identity(vault, true, identity.clone()).await;
+            let (keys, _) = imported.map_err(|error| of_setup(vault.kind(), &error))?;
+            Ok::<_, Failure>((database, before, keys))
+        };
+        let (database, before, keys) = match storing.await {
+            Ok(stored) => stored,
+            Err(failure) => {
+                host.abort().await;
+                return Err(failure);
+            }
+        };
+        if let Err(error) = host.confirm().await {
+            // The host has removed this device again, so the identity must not stay.
+            let undone = match before {
+                Some(before) => vault.replace(SecretName::Identity, identity, before).await,
+                None => vault.remove(SecretName::Identity, identity).await,
+            };
+            undone.map_err(|error| of_vault(vault.kind(), &error))?;
+            return Err(error.into());
+        }
+        Ok((database, keys))
+    }
+
+    async fn pair_again(&self) -> Result<(), Failure> {
+        let vault = self.profile.vault()?;
+        let loading = load_keys(vault.as_ref());
+        let keys = self.progress.unless_cancelled(loading).await?;
+        let (store, book) = self.profile.open_database(&keys.database_key).await?;
+        let changed = self.change_topic(&keys, book.as_ref()).await;
+        let closed = store.close().await;
+        changed?;
+        Ok(closed?)
+    }
+
+    /// Checks the host's devices' topic, confirms, and only then changes to it.
+    async fn change_topic(&self, keys: &ProfileKeys, book: &dyn TopicBook) -> Result<(), Failure> {
+        let device = DeviceId(self.profile.public_key(&keys.device_key)?);
+        let (reply, host) = self.connect(&keys.endpoint_key, device).await?;
+        let now = self.clock.now().unix;
+        let checking = async {
+            // Anybody can make a ticket that claims to be from this person.
+            if SecretBytes::new(reply.identity) != keys.identity_secret {
+                return Err(has_identity(self.profile));
+            }
+            let topic = HostTopic::read(&reply, device, now)?;
+            check_devices_topic(book, &topic.roster).await?;
+            Ok(topic)
+        };
+        let topic = match checking.await {
+            Ok(topic) => topic,
+            Err(failure) => {
+                host.abort().await;
+                return Err(failure);
+            }
+        };
+        host.confirm().await?;
+        topic.join(book, &reply, now).await
+    }
+
+    async fn connect(
+        &self,
+        endpoint_key: &SecretBytes,
+        device: DeviceId,
+    ) -> Result<(PairingReply, Box<dyn PairingHost>), Failure> {
+        let connecting = async {
+            let connected = self.link.connect(endpoint_key, self.ticket, device).await;
+            connected.map_err(|error| match error {
+                NetworkError::Refused { .. } => Failure::from(PairingProblem::HostRefused),
+                _ => Failure::from(PairingProblem::HostSilent).detail(error.to_string()),
+            })
+        };
+        let connected = self.progress.unless_cancelled(connecting).await?;
+        self.progress.set(Step::Adding, 0, 0);
+        Ok(connected)
+    }
+}
+
+/// The host's devices' topic, as its reply has it.
+struct HostTopic {
+    group: GroupId,
+    statements: Vec<SignedEvent>,
+    roster: Roster,
+}
+
+impl HostTopic {
+    /// Verifies the log, which has to admit `device`.
+    fn read(reply: &PairingReply, device: DeviceId, now: UnixMs) -> Result<Self, Failure> {
+        let statements = reply.statements.iter().cloned().map(WireEvent::into_signed);
+        let statements: Result<Vec<SignedEvent>, _> = statements.collect();
+        let invalid = || Failure::from(PairingProblem::InvalidReply);
+        let statements = statements.map_err(|error| invalid().detail(error.to_string()))?;
+        let group = GroupId(statements.first().ok_or_else(invalid)?.id().0);
+        let stored = StoredGroup {
+            statements: statements.clone(),
+            ..StoredGroup::new(group)
+        };
+        let roster = Roster::stored(stored, now).ok_or_else(invalid)?;
+        // A host of an earlier release replies also to a device that it has removed.
+        if !roster.state.places.iter().any(|one| one.device == device) {
+            return Err(PairingProblem::HostRefused.into());
+        }
+        Ok(Self {
+            group,
+            statements,
+            roster,
+        })
+    }
+
+    /// Stores the log and the host's addresses, and makes this the topic through which the profile syncs.
+    async fn join(
+        self,
+        book: &dyn TopicBook,
+        reply: &PairingReply,
+        now: UnixMs,
+    ) -> Result<(), Failure> {
+        let id = self.group.local_id();
+        let change = GroupChange {
+            statements: self.statements,
+            ..GroupChange::new(self.group)
+        };
+        book.change_group(change).await?;
+        let joined = JoinedTopic {
+            id,
+            name: TopicName::of_devices(),
+            visibility: Visibility::Private,
+            epoch: Epoch(0),
+            joined_at: now,
+        };
+        book.join(joined).await?;
+        let contact = PeerContact::Reached(reply.addresses.clone());
+        book.note_contact(id, reply.peer, contact, now).await?;
+        change_devices_topic(book, &self.roster, now).await
+    }
+}

@@ -1,0 +1,100 @@
+//! Which topics are muted, and which of their posts notify.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{TopicId, topic::Visibility};
+
+use super::{Reader, Writer};
+use crate::{
+    Failure,
+    engine::{TopicHandle, invitations::NOTES},
+    ports::JoinedTopic,
+    use_cases::preferences::json,
+    views::{Changed, NotifyLevel, TopicPreferences},
+};
+
+/// The prefix of a shared entry, before the topic's id: two devices may call a topic by different names.
+pub(super) const MUTED: &str = "muted-topic/";
+
+/// The prefix of a note, before the topic's id.
+const NOTIFY: &str = "notify/";
+
+/// What the person has chosen for their topics.
+pub(crate) struct Choices {
+    muted: BTreeMap<String, String>,
+    levels: BTreeMap<String, String>,
+}
+
+impl Choices {
+    fn is_muted(&self, topic: TopicId) -> bool {
+        let text = self.muted.get(&topic.to_string());
+        text.is_some_and(|text| text == "true")
+    }
+
+    /// The chosen level of a topic, or its default.
+    pub(crate) fn level(&self, topic: TopicId, visibility: Visibility) -> NotifyLevel {
+        let text = self.levels.get(&topic.to_string());
+        // A later version may know more levels.
+        let chosen = text.and_then(|text| serde_json::from_str(text).ok());
+        chosen.unwrap_or(NotifyLevel::default_for(visibility))
+    }
+
+    /// Which posts of a topic notify: none while it is muted.
+    pub(crate) fn notifying(&self, topic: &JoinedTopic) -> NotifyLevel {
+        match self.is_muted(topic.id) {
+            true => NotifyLevel::None,
+            false => self.level(topic.id, topic.visibility),
+        }
+    }
+}
+
+impl Reader<'_> {
+    pub(crate) async fn choices(&self) -> Result<Choices, Failure> {
+        Ok(Choices {
+            muted: self.current(MUTED).await?,
+            levels: self.texts(Some(NOTES), NOTIFY).await?,
+        })
+    }
+
+    /// The preferences of each topic for which the person has ever chosen any, by id.
+    pub(crate) async fn topics(&self) -> Result<Vec<TopicPreferences>, Failure> {
+        let choices = self.choices().await?;
+        let joined = self.book.joined().await?.into_iter();
+        let joined: BTreeMap<_, _> = joined.map(|topic| (topic.id, topic.visibility)).collect();
+        let ids = choices.muted.keys().chain(choices.levels.keys());
+        let ids: BTreeSet<TopicId> = ids.filter_map(|id| id.parse().ok()).collect();
+        let preferences = ids.into_iter().map(|id| {
+            let visibility = joined.get(&id).copied().unwrap_or(Visibility::Public);
+            TopicPreferences {
+                topic_id: id,
+                is_muted: choices.is_muted(id),
+                notify: choices.level(id, visibility),
+            }
+        });
+        Ok(preferences.collect())
+    }
+}
+
+impl Writer {
+    pub(crate) async fn set_muted(
+        &self,
+        shared: Option<&TopicHandle>,
+        topic: TopicId,
+        is_muted: bool,
+    ) -> Result<(), Failure> {
+        let key = format!("{MUTED}{topic}");
+        self.set(shared, &key, &is_muted.to_string()).await
+    }
+
+    pub(crate) async fn set_notify_level(
+        &self,
+        topic: TopicId,
+        level: NotifyLevel,
+    ) -> Result<(), Failure> {
+        let _one_at_a_time = self.writing.lock().await;
+        let key = format!("{NOTIFY}{topic}");
+        self.keep(&key, Some(&json(&level)?)).await?;
+        self.notify(Changed::Preferences);
+        Ok(())
+    }
+}

@@ -1,0 +1,204 @@
+//! A profile as a whole, as a backup, a restore, a pairing or an erasure needs it.
+
+use std::{
+    io::{self, Read, Write},
+    sync::Arc,
+};
+
+use async_trait::async_trait;
+use kukuri_domain::{AuthorId, DeviceId, FileId};
+use kukuri_protocol::membership::Me;
+
+use crate::{
+    catalogue::failure::Failure,
+    ports::{BackupGroup, EventStore, FileRecord, FileUse, SecretBytes, SecretVault, TopicBook},
+    use_cases::{keys::ProfileKeys, operations::Progress},
+    views::BackupView,
+};
+
+/// The folder of a profile, whose node may or may not run. Whoever changes it holds its lock.
+#[async_trait]
+pub trait ProfileFiles: Send + Sync {
+    /// The profile's name.
+    fn name(&self) -> String;
+
+    /// Its folder, for people.
+    fn folder(&self) -> String;
+
+    /// What the folder holds.
+    ///
+    /// # Errors
+    /// If the record of the keys cannot be read.
+    fn state(&self) -> Result<ProfileState, Failure>;
+
+    /// Whether the database is absent, or holds nothing that a user made.
+    ///
+    /// # Errors
+    /// If the database cannot be read.
+    async fn is_unused(&self) -> Result<bool, Failure>;
+
+    /// The vault of a profile that has keys.
+    ///
+    /// # Errors
+    /// [`Code::NoIdentity`](crate::Code::NoIdentity) if it has none.
+    fn vault(&self) -> Result<Arc<dyn SecretVault>, Failure>;
+
+    /// Chooses the vault of an unused profile. A second call returns the same one.
+    ///
+    /// # Errors
+    /// If there is no keyring and the user wants no file instead.
+    async fn choose_vault(&self) -> Result<Arc<dyn SecretVault>, Failure>;
+
+    /// The public key of an author's or a device's secret key.
+    ///
+    /// # Errors
+    /// For the one value in 2^128 that is no key.
+    fn public_key(&self, secret: &SecretBytes) -> Result<[u8; 32], Failure>;
+
+    /// Records and returns the public halves of the keys in the chosen vault.
+    ///
+    /// # Errors
+    /// If the folder cannot be written.
+    fn record_keys(&self, keys: &ProfileKeys) -> Result<Me, Failure>;
+
+    /// Records the last backup. A failure is only logged, because the backup exists anyway.
+    fn record_backup(&self, backup: &BackupView);
+
+    /// The backup that was recorded last.
+    fn last_backup(&self) -> Option<BackupView>;
+
+    /// Copies the database as of this moment, also while a node writes to it. `author` is the user's.
+    /// Blocks.
+    ///
+    /// # Errors
+    /// If the disk fails, or `progress` is cancelled.
+    fn snapshot(
+        &self,
+        key: &SecretBytes,
+        author: AuthorId,
+        progress: &Progress,
+    ) -> Result<Snapshot, Failure>;
+
+    /// Opens the bytes of a whole file, unchecked. `None` if they cannot be opened, or have another
+    /// length. Blocks.
+    fn open_file(&self, file: FileId) -> Option<Box<dyn Read + Send>>;
+
+    /// Begins a database that will replace the profile's.
+    fn stage_database(&self) -> Box<dyn StagedDatabase>;
+
+    /// Opens the database for writing, and creates it if it is absent. No node runs. The caller closes
+    /// the store.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    async fn open_database(
+        &self,
+        key: &SecretBytes,
+    ) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure>;
+
+    /// Opens the topic book for reading, also while a node writes to it. Only `key` opens its secrets.
+    ///
+    /// # Errors
+    /// If there is no database, or no node of this version has migrated it yet.
+    async fn read_book(&self, key: Option<&SecretBytes>) -> Result<Arc<dyn TopicBook>, Failure>;
+
+    /// Reads the records of all files, also while a node writes to them.
+    ///
+    /// # Errors
+    /// Those of [`read_book`](Self::read_book).
+    async fn file_records(&self) -> Result<Vec<FileRecord>, Failure>;
+
+    /// The vault outside the folder that holds the profile's secrets, if there is one.
+    ///
+    /// # Errors
+    /// If the record of the keys cannot be read.
+    fn keyring(&self) -> Result<Option<Arc<dyn SecretVault>>, Failure>;
+
+    /// A vault outside the folder in which an interrupted move may have left a copy of the secrets.
+    fn former_keyring(&self) -> Option<Arc<dyn SecretVault>>;
+
+    /// Whether kukuri has made a profile here, or has begun to. A file that merely has the name of a
+    /// vault makes none.
+    ///
+    /// # Errors
+    /// If the record of the keys cannot be read.
+    async fn exists(&self) -> Result<bool, Failure>;
+
+    /// Deletes the files that kukuri made, the record of the keys last. Returns the paths of the other
+    /// files in the profile's folders.
+    ///
+    /// # Errors
+    /// If a file cannot be deleted; then the profile still [`exists`](Self::exists).
+    async fn delete(&self) -> Result<Vec<String>, Failure>;
+}
+
+/// What the folder of a profile holds.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct ProfileState {
+    /// Whether it has a database.
+    pub has_database: bool,
+    /// The author of the recorded keys.
+    pub author: Option<AuthorId>,
+    /// Their device.
+    pub device: Option<DeviceId>,
+    /// Whether it has the sealed file of an early version, which recorded no keys.
+    pub has_old_vault: bool,
+}
+
+/// A copy of a database, without the secrets of its private topics.
+pub struct Snapshot {
+    /// The copy.
+    pub database: Box<dyn Read + Send>,
+    /// Its size.
+    pub bytes: u64,
+    /// The secrets that were taken out.
+    pub groups: Vec<BackupGroup>,
+    /// The records of files in the copy.
+    pub files: Vec<FileRecord>,
+    /// The uses of files by the user's author in the copy.
+    pub own_uses: Vec<FileUse>,
+}
+
+/// A database that the profile does not use yet. It is empty, unless a [`Snapshot`] is written into it.
+/// Dropping it before `publish` deletes it and its files.
+#[async_trait]
+pub trait StagedDatabase: Write + Send + Sync {
+    /// Puts a written snapshot on the disk and migrates it. Blocks.
+    ///
+    /// # Errors
+    /// If the disk fails, or a newer version made the snapshot.
+    fn finish_snapshot(&mut self) -> Result<(), Failure>;
+
+    /// Where the files that belong to it are written.
+    fn files(&self) -> Box<dyn StagedFiles>;
+
+    /// Opens it.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    async fn open(&mut self) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure>;
+
+    /// Gives the open database the key that seals the secrets of private topics.
+    fn unlock(&self, key: &SecretBytes);
+
+    /// Makes the closed database and its files the profile's, and deletes the files that the profile had.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    fn publish(self: Box<Self>) -> Result<(), Failure>;
+}
+
+/// The files of a [`StagedDatabase`]. Its methods block.
+pub trait StagedFiles: Send {
+    /// Begins a file. Flushing the writer puts it on the disk.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    fn create(&self, file: FileId) -> io::Result<Box<dyn Write + Send>>;
+
+    /// Deletes a file that was begun, and whose writer is dropped.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    fn remove(&self, file: FileId) -> io::Result<()>;
+}

@@ -1,0 +1,329 @@
+//! Talks and other private topics that people join by a request, sent through a shared topic (ADR 0044).
+//!
+//! Ensures that two people have one talk, even if both send a request at the same time. Must never reveal
+//! that a request was declined, never repeat a request within a day, and never give up by itself a talk
+//! that the other person has joined.
+
+mod carriers;
+mod inviting;
+mod joined;
+mod resolving;
+#[cfg(test)]
+mod tests;
+
+use std::{cmp::Reverse, sync::Arc};
+
+use kukuri_domain::{
+    AuthorId, EventId, TopicId, TopicName, UnixMs, limits::ASKED_PER_DAY_MAX, roster::Ticket,
+};
+use tokio::sync::Mutex;
+
+use crate::{
+    Failure,
+    catalogue::problems::TalkProblem,
+    engine::{
+        Engine, GroupHandle, Ports, TopicHandle,
+        invitations::{Answer, Notes, Received, Talk, all_received, all_talks, newest_request},
+        is_on_loopback,
+        topic_names::Naming,
+    },
+    use_cases::{devices::Devices, files::Library},
+    views::Standing,
+};
+use carriers::Carriers;
+use joined::{JoinedTalk, Phase, Reaction};
+
+const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
+
+/// The talks of this profile. Cheap to clone.
+#[derive(Clone)]
+pub(crate) struct Talks {
+    engine: Engine,
+    ports: Ports,
+    library: Option<Arc<Library>>,
+    /// Held while a talk is opened or a request answered, so that no person gets two talks.
+    opening: Arc<Mutex<()>>,
+}
+
+impl Talks {
+    pub(crate) fn new(engine: Engine, ports: Ports, library: Option<Arc<Library>>) -> Self {
+        Self {
+            engine,
+            ports,
+            library,
+            opening: Arc::default(),
+        }
+    }
+
+    /// Returns the talk with a person. Accepts their request if they have none, or if they want to begin
+    /// anew. Otherwise founds a talk and sends them a request, unless there is one that is not over.
+    pub(crate) async fn open(
+        &self,
+        person: AuthorId,
+        devices: &Devices,
+    ) -> Result<TopicHandle, Failure> {
+        if person == self.me() {
+            return Err(TalkProblem::TalkWithSelf.into());
+        }
+        let _one_at_a_time = self.opening.lock().await;
+        self.engine.all_topics().await;
+        Box::pin(self.resume_talks_with(person)).await?;
+        let joined = self.joined_with(person).await?;
+        let store = self.ports.store.as_ref();
+        let (received, talks) = (all_received(store).await?, all_talks(store).await?);
+        // A first request is accepted even if it was declined earlier.
+        let request = newest_request(&received, &talks, person, self.now())
+            .filter(|request| request.answer != Some(Answer::Accepted));
+        if let Some(request) = request {
+            match joined::reaction(&joined, request, self.me()) {
+                Reaction::Dismiss | Reaction::Ignore => {}
+                Reaction::Rejoin | Reaction::Yield | Reaction::Offer => {
+                    return Box::pin(self.join_talk(request, None)).await;
+                }
+            }
+        }
+        match joined.split_first() {
+            Some((current, others)) if current.phase != Phase::Over => {
+                Box::pin(self.go_on(current, others, devices)).await?;
+                Ok(current.topic.clone())
+            }
+            _ => Box::pin(self.found_talk(person, &joined, devices)).await,
+        }
+    }
+
+    /// Joins the topic to which a request invites.
+    pub(crate) async fn accept(
+        &self,
+        id: EventId,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicHandle, Failure> {
+        let _one_at_a_time = self.opening.lock().await;
+        let request = self.received(id).await?;
+        if request.begins_anew(&all_talks(self.ports.store.as_ref()).await?) {
+            return Err(TalkProblem::BeginsAnew.into());
+        }
+        if request.is_talk() {
+            return Box::pin(self.join_talk(&request, local_name)).await;
+        }
+        let ticket = self.ticket_in(&request).await?;
+        let naming = Naming::chosen_or(local_name, &ticket.name);
+        let topic = Box::pin(self.engine.accept_as(ticket, naming)).await?;
+        self.notes().answer(&request, Answer::Accepted).await?;
+        Ok(topic)
+    }
+
+    /// Declines a request. The sender is not notified.
+    pub(crate) async fn decline(&self, id: EventId) -> Result<(), Failure> {
+        let _one_at_a_time = self.opening.lock().await;
+        let received = self.received(id).await?;
+        let answer = Answer::Declined(self.now());
+        Ok(self.notes().answer(&received, answer).await?)
+    }
+
+    /// The talks that run, with where each stands.
+    pub(crate) async fn joined(
+        &self,
+        is_wanted: impl Fn(&Talk) -> bool,
+    ) -> Result<Vec<JoinedTalk>, Failure> {
+        let store = self.ports.store.as_ref();
+        let (received, me) = (all_received(store).await?, self.me());
+        let mut joined = Vec::new();
+        for talk in all_talks(store).await? {
+            let topic = self.engine.topic(&talk.topic);
+            if let Some(topic) = topic.filter(|_| is_wanted(&talk)) {
+                joined.extend(JoinedTalk::read(talk, topic, &received, me).await);
+            }
+        }
+        Ok(joined)
+    }
+
+    /// The running talks with a person, the current one first. Both people choose the same one.
+    async fn joined_with(&self, person: AuthorId) -> Result<Vec<JoinedTalk>, Failure> {
+        let mut joined = self.joined(|talk| talk.person == person).await?;
+        joined.sort_by_key(|one| Reverse((one.phase, one.age_rank())));
+        Ok(joined)
+    }
+
+    /// Restarts the talks with a person that are still joined but do not run, because leaving them failed.
+    async fn resume_talks_with(&self, person: AuthorId) -> Result<(), Failure> {
+        for talk in all_talks(self.ports.store.as_ref()).await? {
+            if talk.person == person && self.engine.topic(&talk.topic).is_none() {
+                self.engine.resume(talk.topic).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Repeats the request of a talk that the other has not joined, or else leaves the talks that it has
+    /// replaced. Two devices of one person may each have founded one.
+    async fn go_on(
+        &self,
+        current: &JoinedTalk,
+        others: &[JoinedTalk],
+        devices: &Devices,
+    ) -> Result<(), Failure> {
+        let me = self.ports.network.local_peer();
+        match current.phase {
+            Phase::Unanswered if current.is_request_due(me) => {
+                let person = current.talk.person;
+                let through = self.carriers().await?.for_talk(person).await?;
+                if through.is_empty() {
+                    tracing::info!(topic = %current.topic.keys().id.short(), "no shared topic is left for a request");
+                    return Ok(());
+                }
+                self.send_request(person, &current.topic, &through, devices)
+                    .await?;
+                self.record_request(&current.talk).await
+            }
+            Phase::Live => {
+                let is_replaced = |other: &&JoinedTalk| {
+                    other.phase == Phase::Over || other.age_rank() < current.age_rank()
+                };
+                let replaced: Vec<TopicId> = others
+                    .iter()
+                    .filter(is_replaced)
+                    .map(|other| other.talk.topic)
+                    .collect();
+                self.leave_all(replaced).await
+            }
+            Phase::Unanswered | Phase::Waiting | Phase::Over => Ok(()),
+        }
+    }
+
+    /// Leaves the talks that are `over`, founds a new one and sends the request.
+    async fn found_talk(
+        &self,
+        person: AuthorId,
+        over: &[JoinedTalk],
+        devices: &Devices,
+    ) -> Result<TopicHandle, Failure> {
+        let through = self.carriers().await?.for_talk(person).await?;
+        if through.is_empty() {
+            return Err(TalkProblem::NoSharedTopic.into());
+        }
+        let (talks, now) = (all_talks(self.ports.store.as_ref()).await?, self.now());
+        let asked = talks.iter().filter_map(|talk| talk.asked_at);
+        let asked = asked.filter(|at| at.0.saturating_add(DAY_MS) > now.0);
+        if asked.count() >= ASKED_PER_DAY_MAX {
+            let limit = ASKED_PER_DAY_MAX;
+            return Err(TalkProblem::TooManyRequests { limit }.into());
+        }
+        let over = over.iter().map(|old| old.talk.topic).collect();
+        self.leave_all(over).await?;
+        let (founded, name) = (TopicName::of_talk(person), self.name_for(person).await?);
+        let topic = Box::pin(self.engine.found_as(&founded, Naming::Like(name))).await?;
+        let talk = Talk {
+            topic: topic.keys().id,
+            person,
+            asked_at: None,
+            moved_from: None,
+        };
+        let sending = async {
+            self.notes().note_talk(&talk).await?;
+            self.send_request(person, &topic, &through, devices).await
+        };
+        if let Err(failure) = Box::pin(sending).await {
+            // Show no talk that the other person will never hear of. If it stays, the next call asks.
+            if let Err(error) = self.leave_all(vec![talk.topic]).await {
+                tracing::warn!(why = %error.in_one_line(), "failed to leave a talk whose request was not sent");
+            }
+            return Err(failure);
+        }
+        self.record_request(&talk).await?;
+        Ok(topic)
+    }
+
+    /// Accepts a request to talk, and leaves the other talks with its sender. They stay readable.
+    async fn join_talk(
+        &self,
+        request: &Received,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicHandle, Failure> {
+        let ticket = self.ticket_in(request).await?;
+        let (id, person) = (request.topic(), request.by);
+        let mut others = self.joined_with(person).await?;
+        others.retain(|other| other.talk.topic != id);
+        // Record the talk first, so that a failure leaves no topic that is not known as a talk.
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        if talks.iter().all(|talk| talk.topic != id) {
+            let unread = others.iter().find(|other| other.phase == Phase::Unanswered);
+            let talk = Talk {
+                topic: id,
+                person,
+                asked_at: None,
+                moved_from: unread.map(|other| other.talk.topic),
+            };
+            self.notes().note_talk(&talk).await?;
+        }
+        let others = others.into_iter().map(|other| other.talk.topic).collect();
+        self.leave_all(others).await?;
+        // An earlier try may have joined it and then failed to record the answer.
+        let is_in =
+            |topic: &TopicHandle| topic.group().map(GroupHandle::standing) == Some(Standing::In);
+        let topic = match self.engine.topic(&id).filter(is_in) {
+            Some(topic) => topic,
+            None => {
+                let naming = Naming::chosen_or(local_name, &self.name_for(person).await?);
+                Box::pin(self.engine.accept_as(ticket, naming)).await?
+            }
+        };
+        self.notes().answer(request, Answer::Accepted).await?;
+        Ok(topic)
+    }
+
+    async fn leave_all(&self, talks: Vec<TopicId>) -> Result<(), Failure> {
+        for id in talks {
+            Box::pin(self.engine.leave(id)).await?;
+        }
+        Ok(())
+    }
+
+    async fn received(&self, id: EventId) -> Result<Received, Failure> {
+        let now = self.now();
+        let all = all_received(self.ports.store.as_ref()).await?;
+        let mut all = all.into_iter();
+        let received = all.find(|one| one.id == id && one.until > now);
+        received.ok_or_else(|| TalkProblem::NoRequest.into())
+    }
+
+    async fn ticket_in(&self, request: &Received) -> Result<Ticket, Failure> {
+        let ticket = self.notes().ticket(request).await?;
+        let ticket = ticket.ok_or(TalkProblem::RequestGone)?;
+        let is_on_loopback = is_on_loopback(self.ports.network.as_ref()).await;
+        Ok(Ticket::parse(&ticket, is_on_loopback)?)
+    }
+
+    /// Records that the request for `talk` was sent now.
+    async fn record_request(&self, talk: &Talk) -> Result<(), Failure> {
+        let asked = Talk {
+            asked_at: Some(self.now()),
+            ..talk.clone()
+        };
+        Ok(self.notes().note_talk(&asked).await?)
+    }
+
+    /// Chooses an unused local name for a talk with a person.
+    async fn name_for(&self, person: AuthorId) -> Result<TopicName, Failure> {
+        let stored = self.ports.store.profile(person).await?;
+        let name = stored.as_ref().and_then(|stored| stored.profile.name());
+        let joined = self.ports.book.joined().await?;
+        let is_free = |name: &TopicName| joined.iter().all(|topic| topic.name != *name);
+        Ok(TopicName::of_talk_with(person, name, is_free))
+    }
+
+    async fn carriers(&self) -> Result<Carriers, Failure> {
+        Carriers::read(&self.engine, self.ports.store.clone()).await
+    }
+
+    fn notes(&self) -> &Notes {
+        self.engine.notes()
+    }
+
+    fn now(&self) -> UnixMs {
+        self.ports.clock.now().unix
+    }
+
+    fn me(&self) -> AuthorId {
+        self.ports.identity.author()
+    }
+}

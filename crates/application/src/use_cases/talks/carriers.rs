@@ -1,0 +1,132 @@
+//! The shared topics that carry a request to a person.
+//!
+//! Must never choose a public topic if the two share a private one: a removed device keeps the person's
+//! identity and can open their requests, but gets no new events of a private topic.
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use kukuri_domain::{AuthorId, TopicId};
+use kukuri_protocol::safeguard::Safeguard;
+
+use crate::{
+    Failure,
+    engine::{Engine, TopicHandle, invitations::all_talks, members},
+    ports::EventStore,
+    views::Standing,
+};
+
+/// Most topics that carry a request to a person who is not connected.
+const CARRIERS_MAX: usize = 3;
+
+/// The topics of this device that can carry a request.
+pub(super) struct Carriers {
+    store: Arc<dyn EventStore>,
+    topics: Vec<Carrier>,
+}
+
+/// A topic that can carry a request.
+#[derive(Clone)]
+pub(super) struct Carrier {
+    pub(super) topic: TopicHandle,
+    /// The people with a place; `None` in a public topic.
+    pub(super) members: Option<Vec<AuthorId>>,
+    /// The authors of the connected peers.
+    pub(super) connected: BTreeSet<AuthorId>,
+}
+
+impl Carrier {
+    pub(super) async fn read(topic: TopicHandle) -> Result<Self, Failure> {
+        let members = match topic.group() {
+            Some(group) => {
+                let members = members::members(&group.roster().await?).members.into_iter();
+                Some(members.map(|member| member.author.pubkey).collect())
+            }
+            None => None,
+        };
+        let peers = topic.peers().await?.into_iter();
+        let authors = peers.filter_map(|peer| peer.author);
+        Ok(Self {
+            topic,
+            members,
+            connected: authors.map(|author| author.pubkey).collect(),
+        })
+    }
+
+    pub(super) fn has_member(&self, person: AuthorId) -> bool {
+        self.members.iter().flatten().any(|one| *one == person)
+    }
+}
+
+impl Carriers {
+    /// Reads all topics that this device is in, except talks and the devices' topic.
+    pub(super) async fn read(engine: &Engine, store: Arc<dyn EventStore>) -> Result<Self, Failure> {
+        let talks = all_talks(store.as_ref()).await?;
+        let mut topics = Vec::new();
+        for topic in engine.all_topics().await {
+            let is_talk = talks.iter().any(|talk| talk.topic == topic.keys().id);
+            let group = topic.group();
+            let is_in = group.is_none_or(|group| group.standing() == Standing::In);
+            if is_in && !is_talk && !topic.keys().is_of_devices() {
+                topics.push(Carrier::read(topic).await?);
+            }
+        }
+        Ok(Self { store, topics })
+    }
+
+    /// The carriers of a request to talk. Empty if the two share no topic.
+    pub(super) async fn for_talk(&self, person: AuthorId) -> Result<Vec<Carrier>, Failure> {
+        let mut shared = self.private(person);
+        if shared.is_empty() {
+            for carrier in &self.topics {
+                if self.was_seen(carrier, person).await? {
+                    shared.push(carrier);
+                }
+            }
+        }
+        Ok(best(shared, person))
+    }
+
+    /// The carriers of an invite to somebody who is known from the topic `from`.
+    pub(super) fn for_invite(&self, person: AuthorId, from: &Carrier) -> Vec<Carrier> {
+        let private = self.private(person);
+        match from.members.is_some() || private.is_empty() {
+            true => vec![from.clone()],
+            false => best(private, person),
+        }
+    }
+
+    /// Whether the person would send a request through this topic, by the same rule.
+    pub(super) fn is_expected(&self, person: AuthorId, through: TopicId) -> bool {
+        let private = self.private(person);
+        private.is_empty() || private.iter().any(|one| one.topic.keys().id == through)
+    }
+
+    /// The private topics that the person shares, which exclude all others as carriers.
+    fn private(&self, person: AuthorId) -> Vec<&Carrier> {
+        let shared = self.topics.iter().filter(|one| one.has_member(person));
+        match Safeguard::PrivateRequests.is_on() {
+            true => shared.collect(),
+            false => Vec::new(),
+        }
+    }
+
+    async fn was_seen(&self, carrier: &Carrier, person: AuthorId) -> Result<bool, Failure> {
+        if carrier.members.is_some() {
+            return Ok(carrier.has_member(person));
+        }
+        let (store, id) = (&self.store, carrier.topic.keys().id);
+        if carrier.connected.contains(&person) || store.profile_in(id, person).await?.is_some() {
+            return Ok(true);
+        }
+        let authors = store.authors_within(id, person..=person, 1).await?;
+        Ok(!authors.is_empty())
+    }
+}
+
+/// One topic in which the person is connected, or else a few.
+fn best(shared: Vec<&Carrier>, person: AuthorId) -> Vec<Carrier> {
+    match shared.iter().find(|one| one.connected.contains(&person)) {
+        Some(connected) => vec![Carrier::clone(connected)],
+        None => shared.into_iter().take(CARRIERS_MAX).cloned().collect(),
+    }
+}

@@ -1,0 +1,158 @@
+//! Sends requests: to talk, and to join a private topic.
+//!
+//! Must never send two people the same ticket, or one that works twice: a request cannot be taken back.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{
+    AuthorId, TopicName, UnixMs,
+    limits::{INVITATION_MS, TOPIC_PERSONS_MAX},
+};
+use kukuri_protocol::membership::{Command, Done};
+
+use super::{Talks, carriers::Carrier, joined::Phase};
+use crate::{
+    Failure,
+    catalogue::problems::TalkProblem,
+    engine::{
+        TopicHandle, add_addresses, invitations::all_talks, is_on_loopback, topic_names::Naming,
+    },
+    use_cases::devices::Devices,
+};
+
+/// The authors of this many newest events count as a public topic's members.
+const RECENT_EVENTS: u32 = 2_000;
+
+impl Talks {
+    /// Founds a private topic and invites the members of `from`, except those in `without`. Returns the
+    /// topic, and each invited person with whether they are connected.
+    pub(crate) async fn found_from(
+        &self,
+        name: &TopicName,
+        naming: Naming,
+        from: TopicHandle,
+        without: &[AuthorId],
+        devices: &Devices,
+    ) -> Result<(TopicHandle, Vec<(AuthorId, bool)>), Failure> {
+        let from = Carrier::read(from).await?;
+        let mut people = self.people_of(&from).await?;
+        people.retain(|person| !without.contains(person));
+        people.truncate(TOPIC_PERSONS_MAX - 1);
+        if people.is_empty() {
+            let topic = from.topic.name();
+            return Err(TalkProblem::NobodyToInvite { topic }.into());
+        }
+        let carriers = self.carriers().await?;
+        let topic = Box::pin(self.engine.found_as(name, naming)).await?;
+        share_places(devices).await;
+        let mut invited = Vec::new();
+        for person in people {
+            let through = carriers.for_invite(person, &from);
+            self.send_ticket(person, &topic, &through).await?;
+            let is_here = through.iter().any(|one| one.connected.contains(&person));
+            invited.push((person, is_here));
+        }
+        Ok((topic, invited))
+    }
+
+    /// Sends `person` a request to join `topic`: through their talk, or else through a topic that both share.
+    /// Returns whether they are connected there.
+    pub(crate) async fn invite(
+        &self,
+        person: AuthorId,
+        topic: &TopicHandle,
+        devices: &Devices,
+    ) -> Result<bool, Failure> {
+        if topic.group().is_none() {
+            return Err(Failure::not_private(&topic.name()));
+        }
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        if talks.iter().any(|talk| talk.topic == topic.keys().id) {
+            return Err(TalkProblem::InviteToTalk { talk: topic.name() }.into());
+        }
+        if person == self.me() || Carrier::read(topic.clone()).await?.has_member(person) {
+            return Err(TalkProblem::AlreadyMember {
+                topic: topic.name(),
+            }
+            .into());
+        }
+        let talk = self.joined_with(person).await?.into_iter().next();
+        let through = match talk.filter(|talk| talk.phase == Phase::Live) {
+            Some(talk) => vec![Carrier::read(talk.topic).await?],
+            None => self.carriers().await?.for_talk(person).await?,
+        };
+        self.send_request(person, topic, &through, devices).await?;
+        Ok(through.iter().any(|one| one.connected.contains(&person)))
+    }
+
+    /// Sends `person` a request for `topic`. Fails only if it sent nothing.
+    pub(super) async fn send_request(
+        &self,
+        person: AuthorId,
+        topic: &TopicHandle,
+        through: &[Carrier],
+        devices: &Devices,
+    ) -> Result<(), Failure> {
+        share_places(devices).await;
+        self.send_ticket(person, topic, through).await
+    }
+
+    /// Makes a ticket for one person, and sends it through each carrier. Fails only if it sent nothing.
+    async fn send_ticket(
+        &self,
+        person: AuthorId,
+        topic: &TopicHandle,
+        through: &[Carrier],
+    ) -> Result<(), Failure> {
+        let (first, others) = through.split_first().ok_or(TalkProblem::NoSharedTopic)?;
+        let group = topic.group().ok_or_else(Failure::closed)?;
+        let until = UnixMs(self.now().0 + INVITATION_MS);
+        let invite = Command::Invite {
+            once: true,
+            until: until.secs(),
+        };
+        let Done::Invited(mut ticket) = group.command(invite).await? else {
+            return Err(Failure::unexpected("no ticket was made"));
+        };
+        let network = self.ports.network.as_ref();
+        let is_on_loopback = is_on_loopback(network).await;
+        add_addresses(network, &mut ticket.peers, is_on_loopback).await;
+        let ticket = ticket.encode(is_on_loopback)?;
+        first.topic.send_invite(person, &ticket, until).await?;
+        for other in others {
+            if let Err(error) = other.topic.send_invite(person, &ticket, until).await {
+                tracing::warn!(%error, "failed to send a request through a further topic");
+            }
+        }
+        Ok(())
+    }
+
+    /// The other members of a topic. In a public topic, these are the recent or connected authors who are
+    /// not muted.
+    async fn people_of(&self, from: &Carrier) -> Result<Vec<AuthorId>, Failure> {
+        let store = &self.ports.store;
+        let mut people = match from.members.clone() {
+            Some(members) => members,
+            None => {
+                let id = from.topic.keys().id;
+                let newest = store.newest(id, RECENT_EVENTS, None).await?;
+                let muted = store.muted().await?;
+                let authors = newest.iter().map(|stored| stored.event.author());
+                let all = from.connected.iter().copied().chain(authors);
+                all.filter(|person| !muted.contains(person)).collect()
+            }
+        };
+        let mut seen = BTreeSet::from([self.me()]);
+        people.retain(|person| seen.insert(*person));
+        Ok(people)
+    }
+}
+
+/// Gives the paired devices their places, so that the tickets name them and they can let others in.
+async fn share_places(devices: &Devices) {
+    // The request works without them, and the device sync tries again.
+    if let Err(failure) = Box::pin(devices.share_places()).await {
+        tracing::warn!(why = %failure.in_one_line(), "failed to add the other devices before a request");
+    }
+    devices.changed();
+}

@@ -1,0 +1,182 @@
+//! Where a joined talk stands, and what a request of the other person means for it.
+//!
+//! Decides from the talk's log, so that all devices of a person agree. Must never write anything.
+
+use kukuri_domain::{
+    AuthorId, EventId, PeerId, TopicId, UnixMs,
+    roster::{Act, InviteKey, Join, Log, Statement},
+    topic::GroupId,
+};
+use kukuri_protocol::membership::is_open_invite;
+
+use super::DAY_MS;
+use crate::{
+    engine::{
+        Roster, TopicHandle,
+        invitations::{Received, Talk, stays_mine},
+    },
+    views::Standing,
+};
+
+/// Where a talk stands, from the least to the most useful.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Phase {
+    /// Either person has left it, somebody else has used its ticket, or this device was not let in.
+    Over,
+    /// This person founded it, and the other has not joined.
+    Unanswered,
+    /// This device has accepted the request, and waits to be let in.
+    Waiting,
+    /// Both are in.
+    Live,
+}
+
+/// What a request to talk means, given the joined talks with its sender.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reaction {
+    /// It is settled, and needs no answer.
+    Dismiss,
+    /// It may be older than the live talk. It counts again when that is over.
+    Ignore,
+    /// It brings a new ticket for a talk that the user accepted and was not let into.
+    Rejoin,
+    /// Both have asked, and the talk of the other person stays.
+    Yield,
+    /// Only the user can accept it.
+    Offer,
+}
+
+/// A talk that runs on this device.
+pub(crate) struct JoinedTalk {
+    pub(crate) talk: Talk,
+    pub(super) topic: TopicHandle,
+    pub(super) phase: Phase,
+    group: GroupId,
+    roster: Roster,
+}
+
+/// What `request` means for the `joined` talks with its sender, of which the first is the current one.
+pub(super) fn reaction(joined: &[JoinedTalk], request: &Received, me: AuthorId) -> Reaction {
+    if let Some(same) = joined.iter().find(|one| one.talk.topic == request.topic()) {
+        return match same.roster.log.is_none() && joined.iter().all(JoinedTalk::is_over) {
+            true => Reaction::Rejoin,
+            false => Reaction::Dismiss,
+        };
+    }
+    let Some(current) = joined.first() else {
+        return Reaction::Offer;
+    };
+    // Both times are the other person's, in whole seconds.
+    let (sent_at, came_at) = (request.sent_at(), current.other_came_at());
+    match current.phase {
+        _ if came_at.is_some_and(|came_at| sent_at < came_at) => Reaction::Dismiss,
+        Phase::Live if came_at == Some(sent_at) => Reaction::Ignore,
+        Phase::Unanswered if current.open_invite().is_some() && stays_mine(me, request.by) => {
+            Reaction::Dismiss
+        }
+        Phase::Unanswered => Reaction::Yield,
+        Phase::Live | Phase::Waiting | Phase::Over => Reaction::Offer,
+    }
+}
+
+impl JoinedTalk {
+    /// Reads the talk's log. Returns `None` if its topic has just stopped.
+    pub(super) async fn read(
+        talk: Talk,
+        topic: TopicHandle,
+        received: &[Received],
+        me: AuthorId,
+    ) -> Option<Self> {
+        let group = topic.group()?.clone();
+        let roster = group.roster().await.ok()?;
+        let state = &roster.state;
+        let is_third = |author: &AuthorId| ![me, talk.person].contains(author);
+        let has_ticket = |one: &Received| one.topic() == talk.topic && one.until > roster.at;
+        let phase = match group.standing() {
+            Standing::In if state.authors.iter().any(is_third) => Phase::Over,
+            Standing::In if state.places_of(talk.person).next().is_some() => Phase::Live,
+            Standing::In if !state.authors.contains(&talk.person) => Phase::Unanswered,
+            Standing::Waiting if roster.log.is_some() || received.iter().any(has_ticket) => {
+                Phase::Waiting
+            }
+            _ => Phase::Over,
+        };
+        Some(Self {
+            talk,
+            topic,
+            phase,
+            group: group.id(),
+            roster,
+        })
+    }
+
+    /// Whether the other person is in.
+    pub(crate) fn has_other(&self) -> bool {
+        let mut places = self.roster.state.places_of(self.talk.person);
+        places.next().is_some()
+    }
+
+    pub(crate) fn is_over(&self) -> bool {
+        self.phase == Phase::Over
+    }
+
+    /// The invite of the request that the other person has yet to accept.
+    pub(crate) fn unanswered_invite(&self) -> Option<(GroupId, InviteKey)> {
+        let invite = self.open_invite();
+        let (_, key) = invite.filter(|_| self.phase == Phase::Unanswered)?;
+        Some((self.group, key))
+    }
+
+    /// Orders talks by their founding, alike on all devices. One without a log counts as the newest.
+    pub(super) fn age_rank(&self) -> (UnixMs, TopicId) {
+        let founded_at = self.roster.written_at.get(&EventId(self.group.0));
+        let founded_at = founded_at.copied().unwrap_or(UnixMs(u64::MAX));
+        (founded_at, self.talk.topic)
+    }
+
+    /// Whether the device at `me` can send the request again, and nobody has sent it for a day.
+    pub(super) fn is_request_due(&self, me: PeerId) -> bool {
+        let is_founder = self.joins().any(|(_, join)| join.claim.endpoint == me);
+        let asked_at = match self.talk.asked_at {
+            // The founder may have stopped between the invite and the request.
+            None if is_founder => None,
+            asked_at => asked_at.max(self.open_invite().map(|(at, _)| at)),
+        };
+        let is_old = |at: UnixMs| at.0.saturating_add(DAY_MS) <= self.roster.at.0;
+        self.roster.has_member_key && asked_at.is_none_or(is_old)
+    }
+
+    /// When the other person last joined or founded the talk.
+    fn other_came_at(&self) -> Option<UnixMs> {
+        let theirs = self.joins();
+        let theirs = theirs.filter(|(_, join)| join.claim.person == self.talk.person);
+        theirs.map(|(at, _)| at).max()
+    }
+
+    /// The newest open invite, and when it was written.
+    fn open_invite(&self) -> Option<(UnixMs, InviteKey)> {
+        let Roster { state, at, .. } = &self.roster;
+        let open = self.statements();
+        let open = open.filter(|(_, statement)| is_open_invite(statement, state, *at));
+        let invites = open.filter_map(|(at, statement)| match statement.act() {
+            Act::Invite { key, .. } => Some((at, *key)),
+            _ => None,
+        });
+        // Of those of one second this takes the last in the log.
+        invites.max_by_key(|(at, _)| *at)
+    }
+
+    fn joins(&self) -> impl Iterator<Item = (UnixMs, &Join)> {
+        self.statements()
+            .filter_map(|(at, statement)| match statement.act() {
+                Act::Join(join) => Some((at, join)),
+                _ => None,
+            })
+    }
+
+    /// The stored statements, each with the time that its author gave it.
+    fn statements(&self) -> impl Iterator<Item = (UnixMs, &Statement)> {
+        let statements = self.roster.log.iter().flat_map(Log::statements);
+        statements.filter_map(|one| Some((*self.roster.written_at.get(&one.id())?, one)))
+    }
+}
