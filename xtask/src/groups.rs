@@ -123,7 +123,7 @@ pub const GROUPS: &[Group] = &[
         about: "the examples in the documentation run",
         needs: &[C_COMPILER],
         stage: Stage::Ordinary,
-        run: |run| workspace::run(built::cargo(run.workspace, &["test", "--doc"])),
+        run: doctests,
     },
     Group {
         name: "xtask",
@@ -537,6 +537,20 @@ fn doc(run: &Run<'_>) -> anyhow::Result<()> {
     Ok(())
 }
 
+fn doctests(run: &Run<'_>) -> anyhow::Result<()> {
+    let lines = workspace::run_and_read(built::cargo(run.workspace, &["test", "--doc"]))?;
+    anyhow::ensure!(has_passed_test(&lines), "no example has run");
+    Ok(())
+}
+
+/// Whether the output of `cargo test` reports a passed test. Cargo also succeeds without any.
+fn has_passed_test(lines: &[String]) -> bool {
+    let mut results = lines
+        .iter()
+        .filter(|line| line.starts_with("test result: "));
+    results.any(|line| !line.contains(" 0 passed;"))
+}
+
 fn linter(run: &Run<'_>, args: &[&str], packages: Packages) -> Command {
     let mut command = run.workspace.cargo_with(args);
     command
@@ -601,6 +615,13 @@ mod tests {
     use std::path::Path;
 
     use super::*;
+
+    #[test]
+    fn a_run_without_a_passed_test_is_noticed() {
+        let result = |passed| format!("test result: ok. {passed} passed; 0 failed; 1 ignored");
+        assert!(!has_passed_test(&["running 1 test".to_owned(), result(0)]));
+        assert!(has_passed_test(&[result(0), result(10)]));
+    }
 
     #[test]
     fn the_name_of_a_group_is_its_own() {
