@@ -1,6 +1,7 @@
 //! Makes the enum, the methods of the client and the dispatch from the rows in `request.rs`.
 
 use futures_util::future::BoxFuture;
+use tracing::{Instrument as _, error_span};
 
 use super::FrontEnd;
 use crate::Failure;
@@ -133,7 +134,8 @@ macro_rules! requests {
             /// # Errors
             /// Those of the request's method.
             pub fn call(&self, request: Request) -> Pending<'_, serde_json::Value> {
-                match request {$(
+                let method = request.method();
+                let answer: Pending<'_, serde_json::Value> = match request {$(
                     Request::$variant $({ $($field),+ })? $(($query))? => $crate::client::table::boxed(|| async move {
                         requests!(
                             @run self $local $($client)?,
@@ -143,7 +145,8 @@ macro_rules! requests {
                             }
                         )
                     }),
-                )+}
+                )+};
+                $crate::client::table::in_span(method, answer)
             }
 
             $(
@@ -159,7 +162,7 @@ macro_rules! requests {
                         $($($field: $type $(<$inner>)?,)+)?
                         $($query: $query_type)?
                     ) -> Pending<'_, $answer> {
-                        Box::pin(async move {
+                        let answer: Pending<'_, $answer> = Box::pin(async move {
                             requests!(
                                 @run this $local $($client)?,
                                 $use_case.await,
@@ -167,7 +170,8 @@ macro_rules! requests {
                                     remote.request(Request::$variant $({ $($field),+ })? $(($query))?).await
                                 }
                             )
-                        })
+                        });
+                        $crate::client::table::in_span($method, answer)
                     }
                     run(
                         self,
@@ -181,6 +185,16 @@ macro_rules! requests {
 }
 
 pub(super) use {argument, owned, requests, topics};
+
+/// Runs a request in a span. Its parameters and the words of its failure may hold private names, so the log
+/// gets neither.
+pub(super) fn in_span<'a, T: 'a>(method: &'static str, answer: Pending<'a, T>) -> Pending<'a, T> {
+    let logged = async move {
+        let answer = answer.await;
+        answer.inspect_err(|failure| tracing::debug!(code = ?failure.code, "a request failed"))
+    };
+    Box::pin(logged.instrument(error_span!("request", %method)))
+}
 
 /// Makes a future in a frame of its own, and moves it to the heap. One frame with the futures of all use cases
 /// would overflow the stack of an unoptimised program.

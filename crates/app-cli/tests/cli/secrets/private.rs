@@ -245,6 +245,8 @@ fn its_log_lines_say_where_by_a_short_id_and_never_by_its_name() {
         started(node)
     });
     let known = talk(&homes);
+    let refused = run(&mut homes[1].kukuri(&["topic", "rotate", "nowhere"]), "");
+    assert_ne!(refused.code, Some(0));
     let shown = json_of(&homes[0], &["topic", "show", TOPIC]);
     let span = format!(
         "topic{{id={}}}:",
