@@ -191,6 +191,34 @@ pub struct Posts {
 }
 
 /// A user of one profile. Cheap to clone.
+///
+/// # Example
+///
+/// A whole node on fake ports, which the feature `testing` provides. `kukuri-wiring` starts a real one.
+///
+#[cfg_attr(feature = "testing", doc = "```")]
+#[cfg_attr(not(feature = "testing"), doc = "```ignore")]
+/// use kukuri_application::{
+///     client::ReadQuery,
+///     testing::{network::Hub, pairing::FakeLink, profile::FakeProfile},
+/// };
+/// use kukuri_domain::TopicName;
+///
+/// # #[tokio::main(flavor = "current_thread")]
+/// # async fn main() -> Result<(), kukuri_application::Failure> {
+/// let (profile, network) = (FakeProfile::default(), Hub::new());
+/// let node = profile.start(&network, &FakeLink::default()).await;
+/// let lobby: TopicName = "lobby".parse().expect("a valid name");
+///
+/// node.client.join(&lobby).await?;
+/// node.client.post(&lobby, "hello").await?;
+///
+/// let page = node.client.read(ReadQuery::newest(&lobby, 10)).await?;
+/// assert_eq!(page.posts[0].event.content(), "hello");
+/// node.stop().await;
+/// # Ok(())
+/// # }
+/// ```
 #[derive(Clone)]
 pub struct Client {
     way: Way,

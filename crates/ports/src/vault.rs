@@ -125,6 +125,8 @@ pub enum VaultError {
 }
 
 /// A place for secrets.
+///
+/// The example of `kukuri_application::keys::open_or_create_keys` runs a use case against a mock of it.
 #[cfg_attr(any(test, feature = "testing"), mockall::automock)]
 #[async_trait]
 pub trait SecretVault: Send + Sync {

@@ -90,6 +90,40 @@ const AUTHOR_BUCKETS_MAX: usize = 4_096;
 const DELAYED_PER_STAGE_MAX: usize = DELAYED_EVENTS_MAX / 2;
 
 /// One joined topic.
+///
+/// # Example
+///
+/// The caller does the I/O. A post is broadcast only after the caller has reported its commit.
+///
+/// ```
+/// use std::sync::Arc;
+///
+/// use kukuri_domain::{Now, PeerId, TopicKeys, UnixMs, event::Draft};
+/// use kukuri_protocol::session::{Effect, Input, Session};
+/// # use nostr::{event::SignEvent as _, key::{Keys, SecretKey}};
+/// # let keys = Keys::new(SecretKey::from_slice(&[7; 32]).expect("a valid key"));
+/// # let author = kukuri_domain::AuthorId(keys.public_key().to_bytes());
+/// # let sign = |draft: Draft| {
+/// #     let event = keys.sign_event(draft.unsigned(author).expect("valid")).expect("signed");
+/// #     kukuri_domain::SignedEvent::new(event).expect("within limits").verify().expect("genuine")
+/// # };
+///
+/// let topic = Arc::new(TopicKeys::public("lobby".parse().expect("a valid name")));
+/// let now = Now { unix: UnixMs(1_800_000_000_000), mono_ms: 0 };
+/// let event = sign(Draft::post(&topic.name, "hello", now.unix));
+///
+/// let mut session = Session::new(topic, PeerId([1; 32]), author, 42);
+/// // These effects would compare histories with the neighbour.
+/// let _ = session.handle(Input::NeighborUp(PeerId([2; 32])), now);
+///
+/// let effects = session.handle(Input::Post { token: 1, event }, now);
+/// let [Effect::Commit { commit, .. }] = effects[..] else {
+///     panic!("the session asks for nothing but a commit");
+/// };
+///
+/// let effects = session.handle(Input::Committed { commit, is_new: vec![true] }, now);
+/// assert!(effects.iter().any(|effect| matches!(effect, Effect::Broadcast(_))));
+/// ```
 pub struct Session {
     topic: Arc<TopicKeys>,
     local: PeerId,

@@ -96,6 +96,25 @@ pub enum KeySetupError {
 ///
 /// # Errors
 /// [`KeySetupError`]; the vault's own error is its source.
+///
+/// # Example
+///
+/// A use case knows only ports, so a test can give it a mock. Here the vault is locked, and no secret is made.
+///
+/// ```
+/// use kukuri_application::keys::{KeySetupError, open_or_create_keys};
+/// use kukuri_ports::{MockSecretVault, VaultError};
+///
+/// # #[tokio::main(flavor = "current_thread")]
+/// # async fn main() {
+/// let mut vault = MockSecretVault::new();
+/// vault.expect_load().returning(|_| Err(VaultError::PassphraseNeeded));
+/// vault.expect_create().never();
+///
+/// let keys = open_or_create_keys(&vault, true).await;
+/// assert!(matches!(keys, Err(KeySetupError::Load { .. })));
+/// # }
+/// ```
 pub async fn open_or_create_keys(
     vault: &dyn SecretVault,
     profile_is_unused: bool,
