@@ -15,7 +15,7 @@ const AT: UnixMs = UnixMs(1_795_608_000_000);
 
 fuzz_target!(|bytes: &[u8]| {
     let parents = [EventId([2; 32])];
-    let draft = Statement::draft(GROUP, &parents, &Act::Withdraw(None), AT);
+    let draft = Statement::draft(GROUP, &parents, &Act::Revoke(None), AT);
     let mut draft = draft.expect("the right form");
     draft.content = BASE64.encode(bytes);
     let key = MemberSecret::new([3; 32]).expect("a key");

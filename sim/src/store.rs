@@ -204,7 +204,7 @@ const SCORE_MAX: i32 = 10;
 
 impl Book {
     /// Notes how an attempt ended.
-    pub fn note(&mut self, peer: PeerId, contact: &PeerContact, now_us: u64) {
+    pub fn record(&mut self, peer: PeerId, contact: &PeerContact, now_us: u64) {
         match contact {
             PeerContact::Reached(_) => {
                 let known = self.known.entry(peer).or_insert(Known {

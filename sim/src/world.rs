@@ -422,7 +422,7 @@ impl World {
     /// Notes that a rule was broken; the first counts.
     fn breaks(&mut self, rule: String) {
         let at_us = self.queue.now_us();
-        self.tell(|| format!("BROKEN: {rule}"));
+        self.narrate(|| format!("BROKEN: {rule}"));
         self.broken.get_or_insert(Broken {
             seed: self.plan.seed,
             at_us,
@@ -430,7 +430,7 @@ impl World {
         });
     }
 
-    fn tell(&mut self, line: impl FnOnce() -> String) {
+    fn narrate(&mut self, line: impl FnOnce() -> String) {
         let seconds = self.queue.now_us() as f64 / 1e6;
         if let Some(story) = &mut self.story {
             story.push(format!("{seconds:10.3} s  {}", line()));

@@ -248,7 +248,7 @@ fn ended(failure: &Failure, is_json: bool) -> ExitCode {
     // The user who interrupted the program, or closed its output, knows that.
     let is_known = matches!(failure.code, Code::Interrupted | Code::OutputGone);
     if !is_known && !failure.message.is_empty() {
-        failure::tell(failure, is_json);
+        failure::print(failure, is_json);
     }
     failure.exit().into()
 }

@@ -201,6 +201,6 @@ pub async fn subscribe(app: State<'_, App>, channel: Channel<NewsBatch>) -> Answ
     let client = app.client().await?;
     let events = client.subscribe_all().await?;
     let named = app.page_requests();
-    tauri::async_runtime::spawn(news::tell(client, events, named, channel));
+    tauri::async_runtime::spawn(news::run(client, events, named, channel));
     Ok(())
 }

@@ -9,7 +9,7 @@ use crate::app::PageRequest;
 
 /// Hands on what happens, and the desktop's requests, until the window or the node is
 /// gone. Then it says so.
-pub async fn tell(
+pub async fn run(
     client: Client,
     events: NodeEvents,
     named: broadcast::Receiver<PageRequest>,

@@ -412,7 +412,7 @@ impl Engine {
             task,
         };
         self.lock_topics().insert(keys.id, joined);
-        self.inner.audience.tell(&keys, &TopicEvent::TopicJoined);
+        self.inner.audience.notify(&keys, &TopicEvent::TopicJoined);
         self.take_invites(&handle, &newest).await?;
         if handle.group().is_none() {
             introduce(&handle).await?;

@@ -36,7 +36,7 @@ pub use owner_key::{OwnerKey, OwnerKeyError, WayBack};
 pub use pairing::PairingTicket;
 pub use secret::{ContentKey, EpochKeys, EpochSecret, RecognitionKey};
 pub use signing::{InviteSecret, MemberSecret, OwnerSecret};
-pub use state::{GoodEpoch, Member, Place, State};
+pub use state::{GoodEpoch, Member, MemberDevice, State};
 pub use statement::{Act, Statement, StatementError};
 pub use ticket::{LINK_SCHEME, Ticket, TicketError};
 pub use words::{SafetyWords, safety_word};

@@ -37,7 +37,7 @@ impl TopicBook for Database {
         }
     }
 
-    async fn joined(&self) -> Result<Vec<JoinedTopic>, StoreError> {
+    async fn list_joined(&self) -> Result<Vec<JoinedTopic>, StoreError> {
         let topics = topic::Entity::find()
             .order_by_asc(topic::Column::Name)
             .order_by_asc(topic::Column::Id);

@@ -15,7 +15,7 @@ pub(crate) struct EntryClocks(Mutex<HashMap<TopicId, Hlc>>);
 
 impl EntryClocks {
     /// The file has this one since the last commit.
-    pub(crate) fn note(&self, topic: TopicId, clock: Hlc) {
+    pub(crate) fn record(&self, topic: TopicId, clock: Hlc) {
         let mut clocks = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         clocks.insert(topic, clock);
     }

@@ -26,7 +26,7 @@ const FORGET: &str = "
 pub(crate) const QUERIES: &[&str] = &[FORGET, MOVE];
 
 /// Notes that events of these authors came.
-pub(crate) fn note(
+pub(crate) fn record(
     conn: &Connection,
     arrivals: impl Iterator<Item = (TopicId, AuthorId, UnixMs)>,
 ) -> rusqlite::Result<()> {

@@ -56,7 +56,7 @@ impl SyncSets {
     }
 
     /// These were committed.
-    pub(crate) fn note(&self, changes: &[Change]) {
+    pub(crate) fn record(&self, changes: &[Change]) {
         if changes.is_empty() {
             return;
         }

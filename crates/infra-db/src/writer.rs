@@ -437,7 +437,7 @@ fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
         let events: usize = writes.iter().map(Write::events).sum();
         let began = Instant::now();
         let committed = writer.commit_group(&writes);
-        commits.note(began.elapsed());
+        commits.record(began.elapsed());
         match committed {
             Ok(results) => {
                 for (reply, result) in replies.into_iter().zip(results) {
@@ -638,17 +638,17 @@ impl Writer {
         let apply = |conn: &Connection| apply::all(conn, writes, &self.sets, room);
         let applied = self.access.transact(is_normal, apply)?;
         self.shows_secrets |= writes.iter().any(Write::forgets);
-        self.sets.note(&applied.changes);
+        self.sets.record(&applied.changes);
         for total in &applied.totals {
             if let Some(clock) = total.clock {
-                self.entry_clocks.note(total.topic, clock);
+                self.entry_clocks.record(total.topic, clock);
             }
         }
         let sizes = applied
             .totals
             .iter()
             .map(|total| (total.topic, total.bytes));
-        self.retention.note(sizes, self.clock.now().unix);
+        self.retention.record(sizes, self.clock.now().unix);
         for topic in erased(writes) {
             self.forget(topic);
         }

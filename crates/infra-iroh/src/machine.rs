@@ -130,7 +130,7 @@ impl Machine {
                     info!("the network of this machine changed");
                     changed_at = Some(Instant::now());
                     self.look_again().await;
-                    self.tell();
+                    self.notify();
                 }
                 () = sleep_until_some(settled_at) => {
                     if let Some(at) = changed_at.take() {
@@ -182,7 +182,7 @@ impl Machine {
             match dht.ready(DHT_CHECK).await {
                 Ok(()) => {
                     was_reachable = true;
-                    self.tell();
+                    self.notify();
                 }
                 Err(DhtError::Closed) => return,
                 Err(error) => debug!(%error, "still without the DHT"),
@@ -190,7 +190,7 @@ impl Machine {
         }
     }
 
-    fn tell(&self) {
+    fn notify(&self) {
         self.changes.send_modify(|changes| *changes += 1);
     }
 }

@@ -50,7 +50,7 @@ fn node(tasks: &mut JoinSet<()>) -> Client {
 fn readings() -> Readings {
     let took = |secs| {
         let meter = TimeMeter::default();
-        meter.note(Duration::from_secs(secs));
+        meter.record(Duration::from_secs(secs));
         meter.read()
     };
     let both = |sent, received| Directions { sent, received };

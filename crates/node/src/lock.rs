@@ -116,7 +116,7 @@ impl ProfileLock {
                 Err(TryLockError::WouldBlock) => std::thread::sleep(RETRY),
             }
         };
-        note(&mut file, program).map_err(failed)?;
+        record(&mut file, program).map_err(failed)?;
         let program = program.to_owned();
         Ok(Self { file, program })
     }
@@ -143,7 +143,7 @@ impl ProfileLock {
     /// # Errors
     /// When the note cannot be written.
     pub(crate) fn note_socket(&mut self, path: &Path) -> io::Result<()> {
-        note(&mut self.file, &self.program)?;
+        record(&mut self.file, &self.program)?;
         writeln!(self.file, "{}\n{RUNNING}", path.display())?;
         self.file.flush()
     }
@@ -204,7 +204,7 @@ fn open_without_writers(options: &mut OpenOptions, path: &Path) -> Result<File, 
     })
 }
 
-fn note(file: &mut File, program: &str) -> io::Result<()> {
+fn record(file: &mut File, program: &str) -> io::Result<()> {
     file.set_len(0)?;
     file.rewind()?;
     writeln!(file, "{} {program}", std::process::id())?;

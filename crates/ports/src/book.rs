@@ -87,7 +87,7 @@ pub trait TopicBook: Send + Sync {
     ///
     /// # Errors
     /// [`StoreError`].
-    async fn joined(&self) -> Result<Vec<JoinedTopic>, StoreError>;
+    async fn list_joined(&self) -> Result<Vec<JoinedTopic>, StoreError>;
 
     /// One of them; `None` if it is not joined, or not any more.
     ///

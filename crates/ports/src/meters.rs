@@ -20,7 +20,7 @@ pub struct TimeMeter(Mutex<Times>);
 
 impl TimeMeter {
     /// Counts one operation.
-    pub fn note(&self, took: Duration) {
+    pub fn record(&self, took: Duration) {
         let bucket = Times::bounds().take_while(|bound| *bound < took).count();
         let mut times = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         times.counts[bucket] += 1;
@@ -57,7 +57,7 @@ mod tests {
     fn a_time_falls_into_the_first_bucket_that_holds_it() {
         let meter = TimeMeter::default();
         for micros in [0, 250, 251, 16_384_000, 16_384_001] {
-            meter.note(Duration::from_micros(micros));
+            meter.record(Duration::from_micros(micros));
         }
         let Times { counts, sum } = meter.read();
         assert_eq!(counts[..3], [2, 1, 0]);

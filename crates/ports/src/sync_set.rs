@@ -72,7 +72,7 @@ impl SyncSet {
         let mut set = Self::default();
         let mut items = Vec::new();
         for member in members {
-            if set.note(member, now) {
+            if set.record(member, now) {
                 items.push(item(member.order, member.standing));
             }
         }
@@ -92,7 +92,7 @@ impl SyncSet {
 
     /// An event was stored.
     pub fn insert(&mut self, member: Member, now: UnixMs) {
-        if self.note(member, now) {
+        if self.record(member, now) {
             self.blocks.insert(item(member.order, member.standing));
         }
     }
@@ -154,7 +154,7 @@ impl SyncSet {
     }
 
     /// Keeps the books of a member; returns whether it belongs to the set now.
-    fn note(&mut self, member: Member, now: UnixMs) -> bool {
+    fn record(&mut self, member: Member, now: UnixMs) -> bool {
         if member.is_behind(self.horizon) {
             return false;
         }

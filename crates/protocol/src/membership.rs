@@ -9,7 +9,7 @@
 //! Each input may change what is due. So every input is followed by the same look at everything that
 //! time and the state ask for: `entering` (a newcomer asks to be admitted), `seeking` (secrets),
 //! `following` (epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach),
-//! `introducing` (a log that names nobody else), `telling` (changes that no member has heard),
+//! `introducing` (a log that names nobody else), `outbox` (changes that no member has heard),
 //! `unmet` (members who do not know this device), `comeback` (an owner's return), `closing` (used invites)
 //! and `refresh` (commands that wait for other members' logs). `admission` and `dismissal` answer peers,
 //! `commands` and `leaving` the user.
@@ -25,7 +25,7 @@ mod entropy;
 mod epochs;
 mod following;
 mod founding;
-mod hearing;
+mod inbox;
 mod introducing;
 mod invites;
 mod io;
@@ -35,6 +35,7 @@ mod ledger;
 mod lots;
 mod meeting;
 mod news;
+mod outbox;
 mod ownership;
 mod presence;
 mod records;
@@ -43,7 +44,6 @@ mod restoring;
 mod returning;
 mod seeking;
 mod standing;
-mod telling;
 mod tries;
 mod unmet;
 mod writing;
@@ -56,8 +56,8 @@ use std::{
 use kukuri_domain::{
     AuthorId, EventId, Now, PeerId, TopicName, VerifiedEvent,
     roster::{
-        Act, EpochSecret, Log, MemberKey, MemberSecret, OwnerSecret, Place, SignerKey, State,
-        Statement,
+        Act, EpochSecret, Log, MemberDevice, MemberKey, MemberSecret, OwnerSecret, SignerKey,
+        State, Statement,
     },
     topic::GroupId,
 };
@@ -76,17 +76,17 @@ use following::Following;
 use founding::Claiming;
 use ledger::Ledger;
 use lots::Lots;
+use outbox::Outbox;
 use presence::Presence;
 use refresh::Refresh;
 use returning::Returning;
 use seeking::Seeking;
-use telling::Telling;
 use tries::Tries;
 
 pub use leaving::is_left;
 pub use lots::ROTATE_DAYS;
 pub use meeting::EndingInvite;
-pub use telling::Unheard;
+pub use outbox::Unheard;
 
 pub use invites::{end_of, is_open_invite};
 pub use io::{
@@ -128,7 +128,7 @@ pub struct Membership {
     beginning: Option<Beginning>,
     entering: Entering,
     comeback: Option<Comeback>,
-    telling: Telling,
+    outbox: Outbox,
     /// The peers that are shown a log that names no other person.
     former_peers: Tries,
     /// The members whose logs may not name this device.
@@ -178,7 +178,7 @@ impl Membership {
             beginning: None,
             entering: Entering::default(),
             comeback: None,
-            telling: Telling::default(),
+            outbox: Outbox::default(),
             former_peers: Tries::eager(),
             unmet: Tries::patient(),
             seeking: Seeking::default(),
@@ -204,7 +204,7 @@ impl Membership {
         this.has_left = is_left(&stored);
         this.entering = Entering::stored(&stored.records, me, stored.group);
         this.comeback = records::read(&stored.records, records::COMEBACK);
-        this.telling = Telling::stored(&stored.records);
+        this.outbox = Outbox::stored(&stored.records);
         this.unmet = unmet::stored(&stored.records);
         for secret in stored.secrets {
             let bytes = *secret.bytes.expose();
@@ -363,7 +363,7 @@ impl Membership {
     }
 
     /// The places of this device, without those by keys that have left.
-    fn own_places(&self) -> impl Iterator<Item = &Place> {
+    fn own_places(&self) -> impl Iterator<Item = &MemberDevice> {
         self.state.places.iter().filter(|place| {
             (place.device, place.endpoint) == (self.me.device, self.me.endpoint)
                 && !self.departed.contains(&place.member)
@@ -385,7 +385,7 @@ impl Membership {
     }
 
     /// The places of other persons' devices.
-    fn others_places(&self) -> impl Iterator<Item = &Place> {
+    fn others_places(&self) -> impl Iterator<Item = &MemberDevice> {
         let places = self.state.places.iter();
         places.filter(|place| !self.is_own(place.member))
     }

@@ -266,7 +266,7 @@ impl Chat {
 
     async fn end(&mut self, ended: Ended) -> Result<Ended, Failure> {
         for news in self.members.take_all() {
-            self.tell(news);
+            self.notify(news);
         }
         self.end_transfers().await;
         self.show_arrivals().await?;
@@ -374,7 +374,7 @@ impl Chat {
             TopicEvent::Profile { author } => {
                 self.render.seen.name(&author);
                 for news in self.members.rename(&author) {
-                    self.tell(news);
+                    self.notify(news);
                 }
             }
             TopicEvent::PostState { id, state } => self.note_state(id, state).await,
@@ -402,7 +402,7 @@ impl Chat {
             TopicEvent::PeerAuthor { peer, author } => {
                 self.render.seen.name(&author);
                 if let Some(news) = self.members.prove(peer, author) {
-                    self.tell(news);
+                    self.notify(news);
                 }
             }
             TopicEvent::PeerLeft { peer } => {
@@ -410,7 +410,7 @@ impl Chat {
                 self.show_arrivals().await?;
                 let (author, untold) = self.members.remove(peer);
                 if let Some(arrival) = untold {
-                    self.tell(News::Came(author.clone(), arrival));
+                    self.notify(News::Came(author.clone(), arrival));
                 }
                 let who = self.render.person(author.as_ref());
                 self.remark(&render::peer_left(&who, self.members.count()));
@@ -461,7 +461,7 @@ impl Chat {
             self.show_alone().await?;
         }
         for news in self.members.take_due(now) {
-            self.tell(news);
+            self.notify(news);
         }
         if self.arrivals.due().is_some_and(|due| due <= now) {
             self.show_arrivals().await?;
@@ -536,11 +536,11 @@ impl Chat {
 
     fn tell_members(&mut self) {
         for news in self.members.take_due(Instant::now()) {
-            self.tell(news);
+            self.notify(news);
         }
     }
 
-    fn tell(&self, news: News) {
+    fn notify(&self, news: News) {
         self.remark(&match news {
             News::Came(author, arrival) => {
                 let who = self.render.person(author.as_ref());

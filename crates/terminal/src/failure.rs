@@ -78,7 +78,7 @@ fn flag_note(failure: &Failure) -> Option<Words> {
 }
 
 /// Says it on standard error, for people or for programs.
-pub fn tell(failure: &Failure, is_json: bool) {
+pub fn print(failure: &Failure, is_json: bool) {
     match is_json {
         true => console::aside(&json(failure)),
         false => console::aside(shown(failure).trim_end()),

@@ -96,7 +96,7 @@ pub async fn learn<'a>(
         let asked_at = client.now();
         // The posts are shown in any case: the topic may just have been left, or the node is older.
         if let Ok(answer) = client.removals(&topic).await {
-            removals.note(topic.clone(), asked_at, answer);
+            removals.record(topic.clone(), asked_at, answer);
         }
     }
     for post in posts.clone() {

@@ -54,7 +54,7 @@ impl Import {
         let is_unused = self.is_unused && file.keys.is_none();
         let imported = import_identity(vault.as_ref(), is_unused, secret).await;
         let (found, imported) = imported.map_err(|error| keys::of_setup(vault.kind(), &error))?;
-        keys::note(&self.place, file, keys::public_keys(&found)?)?;
+        keys::record(&self.place, file, keys::public_keys(&found)?)?;
         Ok(imported)
     }
 }

@@ -78,7 +78,7 @@ async fn open_profile(place: &Place, database_is_unused: bool) -> Result<Opened,
     let keys = open_or_create_keys(vault.as_ref(), is_unused).await;
     let keys = keys.map_err(|error| of_setup(vault.kind(), &error))?;
     let (opened, public) = opened(keys, vault.kind())?;
-    note(place, file, public)?;
+    record(place, file, public)?;
     Ok(opened)
 }
 
@@ -243,7 +243,7 @@ pub fn public_keys(keys: &ProfileKeys) -> Result<PublicKeys, Failure> {
 }
 
 /// Notes the public halves in the profile, if it does not know them yet.
-pub fn note(place: &Place, mut file: IdentityFile, public: PublicKeys) -> Result<(), Failure> {
+pub fn record(place: &Place, mut file: IdentityFile, public: PublicKeys) -> Result<(), Failure> {
     if let Some(known) = file.keys.filter(|known| *known != public) {
         tracing::warn!(
             recorded = %known.author.short(),

@@ -84,7 +84,7 @@ impl ProfileFiles for Place {
     fn record_keys(&self, keys: &ProfileKeys) -> Result<Me, Failure> {
         let public = keys::public_keys(keys)?;
         let file = keys::recorded(self)?.ok_or_else(|| keys::no_keys(self))?;
-        keys::note(self, file, public)?;
+        keys::record(self, file, public)?;
         Ok(Me {
             person: public.author,
             device: public.device,

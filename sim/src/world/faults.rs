@@ -26,7 +26,7 @@ impl World {
             Step::Post(node) => self.post(node),
             Step::Write { node, key } => self.write(node, key),
             Step::Cut { part, with_dht } => {
-                self.tell(|| format!("the network falls apart: {part:?}, DHT too: {with_dht}"));
+                self.narrate(|| format!("the network falls apart: {part:?}, DHT too: {with_dht}"));
                 let mut is_first = vec![false; self.nodes.len()];
                 for node in part {
                     is_first[node] = true;
@@ -36,7 +36,7 @@ impl World {
                 self.fall_apart();
             }
             Step::Mend => {
-                self.tell(|| "the network is one again".to_owned());
+                self.narrate(|| "the network is one again".to_owned());
                 self.cut = None;
                 self.disturbed();
             }
@@ -44,7 +44,7 @@ impl World {
                 if self.lives(node).is_some() {
                     let neighbours = self.life(node).session.neighbours();
                     let neighbours: Vec<_> = neighbours.iter().map(|p| self.number(p)).collect();
-                    self.tell(|| format!("{node} hears no gossip of {neighbours:?} any more"));
+                    self.narrate(|| format!("{node} hears no gossip of {neighbours:?} any more"));
                     self.swallowed.extend(neighbours.iter().map(|n| (*n, node)));
                 }
             }
@@ -86,7 +86,7 @@ impl World {
             heard_us: 0,
             alone_since_us: Some(now_us),
         });
-        self.tell(|| format!("{node} starts"));
+        self.narrate(|| format!("{node} starts"));
         self.disturbed();
         self.join_gossip(node);
         // Somebody sits before each of them.
@@ -103,7 +103,7 @@ impl World {
         if self.lives(node).is_none() {
             return;
         }
-        self.tell(|| format!("{node} is killed"));
+        self.narrate(|| format!("{node} is killed"));
         self.fall_silent(node);
         self.nodes[node].life = None;
     }
@@ -160,7 +160,7 @@ impl World {
             return;
         }
         self.report.rejoins += 1;
-        self.tell(|| format!("{node} joins anew"));
+        self.narrate(|| format!("{node} joins anew"));
         self.life(node).is_rejoining = true;
         self.tell_discovery(node, discovery::Input::Deaf);
         for peer in self.life(node).session.neighbours() {

@@ -57,7 +57,7 @@ impl World {
             } => self.dial(node, peer, is_member),
             Effect::Remember { peer, contact } => {
                 let now_us = self.queue.now_us();
-                self.nodes[node].book.note(peer, &contact, now_us);
+                self.nodes[node].book.record(peer, &contact, now_us);
             }
             // A node in one topic has every turn that it wants.
             Effect::StartTimer { timer, after_ms }
@@ -70,7 +70,7 @@ impl World {
                 self.after(after_ms.saturating_mul(1_000), node, timer);
             }
             Effect::Emit(Event::State { state }) => {
-                self.tell(|| format!("{node}: {}", state.code()));
+                self.narrate(|| format!("{node}: {}", state.code()));
             }
             Effect::Emit(_) => {}
         }

@@ -42,7 +42,7 @@ impl World {
         match event {
             proto::Event::NeighborUp(peer) => {
                 let other = self.number(&peer);
-                self.tell(|| format!("{node}: neighbour {other}"));
+                self.narrate(|| format!("{node}: neighbour {other}"));
                 self.report.neighbours_up += 1;
                 self.neighbour_up(node, other);
                 let inbound = self.is_inbound(node, other);
@@ -52,7 +52,7 @@ impl World {
             }
             proto::Event::NeighborDown(peer) => {
                 let other = self.number(&peer);
-                self.tell(|| format!("{node}: neighbour {other} is gone"));
+                self.narrate(|| format!("{node}: neighbour {other} is gone"));
                 self.neighbour_down(node, other);
                 let down = discovery::Input::NeighborDown(peer);
                 self.after(0, node, Inside::Discovery(down));

@@ -137,12 +137,12 @@ impl World {
             Effect::FindPartner => self.find_partner(node),
             Effect::Meet(peer) => {
                 let other = self.number(&peer);
-                self.tell(|| format!("{node} is apart from {other}"));
+                self.narrate(|| format!("{node} is apart from {other}"));
                 self.tell_discovery(node, discovery::Input::Apart(peer));
             }
             Effect::AskAgain(peer) => {
                 let other = self.number(&peer);
-                self.tell(|| format!("{node} asks {other} again"));
+                self.narrate(|| format!("{node} asks {other} again"));
                 self.tell_discovery(node, discovery::Input::OneSided(peer));
             }
             Effect::Rejoin => self.leave_and_rejoin(node),
@@ -252,7 +252,7 @@ impl World {
             }
             Event::Fetched { peer, new } => {
                 let from = self.number(&peer);
-                self.tell(|| format!("{node}: {new} fetched from {from}"));
+                self.narrate(|| format!("{node}: {new} fetched from {from}"));
             }
             _ => {}
         }

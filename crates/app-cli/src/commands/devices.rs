@@ -102,7 +102,7 @@ async fn rename(args: &ProfileArgs, device: Option<&str>, name: &str) -> Result<
     with_node(args, async |access, console| {
         let client = access.client();
         let peer_id = match device {
-            Some(device) => meant(device, &client.own_devices().await?.devices)?.peer_id,
+            Some(device) => resolve(device, &client.own_devices().await?.devices)?.peer_id,
             None => client.peer_id(),
         };
         let other = (peer_id != client.peer_id()).then_some(peer_id);
@@ -156,7 +156,7 @@ async fn remove(
 
 /// The device to remove, and how it is shown. Removing one again corrects the answers about its loss.
 fn to_remove(text: &str, own: &OwnDevicesView) -> Result<(PeerId, String), Failure> {
-    let (peer_id, name) = match meant(text, &own.devices) {
+    let (peer_id, name) = match resolve(text, &own.devices) {
         Ok(device) if device.is_this => return Err(DeviceProblem::OwnDevice.into()),
         Ok(device) => (device.peer_id, &device.name),
         Err(failure) if failure.code == Code::NotFound => {
@@ -208,7 +208,7 @@ async fn least_heard(client: &Client, topics: &[TopicRef]) -> Heard {
     least.unwrap_or(Heard::NobodyToTell)
 }
 
-fn meant<'a>(text: &str, devices: &'a [OwnDeviceView]) -> Result<&'a OwnDeviceView, Failure> {
+fn resolve<'a>(text: &str, devices: &'a [OwnDeviceView]) -> Result<&'a OwnDeviceView, Failure> {
     find(text, devices, |one| {
         let keys = vec![one.peer_id.to_string(), one.device.to_string()];
         (keys, one.name.clone())
@@ -279,7 +279,7 @@ mod tests {
             ("nas", Err(Code::Ambiguous)),
             ("3f", Err(Code::NotFound)),
         ] {
-            let found = meant(text, &devices).map(|device| device.peer_id.0[0]);
+            let found = resolve(text, &devices).map(|device| device.peer_id.0[0]);
             assert_eq!(found.map_err(|failure| failure.code), expected, "{text}");
         }
     }

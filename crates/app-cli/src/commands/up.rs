@@ -43,7 +43,7 @@ pub async fn run(
             return Err(already_running(access).await);
         }
         tokio::select! {
-            ended = tell(access, console) => ended,
+            ended = print_events(access, console) => ended,
             () = guard.asked() => match console.is_json {
                 true => Ok(()),
                 false => console.text(&say!("stopping", "停止しています")),
@@ -72,7 +72,7 @@ async fn already_running(access: &Access) -> Failure {
     )
 }
 
-async fn tell(access: &Access, console: Console) -> Result<(), Failure> {
+async fn print_events(access: &Access, console: Console) -> Result<(), Failure> {
     let client = access.client();
     let mut events = client.subscribe_all().await?;
     if let Some(node) = access.own_node() {

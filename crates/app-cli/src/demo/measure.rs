@@ -159,7 +159,7 @@ impl Swarm {
         for (number, member) in self.members.iter().enumerate() {
             for peer in member.client.peers(&self.topic).await? {
                 let after = Duration::from_millis(peer.found_after_ms);
-                self.note(&mut meetings, number, peer.id, peer.found_by, after);
+                self.record(&mut meetings, number, peer.id, peer.found_by, after);
             }
         }
         let mut deadline = tokio::time::Instant::now() + MEET_MAX;
@@ -180,7 +180,7 @@ impl Swarm {
             } = seen.event
             {
                 let after = Duration::from_millis(after_ms);
-                self.note(&mut meetings, seen.member, peer, found_by, after);
+                self.record(&mut meetings, seen.member, peer, found_by, after);
             }
         }
         match self.lonely(&meetings) {
@@ -195,7 +195,7 @@ impl Swarm {
         self.members.iter().find(|member| !met(member))
     }
 
-    fn note(
+    fn record(
         &self,
         meetings: &mut Vec<Meeting>,
         who: usize,

@@ -78,7 +78,7 @@ pub(super) async fn run(
             // The terminal has shown ^C.
             Err(failure) if failure.code == Code::Interrupted => console::aside(""),
             Err(failure) if failure.code == Code::OutputGone => return Err(failure),
-            Err(failure) => failure::tell(&failure, shell.console.is_json),
+            Err(failure) => failure::print(&failure, shell.console.is_json),
         }
     }
 }

@@ -186,7 +186,7 @@ async fn stored(home: &Home) -> BTreeSet<String> {
     database.unlock(&keys.database_key);
 
     let mut lines = BTreeSet::from([format!("identity {:x?}", keys.identity_secret.expose())]);
-    for topic in database.joined().await.expect("the topics") {
+    for topic in database.list_joined().await.expect("the topics") {
         lines.insert(format!("topic {}", topic.id));
         let events = database.newest(topic.id, 1_000, None).await;
         let events = events.expect("the events").into_iter();

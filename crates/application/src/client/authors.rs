@@ -52,7 +52,7 @@ impl Stored {
         let mut authors = self.store.muted().await?;
         authors.push(self.profile.author);
         authors.retain(|author| keys.contains(author));
-        for topic in self.book.joined().await? {
+        for topic in self.book.list_joined().await? {
             // Read one more than the error lists, to detect that there are too many.
             let limit = MATCHES_MAX as u32 + 1;
             let posted = self.store.authors_within(topic.id, keys.clone(), limit);

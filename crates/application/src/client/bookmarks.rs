@@ -69,7 +69,7 @@ impl Stored {
         let limit = query.limit.min(PAGE_POSTS_MAX);
         let reader = self.profile.author;
         let kept = self.store.bookmarks(reader, limit, query.before).await?;
-        let joined = self.joined().await?;
+        let joined = self.list_joined().await?;
         let view = |mut kept: StoredBookmark| {
             // The topic may have been renamed since.
             if let Some(topic) = joined.iter().find(|topic| topic.id == kept.note.topic) {

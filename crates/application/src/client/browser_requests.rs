@@ -192,7 +192,7 @@ impl Client {
             if let Err(failure) = sessions.record_invite(browser, topic, *invite).await {
                 // The browser has signed out meanwhile, or the disk is full. No list would show this invite.
                 let (invite, since) = (Some(*invite), None);
-                let (node, command) = (self.local()?.node()?, Command::Withdraw { invite, since });
+                let (node, command) = (self.local()?.node()?, Command::Revoke { invite, since });
                 node.run_command(&by_id(topic), command).await?;
                 return Err(failure);
             }

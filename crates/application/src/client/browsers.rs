@@ -81,7 +81,7 @@ impl Local {
             let mut closed = Ok(());
             for (topic, invite) in invites {
                 let (invite, since) = (Some(invite), None);
-                let command = Command::Withdraw { invite, since };
+                let command = Command::Revoke { invite, since };
                 if let Err(failure) = node.run_command(&by_id(topic), command).await {
                     closed = Err(failure);
                 }
@@ -109,7 +109,7 @@ impl Local {
         let (stored, mut open) = (self.stored(), Vec::new());
         let made = BTreeSet::from_iter(stored.browsers()?.invites(&view.id).await?);
         // In a topic that was left, this device can close nothing.
-        for topic in stored.joined().await? {
+        for topic in stored.list_joined().await? {
             if made.iter().all(|(id, _)| *id != topic.id) {
                 continue;
             }

@@ -54,7 +54,7 @@ impl Local {
         if let Some(node) = self.running() {
             return known_people(&node.engine, store).await;
         }
-        let (joined, mut known) = (self.stored().joined().await?, BTreeSet::new());
+        let (joined, mut known) = (self.stored().list_joined().await?, BTreeSet::new());
         for topic in &joined {
             if topic.visibility == Visibility::Private
                 && let Some(roster) = self.roster(topic.id).await?

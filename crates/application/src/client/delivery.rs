@@ -236,7 +236,7 @@ impl<'a> Deliveries<'a> {
     /// The endpoints of all devices that were ever paired with this one.
     async fn read_own_devices(&self) -> Result<BTreeSet<PeerId>, Failure> {
         let mut own = BTreeSet::new();
-        for topic in self.stored.book.joined().await? {
+        for topic in self.stored.book.list_joined().await? {
             if topic.visibility == Visibility::Private
                 && topic.name.is_of_devices()
                 && let Some(roster) = self.roster(topic.id).await?

@@ -98,7 +98,7 @@ impl Local {
 
     pub(super) async fn unheard(&self) -> Result<Vec<HeardView>, Failure> {
         let stored = self.stored();
-        let joined = stored.joined().await?.into_iter();
+        let joined = stored.list_joined().await?.into_iter();
         let joined = joined.filter(|it| it.visibility == Visibility::Private);
         let joined = joined.map(|it| (it.id, it.name));
         let left = stored.left_topics().await?.into_iter();
@@ -220,7 +220,7 @@ impl Stored {
         let names = self.book.private_names().await?.into_iter();
         let names = names.filter(|(_, name)| !name.is_of_devices());
         let mut stopped: Vec<(TopicId, TopicName)> = Vec::new();
-        for (id, name) in topic.meant(names, |(id, name)| (name, id)) {
+        for (id, name) in topic.resolve(names, |(id, name)| (name, id)) {
             if self.book.joined_topic(id).await?.is_none() && self.book.group(id).await?.is_some() {
                 stopped.retain(|(known, _)| *known != id);
                 stopped.push((id, name));

@@ -28,13 +28,13 @@ pub(super) enum JoinTarget {
 
 impl Stored {
     /// The joined topics, sorted by name.
-    pub(super) async fn joined(&self) -> Result<Vec<JoinedTopic>, Failure> {
-        Ok(topic_names::joined(self.book.as_ref()).await?)
+    pub(super) async fn list_joined(&self) -> Result<Vec<JoinedTopic>, Failure> {
+        Ok(topic_names::list_joined(self.book.as_ref()).await?)
     }
 
     /// Resolves `topic` among the joined topics.
     pub(super) async fn find(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
-        let mut joined = self.joined().await?;
+        let mut joined = self.list_joined().await?;
         if matches!(topic, TopicRef::Name(name) if name.is_of_devices()) {
             // Closed devices' topics have that name too.
             let current = device_record::current_topic(self.book.as_ref()).await?;
@@ -58,7 +58,7 @@ impl Stored {
 
     /// How to get into a private topic again that is not joined.
     async fn way_back(&self, topic: &TopicRef) -> Result<TopicRemedy, Failure> {
-        let left = topic.meant(self.left_topics().await?, |left| (&left.name, &left.id));
+        let left = topic.resolve(self.left_topics().await?, |left| (&left.name, &left.id));
         let mut owned = left
             .into_iter()
             .filter(|it| it.has_owner_key && !it.is_talk);
@@ -74,7 +74,7 @@ impl Stored {
         topic: &TopicRef,
         is_public: bool,
     ) -> Result<JoinTarget, Failure> {
-        let mut joined = self.joined().await?;
+        let mut joined = self.list_joined().await?;
         if !is_public {
             match unique_match(topic, joined.clone())? {
                 Some(meant) if meant.visibility == Visibility::Private => {
@@ -129,7 +129,7 @@ impl Running {
 
 impl Stored {
     pub(super) async fn left_topics(&self) -> Result<Vec<LeftTopicView>, Failure> {
-        Ok(topic_names::left(self.book.as_ref()).await?)
+        Ok(topic_names::list_left(self.book.as_ref()).await?)
     }
 
     /// Resolves `topic` among the private topics that were left. If several match, prefers those whose
@@ -138,7 +138,7 @@ impl Stored {
         &self,
         topic: &TopicRef,
     ) -> Result<Option<LeftTopicView>, Failure> {
-        let mut meant = topic.meant(self.left_topics().await?, |left| (&left.name, &left.id));
+        let mut meant = topic.resolve(self.left_topics().await?, |left| (&left.name, &left.id));
         if meant.iter().any(|left| left.has_owner_key) {
             meant.retain(|left| left.has_owner_key);
             check_unique(topic, meant.iter().map(|left| (&left.name, &left.id)))?;
@@ -167,7 +167,7 @@ fn unique_match(
     topic: &TopicRef,
     joined: Vec<JoinedTopic>,
 ) -> Result<Option<JoinedTopic>, Failure> {
-    let mut meant = topic_names::meant(topic, joined);
+    let mut meant = topic_names::resolve(topic, joined);
     check_unique(topic, meant.iter().map(|meant| (&meant.name, &meant.id)))?;
     Ok(meant.pop())
 }

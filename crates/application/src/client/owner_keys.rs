@@ -84,7 +84,7 @@ impl Running {
         let (id, left) = (key.group.local_id(), self.stored.left_topics().await?);
         let former = left.into_iter().find(|left| left.id == id);
         let names = key.name().into_iter().chain(former.map(|left| left.name));
-        let meant = topic.meant(names.map(|name| (name, id)), |(name, id)| (name, id));
+        let meant = topic.resolve(names.map(|name| (name, id)), |(name, id)| (name, id));
         let (name, _) = meant.into_iter().next_back().ok_or(failure)?;
         check_name(&name)?;
         let engine = self.engine.clone();

@@ -48,7 +48,7 @@ impl Running {
 impl Stored {
     async fn person(&self, author: AuthorId) -> Result<PersonView, Failure> {
         let mut topics = Vec::new();
-        for topic in self.joined().await? {
+        for topic in self.list_joined().await? {
             if !topic.name.is_of_devices() && self.was_in(topic.id, author).await? {
                 topics.push((topic.name, topic.id));
             }

@@ -56,7 +56,7 @@ impl Local {
     }
 
     pub(super) async fn inbox(&self, query: InboxQuery) -> Result<Vec<InboxItemView>, Failure> {
-        let topics = self.stored().joined().await?;
+        let topics = self.stored().list_joined().await?;
         let mut items = self.stored().flagged_inbox(&topics, query).await?;
         let posts = Vec::from_iter(items.iter_mut().map(|one| (one.topic_id, &mut one.post)));
         self.complete(posts).await?;

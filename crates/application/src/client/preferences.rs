@@ -75,7 +75,7 @@ impl Running {
             limit: Writer::INBOX_ITEMS,
             before: None,
         };
-        let topics = self.stored.joined().await?;
+        let topics = self.stored.list_joined().await?;
         let (newest, shared) = (
             self.stored.inbox(&topics, query).await?,
             self.shared().await?,

@@ -253,7 +253,7 @@ requests! {
         #[serde(default)] invite: Option<EventId>,
         #[serde(default)] since: Option<EventId>,
     } -> (),
-    pub fn revoke = local.node()?.run_command(&topic, Command::Withdraw { invite, since });
+    pub fn revoke = local.node()?.run_command(&topic, Command::Revoke { invite, since });
 
     /// The members of a private topic.
     ///

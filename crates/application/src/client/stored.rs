@@ -53,7 +53,7 @@ pub(crate) struct Stored {
 impl Stored {
     pub(super) async fn topics(&self) -> Result<Vec<TopicView>, Failure> {
         let mut views = Vec::new();
-        for topic in self.joined().await? {
+        for topic in self.list_joined().await? {
             let is_private = topic.visibility == Visibility::Private;
             if !(is_private && topic.name.is_of_devices()) {
                 views.push(self.view(topic).await?);
@@ -115,7 +115,7 @@ impl Stored {
         let names = names.chain(self.book.private_names().await?);
         let names = names.filter(|(_, name)| !name.is_of_devices());
         for (id, name) in topic
-            .meant(names, |(id, name)| (name, id))
+            .resolve(names, |(id, name)| (name, id))
             .into_iter()
             .rev()
         {
@@ -256,7 +256,7 @@ impl Stored {
         let words = SearchQuery::parse(&query.text)?;
         let topics = match &query.topic {
             Some(topic) => vec![self.find_readable(topic).await?],
-            None => self.joined().await?,
+            None => self.list_joined().await?,
         };
         let before = query.before.map(order_at);
         let ids = topics.iter().map(|topic| topic.id).collect();

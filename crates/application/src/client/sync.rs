@@ -53,7 +53,7 @@ impl Running {
                 sync_until(&self.handle(topic).await?, files, end).await?,
             ]);
         }
-        for joined in self.stored.book.joined().await? {
+        for joined in self.stored.book.list_joined().await? {
             self.engine.resume(joined.id).await?;
         }
         let topics = self.engine.all_topics().await.into_iter();

@@ -88,7 +88,10 @@ impl Running {
             return Ok(());
         }
         let ids: Vec<TopicId> = topics.iter().map(|topic| topic.id).collect();
-        let joined = self.talks.joined(|talk| ids.contains(&talk.topic)).await?;
+        let joined = self
+            .talks
+            .list_joined(|talk| ids.contains(&talk.topic))
+            .await?;
         for topic in topics {
             let joined = joined.iter().find(|joined| joined.talk.topic == topic.id);
             if let Some((talk, joined)) = topic.talk.as_mut().zip(joined) {
@@ -122,7 +125,7 @@ impl Stored {
 
     pub(super) async fn requests(&self) -> Result<Vec<RequestView>, Failure> {
         let (now, muted) = (self.now(), self.store.muted().await?);
-        let joined = self.joined().await?;
+        let joined = self.list_joined().await?;
         let mut requests = Vec::new();
         let store = self.store.as_ref();
         let (all, talks) = (all_received(store).await?, all_talks(store).await?);

@@ -106,7 +106,7 @@ impl Stored {
     pub(super) async fn unread(&self) -> Result<UnreadView, Failure> {
         let choices = self.preferences().await?.choices().await?;
         let (mut posts, mut on_mentions) = (0, Vec::new());
-        for topic in self.joined().await? {
+        for topic in self.list_joined().await? {
             match choices.notifying(&topic) {
                 NotifyLevel::All => {
                     posts += self

@@ -809,8 +809,8 @@ impl Actor {
         let Some(event) = self.audience.shown(event) else {
             return;
         };
-        self.audience.tell(&self.keys, &event);
-        self.listeners.tell(event);
+        self.audience.notify(&self.keys, &event);
+        self.listeners.notify(event);
     }
 }
 

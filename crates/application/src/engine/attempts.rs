@@ -13,7 +13,7 @@ pub struct AttemptMeter(Mutex<HashMap<EndedAttempt, u64>>);
 
 impl AttemptMeter {
     /// Counts one attempt.
-    pub fn note(&self, attempt: EndedAttempt) {
+    pub fn record(&self, attempt: EndedAttempt) {
         let mut counts = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         *counts.entry(attempt).or_default() += 1;
     }

@@ -200,7 +200,7 @@ impl Audience {
     }
 
     /// Tells those who listen to all topics.
-    pub(super) fn tell(&self, topic: &TopicKeys, event: &TopicEvent) {
+    pub(super) fn notify(&self, topic: &TopicKeys, event: &TopicEvent) {
         let (id, name) = (topic.id, self.topic_name(topic));
         let sleepers = self.sleepers.read().unwrap_or_else(PoisonError::into_inner);
         let concerned = sleepers.iter().filter(|(filter, _)| filter(&name, event));
@@ -256,12 +256,12 @@ mod tests {
         let is_woken = || wake.notified().now_or_never().is_some();
         audience.notify_on(|_, event| *event == TopicEvent::Read, &wake);
 
-        audience.tell(&topic, &TopicEvent::TopicJoined);
+        audience.notify(&topic, &TopicEvent::TopicJoined);
         assert!(!is_woken());
 
         // The sleeper is busy while both come, and wakes once for them.
-        audience.tell(&topic, &TopicEvent::Read);
-        audience.tell(&topic, &TopicEvent::Read);
+        audience.notify(&topic, &TopicEvent::Read);
+        audience.notify(&topic, &TopicEvent::Read);
         assert!(is_woken());
         assert!(!is_woken());
     }

@@ -365,7 +365,7 @@ impl GroupActor {
             }
         }
         self.topic = handle;
-        self.tell(Input::Start);
+        self.drive(Input::Start);
         while !self.ends_when_told || self.is_storing || self.membership.is_telling() {
             let wakes_at = self.wakes_at;
             tokio::select! {
@@ -383,10 +383,10 @@ impl GroupActor {
                 Some(news) = self.neighbours.recv() => self.on_neighbour(news),
                 Some(heard) = self.heard.recv() => self.on_heard(heard),
                 Some(call) = self.calls.recv() => self.on_call(call),
-                peer = self.rendezvous.found() => self.tell(Input::Listed(peer)),
+                peer = self.rendezvous.found() => self.drive(Input::Listed(peer)),
                 () = sleep_until(wakes_at.unwrap_or_else(Instant::now)), if wakes_at.is_some() => {
                     self.wakes_at = None;
-                    self.tell(Input::Tick);
+                    self.drive(Input::Tick);
                 }
             }
         }
@@ -419,22 +419,22 @@ impl GroupActor {
             }
             Err(trouble) => self.not_stored(trouble),
         }
-        self.tell(Input::Stored(is_done));
+        self.drive(Input::Stored(is_done));
     }
 
     fn on_ended(&mut self, ended: Ended) {
         match ended {
-            Ended::Input(input) => self.tell(input),
+            Ended::Input(input) => self.drive(input),
             Ended::Known(peers) => {
                 for peer in peers {
-                    self.tell(Input::Candidate(peer));
+                    self.drive(Input::Candidate(peer));
                 }
             }
             Ended::Asked(peer, question, reply) => {
                 self.next_ask += 1;
                 let ask = self.next_ask;
                 self.asked.insert(ask, (peer, reply));
-                self.tell(Input::Asked {
+                self.drive(Input::Asked {
                     ask,
                     peer,
                     question,
@@ -457,7 +457,7 @@ impl GroupActor {
                 self.next_command += 1;
                 let token = self.next_command;
                 self.waiting.insert(token, reply);
-                self.tell(Input::Command { token, command });
+                self.drive(Input::Command { token, command });
                 if self.membership.standing() == Standing::Waiting {
                     self.stand(Standing::Waiting);
                 }
@@ -514,7 +514,7 @@ impl GroupActor {
             true => self.links.insert((peer, epoch)),
             false => self.links.remove(&(peer, epoch)),
         };
-        self.tell(match is_up {
+        self.drive(match is_up {
             true => Input::NeighbourUp { epoch, peer },
             false => Input::NeighbourDown { epoch, peer },
         });
@@ -531,13 +531,13 @@ impl GroupActor {
                     Arrival::Live => Way::Gossip,
                     Arrival::Fetched | Arrival::Local => Way::Stream,
                 };
-                self.tell(Input::Heard { from, way, events });
+                self.drive(Input::Heard { from, way, events });
             }
             FromTopic::NetworkChanged => {
                 self.rendezvous.network_changed();
                 // If it is lost, neighbours stay online until their connections time out.
                 let _ = self.presence.try_send(presence::Input::NetworkChanged);
-                self.tell(Input::NetworkChanged);
+                self.drive(Input::NetworkChanged);
             }
             FromTopic::Deaf => {
                 tracing::info!("no message comes through: joining the epochs anew");
@@ -575,7 +575,7 @@ impl GroupActor {
         met.map(|((_, peer), at)| (*peer, *at)).collect()
     }
 
-    fn tell(&mut self, input: Input) {
+    fn drive(&mut self, input: Input) {
         let now = self.ports.clock.now();
         let effects = self.membership.handle(input, now);
         // First, so that nobody hears of a removal while the removed device is still served.

@@ -23,7 +23,7 @@ pub const DECLINED_MS: u64 = 30 * DAY_MS;
 
 /// An invite to a private topic that somebody sent to this person alone.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Received {
+pub struct ReceivedRequest {
     /// The event that has the ticket.
     pub id: EventId,
     /// The topic through which it came.
@@ -58,7 +58,7 @@ pub enum Answer {
     Declined(UnixMs),
 }
 
-impl Received {
+impl ReceivedRequest {
     /// Whether it is about a topic of two.
     pub fn is_talk(&self) -> bool {
         self.name.invited_to_talk().is_some()
@@ -95,11 +95,11 @@ impl Received {
 
 /// The newest request of a person to talk, answered or not. It replaces their earlier ones.
 pub fn newest_request<'a>(
-    received: &'a [Received],
+    received: &'a [ReceivedRequest],
     talks: &[Talk],
     person: AuthorId,
     now: UnixMs,
-) -> Option<&'a Received> {
+) -> Option<&'a ReceivedRequest> {
     let theirs = received.iter();
     let theirs = theirs.filter(|one| one.by == person && one.is_talk() && one.until > now);
     let theirs = theirs.filter(|one| !one.is_disowned(talks));
@@ -133,10 +133,10 @@ pub enum Verdict {
 }
 
 /// What is done with an invite, beside those that were kept.
-pub fn judge(kept: &[Received], new: &Received, now: UnixMs) -> Verdict {
-    let is_same = |one: &&Received| one.by == new.by && one.group == new.group;
+pub fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, now: UnixMs) -> Verdict {
+    let is_same = |one: &&ReceivedRequest| one.by == new.by && one.group == new.group;
     let of_author = || kept.iter().filter(|one| one.by == new.by);
-    let is_declined = |one: &Received| match one.answer {
+    let is_declined = |one: &ReceivedRequest| match one.answer {
         Some(Answer::Declined(at)) => at.0.saturating_add(DECLINED_MS) > now.0,
         _ => false,
     };
@@ -174,8 +174,8 @@ mod tests {
 
     const NOW: UnixMs = UnixMs(1_800_000_000_000);
 
-    fn invite(n: u8, by: u8) -> Received {
-        Received {
+    fn invite(n: u8, by: u8) -> ReceivedRequest {
+        ReceivedRequest {
             id: EventId([n; 32]),
             through: TopicId([1; 32]),
             by: AuthorId([by; 32]),
@@ -189,8 +189,8 @@ mod tests {
         }
     }
 
-    fn stranger(n: u8) -> Received {
-        Received {
+    fn stranger(n: u8) -> ReceivedRequest {
+        ReceivedRequest {
             is_known: false,
             ..invite(n, n)
         }
@@ -202,7 +202,7 @@ mod tests {
         assert_eq!(judge(&[], &first, NOW), Verdict::Keep);
         let kept = [first.clone()];
         assert_eq!(judge(&kept, &first, NOW), Verdict::Ignore);
-        let again = Received {
+        let again = ReceivedRequest {
             id: EventId([2; 32]),
             ..first.clone()
         };
@@ -213,7 +213,7 @@ mod tests {
 
     #[test]
     fn requests_of_a_declined_person_are_not_shown_for_a_month() {
-        let declined = Received {
+        let declined = ReceivedRequest {
             answer: Some(Answer::Declined(NOW)),
             ..invite(1, 1)
         };
@@ -222,7 +222,7 @@ mod tests {
         let later = UnixMs(NOW.0 + DECLINED_MS);
         assert_eq!(judge(&kept, &other, later), Verdict::Keep);
         // An invite to a topic of several is another matter, and so is somebody else.
-        let family = Received {
+        let family = ReceivedRequest {
             name: "family".parse().expect("a name"),
             ..other
         };
@@ -232,7 +232,7 @@ mod tests {
 
     #[test]
     fn strangers_and_single_people_cannot_fill_an_inbox() {
-        let mut kept: Vec<Received> = (1..=3).map(stranger).collect();
+        let mut kept: Vec<ReceivedRequest> = (1..=3).map(stranger).collect();
         assert_eq!(judge(&kept, &stranger(4), NOW), Verdict::Ignore);
         assert_eq!(judge(&kept, &invite(4, 4), NOW), Verdict::Keep);
         let tomorrow = UnixMs(NOW.0 + DAY_MS);
@@ -247,7 +247,7 @@ mod tests {
     #[test]
     fn the_newest_request_counts_unless_it_began_anew_and_was_declined() {
         let by = AuthorId([1; 32]);
-        let newer = Received {
+        let newer = ReceivedRequest {
             until: UnixMs(NOW.0 + 2 * DAY_MS),
             answer: Some(Answer::Declined(NOW)),
             ..invite(2, 1)

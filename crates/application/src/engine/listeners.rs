@@ -25,7 +25,7 @@ impl Listeners {
     }
 
     /// Tells those who listen. The channel goes with the last of them.
-    pub(super) fn tell(&self, event: TopicEvent) {
+    pub(super) fn notify(&self, event: TopicEvent) {
         let mut channel = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(sender) = channel.as_ref()
             && sender.send(event).is_err()
@@ -55,12 +55,12 @@ mod tests {
     fn there_is_a_channel_only_while_somebody_listens() {
         let listeners = Listeners::default();
         let has_channel = || listeners.0.lock().expect("nobody panics").is_some();
-        listeners.tell(TopicEvent::TopicJoined);
+        listeners.notify(TopicEvent::TopicJoined);
         assert!(!has_channel(), "nobody listens");
 
         let (mut first, second) = (listeners.subscribe(), listeners.subscribe());
         drop(second);
-        listeners.tell(TopicEvent::TopicJoined);
+        listeners.notify(TopicEvent::TopicJoined);
         assert_eq!(first.try_recv(), Ok(TopicEvent::TopicJoined));
         assert!(listeners.are_there());
 

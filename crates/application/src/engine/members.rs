@@ -325,7 +325,7 @@ pub fn log(roster: &Roster) -> LogView {
                 once: *once,
                 expires_at: end_of(*until),
             },
-            Act::Withdraw(invite) => LogWhat::Withdrew {
+            Act::Revoke(invite) => LogWhat::Withdrew {
                 invite: *invite,
                 is_used: invite.is_some_and(|id| used_up.contains(&id)),
             },
@@ -334,7 +334,7 @@ pub fn log(roster: &Roster) -> LogView {
                 is_refused: !keys.admitted.contains(&statement.by()),
             },
             Act::Device { endpoint, .. } => LogWhat::AddedDevice { peer_id: *endpoint },
-            Act::PutOut(device) => LogWhat::PutOutDevice {
+            Act::RemoveDevice(device) => LogWhat::PutOutDevice {
                 peer_id: keys.devices.get(device).copied(),
             },
             Act::Epoch { .. } => LogWhat::NewSecret,

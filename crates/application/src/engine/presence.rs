@@ -28,7 +28,7 @@ pub(super) const SAVE_EVERY_MS: u64 = 5 * 60_000;
 
 /// A member device with its person.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) struct MemberDevice {
+pub(super) struct PersonDevice {
     pub(super) person: AuthorId,
     pub(super) endpoint: PeerId,
 }
@@ -36,7 +36,7 @@ pub(super) struct MemberDevice {
 /// The presence in one topic.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct TopicPresence {
-    pub(super) online: BTreeSet<MemberDevice>,
+    pub(super) online: BTreeSet<PersonDevice>,
     pub(super) typing: BTreeSet<AuthorId>,
 }
 
@@ -56,13 +56,13 @@ pub(crate) struct PresenceBoard {
 struct State {
     topics: BTreeMap<TopicId, TopicPresence>,
     /// When devices went offline. It is kept by topic, so that leaving a topic forgets its members.
-    last_seen: BTreeMap<(TopicId, MemberDevice), UnixMs>,
+    last_seen: BTreeMap<(TopicId, PersonDevice), UnixMs>,
     saved_at_ms: u64,
 }
 
 impl State {
     /// When each device was last seen in each topic; `now` if it is online.
-    fn sightings(&self, now: UnixMs) -> BTreeMap<(TopicId, MemberDevice), UnixMs> {
+    fn sightings(&self, now: UnixMs) -> BTreeMap<(TopicId, PersonDevice), UnixMs> {
         let mut sightings = self.last_seen.clone();
         for (topic, presence) in &self.topics {
             let online = presence.online.iter();
@@ -171,7 +171,7 @@ impl PresenceBoard {
             let saved = records.remove(LAST_SEEN);
             // A record that does not parse loses only these times.
             let parse = |bytes: &Vec<u8>| serde_json::from_slice(bytes).ok();
-            let sightings: Vec<(TopicId, MemberDevice, UnixMs)> =
+            let sightings: Vec<(TopicId, PersonDevice, UnixMs)> =
                 saved.as_ref().and_then(parse).unwrap_or_default();
             let mut state = self.lock();
             for (topic, device, at) in sightings {
@@ -205,7 +205,7 @@ impl PresenceBoard {
         };
         let mut saved = saved.lock().await;
         let write = async {
-            let joined = self.book.joined().await?;
+            let joined = self.book.list_joined().await?;
             let joined: BTreeSet<TopicId> = joined.iter().map(|topic| topic.id).collect();
             let record = self.record_of(&joined);
             if record != *saved {

@@ -309,7 +309,7 @@ impl Engine {
         if groups.is_empty() {
             return Ok(groups);
         }
-        let joined = book.joined().await?.into_iter();
+        let joined = book.list_joined().await?.into_iter();
         let joined: HashSet<_> = joined.map(|topic| topic.id).collect();
         for (id, group) in &groups {
             if !joined.contains(id)

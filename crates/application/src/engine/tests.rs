@@ -735,7 +735,7 @@ async fn stopping_acknowledges_what_was_accepted_and_keeps_the_topic_in_the_book
         .expect("it was accepted, so it is acknowledged");
     stopping.await.expect("no panic");
     assert!(!hub.is_joined(at_a.keys().swarm, a.id));
-    assert_eq!(a.book.joined().await.expect("reads").len(), 1);
+    assert_eq!(a.book.list_joined().await.expect("reads").len(), 1);
     assert!(matches!(
         at_a.post("too late").await,
         Err(PostError::Closed(_))
@@ -755,7 +755,7 @@ async fn leaving_forgets_the_topic_and_keeps_its_events() {
     let id = at_a.keys().id;
     assert!(a.engine.leave(id).await.expect("leaves"));
     assert!(!a.engine.leave(id).await.expect("leaves nothing"));
-    assert!(a.engine.topics().is_empty() && a.book.joined().await.expect("reads").is_empty());
+    assert!(a.engine.topics().is_empty() && a.book.list_joined().await.expect("reads").is_empty());
     let again = a.engine.join(lobby()).await.expect("joins again");
     assert_eq!(again.read(10, None).await.expect("reads").len(), 1);
 }

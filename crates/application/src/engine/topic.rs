@@ -557,14 +557,14 @@ impl TopicHandle {
     /// Tells those who listen to the topic and those who listen to all.
     pub(crate) fn announce(&self, event: TopicEvent) {
         if let Some(event) = self.audience.shown(event) {
-            self.audience.tell(&self.keys, &event);
-            self.tell(event);
+            self.audience.notify(&self.keys, &event);
+            self.notify(event);
         }
     }
 
-    pub(super) fn tell(&self, event: TopicEvent) {
+    pub(super) fn notify(&self, event: TopicEvent) {
         if let Some(listeners) = self.listeners.upgrade() {
-            listeners.tell(event);
+            listeners.notify(event);
         }
     }
 

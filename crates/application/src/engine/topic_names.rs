@@ -60,20 +60,20 @@ pub enum Reserved {
 ///
 /// # Errors
 /// [`StoreError`].
-pub async fn joined(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, StoreError> {
-    let mut topics = book.joined().await?;
+pub async fn list_joined(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, StoreError> {
+    let mut topics = book.list_joined().await?;
     if !number_twins(&mut topics).is_empty() {
         topics.sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
     }
     Ok(topics)
 }
 
-/// Stores the names that [`joined`] returns, and returns those topics.
+/// Stores the names that [`list_joined`] returns, and returns those topics.
 ///
 /// # Errors
 /// [`StoreError`].
 pub async fn store_distinct(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, StoreError> {
-    let mut topics = book.joined().await?;
+    let mut topics = book.list_joined().await?;
     for twin in number_twins(&mut topics) {
         tracing::info!(topic = %twin.id.short(), "renamed a private topic whose name another one has");
         book.name_private(twin.id, twin.name).await?;
@@ -99,15 +99,15 @@ pub fn choose(joined: &[JoinedTopic], id: TopicId, naming: Naming) -> Result<Top
 
 /// Those of `joined` that `topic` means. A name that a private and a public topic share means the
 /// private one, so that a post for a few people never goes to everybody. The id names the public one.
-pub fn meant(topic: &TopicRef, mut joined: Vec<JoinedTopic>) -> Vec<JoinedTopic> {
+pub fn resolve(topic: &TopicRef, mut joined: Vec<JoinedTopic>) -> Vec<JoinedTopic> {
     if let TopicRef::Name(_) = topic {
         let private = joined.extract_if(.., |it| it.visibility == Visibility::Private);
-        let meant = topic.meant(private, |it| (&it.name, &it.id));
+        let meant = topic.resolve(private, |it| (&it.name, &it.id));
         if !meant.is_empty() {
             return meant;
         }
     }
-    topic.meant(joined, |it| (&it.name, &it.id))
+    topic.resolve(joined, |it| (&it.name, &it.id))
 }
 
 /// Whether `topic`, which means no joined topic, is reserved for private use.
@@ -127,11 +127,11 @@ pub async fn reserved(
         .iter()
         .filter_map(|group| Some((group.group.local_id(), founded_name(group)?)));
     let names = book.private_names().await?.into_iter().chain(founded);
-    if !topic.meant(names, |(id, name)| (name, id)).is_empty() {
+    if !topic.resolve(names, |(id, name)| (name, id)).is_empty() {
         return Ok(Some(Reserved::Private));
     }
     let remembered = book.remembered_names().await?;
-    let meant = topic.meant(remembered.names, |(id, name)| (name, id));
+    let meant = topic.resolve(remembered.names, |(id, name)| (name, id));
     let Some((id, _)) = meant.last() else {
         return Ok(remembered.has_gaps.then_some(Reserved::MaybeLost));
     };
@@ -147,8 +147,8 @@ pub async fn reserved(
 ///
 /// # Errors
 /// [`StoreError`].
-pub async fn left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, StoreError> {
-    let joined: HashSet<TopicId> = book.joined().await?.iter().map(|it| it.id).collect();
+pub async fn list_left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, StoreError> {
+    let joined: HashSet<TopicId> = book.list_joined().await?.iter().map(|it| it.id).collect();
     let names = book.private_names().await?;
     let mut left = Vec::new();
     for group in book.groups().await? {

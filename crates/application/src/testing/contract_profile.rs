@@ -66,7 +66,11 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
         let removed = stage_file(staged.as_ref(), b"damaged");
         staged.files().remove(removed).expect("removed");
         let (store, book) = staged.open().await.expect("it opens");
-        assert_eq!(book.joined().await.expect("read"), [], "it begins empty");
+        assert_eq!(
+            book.list_joined().await.expect("read"),
+            [],
+            "it begins empty"
+        );
         let joined = JoinedTopic::of(&lobby, UnixMs(1));
         book.join(joined).await.expect("written");
         let (at, is_own) = (UnixMs(1), true);
@@ -95,7 +99,7 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
     let joined = JoinedTopic::of(&garden, UnixMs(2));
     book.join(joined).await.expect("written");
     let reader = first.read_book(None).await.expect("it opens");
-    assert_eq!(reader.joined().await.expect("read").len(), 2);
+    assert_eq!(reader.list_joined().await.expect("read").len(), 2);
     drop(reader);
     let records = first.file_records().await.expect("read");
     assert_eq!(Vec::from_iter(records.iter().map(|one| one.key)), [key]);
@@ -116,7 +120,7 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
     });
     let mut staged = copying.await.expect("nothing panics");
     let (store, book) = staged.open().await.expect("it opens");
-    let joined = book.joined().await.expect("read");
+    let joined = book.list_joined().await.expect("read");
     assert_eq!(Vec::from_iter(joined.iter().map(|one| one.id)), [lobby.id]);
     store.close().await.expect("closed");
 

@@ -378,7 +378,7 @@ impl ProfileFiles for FakeProfile {
 
     async fn is_unused(&self) -> Result<bool, Failure> {
         match self.database() {
-            Some(database) => Ok(database.book.joined().await?.is_empty()),
+            Some(database) => Ok(database.book.list_joined().await?.is_empty()),
             None => Ok(true),
         }
     }

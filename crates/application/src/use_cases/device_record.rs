@@ -189,7 +189,7 @@ async fn current_of(record: &Record, book: &dyn TopicBook) -> Result<Option<Topi
 }
 
 pub(crate) async fn devices_topics(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, Failure> {
-    let mut joined = book.joined().await?;
+    let mut joined = book.list_joined().await?;
     joined.retain(|topic| topic.visibility == Visibility::Private && topic.name.is_of_devices());
     Ok(joined)
 }

@@ -415,7 +415,7 @@ impl Devices {
             items.insert(item, json(&entry)?);
         }
         // A joined topic that does not run is still joined. Omitting it would make the others leave it.
-        for topic in self.ports.book.joined().await? {
+        for topic in self.ports.book.list_joined().await? {
             let item = Item::Topic(topic.id);
             if !topic.name.is_of_devices() && !items.contains_key(&item) {
                 items.insert(item, String::new());

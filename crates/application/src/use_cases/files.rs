@@ -241,7 +241,7 @@ impl Files {
         loop {
             let dropped = self.library.room.dropped().await;
             self.holders
-                .tell(&Vec::from_iter(dropped.iter().map(|(key, _)| *key)));
+                .notify(&Vec::from_iter(dropped.iter().map(|(key, _)| *key)));
             let evicted = dropped.iter().filter(|(_, is_evicted)| *is_evicted);
             self.cancel(&Vec::from_iter(evicted.map(|(key, _)| *key)))
                 .await;

@@ -98,7 +98,7 @@ pub async fn rescue(
         missing_keys: missing_keys(book.as_ref(), me.person).await?,
         ..topics_view(&salvage, &groups)
     };
-    for topic in book.joined().await? {
+    for topic in book.list_joined().await? {
         view.posts += store.summary(topic.id, me.person).await?.posts;
     }
     store.close().await?;

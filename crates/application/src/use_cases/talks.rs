@@ -23,7 +23,9 @@ use crate::{
     catalogue::problems::TalkProblem,
     engine::{
         Engine, GroupHandle, Ports, TopicHandle,
-        invitations::{Answer, Notes, Received, Talk, all_received, all_talks, newest_request},
+        invitations::{
+            Answer, Notes, ReceivedRequest, Talk, all_received, all_talks, newest_request,
+        },
         is_on_loopback,
         topic_names::Naming,
     },
@@ -121,7 +123,7 @@ impl Talks {
     }
 
     /// The talks that run, with where each stands.
-    pub(crate) async fn joined(
+    pub(crate) async fn list_joined(
         &self,
         is_wanted: impl Fn(&Talk) -> bool,
     ) -> Result<Vec<JoinedTalk>, Failure> {
@@ -139,7 +141,7 @@ impl Talks {
 
     /// The running talks with a person, the current one first. Both people choose the same one.
     async fn joined_with(&self, person: AuthorId) -> Result<Vec<JoinedTalk>, Failure> {
-        let mut joined = self.joined(|talk| talk.person == person).await?;
+        let mut joined = self.list_joined(|talk| talk.person == person).await?;
         joined.sort_by_key(|one| Reverse((one.phase, one.age_rank())));
         Ok(joined)
     }
@@ -236,7 +238,7 @@ impl Talks {
     /// Accepts a request to talk, and leaves the other talks with its sender. They stay readable.
     async fn join_talk(
         &self,
-        request: &Received,
+        request: &ReceivedRequest,
         local_name: Option<TopicName>,
     ) -> Result<TopicHandle, Failure> {
         let ticket = self.ticket_in(request).await?;
@@ -278,7 +280,7 @@ impl Talks {
         Ok(())
     }
 
-    async fn received(&self, id: EventId) -> Result<Received, Failure> {
+    async fn received(&self, id: EventId) -> Result<ReceivedRequest, Failure> {
         let now = self.now();
         let all = all_received(self.ports.store.as_ref()).await?;
         let mut all = all.into_iter();
@@ -286,7 +288,7 @@ impl Talks {
         received.ok_or_else(|| TalkProblem::NoRequest.into())
     }
 
-    async fn ticket_in(&self, request: &Received) -> Result<Ticket, Failure> {
+    async fn ticket_in(&self, request: &ReceivedRequest) -> Result<Ticket, Failure> {
         let ticket = self.notes().ticket(request).await?;
         let ticket = ticket.ok_or(TalkProblem::RequestGone)?;
         let is_on_loopback = is_on_loopback(self.ports.network.as_ref()).await;
@@ -306,7 +308,7 @@ impl Talks {
     async fn name_for(&self, person: AuthorId) -> Result<TopicName, Failure> {
         let stored = self.ports.store.profile(person).await?;
         let name = stored.as_ref().and_then(|stored| stored.profile.name());
-        let joined = self.ports.book.joined().await?;
+        let joined = self.ports.book.list_joined().await?;
         let is_free = |name: &TopicName| joined.iter().all(|topic| topic.name != *name);
         Ok(TopicName::of_talk_with(person, name, is_free))
     }

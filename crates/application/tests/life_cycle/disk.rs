@@ -70,7 +70,7 @@ impl Disk {
             disk.posts.insert(topic, posts_among(&events));
             disk.events.extend(events.iter().map(SignedEvent::id));
         }
-        for topic in book.joined().await.expect("read") {
+        for topic in book.list_joined().await.expect("read") {
             disk.joined.insert(topic.id);
             if topic.visibility == Visibility::Public {
                 disk.public_posts += posts_among(&events_of(topic.id).await).len();
@@ -149,7 +149,10 @@ impl Disk {
     pub fn news(&self, before: &Self, topic: TopicId, statements: &Statements) -> Vec<EventId> {
         let is_news = |id: &EventId| {
             let act = statements.0[id].act();
-            matches!(act, Act::Invite { .. } | Act::Remove(_) | Act::PutOut(_))
+            matches!(
+                act,
+                Act::Invite { .. } | Act::Remove(_) | Act::RemoveDevice(_)
+            )
         };
         let (now, before) = (self.log(topic), before.log(topic));
         now.difference(&before).copied().filter(is_news).collect()

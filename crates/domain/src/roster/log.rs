@@ -227,7 +227,7 @@ impl Log {
         State::of(&Rules::new(&self.graph, self.owner))
     }
 
-    /// The invites, withdrawals and removals that do not count, and the `PutOut`s of other members' devices.
+    /// The invites, withdrawals and removals that do not count, and the `RemoveDevice`s of other members' devices.
     pub fn void(&self) -> BTreeSet<EventId> {
         Rules::new(&self.graph, self.owner).void()
     }

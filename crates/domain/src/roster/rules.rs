@@ -42,8 +42,8 @@ impl<'a> Rules<'a> {
         let brought = statements().filter_map(|one| Some((one.by(), device_of(one)?)));
         let brought: BTreeSet<_> = brought.collect();
         let void = statements().filter(|one| match one.act() {
-            Act::Invite { .. } | Act::Withdraw(_) | Act::Remove(_) => !counting.contains(&one.id()),
-            Act::PutOut(device) => !brought.contains(&(one.by(), *device)),
+            Act::Invite { .. } | Act::Revoke(_) | Act::Remove(_) => !counting.contains(&one.id()),
+            Act::RemoveDevice(device) => !brought.contains(&(one.by(), *device)),
             _ => false,
         });
         void.map(Statement::id).collect()

@@ -19,8 +19,8 @@ pub struct State {
     /// Whose posts the topic keeps: those of members, and of people who were removed.
     pub authors: BTreeSet<AuthorId>,
     /// The devices that are in. Only their endpoints are told anything.
-    pub places: BTreeSet<Place>,
-    /// The `Invite`s that count and that no `Withdraw` closed. Whether one has ended or is used up
+    pub places: BTreeSet<MemberDevice>,
+    /// The `Invite`s that count and that no `Revoke` closed. Whether one has ended or is used up
     /// the admitting member decides.
     pub open_invites: BTreeSet<EventId>,
     /// The statements that took somebody out. A good epoch knows them all.
@@ -40,7 +40,7 @@ pub struct Member {
 
 /// A device that a member brought.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Place {
+pub struct MemberDevice {
     /// Who brought it.
     pub member: MemberKey,
     /// Its key.
@@ -66,8 +66,8 @@ impl State {
     pub(super) fn of(rules: &Rules<'_>) -> Self {
         let admins = rules.admins();
         let entries = rules.entries(&admins);
-        let (places, put_outs) = rules.places(&entries);
-        let takings = [admins.removals, put_outs, entries.shut_by].concat();
+        let (places, device_removals) = rules.places(&entries);
+        let takings = [admins.removals, device_removals, entries.shut_by].concat();
         Self {
             epochs: rules.epochs(&places, &takings),
             members: entries.members,
@@ -79,7 +79,7 @@ impl State {
     }
 
     /// The devices that member keys of this person brought.
-    pub fn places_of(&self, person: AuthorId) -> impl Iterator<Item = Place> {
+    pub fn places_of(&self, person: AuthorId) -> impl Iterator<Item = MemberDevice> {
         self.places.iter().copied().filter(move |place| {
             let member = self.members.get(&place.member);
             member.is_some_and(|member| member.people.contains(&person))

@@ -48,7 +48,7 @@ pub enum Act {
         until: u64,
     },
     /// An admin closes one `Invite`, or all that the statement knows.
-    Withdraw(Option<EventId>),
+    Revoke(Option<EventId>),
     /// A newcomer enters by an invite.
     Join(Join),
     /// A member brings a further device.
@@ -59,7 +59,7 @@ pub enum Act {
         endpoint: PeerId,
     },
     /// A member puts out one of its devices, for ever.
-    PutOut(DeviceId),
+    RemoveDevice(DeviceId),
     /// A device begins a new epoch.
     Epoch {
         /// Hash by which a receiver recognises the epoch's secret.

@@ -38,7 +38,7 @@ enum Fit {
 
 impl TopicRef {
     /// Those of `topics` that are meant. More than one is left only if an id fits several.
-    pub fn meant<T>(
+    pub fn resolve<T>(
         &self,
         topics: impl IntoIterator<Item = T>,
         of: impl Fn(&T) -> (&TopicName, &TopicId),
@@ -156,13 +156,13 @@ mod tests {
     use crate::topic::TopicKeys;
 
     /// The names of those that are meant among topics with these names.
-    fn meant(text: &str, kept: &[&str]) -> Vec<String> {
+    fn resolve(text: &str, kept: &[&str]) -> Vec<String> {
         let keys = kept
             .iter()
             .map(|name| TopicKeys::public(TopicName::kept(name).expect("a name of some version")));
         let reference: TopicRef = text.parse().expect("names a topic");
         assert_eq!(reference.to_string().parse().as_ref(), Ok(&reference));
-        let meant = reference.meant(keys, |keys| (&keys.name, &keys.id));
+        let meant = reference.resolve(keys, |keys| (&keys.name, &keys.id));
         meant.iter().map(|keys| keys.name.to_string()).collect()
     }
 
@@ -177,22 +177,22 @@ mod tests {
             &format!("id:{}", &digits[..8]),
             &format!("id:{digits}"),
         ] {
-            assert_eq!(meant(text, &["lobby", "tea"]), ["lobby"], "{text}");
+            assert_eq!(resolve(text, &["lobby", "tea"]), ["lobby"], "{text}");
         }
-        assert!(meant("id:00000000", &["lobby"]).is_empty());
+        assert!(resolve("id:00000000", &["lobby"]).is_empty());
     }
 
     #[test]
     fn a_topic_of_an_earlier_form_is_found_by_its_old_and_its_new_name() {
         let old = "☕\u{FE0F}";
         for text in ["☕", old] {
-            assert_eq!(meant(text, &[old, "tea"]), [old]);
-            assert_eq!(meant(text, &["☕", "tea"]), ["☕"]);
+            assert_eq!(resolve(text, &[old, "tea"]), [old]);
+            assert_eq!(resolve(text, &["☕", "tea"]), ["☕"]);
             // Of two that look the same the one that was typed is meant.
-            assert_eq!(meant(text, &[old, "☕"]), [text]);
+            assert_eq!(resolve(text, &[old, "☕"]), [text]);
         }
-        assert_eq!(meant("＃lobby", &["＃lobby"]), ["＃lobby"]);
-        assert_eq!(meant("lobby", &["＃lobby", "lobby"]), ["lobby"]);
+        assert_eq!(resolve("＃lobby", &["＃lobby"]), ["＃lobby"]);
+        assert_eq!(resolve("lobby", &["＃lobby", "lobby"]), ["lobby"]);
     }
 
     #[test]
@@ -226,7 +226,7 @@ mod tests {
         let keys = TopicKeys::public(TopicName::kept(cut).expect("a stored name"));
         let joined = reference.to_join([(&keys.name, &keys.id)]);
         assert_eq!(joined.as_ref(), Ok(&keys.name));
-        assert_eq!(meant(cut, &[cut, "kukuri100"]), [cut]);
+        assert_eq!(resolve(cut, &[cut, "kukuri100"]), [cut]);
     }
 
     #[test]
@@ -239,7 +239,7 @@ mod tests {
             "#id:12345678",
         ] {
             let name = text.trim_start_matches('#');
-            assert_eq!(meant(text, &[name, "lobby"]), [name], "{text}");
+            assert_eq!(resolve(text, &[name, "lobby"]), [name], "{text}");
             let reference: TopicRef = text.parse().expect("a name");
             let to_join = reference.to_join([]).expect("a name");
             assert_eq!(to_join.as_str(), name);

@@ -36,7 +36,7 @@ fn long() -> Vec<Statement> {
     let root = admin.id();
     let mut all = vec![topic.found.clone(), join, admin, link];
     let acts = [
-        ("ann", Act::Withdraw(None)),
+        ("ann", Act::Revoke(None)),
         ("a1", epoch()),
         ("ann", invite(&mut topic, "another")),
     ];

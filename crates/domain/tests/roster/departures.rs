@@ -31,7 +31,7 @@ fn device(name: &str) -> Act {
 }
 
 fn put_out(name: &str) -> Act {
-    Act::PutOut(DeviceId(key(name)))
+    Act::RemoveDevice(DeviceId(key(name)))
 }
 
 #[test]

@@ -69,7 +69,7 @@ fn a_removed_member_changes_nothing() {
     written.add_on_top("owner", &admin);
     let before = written.log.parents();
     let remove = Act::Remove(MemberKey(written.topic.key("eve")));
-    written.add_on_top("ann", &Act::Withdraw(None));
+    written.add_on_top("ann", &Act::Revoke(None));
     written.add_on_top("owner", &remove);
     written.add_on_top("a1", &epoch());
     let state = written.log.state();
@@ -101,7 +101,7 @@ fn nobody_puts_out_the_devices_of_others() {
     written.join("bob", "link", "b1");
     written.add_on_top("a1", &epoch());
     let before = written.log.state();
-    let put_out = Act::PutOut(DeviceId(written.topic.key("a1")));
+    let put_out = Act::RemoveDevice(DeviceId(written.topic.key("a1")));
     written.add_on_top("bob", &put_out);
     // Not even a new epoch is due.
     assert_eq!(written.log.state(), before);
@@ -141,7 +141,7 @@ fn every_one_of_many_counts() {
 
     // Each withdraws the own invite without knowing who came by it.
     let withdrawals = admins.iter().zip(&invites).map(|(admin, invite)| {
-        let withdraw = Act::Withdraw(Some(*invite));
+        let withdraw = Act::Revoke(Some(*invite));
         written.add(admin, &withdraw, &invited).id()
     });
     let mut withdrawals: Vec<EventId> = withdrawals.collect();

@@ -27,14 +27,14 @@ fn acts(topic: &mut Topic) -> Vec<Act> {
             once: true,
             until: 1_700_600_000,
         },
-        Act::Withdraw(None),
-        Act::Withdraw(Some(EventId([4; 32]))),
+        Act::Revoke(None),
+        Act::Revoke(Some(EventId([4; 32]))),
         topic.join("bob", "link", "b1"),
         Act::Device {
             device: DeviceId([5; 32]),
             endpoint: endpoint("b2"),
         },
-        Act::PutOut(DeviceId([6; 32])),
+        Act::RemoveDevice(DeviceId([6; 32])),
         Act::Epoch { check: [7; 32] },
     ]
 }
@@ -174,7 +174,7 @@ static TOPIC: LazyLock<Topic> = LazyLock::new(Topic::new);
 proptest! {
     #[test]
     fn parser_statement_takes_any_bytes(content in content()) {
-        let sent = with_content(draft(&TOPIC, &Act::Withdraw(None)), &content);
+        let sent = with_content(draft(&TOPIC, &Act::Revoke(None)), &content);
         if let Ok(statement) = read(&TOPIC, sent.clone(), "bob") {
             // What is taken has only one form.
             let again = Statement::draft(TOPIC.group, statement.parents(), statement.act(), AT);

@@ -78,9 +78,9 @@ impl History {
                 once: false,
                 until: 0,
             },
-            "withdraw" if what == "-" => Act::Withdraw(None),
+            "withdraw" if what == "-" => Act::Revoke(None),
             // The author may name an `Invite` that is not in this history.
-            "withdraw" => Act::Withdraw(Some(match what {
+            "withdraw" => Act::Revoke(Some(match what {
                 "-1" => EventId([0xff; 32]),
                 invite => self.statements[number(invite)].id(),
             })),
@@ -92,7 +92,7 @@ impl History {
                 device: DeviceId(self.topic.key(what)),
                 endpoint: endpoint(what),
             },
-            "putout" => Act::PutOut(DeviceId(self.topic.key(what))),
+            "putout" => Act::RemoveDevice(DeviceId(self.topic.key(what))),
             "epoch" => Act::Epoch { check: [7; 32] },
             _ => panic!("{op} is not a statement"),
         }

@@ -177,9 +177,12 @@ fn written(topic: &mut Topic, attempts: &[Attempt]) -> Vec<Statement> {
             1 => ("owner", Act::Remove(whom)),
             2 | 3 => (person, topic.join(person, name, device)),
             4 => (person, invite(topic, name)),
-            5 => (person, Act::Withdraw(None)),
+            5 => (person, Act::Revoke(None)),
             6 => (person, Act::Remove(whom)),
-            7 => (person, Act::PutOut(DeviceId(topic.key(DEVICES[what % 4])))),
+            7 => (
+                person,
+                Act::RemoveDevice(DeviceId(topic.key(DEVICES[what % 4]))),
+            ),
             _ => (device, epoch()),
         };
         let parents: BTreeSet<EventId> = match act {

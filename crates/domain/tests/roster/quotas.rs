@@ -128,7 +128,7 @@ fn entered(added: &[Added]) -> usize {
 #[test]
 fn a_key_writes_so_much_and_no_more() {
     let mut logs = Logs::new(1, &["eve"]);
-    let withdraw = Act::Withdraw(None);
+    let withdraw = Act::Revoke(None);
     // Its `Join` is one of them.
     let added = logs.flood(0, "eve", &withdraw, MEMBER + 10);
     assert_eq!(entered(&added), MEMBER - 1);
@@ -154,21 +154,21 @@ fn a_member_brings_so_many_devices() {
     }
     let act = device(&mut logs.topic, "one more");
     assert_eq!(logs.flood(0, "eve", &act, 1), [Added::SetAside]);
-    let put_out = Act::PutOut(DeviceId(logs.topic.key("e1")));
+    let put_out = Act::RemoveDevice(DeviceId(logs.topic.key("e1")));
     logs.say(0, "eve", &put_out);
 }
 
 #[test]
 fn an_admin_may_write_more_also_if_the_log_hears_late_of_the_naming() {
     let mut logs = Logs::new(2, &["bob"]);
-    let added = logs.flood(0, "bob", &Act::Withdraw(None), MEMBER + 10);
+    let added = logs.flood(0, "bob", &Act::Revoke(None), MEMBER + 10);
     assert_eq!(entered(&added), MEMBER - 1);
     // The other log knew that bob is an admin when the same came.
     let admin = Act::Admin(MemberKey(logs.topic.key("bob")));
     let admin = logs.say(1, "owner", &admin);
     let all = lacking(&logs.logs[0], &logs.logs[1]);
     logs.logs[1].add_all(all);
-    let added = logs.flood(1, "bob", &Act::Withdraw(None), 20);
+    let added = logs.flood(1, "bob", &Act::Revoke(None), 20);
     assert_eq!(entered(&added), 20);
     assert!(!logs.logs[0].contains(admin.id()));
     logs.exchange(0, 1);
@@ -209,7 +209,7 @@ fn a_stolen_device_is_put_out_everywhere() {
         let added = logs.flood(at, "stolen", &epoch(), DEVICE + 5);
         assert_eq!(entered(&added), DEVICE);
     }
-    let put_out = Act::PutOut(DeviceId(logs.topic.key("stolen")));
+    let put_out = Act::RemoveDevice(DeviceId(logs.topic.key("stolen")));
     logs.say(1, "bob", &put_out);
     logs.say(1, "bob1", &epoch());
     for at in [0, 2] {
@@ -228,7 +228,7 @@ fn a_stolen_device_is_put_out_everywhere() {
 #[test]
 fn accomplices_gain_little() {
     let mut logs = Logs::new(1, &["eve", "eva"]);
-    let act = Act::Withdraw(None);
+    let act = Act::Revoke(None);
     logs.flood(0, "eve", &act, MEMBER);
     let eve = logs.topic.key("eve");
     let of_eve = |log: &Log| log.statements().filter(|one| one.by().0 == eve).count();
@@ -296,13 +296,13 @@ proptest! {
         for step in steps {
             match step {
                 Step::Say(at, 0) => {
-                    said.insert(logs.say(at, honest[at], &Act::Withdraw(None)).id());
+                    said.insert(logs.say(at, honest[at], &Act::Revoke(None)).id());
                 }
                 Step::Say(at, _) => {
                     said.insert(logs.say(at, devices[at], &epoch()).id());
                 }
                 Step::Flood(at, 0, count) => {
-                    logs.flood(at, "eve", &Act::Withdraw(None), count);
+                    logs.flood(at, "eve", &Act::Revoke(None), count);
                 }
                 Step::Flood(at, by, count) => {
                     logs.flood(at, ["eve1", "eva1"][by - 1], &epoch(), count);

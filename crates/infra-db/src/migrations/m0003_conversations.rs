@@ -7,7 +7,7 @@
 use rusqlite::Connection;
 
 use super::earlier::EarlierEvents;
-use crate::writer::conversation::{Said, note};
+use crate::writer::conversation::{Reference, record};
 
 pub(super) const SQL: &str = "
 -- The thread that an answer belongs to. An answer has 2 in topic_events.is_post once the topic
@@ -73,9 +73,11 @@ const EARLIER: &str = r#"e.kind IN (0, 5, 7)
 pub(super) fn note_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {
-        let said = events.iter().map(|(topic, event)| Said::of(*topic, event));
+        let references = events
+            .iter()
+            .map(|(topic, event)| Reference::of(*topic, event));
         // No answer waits for any of them: all are stored.
-        note(conn, &said.collect::<Vec<_>>(), &[])?;
+        record(conn, &references.collect::<Vec<_>>(), &[])?;
     }
     Ok(())
 }

@@ -7,7 +7,7 @@
 use rusqlite::Connection;
 
 use super::earlier::EarlierEvents;
-use crate::writer::membership::{Fresh, note};
+use crate::writer::membership::{Fresh, record};
 
 pub(super) const SQL: &str = "
 -- When a greater event in the place of this one was written, in milliseconds; null for never, and
@@ -59,7 +59,7 @@ pub(super) fn note_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {
         let fresh = events.iter().map(|(topic, event)| Fresh::of(*topic, event));
-        note(conn, &fresh.collect::<Vec<_>>())?;
+        record(conn, &fresh.collect::<Vec<_>>())?;
     }
     conn.execute_batch(CLOCKS)
 }

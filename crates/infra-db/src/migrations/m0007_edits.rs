@@ -10,7 +10,7 @@ use rusqlite::Connection;
 use super::earlier::EarlierEvents;
 use crate::{
     expiry::INDEX,
-    writer::conversation::{Said, note},
+    writer::conversation::{Reference, record},
 };
 
 /// The table and its index, where `$kind` and `$schema` say whose they are.
@@ -58,8 +58,10 @@ pub(super) fn note_earlier(conn: &Connection) -> rusqlite::Result<()> {
     conn.execute_batch(INDEX)?;
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {
-        let said = events.iter().map(|(topic, event)| Said::of(*topic, event));
-        note(conn, &said.collect::<Vec<_>>(), &[])?;
+        let references = events
+            .iter()
+            .map(|(topic, event)| Reference::of(*topic, event));
+        record(conn, &references.collect::<Vec<_>>(), &[])?;
     }
     conn.execute_batch("INSERT INTO unindexed (topic, id) SELECT topic, id FROM edits")
 }

@@ -6,7 +6,7 @@
 use rusqlite::Connection;
 
 use super::earlier::EarlierEvents;
-use crate::writer::quotes::note;
+use crate::writer::quotes::record;
 
 /// The table and its index, where `$kind` and `$schema` say whose they are.
 macro_rules! quotes {
@@ -43,7 +43,7 @@ pub(super) fn note_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(r#"e.kind = 1 AND e.tags LIKE '%["q",%'"#, conn);
     while let Some(events) = earlier.page()? {
         for (topic, event) in &events {
-            note(conn, *topic, event.order(), event.quote())?;
+            record(conn, *topic, event.order(), event.quote())?;
         }
     }
     Ok(())

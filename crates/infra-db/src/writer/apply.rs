@@ -131,7 +131,7 @@ pub(super) fn all(
             Write::Mute { author, is_muted } => {
                 Written::Changed(reading::set_muted(conn, author, *is_muted)?)
             }
-            Write::Bookmark(note) => Written::Changed(bookmarks::note(conn, note)?),
+            Write::Bookmark(note) => Written::Changed(bookmarks::record(conn, note)?),
             Write::Files(changes) => {
                 files::records::change(conn, changes)?;
                 Written::Done

@@ -12,7 +12,7 @@ const NOTE: &str = "
     WHERE (excluded.at, excluded.is_kept) > (at, is_kept)";
 
 /// Returns whether the note counts now.
-pub(super) fn note(conn: &Connection, note: &BookmarkRecord) -> rusqlite::Result<bool> {
+pub(super) fn record(conn: &Connection, note: &BookmarkRecord) -> rusqlite::Result<bool> {
     let values = params![
         note.topic.0,
         note.post.0,

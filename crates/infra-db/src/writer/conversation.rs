@@ -17,14 +17,14 @@ use crate::{
 };
 
 /// An event that says something.
-pub(crate) struct Said<'a> {
+pub(crate) struct Reference<'a> {
     pub(crate) topic: TopicId,
     pub(crate) author: AuthorId,
     pub(crate) order: EventOrder,
     pub(crate) meaning: Meaning<'a>,
 }
 
-impl<'a> Said<'a> {
+impl<'a> Reference<'a> {
     pub(crate) fn of(topic: TopicId, event: &'a SignedEvent) -> Self {
         Self {
             topic,
@@ -36,19 +36,19 @@ impl<'a> Said<'a> {
 }
 
 /// Notes what new, stored events say. `posts` are all new posts: answers may wait for them.
-pub(crate) fn note(
+pub(crate) fn record(
     conn: &Connection,
-    said: &[Said<'_>],
+    references: &[Reference<'_>],
     posts: &[(TopicId, EventId)],
 ) -> rusqlite::Result<()> {
-    note_answers(conn, said)?;
+    note_answers(conn, references)?;
     gather_answers(conn, posts)?;
-    note_reactions(conn, said)?;
-    for said in said {
-        match &said.meaning {
-            Meaning::Edit { target, .. } => note_edit(conn, said, *target)?,
-            Meaning::Deletion { targets } => note_deletion(conn, said, targets)?,
-            Meaning::Profile(profile) => record_profile(conn, said, profile)?,
+    note_reactions(conn, references)?;
+    for reference in references {
+        match &reference.meaning {
+            Meaning::Edit { target, .. } => note_edit(conn, reference, *target)?,
+            Meaning::Deletion { targets } => note_deletion(conn, reference, targets)?,
+            Meaning::Profile(profile) => record_profile(conn, reference, profile)?,
             _ => {}
         }
     }
@@ -58,31 +58,35 @@ pub(crate) fn note(
 // --- answers ---
 
 /// An answer and the root that it names.
-type Answer<'a> = (&'a Said<'a>, EventId);
+type Answer<'a> = (&'a Reference<'a>, EventId);
 
-fn note_answers(conn: &Connection, said: &[Said<'_>]) -> rusqlite::Result<()> {
+fn note_answers(conn: &Connection, references: &[Reference<'_>]) -> rusqlite::Result<()> {
     let mut topics: BTreeMap<TopicId, Vec<Answer<'_>>> = BTreeMap::new();
-    for said in said {
-        if let Meaning::Post { reply: Some(reply) } = &said.meaning {
+    for reference in references {
+        if let Meaning::Post { reply: Some(reply) } = &reference.meaning {
             topics
-                .entry(said.topic)
+                .entry(reference.topic)
                 .or_default()
-                .push((said, reply.root));
+                .push((reference, reply.root));
         }
     }
     for (topic, answers) in topics {
         let named: BTreeSet<EventId> = answers.iter().map(|(_, root)| *root).collect();
         let mut roots = roots_of(conn, &topic, &named)?;
         // Some may answer others of the group, whichever was written first by its author's clock.
-        roots.extend(answers.iter().map(|(said, root)| (said.order.id, *root)));
+        roots.extend(
+            answers
+                .iter()
+                .map(|(reference, root)| (reference.order.id, *root)),
+        );
         let mut at_last: Vec<(EventId, EventId)> = Vec::new();
-        for (said, named) in &answers {
+        for (reference, named) in &answers {
             let mut root = *named;
             while let Some(upper) = roots.get(&root) {
                 root = *upper;
             }
-            at_last.push((said.order.id, root));
-            let (created_at, ms, id) = place_of(said.order);
+            at_last.push((reference.order.id, root));
+            let (created_at, ms, id) = place_of(reference.order);
             let values = params![topic.0, root.0, created_at, ms, id];
             sql::execute(conn, ANSWER, values)?;
         }
@@ -203,11 +207,11 @@ const REACT: &str = "
         created_at = excluded.created_at, ms = excluded.ms, id = excluded.id
     WHERE (excluded.created_at, excluded.ms, excluded.id) > (created_at, ms, id)";
 
-fn note_reactions(conn: &Connection, said: &[Said<'_>]) -> rusqlite::Result<()> {
-    for said in said {
-        if let Meaning::Reaction { target, content } = said.meaning {
-            let (topic, author) = (said.topic.0, said.author.0);
-            let (created_at, ms, id) = place_of(said.order);
+fn note_reactions(conn: &Connection, references: &[Reference<'_>]) -> rusqlite::Result<()> {
+    for reference in references {
+        if let Meaning::Reaction { target, content } = reference.meaning {
+            let (topic, author) = (reference.topic.0, reference.author.0);
+            let (created_at, ms, id) = place_of(reference.order);
             let values = params![topic, target.0, content, author, created_at, ms, id];
             sql::execute(conn, REACT, values)?;
         }
@@ -221,9 +225,20 @@ const EDIT: &str = "
     INSERT OR IGNORE INTO edits (topic, target, author, created_at, ms, id)
     VALUES (?1, ?2, ?3, ?4, ?5, ?6)";
 
-fn note_edit(conn: &Connection, said: &Said<'_>, target: EventId) -> rusqlite::Result<()> {
-    let (created_at, ms, id) = place_of(said.order);
-    let values = params![said.topic.0, target.0, said.author.0, created_at, ms, id];
+fn note_edit(
+    conn: &Connection,
+    reference: &Reference<'_>,
+    target: EventId,
+) -> rusqlite::Result<()> {
+    let (created_at, ms, id) = place_of(reference.order);
+    let values = params![
+        reference.topic.0,
+        target.0,
+        reference.author.0,
+        created_at,
+        ms,
+        id
+    ];
     sql::execute(conn, EDIT, values)?;
     Ok(())
 }
@@ -233,9 +248,18 @@ const DELETE: &str = "
     SELECT ?1, unhex(wanted.value), ?3, ?4 FROM json_each(?2) wanted WHERE true
     ON CONFLICT (topic, target, author) DO UPDATE SET at = min(at, excluded.at)";
 
-fn note_deletion(conn: &Connection, said: &Said<'_>, targets: &[EventId]) -> rusqlite::Result<()> {
-    let at = to_column(said.order.at().0);
-    let values = params![said.topic.0, ids_column(targets), said.author.0, at];
+fn note_deletion(
+    conn: &Connection,
+    reference: &Reference<'_>,
+    targets: &[EventId],
+) -> rusqlite::Result<()> {
+    let at = to_column(reference.order.at().0);
+    let values = params![
+        reference.topic.0,
+        ids_column(targets),
+        reference.author.0,
+        at
+    ];
     sql::execute(conn, DELETE, values)?;
     Ok(())
 }
@@ -247,9 +271,18 @@ const TELL: &str = "
         at = excluded.at, id = excluded.id, name = excluded.name, about = excluded.about
     WHERE excluded.at > at OR (excluded.at = at AND excluded.id < id)";
 
-fn record_profile(conn: &Connection, said: &Said<'_>, profile: &Profile) -> rusqlite::Result<()> {
-    let (topic, id) = (&said.topic.0, &said.order.id.0);
-    tell(conn, said.author, (topic, said.order.at(), id), profile)
+fn record_profile(
+    conn: &Connection,
+    reference: &Reference<'_>,
+    profile: &Profile,
+) -> rusqlite::Result<()> {
+    let (topic, id) = (&reference.topic.0, &reference.order.id.0);
+    store_profile(
+        conn,
+        reference.author,
+        (topic, reference.order.at(), id),
+        profile,
+    )
 }
 
 /// Notes what this profile's author tells about themselves, before any topic was told.
@@ -259,10 +292,10 @@ pub(super) fn note_own_profile(
     profile: &Profile,
     at: UnixMs,
 ) -> rusqlite::Result<()> {
-    tell(conn, author, (&[], at, &[]), profile)
+    store_profile(conn, author, (&[], at, &[]), profile)
 }
 
-fn tell(
+fn store_profile(
     conn: &Connection,
     author: AuthorId,
     (topic, at, id): (&[u8], UnixMs, &[u8]),

@@ -77,7 +77,7 @@ pub(super) struct Lost {
 
 /// Notes new writes. Returns who lost to whom: of each that is new, and of each that one of them
 /// comes next after. Those before it in rank have lost to others already.
-pub(super) fn note(
+pub(super) fn record(
     conn: &Connection,
     topic: TopicId,
     written: &[&Written],

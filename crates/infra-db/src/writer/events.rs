@@ -64,13 +64,13 @@ pub(super) fn insert(
     let bytes = insert_events(conn, &fresh)?;
     insert_own(conn, &fresh)?;
     let gains = reading::note_new(conn, &fresh, &bytes)?;
-    file_uses::note(conn, &fresh)?;
+    file_uses::record(conn, &fresh)?;
     let arrivals = fresh
         .iter()
         .map(|c| (c.topic, c.event.author(), c.received_at));
-    first_seen::note(conn, arrivals)?;
+    first_seen::record(conn, arrivals)?;
     let members = fresh.iter().map(|c| Fresh::of_verified(c.topic, c.event));
-    let changes = membership::note(conn, &members.collect::<Vec<_>>())?;
+    let changes = membership::record(conn, &members.collect::<Vec<_>>())?;
     sizes::note_current(conn, &changes)?;
     // Of a peer's events, none behind the horizon is taken.
     for new in fresh.iter().filter(|c| c.is_promised) {

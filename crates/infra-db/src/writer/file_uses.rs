@@ -51,7 +51,7 @@ const INSERT_PHOTO: &str = "
 pub(super) const QUERIES: &[&str] = &[DELETE_USES, DELETE_PHOTOS, MARK_EDITED, HISTORY];
 
 /// Notes new events. The tables `deletions` and `edits` must have them already.
-pub(super) fn note(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Result<()> {
+pub(super) fn record(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Result<()> {
     for Candidate { topic, event, .. } in fresh {
         // The kind first: what every other event means would be read for nothing.
         let has_targets = is_deletion(event.kind()) || event.kind() == EDIT_KIND;

@@ -81,7 +81,7 @@ impl Fresh {
 }
 
 /// Notes new, stored events; returns how the sets changed.
-pub(crate) fn note(conn: &Connection, fresh: &[Fresh]) -> rusqlite::Result<Vec<Change>> {
+pub(crate) fn record(conn: &Connection, fresh: &[Fresh]) -> rusqlite::Result<Vec<Change>> {
     let mut noting = Noting {
         conn,
         members: BTreeMap::new(),
@@ -254,7 +254,7 @@ impl Noting<'_> {
             }
         }
         for (topic, written) in topics {
-            for Lost { rank, by, member } in entries::note(self.conn, topic, &written)? {
+            for Lost { rank, by, member } in entries::record(self.conn, topic, &written)? {
                 let order = entries::order(rank);
                 if let Some(member) = member {
                     self.read.insert((topic, order.id), member);

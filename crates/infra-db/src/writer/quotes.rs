@@ -10,7 +10,7 @@ const NOTE: &str = "
     VALUES (?1, ?2, ?3, ?4, ?5, ?6)";
 
 /// Notes a post if it quotes another one and names its author.
-pub(crate) fn note(
+pub(crate) fn record(
     conn: &Connection,
     topic: TopicId,
     order: EventOrder,

@@ -14,7 +14,7 @@ use kukuri_domain::{
 use rusqlite::{Connection, Row, params};
 
 use super::{
-    conversation::{self, Said},
+    conversation::{self, Reference},
     events::Candidate,
     membership::time,
     quotes,
@@ -83,7 +83,7 @@ pub(super) fn note_new(
     insert_author_posts(conn, &posts)?;
     insert_unindexed(conn, fresh)?;
     for post in &posts {
-        quotes::note(conn, post.topic, post.event.order(), post.event.quote())?;
+        quotes::record(conn, post.topic, post.event.order(), post.event.quote())?;
     }
     note_said(conn, fresh, &posts)?;
     let mut marks: BTreeMap<TopicId, Mark> = BTreeMap::new();
@@ -138,25 +138,25 @@ fn note_said(
     fresh: &[&Candidate<'_>],
     posts: &[&&Candidate<'_>],
 ) -> rusqlite::Result<()> {
-    let said = fresh.iter().map(|new| Said {
+    let references = fresh.iter().map(|new| Reference {
         topic: new.topic,
         author: new.event.author(),
         order: new.event.order(),
         meaning: new.event.meaning(),
     });
-    let says_something = |said: &Said<'_>| {
+    let says_something = |reference: &Reference<'_>| {
         use Meaning::{Endpoint, Other, Post};
         !matches!(
-            said.meaning,
+            reference.meaning,
             Post { reply: None } | Endpoint(_) | Meaning::Entry(_) | Meaning::Invitation(_) | Other
         )
     };
-    let said: Vec<Said<'_>> = said.filter(says_something).collect();
+    let references: Vec<Reference<'_>> = references.filter(says_something).collect();
     let posts: Vec<_> = posts.iter().map(|c| (c.topic, c.event.id())).collect();
-    if said.is_empty() && posts.is_empty() {
+    if references.is_empty() && posts.is_empty() {
         return Ok(());
     }
-    conversation::note(conn, &said, &posts)
+    conversation::record(conn, &references, &posts)
 }
 
 const GAIN: &str = "

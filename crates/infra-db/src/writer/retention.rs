@@ -112,7 +112,7 @@ impl Retention {
     }
 
     /// The recent events of topics take this much now.
-    pub(super) fn note(&mut self, totals: impl IntoIterator<Item = (TopicId, u64)>, now: UnixMs) {
+    pub(super) fn record(&mut self, totals: impl IntoIterator<Item = (TopicId, u64)>, now: UnixMs) {
         self.quiet.retain(|(_, until)| *until > now.0);
         self.is_expiry_due |= now >= self.next_expiry_at;
         for (topic, bytes) in totals {
@@ -161,7 +161,7 @@ impl Retention {
         self.work = next.map(|step| (topic, step));
         if self.work.is_none() {
             // It may have grown meanwhile, or what went was not enough.
-            self.note([(topic, totals(conn, topic)?.recent_bytes)], now);
+            self.record([(topic, totals(conn, topic)?.recent_bytes)], now);
         }
         Ok(outcome)
     }

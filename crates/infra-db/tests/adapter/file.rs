@@ -63,7 +63,7 @@ async fn everything_is_there_after_a_restart() {
         db.unsent(TOPIC, 10).await.expect("unsent")[0].event.id(),
         ids[1]
     );
-    assert_eq!(db.joined().await.expect("joined"), [topic]);
+    assert_eq!(db.list_joined().await.expect("joined"), [topic]);
     assert_eq!(db.known_peers(TOPIC, 10).await.expect("known_peers"), known);
     assert_eq!(db.dht_nodes().await.expect("dht_nodes"), ["127.0.0.1:1"]);
     let held = db
@@ -155,7 +155,7 @@ async fn what_was_handed_over_before_closing_is_committed() {
     for commit in commits {
         assert!(commit.expect("handed over in time")[0].is_new);
     }
-    assert!(matches!(db.joined().await, Err(StoreError::Closed)));
+    assert!(matches!(db.list_joined().await, Err(StoreError::Closed)));
     assert!(matches!(db.leave(TOPIC).await, Err(StoreError::Closed)));
     let db = open(home.path()).await.expect("opens again");
     assert_eq!(count(&db).await, 200);

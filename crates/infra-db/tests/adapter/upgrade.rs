@@ -170,7 +170,7 @@ async fn what_the_fixtures_hold(db: &Database) {
     let summary = db.summary(TOPIC, author).await.expect("summary");
     assert_eq!((summary.events, summary.posts, summary.unread), (7, 7, 4));
     assert_eq!(summary.last_post_at, Some(UnixMs(NOW.0 + 6_000)));
-    let joined = db.joined().await.expect("joined");
+    let joined = db.list_joined().await.expect("joined");
     let names: Vec<&str> = joined.iter().map(|topic| topic.name.as_str()).collect();
     assert_eq!(names, ["lobby", "天気"]);
     let known = db.known_peers(TOPIC, 10).await.expect("known_peers");

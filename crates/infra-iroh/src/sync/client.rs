@@ -104,7 +104,7 @@ impl SyncClient {
             SyncFrame::Welcome(welcome)
                 if self.handshake.is_proved(keys, peer, &hello, &welcome) =>
             {
-                self.clocks.note(peer, welcome.clock, now);
+                self.clocks.record(peer, welcome.clock, now);
             }
             SyncFrame::Welcome(_) => {
                 return Err(ExchangeError::Broken("it did not prove the topic's key"));

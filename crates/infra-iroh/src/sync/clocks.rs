@@ -19,7 +19,7 @@ pub(crate) struct PeerClocks(Arc<Mutex<HashMap<PeerId, i64>>>);
 impl PeerClocks {
     /// Notes what a peer's clock said at our `now`, and returns how far ahead of ours it is in
     /// milliseconds.
-    pub(crate) fn note(&self, peer: PeerId, clock: UnixMs, now: UnixMs) -> i64 {
+    pub(crate) fn record(&self, peer: PeerId, clock: UnixMs, now: UnixMs) -> i64 {
         let ahead = i64::try_from(clock.0.saturating_sub(now.0)).unwrap_or(i64::MAX);
         let behind = i64::try_from(now.0.saturating_sub(clock.0)).unwrap_or(i64::MAX);
         let skew_ms = ahead - behind;
@@ -52,7 +52,7 @@ mod tests {
         assert_eq!(clocks.skew_ms(&peer), None);
         let now = UnixMs(1_000_000);
         for (clock, expected) in [(1_000_250, 250), (999_000, -1_000), (u64::MAX, i64::MAX)] {
-            assert_eq!(clocks.note(peer, UnixMs(clock), now), expected);
+            assert_eq!(clocks.record(peer, UnixMs(clock), now), expected);
             assert_eq!(clocks.skew_ms(&peer), Some(expected));
         }
     }

@@ -97,7 +97,7 @@ impl Service for Inner {
             let refused = SyncFrame::Refuse(RefuseReason::UnknownTopic);
             return write(stream, &refused).await;
         };
-        let clock_skew_ms = self.clocks.note(peer, hello.clock, now);
+        let clock_skew_ms = self.clocks.record(peer, hello.clock, now);
         let welcome = SyncFrame::Welcome(self.handshake.welcome(&topic.keys, peer, &hello, now));
         write(stream, &welcome).await?;
         let request = match read(stream).await? {

@@ -208,7 +208,7 @@ impl Shared {
         match incoming {
             Incoming::Event(params) => {
                 if let Some(subscriber) = waiting.subscribers.get(&params.subscription) {
-                    subscriber.tell(params.event);
+                    subscriber.notify(params.event);
                 }
             }
             Incoming::Answer { id: None, result } => {
@@ -256,7 +256,7 @@ impl Asked {
 }
 
 impl Subscriber {
-    fn tell(&self, event: NodeEvent) {
+    fn notify(&self, event: NodeEvent) {
         if self.events.try_send(event).is_err() {
             self.has_lagged.store(true, Ordering::Release);
         }

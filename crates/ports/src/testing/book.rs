@@ -185,7 +185,7 @@ impl TopicBook for MemoryBook {
         Ok(joined.cloned())
     }
 
-    async fn joined(&self) -> Result<Vec<JoinedTopic>, StoreError> {
+    async fn list_joined(&self) -> Result<Vec<JoinedTopic>, StoreError> {
         let mut state = self.state();
         state.listed += 1;
         let mut topics = state.topics.clone();

@@ -386,7 +386,7 @@ async fn forward_call(
 }
 
 impl State {
-    fn note(&mut self, peer: PeerId, request: Request) {
+    fn record(&mut self, peer: PeerId, request: Request) {
         if self.records_requests {
             self.nodes.entry(peer).or_default().requests.push(request);
         }
@@ -440,7 +440,7 @@ impl State {
         let Some(member) = self.members.remove(&(topic, peer)) else {
             return;
         };
-        self.note(peer, Request::Leave(topic));
+        self.record(peer, Request::Leave(topic));
         for other in member.neighbours {
             if let Some(left) = self.members.get_mut(&(topic, other))
                 && left.neighbours.remove(&peer)
@@ -548,7 +548,7 @@ impl FakeNetwork {
             true => Request::BroadcastNeighbours(topic, payload.clone()),
             false => Request::Broadcast(topic, payload.clone()),
         };
-        state.note(self.peer, request);
+        state.record(self.peer, request);
         if state.loses_messages {
             return Ok(());
         }
@@ -601,7 +601,7 @@ impl TopicNetwork for FakeNetwork {
             return Err(NetworkError::Closed);
         }
         state.leave(topic.swarm, self.peer);
-        state.note(self.peer, Request::Join(topic.swarm));
+        state.record(self.peer, Request::Join(topic.swarm));
         let (sender, events) = mpsc::channel(state.channel_capacity);
         state.next_membership += 1;
         let membership = state.next_membership;
@@ -650,7 +650,7 @@ impl TopicNetwork for FakeNetwork {
             let mut state = self.hub.lock();
             self.check(&state, topic)?;
             let addresses = addresses.clone();
-            state.note(
+            state.record(
                 self.peer,
                 Request::Dial {
                     topic,
@@ -698,7 +698,7 @@ impl TopicNetwork for FakeNetwork {
             let mut state = self.hub.lock();
             self.check(&state, topic)?;
             let request = request.clone();
-            state.note(
+            state.record(
                 self.peer,
                 Request::Call {
                     topic,
@@ -785,11 +785,11 @@ impl TopicNetwork for FakeNetwork {
 
     fn remember(&self, peer: PeerId, addresses: Vec<PeerAddress>) {
         let remembered = Request::Remember { peer, addresses };
-        self.hub.lock().note(self.peer, remembered);
+        self.hub.lock().record(self.peer, remembered);
     }
 
     async fn renew(&self) {
-        self.hub.lock().note(self.peer, Request::Renew);
+        self.hub.lock().record(self.peer, Request::Renew);
     }
 
     async fn shutdown(&self) {

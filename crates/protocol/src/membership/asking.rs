@@ -62,7 +62,7 @@ impl Membership {
                 // A member who tells this device that it is out answers a `Show` too, and takes nothing.
                 match about {
                     About::Log => self.told(peer, ask),
-                    _ => self.telling.hurry(peer, now),
+                    _ => self.outbox.hurry(peer, now),
                 }
                 self.compared(peer, now);
             }

@@ -1,7 +1,7 @@
 //! Withdrawing invites that are used up.
 //!
 //! Owns when. The inviter's first device does it at once, those of other admins a day later. A
-//! `Withdraw` shuts out every newcomer whom it does not know. So this must never write one before the
+//! `Revoke` shuts out every newcomer whom it does not know. So this must never write one before the
 //! device has caught up with the others, nor for an invite that has ended: members refuse that by the
 //! clock.
 
@@ -55,7 +55,7 @@ impl Membership {
         let due: Vec<EventId> = due.map(|(id, _)| id).collect();
         for id in due {
             let is_open = self.is_open(id, now);
-            let withdraw = Act::Withdraw(Some(id));
+            let withdraw = Act::Revoke(Some(id));
             // Who has written too much to close it leaves that to others.
             if is_open && self.write_as_member(&withdraw, None, now).is_ok() {
                 self.look_anew();
@@ -75,7 +75,7 @@ impl Membership {
             let is_due = self.admin().is_some() && !self.is_open(id, now);
             if is_due
                 && self
-                    .write_as_member(&Act::Withdraw(Some(id)), None, now)
+                    .write_as_member(&Act::Revoke(Some(id)), None, now)
                     .is_ok()
             {
                 self.look_anew();

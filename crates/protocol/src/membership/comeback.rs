@@ -68,7 +68,7 @@ impl Membership {
         if self.member_key() != Some(member) {
             return self.cancel_comeback();
         }
-        let must_wait = self.telling.is_unheard(naming) && self.others_places().next().is_some();
+        let must_wait = self.outbox.is_unheard(naming) && self.others_places().next().is_some();
         if must_wait || self.owner.is_none() {
             return;
         }
@@ -83,7 +83,7 @@ impl Membership {
 
     fn remove_old_keys(&mut self, new: MemberKey, now: Now) -> Result<(), Refused> {
         if !self.state.open_invites.is_empty() {
-            let id = self.write_as(new, &Act::Withdraw(None), None, now)?;
+            let id = self.write_as(new, &Act::Revoke(None), None, now)?;
             self.await_hearing(id);
         }
         let keys = self.state.members.keys().copied();

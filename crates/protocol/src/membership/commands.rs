@@ -19,7 +19,7 @@ impl Membership {
         // A command that will be refused does not wait.
         match command {
             _ if !self.is_in() => self.execute(token, command, now),
-            Command::Withdraw { invite, since } if self.check_withdrawal(invite, since).is_ok() => {
+            Command::Revoke { invite, since } if self.check_withdrawal(invite, since).is_ok() => {
                 self.refresh_before(token, command, None, now);
             }
             Command::Remove { person, since } if self.plan_removal(person, since).is_ok() => {
@@ -55,11 +55,11 @@ impl Membership {
             _ if !self.is_in() => Err(Refused::NotAMember),
             Command::Rotate => Err(Refused::NotAMember),
             Command::Invite { once, until } => self.invite(once, until, now).map(Done::Invited),
-            Command::Withdraw { invite, since } => self.withdraw(invite, since, now),
+            Command::Revoke { invite, since } => self.withdraw(invite, since, now),
             Command::Remove { person, since } => self.remove(person, since, now),
             Command::NameAdmin(person) => self.name_admin(person, now),
             Command::AddDevice { device, endpoint } => self.add_device(device, endpoint, now),
-            Command::PutOut(device) => self.put_out(device, now),
+            Command::RemoveDevice(device) => self.put_out(device, now),
             Command::ReportLoss(device) => self.report_loss(device, now),
             Command::CopyOwnerKey | Command::ForgetOwnerKey => Err(Refused::NotTheOwner),
             Command::TakeOwnerKey(key) => self.take_owner_key(key.secret),
@@ -128,7 +128,7 @@ impl Membership {
     ) -> Result<Done, Refused> {
         self.check_withdrawal(invite, since)?;
         let parents = since.as_ref().map(std::slice::from_ref);
-        let id = self.write_as_member(&Act::Withdraw(invite), parents, now)?;
+        let id = self.write_as_member(&Act::Revoke(invite), parents, now)?;
         self.await_hearing(id);
         self.look_anew();
         Ok(Done::Stored)
@@ -182,7 +182,7 @@ impl Membership {
             self.look_anew();
         }
         if self.admin().is_some() {
-            self.write_as_member(&Act::Withdraw(None), None, now)?;
+            self.write_as_member(&Act::Revoke(None), None, now)?;
         }
         let parents = since.as_ref().map(std::slice::from_ref);
         for key in keys {

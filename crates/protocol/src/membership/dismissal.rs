@@ -1,4 +1,4 @@
-//! Telling a device that it is out.
+//! Outbox a device that it is out.
 //!
 //! A device that was offline when it lost its place shows its log. It gets the statement that ended
 //! the place, and what that knows. Must never give a later statement, and never take one in return.
@@ -91,7 +91,7 @@ impl Membership {
             .find(|one| matches!(one.act(), Act::Invite { key: of, .. } if *of == key))
             .filter(|_| !self.state.members.contains_key(&member));
         let endings = log.statements().filter(|one| match (one.act(), invite) {
-            (Act::PutOut(out), _) if one.by().0 == member.0 => {
+            (Act::RemoveDevice(out), _) if one.by().0 == member.0 => {
                 *out == device || departures.get(&member) == Some(&one.id())
             }
             _ if !self.state.takings.contains(&one.id()) => false,
@@ -100,7 +100,7 @@ impl Membership {
             (Act::Remove(removed), Some(invite)) if removed.0 == invite.by().0 => {
                 !log.history(one.id()).contains(&invite.id())
             }
-            (Act::Withdraw(which), Some(invite)) if which.is_none_or(|id| id == invite.id()) => {
+            (Act::Revoke(which), Some(invite)) if which.is_none_or(|id| id == invite.id()) => {
                 let history = log.history(one.id());
                 history.contains(&invite.id()) && !history.contains(&join)
             }

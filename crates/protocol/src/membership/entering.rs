@@ -84,7 +84,7 @@ struct Wait {
     /// A member refused the log of this device, which believes that it is in.
     is_doubted: bool,
     /// The log gave this device a place and knew the invite before the wait, and no member has confirmed
-    /// that. A device that left without a member key has not seen the `PutOut` that followed.
+    /// that. A device that left without a member key has not seen the `RemoveDevice` that followed.
     may_be_stale: bool,
 }
 

@@ -46,7 +46,7 @@ pub enum Command {
         until: u64,
     },
     /// To close one invite, or all.
-    Withdraw {
+    Revoke {
         /// Which.
         invite: Option<EventId>,
         /// Shut out who came by it after this statement, too.
@@ -72,8 +72,8 @@ pub enum Command {
         endpoint: PeerId,
     },
     /// To put out one of the own devices, with every member key here that gives it a place.
-    PutOut(DeviceId),
-    /// To write a `PutOut` for a lost device that has no place by the signing key. It ends no place, and
+    RemoveDevice(DeviceId),
+    /// To write a `RemoveDevice` for a lost device that has no place by the signing key. It ends no place, and
     /// only tells the person's other devices.
     ReportLoss(DeviceId),
     /// To have the owner key, for a file. Answered by [`Done::OwnerKey`].

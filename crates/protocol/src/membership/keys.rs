@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use kukuri_domain::{
     DeviceId, Now, PeerId,
     limits::MEMBER_DEVICES_AT_ONCE_MAX,
-    roster::{Act, Log, MemberKey, MemberSecret, Place},
+    roster::{Act, Log, MemberDevice, MemberKey, MemberSecret},
 };
 use kukuri_ports::GroupSecretName;
 
@@ -48,7 +48,7 @@ impl Membership {
     }
 
     /// The places that the keys on this device can end.
-    pub(super) fn places_by_held_keys(&self) -> Vec<Place> {
+    pub(super) fn places_by_held_keys(&self) -> Vec<MemberDevice> {
         let held = self.member_keys();
         let places = self.state.places.iter().copied();
         places
@@ -92,7 +92,7 @@ impl Membership {
         now: Now,
     ) -> Result<Done, Refused> {
         let member = self.member_key().ok_or(Refused::NotTheFirstDevice)?;
-        let place = Place {
+        let place = MemberDevice {
             member,
             device,
             endpoint,
@@ -140,19 +140,19 @@ impl Membership {
     pub(super) fn report_loss(&mut self, device: DeviceId, now: Now) -> Result<Done, Refused> {
         let member = self.member_key().ok_or(Refused::NotTheFirstDevice)?;
         if !self.has_put_out(member, device) {
-            self.write_as(member, &Act::PutOut(device), None, now)?;
+            self.write_as(member, &Act::RemoveDevice(device), None, now)?;
             self.look_anew();
         }
         Ok(Done::Stored)
     }
 
-    /// Writes a `PutOut` for each of these places, and returns how many it wrote. A key whose quota is
+    /// Writes a `RemoveDevice` for each of these places, and returns how many it wrote. A key whose quota is
     /// used up does not stop the others.
-    pub(super) fn end_places(&mut self, places: &[Place], now: Now) -> usize {
+    pub(super) fn end_places(&mut self, places: &[MemberDevice], now: Now) -> usize {
         let places = places.iter().map(|place| (place.member, place.device));
         let mut written = 0;
         for (member, device) in places.collect::<BTreeSet<_>>() {
-            match self.write_as(member, &Act::PutOut(device), None, now) {
+            match self.write_as(member, &Act::RemoveDevice(device), None, now) {
                 Ok(id) => {
                     self.await_hearing(id);
                     written += 1;
@@ -165,7 +165,7 @@ impl Membership {
 
     pub(super) fn has_put_out(&self, member: MemberKey, device: DeviceId) -> bool {
         let mut statements = self.log.iter().flat_map(Log::statements);
-        statements.any(|one| one.by().0 == member.0 && *one.act() == Act::PutOut(device))
+        statements.any(|one| one.by().0 == member.0 && *one.act() == Act::RemoveDevice(device))
     }
 
     fn devices_of(&self, member: MemberKey) -> BTreeSet<DeviceId> {

@@ -1,6 +1,6 @@
 //! Comparing logs before a command that withdraws invites.
 //!
-//! A `Withdraw` shuts out every newcomer whose `Join` it does not know, so the command waits until
+//! A `Revoke` shuts out every newcomer whose `Join` it does not know, so the command waits until
 //! another member has given its log. Must never hold a command for longer than [`WAIT_MS_MAX`]: a
 //! removal has to work while everybody else is offline.
 

@@ -23,7 +23,7 @@ pub(super) struct Deliveries {
 
 impl Deliveries {
     /// A post came by gossip.
-    pub(super) fn note(&mut self, written_at: UnixMs, now: UnixMs) {
+    pub(super) fn record(&mut self, written_at: UnixMs, now: UnixMs) {
         self.count += 1;
         if self.latest.len() == REMEMBERED_MAX {
             self.latest.pop_front();
@@ -65,7 +65,7 @@ mod tests {
         let mut deliveries = Deliveries::default();
         assert_eq!(deliveries.within(50), None);
         for took_ms in 1..=200 {
-            deliveries.note(UnixMs(1_000), UnixMs(1_000 + took_ms));
+            deliveries.record(UnixMs(1_000), UnixMs(1_000 + took_ms));
         }
         assert_eq!(deliveries.count, 200);
         assert_eq!(deliveries.latest.len(), REMEMBERED_MAX);
@@ -74,7 +74,7 @@ mod tests {
         assert_eq!(deliveries.within(95), Some(196));
         assert_eq!(deliveries.within(100), Some(200));
         // The author's clock is ahead.
-        deliveries.note(UnixMs(5_000), UnixMs(1_000));
+        deliveries.record(UnixMs(5_000), UnixMs(1_000));
         assert_eq!(deliveries.latest.back(), Some(&0));
     }
 }

@@ -187,7 +187,7 @@ impl Session {
             Meaning::Post { reply } => {
                 let changed = reply.map(|Reply { root, parent }| [root, parent]);
                 if arrival == Arrival::Live {
-                    self.deliveries.note(event.order().at(), now.unix);
+                    self.deliveries.record(event.order().at(), now.unix);
                 }
                 // What it quotes is to be read.
                 let quoting = event.quote().map(|_| event.id());

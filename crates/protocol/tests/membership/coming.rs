@@ -61,7 +61,7 @@ fn who_cannot_come_is_told_why() {
     assert_eq!(refused(&mut world, 2, &used), is_used);
 
     let unused = world.invite(0, true);
-    let withdraw = Command::Withdraw {
+    let withdraw = Command::Revoke {
         invite: None,
         since: None,
     };

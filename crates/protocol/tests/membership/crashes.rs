@@ -18,7 +18,7 @@ fn a_crash_leaves_the_old_or_the_new_state() {
             let who = world.rng.random_range(0..2);
             let command = match world.rng.random_range(0..3) {
                 0 => Command::Rotate,
-                1 => Command::Withdraw {
+                1 => Command::Revoke {
                     invite: None,
                     since: None,
                 },

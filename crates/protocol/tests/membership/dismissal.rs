@@ -51,7 +51,7 @@ fn a_device_that_was_put_out_learns_nothing_by_a_later_removal() {
     let mut world = World::with_members(1, 2);
     let phone = world.device_of(1);
     world.bring(1, phone);
-    let put_out = Command::PutOut(world.nodes[phone].me.device);
+    let put_out = Command::RemoveDevice(world.nodes[phone].me.device);
     world.crash(phone);
     assert_eq!(world.command(1, put_out), Ok(Done::Stored));
     world.run_for(10_000);
@@ -80,11 +80,7 @@ fn a_newcomer_whom_a_withdrawal_shut_out_is_told() {
     world.run_until("it is in", 30_000, |world| world.is_one([1, 2]));
     world.crash(2);
     let (invite, since) = (None, None);
-    assert!(
-        world
-            .command(0, Command::Withdraw { invite, since })
-            .is_ok()
-    );
+    assert!(world.command(0, Command::Revoke { invite, since }).is_ok());
     world.cut([0], 0);
     world.run_until("it is out", 90_000, |world| !world.sees(1, 2));
     world.start(2);
@@ -96,11 +92,7 @@ fn a_withdrawn_ticket_fetches_no_log() {
     let mut world = founded(1);
     let ticket = world.invite(0, false);
     let (invite, since) = (None, None);
-    assert!(
-        world
-            .command(0, Command::Withdraw { invite, since })
-            .is_ok()
-    );
+    assert!(world.command(0, Command::Revoke { invite, since }).is_ok());
     let ask = world.probe(1, 0, Question::Show(vec![join(1, &ticket)]));
     world.run_for(5_000);
     assert_eq!(

@@ -66,7 +66,7 @@ fn assert_newcomer_stays(world: &mut World, nodes: &[usize]) {
 fn withdrawals(world: &World, node: usize) -> usize {
     let statements = world.machine(node).log().expect("a log").statements();
     statements
-        .filter(|one| matches!(one.act(), Act::Withdraw(_)))
+        .filter(|one| matches!(one.act(), Act::Revoke(_)))
         .count()
 }
 
@@ -138,7 +138,7 @@ fn a_removal_or_withdrawal_right_after_the_start_keeps_the_newcomer() {
     let person = node(OTHER).me.person;
     for command in [
         Command::Remove { person, since },
-        Command::Withdraw { invite, since },
+        Command::Revoke { invite, since },
     ] {
         let mut world = topic();
         let ticket = ticket(&mut world, false);

@@ -53,7 +53,7 @@ fn talk_goes_on_during_a_flood() {
         let parents = world.machine(node).log().expect("it is in").parents();
         let epochs = flood(&world, &device, &epochs, &parents, first);
         world.hear(EVE, node, epochs);
-        let withdraw = flood(&world, &eve, &Act::Withdraw(None), &[joined.id()], first);
+        let withdraw = flood(&world, &eve, &Act::Revoke(None), &[joined.id()], first);
         world.hear(EVE, node, withdraw);
     }
     world.run_for(1_000);
@@ -106,7 +106,7 @@ fn device(n: usize) -> Act {
     }
 }
 
-/// Each `PutOut` ends the epoch. The members have the next one before Eve writes again.
+/// Each `RemoveDevice` ends the epoch. The members have the next one before Eve writes again.
 #[test]
 fn talk_goes_on_between_put_outs() {
     let (mut world, ticket) = with_eve(1);
@@ -114,7 +114,7 @@ fn talk_goes_on_between_put_outs() {
     for round in 0..20 {
         let before = world.nodes[0].sends_in;
         eve_writes(&mut world, &device(100 + round));
-        eve_writes(&mut world, &Act::PutOut(me(100 + round).device));
+        eve_writes(&mut world, &Act::RemoveDevice(me(100 + round).device));
         if round == 10 {
             world.accept(3, &ticket);
         }
@@ -127,12 +127,12 @@ fn talk_goes_on_between_put_outs() {
     }
 }
 
-/// Posts wait while `PutOut`s come faster than epochs. Eve's quota ends that, although she goes on.
+/// Posts wait while `RemoveDevice`s come faster than epochs. Eve's quota ends that, although she goes on.
 #[test]
 fn a_quota_ends_a_flood_of_put_outs() {
     let (mut world, ticket) = with_eve(2);
     eve_writes(&mut world, &device(100));
-    let put_out = Act::PutOut(me(100).device);
+    let put_out = Act::RemoveDevice(me(100).device);
     world.accept(3, &ticket);
     for second in 0..MEMBER_STATEMENTS_MAX + 40 {
         eve_writes(&mut world, &put_out);
@@ -150,7 +150,7 @@ fn a_quota_ends_a_flood_of_put_outs() {
 #[test]
 fn new_endpoint_ids_keep_no_newcomer_out() {
     let (mut world, closed) = with_eve(3);
-    let withdraw = Command::Withdraw {
+    let withdraw = Command::Revoke {
         invite: None,
         since: None,
     };

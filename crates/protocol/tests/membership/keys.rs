@@ -39,14 +39,14 @@ fn two_keys() -> World {
 #[test]
 fn putting_out_a_device_uses_every_key() {
     let mut world = two_keys();
-    let put_out = Command::PutOut(world.nodes[PHONE].me.device);
+    let put_out = Command::RemoveDevice(world.nodes[PHONE].me.device);
     assert_eq!(world.command(LAPTOP, put_out.clone()), Ok(Done::Stored));
     world.run_until("the phone is out", 30_000, |world| {
         world.is_one([0, LAPTOP]) && !world.sees(0, PHONE)
     });
     assert_eq!(world.command(LAPTOP, put_out), Err(Refused::NoSuchThing));
     // Neither key may lose its last device by this command.
-    let itself = Command::PutOut(world.nodes[LAPTOP].me.device);
+    let itself = Command::RemoveDevice(world.nodes[LAPTOP].me.device);
     assert_eq!(world.command(LAPTOP, itself), Err(Refused::NoSuchThing));
     assert!(world.departed(0).is_empty());
 }
@@ -104,7 +104,7 @@ fn a_restore_without_room_for_a_device_still_puts_out_the_lost_one() {
                 .command(LAPTOP, Command::AddDevice { device, endpoint })
                 .is_ok()
         );
-        assert!(world.command(LAPTOP, Command::PutOut(device)).is_ok());
+        assert!(world.command(LAPTOP, Command::RemoveDevice(device)).is_ok());
     }
     let new = world.device_of(LAPTOP);
     let (backup, random) = (world.backup(LAPTOP), SecretBytes::new([1; 32]));

@@ -89,7 +89,7 @@ fn a_device_that_is_out_leaves_only_for_itself() {
         panic!("the laptop has the key");
     };
     assert!(world.command(phone, Command::TakeMemberKey(key)).is_ok());
-    let put_out = Command::PutOut(world.nodes[phone].me.device);
+    let put_out = Command::RemoveDevice(world.nodes[phone].me.device);
     assert_eq!(world.command(1, put_out), Ok(Done::Stored));
     world.run_until("it is out", 30_000, |world| !world.is_in(phone));
     assert_eq!(world.command(phone, Command::Leave), Ok(Done::Stored));

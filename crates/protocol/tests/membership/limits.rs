@@ -110,7 +110,7 @@ fn a_hundred_and_twenty_eight_invites_are_open_at_once() {
     };
     assert_eq!(world.command(0, another.clone()), Err(Refused::Full));
     let invite = world.machine(0).state().open_invites.first().copied();
-    let withdraw = Command::Withdraw {
+    let withdraw = Command::Revoke {
         invite,
         since: None,
     };
@@ -130,7 +130,7 @@ fn a_member_has_sixteen_devices_at_once() {
     }
     assert_eq!(world.command(0, add(16)), Err(Refused::Full));
     assert_eq!(
-        world.command(0, Command::PutOut(me(1).device)),
+        world.command(0, Command::RemoveDevice(me(1).device)),
         Ok(Done::Stored)
     );
     assert_eq!(world.command(0, add(16)), Ok(Done::Stored));

@@ -48,7 +48,7 @@ fn the_new_device_comes_before_the_old_one_goes() {
     let (device, endpoint) = (world.nodes[1].me.device, world.nodes[1].me.endpoint);
     let expected = [
         Act::Device { device, endpoint },
-        Act::PutOut(world.nodes[0].me.device),
+        Act::RemoveDevice(world.nodes[0].me.device),
     ];
     assert_eq!(new[..2], [&expected[0], &expected[1]]);
     assert!(world.is_in(1));

@@ -22,11 +22,7 @@ fn invite_for_a_day(world: &mut World) -> Ticket {
 
 fn withdraw_all(world: &mut World) {
     let (invite, since) = (None, None);
-    assert!(
-        world
-            .command(0, Command::Withdraw { invite, since })
-            .is_ok()
-    );
+    assert!(world.command(0, Command::Revoke { invite, since }).is_ok());
 }
 
 fn ending(ticket: &Ticket) -> EndingInvite {

@@ -53,7 +53,7 @@ impl OwnPosts {
     }
 
     /// A post came further; `is_shown` when the screen says so already.
-    pub(super) fn note(&mut self, id: EventId, delivery: Delivery, is_shown: bool, now: Instant) {
+    pub(super) fn record(&mut self, id: EventId, delivery: Delivery, is_shown: bool, now: Instant) {
         let Some(post) = self.posts.get_mut(&id) else {
             return;
         };
@@ -160,15 +160,15 @@ mod tests {
         let now = Instant::now();
         let mut own = OwnPosts::default();
         own.add(event(1), state(2, 0));
-        own.note(event(1).id(), state(2, 1), false, now);
-        own.note(event(1).id(), state(2, 2), false, now);
+        own.record(event(1).id(), state(2, 1), false, now);
+        own.record(event(1).id(), state(2, 2), false, now);
         assert_eq!(own.next_settled(), Some(now + SETTLE));
         assert!(own.take_settled(now).is_empty());
         assert_eq!(
             own.take_settled(now + SETTLE),
             [(event(1), state(2, 2).people)]
         );
-        own.note(event(1).id(), state(2, 3), false, now);
+        own.record(event(1).id(), state(2, 3), false, now);
         assert_eq!(own.next_settled(), None);
     }
 
@@ -181,7 +181,7 @@ mod tests {
             ..state(1, 1)
         };
         for delivery in [state(1, 0), on_own_device] {
-            own.note(event(1).id(), delivery, false, Instant::now());
+            own.record(event(1).id(), delivery, false, Instant::now());
             assert_eq!(own.next_settled(), None);
         }
         assert!(own.all_held());
@@ -192,7 +192,7 @@ mod tests {
         let now = Instant::now();
         let mut own = OwnPosts::default();
         own.add(event(1), state(0, 0));
-        own.note(event(1).id(), state(1, 1), true, now);
+        own.record(event(1).id(), state(1, 1), true, now);
         assert_eq!(own.next_settled(), None);
         assert!(own.all_held());
         assert_eq!(own.what_is_open(), None);

@@ -214,7 +214,7 @@ impl Chat {
             .render
             .post(&post, Some(delivery.people), self.output.columns());
         let is_shown = self.output.replace(name_of(id), &lines);
-        self.own.note(id, delivery, is_shown, Instant::now());
+        self.own.record(id, delivery, is_shown, Instant::now());
     }
 }
 

@@ -24,7 +24,12 @@ impl Removals {
     }
 
     /// Notes the answer of the node.
-    pub fn note(&mut self, topic: TopicRef, asked_at: UnixMs, removals: Option<Vec<RemovalView>>) {
+    pub fn record(
+        &mut self,
+        topic: TopicRef,
+        asked_at: UnixMs,
+        removals: Option<Vec<RemovalView>>,
+    ) {
         self.topics
             .insert(topic, removals.map(|removals| (asked_at, removals)));
     }

@@ -211,7 +211,7 @@ impl Probe for SystemProbe {
 async fn usage(database: &Database) -> Result<Vec<TopicUsage>, StoreError> {
     let nobody = AuthorId([0; 32]);
     let mut topics = Vec::new();
-    for topic in database.joined().await? {
+    for topic in database.list_joined().await? {
         let summary = database.summary(topic.id, nobody).await?;
         topics.push(TopicUsage {
             name: topic.name,

@@ -108,7 +108,7 @@ async fn find(client: &Client, meant: &TopicRef) -> Result<Target, Failure> {
         Err(failure) if failure.code == Code::NotJoined => {}
         Err(failure) => return Err(failure),
     }
-    let mut left = meant.meant(client.left_topics().await?, |left| (&left.name, &left.id));
+    let mut left = meant.resolve(client.left_topics().await?, |left| (&left.name, &left.id));
     if left.len() > 1 {
         let failure = Failure::from(TopicProblem::AmbiguousTopic {
             topic: meant.clone(),

@@ -86,7 +86,7 @@ impl Actor {
         self.priority
             .set_foreground(self.discovery.is_looked_at(now));
         for attempt in self.discovery.ended_attempts() {
-            self.attempts.note(*attempt);
+            self.attempts.record(*attempt);
         }
         for effect in effects {
             self.do_discovery(effect);

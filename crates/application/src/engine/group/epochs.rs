@@ -120,11 +120,11 @@ impl Epochs {
         let has_moved = present != followed.present;
         if followed.may_talk && !may_talk {
             followed.may_talk = false;
-            self.tell(NetworkEvent::MayTalk(false)).await?;
+            self.notify(NetworkEvent::MayTalk(false)).await?;
         }
         if has_moved || is_anew {
             for peer in followed.present_neighbours().into_keys() {
-                self.tell(NetworkEvent::NeighborDown(peer)).await?;
+                self.notify(NetworkEvent::NeighborDown(peer)).await?;
             }
         }
 
@@ -162,15 +162,15 @@ impl Epochs {
             let keys = followed.present().map(|joined| joined.keys.clone());
             self.current.set(present.zip(keys.clone()));
             let keys = keys.map(|keys| Arc::new(keys.topic.clone()));
-            self.tell(NetworkEvent::Epoch(keys)).await?;
+            self.notify(NetworkEvent::Epoch(keys)).await?;
             for (peer, inbound) in followed.present_neighbours() {
-                self.tell(NetworkEvent::NeighborUp { peer, inbound })
+                self.notify(NetworkEvent::NeighborUp { peer, inbound })
                     .await?;
             }
         }
         if may_talk && !followed.may_talk {
             followed.may_talk = true;
-            self.tell(NetworkEvent::MayTalk(true)).await?;
+            self.notify(NetworkEvent::MayTalk(true)).await?;
         }
         Ok(())
     }
@@ -190,7 +190,7 @@ impl Epochs {
                 joined.neighbours.insert(peer, inbound);
                 self.tell_of_neighbour(id, peer, true).await?;
                 match is_present {
-                    true => self.tell(event).await,
+                    true => self.notify(event).await,
                     false => Ok(()),
                 }
             }
@@ -198,7 +198,7 @@ impl Epochs {
                 joined.neighbours.remove(&peer);
                 self.tell_of_neighbour(id, peer, false).await?;
                 match is_present {
-                    true => self.tell(event).await,
+                    true => self.notify(event).await,
                     false => Ok(()),
                 }
             }
@@ -223,7 +223,7 @@ impl Epochs {
                 if joined.is_over && !is_statement(&payload) {
                     return Ok(());
                 }
-                self.tell(NetworkEvent::Message {
+                self.notify(NetworkEvent::Message {
                     from,
                     is_direct,
                     payload,
@@ -235,13 +235,13 @@ impl Epochs {
                 tracing::debug!(peer = %call.peer.short(), "somebody without a place asks");
                 Ok(())
             }
-            NetworkEvent::Call(_) | NetworkEvent::Lagged => self.tell(event).await,
+            NetworkEvent::Call(_) | NetworkEvent::Lagged => self.notify(event).await,
             // No network says so.
             NetworkEvent::Epoch(_) | NetworkEvent::MayTalk(_) => Ok(()),
         }
     }
 
-    async fn tell(&self, event: NetworkEvent) -> Result<(), Ended> {
+    async fn notify(&self, event: NetworkEvent) -> Result<(), Ended> {
         self.topic.send(event).await.map_err(|_| Ended)
     }
 

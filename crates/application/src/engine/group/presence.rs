@@ -17,7 +17,7 @@ use tracing::Instrument as _;
 use super::epochs::Following;
 use crate::engine::{
     Ports,
-    presence::{MemberDevice, PresenceBoard, SAVE_EVERY_MS, TopicPresence},
+    presence::{PersonDevice, PresenceBoard, SAVE_EVERY_MS, TopicPresence},
 };
 
 /// Inputs that may wait: the reports of a large topic, which all answer one request.
@@ -48,7 +48,7 @@ pub(super) enum Input {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Peers {
     /// Empty while this device is not in the topic.
-    members: BTreeSet<MemberDevice>,
+    members: BTreeSet<PersonDevice>,
     /// In any epoch, so that nobody goes offline while the topic moves to the next one.
     neighbours: BTreeSet<PeerId>,
 }
@@ -62,7 +62,7 @@ impl Peers {
             let endpoint = place.endpoint;
             let people = state.members.get(&place.member).map(|it| &it.people);
             let people = people.into_iter().flatten();
-            members.extend(people.map(|&person| MemberDevice { person, endpoint }));
+            members.extend(people.map(|&person| PersonDevice { person, endpoint }));
         }
         Self {
             members,

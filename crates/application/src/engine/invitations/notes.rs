@@ -19,7 +19,7 @@ use serde::{Serialize, de::DeserializeOwned};
 use tokio::sync::Mutex;
 use zeroize::Zeroizing;
 
-use super::{Answer, DECLINED_MS, Received, Talk, Verdict, judge};
+use super::{Answer, DECLINED_MS, ReceivedRequest, Talk, Verdict, judge};
 use crate::ports::{Clock, EntryPage, EntryStore, EventStore, Identity, Origin, Page, StoreError};
 
 /// The topic of the notes. No name and no secret leads to this id.
@@ -53,8 +53,8 @@ pub struct Notes {
 ///
 /// # Errors
 /// [`StoreError`].
-pub async fn all_received(store: &dyn EntryStore) -> Result<Vec<Received>, StoreError> {
-    let mut all: Vec<Received> = read(store, INVITE).await?;
+pub async fn all_received(store: &dyn EntryStore) -> Result<Vec<ReceivedRequest>, StoreError> {
+    let mut all: Vec<ReceivedRequest> = read(store, INVITE).await?;
     all.sort_by_key(|one| std::cmp::Reverse((one.at, one.id)));
     Ok(all)
 }
@@ -136,7 +136,12 @@ impl Notes {
     }
 
     /// What an invite says, if it is for this person.
-    async fn opened(&self, event: &SignedEvent, through: TopicId, now: UnixMs) -> Option<Received> {
+    async fn opened(
+        &self,
+        event: &SignedEvent,
+        through: TopicId,
+        now: UnixMs,
+    ) -> Option<ReceivedRequest> {
         let Meaning::Invitation(invitation) = event.meaning() else {
             return None;
         };
@@ -155,7 +160,7 @@ impl Notes {
         {
             return None;
         }
-        Some(Received {
+        Some(ReceivedRequest {
             id: event.id(),
             through,
             by,
@@ -206,7 +211,7 @@ impl Notes {
     /// [`StoreError`].
     pub async fn ticket(
         &self,
-        received: &Received,
+        received: &ReceivedRequest,
     ) -> Result<Option<Zeroizing<String>>, StoreError> {
         let found = self.store.get(received.through, vec![received.id]).await?;
         let Some(found) = found.first() else {
@@ -224,9 +229,13 @@ impl Notes {
     ///
     /// # Errors
     /// [`StoreError`].
-    pub async fn answer(&self, received: &Received, answer: Answer) -> Result<(), StoreError> {
+    pub async fn answer(
+        &self,
+        received: &ReceivedRequest,
+        answer: Answer,
+    ) -> Result<(), StoreError> {
         let _one_at_a_time = self.friends.lock().await;
-        let answered = Received {
+        let answered = ReceivedRequest {
             answer: Some(answer),
             ..received.clone()
         };
@@ -243,8 +252,8 @@ impl Notes {
             .await
     }
 
-    async fn note_received(&self, received: &Received) -> Result<(), StoreError> {
-        let Received { by, group, .. } = received;
+    async fn note_received(&self, received: &ReceivedRequest) -> Result<(), StoreError> {
+        let ReceivedRequest { by, group, .. } = received;
         // It is remembered for as long as it says what is done with the next one.
         let until = match received.answer {
             Some(Answer::Declined(at)) => UnixMs(at.0 + DECLINED_MS).max(received.until),
@@ -360,7 +369,7 @@ mod tests {
             taken.expect("a working store")
         }
 
-        async fn kept(&self) -> Vec<Received> {
+        async fn kept(&self) -> Vec<ReceivedRequest> {
             all_received(self.store.as_ref()).await.expect("read")
         }
     }

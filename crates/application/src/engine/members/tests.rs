@@ -106,8 +106,8 @@ fn the_log_marks_statements_that_do_not_count_and_those_of_the_owner_key() {
     topic.join(3);
     let mut void = vec![
         topic.write(2, &Act::Remove(key(3).key())),
-        topic.write(2, &Act::Withdraw(None)),
-        topic.write(2, &Act::PutOut(DeviceId([3; 32]))),
+        topic.write(2, &Act::Revoke(None)),
+        topic.write(2, &Act::RemoveDevice(DeviceId([3; 32]))),
     ];
     let named = topic.write(OWNER_KEY, &Act::Admin(key(2).key()));
     let removal = topic.write(2, &Act::Remove(key(3).key()));
@@ -128,11 +128,11 @@ fn the_log_tells_a_refused_try_from_a_join_and_a_used_invite_from_a_revoked_one(
     let mut topic = Topic::new();
     let used = invites(&topic.roster)[0].id;
     topic.join(2);
-    let closing = topic.write(FOUNDER, &Act::Withdraw(Some(used)));
+    let closing = topic.write(FOUNDER, &Act::Revoke(Some(used)));
     let late = topic.join(3);
     let (key, once, until) = (InviteSecret::new([22; 32]).expect("a key").key(), true, 0);
     let unused = topic.write_on(vec![closing], FOUNDER, &Act::Invite { key, once, until });
-    topic.write_on(vec![unused], FOUNDER, &Act::Withdraw(Some(unused)));
+    topic.write_on(vec![unused], FOUNDER, &Act::Revoke(Some(unused)));
     topic.write(FOUNDER, &Act::Remove(self::key(2).key()));
 
     let refused = |line: &LogEntryView| {
@@ -166,7 +166,7 @@ fn a_device_knows_what_it_may_do_and_who_has_left() {
     topic.roster.has_member_key = false;
     assert_eq!(of(&topic, FOUNDER, FOUNDER), Access::KeyElsewhere);
 
-    topic.write(2, &Act::PutOut(DeviceId([2; 32])));
+    topic.write(2, &Act::RemoveDevice(DeviceId([2; 32])));
     assert_eq!(of(&topic, 2, 2), Access::Out);
     assert_eq!(members(&topic.roster).left, [person(2)]);
     topic.write(FOUNDER, &Act::Remove(key(2).key()));
@@ -198,10 +198,10 @@ fn a_member_over_a_quota_is_named_until_the_removal() {
     topic.join(2);
     // The `Join` is the first of 128.
     for _ in 1..128 {
-        topic.write(2, &Act::Withdraw(None));
+        topic.write(2, &Act::Revoke(None));
     }
     assert_eq!(topic.warnings(), []);
-    topic.write(2, &Act::Withdraw(None));
+    topic.write(2, &Act::Revoke(None));
     assert_eq!(
         topic.warnings(),
         [MemberWarning::OverQuota { member: person(2) }]

@@ -247,7 +247,7 @@ async fn a_ticket_for_one_person_lets_one_in() {
     let stands = group(&at_c).settled().await.expect("stored");
     assert_eq!(stands, Standing::InviteUsed);
     assert!(c.engine.leave(at_c.keys().id).await.expect("leaves"));
-    assert_eq!(c.book.joined().await.expect("readable"), []);
+    assert_eq!(c.book.list_joined().await.expect("readable"), []);
     // Another member may have taken the `Join`.
     let id = at_c.keys().id;
     assert_eq!(roster(&c.engine, id).await.member_keys.len(), 1);
@@ -339,7 +339,7 @@ async fn a_member_who_leaves_is_gone_for_the_others() {
         _ => None,
     });
     assert_eq!(went.await, (person(2), MemberChange::Went));
-    assert_eq!(b.book.joined().await.expect("readable"), []);
+    assert_eq!(b.book.list_joined().await.expect("readable"), []);
     until_heard(&b.engine, id).await;
 }
 
@@ -399,7 +399,7 @@ async fn a_topic_that_cannot_be_stored_is_not_founded() {
     assert!(is_full, "{founded:?}");
     a.book.set_fault(None);
     assert_eq!(a.engine.topics().len(), 0);
-    assert_eq!(a.book.joined().await.expect("readable"), []);
+    assert_eq!(a.book.list_joined().await.expect("readable"), []);
 }
 
 #[tokio::test(start_paused = true)]
@@ -422,7 +422,7 @@ async fn a_ticket_changes_nothing_in_a_topic_that_is_stored_but_not_running() {
         assert_eq!(group(&at_a).standing(), Standing::In);
         assert_eq!(a.book.groups().await.expect("readable"), before);
         again.join_noted().await.expect("comes back");
-        assert_eq!(a.book.joined().await.expect("readable").len(), 1);
+        assert_eq!(a.book.list_joined().await.expect("readable").len(), 1);
     }
 }
 

@@ -56,11 +56,11 @@ async fn the_later_of_two_twins_gets_the_first_free_number() {
         private(6, &devices),
         private(5, &devices),
     ];
-    assert_eq!(joined(&book).await.expect("read"), healed);
-    assert_ne!(book.joined().await.expect("read"), healed);
+    assert_eq!(list_joined(&book).await.expect("read"), healed);
+    assert_ne!(book.list_joined().await.expect("read"), healed);
 
     store_distinct(&book).await.expect("stored");
-    assert_eq!(book.joined().await.expect("read"), healed);
+    assert_eq!(book.list_joined().await.expect("read"), healed);
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn a_shared_name_means_the_private_topic_and_the_id_the_public_one() {
     let check = |text: &str, expected: &JoinedTopic| {
         let topic: TopicRef = text.parse().expect("a topic");
         let joined = vec![ours.clone(), open.clone()];
-        assert_eq!(meant(&topic, joined), std::slice::from_ref(expected));
+        assert_eq!(resolve(&topic, joined), std::slice::from_ref(expected));
     };
     check("Family", &ours);
     check("＃family", &ours);
@@ -98,7 +98,7 @@ async fn former_private_names_and_names_of_talks_are_reserved() {
     let book = book_of(&[family.clone(), public(2, "lobby")]).await;
     let renamed = book.name_private(family.id, name("home"));
     renamed.await.expect("renamed");
-    for topic in book.joined().await.expect("read") {
+    for topic in book.list_joined().await.expect("read") {
         book.leave(topic.id).await.expect("left");
     }
     for (text, expected) in [

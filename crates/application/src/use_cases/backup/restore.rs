@@ -122,7 +122,7 @@ impl Restore {
         let own_uses = store.file_uses(FileUseQuery::By(author)).await?;
         let changes = files::changes_after_restore(&records, &included);
         store.change_files(changes).await?;
-        let joined = book.joined().await?;
+        let joined = book.list_joined().await?;
         let names = joined.into_iter().map(|topic| (topic.id, topic.name));
         let names: BTreeMap<TopicId, TopicName> = names.collect();
         let groups = contents.groups.iter().map(|group| group.group);
@@ -160,7 +160,7 @@ impl Restore {
             devices: self.devices().await?,
             files: self.backup.files,
         };
-        let joined = self.book.joined().await?;
+        let joined = self.book.list_joined().await?;
         for topic in joined.iter().filter(|topic| !topic.name.is_of_devices()) {
             view.topics += 1;
             view.private_topics += u32::from(topic.visibility == Visibility::Private);

@@ -77,8 +77,10 @@ fn cure_for(record: &Record, device: DeviceId, removal: &Removal, topic: &TopicF
     if topic.own.has_place(device) {
         return Cure::UseFullDevice;
     }
-    let mut put_outs = topic.own.keys.values().flat_map(|key| &key.put_outs);
-    match put_outs.any(|put_out| put_out.device == device && topic.unheard.contains(&put_out.id)) {
+    let mut device_removals = topic.own.keys.values().flat_map(|key| &key.device_removals);
+    match device_removals
+        .any(|put_out| put_out.device == device && topic.unheard.contains(&put_out.id))
+    {
         true => Cure::KeepRunning,
         false => Cure::ShutOut,
     }

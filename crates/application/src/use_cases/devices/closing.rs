@@ -25,11 +25,11 @@ pub(super) struct Evidence<'a> {
     pub(super) kinds: &'a BTreeMap<DeviceId, DeviceKind>,
     /// The other private topics that this device is in.
     pub(super) others: Vec<(TopicId, &'a OwnKeys)>,
-    /// The `PutOut`s there after whose arrival this device has compared logs.
+    /// The `RemoveDevice`s there after whose arrival this device has compared logs.
     pub(super) compared: &'a BTreeSet<EventId>,
 }
 
-/// The `PutOut`s, by topic, that may be half a leave. A comparison of logs tells.
+/// The `RemoveDevice`s, by topic, that may be half a leave. A comparison of logs tells.
 pub(super) type Doubts = BTreeMap<TopicId, BTreeSet<EventId>>;
 
 /// Records the removals that the logs show, and sets the status of the devices' topic.

@@ -31,7 +31,7 @@ pub(super) struct OwnKey {
     pub(super) added: BTreeMap<DeviceId, Added>,
     /// Those that have a place by it now.
     pub(super) places: BTreeSet<DeviceId>,
-    pub(super) put_outs: Vec<PutOut>,
+    pub(super) device_removals: Vec<DeviceRemoval>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -41,7 +41,7 @@ pub(super) struct Added {
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct PutOut {
+pub(super) struct DeviceRemoval {
     pub(super) id: EventId,
     pub(super) device: DeviceId,
     pub(super) at: UnixMs,
@@ -66,7 +66,9 @@ impl OwnKeys {
                 (&Act::Device { device, endpoint }, Some(key)) => {
                     key.added.entry(device).or_insert(Added { endpoint, at });
                 }
-                (&Act::PutOut(device), Some(key)) => key.put_outs.push(PutOut { id, device, at }),
+                (&Act::RemoveDevice(device), Some(key)) => {
+                    key.device_removals.push(DeviceRemoval { id, device, at })
+                }
                 _ => {}
             }
         }
@@ -80,7 +82,7 @@ impl OwnKeys {
                 _ => None,
             });
         let founder = namings.min().map(|(_, _, key)| key);
-        let departures = match keys.values().any(|key| !key.put_outs.is_empty()) {
+        let departures = match keys.values().any(|key| !key.device_removals.is_empty()) {
             true => log.departures(),
             false => BTreeMap::new(),
         };
@@ -121,10 +123,14 @@ impl OwnKeys {
             .collect()
     }
 
-    /// The `PutOut`s that remove a device, with their keys. Those of a key that has left are its leave.
-    pub(super) fn removals(&self) -> impl Iterator<Item = (&OwnKey, PutOut)> {
+    /// The `RemoveDevice`s that remove a device, with their keys. Those of a key that has left are its leave.
+    pub(super) fn removals(&self) -> impl Iterator<Item = (&OwnKey, DeviceRemoval)> {
         let keys = self.keys.values().filter(|key| !key.has_left);
-        keys.flat_map(|key| key.put_outs.iter().map(move |put_out| (key, *put_out)))
+        keys.flat_map(|key| {
+            key.device_removals
+                .iter()
+                .map(move |put_out| (key, *put_out))
+        })
     }
 
     /// The key that founded the topic, if it is this person's.
@@ -145,7 +151,7 @@ impl OwnKey {
             has_left: false,
             added: [(device, added)].into(),
             places: [device].into(),
-            put_outs: Vec::new(),
+            device_removals: Vec::new(),
         }
     }
 
@@ -193,7 +199,7 @@ pub(super) mod examples {
         /// The statement's id is named by the same byte as the device.
         pub(in crate::use_cases::devices) fn putting_out(mut self, n: u8, at: u64) -> Self {
             self.places.remove(&device(n));
-            self.put_outs.push(PutOut {
+            self.device_removals.push(DeviceRemoval {
                 id: EventId([n; 32]),
                 device: device(n),
                 at: UnixMs(at),

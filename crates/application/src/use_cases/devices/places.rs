@@ -166,7 +166,7 @@ impl Devices {
         for topic in reviewed.topics() {
             for device in devices {
                 if topic.held_keys().any(|key| key.places.contains(device)) {
-                    outcome = outcome.and(try_command(topic, Command::PutOut(*device)).await);
+                    outcome = outcome.and(try_command(topic, Command::RemoveDevice(*device)).await);
                 }
             }
         }

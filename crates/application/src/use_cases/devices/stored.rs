@@ -82,7 +82,7 @@ pub(crate) async fn change_devices_topic(
         let topic = record.topic_mut(id);
         // The host has kept the topic open after these removals.
         for statement in statements(roster) {
-            if let Act::PutOut(device) = statement.act() {
+            if let Act::RemoveDevice(device) = statement.act() {
                 topic.see(*device, DeviceKind::Limited);
             }
         }
@@ -97,7 +97,7 @@ pub(crate) async fn missing_keys(
     person: AuthorId,
 ) -> Result<Vec<MissingKeyView>, Failure> {
     let (mut groups, mut missing) = (book.groups().await?, Vec::new());
-    for topic in book.joined().await? {
+    for topic in book.list_joined().await? {
         let at = groups
             .iter()
             .position(|group| group.group.local_id() == topic.id);

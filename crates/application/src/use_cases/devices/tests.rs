@@ -176,7 +176,7 @@ impl Device {
     }
 
     async fn state(&self) -> State {
-        let joined = self.profile.book().joined().await.expect("read");
+        let joined = self.profile.book().list_joined().await.expect("read");
         let joined = joined.into_iter().map(|topic| topic.name);
         let store = self.profile.store();
         let marks = store.read_marks().await.expect("read");

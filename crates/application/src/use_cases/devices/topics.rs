@@ -30,7 +30,7 @@ use crate::{
 /// Exchanges that one comparison of logs may take.
 const EXCHANGES_MAX: usize = 8;
 
-/// Members that one sync asks about a doubtful `PutOut`. Each that is away costs a timeout.
+/// Members that one sync asks about a doubtful `RemoveDevice`. Each that is away costs a timeout.
 const WITNESSES_MAX: usize = 4;
 
 impl Devices {
@@ -120,7 +120,7 @@ impl Devices {
         Ok(is_done)
     }
 
-    /// Compares logs in the topics with doubtful `PutOut`s. Returns those for which a member answered.
+    /// Compares logs in the topics with doubtful `RemoveDevice`s. Returns those for which a member answered.
     pub(super) async fn resolve(
         &self,
         doubts: &Doubts,
@@ -128,10 +128,10 @@ impl Devices {
     ) -> Result<BTreeSet<EventId>, Failure> {
         let mut compared = BTreeSet::new();
         for topic in topics {
-            if let Some(put_outs) = doubts.get(&topic.id())
+            if let Some(device_removals) = doubts.get(&topic.id())
                 && self.compare_logs(topic).await?
             {
-                compared.extend(put_outs);
+                compared.extend(device_removals);
             }
         }
         Ok(compared)

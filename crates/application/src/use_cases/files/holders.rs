@@ -92,7 +92,7 @@ impl Holders {
 
     /// Tells the members who can be reached that this device no longer has these files. The others ask when they
     /// come.
-    pub(super) fn tell(&self, dropped: &[FileKey]) {
+    pub(super) fn notify(&self, dropped: &[FileKey]) {
         for ((topic, _), member) in lock(&self.members).iter() {
             for key in dropped.iter().filter(|key| key.topic == *topic) {
                 lock(&member.untold).insert(key.file);

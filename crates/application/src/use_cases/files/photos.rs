@@ -269,7 +269,7 @@ impl Files {
     async fn photo_events(&self) -> Result<Vec<(TopicId, SignedEvent)>, Failure> {
         let mut events = self.ports.store.photo_events().await?;
         if !events.is_empty() {
-            let joined = self.ports.book.joined().await?.into_iter();
+            let joined = self.ports.book.list_joined().await?.into_iter();
             let private = BTreeSet::from_iter(
                 joined
                     .filter(|it| it.visibility == Visibility::Private)

@@ -59,7 +59,7 @@ impl Reader<'_> {
     /// The preferences of each topic for which the person has ever chosen any, by id.
     pub(crate) async fn topics(&self) -> Result<Vec<TopicPreferences>, Failure> {
         let choices = self.choices().await?;
-        let joined = self.book.joined().await?.into_iter();
+        let joined = self.book.list_joined().await?.into_iter();
         let joined: BTreeMap<_, _> = joined.map(|topic| (topic.id, topic.visibility)).collect();
         let ids = choices.muted.keys().chain(choices.levels.keys());
         let ids: BTreeSet<TopicId> = ids.filter_map(|id| id.parse().ok()).collect();

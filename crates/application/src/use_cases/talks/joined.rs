@@ -13,7 +13,7 @@ use super::DAY_MS;
 use crate::{
     engine::{
         Roster, TopicHandle,
-        invitations::{Received, Talk, stays_mine},
+        invitations::{ReceivedRequest, Talk, stays_mine},
     },
     views::Standing,
 };
@@ -56,7 +56,7 @@ pub(crate) struct JoinedTalk {
 }
 
 /// What `request` means for the `joined` talks with its sender, of which the first is the current one.
-pub(super) fn reaction(joined: &[JoinedTalk], request: &Received, me: AuthorId) -> Reaction {
+pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: AuthorId) -> Reaction {
     if let Some(same) = joined.iter().find(|one| one.talk.topic == request.topic()) {
         return match same.roster.log.is_none() && joined.iter().all(JoinedTalk::is_over) {
             true => Reaction::Rejoin,
@@ -84,14 +84,14 @@ impl JoinedTalk {
     pub(super) async fn read(
         talk: Talk,
         topic: TopicHandle,
-        received: &[Received],
+        received: &[ReceivedRequest],
         me: AuthorId,
     ) -> Option<Self> {
         let group = topic.group()?.clone();
         let roster = group.roster().await.ok()?;
         let state = &roster.state;
         let is_third = |author: &AuthorId| ![me, talk.person].contains(author);
-        let has_ticket = |one: &Received| one.topic() == talk.topic && one.until > roster.at;
+        let has_ticket = |one: &ReceivedRequest| one.topic() == talk.topic && one.until > roster.at;
         let phase = match group.standing() {
             Standing::In if state.authors.iter().any(is_third) => Phase::Over,
             Standing::In if state.places_of(talk.person).next().is_some() => Phase::Live,

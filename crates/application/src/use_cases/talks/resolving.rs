@@ -15,7 +15,7 @@ use crate::{
     Failure,
     engine::{
         GroupHandle,
-        invitations::{Answer, Received, Talk, all_received, all_talks, newest_request},
+        invitations::{Answer, ReceivedRequest, Talk, all_received, all_talks, newest_request},
     },
     ports::{FileKey, Page},
     views::{Standing, TopicEvent},
@@ -52,7 +52,7 @@ impl Talks {
         Box::pin(self.move_posts()).await
     }
 
-    async fn resolve(&self, request: &Received) -> Result<(), Failure> {
+    async fn resolve(&self, request: &ReceivedRequest) -> Result<(), Failure> {
         let joined = self.joined_with(request.by).await?;
         let joins = match reaction(&joined, request, self.me()) {
             Reaction::Dismiss => return Ok(self.notes().answer(request, Answer::Accepted).await?),

@@ -12,17 +12,17 @@ use crate::{
 };
 
 impl Log {
-    /// The member keys that have left, each with the `PutOut` by which it did.
+    /// The member keys that have left, each with the `RemoveDevice` by which it did.
     ///
-    /// A key has left if one of its `PutOut`s, with all that this statement knows, leaves it no device.
+    /// A key has left if one of its `RemoveDevice`s, with all that this statement knows, leaves it no device.
     /// No later or concurrent statement undoes that.
     pub fn departures(&self) -> BTreeMap<MemberKey, EventId> {
         let nodes = self.graph.nodes();
-        let mut put_outs = Vec::new();
+        let mut device_removals = Vec::new();
         let mut device_changes: HashMap<SignerKey, Vec<usize>> = HashMap::new();
         for (place, node) in nodes.iter().enumerate() {
             match node.statement.act() {
-                Act::PutOut(_) => put_outs.push(place),
+                Act::RemoveDevice(_) => device_removals.push(place),
                 Act::Join(_) | Act::Device { .. } => {}
                 _ => continue,
             }
@@ -30,10 +30,10 @@ impl Log {
             changes.push(place);
         }
         // The shallowest comes first, so that equal logs give the same answer.
-        put_outs.sort_by_key(|place| (nodes[*place].depth, nodes[*place].statement.id()));
+        device_removals.sort_by_key(|place| (nodes[*place].depth, nodes[*place].statement.id()));
 
         let mut departures = BTreeMap::new();
-        for batch in batches(&put_outs) {
+        for batch in batches(&device_removals) {
             let knowers = self.graph.knowers(&batch);
             for (place, mark) in batch {
                 let put_out = &nodes[place].statement;
@@ -56,7 +56,7 @@ fn leaves_no_device<'a>(statements: impl Iterator<Item = &'a Statement>) -> bool
     let (mut brought, mut put_out) = (HashSet::new(), HashSet::new());
     for statement in statements {
         brought.extend(device_of(statement));
-        if let Act::PutOut(device) = statement.act() {
+        if let Act::RemoveDevice(device) = statement.act() {
             put_out.insert(*device);
         }
     }

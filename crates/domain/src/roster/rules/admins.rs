@@ -18,7 +18,7 @@ pub(in crate::roster) struct Admins {
     pub(in crate::roster) removals: Vec<usize>,
     /// Every `Invite` that counts.
     pub(super) invites: Vec<usize>,
-    /// Every `Withdraw` that counts.
+    /// Every `Revoke` that counts.
     pub(super) withdrawals: Vec<usize>,
 }
 
@@ -35,7 +35,7 @@ impl Rules<'_> {
 
         let removals = self.pick(removed).map(|(place, _)| place);
         let (owners_removals, removals): (Vec<usize>, Vec<usize>) = removals.partition(by_owner);
-        let is_admins_act = |act: &Act| matches!(act, Act::Invite { .. } | Act::Withdraw(_));
+        let is_admins_act = |act: &Act| matches!(act, Act::Invite { .. } | Act::Revoke(_));
         let acts = self.pick(|statement| is_admins_act(statement.act()).then_some(()));
         let said = acts.map(|(place, ())| place).chain(removals);
         let said: Vec<usize> = said
@@ -55,7 +55,7 @@ impl Rules<'_> {
         for place in said {
             match self.statement(place).act() {
                 Act::Invite { .. } => admins.invites.push(place),
-                Act::Withdraw(_) => admins.withdrawals.push(place),
+                Act::Revoke(_) => admins.withdrawals.push(place),
                 // Only the owner removes whom the owner named.
                 Act::Remove(member) if !admins.named.contains(member) => {
                     admins.removals.push(place);

@@ -8,57 +8,63 @@ use std::{
 use super::{Entries, Rules};
 use crate::{
     event::DeviceId,
-    roster::{Act, GoodEpoch, MemberKey, Place, graph::batches},
+    roster::{Act, GoodEpoch, MemberDevice, MemberKey, graph::batches},
     topic::Epoch,
 };
 
 impl Rules<'_> {
-    /// The devices that are in, and every `PutOut` that took one out.
-    pub(in crate::roster) fn places(&self, entries: &Entries) -> (BTreeSet<Place>, Vec<usize>) {
-        let mut brought: HashMap<(MemberKey, DeviceId), Vec<Place>> = HashMap::new();
-        let mut bring = |place: Place| {
+    /// The devices that are in, and every `RemoveDevice` that took one out.
+    pub(in crate::roster) fn places(
+        &self,
+        entries: &Entries,
+    ) -> (BTreeSet<MemberDevice>, Vec<usize>) {
+        let mut brought: HashMap<(MemberKey, DeviceId), Vec<MemberDevice>> = HashMap::new();
+        let mut bring = |place: MemberDevice| {
             let devices = brought.entry((place.member, place.device)).or_default();
             devices.push(place);
         };
         for join in &entries.joins {
             if let Act::Join(join_said) = self.statement(*join).act() {
-                bring(Place {
+                bring(MemberDevice {
                     member: self.member(*join),
                     device: join_said.claim.device,
                     endpoint: join_said.claim.endpoint,
                 });
             }
         }
-        let mut put_outs = Vec::new();
+        let mut device_removals = Vec::new();
         for (at, node) in self.nodes() {
             let member = self.member(at);
             if !entries.members.contains_key(&member) {
                 continue;
             }
             match node.statement.act() {
-                Act::Device { device, endpoint } => bring(Place {
+                Act::Device { device, endpoint } => bring(MemberDevice {
                     member,
                     device: *device,
                     endpoint: *endpoint,
                 }),
-                Act::PutOut(device) => put_outs.push((at, (member, *device))),
+                Act::RemoveDevice(device) => device_removals.push((at, (member, *device))),
                 _ => {}
             }
         }
-        // A member puts out only devices that it brought. Other `PutOut`s make no epoch due.
-        put_outs.retain(|(_, device)| brought.contains_key(device));
-        for (_, device) in &put_outs {
+        // A member puts out only devices that it brought. Other `RemoveDevice`s make no epoch due.
+        device_removals.retain(|(_, device)| brought.contains_key(device));
+        for (_, device) in &device_removals {
             brought.insert(*device, Vec::new());
         }
         let places = brought.into_values().flatten().collect();
-        (places, put_outs.into_iter().map(|(at, _)| at).collect())
+        (
+            places,
+            device_removals.into_iter().map(|(at, _)| at).collect(),
+        )
     }
 
     /// The epochs that a device with a place began, and that know everybody who was taken out: the
     /// deepest first, and of several that with the lowest id.
     pub(in crate::roster) fn epochs(
         &self,
-        places: &BTreeSet<Place>,
+        places: &BTreeSet<MemberDevice>,
         takings: &[usize],
     ) -> Vec<GoodEpoch> {
         let devices: HashSet<DeviceId> = places.iter().map(|place| place.device).collect();

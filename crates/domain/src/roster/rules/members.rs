@@ -20,7 +20,7 @@ pub(in crate::roster) struct Entries {
     pub(super) joins: Vec<usize>,
     /// The `Invite`s by which somebody can still come.
     pub(in crate::roster) open_invites: Vec<usize>,
-    /// The `Withdraw`s that shut somebody out who is not removed.
+    /// The `Revoke`s that shut somebody out who is not removed.
     pub(in crate::roster) shut_by: Vec<usize>,
 }
 
@@ -123,8 +123,8 @@ impl Rules<'_> {
             };
             for (place, mark) in &closing.batch {
                 match self.statement(*place).act() {
-                    Act::Withdraw(None) => closing.all |= mark,
-                    Act::Withdraw(Some(invite)) => {
+                    Act::Revoke(None) => closing.all |= mark,
+                    Act::Revoke(Some(invite)) => {
                         if let Some(invite) = self.graph.place(*invite) {
                             *closing.one.entry(invite).or_default() |= mark;
                         }

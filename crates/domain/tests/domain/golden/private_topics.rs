@@ -55,8 +55,8 @@ fn statements(vectors: &mut Vectors) {
                 until: 1_700_600_000,
             },
         ),
-        (2, Act::Withdraw(Some(EventId([5; 32])))),
-        (2, Act::Withdraw(None)),
+        (2, Act::Revoke(Some(EventId([5; 32])))),
+        (2, Act::Revoke(None)),
         (
             2,
             Act::Join(Join {
@@ -72,7 +72,7 @@ fn statements(vectors: &mut Vectors) {
                 endpoint: PeerId([7; 32]),
             },
         ),
-        (2, Act::PutOut(DeviceId([3; 32]))),
+        (2, Act::RemoveDevice(DeviceId([3; 32]))),
         (3, Act::Epoch { check: [8; 32] }),
     ];
     for (by, act) in acts {
@@ -81,11 +81,11 @@ fn statements(vectors: &mut Vectors) {
             Act::Admin(_) => ("admin", vec![found]),
             Act::Remove(_) => ("remove", vec![found]),
             Act::Invite { .. } => ("invite", vec![found]),
-            Act::Withdraw(Some(_)) => ("withdraw/one", vec![found]),
-            Act::Withdraw(None) => ("withdraw/all", vec![found]),
+            Act::Revoke(Some(_)) => ("withdraw/one", vec![found]),
+            Act::Revoke(None) => ("withdraw/all", vec![found]),
             Act::Join(_) => ("join", vec![]),
             Act::Device { .. } => ("device", vec![found]),
-            Act::PutOut(_) => ("put_out", vec![found]),
+            Act::RemoveDevice(_) => ("put_out", vec![found]),
             Act::Epoch { .. } => ("epoch", vec![found]),
         };
         let draft = Statement::draft(GroupId(found.0), &parents, &act, at);

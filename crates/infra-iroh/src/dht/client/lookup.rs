@@ -241,7 +241,7 @@ impl Lookup {
         self.end = Some(end);
         self.requests.clear();
         let shared = &self.client.shared;
-        shared.lookup_times.note(self.began.elapsed());
+        shared.lookup_times.record(self.began.elapsed());
         if self.is_answered {
             let nearest = self.candidates.nearest();
             shared

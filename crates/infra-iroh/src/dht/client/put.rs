@@ -49,7 +49,7 @@ impl Replicas {
             .shutdown
             .run_until_cancelled(self.send(item, overwrite));
         let outcome = sending.await.unwrap_or(Err(DhtError::Closed));
-        shared.put_times.note(self.lookup_time + began.elapsed());
+        shared.put_times.record(self.lookup_time + began.elapsed());
         if matches!(outcome, Err(DhtError::NoNodes)) {
             self.client.report_silence(&self.connection, began);
         }

@@ -87,7 +87,7 @@ async fn known_ids(book: &impl TopicBook) -> Vec<PeerId> {
 }
 
 async fn an_empty_book_answers(book: &impl TopicBook) {
-    assert_eq!(book.joined().await.expect("joined"), []);
+    assert_eq!(book.list_joined().await.expect("joined"), []);
     assert!(!book.leave(TOPIC).await.expect("leave"));
     assert_eq!(known(book).await, []);
     assert!(book.dht_nodes().await.expect("dht_nodes").is_empty());
@@ -104,20 +104,20 @@ async fn topics_are_joined_once_and_left(book: &impl TopicBook) {
     };
     book.join(again).await.expect("join");
     let by_name = [topics[1].clone(), topics[0].clone(), topics[2].clone()];
-    assert_eq!(book.joined().await.expect("joined"), by_name);
+    assert_eq!(book.list_joined().await.expect("joined"), by_name);
     let one = async |id| book.joined_topic(id).await.expect("joined_topic");
     assert_eq!(one(topics[1].id).await, Some(topics[1].clone()));
 
     assert!(book.leave(topics[1].id).await.expect("leave"));
     assert_eq!(one(topics[1].id).await, None);
     assert!(!book.leave(topics[1].id).await.expect("leave"));
-    assert_eq!(book.joined().await.expect("joined"), by_name[1..]);
+    assert_eq!(book.list_joined().await.expect("joined"), by_name[1..]);
     let rejoined = JoinedTopic {
         joined_at: UnixMs(NOW.0 + 999),
         ..topics[1].clone()
     };
     book.join(rejoined.clone()).await.expect("join");
-    assert_eq!(book.joined().await.expect("joined")[0], rejoined);
+    assert_eq!(book.list_joined().await.expect("joined")[0], rejoined);
 }
 
 async fn private_names_outlast_renaming_and_leaving(book: &impl TopicBook) {
@@ -130,7 +130,10 @@ async fn private_names_outlast_renaming_and_leaving(book: &impl TopicBook) {
         let named = book.name_private(topic.id, topic.name.clone());
         named.await.expect("name_private");
     }
-    assert_eq!(book.joined().await.expect("joined"), [home.clone(), public]);
+    assert_eq!(
+        book.list_joined().await.expect("joined"),
+        [home.clone(), public]
+    );
 
     let back = book.name_private(id, family.name.clone());
     back.await.expect("name_private");

@@ -48,7 +48,7 @@ impl FakeNetwork {
                 addresses,
                 question: question.clone(),
             };
-            state.note(self.peer, asked);
+            state.record(self.peer, asked);
         }
         self.get_through(peer).await?;
         let calls = self.hub.lock().served.get(&(group, peer)).cloned();

@@ -57,7 +57,7 @@ async fn a_leave_that_nobody_heard_is_told_after_a_restart() {
     hub.set_reach(peer(1), Reach::Dead);
     let again = restart(&b.engine).await;
     assert!(again.topic(&id).is_none());
-    assert_eq!(b.book.joined().await.expect("readable"), []);
+    assert_eq!(b.book.list_joined().await.expect("readable"), []);
     let waiting = roster(&again, id).await;
     assert_eq!((waiting.is_heard, waiting.is_pending), (false, true));
 
@@ -175,7 +175,7 @@ async fn a_device_that_is_out_stops_the_topic_only_for_itself() {
     let wake = Arc::new(Notify::new());
     phone.notify_on_log_change(&wake);
     let device = DeviceId(phone.inner.ports.device.author().0);
-    let put_out = group(&at_b).command(Command::PutOut(device));
+    let put_out = group(&at_b).command(Command::RemoveDevice(device));
     put_out.await.expect("puts out");
     until(&phone, id, Roster::is_out).await;
     assert!(wake.notified().now_or_never().is_some());

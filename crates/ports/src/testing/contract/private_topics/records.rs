@@ -79,7 +79,7 @@ pub(super) async fn a_change_joins_and_leaves_or_does_nothing(book: &impl TopicB
     };
     let refused = book.change_group(without_statements).await;
     refused.expect_err("the secrets lack their statements");
-    assert_eq!(book.joined().await.expect("readable"), []);
+    assert_eq!(book.list_joined().await.expect("readable"), []);
     assert_eq!(kept(book, group).await, None);
 
     change(book, &joining).await;
@@ -91,7 +91,7 @@ pub(super) async fn a_change_joins_and_leaves_or_does_nothing(book: &impl TopicB
         ..GroupChange::new(group)
     };
     change(book, &leaving).await;
-    assert_eq!(book.joined().await.expect("readable"), []);
+    assert_eq!(book.list_joined().await.expect("readable"), []);
     assert_eq!(kept(book, group).await, before);
     let names = book.private_names().await.expect("readable");
     assert_eq!(names, [(topic.id, topic.name)]);

@@ -71,9 +71,9 @@ impl Membership {
         }
         let own_device = from.filter(|from| self.persons_at(*from).any(|id| id == self.me.person));
         if let Some(from) = own_device {
-            let put_outs = entered.into_iter().filter(|id| self.is_own_put_out(*id));
-            let put_outs: Vec<EventId> = put_outs.collect();
-            self.await_hearing_of_own_device(from, &put_outs);
+            let device_removals = entered.into_iter().filter(|id| self.is_own_put_out(*id));
+            let device_removals: Vec<EventId> = device_removals.collect();
+            self.await_hearing_of_own_device(from, &device_removals);
         }
         self.look_anew();
     }
@@ -81,7 +81,7 @@ impl Membership {
     fn is_own_put_out(&self, id: EventId) -> bool {
         let statement = self.log.as_ref().and_then(|log| log.get(id));
         statement.is_some_and(|one| {
-            matches!(one.act(), Act::PutOut(_)) && self.is_own(MemberKey(one.by().0))
+            matches!(one.act(), Act::RemoveDevice(_)) && self.is_own(MemberKey(one.by().0))
         })
     }
 

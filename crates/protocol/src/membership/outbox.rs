@@ -32,7 +32,7 @@ pub struct Unheard {
 }
 
 #[derive(Debug)]
-pub(super) struct Telling {
+pub(super) struct Outbox {
     /// Each with the last question that was asked before it was written.
     statements: BTreeMap<EventId, AskToken>,
     own_devices: BTreeSet<PeerId>,
@@ -47,13 +47,13 @@ struct Record {
     is_refused: bool,
 }
 
-impl Default for Telling {
+impl Default for Outbox {
     fn default() -> Self {
         Self::stored(&Records::new())
     }
 }
 
-impl Telling {
+impl Outbox {
     pub(super) fn stored(stored: &Records) -> Self {
         let record: Record = records::read(stored, records::UNHEARD).unwrap_or_default();
         Self {
@@ -79,11 +79,11 @@ impl Telling {
 impl Membership {
     /// What no other person has heard yet; `None` if there is nothing.
     pub fn unheard(&self) -> Option<Unheard> {
-        let Telling {
+        let Outbox {
             statements,
             own_devices,
             ..
-        } = &self.telling;
+        } = &self.outbox;
         let has_left_silently = self.has_left && self.own_places().next().is_some();
         (!statements.is_empty() || has_left_silently).then(|| Unheard {
             statements: statements.keys().copied().collect(),
@@ -99,44 +99,44 @@ impl Membership {
 
     /// Records that a statement has to reach another person.
     pub(super) fn await_hearing(&mut self, id: EventId) {
-        self.telling.statements.insert(id, self.next_ask);
-        self.telling.own_devices.clear();
-        self.telling.is_refused = false;
-        self.telling.tries = Tries::eager();
+        self.outbox.statements.insert(id, self.next_ask);
+        self.outbox.own_devices.clear();
+        self.outbox.is_refused = false;
+        self.outbox.tries = Tries::eager();
         self.store_unheard();
     }
 
     /// The same for statements that the own device `from` delivered. It may not have told anybody else.
     pub(super) fn await_hearing_of_own_device(&mut self, from: PeerId, ids: &[EventId]) {
-        let has_all = self.telling.statements.is_empty();
+        let has_all = self.outbox.statements.is_empty();
         for id in ids {
             self.await_hearing(*id);
         }
         if has_all && !ids.is_empty() {
-            self.telling.own_devices.insert(from);
+            self.outbox.own_devices.insert(from);
         }
     }
 
     /// Records that `peer` has served the comparison `ask`, and so has all that was written before it.
     pub(super) fn told(&mut self, peer: PeerId, ask: AskToken) {
-        let statements = &self.telling.statements;
+        let statements = &self.outbox.statements;
         if statements.is_empty() {
             return;
         }
         if self.is_of_another_person(peer) {
-            self.telling.statements.retain(|_, before| *before >= ask);
+            self.outbox.statements.retain(|_, before| *before >= ask);
             self.store_unheard();
         } else if statements.values().all(|before| *before < ask)
             && self.endpoints_named(Some(self.me.person)).contains(&peer)
         {
-            self.telling.own_devices.insert(peer);
+            self.outbox.own_devices.insert(peer);
         }
     }
 
     /// Records that `peer` does not serve this device. Once it is out, that is how members answer.
     pub(super) fn refused_by(&mut self, peer: PeerId) {
         if self.has_news() && !self.is_in() && self.is_of_another_person(peer) {
-            self.telling.is_refused = true;
+            self.outbox.is_refused = true;
             self.store_unheard();
         }
     }
@@ -147,7 +147,7 @@ impl Membership {
         }
         let endpoints = self.state.places.iter().map(|place| place.endpoint);
         let audience: BTreeSet<PeerId> = endpoints
-            .filter(|peer| *peer != self.me.endpoint && !self.telling.own_devices.contains(peer))
+            .filter(|peer| *peer != self.me.endpoint && !self.outbox.own_devices.contains(peer))
             .collect();
         let neighbours = self.presence.neighbours();
         let is_one_near = self
@@ -156,7 +156,7 @@ impl Membership {
         let mut busy = self.peers_asked(|about| matches!(about, About::Log | About::Show));
         let free = DIALLED_AT_ONCE_MAX.saturating_sub(busy.difference(&neighbours).count());
 
-        let tries = &mut self.telling.tries;
+        let tries = &mut self.outbox.tries;
         tries.retain(|peer| audience.contains(peer));
         for peer in &audience {
             let is_later = is_one_near && !neighbours.contains(peer);
@@ -177,8 +177,8 @@ impl Membership {
 
     /// Whether something is unheard and this device has not given up.
     fn has_news(&self) -> bool {
-        !self.telling.statements.is_empty()
-            && (self.is_in() || (!self.telling.is_refused && Safeguard::KeepTelling.is_on()))
+        !self.outbox.statements.is_empty()
+            && (self.is_in() || (!self.outbox.is_refused && Safeguard::KeepTelling.is_on()))
     }
 
     fn is_of_another_person(&self, peer: PeerId) -> bool {
@@ -187,11 +187,11 @@ impl Membership {
 
     fn store_unheard(&mut self) {
         let record = Record {
-            statements: self.telling.statements.keys().copied().collect(),
-            is_refused: self.telling.is_refused,
+            statements: self.outbox.statements.keys().copied().collect(),
+            is_refused: self.outbox.is_refused,
         };
         if record.statements.is_empty() {
-            self.telling = Telling::default();
+            self.outbox = Outbox::default();
             self.ledger.delete_record(records::UNHEARD);
         } else {
             self.ledger.set_record(records::UNHEARD, &record);
