@@ -113,7 +113,7 @@ pub const GROUPS: &[Group] = &[
     },
     Group {
         name: "unit+integration",
-        about: "the ordinary tests pass, and cover 80 % of domain, application and infra",
+        about: "the ordinary tests pass, and cover 80 % of each layer",
         needs: &[C_COMPILER],
         stage: Stage::Ordinary,
         run: |run| coverage::test(run.workspace, run.only),

@@ -53,6 +53,9 @@ fn an_edge_outside_the_table_is_a_breach_in_every_section() {
     let forbidden = [
         ("kukuri-domain", "kukuri-application"),
         ("kukuri-application", "kukuri-infra-db"),
+        ("kukuri-infra-db", "kukuri-application"),
+        ("kukuri-ports", "kukuri-protocol"),
+        ("kukuri-protocol", "kukuri-application"),
         ("kukuri-infra-iroh", "kukuri-infra-db"),
         ("kukuri-infra-db", "kukuri-infra-keyring"),
         ("kukuri-node", "kukuri-infra-iroh"),
@@ -106,6 +109,23 @@ fn the_domain_stays_without_runtime_and_randomness_except_in_its_tests() {
         workspace_with("kukuri-domain", outside("randomness", Value::Null)),
         []
     );
+}
+
+#[test]
+fn the_protocols_name_no_runtime() {
+    let found = workspace_with("kukuri-protocol", outside("tokio", Value::Null));
+    assert!(matches!(found[..], [Breach::Library { .. }]), "{found:?}");
+}
+
+#[test]
+fn only_the_tests_of_the_vaults_know_the_use_cases() {
+    let mut dependency = inside("kukuri-application");
+    assert_ne!(
+        workspace_with("kukuri-infra-keyring", dependency.clone()),
+        []
+    );
+    dependency["kind"] = json!("dev");
+    assert_eq!(workspace_with("kukuri-infra-keyring", dependency), []);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Fails when the top-level modules of `domain` depend on each other in a cycle. The compiler
+//! Fails when modules of `domain` or `application` depend on each other in a cycle. The compiler
 //! forbids cycles between crates, but not within one.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,20 +8,12 @@ use std::path::Path;
 /// Each module, and the names that it takes from the crate root.
 type Graph = BTreeMap<String, BTreeSet<String>>;
 
+/// The floors of `application`, from the bottom up. `testing` stands above them.
+const FLOORS: [&str; 5] = ["catalogue", "views", "engine", "use_cases", "client"];
+
 #[test]
 fn the_modules_of_domain_form_no_cycle() {
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/domain/src");
-    let mut graph = Graph::new();
-    for entry in fs::read_dir(source).expect("the folder is there") {
-        let path = entry.expect("an entry").path();
-        let module = path.file_stem().expect("a name").to_string_lossy();
-        let mut code = code_in(&path);
-        if path.is_file() {
-            code = code.replace("\nuse super::", "\nuse crate::");
-        }
-        let used = graph.entry(module.to_string()).or_default();
-        used.extend(root_names(&code).filter(|name| *name != module));
-    }
+    let graph = imports("domain/src", "crate::");
     assert!(graph["roster"].contains("event"), "{graph:?}");
     for (module, used) in &graph {
         // A re-export of the root would hide an edge. `patterns` serves tests only.
@@ -33,9 +25,39 @@ fn the_modules_of_domain_form_no_cycle() {
 }
 
 #[test]
+fn each_floor_of_application_knows_only_those_below() {
+    let mut graph = imports("application/src", "crate::");
+    graph.retain(|module, _| !["lib", "testing"].contains(&module.as_str()));
+    assert_eq!(
+        BTreeSet::from_iter(graph.keys().map(String::as_str)),
+        BTreeSet::from(FLOORS)
+    );
+    assert!(graph["client"].contains("use_cases"), "{graph:?}");
+    for (level, floor) in FLOORS.into_iter().enumerate() {
+        for name in &graph[floor] {
+            // The root exports these from the catalogue and from a crate below. Any other re-export would hide an edge.
+            let is_below = ["Code", "Failure", "ports"].contains(&name.as_str())
+                || FLOORS[..level].contains(&name.as_str())
+                || (floor == "client" && name == "Client");
+            assert!(is_below, "`{floor}` must not import `crate::{name}`");
+        }
+    }
+}
+
+#[test]
+fn the_use_cases_form_no_cycle() {
+    let graph = imports("application/src/use_cases", "use_cases::");
+    assert!(graph["talks"].contains("devices"), "{graph:?}");
+    assert_eq!(cycles(graph), Graph::new());
+}
+
+#[test]
 fn imports_are_read_in_every_form() {
     let code = "use crate::{a::{X, y}, b,\n    c::Z,\n};\nfn f() { crate::d::g(h, i) }";
-    assert_eq!(Vec::from_iter(root_names(code)), ["a", "b", "c", "d"]);
+    assert_eq!(
+        Vec::from_iter(names_after(code, "crate::")),
+        ["a", "b", "c", "d"]
+    );
 }
 
 #[test]
@@ -57,8 +79,29 @@ fn a_cycle_is_reported_without_the_modules_around_it() {
     assert_eq!(cycles(graph(&[&cycle[..2], &around].concat())), graph(&[]));
 }
 
-/// The Rust source of a file or folder without comments: a doc link is no dependency.
+/// The modules in a folder of `crates`, and what each imports by a path through `parent`.
+fn imports(folder: &str, parent: &str) -> Graph {
+    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates");
+    let mut graph = Graph::new();
+    for entry in fs::read_dir(crates.join(folder)).expect("the folder is there") {
+        let path = entry.expect("an entry").path();
+        let module = path.file_stem().expect("a name").to_string_lossy();
+        let mut code = code_in(&path);
+        if path.is_file() {
+            code = code.replace("\nuse super::", &format!("\nuse {parent}"));
+        }
+        let used = graph.entry(module.to_string()).or_default();
+        used.extend(names_after(&code, parent).filter(|name| *name != module));
+    }
+    graph
+}
+
+/// The Rust source of a file or folder. It leaves out comments and their imports, because a doc link is no
+/// dependency, and tests, which may run a whole node.
 fn code_in(path: &Path) -> String {
+    if path.file_stem().is_some_and(|name| name == "tests") {
+        return String::new();
+    }
     if path.is_dir() {
         let entries = fs::read_dir(path).expect("a readable folder");
         let paths = entries.map(|entry| entry.expect("an entry").path());
@@ -68,15 +111,17 @@ fn code_in(path: &Path) -> String {
         return String::new();
     }
     let text = fs::read_to_string(path).expect("a readable file");
-    let lines = text.split_inclusive('\n');
+    let text = text.replace("#[cfg(doc)]\n", "//");
+    let (code, _tests) = text.split_once("\nmod tests {").unwrap_or((&text, ""));
+    let lines = code.split_inclusive('\n');
     lines
         .filter(|line| !line.trim().starts_with("//"))
         .collect()
 }
 
-/// The first segment of every path that starts with `crate::`.
-fn root_names(code: &str) -> impl Iterator<Item = String> {
-    let paths = code.split("crate::").skip(1).flat_map(|rest| {
+/// The segment after `parent` in every path.
+fn names_after(code: &str, parent: &str) -> impl Iterator<Item = String> {
+    let paths = code.split(parent).skip(1).flat_map(|rest| {
         let mut paths = vec![rest];
         let mut depth = 0;
         for (at, sign) in rest.char_indices() {
