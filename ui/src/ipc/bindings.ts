@@ -206,7 +206,7 @@ export type BrowserSession = {
   version: string;
 };
 
-/** A signed-in browser. */
+/** A browser that is signed in, or whose invites still matter. */
 export type BrowserView = {
   /** Its id. */
   id: string;
@@ -222,8 +222,12 @@ export type BrowserView = {
   is_online: boolean;
   /** Whether it gets notifications while the page is closed. */
   has_push: boolean;
-  /** How many of the invites that it made are open. Without a node, all that may be. */
+  /** How many of the invites that it made are open. */
   open_invites: number;
+  /** Who has joined by its invites. */
+  newcomers: Array<NewcomerView>;
+  /** Whether its session has ended. It is listed while it has open invites or newcomers. */
+  is_signed_out: boolean;
 };
 
 /** The signed-in browsers. */
@@ -312,6 +316,9 @@ export type ChosenPhoto = {
   /** All of it, upright and encoded anew, as a `data:` URL. */
   preview: string;
 };
+
+/** What is taken out of a file before it is sent. */
+export type Cleaning = "none" | "location" | "metadata";
 
 /** Members whose clocks differ from ours, and agree with each other. */
 export type ClockDispute = {
@@ -549,9 +556,6 @@ export type DraftFile = {
   /** A small picture of our own making, as a `data:` URL. */
   preview: string | null;
 };
-
-/** What is taken out of a file before it is sent. */
-export type Cleaning = "none" | "location" | "metadata";
 
 /** The content of a file that was dropped on the window. */
 export type DroppedFile = {
@@ -1313,7 +1317,7 @@ export type KeyStep =
 /** The kind of place where a profile's secrets are kept. */
 export type KeyStore = "os" | "file" | "memory";
 
-/** A language of the catalogue. */
+/** A language that kukuri speaks. */
 export type Language = "en" | "ja";
 
 /** What the others lose if this person leaves a topic. All false in a public topic and in a talk. */
@@ -1483,8 +1487,19 @@ export type MissingKeyView = {
   key: KeyKind;
 };
 
+/** Why a name alone may mislead the user. */
+export type NameMark = "plain" | "namesake" | "stranger" | "stranger_with_namesake" | "lookalike";
+
 /** Which help from strangers a node uses. */
 export type NetworkMode = "internet" | "serverless" | "lan";
+
+/** Somebody who joined by the invite of a browser. */
+export type NewcomerView = {
+  /** Who. */
+  author: AuthorView;
+  /** The private topic. */
+  topic: TopicName;
+};
 
 /** What happened since the last batch, in order: at most 500 events. */
 export type NewsBatch = {
@@ -2954,6 +2969,8 @@ export type Requests = {
   "bookmark.remove": { args: { id: string }; result: EventId };
   /** The people who share a private topic or a talk with the user, and those with a nickname, by key. */
   "contact.list": { args: Record<string, never>; result: Array<ContactView> };
+  /** For each of these authors, whether they are a stranger, and who else has their name. */
+  "contact.marks": { args: { authors: Array<AuthorView> }; result: Array<NameMark> };
   /** Gives a person a name on all devices of the user, or removes it. Nobody else sees it. */
   "contact.set_nickname": { args: { author: AuthorId; nickname: string | null }; result: null };
   /** Asks everybody to delete an own event of the topic: a post or a reaction. */
@@ -3198,11 +3215,14 @@ export type Requests = {
   "web.answer": { args: { id: number; is_allowed: boolean }; result: null };
   /** Ends every code that could still sign in a browser. Returns how many there were. */
   "web.end_codes": { args: Record<string, never>; result: number };
-  /** The signed-in browsers. */
+  /** The signed-in browsers, and the signed-out ones that have open invites or newcomers. */
   "web.list": { args: Record<string, never>; result: BrowsersView };
   /** What has become of a code. */
   "web.offer": { args: { id: number }; result: OfferState };
-  /** Signs out the browser that has this id or name, at once. Returns it as it was. */
+  /**
+   * Signs out the browser that has this id or name, at once. Returns it as it was. It stays listed
+   * while it has open invites.
+   */
   "web.remove": { args: { browser: string; close_invites: boolean }; result: BrowserView };
   /** Renames the browser that has this id or name. */
   "web.rename": { args: { browser: string; name: string }; result: BrowserView };
@@ -3215,6 +3235,7 @@ export const METHODS: readonly string[] = [
   "bookmark.list",
   "bookmark.remove",
   "contact.list",
+  "contact.marks",
   "contact.set_nickname",
   "delete",
   "device.list",
@@ -3334,6 +3355,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "bookmark.list",
   "bookmark.remove",
   "contact.list",
+  "contact.marks",
   "contact.set_nickname",
   "delete",
   "device.list",
