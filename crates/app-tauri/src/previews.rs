@@ -91,7 +91,7 @@ mod tests {
         let post = post.await.expect("posted");
         let (picture, svg) = (post.files[0].id, post.files[1].id);
         assert_eq!(picture.size(), (PICTURE.len() + MARK.len()) as u64);
-        let topic = client.topic(&lobby()).await.expect("joined").id;
+        let topic = client.topic(lobby()).await.expect("joined").id;
         let base = format!("picture://localhost/{topic}");
 
         for side in ["640", "2048?again=1"] {

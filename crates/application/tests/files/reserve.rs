@@ -7,7 +7,7 @@ use tokio::time::sleep;
 use crate::support::*;
 
 async fn texts(device: &Device, topic: TopicName) -> Vec<String> {
-    let page = device.client.read(&ReadQuery::newest(topic, 9)).await;
+    let page = device.client.read(ReadQuery::newest(topic, 9)).await;
     let posts = page.expect("a page").posts.into_iter().rev();
     posts.map(|post| post.text().to_owned()).collect()
 }

@@ -133,7 +133,7 @@ async fn both_ways_answer_the_same() {
     assert_eq!(there.profile(), here.profile());
 
     let joined = there.join(&lobby()).await.expect("joined");
-    assert_eq!(joined, here.topic(&lobby()).await.expect("joined"));
+    assert_eq!(joined, here.topic(lobby()).await.expect("joined"));
     let posted = there.post(&lobby(), "東京 is far").await.expect("posted");
     let query = ReadQuery::newest(lobby(), 10);
     let page = there.read(&query).await.expect("readable");
@@ -161,10 +161,10 @@ async fn both_ways_answer_the_same() {
     assert_eq!(a, b);
     assert_eq!(there.muted().await, here.muted().await);
     there
-        .mark_read(&lobby(), posted.event.id())
+        .mark_read(lobby(), posted.event.id())
         .await
         .expect("marked");
-    assert_eq!(there.leave(&lobby()).await, Ok(true));
+    assert_eq!(there.leave(lobby()).await, Ok(true));
     served.node.shutdown().await.expect("a clean stop");
 }
 
@@ -208,7 +208,7 @@ async fn what_happens_is_told_and_ends_with_the_subscription() {
     let first = within(all.next()).await.expect("told");
     assert_eq!(first.topic, Some(lobby()));
     assert_eq!(first.event, TopicEvent::TopicJoined);
-    there.leave(&lobby()).await.expect("left");
+    there.leave(lobby()).await.expect("left");
     let last = async {
         let mut last = None;
         while let Some(event) = all.next().await {

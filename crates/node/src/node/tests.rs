@@ -138,7 +138,7 @@ async fn a_post_reaches_the_other_node_and_its_state_comes_back() {
     };
     assert_eq!(within(held).await, posted.event.id());
     let read = bob
-        .read(&ReadQuery::newest(lobby(), 10))
+        .read(ReadQuery::newest(lobby(), 10))
         .await
         .expect("readable")
         .posts;
@@ -147,7 +147,7 @@ async fn a_post_reaches_the_other_node_and_its_state_comes_back() {
     let peers = bob.peers(&lobby()).await.expect("joined");
     assert_eq!(peers.len(), 1);
     assert_eq!(peers[0].id, alice.peer_id());
-    let explain = bob.explain(&lobby()).await.expect("joined");
+    let explain = bob.explain(lobby()).await.expect("joined");
     assert_eq!(explain.topic.neighbours, 1);
 }
 
@@ -179,7 +179,7 @@ async fn a_topic_that_is_not_joined_is_named() {
     check(client.post(&lobby(), "x").await.expect_err("not joined"));
     check(
         client
-            .read(&ReadQuery::newest(lobby(), 1))
+            .read(ReadQuery::newest(lobby(), 1))
             .await
             .expect_err("not joined"),
     );
@@ -191,10 +191,10 @@ async fn a_topic_that_is_not_joined_is_named() {
             .expect_err("not joined"),
     );
     check(client.peers(&lobby()).await.expect_err("not joined"));
-    check(client.explain(&lobby()).await.expect_err("not joined"));
-    check(client.leave(&lobby()).await.expect_err("not joined"));
+    check(client.explain(lobby()).await.expect_err("not joined"));
+    check(client.leave(lobby()).await.expect_err("not joined"));
     client.join(&lobby()).await.expect("joined");
-    assert!(client.leave(&lobby()).await.expect("left"));
+    assert!(client.leave(lobby()).await.expect("left"));
     check(client.post(&lobby(), "x").await.expect_err("left"));
 }
 
@@ -220,7 +220,7 @@ async fn a_node_that_has_just_started_comes_to_the_topic_that_it_is_asked_for() 
     fixture.node.join_noted_topics().await.expect("joined");
     assert_eq!(client.topics().await.expect("topics").len(), 2);
     // What was left while others still knew of it stays left.
-    assert!(client.leave(&lobby()).await.expect("left"));
+    assert!(client.leave(lobby()).await.expect("left"));
     let error = client.post(&lobby(), "late").await.expect_err("left");
     assert_eq!(error.code, Code::NotJoined);
 }
@@ -232,8 +232,8 @@ async fn what_was_left_is_still_read_and_searched() {
     client.join(&lobby()).await.expect("joined");
     let post = client.post(&lobby(), "the kettle").await.expect("stored");
     let id = post.event.id();
-    client.leave(&lobby()).await.expect("left");
-    let page = client.read(&ReadQuery::newest(lobby(), 9)).await;
+    client.leave(lobby()).await.expect("left");
+    let page = client.read(ReadQuery::newest(lobby(), 9)).await;
     let page = page.expect("it is still here");
     assert_eq!(page.posts[0].event.id(), id);
     assert_eq!(page.topic.state, None);
@@ -363,7 +363,7 @@ async fn a_post_that_is_empty_or_too_long_is_refused_and_nothing_stored() {
     }
     assert!(
         client
-            .read(&ReadQuery::newest(lobby(), 10))
+            .read(ReadQuery::newest(lobby(), 10))
             .await
             .expect("readable")
             .posts
@@ -512,7 +512,7 @@ async fn a_topic_that_was_joined_by_an_earlier_form_of_its_name_is_kept_and_can_
     assert_ne!(today.id, keys.id);
     assert_eq!(client.topics().await.expect("two").len(), 2);
     for (name, posts) in [("☕\u{FE0F}", 1), ("☕", 0)] {
-        let page = client.read(&ReadQuery::newest(typed(name), 10)).await;
+        let page = client.read(ReadQuery::newest(typed(name), 10)).await;
         assert_eq!(page.expect("joined").posts.len(), posts);
     }
     assert!(client.leave(typed("☕\u{FE0F}")).await.expect("left"));

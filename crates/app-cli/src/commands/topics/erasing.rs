@@ -39,7 +39,7 @@ pub(super) async fn erase(args: &ProfileArgs, topic: &str, is_agreed: bool) -> R
             by,
             has_owner_key,
         } = find(client, topic).await?;
-        let posts = match client.read(&ReadQuery::newest(&by, 1)).await {
+        let posts = match client.read(ReadQuery::newest(&by, 1)).await {
             Err(failure) if failure.code == Code::NotJoined => 0,
             page => page?.topic.posts,
         };
@@ -140,7 +140,7 @@ async fn find(client: &Client, meant: &TopicRef) -> Result<Target, Failure> {
     }
     Ok(Target {
         topic: client
-            .read(&ReadQuery::newest(meant, 1))
+            .read(ReadQuery::newest(meant, 1))
             .await?
             .topic
             .named(),

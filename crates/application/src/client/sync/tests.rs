@@ -79,7 +79,7 @@ async fn two(hub: &Hub) -> (Member, Member) {
     let accepted = bob.client.accept(&invite.ticket).await;
     accepted.expect("accepted");
     eventually("bob is in", async || {
-        let view = bob.client.topic(&name("den")).await.expect("joined");
+        let view = bob.client.topic(name("den")).await.expect("joined");
         (view.standing == Some(Standing::In)).then_some(())
     })
     .await;

@@ -126,7 +126,7 @@ fn key(name: &str) -> EntryKey {
 async fn ask_for_everything(client: &Client) -> Result<(), Failure> {
     client.join(&lobby()).await?;
     client.topics().await?;
-    client.topic(&lobby()).await?;
+    client.topic(lobby()).await?;
     client.set_profile("Mika", Some("weaves")).await?;
     client.set_profile("Mika", None).await?;
     client.profile_of(client.author()).await?;
@@ -141,10 +141,10 @@ async fn ask_for_everything(client: &Client) -> Result<(), Failure> {
     client.unmute(stranger).await?;
     client.peers(&lobby()).await?;
     client.all_peers().await?;
-    client.explain(&lobby()).await?;
+    client.explain(lobby()).await?;
     client.status().await?;
     client.look_again().await?;
-    client.leave(&lobby()).await?;
+    client.leave(lobby()).await?;
     Ok(())
 }
 
@@ -154,7 +154,7 @@ async fn ask_about_posts(client: &Client) -> Result<(), Failure> {
     client.reply(topic, first, "not by train").await?;
     client.edit(topic, first, "東京 is near").await?;
     let reaction = client.react(topic, first, "🎉").await?.id;
-    client.read(&ReadQuery::newest(topic, 10)).await?;
+    client.read(ReadQuery::newest(topic, 10)).await?;
     client.delete(topic, reaction).await?;
     client.quote(topic, first, "so true", None).await?;
     client.quote(topic, first, "", Some(topic.into())).await?;
@@ -283,7 +283,7 @@ async fn ask_about_talks(client: &Client) {
         client.accept_request(nothing, None).await.map(drop),
         client.decline_request(nothing).await,
         client
-            .create_from(name, &lobby(), vec![stranger], None, None)
+            .create_from(name, lobby(), vec![stranger], None, None)
             .await
             .map(drop),
     ] {
@@ -379,7 +379,7 @@ async fn what_goes_over_the_socket_holds_still() {
     within(events.next()).await.expect("told");
     drop(events);
     drop(client.subscribe(&lobby()).await.expect("joined"));
-    assert_eq!(client.leave(&lobby()).await, Ok(true));
+    assert_eq!(client.leave(lobby()).await, Ok(true));
     within(ask_about_members(&client)).await;
     page::check_requests(&tap.said());
     ask_as_others_do(&tap.home).await;
