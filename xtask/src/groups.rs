@@ -517,6 +517,10 @@ fn npm_script(run: &Run<'_>, script: &str) -> anyhow::Result<()> {
 fn clippy(run: &Run<'_>) -> anyhow::Result<()> {
     for packages in [Packages::Product, Packages::Xtask] {
         let mut command = linter(run, &["clippy", "--all-targets"], packages);
+        // No test builds the bench, so only this notices when a change breaks it.
+        if built::IS_LINUX && matches!(packages, Packages::Product) {
+            command.arg("--features=kukuri-tests/bench");
+        }
         command.args(["--", "-D", "warnings"]);
         workspace::run(command)?;
     }

@@ -103,9 +103,9 @@ fn run(command: Command) -> anyhow::Result<bool> {
             let figure = passed.args.first().and_then(|figure| figure.to_str());
             if figure.is_some_and(|figure| figure.starts_with("window")) {
                 desktop::build_for_bench(&workspace)?;
-                return workspace.become_test_binary("bench", "window", &passed.args);
+                return workspace.become_test_binary("bench", "bench,window", &passed.args);
             }
-            workspace.become_test_binary("bench", "", &passed.args)
+            workspace.become_test_binary("bench", "bench", &passed.args)
         }
     }
 }
