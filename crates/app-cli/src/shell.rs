@@ -214,6 +214,8 @@ impl<'a> Shell<'a> {
 
     async fn write(&mut self, write: Write) -> Result<(), Failure> {
         let kv = self.kv()?;
+        // The editor of the shell owns the keyboard.
+        kv.check_location(&write, false).await?;
         if is_conditional(&write.entry) {
             sync::before_write(kv.client, kv.console, &(&kv.topic).into(), self.wait).await?;
         }

@@ -14,6 +14,7 @@ mod watching;
 use std::time::{Duration, Instant};
 
 use kukuri_application::{
+    catalogue::problems::AttachmentProblem,
     engine::Condition,
     views::{EntryView, NamedTopic},
 };
@@ -23,15 +24,18 @@ use kukuri_node::{
     client::{EntryQuery, EntryWrite},
 };
 use kukuri_terminal::{
+    asking::has_terminal,
     console::Console,
     delivery::Delivery,
+    language::say,
+    quoting,
     render::{self, Render},
 };
 use kukuri_wiring::Need;
 use serde_json::{Value, json};
 
 use super::{
-    files::download,
+    files::{attaching, download},
     progress,
     sending::{self, Sending},
     sync, with_client, with_node,
@@ -117,6 +121,7 @@ async fn written(
     let topic: TopicRef = topic.parse()?;
     with_node(args, async |access, console| {
         let kv = KvTopic::open(access.client(), console, &topic).await?;
+        kv.check_location(&write, has_terminal()).await?;
         let (began, mut wait) = (Instant::now(), sending::wait_of(wait, write.file.is_some()));
         if is_conditional(&write.entry)
             && !sync::before_write(kv.client, console, &topic, wait).await?
@@ -214,9 +219,35 @@ impl<'a> KvTopic<'a> {
         sync::before_read(self.client, self.console, &topic, wait).await
     }
 
+    /// Asks before a value leaves that says where it was taken. Unless `may_ask`, it only warns: scripts
+    /// rely on an entry taking any bytes.
+    pub async fn check_location(&self, write: &Write, may_ask: bool) -> Result<(), Failure> {
+        let Some(path) = &write.path else {
+            return Ok(());
+        };
+        // An empty file is a fine value, and the write reports one that cannot be read.
+        let file = self.client.inspect_file(path, false).await.ok();
+        if !file.is_some_and(|file| file.has_location) {
+            return Ok(());
+        }
+        let name = quoting::quoted(write.entry.key.as_str());
+        if !may_ask {
+            self.console.remark(&say!(
+                "warning: the value of {name} says where it was taken, and every member can read that",
+                "警告: {name} の値には撮影場所が入っていて、メンバー全員が読めます",
+                name = name
+            ));
+        } else if !attaching::allows_location(&name).await? {
+            return Err(AttachmentProblem::LocationInFile { name }.into());
+        }
+        Ok(())
+    }
+
     /// Makes one write.
     pub async fn write(&self, write: Write) -> Result<EntryView, Failure> {
-        let Write { entry: write, file } = write;
+        let Write {
+            entry: write, file, ..
+        } = write;
         if let Some(file) = file {
             let EntryWrite {
                 key,

@@ -35,11 +35,17 @@ pub struct Write {
     pub entry: EntryWrite,
     /// The file, if the value is too large for an entry.
     pub file: Option<LargeValue>,
+    /// The absolute path of a file that has the value, however small it is.
+    pub path: Option<String>,
 }
 
 impl From<EntryWrite> for Write {
     fn from(entry: EntryWrite) -> Self {
-        Self { entry, file: None }
+        Self {
+            entry,
+            file: None,
+            path: None,
+        }
     }
 }
 
@@ -70,11 +76,18 @@ pub async fn write_of(args: &ProfileArgs, put: &PutArgs) -> Result<Write, Failur
     match source {
         Source::File(file) => Ok(Write {
             entry,
+            path: Some(file.path.clone()),
             file: Some(file),
         }),
         Source::Bytes(bytes) => {
             entry.value = Some(EntryValue::new(bytes).map_err(Failure::from)?);
-            Ok(entry.into())
+            let named = put.file.as_deref().filter(|path| path.is_file());
+            // The node could not open a path that is no text.
+            let path = named.and_then(|path| files::path_for_node(path).ok());
+            Ok(Write {
+                path,
+                ..entry.into()
+            })
         }
     }
 }

@@ -68,13 +68,18 @@ pub async fn inspect(
     Ok(bytes)
 }
 
-async fn confirm_location(name: &str, cleaning: Cleaning) -> Result<(), Failure> {
+/// Asks whether a file may leave with its location.
+pub async fn allows_location(name: &str) -> Result<bool, Failure> {
     let question = say!(
         "{name} says where it was taken, and would be sent unchanged. Send it with the place? [y/N] ",
         "{name} には撮影場所が入っていて、そのまま送られます。撮影場所ごと送りますか？ [y/N] ",
         name = name
     );
-    if has_terminal() && is_yes(&ask(question).await?) {
+    Ok(is_yes(&ask(question).await?))
+}
+
+async fn confirm_location(name: &str, cleaning: Cleaning) -> Result<(), Failure> {
+    if has_terminal() && allows_location(name).await? {
         return Ok(());
     }
     let name = name.to_owned();

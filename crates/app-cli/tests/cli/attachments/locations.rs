@@ -67,3 +67,35 @@ fn the_name_of_a_picture_loses_its_time_unless_it_is_the_original() {
     assert_eq!(files[0]["name"], format!("PXL_{hash}.png"));
     assert_eq!(files[1]["name"], name);
 }
+
+#[test]
+fn an_entry_keeps_its_location_after_a_question_or_a_warning() {
+    let mika = in_lobby("mika");
+    let _node = Node::Running.start(&mika);
+    let small = give(&mika, "small.mp4", located("xavc.mp4"));
+    let large = give(
+        &mika,
+        "large.mkv",
+        [located("film.mkv"), vec![0; 70_000]].concat(),
+    );
+    #[cfg(unix)]
+    for (answer, code, has_entry) in [("n\r", 9, false), ("y\r", 0, true)] {
+        let mut terminal =
+            Terminal::start(&mut command(&mika, "kv put lobby asked --file small.mp4"));
+        terminal.wait_for("Send it with the place? [y/N] ");
+        terminal.press(answer);
+        assert_eq!(terminal.end(), Some(code));
+        assert_eq!(
+            says(&mika, "kv get lobby asked --json").code == Some(0),
+            has_entry
+        );
+    }
+    for (name, original) in [("small.mp4", small), ("large.mkv", large)] {
+        let said = says(&mika, &format!("kv put lobby film --file {name} --wait 0"));
+        said.check(0, &["the value of film says where it was taken"]);
+        assert!(printed(&mika, "kv get lobby film") == original, "{name}");
+    }
+    give(&mika, "empty", Vec::new());
+    let said = says(&mika, "kv put lobby nothing --file empty");
+    assert_eq!((said.code, said.err.contains("taken")), (Some(0), false));
+}
