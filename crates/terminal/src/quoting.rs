@@ -7,7 +7,7 @@
 //! completion needs, and read no code points.
 
 use kukuri_application::views::TopicView;
-use kukuri_domain::TopicName;
+use kukuri_domain::{TopicId, TopicName};
 use thiserror::Error;
 
 use crate::text;
@@ -174,14 +174,15 @@ pub fn name_or_id(topic: &TopicView) -> String {
     topic_literal(&topic.name).unwrap_or_else(|| format!("id:{}", topic.id.short()))
 }
 
-/// A topic's name for a column, if it is more than plain words.
-pub fn unusual_name(topic: &TopicView) -> Option<String> {
+/// A topic's name for a column. One that is more than plain words is quoted, and has its id beside it if
+/// shells read no spelling of it.
+pub fn column(name: &TopicName, id: TopicId) -> String {
     let is_usual = |c: char| is_plain(c) || c == ' ' || !c.is_ascii();
-    let name = topic.name.as_str();
-    (!name.chars().all(is_usual)).then(|| match literal(name) {
-        Some(literal) => literal,
-        None => format!("{} id:{}", quoted(name), topic.id.short()),
-    })
+    let name = name.as_str();
+    match name.chars().all(is_usual) {
+        true => name.to_owned(),
+        false => literal(name).unwrap_or_else(|| format!("{} id:{}", quoted(name), id.short())),
+    }
 }
 
 fn topic_literal(topic: &TopicName) -> Option<String> {

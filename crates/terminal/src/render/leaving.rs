@@ -4,7 +4,7 @@ use kukuri_application::views::{LeavePreview, LeftTopicView, NamedTopic, TopicVi
 use kukuri_domain::TopicName;
 
 use super::counted;
-use crate::{heard::Heard, language::say};
+use crate::{heard::Heard, language::say, quoting::column};
 
 /// What a member hears before leaving a private topic.
 pub fn consequences(topic: &TopicView, preview: &LeavePreview) -> String {
@@ -119,11 +119,12 @@ pub fn list(left: &[LeftTopicView]) -> String {
         );
     }
     let line = |topic: &LeftTopicView| {
+        let name = column(&topic.name, topic.id);
         if topic.is_talk {
-            let name = say!("{topic} (talk)", "{topic}（会話）", topic = topic.name);
+            let name = say!("{topic} (talk)", "{topic}（会話）", topic = name);
             return format!("id:{}  {name}", topic.id.short());
         }
-        let named = format!("id:{}  #{}", topic.id.short(), topic.name);
+        let named = format!("id:{}  #{name}", topic.id.short());
         match topic.has_owner_key {
             true => say!(
                 "{topic}  (the owner key is on this device)",
@@ -153,6 +154,17 @@ mod tests {
         };
         let owner = consequences(&topic(), &owner);
         assert!(owner.contains("The owner key stays") && !owner.contains("a new ticket"));
+    }
+
+    #[test]
+    fn the_name_of_a_left_topic_is_safe_to_paste() {
+        let left = LeftTopicView {
+            name: "$(touch x)".parse().expect("a name"),
+            id: kukuri_domain::TopicId([0xab; 32]),
+            is_talk: false,
+            has_owner_key: false,
+        };
+        assert_eq!(list(&[left]), "id:abababab  #'$(touch x)'");
     }
 
     #[test]

@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     language::{self, say},
-    quoting::{name_or_id, unusual_name},
+    quoting::{column, name_or_id},
     text,
 };
 
@@ -83,7 +83,7 @@ pub fn up_intro(status: &StatusView) -> String {
             let names: Vec<String> = status
                 .topics
                 .iter()
-                .map(|topic| format!("#{}", topic.name))
+                .map(|topic| format!("#{}", column(&topic.name, topic.id)))
                 .collect();
             format!("{}: {}", counted::topics(n as u64), names.join(", "))
         }
@@ -151,7 +151,7 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
     lines.push(String::new());
     lines.push(topics(&status.topics, now));
     for topic in &status.topics {
-        let name = &topic.name;
+        let name = column(&topic.name, topic.id);
         lines.push(format!("#{name}: {}", kept(topic)));
         lines.extend(stalled(topic, now).map(|stalled| format!("#{name}: {stalled}")));
         let members = topic.in_step.iter();
@@ -295,7 +295,7 @@ pub fn name_with_kind(topic: &TopicView) -> String {
     if let Some(name) = name_of_talk(topic) {
         return say!("{topic} (talk)", "{topic}（会話）", topic = name);
     }
-    let name = unusual_name(topic).unwrap_or_else(|| topic.name.to_string());
+    let name = column(&topic.name, topic.id);
     match topic.visibility {
         Visibility::Public => format!("#{name}"),
         Visibility::Private => say!("#{topic} (private)", "#{topic}（非公開）", topic = name),

@@ -9,7 +9,7 @@ use super::Render;
 use crate::{
     language::say,
     profile_flags::ProfileFlags,
-    quoting::{name_or_id, unusual_name},
+    quoting::{column, name_or_id},
     text,
 };
 
@@ -187,7 +187,7 @@ pub fn invited(author: &AuthorView) -> String {
 /// What a private topic of two is called in lists.
 pub(super) fn name_of_talk(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref()?;
-    let name = unusual_name(topic).unwrap_or_else(|| topic.name.to_string());
+    let name = column(&topic.name, topic.id);
     // Somebody may have another name since.
     let now = talk.with.name.as_deref().map(text::one_line);
     Some(
