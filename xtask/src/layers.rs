@@ -61,8 +61,13 @@ const DECODERS: &[&str] = &["image", "image-webp", "zune-jpeg"];
 /// The package that decodes pictures.
 const PICTURES: &str = "kukuri-infra-pictures";
 
-/// Edges that only tests may have. The vaults are also tested under the use cases that open and move keys.
-const TEST_EDGES: &[(&str, &str)] = &[("kukuri-infra-keyring", "kukuri-application")];
+/// Edges that only tests may have.
+const TEST_EDGES: &[(&str, &str)] = &[
+    // It turns on its own fakes.
+    ("kukuri-application", "kukuri-application"),
+    // The vaults are also tested under the use cases that open and move keys.
+    ("kukuri-infra-keyring", "kukuri-application"),
+];
 
 /// The feature that holds fakes and mocks.
 const TESTING: &str = "testing";

@@ -26,7 +26,7 @@ pub fn optimised(workspace: &Workspace, verb: &[&str]) -> Command {
 /// optimisation.
 pub fn life_cycle(workspace: &Workspace, seeds: &str) -> Command {
     let mut command = optimised_cargo(workspace, &["test", "--package=kukuri-application"]);
-    command.args(["--features=testing", "--test=life_cycle"]);
+    command.arg("--test=life_cycle");
     command.args(["generated", "--", "--nocapture"]);
     command.env("KUKURI_SIM_SEEDS", seeds);
     command

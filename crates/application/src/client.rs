@@ -196,8 +196,7 @@ pub struct Posts {
 ///
 /// A whole node on fake ports, which the feature `testing` provides. `kukuri-wiring` starts a real one.
 ///
-#[cfg_attr(feature = "testing", doc = "```")]
-#[cfg_attr(not(feature = "testing"), doc = "```ignore")]
+/// ```
 /// use kukuri_application::{
 ///     client::ReadQuery,
 ///     testing::{network::Hub, pairing::FakeLink, profile::FakeProfile},

@@ -16,7 +16,7 @@
 pub mod catalogue;
 pub mod client;
 pub mod engine;
-#[cfg(any(test, feature = "testing"))]
+#[cfg(feature = "testing")]
 pub mod testing;
 mod use_cases;
 pub mod views;

@@ -1,7 +1,5 @@
 //! Files between whole nodes on fake ports. The clock is paused, so times are those of the rules alone.
 
-#![cfg(feature = "testing")]
-
 mod access;
 mod holders;
 mod keeping;
