@@ -313,7 +313,7 @@ pub const GROUPS: &[Group] = &[
         about: "the fuzz targets build",
         needs: &[C_COMPILER, CXX_COMPILER],
         stage: Stage::Release,
-        run: |run| release::cargo_in(run.workspace, "fuzz", &["build"]),
+        run: |run| release::cargo_in(run.workspace, "fuzz", &["build", "--locked"]),
     },
     Group {
         name: "pkarr",
