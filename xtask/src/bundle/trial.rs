@@ -1,5 +1,5 @@
 //! The packages as somebody installs them: on a clean Debian, or in a new prefix of Wine. Nothing of either stays.
-//! The `.rpm` is read only.
+//! The `.rpm` is only unpacked there.
 
 use std::path::{Path, PathBuf};
 
@@ -26,13 +26,12 @@ const ON_WINDOWS: &str = "xtask/src/bundle/trial/windows.sh";
 pub fn run(run: &Run<'_>, platform: Platform) -> anyhow::Result<()> {
     let workspace = run.workspace;
     let packages = make(workspace, platform, launch::PACKAGED)?;
-    let (installed, others) = packages.split_at(2);
-    for rpm in others {
+    if let [_, _, rpm] = &packages[..] {
         look_into_rpm(workspace, rpm)?;
     }
     run.with_retry(|_| match platform {
-        Platform::Windows => on_windows(workspace, installed),
-        _ => on_debian(workspace, platform, installed),
+        Platform::Windows => on_windows(workspace, &packages),
+        _ => on_debian(workspace, platform, &packages),
     })
 }
 

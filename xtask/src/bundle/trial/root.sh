@@ -2,13 +2,17 @@
 # which everything ends. The machine's apt brings the packages, from where the machine has its own.
 
 set -eu
-root=$1 debian=$2 architecture=$3 name=$4 package=$5 archive=$6
+root=$1 debian=$2 architecture=$3 name=$4 package=$5 archive=$6 rpm=${7:-}
 
 mount -t tmpfs none "$root"
 tar -xf "$debian" -C "$root"
 mkdir -p "$root/var/cache/apt/archives/partial" "$root/var/lib/apt/lists/partial" "$root/srv"
 cp "$package" "$root/srv/kukuri.deb"
 cp "$archive" "$root/srv/kukuri.tar.gz"
+if [ -n "$rpm" ]; then
+    mkdir "$root/srv/rpm"
+    rpm2archive - < "$rpm" | tar -xzf - -C "$root/srv/rpm"
+fi
 cp "$(dirname "$0")/user.sh" "$root/srv/user.sh"
 
 in_root() {

@@ -56,6 +56,20 @@ tar -xzf /srv/kukuri.tar.gz --strip-components=1 -C unpacked
 [ "$(unpacked/bin/kukuri --version)" = "$(kukuri --version)" ]
 step "the archive has the same program"
 
+peer=$(kukuri status | grep -o '[0-9a-f]\{64\}@127.0.0.1:[0-9]*')
+# Takes the kind of package, which also names the profile, and its program.
+try() {
+    "$2" demo > "demo-$1.log" 2>&1 || fail "the demo of the $1 ended with $?"
+    local newcomer=("$2" --profile "$1" --set "network.peers=$peer")
+    "${newcomer[@]}" topic join lobby > "join-$1.log" 2>&1 || fail "the $1 did not join"
+    "${newcomer[@]}" sync lobby >> "join-$1.log" 2>&1 || fail "the $1 met no member"
+    "${newcomer[@]}" read lobby | grep -q 'from a package' || fail "the $1 lacks the post"
+    step "the $1 runs the demo, joins the topic and gets its post"
+}
+try deb kukuri
+try archive unpacked/bin/kukuri
+[ "$name" = kukuri-server ] || try rpm /srv/rpm/usr/bin/kukuri
+
 kukuri web site from-package > /dev/null
 unpacked/bin/kukuri web site from-archive > /dev/null
 [ -s from-package/tunnel.wasm ]
