@@ -143,10 +143,8 @@ fn check_own_files(node: Node) {
     assert!(printed(&mika, &format!("file get lobby {first}/2 -o -")) == notes);
     fs::create_dir(mika.beside("saved")).expect("made");
     says(&mika, &format!("file get lobby {first} -o saved")).check(0, &[]);
-    assert_eq!(
-        fs::read_dir(mika.beside("saved")).expect("there").count(),
-        2
-    );
+    check_file(&mika, "saved/記録.bin", &notes);
+    assert!(mika.beside("saved/heron.png").exists());
 
     let which = format!("lobby {first}/2");
     for (option, is_kept) in [("", true), (" --undo", false)] {
