@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{AuthorId, EventOrder, SignedEvent, TopicId, event::membership::PROFILE_PLACE};
-use kukuri_ports::circles::{circle_record, plain_record};
+use kukuri_ports::circles::{circle_record, founders_record, plain_record, topics_of_circles};
 use rusqlite::{Connection, params};
 
 use crate::{
@@ -51,6 +51,13 @@ pub(crate) fn plains_of(
         plains.extend(plain_of(conn, topic)?.map(|plain| (topic, plain)));
     }
     Ok(plains)
+}
+
+/// See [`topics_of_circles`].
+pub(crate) fn all_of(conn: &Connection, plain: TopicId) -> rusqlite::Result<Vec<TopicId>> {
+    let record: Option<Vec<u8>> =
+        sql::first(conn, RECORD, [founders_record(plain)], |row| row.get(0))?;
+    Ok(topics_of_circles(&record.unwrap_or_default()))
 }
 
 fn topic_in(conn: &Connection, record: &str) -> rusqlite::Result<Option<TopicId>> {

@@ -15,7 +15,9 @@ use rusqlite::{Connection, Params, Row, params};
 
 use crate::{
     circles,
-    convert::{EVENT, EVENT_COLUMNS, event_order, number, place_of, signed_event, to_column},
+    convert::{
+        EVENT, EVENT_COLUMNS, blobs_column, event_order, number, place_of, signed_event, to_column,
+    },
     sql::{self, damaged},
 };
 use values::Values;
@@ -52,6 +54,10 @@ const OF_POSTS: &str = uses!(
     ORDER BY created_at DESC, ms DESC, id DESC, seq"
 );
 
+const DELETION: &str = "
+    SELECT 1 FROM json_each(?1) wanted
+    CROSS JOIN deletions d ON d.topic = unhex(wanted.value) AND d.target = ?2 AND d.author = ?3";
+
 const PHOTOS: &str = "
     SELECT e.*, photo.topic FROM photos photo CROSS JOIN events e ON e.id = photo.id
     WHERE photo.id = (
@@ -61,7 +67,7 @@ const PHOTOS: &str = "
         ORDER BY p.created_at DESC, p.ms DESC, p.id DESC LIMIT 1)";
 
 #[cfg(test)]
-pub(crate) const QUERIES: &[&str] = &[AFTER, OF_FILE, BY_AUTHOR, OF_POSTS, PHOTOS];
+pub(crate) const QUERIES: &[&str] = &[AFTER, OF_FILE, BY_AUTHOR, OF_POSTS, DELETION, PHOTOS];
 
 /// See `FileIndex::file_uses`.
 pub(crate) fn uses(
@@ -102,6 +108,26 @@ fn of_file(
     }
     uses.sort_by_key(|named| named.event);
     Ok(uses)
+}
+
+/// Whether a post names the file in any circle that its topic has or had. Its deletion may be in another of these.
+fn is_in_a_circle(
+    conn: &Connection,
+    FileKey { topic, file }: FileKey,
+    now: i64,
+) -> rusqlite::Result<bool> {
+    let circles = circles::all_of(conn, topic)?;
+    let all = blobs_column(circles.iter().chain([&topic]).map(|id| id.0.as_slice()));
+    for circle in &circles {
+        let parameters = params![now, circle.0, file.hash().0, to_column(file.size())];
+        for named in sql::rows(conn, OF_FILE, parameters, file_use)? {
+            let post = params![all, named.event.id.0, named.author.0];
+            if sql::first(conn, DELETION, post, |_| Ok(()))?.is_none() {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
 }
 
 /// The first `limit` uses of a query that are not those of deleted values.

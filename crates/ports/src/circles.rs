@@ -1,7 +1,8 @@
 //! Which founder the user has chosen for a public topic, as records of the profile.
 //!
-//! Owns the names and values of these records. A store reads two of them, [`circle_record`] and
-//! [`plain_record`]: for receipts and files, a plain topic and its chosen circle topic count as one.
+//! Owns the names and values of these records. A store reads [`circle_record`] and [`plain_record`]: for receipts
+//! and files, a plain topic and its chosen circle topic count as one. It reads [`founders_record`] for the files
+//! of posts that may return.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,8 +10,19 @@ use kukuri_domain::{AuthorId, TopicId, TopicKeys, TopicName, circle::Circle};
 
 use crate::{EventLog, FileUse, RecordChanges, Records, StoreError, TopicBook};
 
-/// Before a plain topic's id: each founder that it had, with the id of the circle topic, the latest last.
+/// Before a plain topic's id in [`founders_record`].
 const FOUNDERS: &str = "circles/founders/";
+
+/// The record that holds each founder that a plain topic had, with the id of the circle topic, the latest last.
+pub fn founders_record(plain: TopicId) -> String {
+    format!("{FOUNDERS}{plain}")
+}
+
+/// The topics that hold the posts of the circles in such a record, and those that have moved aside.
+pub fn topics_of_circles(record: &[u8]) -> Vec<TopicId> {
+    let circles = circles_in(record).map(|(_, circle)| [circle, circle.aside()]);
+    circles.flatten().collect()
+}
 
 /// The record that holds the id of a plain topic's chosen circle topic.
 pub fn circle_record(plain: TopicId) -> String {
@@ -110,6 +122,18 @@ pub async fn erase_with_circles(book: &dyn TopicBook, topic: TopicId) -> Result<
     book.erase(topic).await
 }
 
+/// The id of a plain topic's chosen circle topic.
+///
+/// # Errors
+/// [`StoreError`].
+pub async fn circle_topic(
+    book: &dyn TopicBook,
+    plain: TopicId,
+) -> Result<Option<TopicId>, StoreError> {
+    let record = book.records().await?.remove(&circle_record(plain));
+    Ok(record.and_then(|id| id.try_into().ok()).map(TopicId))
+}
+
 /// A founder's circle, by the stored page and labels.
 ///
 /// # Errors
@@ -154,17 +178,15 @@ pub fn merge_uses(uses: &mut Vec<FileUse>, plains: &BTreeMap<TopicId, TopicId>) 
     });
 }
 
-fn founders_record(plain: TopicId) -> String {
-    format!("{FOUNDERS}{plain}")
+fn circles_of(records: &Records, plain: TopicId) -> Vec<(AuthorId, TopicId)> {
+    let record = records.get(&founders_record(plain));
+    circles_in(record.map_or(&[], Vec::as_slice)).collect()
 }
 
-fn circles_of(records: &Records, plain: TopicId) -> Vec<(AuthorId, TopicId)> {
-    let value = records.get(&founders_record(plain));
-    let (ids, _) = value.map_or(&[][..], Vec::as_slice).as_chunks::<32>();
+fn circles_in(record: &[u8]) -> impl Iterator<Item = (AuthorId, TopicId)> {
+    let (ids, _) = record.as_chunks::<32>();
     let pairs = ids.as_chunks::<2>().0.iter();
-    pairs
-        .map(|[founder, circle]| (AuthorId(*founder), TopicId(*circle)))
-        .collect()
+    pairs.map(|[founder, circle]| (AuthorId(*founder), TopicId(*circle)))
 }
 
 fn without_choice(plain: TopicId, circles: &[(AuthorId, TopicId)]) -> RecordChanges {

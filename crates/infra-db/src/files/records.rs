@@ -11,7 +11,7 @@ use kukuri_domain::{
 use kukuri_ports::{FileChange, FileKey, FileRecord, FileStatus};
 use rusqlite::{Connection, Row, params};
 
-use super::{Values, file_key, of_file};
+use super::{Values, file_key, is_in_a_circle, of_file};
 use crate::{
     convert::{from_column, number, to_column},
     sql::{self, damaged},
@@ -58,7 +58,7 @@ pub(crate) fn unused(conn: &Connection, now: i64) -> rusqlite::Result<Vec<FileRe
     let mut records = sql::rows(conn, UNUSED, [now], record)?;
     let (mut values, mut used) = (Values::new(conn), BTreeSet::new());
     for FileRecord { key, .. } in &records {
-        if !of_file(&mut values, conn, *key, now)?.is_empty() {
+        if !of_file(&mut values, conn, *key, now)?.is_empty() || is_in_a_circle(conn, *key, now)? {
             used.insert(*key);
         }
     }

@@ -43,7 +43,8 @@ pub trait FileIndex: Send + Sync {
     async fn all_file_records(&self, hash: Option<FileHash>)
     -> Result<Vec<FileRecord>, StoreError>;
 
-    /// The records whose file no event of their topic names, in any order.
+    /// The records whose file no event of their topic names, in any order. A post in an earlier founder's circle, or
+    /// one that has moved aside, counts here until its author deletes it: it may return, and be the last copy.
     ///
     /// # Errors
     /// [`StoreError`].

@@ -29,7 +29,7 @@ use tokio::sync::watch;
 
 use crate::{
     BookmarkRecord, Clock, Commit, EventStore, FileKey, FileRecord, ForgottenFile, GroupChange,
-    Limits, Origin, PostState, StoreError, StoredEvent, StoredProfile,
+    Limits, Origin, PostState, Records, StoreError, StoredEvent, StoredProfile,
 };
 
 /// The next [`FileUse::sequence`](crate::FileUse::sequence), also of copies of a store.
@@ -72,6 +72,8 @@ struct State {
     topics: HashMap<TopicId, Topic>,
     /// The plain topic of each chosen circle topic.
     plains: BTreeMap<TopicId, TopicId>,
+    /// Those of the book beside it.
+    records: Records,
     user: Option<AuthorId>,
     /// The topics that have limits, and whether each is full.
     limits: HashMap<TopicId, (Limits, watch::Sender<bool>)>,
@@ -286,6 +288,7 @@ impl MemoryStore {
             state: Mutex::new(State {
                 topics: topics.collect(),
                 plains: state.plains.clone(),
+                records: state.records.clone(),
                 muted: state.muted.clone(),
                 profiles: state.profiles.clone(),
                 files: state.files.clone(),

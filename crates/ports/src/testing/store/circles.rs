@@ -15,7 +15,9 @@ impl MemoryStore {
             let plain = records.get(&plain_record(circle))?;
             Some((circle, TopicId(plain.as_slice().try_into().ok()?)))
         };
-        self.state().plains = BTreeMap::from_iter(records.values().filter_map(pair));
+        let mut state = self.state();
+        state.plains = BTreeMap::from_iter(records.values().filter_map(pair));
+        state.records.clone_from(records);
     }
 
     /// Records new receipts in the other one of a plain topic and its circle topic.

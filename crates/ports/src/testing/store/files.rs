@@ -8,7 +8,8 @@ use kukuri_domain::{EntryKey, SignedEvent, TopicId, entry::EntryRank, file::File
 use super::{MemoryStore, Row, State, Topic};
 use crate::{
     FileChange, FileIndex, FileKey, FileRecord, FileUse, FileUseQuery, ForgottenFile, StoreError,
-    UsedBy, circles::merge_uses,
+    UsedBy,
+    circles::{founders_record, merge_uses, topics_of_circles},
 };
 
 impl Topic {
@@ -65,6 +66,22 @@ impl State {
         }
         uses.sort_by_key(|named| named.sequence);
         uses
+    }
+
+    /// Whether one of `uses` names the file in any circle that its topic has or had, and is deleted in none of these.
+    fn is_in_a_circle(&self, key: FileKey, uses: &[FileUse]) -> bool {
+        let Some(record) = self.records.get(&founders_record(key.topic)) else {
+            return false;
+        };
+        let circles = topics_of_circles(record);
+        let is_deleted = |named: &FileUse| {
+            let ids = circles.iter().chain([&key.topic]);
+            let mut topics = ids.filter_map(|id| self.topics.get(id));
+            topics.any(|topic| topic.deleted_at(named.event.id, named.author).is_some())
+        };
+        uses.iter().any(|named| {
+            named.key.file == key.file && circles.contains(&named.key.topic) && !is_deleted(named)
+        })
     }
 }
 
@@ -143,6 +160,7 @@ impl FileIndex for MemoryStore {
                 merge_uses(&mut uses, &state.plains);
                 uses.iter()
                     .for_each(|named| drop(unused.remove(&named.key)));
+                unused.retain(|key, _| !state.is_in_a_circle(*key, &uses));
             }
             unused.into_values().collect()
         })

@@ -90,7 +90,7 @@ pub(super) async fn both_topics_share_receipts_and_files(
     }
 
     let old = signed(3, post(&[2], at(2)));
-    put(store, circle, &[old], Origin::Peer).await;
+    put(store, circle, slice::from_ref(&old), Origin::Peer).await;
     let wanted = vec![(key(plain, 2), FileChange::Want(BASE))];
     store.change_files(wanted).await.expect("noted");
     let keys = async |query| {
@@ -104,8 +104,20 @@ pub(super) async fn both_topics_share_receipts_and_files(
         assert_eq!(keys(FileUseQuery::Of(key)).await, [key]);
     }
     assert_eq!(unused().await, 0);
+    let moved = store.transfer(circle, circle.aside(), vec![old.clone()], true);
+    moved.await.expect("moved");
+    assert_eq!(keys(FileUseQuery::Of(both[1])).await, []);
+    assert_eq!(unused().await, 0, "its author may be welcomed again");
     assert_eq!(choose(None).await.earlier, [author(2), author(1)]);
-    assert_eq!(unused().await, 1);
+    assert_eq!(unused().await, 0, "its founder may be chosen again");
+    for (who, count) in [(2, 0), (3, 1)] {
+        let deletion = signed(
+            who,
+            Draft::deletion(&lobby(), &[(old.id(), old.kind())], at(3)),
+        );
+        put(store, plain, &[deletion], Origin::Peer).await;
+        assert_eq!(unused().await, count);
+    }
 
     erase_with_circles(book, plain).await.expect("erased");
     assert_eq!(store.count(circle).await.expect("counted"), 0);
