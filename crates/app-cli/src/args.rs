@@ -212,8 +212,8 @@ pub enum Command {
         #[arg(long, short)]
         follow: bool,
         #[arg(help = pick(
-            "With a founder: also the posts of newcomers and hidden people, as with --json",
-            "創設者がいるとき、承認待ちの人や非表示の人の投稿も表示する。--json の既定の動作",
+            "With a founder: the plain topic, with newcomers and hidden people, as with --json",
+            "創設者がいるとき、承認待ちの人や非表示の人も含む公開トピックそのものを表示する。--json の既定の動作",
         ))]
         #[arg(long, conflicts_with = "circle")]
         all: bool,

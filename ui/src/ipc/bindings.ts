@@ -3728,8 +3728,8 @@ export type Requests = {
   /** What has become of a code. */
   "web.offer": { args: { id: number }; result: OfferState };
   /**
-   * Signs out the browser that has this id or name, at once. Returns it as it was. It stays listed
-   * while it has open invites.
+   * Signs out the browser that has this id or name, at once. Returns it as it was, with the newcomers
+   * of whom the members have told meanwhile. It stays listed if there are such, and while it has open invites.
    */
   "web.remove": { args: { browser: string; close_invites: boolean }; result: BrowserView };
   /** Renames the browser that has this id or name. */

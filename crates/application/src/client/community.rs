@@ -5,12 +5,15 @@
 use std::{cmp::Reverse, collections::BTreeSet, sync::Arc};
 
 use kukuri_domain::{
-    AuthorId, TopicKeys, TopicName, TopicRef, UnixMs,
+    AuthorId, TopicId, TopicKeys, TopicName, TopicRef, UnixMs,
     circle::{Circle, CircleRole, Subject},
     topic::Visibility,
 };
 
-use super::{Local, PAGE_POSTS_MAX, Scope, Stored, scope::Source};
+use super::{
+    Local, PAGE_POSTS_MAX, Scope, Stored,
+    scope::{Source, merged},
+};
 use crate::{
     Failure,
     catalogue::problems::CommunityProblem,
@@ -52,6 +55,11 @@ impl Community {
             topic: topic.name.clone(),
         };
         Self::of(topic, source).ok_or_else(|| problem.into())
+    }
+
+    /// After a flood, the posts of somebody who has lost their welcome may lie only aside.
+    fn topics_of_newcomers(&self) -> [TopicId; 2] {
+        [self.topic.id, self.circle.id().aside()]
     }
 
     pub(super) fn source(&self, scope: Scope) -> Source {
@@ -146,8 +154,13 @@ impl Local {
         // The sort is stable, so the newest come first among both.
         waiting.sort_by_key(|writer| !former.contains(&writer.author));
         waiting.truncate(limit.min(PAGE_POSTS_MAX) as usize);
-        let ids = waiting.iter().map(|writer| writer.last.id).collect();
-        let posts = stored.posts(community.topic.id, ids).await?;
+        let (ids, mut posts) = (
+            Vec::from_iter(waiting.iter().map(|it| it.last.id)),
+            Vec::new(),
+        );
+        for topic in community.topics_of_newcomers() {
+            posts = merged(posts, stored.posts(topic, ids.clone()).await?);
+        }
         let posts = self
             .completed(&community.source(Scope::Plain), posts)
             .await?;
@@ -296,9 +309,14 @@ impl Stored {
 
     /// The other newcomers with posts, the newest first.
     async fn waiting(&self, community: &Community) -> Result<Vec<Writer>, Failure> {
-        let mut writers = self.store.writers(community.topic.id).await?;
-        let (circle, me) = (&community.circle, self.profile.author);
-        writers.retain(|it| it.author != me && circle.role(it.author) == CircleRole::Newcomer);
+        let (mut writers, mut seen) = (Vec::new(), BTreeSet::from([self.profile.author]));
+        for topic in community.topics_of_newcomers() {
+            writers.extend(self.store.writers(topic).await?);
+        }
+        let circle = &community.circle;
+        writers
+            .retain(|it| circle.role(it.author) == CircleRole::Newcomer && seen.insert(it.author));
+        writers.sort_by_key(|writer| Reverse(writer.last));
         Ok(writers)
     }
 

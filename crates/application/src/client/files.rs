@@ -17,7 +17,10 @@ use crate::{
     Failure,
     catalogue::problems::{AttachmentProblem, UserFileProblem},
     engine::members,
-    ports::{Crop, FileChange, FileKey, FileUse, FileUseQuery, PreviewSize, UsedBy},
+    ports::{
+        Crop, FileChange, FileKey, FileUse, FileUseQuery, PreviewSize, UsedBy,
+        circles::circle_topic,
+    },
     use_cases::files::{Files, Library},
     views::{
         Availability, EntryView, FileDetails, FileProgress, FileUsage, FileView, ForgottenView,
@@ -537,10 +540,14 @@ impl Stored {
     }
 
     async fn view_of(&self, named: &FileUse) -> Result<Option<FileView>, Failure> {
-        let events = self
-            .store
-            .get(named.key.topic, vec![named.event.id])
-            .await?;
+        let (topic, id) = (named.key.topic, named.event.id);
+        let mut events = self.store.get(topic, vec![id]).await?;
+        // A flood may have pushed it out of the plain topic.
+        if events.is_empty()
+            && let Some(circle) = circle_topic(self.book.as_ref(), topic).await?
+        {
+            events = self.store.get(circle, vec![id]).await?;
+        }
         let mut files = events
             .iter()
             .flat_map(|stored| FileView::all_of(&stored.event));

@@ -1,4 +1,4 @@
-//! Keeps all files of a topic, or ends that.
+//! Keeps all files that a topic shows, or ends that.
 //!
 //! Must never change whether a photo is kept: nobody could ask for it again.
 
@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::TopicRef;
 
-use super::Local;
+use super::{Local, Scope};
 use crate::{
     Failure,
-    ports::{FileKey, FileUseQuery, UsedBy},
+    ports::{FileUse, FileUseQuery, UsedBy},
     views::KeptFiles,
 };
 
@@ -18,23 +18,33 @@ impl Local {
         &self,
         topic: &TopicRef,
         is_kept: bool,
+        scope: Scope,
     ) -> Result<KeptFiles, Failure> {
         let stored = self.stored();
-        let topic = stored.find_readable(topic).await?.id;
+        let (_, source) = stored.source(topic, scope).await?;
         let mut uses = stored.store.file_uses(FileUseQuery::ALL).await?;
-        uses.retain(|named| named.key.topic == topic && named.by != UsedBy::Photo);
-        if is_kept {
-            let muted = stored.store.muted().await?;
-            uses.retain(|named| match named.by {
-                UsedBy::Post => !muted.contains(&named.author),
-                _ => !named.is_overwritten,
-            });
-        }
-        let keys = Vec::from_iter(BTreeSet::from_iter(uses.iter().map(|named| named.key)));
+        uses.retain(|named| named.key.topic == source.topic);
+        let keys_of = |is_meant: &dyn Fn(&FileUse) -> bool| {
+            BTreeSet::from_iter(uses.iter().filter(|it| is_meant(it)).map(|it| it.key))
+        };
         let library = stored.library()?;
-        let keys: Vec<FileKey> = match is_kept {
-            true => Box::pin(library.keep_all(keys)).await?,
-            false => Box::pin(library.unkeep_all(keys)).await?,
+        let keys = if is_kept {
+            let (me, muted) = (stored.profile.author, stored.store.muted().await?);
+            let is_shown =
+                |author| author == me || !source.lacks(author) && !muted.contains(&author);
+            let shown = keys_of(&|named| match named.by {
+                UsedBy::Post => is_shown(named.author) && !source.hides(named.event.id),
+                UsedBy::Entry => !named.is_overwritten,
+                UsedBy::Photo => false,
+            });
+            Box::pin(library.keep_all(Vec::from_iter(shown))).await?
+        } else {
+            // By the records: a kept file outlasts the place of its post in a circle.
+            let photos = keys_of(&|named| named.by == UsedBy::Photo);
+            let records = stored.store.all_file_records(None).await?.into_iter();
+            let keys = records.map(|record| record.key);
+            let keys = keys.filter(|key| key.topic == source.topic && !photos.contains(key));
+            Box::pin(library.unkeep_all(keys.collect())).await?
         };
         let records = stored.store.file_records(keys.clone()).await?;
         if let Some(files) = self.running().and_then(|node| node.files.as_deref()) {

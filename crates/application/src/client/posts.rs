@@ -6,11 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{EventId, EventRef, TopicId, TopicRef, search::SearchQuery, topic::Visibility};
 
-use super::{FindQuery, InboxQuery, Local, Scope, Stored, delivery::Deliveries, scope::Source};
+use super::{
+    BookmarkQuery, FindQuery, InboxQuery, Local, Scope, Stored, delivery::Deliveries, scope::Source,
+};
 use crate::{
     Failure,
     ports::Page,
-    views::{FoundView, InboxItemView, ParentState, ParentView, PostView, ReceiptsView, TopicView},
+    views::{
+        BookmarkView, FoundView, InboxItemView, ParentState, ParentView, PostView, ReceiptsView,
+        TopicView,
+    },
 };
 
 /// How many of a topic's newest posts are searched for one that is not deleted.
@@ -82,6 +87,20 @@ impl Local {
         let posts = Vec::from_iter(found.iter_mut().map(|one| (one.topic_id, &mut one.post)));
         self.complete_all(&sources, posts).await?;
         Ok(found)
+    }
+
+    pub(super) async fn bookmarks(
+        &self,
+        query: BookmarkQuery,
+        scope: Scope,
+    ) -> Result<Vec<BookmarkView>, Failure> {
+        let stored = self.stored();
+        let sources = stored.sources(&stored.list_joined().await?, scope).await?;
+        let mut kept = stored.bookmarks(query).await?;
+        let posts = kept.iter_mut();
+        let posts = posts.filter_map(|one| Some((one.topic_id, one.post.as_mut()?)));
+        self.complete_all(&sources, posts.collect()).await?;
+        Ok(kept)
     }
 
     pub(super) async fn inbox(

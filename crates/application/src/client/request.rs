@@ -815,7 +815,7 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "bookmark.list" [Window, Browser] BookmarkList(query: BookmarkQuery) -> Vec<BookmarkView>,
-    pub fn bookmarks = local.stored().bookmarks(query);
+    pub fn bookmarks = local.bookmarks(query, scope);
 
     // Entries
 
@@ -937,7 +937,7 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::DiskFull`] and its kin.
     "file.keep_topic" [] FileKeepTopic { topic: TopicRef, is_kept: bool } -> KeptFiles,
-    pub fn keep_topic_files = local.keep_topic_files(&topic, is_kept);
+    pub fn keep_topic_files = local.keep_topic_files(&topic, is_kept, scope);
 
     /// Removes a file from this device, which never fetches, shows or serves it again, whoever posts it.
     ///
@@ -1307,8 +1307,8 @@ requests! {
     "web.rename" [Window] WebRename { browser: String, name: String } -> BrowserView,
     pub fn rename_browser = local.rename_browser(&browser, &name);
 
-    /// Signs out the browser that has this id or name, at once. Returns it as it was. It stays listed
-    /// while it has open invites.
+    /// Signs out the browser that has this id or name, at once. Returns it as it was, with the newcomers
+    /// of whom the members have told meanwhile. It stays listed if there are such, and while it has open invites.
     ///
     /// # Errors
     /// [`Code::NotFound`], [`Code::DiskFull`] and its kin; with `close_invites`, [`Code::NoNode`] and, after

@@ -1,7 +1,7 @@
 //! Which of its two topics answers for a public topic with a founder.
 //!
 //! Views and events always carry the plain topic's id. Must never change an answer about a topic without a
-//! founder, and must never leave a post out of the plain scope: scripts see every post.
+//! founder, and must never hide a post of the plain topic in the plain scope, which scripts use.
 
 use std::{
     cmp::Reverse,
@@ -82,10 +82,10 @@ impl Source {
             .is_some_and(|circle| circle.hidden_by(Subject::Post(post)).is_some())
     }
 
-    /// Whether this reader's posts are missing from the shown topic.
-    pub(super) fn lacks(&self, reader: AuthorId) -> bool {
+    /// Whether this author's posts are missing from the shown topic.
+    pub(super) fn lacks(&self, author: AuthorId) -> bool {
         self.shown_circle()
-            .is_some_and(|circle| !circle.is_in(reader))
+            .is_some_and(|circle| !circle.is_in(author))
     }
 
     /// The topics of the store, the shown one first.

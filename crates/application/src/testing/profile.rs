@@ -12,7 +12,7 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, DeviceId, FileId, UnixMs};
+use kukuri_domain::{AuthorId, DeviceId, FileId, TopicKeys, TopicName, UnixMs, event::Verifier};
 use kukuri_protocol::membership::Me;
 use tokio::{runtime::Handle, task::JoinSet};
 
@@ -35,9 +35,9 @@ use crate::{
     client::{Client, Profile, Services},
     engine::{Engine, KnownPeersSource, Ports, Settings},
     ports::{
-        BackupContents, BackupGroup, Clock, EventStore, FileIndex as _, FileRecord, FileUseQuery,
-        GroupChange, Identity as _, KeyStore, PeerSource, SecretBytes, SecretVault, StoreError,
-        TopicBook,
+        BackupContents, BackupGroup, Clock, EventLog as _, EventStore, FileIndex as _, FileRecord,
+        FileUseQuery, GroupChange, Identity as _, KeyStore, PeerSource, SecretBytes, SecretVault,
+        StoreError, TopicBook,
     },
     use_cases::{
         backup::{ArchiveReader, ArchiveWriter, Archives, Extracted, SealedFiles},
@@ -259,6 +259,18 @@ impl FakeProfile {
     /// If the profile has no database yet.
     pub fn book(&self) -> Arc<MemoryBook> {
         self.database().expect("the profile has a database").book
+    }
+
+    /// Takes all events out of a public topic as a flood does, and leaves those of its circles.
+    ///
+    /// # Panics
+    /// If the profile has no database yet.
+    pub async fn push_out(&self, name: &TopicName) {
+        let (store, plain) = (self.store(), TopicKeys::public(name.clone()).id);
+        let stored = store.newest(plain, u32::MAX, None).await.expect("read");
+        let events = Verifier::default().genuine(stored.into_iter().map(|it| it.event).collect());
+        let moved = store.transfer(plain, plain.aside(), events, true).await;
+        moved.expect("moved");
     }
 
     /// The bytes of its files, and the files of its user.

@@ -1,6 +1,9 @@
-//! Keeping all files of a topic.
+//! Keeping all files of a topic, and posts with files.
 
-use kukuri_application::views::{FileState, KeptFiles};
+use kukuri_application::{
+    client::BookmarkQuery,
+    views::{FileState, KeptFiles},
+};
 use kukuri_domain::EntryKey;
 
 use crate::support::*;
@@ -55,4 +58,21 @@ async fn keeping_a_topic_fetches_its_posts_and_values_and_can_be_undone() {
     assert_eq!(keep(true).await.missing, 1);
     keep(false).await;
     assert!(!ben.availability(home(), id_of(&late)).await.is_wanted);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_bookmark_says_that_its_file_is_here() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let post = ann.post(lobby(), &bytes(1, KIB)).await;
+    let added = ann.client.add_bookmark(lobby(), post.event.id()).await;
+    added.expect("kept");
+    let (limit, before) = (1, None);
+    let mut kept = ann
+        .client
+        .bookmarks(BookmarkQuery { limit, before })
+        .await
+        .expect("read");
+    let post = kept.remove(0).post.expect("stored");
+    assert_eq!(post.files[0].availability.state, FileState::Here);
 }

@@ -238,8 +238,12 @@ async fn the_founder_may_keep_what_a_moderator_decided(
     assert_eq!(yui.community().await.role, role);
     let news = yui.client.community_news().await.expect("read");
     assert_eq!(news[0].role, Some(role));
-    let waiting = aya.client.newcomers(&lobby, 9).await.expect("read");
-    assert_eq!(waiting.iter().any(|it| it.was_member), !keeps);
+    for _ in ["before a flood", "after it"] {
+        let waiting = aya.client.newcomers(&lobby, 9).await.expect("read");
+        let former = waiting.iter().filter(|it| it.was_member);
+        assert_eq!(former.count(), usize::from(!keeps));
+        aya.profile.push_out(&lobby).await;
+    }
 }
 
 #[tokio::test(start_paused = true)]
