@@ -6,13 +6,14 @@ use std::{path::Path, time::Duration};
 
 use kukuri_application::{
     catalogue::problems::BrowserProblem,
-    views::{BrowserOffer, BrowserView, OfferState, WebReach},
+    views::{BrowserOffer, BrowserView, HeardView, OfferState, WebReach},
 };
 use kukuri_domain::TopicRef;
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     console::{Console, aside},
+    heard,
     language::say,
     qr, render, text,
 };
@@ -226,22 +227,38 @@ async fn remove(args: &ProfileArgs, typed: Option<&str>, closes: bool) -> Result
             removed.push(client.remove_browser(&browser.id.0, closes).await?);
         }
         let (closed, open) = if closes { (open, 0) } else { (0, open) };
-        if closed > 0 {
-            let unheard = client.unheard().await?;
-            let topics = unheard
-                .iter()
-                .map(|it| TopicRef::IdPrefix(it.topic_id.to_string()));
-            waiting::until_heard(access, console, &Vec::from_iter(topics)).await;
+        let unheard = match closed {
+            0 => Vec::new(),
+            _ => still_unheard(access, console).await?,
+        };
+        let answer = json!({
+            "removed": removed, "closed_invites": closed, "ended_codes": ended, "unheard": unheard,
+        });
+        let mut lines = vec![render::browsers_removed(
+            &removed,
+            ended,
+            closed,
+            open,
+            unheard.is_empty(),
+        )];
+        for view in &unheard {
+            lines.extend(heard::status_line(client, view).await);
         }
-        let answer = json!({ "removed": removed, "closed_invites": closed, "ended_codes": ended });
-        console.answer(&answer, |_| {
-            render::browsers_removed(&removed, ended, closed, open)
-        })
+        console.answer(&answer, |_| lines.join("\n"))
     };
     match meant.iter().any(|browser| browser.open_invites > 0) {
         true => with_node(args, work).await,
         false => with_client(args, Need::Note, work).await,
     }
+}
+
+/// Waits for the members to hear of this device's changes, and returns the topics in which none has.
+async fn still_unheard(access: &Access, console: Console) -> Result<Vec<HeardView>, Failure> {
+    let unheard = access.client().unheard().await?;
+    let topics = unheard.iter();
+    let topics = topics.map(|it| TopicRef::IdPrefix(it.topic_id.to_string()));
+    waiting::until_heard(access, console, &Vec::from_iter(topics)).await;
+    access.client().unheard().await
 }
 
 async fn browsers_meant(client: &Client, typed: Option<&str>) -> Result<Vec<BrowserView>, Failure> {

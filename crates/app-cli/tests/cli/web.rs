@@ -166,6 +166,7 @@ fn a_session_and_its_posts_outlive_a_crash_until_it_is_removed() {
     ok(&home, &["web", "rename", "phone", "lost"]);
     let removed = json_of(&home, &["web", "remove", "lost", "--close-invites"]);
     assert_eq!(removed["closed_invites"], 1);
+    assert_eq!(removed["unheard"], json!([]));
     let node = serve(&home);
     phone.follow(&home);
     assert!(!phone.is_let_in());
@@ -198,7 +199,13 @@ fn whoever_signs_a_lost_phone_out_hides_neither_its_invites_nor_who_came() {
     assert!(list.contains("signed-out browser: 1;"), "{list}");
     assert!(list.contains(came), "{list}");
     let removed = ok(&home, &["web", "remove", "--all", "--close-invites"]).out;
-    assert!(removed.contains("are closed now: 1"), "{removed}");
+    // Eve is away, and the only other member.
+    for line in [
+        "are closed on this device: 1",
+        "no member has heard of it yet",
+    ] {
+        assert!(removed.contains(line), "{removed}");
+    }
     assert!(removed.contains(came), "{removed}");
     let invites = json_of(&home, &["topic", "invites", "family"]);
     assert_eq!(invites["invites"], json!([]));

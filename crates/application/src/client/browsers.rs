@@ -76,6 +76,7 @@ impl Local {
         let closes = close_invites && !invites.is_empty();
         let node = closes.then(|| self.node()).transpose()?;
         browsers.sign_out(&view.id).await?;
+        let known = view.newcomers.len();
         if let Some(node) = node {
             // One topic that refuses must not leave the invites of the others open.
             let mut closed = Ok(());
@@ -86,9 +87,17 @@ impl Local {
                     closed = Err(failure);
                 }
             }
-            closed?;
+            // Before it closes an invite, the node asks the members who has used it.
+            let mut after = BrowserView {
+                newcomers: Vec::new(),
+                ..view.clone()
+            };
+            if !self.fill_invites(&mut after).await?.is_empty() {
+                closed?;
+            }
+            view.newcomers = after.newcomers;
         }
-        if closes || view.open_invites == 0 {
+        if (closes || view.open_invites == 0) && view.newcomers.len() <= known {
             browsers.forget(&view.id).await?;
         }
         Ok(view)

@@ -347,6 +347,33 @@ async fn a_signed_out_browser_is_listed_while_it_has_open_invites_and_has_no_oth
 }
 
 #[tokio::test(start_paused = true)]
+async fn signing_out_names_who_joined_while_the_node_was_off() {
+    let home = Home::start().await;
+    let ((phone, _), _ken) = (home.sign_in().await, home.with_ken().await);
+    sleep(MINUTE).await;
+    let made = home.call(&phone, "1", invite()).await.expect("invited");
+    sleep(MINUTE).await;
+    home.node.stop().await;
+    let eve = FakeProfile::default();
+    let eve = eve.start(&home.hub, &FakeLink::default()).await;
+    let ticket = made["ticket"].as_str().expect("a ticket");
+    eve.client.accept(ticket).await.expect("accepted");
+    sleep(MINUTE).await;
+
+    home.hub.set_dial_delay(SECOND);
+    let home = Home::of(home.hub, home.profile, home.store).await;
+    let client = &home.client;
+    assert_eq!(client.browser(&phone.0).await.expect("found").newcomers, []);
+    let removed = client.remove_browser(&phone.0, true).await.expect("out");
+    let came = Vec::from_iter(removed.newcomers.iter().map(|it| it.author.pubkey));
+    assert_eq!(came, [eve.client.author()]);
+    let listed = async || client.browsers().await.expect("listed").browsers.len();
+    assert_eq!(listed().await, 1, "the window shows it there");
+    client.remove_browser(&phone.0, true).await.expect("gone");
+    assert_eq!(listed().await, 0);
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_invite_that_cannot_be_recorded_is_closed() {
     let home = Home::start().await;
     let (phone, _) = home.sign_in().await;
