@@ -120,6 +120,8 @@ export const devicesEn = {
     unseen: "Topics that only the removed device knew are not on this list.",
     identity:
       "Anybody who gets into it can still write as you in public topics, and act there as a founder or moderator if you are one. Only a new identity ends that.",
+    phone:
+      "If your phone was signed in there, sign out in its settings. What you write on it goes to that device.",
   },
   stillIn: {
     sign: (topic: string) => `A removed device can still read ${topic}`,

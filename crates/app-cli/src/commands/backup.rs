@@ -178,6 +178,11 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     if options.lost.is_empty() && lost.is_empty() && !devices.is_empty() {
         console.remark(&render::still_reading(&devices));
     }
+    // Without a private topic there is no device to remove, and so no checklist that says it.
+    let means_all = |word: &String| word.eq_ignore_ascii_case("all");
+    if devices.is_empty() && options.lost.iter().any(means_all) && !options.wiped {
+        console.remark(&render::after_theft());
+    }
     console.remark(&say!(
         "automatic backups are off on this device; switch them on: kukuri backup --auto FOLDER",
         "この端末では自動バックアップがオフです。オンにするには: kukuri backup --auto FOLDER"

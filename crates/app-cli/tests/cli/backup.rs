@@ -333,6 +333,25 @@ fn a_restore_assumes_a_thief_unless_the_lost_device_was_wiped() {
     }
 }
 
+#[test]
+fn a_theft_is_explained_also_without_a_private_topic() {
+    let home = Home::new();
+    says(&home, &["topic", "join", "lobby"]).check(0, &[]);
+    let file = back_up(&home, &[]);
+    for (args, is_theft) in [
+        (&["--lost", "all"][..], true),
+        (&["--lost", "all", "--wiped"], false),
+    ] {
+        let said = restore(&Home::new(), &file, args);
+        said.check(0, &[]);
+        assert_eq!(
+            said.err.contains("can still post as you"),
+            is_theft,
+            "{said:?}"
+        );
+    }
+}
+
 /// Never make this file again: it stands for the backups that people have.
 #[test]
 fn a_backup_of_the_first_version_opens_whole() {

@@ -240,11 +240,22 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
     }
     if list.removed.iter().any(|device| !device.is_wiped) {
         lines.push(say!(
-            "This list lacks topics that only a removed device knew. A thief can still post as you in public topics; only a new identity ends that. Where you are a founder or moderator, so is the thief: have somebody else found that community, or ask its founder to end your role.",
-            "外した端末だけが知っていたトピックは、このリストに載りません。盗んだ人は公開トピックにあなたとして投稿できます。これを止めるには身元を作り直すしかありません。あなたが創設者やモデレーターのコミュニティでは、盗んだ人も同じことができます。別の人に創設し直してもらうか、創設者にモデレーターから外してもらってください。"
+            "This list lacks topics that only a removed device knew.",
+            "外した端末だけが知っていたトピックは、このリストに載りません。"
         ));
+        lines.push(after_theft());
     }
     Some(lines.join("\n"))
+}
+
+/// What a theft costs outside the private topics.
+pub fn after_theft() -> String {
+    say!(
+        "A thief can still post as you in public topics; only a new identity ends that. Where you are a founder or moderator, so is the thief: have somebody else found that community, or ask its founder to end your role.\n\
+         If your phone was signed in at that device, sign out in the phone's settings: what you write there goes to the thief.",
+        "盗んだ人は公開トピックにあなたとして投稿できます。これを止めるには身元を作り直すしかありません。あなたが創設者やモデレーターのコミュニティでは、盗んだ人も同じことができます。別の人に創設し直してもらうか、創設者にモデレーターから外してもらってください。\n\
+         その端末にスマートフォンでサインインしていたら、スマートフォンの設定からサインアウトしてください。そこで書いたものは盗んだ人に届きます。"
+    )
 }
 
 fn cure(line: &ChecklistLine) -> String {

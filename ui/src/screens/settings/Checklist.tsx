@@ -102,7 +102,12 @@ export function Checklist() {
       {error === null ? null : <ErrorNotice error={error} title={t.notLeft} />}
       {open_requests.length === 0 ? null : <OpenRequests senders={open_requests} />}
       <p className="help">{p.unseen}</p>
-      {removed.every((one) => one.is_wiped) ? null : <p className="help">{p.identity}</p>}
+      {removed.every((one) => one.is_wiped) ? null : (
+        <>
+          <p className="help">{p.identity}</p>
+          <p className="help">{p.phone}</p>
+        </>
+      )}
     </section>
   );
 }
