@@ -52,6 +52,10 @@ fn notes_come_back_from_a_backup() {
     ok(&restored, &["note", "tea", "--wait", "0"]);
     assert_eq!(texts(&restored, "@me"), ["tea", "milk"]);
     prints(&restored, &["note"], "milk");
+    ok(&restored, &["topic", "leave", "@me"]);
+    says(&restored, &["note"]).check(0, &["come back with the next one"]);
+    ok(&restored, &["note", "eggs", "--wait", "0"]);
+    prints(&restored, &["note"], "milk");
 }
 
 #[test]
