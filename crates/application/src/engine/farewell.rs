@@ -42,7 +42,7 @@ impl Hidden {
 
 impl Engine {
     /// Writes a leave that is due to the log, and tells the members in the background until one has
-    /// taken or refused the news. Does nothing for a topic that is joined or has nothing to tell.
+    /// taken the news, or they keep refusing it. Does nothing for a topic that is joined or has nothing to tell.
     pub(super) async fn resume_farewell(&self, id: TopicId) -> Result<(), StoreError> {
         self.end_farewell(id).await;
         if self.inner.cancel.is_cancelled() || self.stopped(id).await?.is_none() {

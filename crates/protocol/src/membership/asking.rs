@@ -83,7 +83,7 @@ impl Membership {
             }
             (About::Log, answer) => {
                 if answer == Some(Answer::Refuse(GroupRefusal::Unknown)) {
-                    self.refused_by(peer);
+                    self.refused_by(peer, now);
                 }
                 self.show_if_unknown(peer, answer);
             }

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    EventId, Now, PeerId,
+    EventId, Now, PeerId, UnixMs,
     roster::{Act, Statement},
 };
 use kukuri_ports::Records;
@@ -22,6 +22,10 @@ const DIALLED_AT_ONCE_MAX: usize = 8;
 /// How long neighbours have to answer before other devices are dialled, in milliseconds.
 const NEIGHBOURS_FIRST_MS: u64 = 2_000;
 
+/// How long members must refuse a device that is out before it gives up, in milliseconds. A node that is starting
+/// or stopping refuses in the same way.
+const REFUSED_FOR_MS: u64 = 60_000;
+
 /// What this device has changed and no other person has heard.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Unheard {
@@ -30,7 +34,7 @@ pub struct Unheard {
     /// The person's other devices that are known to have all of them.
     pub own_devices: BTreeSet<PeerId>,
     /// Whether this device still tries to tell somebody. It does not if no other person has a place, if
-    /// it is out and a member has refused it, or if only invites are left that somebody has used.
+    /// it is out and members keep refusing it, or if only invites are left that somebody has used.
     pub is_pending: bool,
 }
 
@@ -39,7 +43,9 @@ pub(super) struct Outbox {
     /// Each with the last question that was asked before it was written.
     statements: BTreeMap<EventId, AskToken>,
     own_devices: BTreeSet<PeerId>,
-    /// A member refused this device after it went out.
+    /// When a member first refused this device after it went out.
+    refused_at: Option<UnixMs>,
+    /// A member still refused it [`REFUSED_FOR_MS`] later.
     is_refused: bool,
     tries: Tries,
 }
@@ -47,6 +53,8 @@ pub(super) struct Outbox {
 #[derive(Default, Serialize, Deserialize)]
 struct Record {
     statements: Vec<EventId>,
+    #[serde(default)]
+    refused_at: Option<u64>,
     is_refused: bool,
 }
 
@@ -62,6 +70,7 @@ impl Outbox {
         Self {
             statements: record.statements.into_iter().map(|id| (id, 0)).collect(),
             own_devices: BTreeSet::new(),
+            refused_at: record.refused_at.map(UnixMs),
             is_refused: record.is_refused,
             tries: Tries::eager(),
         }
@@ -104,7 +113,7 @@ impl Membership {
     pub(super) fn await_hearing(&mut self, id: EventId) {
         self.outbox.statements.insert(id, self.next_ask);
         self.outbox.own_devices.clear();
-        self.outbox.is_refused = false;
+        (self.outbox.refused_at, self.outbox.is_refused) = (None, false);
         self.outbox.tries = Tries::eager();
         self.store_unheard();
     }
@@ -137,9 +146,10 @@ impl Membership {
     }
 
     /// Records that `peer` does not serve this device. Once it is out, that is how members answer.
-    pub(super) fn refused_by(&mut self, peer: PeerId) {
+    pub(super) fn refused_by(&mut self, peer: PeerId, now: Now) {
         if self.has_news() && !self.is_in() && self.is_of_another_person(peer) {
-            self.outbox.is_refused = true;
+            let first = self.outbox.refused_at.get_or_insert(now.unix);
+            self.outbox.is_refused = now.unix.0.abs_diff(first.0) >= REFUSED_FOR_MS;
             self.store_unheard();
         }
     }
@@ -208,6 +218,7 @@ impl Membership {
     fn store_unheard(&mut self) {
         let record = Record {
             statements: self.outbox.statements.keys().copied().collect(),
+            refused_at: self.outbox.refused_at.map(|at| at.0),
             is_refused: self.outbox.is_refused,
         };
         if record.statements.is_empty() {

@@ -86,15 +86,17 @@ fn a_device_that_left_keeps_telling_after_a_restart() {
 }
 
 #[test]
-fn a_refusal_ends_the_telling_and_is_no_receipt() {
+fn lasting_refusals_end_the_telling_and_are_no_receipt() {
     let mut world = World::with_members(1, 2);
     world.cut([1], 1);
     world.remove(0, 1);
     assert_eq!(world.command(1, Command::Leave), Ok(Done::Stored));
     world.cut([1], 0);
-    world.run_for(90_000);
-    world.restart(1);
-    assert_eq!(is_pending(&world, 1), Some(false));
+    for (ms, goes_on) in [(50_000, true), (120_000, false)] {
+        world.run_for(ms);
+        world.restart(1);
+        assert_eq!(is_pending(&world, 1), Some(goes_on));
+    }
 }
 
 #[test]
