@@ -274,8 +274,8 @@ fn key_hash(key: &SecretBytes) -> String {
     data_encoding::HEXLOWER.encode(&blake3::derive_key(KEY_HASH, key.expose()))
 }
 
-/// Changes with the settings, the member keys and the owner keys. It also changes when a device is let in,
-/// because a member key is of no use without the log that admits it.
+/// Changes with the settings, the member keys and the owner keys. It also changes when a device or a further key is
+/// let in, because a member key is of no use without the log that admits it.
 async fn fingerprint(settings: &AutoSettings, book: &dyn TopicBook) -> Result<String, Failure> {
     let mut hasher = blake3::Hasher::new();
     hasher.update(settings.key_hash.as_bytes());
@@ -290,6 +290,14 @@ async fn fingerprint(settings: &AutoSettings, book: &dyn TopicBook) -> Result<St
                 GroupSecretName::Member(key) => Some((2, key.0)),
                 GroupSecretName::Ticket(_) => None,
             });
+        }
+        // A first key is in when the first epoch comes. Only the log tells it of a further one.
+        if held.iter().filter(|(kind, _)| *kind == 2).count() > 1
+            && let Some(group) = book.group(topic).await?
+        {
+            let writers = group.statements.iter().map(|event| event.author().0);
+            let admitted = Vec::from_iter(writers.filter(|key| held.contains(&(2, *key))));
+            held.extend(admitted.into_iter().map(|key| (3, key)));
         }
         for (kind, key) in held {
             hasher.update(&topic.0).update(&[kind]).update(&key);
