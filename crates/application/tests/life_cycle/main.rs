@@ -76,7 +76,12 @@ fn check_limits_are_rare(total: &Tally) {
         total.of(Finding::May) < total.of(Finding::Must) + total.of(Finding::MustNot),
         "the model decides too little"
     );
-    let apart = limits(&[Limit::NoCall, Limit::UnknownCaller, Limit::EndedInvite]);
+    let apart = limits(&[
+        Limit::NoCall,
+        Limit::UnknownCaller,
+        Limit::EndedInvite,
+        Limit::NobodyToConfirm,
+    ]);
     assert!(
         apart * 50 < total.of(Finding::Together),
         "too many members stay apart"

@@ -257,6 +257,16 @@ impl Model {
         self.keys_of(person, topic).next().is_some()
     }
 
+    /// Whether the device has used a ticket to which nobody may have answered, and no other device must read.
+    pub fn waits_alone(&self, device: Device, topic: Topic) -> bool {
+        let mut keys = self
+            .keys_of(device.person, topic)
+            .map(|key| &self.keys[key]);
+        let mut others = self.devices.keys().filter(|other| **other != device);
+        keys.any(|key| key.by == device && key.ticket.is_some() && !key.is_known)
+            && others.all(|other| self.verdict(*other, topic) != Verdict::Must)
+    }
+
     /// Whether the device may still get places from the other devices of its person.
     pub fn may_be_synced(&self, device: Device) -> bool {
         let receives = &self.devices[&device].receives;

@@ -27,6 +27,8 @@ pub enum Limit {
     UnknownCaller,
     /// Nobody is left to vouch for a member whose invite has ended, or was used twice.
     EndedInvite,
+    /// A member has accepted an invite that she does not know, and nobody is there to confirm her place.
+    NobodyToConfirm,
     /// No honest device that knows a topic can know of the theft, or that the thief has joined it since.
     UnknownTopic,
     /// The person has left a topic that the thief keeps.

@@ -164,17 +164,21 @@ impl Simulation {
         self.check_holders().await
     }
 
-    async fn check_standing(&self, device: Device, topic: Topic, verdict: Verdict) -> Checked {
+    async fn check_standing(&mut self, device: Device, topic: Topic, verdict: Verdict) -> Checked {
         let standing = self.standing(device, self.ids[topic]).await;
         let is_in = standing == Some(Standing::In);
         match verdict {
             Verdict::Must => {
                 self.check_roster(device, topic)?;
-                ensure!(
-                    4,
-                    self.meetings.group_of(device, self.ids[topic]).is_some(),
-                    "{device} must read {topic}, has no place there, and says {standing:?}"
-                );
+                if self.meetings.group_of(device, self.ids[topic]).is_none() {
+                    ensure!(
+                        4,
+                        standing == Some(Standing::Waiting)
+                            && self.model.waits_alone(device, topic),
+                        "{device} must read {topic}, has no place there, and says {standing:?}"
+                    );
+                    self.record_limit(Limit::NobodyToConfirm, &device.to_string(), self.ids[topic]);
+                }
             }
             Verdict::MustNot if is_in && !self.meetings.forgers.contains(&device) => {
                 let mut known = self.named_by(device, topic).into_iter().flatten();
