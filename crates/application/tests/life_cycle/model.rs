@@ -257,14 +257,18 @@ impl Model {
         self.keys_of(person, topic).next().is_some()
     }
 
-    /// Whether the device has used a ticket to which nobody may have answered, and no other device must read.
-    pub fn waits_alone(&self, device: Device, topic: Topic) -> bool {
-        let mut keys = self
-            .keys_of(device.person, topic)
-            .map(|key| &self.keys[key]);
+    /// The tickets that the device has used, and to which nobody may have answered.
+    pub fn unanswered_tickets(&self, device: Device, topic: Topic) -> impl Iterator<Item = u32> {
+        self.keys_of(device.person, topic)
+            .map(|key| &self.keys[key])
+            .filter(move |key| key.by == device && !key.is_known)
+            .filter_map(|key| key.ticket)
+    }
+
+    /// Whether no other device must read the topic.
+    pub fn is_alone(&self, device: Device, topic: Topic) -> bool {
         let mut others = self.devices.keys().filter(|other| **other != device);
-        keys.any(|key| key.by == device && key.ticket.is_some() && !key.is_known)
-            && others.all(|other| self.verdict(*other, topic) != Verdict::Must)
+        others.all(|other| self.verdict(*other, topic) != Verdict::Must)
     }
 
     /// Whether the device may still get places from the other devices of its person.

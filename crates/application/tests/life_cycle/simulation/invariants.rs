@@ -1,6 +1,7 @@
 //! The checks of the invariants. ADR 0062 lists them by number.
 
 use kukuri_application::views::{BackupView, KeyKind};
+use kukuri_domain::roster::Ticket;
 
 use super::*;
 use crate::{acts::Size, model::Verdict};
@@ -174,7 +175,8 @@ impl Simulation {
                     ensure!(
                         4,
                         standing == Some(Standing::Waiting)
-                            && self.model.waits_alone(device, topic),
+                            && self.model.is_alone(device, topic)
+                            && self.has_accepted_unknown_invite(device, topic),
                         "{device} must read {topic}, has no place there, and says {standing:?}"
                     );
                     self.record_limit(Limit::NobodyToConfirm, &device.to_string(), self.ids[topic]);
@@ -193,6 +195,17 @@ impl Simulation {
             _ => {}
         }
         Ok(())
+    }
+
+    /// Whether the device waits for the answer to a ticket whose invite its log lacks.
+    fn has_accepted_unknown_invite(&self, device: Device, topic: Topic) -> bool {
+        let roster = self.disks[&device].roster(self.ids[topic], &self.statements);
+        let mut invites = self
+            .model
+            .unanswered_tickets(device, topic)
+            .filter_map(|id| Ticket::parse(self.tickets.get(&id)?, true).ok())
+            .map(|ticket| ticket.secret.key());
+        roster.is_some_and(|roster| invites.any(|invite| !roster.has_invite(invite)))
     }
 
     /// The log of a device that must read gives no place to one that must not.
