@@ -143,7 +143,7 @@ export const filesEn = {
     left_out: (n: number, size: string) =>
       `Other files, not in the backup: ${grouped(n)} (${size})`,
     missing: (n: number, size: string) =>
-      `Own or kept files that were missing or damaged, not in the backup: ${grouped(n)} (${size})`,
+      `Own or kept files that were not yet fetched, missing or damaged, not in the backup: ${grouped(n)} (${size})`,
   },
 
   settings: {

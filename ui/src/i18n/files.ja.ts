@@ -137,7 +137,7 @@ export const filesJa: typeof filesEn = {
     included: (n, size) => `自分のファイルと保持中のファイル：${g(n)} 件（${size}）`,
     left_out: (n, size) => `バックアップに入っていないほかのファイル：${g(n)} 件（${size}）`,
     missing: (n, size) =>
-      `見つからないか壊れていたため入っていない、自分のファイルと保持中のファイル：${g(n)} 件（${size}）`,
+      `未取得、紛失、破損のいずれかで入っていない、自分のファイルと保持中のファイル：${g(n)} 件（${size}）`,
   },
 
   settings: {

@@ -95,8 +95,8 @@ pub fn backup_files(files: Option<&BackupFilesView>) -> Option<String> {
     });
     let missing = figures(files.missing).map(|(count, size)| {
         say!(
-            "own or kept files that were missing or damaged, not in the backup: {count} ({size})",
-            "見つからないか壊れていたため入っていない、自分のファイルと残すファイル: {count} 件（{size}）",
+            "own or kept files that were not yet fetched, missing or damaged, not in the backup: {count} ({size})",
+            "未取得、紛失、破損のいずれかで入っていない、自分のファイルと残すファイル: {count} 件（{size}）",
             count = count,
             size = size
         )
@@ -338,7 +338,7 @@ mod tests {
         };
         let expected = format!(
             "your own and kept files: 2 ({})\n\
-             own or kept files that were missing or damaged, not in the backup: 1 ({})",
+             own or kept files that were not yet fetched, missing or damaged, not in the backup: 1 ({})",
             size_text(300),
             size_text(40)
         );
