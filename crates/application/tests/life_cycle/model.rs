@@ -109,6 +109,7 @@ pub struct Ticket {
     validity: Validity,
     /// Every current device has its invite.
     is_known: bool,
+    accepted_by: BTreeSet<Device>,
 }
 
 /// Whether a member key is in, or a ticket open.
@@ -257,12 +258,12 @@ impl Model {
         self.keys_of(person, topic).next().is_some()
     }
 
-    /// The tickets that the device has used, and to which nobody may have answered.
-    pub fn unanswered_tickets(&self, device: Device, topic: Topic) -> impl Iterator<Item = u32> {
-        self.keys_of(device.person, topic)
-            .map(|key| &self.keys[key])
-            .filter(move |key| key.by == device && !key.is_known)
-            .filter_map(|key| key.ticket)
+    /// The tickets of the topic that the device has accepted.
+    pub fn accepted_tickets(&self, device: Device, topic: Topic) -> impl Iterator<Item = u32> {
+        self.tickets
+            .iter()
+            .filter(move |(_, one)| one.topic == topic && one.accepted_by.contains(&device))
+            .map(|(id, _)| *id)
     }
 
     /// Whether no other device must read the topic.

@@ -34,13 +34,16 @@ impl Model {
             ends_at,
             validity: if is_sound { Valid } else { Doubtful },
             is_known: false,
+            accepted_by: BTreeSet::new(),
         };
         self.tickets.insert(id, ticket);
     }
 
     /// `said` is the standing that the command reported; `None` after a crash.
     pub fn accept(&mut self, by: Device, id: u32, now: u64, said: Option<Standing>) {
-        let ticket = self.tickets[&id].clone();
+        let ticket = self.tickets.get_mut(&id).expect("it was made");
+        ticket.accepted_by.insert(by);
+        let ticket = ticket.clone();
         let topic = ticket.topic;
         self.state(by).has_tried.insert(topic);
         let is_in = self.is_current(by, topic) && ticket.is_known;
@@ -91,6 +94,7 @@ impl Model {
             ends_at: None,
             validity: Doubtful,
             is_known: false,
+            accepted_by: BTreeSet::new(),
         };
         self.tickets.insert(id, ticket);
         self.accept(by, id, now, None);

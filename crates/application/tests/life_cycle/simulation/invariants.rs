@@ -197,12 +197,12 @@ impl Simulation {
         Ok(())
     }
 
-    /// Whether the device waits for the answer to a ticket whose invite its log lacks.
+    /// Whether the device has accepted a ticket whose invite its log lacks.
     fn has_accepted_unknown_invite(&self, device: Device, topic: Topic) -> bool {
         let roster = self.disks[&device].roster(self.ids[topic], &self.statements);
         let mut invites = self
             .model
-            .unanswered_tickets(device, topic)
+            .accepted_tickets(device, topic)
             .filter_map(|id| Ticket::parse(self.tickets.get(&id)?, true).ok())
             .map(|ticket| ticket.secret.key());
         roster.is_some_and(|roster| invites.any(|invite| !roster.has_invite(invite)))
