@@ -5,6 +5,8 @@ import { inert, mediaType } from "./responses";
 import { Slots } from "./slots";
 import { isCut } from "./stored";
 
+declare const registration: ServiceWorkerRegistration;
+
 /** The page waits 180 s for its slowest requests. */
 const CALL_MS = 185_000;
 const PICTURE_MS = 60_000;
@@ -63,7 +65,8 @@ export async function events(node: string, request: Request): Promise<Response> 
     });
   };
   const answer = await open().catch((thrown: unknown) => {
-    if (isCut(thrown) && Date.now() < giveUpAt) return open();
+    // A new stream would keep the next worker waiting.
+    if (isCut(thrown) && Date.now() < giveUpAt && registration.waiting === null) return open();
     throw thrown;
   });
   const body = new ReadableStream(

@@ -87,6 +87,23 @@ test("a half-done upload is not installed, and a whole one at once @long", async
   expect(await buildOf(page)).toBe(version);
 });
 
+test("a new worker takes over while the old one dials @long", async ({
+  page,
+  nodes,
+  anywhere: { host, relay },
+}) => {
+  await openLobby(page, nodes);
+  relay.roundTripMs = 600;
+  // Each round updates at a later step of the dial.
+  for (const step of [1, 2, 3, 4, 5]) {
+    await killWorker(page);
+    const traffic: Buffer[] = (relay.traffic = []);
+    await expect.poll(() => traffic.length, OFTEN).toBeGreaterThanOrEqual(step);
+    host.publish();
+    await expect.poll(() => update(page), OFTEN).toBe("activated");
+  }
+});
+
 type Scene = { page: Page; node: KukuriNode; relay: Relay };
 
 const CUTS: Record<string, (scene: Scene) => Promise<void> | void> = {

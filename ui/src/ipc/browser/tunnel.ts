@@ -13,12 +13,34 @@ export const tunnelFailure = createStore<TunnelFailure | null>(() => null);
 
 /** The worker answers a download well within this time. */
 const DOWNLOAD_MS = 30_000;
+/** Requests wait this long for a new worker. If it takes longer, the old one answers them. */
+const HANDOVER_MS = 3000;
+
+const handovers = new WeakMap<ServiceWorker, Promise<unknown>>();
 
 type Options = RequestInit & { headers: Record<string, string> };
+
+/**
+ * Lets a waiting worker take over. For a request that comes as the old one stops, Chromium starts it again and keeps
+ * it for five minutes.
+ */
+async function handover(): Promise<void> {
+  const next = (await navigator.serviceWorker.ready).waiting;
+  if (next === null) return;
+  if (!handovers.has(next)) {
+    const over = new Promise((resolve) => {
+      next.addEventListener("statechange", resolve);
+      setTimeout(resolve, HANDOVER_MS);
+    });
+    handovers.set(next, over);
+  }
+  await handovers.get(next);
+}
 
 /** `fetch` for a request to the node, with or without the tunnel. */
 export async function fetchNode(path: string, options: Options): Promise<Response> {
   if (tunnelNode === null) return fetch(path, options);
+  await handover();
   const headers = { ...options.headers, [NODE_HEADER]: tunnelNode };
   const answer = await fetch(path, { ...options, headers });
   tunnelFailure.setState(answer.headers.get(FAILURE_HEADER) as TunnelFailure | null, true);
