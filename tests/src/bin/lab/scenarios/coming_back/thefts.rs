@@ -78,6 +78,10 @@ pub(super) async fn left_behind(stage: &mut Stage) -> anyhow::Result<()> {
     stage.check("the line stays open although Ken has heard", open);
     let family2 = found_from(&mika, "family2", family).await?;
     accept_request(&ken, family2).await?;
+    // Ken can be in before he sends his receipt.
+    let look = || async { Ok((mika.client()?.sent_requests().await?.len() < 2).then_some(())) };
+    let receipt = eventually(find_limit(), look).await;
+    receipt.context("Ken's receipt does not arrive")?;
     let said = run(&mika, &["topic", "leave", "family", "--yes"]).await?;
     let is_warned = said.contains("baba lacks the invite") && !said.contains("ken lacks");
     stage.check("leaving warns that Baba lacks the invite", is_warned);
