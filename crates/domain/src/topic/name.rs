@@ -134,7 +134,10 @@ impl FromStr for TopicName {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         refuse_secret(text)?;
-        limited(current_form(&earlier_form(text)?))
+        let name = limited(current_form(&earlier_form(text)?))?;
+        // Folding can make the letters of a ticket out of others, as `ss` out of `ß`.
+        refuse_secret(name.as_str())?;
+        Ok(name)
     }
 }
 
@@ -226,6 +229,13 @@ mod tests {
             expected.as_ref().map(|e| *e),
             "{text:?}"
         );
+    }
+
+    #[test]
+    fn a_name_that_folds_into_a_ticket_is_refused() {
+        let text = "kukuri1aebees2e773kukStra#SurtrßeaiaebagbafapcxxxxxxxxxxxSt";
+        assert_eq!(SecretKind::in_text(text), None);
+        check(text, Err(TopicNameError::Secret(SecretKind::Ticket)));
     }
 
     #[test]
