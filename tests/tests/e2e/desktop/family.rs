@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use fantoccini::{
+    Locator,
     actions::{InputSource as _, KeyAction, KeyActions, MouseActions, PointerAction},
     elements::Element,
 };
@@ -53,17 +54,21 @@ async fn say(window: &Window, text: &str) -> anyhow::Result<()> {
 /// Points at a post, and clicks one of the tools that appear.
 pub(super) async fn use_tool(window: &Window, text: &str, tool: &str) -> anyhow::Result<()> {
     let post = format!("//article[.//*[contains(@class, 'post-text')][contains(., '{text}')]]");
-    let element: Element = window.find_by_path(&post).await?;
-    let point = PointerAction::MoveToElement {
-        element,
-        duration: None,
-        x: 0.0,
-        y: 0.0,
-    };
-    let mouse = MouseActions::new("mouse".to_owned()).then(point);
-    window.client().perform_actions(mouse).await?;
     let tool = format!("{post}//button[@aria-label='{tool}']");
-    Ok(window.find_by_path(&tool).await?.click().await?)
+    // The pointer can miss a post that is still moving into its place.
+    let shown = eventually(deadline(), async || {
+        let point = PointerAction::MoveToElement {
+            element: window.find_by_path(&post).await?,
+            duration: None,
+            x: 0.0,
+            y: 0.0,
+        };
+        let mouse = MouseActions::new("mouse".to_owned()).then(point);
+        window.client().perform_actions(mouse).await?;
+        Ok(window.client().find_all(Locator::XPath(&tool)).await?.pop())
+    });
+    let button = shown.await.with_context(|| format!("no {tool}"))?;
+    Ok(button.click().await?)
 }
 
 /// Waits until the mark of an own post says who has it.
