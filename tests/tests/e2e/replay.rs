@@ -149,7 +149,9 @@ async fn ten_thousand_old_events_are_no_news_whichever_way_they_come_again() -> 
 }
 
 /// The same events over streams and by gossip at the same time.
-#[tokio::test(flavor = "multi_thread")]
+///
+/// On one thread, node and listener take turns. On two, the system could pause the listener's until it lags.
+#[tokio::test]
 async fn what_comes_both_ways_at_once_is_told_and_counted_once() -> anyhow::Result<()> {
     let topic = fresh_topic();
     let keys = TopicKeys::public(topic.clone());

@@ -1,7 +1,7 @@
 //! The actor of one topic: turns whatever happens into inputs of the two machines, and their
 //! effects into tasks (`super::tasks`).
 //!
-//! Owns the tasks and timers of the topic. It never awaits anything but "what happens next", so
+//! Owns the tasks and timers of the topic. It waits for nothing but "what happens next", so
 //! that a slow disk, a hanging source or a silent peer cannot hold it up. `discovery_tasks`
 //! drives the machine that finds members, and `intake` paces the events that come in.
 
@@ -25,6 +25,7 @@ use kukuri_protocol::{
 };
 use tokio::{
     sync::{Notify, mpsc, oneshot, watch},
+    task::coop,
     time::{Instant, sleep_until},
 };
 use tokio_util::sync::CancellationToken;
@@ -134,6 +135,8 @@ pub(super) struct Actor {
     outbox: mpsc::Sender<Outgoing>,
     outgoing: Option<mpsc::Receiver<Outgoing>>,
     listeners: Arc<Listeners>,
+    /// Events sent to subscribers in this turn of the loop.
+    emitted: usize,
     /// Whether discovery knows that somebody listens.
     is_listened_to: bool,
     audience: Arc<Audience>,
@@ -226,6 +229,7 @@ impl Actor {
             outbox,
             outgoing: Some(outgoing),
             listeners,
+            emitted: 0,
             is_listened_to: false,
             audience,
             notes,
@@ -296,8 +300,19 @@ impl Actor {
                     self.on_timers();
                 }
             }
+            self.yield_to_subscribers().await;
         }
         self.finish().await;
+    }
+
+    /// Lets subscribers on this thread receive what was emitted, without waiting for a slow one.
+    ///
+    /// Tokio charges a task's budget for receiving a broadcast, but not for sending one. Without the same charge
+    /// here, commits that end together would overflow the channel before a subscriber gets to run.
+    async fn yield_to_subscribers(&mut self) {
+        for _ in 0..std::mem::take(&mut self.emitted) {
+            coop::consume_budget().await;
+        }
     }
 
     /// Acknowledges what was accepted, then leaves.
@@ -930,12 +945,13 @@ impl Actor {
         }
     }
 
-    fn emit(&self, event: TopicEvent) {
+    fn emit(&mut self, event: TopicEvent) {
         let Some(event) = self.audience.shown(event) else {
             return;
         };
         self.audience.notify(&self.keys, &event);
         self.listeners.notify(event);
+        self.emitted += 1;
     }
 }
 

@@ -2,9 +2,9 @@
 
 mod circles;
 mod clocks;
+mod disk;
 mod fallback;
 mod floods;
-mod full_disk;
 mod many_topics;
 mod private;
 
