@@ -51,10 +51,11 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
         node.stop().await?;
         store(node, id, events).await?;
     }
-    let has = async |node: &Kukuri, posts: u64| {
+    // A node counts an event a moment after its database shows it.
+    let has = async |node: &Kukuri, posts: u64, stored: u64| {
         let look = || async {
             let view = node.client()?.topic(&topic).await?;
-            Ok((view.posts == posts).then_some(view))
+            Ok((view.posts == posts && view.counters.stored >= stored).then_some(view))
         };
         eventually(post_limit(), look).await
     };
@@ -62,15 +63,19 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
     nodes[1].up().await?;
     courier.join(&topic).await?;
     nodes[1].join(&topic).await?;
-    has(&nodes[1], POSTS).await?;
+    has(&nodes[1], POSTS, POSTS + 1).await?;
     courier.stop().await?;
 
     nodes[0].up().await?;
     nodes[0].join(&topic).await?;
     let (ours, theirs) = (
-        has(&nodes[0], 2 * POSTS).await?,
-        has(&nodes[1], 2 * POSTS).await?,
+        has(&nodes[0], 2 * POSTS, POSTS).await?,
+        has(&nodes[1], 2 * POSTS, 2 * POSTS + 1).await?,
     );
+    report.note(format!(
+        "a full topic: it stored {} events and refused {}, the older node stored {}",
+        ours.counters.stored, ours.counters.refused, theirs.counters.stored
+    ));
     report.check(Check::new(
         format!("a full topic and the older node exchange {POSTS} posts each way, and no profile"),
         ours.limits.is_some_and(|limits| limits.is_full)
