@@ -7,6 +7,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use crate::limits::EVENT_FUTURE_MS_MAX;
+
 /// Milliseconds since the Unix epoch, UTC.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize,
@@ -33,6 +35,12 @@ impl UnixMs {
     /// Whole hours since the Unix epoch: the period of mDNS presence tags.
     pub fn hour(self) -> u64 {
         self.0 / 3_600_000
+    }
+
+    /// Whether this time lies further ahead of `now` than clocks may differ. Such a stored time is not to be
+    /// trusted, and nothing is deleted for it: it may be today's clock that is behind.
+    pub fn is_ahead_of(self, now: Self) -> bool {
+        self.0 > now.0.saturating_add(EVENT_FUTURE_MS_MAX)
     }
 }
 
