@@ -20,6 +20,7 @@ mod m0013_records;
 mod m0014_receipt_times;
 mod m0015_files;
 mod m0016_spared;
+mod m0017_late_and_unsent;
 
 use kukuri_ports::StoreError;
 use rusqlite::Connection;
@@ -30,7 +31,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 16] {
+fn all() -> [M<'static>; 17] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -60,6 +61,7 @@ fn all() -> [M<'static>; 16] {
             Ok(m0015_files::note_earlier(conn)?)
         }),
         M::up(m0016_spared::SQL),
+        M::up(m0017_late_and_unsent::SQL),
     ]
 }
 
@@ -114,6 +116,7 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     // The newest first: an older file lacks a longer start of the list.
     const ADDED: &[&str] = &[
+        m0017_late_and_unsent::TEMPORARY,
         m0016_spared::VIEW,
         m0015_files::EMPTY,
         m0014_receipt_times::VIEW,
@@ -125,16 +128,17 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        16 => 0,
-        15 => 1,
-        14 => 2,
-        13 => 3,
-        12 => 4,
-        10 | 11 => 5,
-        9 => 6,
-        8 => 7,
-        7 => 8,
-        6 => 9,
+        17 => 0,
+        16 => 1,
+        15 => 2,
+        14 => 3,
+        13 => 4,
+        12 => 5,
+        10 | 11 => 6,
+        9 => 7,
+        8 => 8,
+        7 => 9,
+        6 => 10,
         _ => return None,
     };
     Some(&ADDED[..missing])

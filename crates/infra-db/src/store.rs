@@ -131,17 +131,22 @@ mod tests {
             };
             assert_eq!(steps.iter().find(walks), None, "{sql}\n{steps:#?}");
             // All of a topic is as much as a scan, unless a page of it is asked for; totals have one
-            // row for each, and the index of what is unsent has little.
+            // row for each.
             let walks_topic = |step: &&String| {
                 step.ends_with("(topic=?)")
                     && !sql.contains("LIMIT")
                     && !sql.contains("topic_totals")
-                    && !step.contains("own_events_unsent")
             };
             assert_eq!(steps.iter().find(walks_topic), None, "{sql}\n{steps:#?}");
             let sorts = steps.iter().any(|step| step.contains("TEMP B-TREE"));
-            let may_sort = [log::UNSENT, inbox::ANSWERS, inbox::REACTIONS].contains(&sql);
+            let may_sort = [inbox::ANSWERS, inbox::REACTIONS].contains(&sql);
             assert_eq!(sorts, may_sort, "{sql}\n{steps:#?}");
+            // Without its partial index, each of these would go through many rows to find few.
+            let indexes = [(log::UNSENT, "own_events_unsent")];
+            for (_, index) in indexes.iter().filter(|(query, _)| *query == sql) {
+                let is_used = steps.iter().any(|step| step.contains(index));
+                assert!(is_used, "{sql}\n{steps:#?}");
+            }
         }
     }
 }

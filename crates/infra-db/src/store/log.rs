@@ -99,14 +99,14 @@ pub(super) const COUNT: &str = "SELECT events FROM topic_totals WHERE topic = ?1
 pub(super) const UNSENT: &str = concat!(
     "
     SELECT e.*, o.sent_to, o.held_by
-    FROM own_events o INDEXED BY own_events_unsent
+    FROM own_events o
     CROSS JOIN events e ON e.id = o.id
     CROSS JOIN topic_events t
         ON t.topic = o.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
     WHERE o.topic = ?1 AND o.sent_to = 0 AND ",
     is_live!("?3"),
     "
-    ORDER BY e.created_at, e.ms, e.id
+    ORDER BY o.created_at, o.ms, o.id
     LIMIT ?2"
 );
 

@@ -178,7 +178,10 @@ const HELD: &str = "
     INSERT OR IGNORE INTO receipts (topic, event, peer, at)
     SELECT topic, id, ?3, ?4 FROM own_events WHERE topic = ?1 AND id = ?2";
 
-const GROW: &str = "UPDATE own_events SET held_by = held_by + 1 WHERE topic = ?1 AND id = ?2";
+// An event that a member has fetched needs no broadcast.
+const GROW: &str = "
+    UPDATE own_events SET held_by = held_by + 1, sent_to = max(sent_to, 1)
+    WHERE topic = ?1 AND id = ?2";
 
 const STATE: &str = "SELECT sent_to, held_by FROM own_events WHERE topic = ?1 AND id = ?2";
 

@@ -248,12 +248,14 @@ fn insert_events(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Resul
     Ok(bytes)
 }
 
-const INSERT_OWN: &str = "INSERT OR IGNORE INTO own_events (topic, id) VALUES (?1, ?2)";
+const INSERT_OWN: &str = "
+    INSERT OR IGNORE INTO own_events (topic, created_at, ms, id) VALUES (?1, ?2, ?3, ?4)";
 
 fn insert_own(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Result<()> {
     let mut insert = conn.prepare_cached(INSERT_OWN)?;
     for own in fresh.iter().filter(|c| c.is_own) {
-        insert.execute([own.topic.0, own.event.id().0])?;
+        let (created_at, ms, id) = place_of(own.event.order());
+        insert.execute(params![own.topic.0, created_at, ms, id])?;
     }
     Ok(())
 }

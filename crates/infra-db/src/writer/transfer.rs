@@ -12,8 +12,8 @@ use super::{
 use crate::{convert::ids_column, sql};
 
 const COPY_OWN: &str = "
-    INSERT OR IGNORE INTO own_events (topic, id, sent_to, held_by)
-    SELECT ?2, o.id, o.sent_to, o.held_by FROM json_each(?3) wanted
+    INSERT OR IGNORE INTO own_events (topic, created_at, ms, id, sent_to, held_by)
+    SELECT ?2, o.created_at, o.ms, o.id, o.sent_to, o.held_by FROM json_each(?3) wanted
     CROSS JOIN own_events o ON o.topic = ?1 AND o.id = unhex(wanted.value)";
 
 const COPY_RECEIPTS: &str = "

@@ -32,7 +32,7 @@ async fn everything_is_there_after_a_restart() {
     db.record_sent(TOPIC, vec![ids[0]], 3)
         .await
         .expect("record_sent");
-    db.record_held(TOPIC, PeerId([5; 32]), ids.clone())
+    db.record_held(TOPIC, PeerId([5; 32]), vec![ids[0]])
         .await
         .expect("record_held");
     let topic = JoinedTopic {
@@ -67,7 +67,7 @@ async fn everything_is_there_after_a_restart() {
     assert_eq!(db.known_peers(TOPIC, 10).await.expect("known_peers"), known);
     assert_eq!(db.dht_nodes().await.expect("dht_nodes"), ["127.0.0.1:1"]);
     let held = db
-        .record_held(TOPIC, PeerId([5; 32]), ids)
+        .record_held(TOPIC, PeerId([5; 32]), vec![ids[0]])
         .await
         .expect("record_held");
     assert_eq!(held, [], "it was counted before the restart");

@@ -21,6 +21,10 @@ use crate::{NOW, TOPIC, change, home, indexed, number, open, private_topics::KEY
 
 /// Removes what later schemas added.
 pub(crate) const AS_IN_SCHEMA_14: &str = "
+    DROP INDEX own_events_unsent;
+    ALTER TABLE own_events DROP COLUMN created_at;
+    ALTER TABLE own_events DROP COLUMN ms;
+    CREATE INDEX own_events_unsent ON own_events (topic) WHERE sent_to = 0;
     DROP TABLE spared;
     DROP INDEX topic_events_replaced;
     ALTER TABLE topic_totals DROP COLUMN current_bytes;

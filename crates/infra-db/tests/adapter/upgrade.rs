@@ -2,7 +2,7 @@
 //! when that does not work.
 //!
 //! `fixtures/schema-N.db` was made by the program whose schema was N, with the same content in
-//! each; those of schemas 12 to 15 are the one before after that migration. To add a schema, check
+//! each; those of schemas 12 to 16 are the one before after that migration. To add a schema, check
 //! in a file of the one before it.
 
 use std::{
@@ -32,7 +32,7 @@ const CONVERSATION: TopicId = TopicId([4; 32]);
 const EDITS: TopicId = TopicId([5; 32]);
 
 /// The newest schema, of which there is no fixture.
-const KNOWN: i64 = 16;
+const KNOWN: i64 = 17;
 
 fn fixture_of(schema: i64) -> PathBuf {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
@@ -56,6 +56,8 @@ async fn every_earlier_schema_is_brought_up_to_date() {
         let home = home_of(schema);
         let db = open(home.path()).await.expect("opens");
         what_the_fixtures_hold(&db).await;
+        let unsent = db.unsent(TOPIC, 10).await.expect("unsent");
+        assert_eq!(unsent, [], "the post that was never sent has a receipt");
         indexed(&db).await;
         what_the_fixtures_hold(&db).await;
         if schema >= 2 {
@@ -176,7 +178,6 @@ async fn what_the_fixtures_hold(db: &Database) {
     let known = db.known_peers(TOPIC, 10).await.expect("known_peers");
     assert_eq!((known.len(), known[0].peer), (1, PeerId([5; 32])));
     assert_eq!(db.dht_nodes().await.expect("dht_nodes"), ["192.0.2.7:6881"]);
-    assert_eq!(db.unsent(TOPIC, 10).await.expect("unsent").len(), 1);
 }
 
 #[tokio::test]

@@ -175,8 +175,8 @@ pub trait EventLog: Send + Sync {
         limit: u32,
     ) -> Result<BTreeMap<EventId, Vec<Receipt>>, StoreError>;
 
-    /// Own [live](Self::get_live) events that were never broadcast to anyone, oldest first, at most
-    /// `limit`.
+    /// Own [live](Self::get_live) events that were never broadcast to anyone and have no receipt, oldest
+    /// first, at most `limit`. The cost does not grow with those that remain.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -256,7 +256,7 @@ pub struct Commit {
 /// The delivery state of an own event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct PostState {
-    /// Neighbours that it was broadcast to at the latest broadcast.
+    /// Neighbours that it was broadcast to at the latest broadcast; at least 1 once it has a receipt.
     pub sent_to: u32,
     /// Distinct peers that said they hold it.
     pub held_by: u32,

@@ -150,6 +150,7 @@ impl Own {
     fn add_holder(&mut self, peer: PeerId, at: UnixMs) -> bool {
         let is_new = !self.holders.contains_key(&peer);
         self.holders.entry(peer).or_insert(at);
+        self.sent_to = self.sent_to.max(1);
         is_new
     }
 

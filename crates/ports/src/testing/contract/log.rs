@@ -381,6 +381,19 @@ async fn unsent_events_are_the_own_ones_that_nobody_got(store: &impl EventLog) {
     );
     let unsent = store.unsent(TOPIC, 2).await.expect("unsent");
     assert_eq!(stored_ids(&unsent), [events[0].id(), events[2].id()]);
+
+    let member = PeerId([1; 32]);
+    let held = store.record_held(TOPIC, member, vec![events[2].id()]).await;
+    held.expect("record_held");
+    let written = BASE..events[1].order().at();
+    let synced = store.record_synced(TOPIC, member, written).await;
+    synced.expect("record_synced");
+    let unsent = store.unsent(TOPIC, 10).await.expect("unsent");
+    assert_eq!(
+        stored_ids(&unsent),
+        [events[4].id()],
+        "an event with a receipt counts as sent"
+    );
 }
 
 async fn large_batches_are_taken(store: &impl EventLog) {
