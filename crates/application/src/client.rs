@@ -199,6 +199,11 @@ pub struct Posts {
     pub topic: TopicView,
     /// Its posts.
     pub posts: Vec<PostView>,
+    /// With the newest page of everybody's posts: the late posts that lie before it, oldest first, up to the
+    /// same limit. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<PostView>>", optional))]
+    pub earlier: Vec<PostView>,
 }
 
 /// A user of one profile. Cheap to clone.

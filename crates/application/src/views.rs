@@ -799,8 +799,12 @@ pub struct TopicView {
     pub neighbours: usize,
     /// Stored posts.
     pub posts: u64,
-    /// Posts of others since the topic was last read.
+    /// Posts of others that have arrived since the topic was last read, and are not deleted.
     pub unread: u64,
+    /// How many of those are late: they lie before a post that was read. Absent if none is.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
+    pub late: u64,
     /// When the newest post was written, by its author's clock.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
@@ -844,6 +848,10 @@ pub struct TopicView {
     /// How fast posts arrive, and what waits; nothing while no node is running.
     #[serde(default)]
     pub flow: FlowView,
+}
+
+fn is_zero(count: &u64) -> bool {
+    *count == 0
 }
 
 /// The node.

@@ -106,6 +106,15 @@ pub struct EventOrder {
 }
 
 impl EventOrder {
+    /// The position before every event of this time.
+    pub fn before(at: UnixMs) -> Self {
+        Self {
+            created_at: at.secs(),
+            ms: at.subsec_ms(),
+            id: EventId([0; 32]),
+        }
+    }
+
     /// The time part.
     pub fn at(&self) -> UnixMs {
         UnixMs(

@@ -96,16 +96,12 @@ pub(crate) const ENDED: &str = concat!(
     LIMIT ?2"
 );
 
-/// Those of a topic that are still counted in its totals: how many posts, and how many of them are
-/// unread by `?3`.
+/// How many of a topic are still counted in its totals.
 pub(crate) const COUNTED: &str = concat!(
-    "SELECT COUNT(*), COALESCE(SUM(
-            (t.created_at, t.ms, t.id) > (s.read_at, s.read_ms, s.read_id)
-            AND e.author <> ?3 AND e.author NOT IN (SELECT author FROM muted)), 0)
+    "SELECT COUNT(*)
     FROM events e
     CROSS JOIN topic_events t
         ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
-    CROSS JOIN topic_totals s ON s.topic = t.topic
     WHERE ",
     ended_posts!("e.", "?2"),
     " AND t.until <= ?2"

@@ -39,6 +39,7 @@ mod sql;
 mod store;
 mod terms;
 mod threads;
+mod unread;
 mod writer;
 
 pub use backup::BACKUP_KEPT_DAYS;

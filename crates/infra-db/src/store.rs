@@ -99,6 +99,7 @@ mod tests {
             files::forgotten::QUERIES,
             files::values::QUERIES,
             first_seen::QUERIES,
+            crate::unread::QUERIES,
             &writer::queries(),
         ]
         .concat();
@@ -135,14 +136,17 @@ mod tests {
             let walks_topic = |step: &&String| {
                 step.ends_with("(topic=?)")
                     && !sql.contains("LIMIT")
-                    && !sql.contains("topic_totals")
+                    && !sql.contains("_totals")
             };
             assert_eq!(steps.iter().find(walks_topic), None, "{sql}\n{steps:#?}");
             let sorts = steps.iter().any(|step| step.contains("TEMP B-TREE"));
             let may_sort = [inbox::ANSWERS, inbox::REACTIONS].contains(&sql);
             assert_eq!(sorts, may_sort, "{sql}\n{steps:#?}");
             // Without its partial index, each of these would go through many rows to find few.
-            let indexes = [(log::UNSENT, "own_events_unsent")];
+            let indexes = [
+                (log::UNSENT, "own_events_unsent"),
+                (crate::unread::ENDED_AFTER_MARK, "topic_events_ending"),
+            ];
             for (_, index) in indexes.iter().filter(|(query, _)| *query == sql) {
                 let is_used = steps.iter().any(|step| step.contains(index));
                 assert!(is_used, "{sql}\n{steps:#?}");

@@ -17,6 +17,8 @@ pub(crate) mod file_uses;
 mod full_disk;
 mod groups;
 pub(crate) mod index;
+mod late;
+mod marks;
 pub(crate) mod membership;
 mod peers;
 pub(crate) mod quotes;
@@ -41,12 +43,13 @@ use std::{
 };
 
 use kukuri_domain::{
-    AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, TopicName, UnixMs, VerifiedEvent,
-    event::Profile, file::FileHash, topic::GroupId,
+    AuthorId, DeviceId, EventId, EventOrder, PeerId, SignedEvent, TopicId, TopicName, UnixMs,
+    VerifiedEvent, event::Profile, file::FileHash, topic::GroupId,
 };
 use kukuri_ports::{
     BookChange, BookmarkRecord, Clock, Commit, FileChange, FileKey, ForgottenFile, GroupSecretName,
-    JoinedTopic, Origin, PeerContact, PostState, RecordChanges, StoreError, meters::TimeMeter,
+    JoinedTopic, Origin, PeerContact, PostState, Reading, RecordChanges, StoreError,
+    meters::TimeMeter,
 };
 use rusqlite::Connection;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
@@ -155,7 +158,21 @@ pub(crate) enum Write {
     /// The DHT nodes that answered.
     DhtNodes(Vec<String>),
     /// A topic was read up to a place.
-    Read { topic: TopicId, up_to: EventOrder },
+    Read {
+        topic: TopicId,
+        up_to: EventOrder,
+        seen: Option<Vec<EventId>>,
+        now: UnixMs,
+    },
+    /// Another device has read a topic.
+    ReadElsewhere {
+        topic: TopicId,
+        device: Option<DeviceId>,
+        reading: Reading,
+        now: UnixMs,
+    },
+    /// Earlier posts of a topic are history.
+    EndHistory { topic: TopicId, at: UnixMs },
     /// An author was muted, or no longer is.
     Mute { author: AuthorId, is_muted: bool },
     /// The reader keeps a post, or no longer does.
@@ -219,6 +236,7 @@ impl Write {
             | Write::ForgetFiles(_)
             | Write::UnforgetFile(_)
             | Write::Profile { .. }
+            | Write::EndHistory { .. }
             | Write::Withdraw { .. } => true,
             Write::Sent { .. }
             | Write::Held { .. }
@@ -226,7 +244,8 @@ impl Write {
             | Write::Contact { .. }
             | Write::DhtNodes(_)
             | Write::User(_)
-            | Write::Read { .. } => false,
+            | Write::Read { .. }
+            | Write::ReadElsewhere { .. } => false,
         }
     }
 }
@@ -260,6 +279,8 @@ impl Written {
 pub(crate) fn queries() -> Vec<&'static str> {
     [
         reading::QUERIES,
+        late::QUERIES,
+        marks::QUERIES,
         index::QUERIES,
         aside::QUERIES,
         conversation::QUERIES,
@@ -726,7 +747,8 @@ impl Writer {
             }
         }
         let is_normal = !writes.iter().any(Write::is_promised);
-        let apply = |conn: &Connection| apply::all(conn, writes, &self.sets, room);
+        let user = self.retention.user();
+        let apply = |conn: &Connection| apply::all(conn, writes, &self.sets, user, room);
         let applied = self.access.transact(is_normal, apply)?;
         self.shows_secrets |= writes.iter().any(Write::forgets);
         self.sets.record(&applied.changes);

@@ -24,6 +24,15 @@ pub struct JoinedTopic {
 }
 
 impl JoinedTopic {
+    /// When it was joined, unless the clock was ahead then. Earlier posts are history.
+    pub fn history_end(&self, now: UnixMs) -> UnixMs {
+        if self.joined_at.is_ahead_of(now) {
+            UnixMs(0)
+        } else {
+            self.joined_at
+        }
+    }
+
     /// The topic of these keys.
     pub fn of(keys: &TopicKeys, joined_at: UnixMs) -> Self {
         Self {

@@ -8,6 +8,7 @@ mod files;
 mod limits;
 mod log;
 mod preferences;
+mod reading;
 mod timeline;
 
 use async_trait::async_trait;
@@ -26,7 +27,8 @@ pub use log::{
     AuthorBehind, COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError,
     StoredEvent, horizon_max, kept_bytes, spared_authors,
 };
-pub use preferences::{BookmarkRecord, PreferenceStore, StoredBookmark};
+pub use preferences::{BookmarkRecord, PreferenceStore, Readings, StoredBookmark};
+pub use reading::{LISTED_POSTS_MAX, Reading};
 pub use timeline::{
     DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, InboxItem, InboxReason, LastReply, Page,
     REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX, REPLIES_COUNTED_MAX, ReactionCount, ReplySummary,

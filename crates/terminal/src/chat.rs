@@ -21,7 +21,7 @@ use kukuri_application::views::{Arrival, AuthorView, NamedTopic, PeerView, Topic
 use kukuri_domain::{
     EventId, EventOrder, PeerId, UnixMs, peer::ConnectionState, roster::SecretKind,
 };
-use kukuri_node::{Client, Code, Failure, TopicEvents};
+use kukuri_node::{Client, Code, Failure, TopicEvents, client::PAGE_POSTS_MAX};
 use tokio::{
     sync::mpsc,
     time::{Instant, sleep_until},
@@ -228,8 +228,19 @@ impl Chat {
         let Some(newest) = self.newest.filter(|_| !self.output.is_gone()) else {
             return Ok(());
         };
-        match self.client.mark_read(&self.topic, newest.id).await {
-            // A private topic that was left is not known here any more.
+        let marking = async {
+            let mut seen = Vec::new();
+            if self.client.topic(&self.topic).await?.late > 0 {
+                let late = self.client.late_posts(&self.topic, PAGE_POSTS_MAX).await?;
+                seen.extend(late.iter().map(|post| post.event.id()));
+                seen.retain(|id| self.shown.holds(*id));
+            }
+            self.client
+                .mark_seen(&self.topic, newest.id, Some(seen))
+                .await
+        };
+        match marking.await {
+            // A topic that was left is not known here any more.
             Err(failure) if self.has_left && failure.code == Code::NotJoined => Ok(()),
             marked => marked,
         }

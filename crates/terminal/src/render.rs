@@ -84,8 +84,8 @@ pub use safety_words::safety_words;
 pub use seen::Seen;
 pub use sent::{not_delivered, still_waits};
 pub use standing::{
-    begin_of, identity_intro, joined, name_with_kind, node_status, other_copy, status, storage,
-    topic, topic_intro, topics, up_intro,
+    begin_of, earlier_posts, identity_intro, joined, name_with_kind, newest_posts, node_status,
+    other_copy, status, storage, topic, topic_intro, topics, up_intro,
 };
 pub use sync::synced;
 pub use talks::invited;

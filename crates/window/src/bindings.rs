@@ -209,6 +209,7 @@ impl Types {
         match (name.as_str(), inner.as_slice()) {
             ("()", []) => "null".to_owned(),
             ("String" | "EventRef", []) => "string".to_owned(),
+            ("EventIds", []) => "Array<EventId>".to_owned(),
             ("Value", []) => "unknown".to_owned(),
             // Tauri's own, for bytes.
             ("Response", []) => "ArrayBuffer".to_owned(),

@@ -198,7 +198,7 @@ pub async fn print_page(
     query: &ReadQuery,
 ) -> Result<(), Failure> {
     let page = client.read(query).await?;
-    let newest = page.posts.first().map(|post| post.event.id());
+    let shown = Shown::of(&page);
     if console.is_json {
         console.json(&page)?;
     } else {
@@ -207,18 +207,36 @@ pub async fn print_page(
         show_begin(console, query, &page);
         show_page(client, console, page, &mut render).await?;
     }
-    mark_read(client, &query.topic, newest).await
+    shown.mark_read(client, &query.topic).await
 }
 
-/// Without a node nothing is written for reading alone.
-async fn mark_read(
-    client: &Client,
-    topic: &TopicRef,
+/// The posts of a page, for marking them as read once they are printed.
+struct Shown {
     newest: Option<EventId>,
-) -> Result<(), Failure> {
-    match newest {
-        Some(newest) if client.has_node() => Ok(client.mark_read(topic, newest).await?),
-        _ => Ok(()),
+    /// Those that may be late.
+    ids: Vec<EventId>,
+}
+
+impl Shown {
+    fn of(page: &Posts) -> Self {
+        let all = page.posts.iter().chain(&page.earlier);
+        let ids = all
+            .filter(|_| page.topic.late > 0)
+            .map(|post| post.event.id());
+        Self {
+            newest: page.posts.first().map(|post| post.event.id()),
+            ids: ids.collect(),
+        }
+    }
+
+    /// Without a node nothing is written for reading alone.
+    async fn mark_read(self, client: &Client, topic: &TopicRef) -> Result<(), Failure> {
+        match self.newest {
+            Some(newest) if client.has_node() => {
+                client.mark_seen(topic, newest, Some(self.ids)).await
+            }
+            _ => Ok(()),
+        }
     }
 }
 
@@ -242,7 +260,8 @@ async fn show_page(
     page: Posts,
     render: &mut Render<Local>,
 ) -> Result<(), Failure> {
-    let (mut posts, topic) = (page.posts, page.topic.named());
+    let mut posts = page.posts;
+    let topic = page.topic.named();
     render.seen.shows_hidden = client.scope() == Scope::Plain;
     let community = match page.topic.founder {
         Some(_) if !render.seen.shows_hidden => client.community(&topic).await?,
@@ -252,7 +271,7 @@ async fn show_page(
         console.remark(&render::community::intro(&topic.name, community));
     }
     posts.reverse();
-    learn(client, &topic, &posts, render).await?;
+    learn(client, &topic, page.earlier.iter().chain(&posts), render).await?;
     if posts.is_empty() {
         console.remark(&say!(
             "no posts in #{topic}",
@@ -260,6 +279,25 @@ async fn show_page(
             topic = topic.name
         ));
     }
+    if !page.earlier.is_empty() {
+        console.remark(&render::earlier_posts(page.earlier.len()));
+        show_posts(client, console, &page.earlier, render)?;
+        console.remark(&render::newest_posts());
+    }
+    show_posts(client, console, &posts, render)?;
+    if let Some(community) = &community {
+        show_waiting(console, &topic.name, community);
+    }
+    Ok(())
+}
+
+/// Prints posts in the given order, with their days.
+fn show_posts(
+    client: &Client,
+    console: Console,
+    posts: &[PostView],
+    render: &Render<Local>,
+) -> Result<(), Failure> {
     let columns = console.columns();
     let mut last_at = None;
     for post in posts {
@@ -268,10 +306,7 @@ async fn show_page(
             console.text(&day)?;
         }
         last_at = Some(at);
-        console.text(&render.post(&post, post.delivery, columns))?;
-    }
-    if let Some(community) = &community {
-        show_waiting(console, &topic.name, community);
+        console.text(&render.post(post, post.delivery, columns))?;
     }
     Ok(())
 }
@@ -292,11 +327,12 @@ async fn follow(client: &Client, console: Console, query: &ReadQuery) -> Result<
     let mut render = console.render(client.author());
     cut_long(console, &topic.name, &mut render);
     let page = client.read(query).await?;
-    let newest = page.posts.first().map(|post| post.event.id());
+    let shown = Shown::of(&page);
     // A post that came since the subscription is on the page, and comes as an event too.
-    let mut on_page: HashSet<EventId> = page.posts.iter().map(|post| post.event.id()).collect();
+    let on_page = page.posts.iter().chain(&page.earlier);
+    let mut on_page: HashSet<EventId> = on_page.map(|post| post.event.id()).collect();
     if console.is_json {
-        for post in page.posts.iter().rev() {
+        for post in page.earlier.iter().chain(page.posts.iter().rev()) {
             let mut line = json!(post);
             line["type"] = json!("post");
             line["topic"] = json!(topic.name);
@@ -306,7 +342,7 @@ async fn follow(client: &Client, console: Console, query: &ReadQuery) -> Result<
     } else {
         show_begin(console, query, &page);
         show_page(client, console, page, &mut render).await?;
-        mark_read(client, &query.topic, newest).await?;
+        shown.mark_read(client, &query.topic).await?;
     }
     let is_wanted = |post: &PostView| query.author.is_none_or(|by| by == post.author.pubkey);
     while let Some(event) = events.next().await {

@@ -18,7 +18,7 @@ use crate::{
     Failure,
     catalogue::problems::CommunityProblem,
     ports::{
-        JoinedTopic, Writer,
+        JoinedTopic, Reading, Writer,
         circles::{Founders, read_circle, record_founder},
     },
     use_cases::preferences::NEWS_ID_PREFIX,
@@ -94,7 +94,8 @@ impl Local {
                 let mark = marks.into_iter().find(|(id, _)| *id == topic.id);
                 if let Some(((_, mark), founder)) = mark.zip(founder) {
                     let circle = TopicKeys::of_circle(topic.name.clone(), founder).id;
-                    stored.store.mark_read(circle, mark).await?;
+                    let reading = Reading::of_mark(mark);
+                    stored.store.merge_reading(circle, None, reading).await?;
                 }
             }
         }

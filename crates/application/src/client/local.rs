@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use kukuri_domain::{AuthorId, EventId, TopicKeys, TopicRef, event};
+use kukuri_domain::{AuthorId, TopicKeys, TopicRef, event};
 
 use super::{
     Client, NodeEvents, Posts, ReadQuery, Running, Scope, Stored, TopicEvents, Way, events::Filter,
@@ -145,26 +145,17 @@ impl Local {
         }
         let posts = stored.read(&source, query).await?;
         let posts = self.completed(&source, posts).await?;
-        Ok(Posts { topic, posts })
-    }
-
-    /// Marks both topics, if there is a founder.
-    pub(super) async fn mark_read(&self, topic: &TopicRef, up_to: EventId) -> Result<(), Failure> {
-        let stored = self.stored();
-        let (_, source) = stored.source(topic, Scope::Plain).await?;
-        let order = stored.order_in(&source, up_to).await?;
-        // A topic that was left can still be read.
-        if let Some(topic) = self
-            .running()
-            .and_then(|node| node.engine.topic(&source.topic))
-        {
-            topic.mark_read(order).await?;
-            return self.node()?.share_read_marks(&topic, order).await;
+        let mut earlier = Vec::new();
+        if topic.late > 0 && query.before.is_none() && query.author.is_none() && !query.roots {
+            earlier = self.late_posts(&query.topic, query.limit, scope).await?;
+            let oldest = posts.last().map(|post| post.event.order());
+            earlier.retain(|post| Some(post.event.order()) < oldest);
         }
-        for id in source.topics() {
-            stored.store.mark_read(id, order).await?;
-        }
-        Ok(())
+        Ok(Posts {
+            topic,
+            posts,
+            earlier,
+        })
     }
 
     pub(super) async fn subscribe(
@@ -241,6 +232,7 @@ impl Local {
                 && let Some(summary) = stored.circle_summary(topic).await?
             {
                 topic.unread = summary.unread;
+                topic.late = summary.late;
             }
         }
         Ok(status)

@@ -47,6 +47,9 @@ use crate::{
     },
 };
 
+/// The rows take only one level of generics.
+type EventIds = Vec<EventId>;
+
 requests! {
     |local, scope|
 
@@ -780,12 +783,24 @@ requests! {
     "unread" [] Unread -> UnreadView,
     pub fn unread = local.stored().unread(scope);
 
-    /// Notes that a topic was read up to and including this post.
+    /// Notes that a topic was read up to and including this post. With `seen`, the late posts up to there stay
+    /// unread unless it names them.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoEvent`], [`Code::ReadOnly`] and its kin.
-    "mark_read" [Window, Browser] MarkRead { topic: TopicRef, up_to: EventId } -> (),
-    pub fn mark_read = local.mark_read(&topic, up_to);
+    "mark_read" [Window, Browser] MarkRead {
+        topic: TopicRef,
+        up_to: EventId,
+        #[serde(default, skip_serializing_if = "Option::is_none")] seen: Option<EventIds>,
+    } -> (),
+    pub fn mark_seen = local.mark_read(&topic, up_to, seen);
+
+    /// Up to `limit` late posts, oldest first: unread ones that lie before a post that was read.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "posts.late" [Window, Browser] PostsLate { topic: TopicRef, limit: u32 } -> Vec<PostView>,
+    pub fn late_posts = local.late_posts(&topic, limit, scope);
 
     /// Whether the user has never read a topic, and it has posts from before this device joined.
     ///

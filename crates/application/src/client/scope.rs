@@ -10,7 +10,7 @@ use std::{
 };
 
 use kukuri_domain::{
-    AuthorId, EventId, EventOrder, SignedEvent, TopicId, TopicKeys, TopicName, TopicRef,
+    AuthorId, EventId, EventOrder, TopicId, TopicKeys, TopicName, TopicRef,
     circle::{Circle, Subject},
 };
 use serde::{Deserialize, Serialize};
@@ -228,15 +228,14 @@ impl Stored {
         if hidden.is_empty() {
             return Ok(summary);
         }
-        let (marks, muted) = (self.store.read_marks().await?, self.store.muted().await?);
+        let unread = self.store.unread_among(topic, hidden, me).await?;
+        let marks = self.store.read_marks().await?;
         let mark = marks.into_iter().find(|(id, _)| *id == topic);
-        let is_counted = |event: &SignedEvent| {
-            let is_new = mark.is_none_or(|(_, mark)| event.order() > mark);
-            is_new && event.author() != me && !muted.contains(&event.author())
-        };
-        let hidden = self.store.posts_by_id(topic, hidden, me).await?;
-        let counted = hidden.iter().filter(|post| is_counted(&post.event)).count();
-        summary.unread = summary.unread.saturating_sub(counted as u64);
+        for post in self.store.get(topic, Vec::from_iter(unread)).await? {
+            let is_late = mark.is_some_and(|(_, mark)| post.event.order() <= mark);
+            summary.unread = summary.unread.saturating_sub(1);
+            summary.late = summary.late.saturating_sub(is_late.into());
+        }
         Ok(summary)
     }
 
@@ -255,7 +254,9 @@ impl Stored {
     /// Replaces the counts of the plain topic with those of its circle topic.
     pub(super) async fn count_circle(&self, view: &mut TopicView) -> Result<(), Failure> {
         if let Some(summary) = self.circle_summary(view).await? {
-            (view.posts, view.unread) = (summary.posts, summary.unread);
+            view.posts = summary.posts;
+            view.unread = summary.unread;
+            view.late = summary.late;
             view.last_post_at = summary.last_post_at;
             view.complete_since = summary.complete_since();
         }

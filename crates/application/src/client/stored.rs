@@ -179,7 +179,7 @@ impl Stored {
     ) -> Result<Vec<PostView>, Failure> {
         let before = match query.before {
             None => None,
-            Some(Before::Time(at)) => Some(order_at(at)),
+            Some(Before::Time(at)) => Some(EventOrder::before(at)),
             Some(Before::Event(id)) => Some(self.order_in(source, id).await?),
         };
         let page = Page {
@@ -294,7 +294,7 @@ impl Stored {
         words: SearchQuery,
         query: &FindQuery,
     ) -> Result<Vec<FoundView>, Failure> {
-        let before = query.before.map(order_at);
+        let before = query.before.map(EventOrder::before);
         let ids = shown_ids(topics, sources);
         let limit = query.limit.min(PAGE_POSTS_MAX);
         let reader = self.profile.author;
@@ -356,7 +356,7 @@ impl Stored {
             let Ok(words) = SearchQuery::parse(words) else {
                 continue;
             };
-            let mut next = before.map(order_at);
+            let mut next = before.map(EventOrder::before);
             let wanted = items.len() + limit as usize;
             for _ in 0..MENTION_PAGES_MAX {
                 let (topics, words) = (topics.clone(), words.clone());
@@ -432,6 +432,7 @@ impl Stored {
         Ok(TopicView {
             posts: summary.posts,
             unread: summary.unread,
+            late: summary.late,
             last_post_at: summary.last_post_at,
             name: topic.name,
             id: topic.id,
@@ -492,14 +493,5 @@ fn mention(found: SearchHit) -> InboxItem {
         others: 0,
         reaction: None,
         post,
-    }
-}
-
-/// The position before every event of this time.
-fn order_at(at: UnixMs) -> EventOrder {
-    EventOrder {
-        created_at: at.secs(),
-        ms: at.subsec_ms(),
-        id: EventId([0; 32]),
     }
 }

@@ -1,12 +1,12 @@
-//! What is new to the user: which posts notify, which items of the inbox are new, and the count of all.
+//! What is new to the user: which posts are read and which notify, which items of the inbox are new, and the count of all.
 //!
 //! Must never count or report anything from a muted topic or a muted person.
 
 use std::collections::BTreeMap;
 
-use kukuri_domain::{EventId, EventOrder, TopicId, TopicRef, UnixMs};
+use kukuri_domain::{EventId, EventOrder, TopicId, TopicRef};
 
-use super::{InboxQuery, Scope, Stored, scope::Source};
+use super::{Client, InboxQuery, Local, PAGE_POSTS_MAX, Pending, Scope, Stored, scope::Source};
 use crate::{
     Failure,
     ports::{InboxReason, JoinedTopic, Page},
@@ -17,23 +17,57 @@ use crate::{
 /// The newest items of the inbox among which new ones are counted.
 const COUNTED_ITEMS_MAX: u32 = 100;
 
-/// A post that arrives this long after the one at the read mark did not come in the same sync.
-const LATE_MS: u64 = 10_000;
-
-/// How far a topic was read, on any device of the user.
-struct ReadMark {
-    order: EventOrder,
-    /// When the marked post arrived; `None` if only another device has it.
-    received_at: Option<UnixMs>,
+impl Client {
+    /// Marks everything up to and including this post as read: [`mark_seen`](Self::mark_seen) without a list.
+    ///
+    /// # Errors
+    /// Those of [`mark_seen`](Self::mark_seen).
+    pub fn mark_read(&self, topic: impl Into<TopicRef>, up_to: EventId) -> Pending<'_, ()> {
+        self.mark_seen(topic, up_to, None)
+    }
 }
 
-impl ReadMark {
-    /// Whether a post was read. One that its author wrote while offline lies before the mark, but is unread.
-    fn covers(&self, post: &PostView, topic: &JoinedTopic) -> bool {
-        let order = post.event.order();
-        let came_later = |marked: UnixMs| post.received_at.0 > marked.0.saturating_add(LATE_MS);
-        let is_late = order.at() >= topic.joined_at && self.received_at.is_some_and(came_later);
-        order <= self.order && !is_late
+impl Local {
+    /// Marks both topics, if there is a founder.
+    pub(super) async fn mark_read(
+        &self,
+        topic: &TopicRef,
+        up_to: EventId,
+        seen: Option<Vec<EventId>>,
+    ) -> Result<(), Failure> {
+        let stored = self.stored();
+        let (_, source) = stored.source(topic, Scope::Plain).await?;
+        let order = stored.order_in(&source, up_to).await?;
+        // A topic that was left can still be read.
+        if let Some(node) = self.running()
+            && let Some(topic) = node.engine.topic(&source.topic)
+        {
+            let late = node.late_in_private(&topic).await?;
+            topic.mark_read(order, seen).await?;
+            return node.share_read_marks(&topic, order, late).await;
+        }
+        for id in source.topics() {
+            stored.store.mark_read(id, order, seen.clone()).await?;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn late_posts(
+        &self,
+        topic: &TopicRef,
+        limit: u32,
+        scope: Scope,
+    ) -> Result<Vec<PostView>, Failure> {
+        let stored = self.stored();
+        let (_, source) = stored.source(topic, scope).await?;
+        let limit = limit.min(PAGE_POSTS_MAX);
+        let mut posts = stored
+            .store
+            .late_posts(source.shown(), limit, stored.profile.author)
+            .await?;
+        posts.retain(|post| !source.hides(post.event.id()));
+        self.completed(&source, posts.into_iter().map(PostView::from).collect())
+            .await
     }
 }
 
@@ -66,7 +100,12 @@ impl Stored {
         let mut view = [self.view(joined.clone()).await?];
         self.describe(&mut view).await?;
         let ([view], names) = (view, preferences.names().await?);
-        let mark = self.read_marks(&[joined.id]).await?.remove(&joined.id);
+        let ids = posts.iter().map(|post| post.event.id()).collect();
+        let unread = self
+            .store
+            .unread_among(source.shown(), ids, own.pubkey)
+            .await?;
+        let history_end = joined.history_end(self.now());
         let views = posts.into_iter().map(|post| NotificationView {
             topic: joined.name.clone(),
             topic_id: joined.id,
@@ -74,10 +113,7 @@ impl Stored {
             is_talk: view.talk.is_some(),
             nickname: names.get(Named::Person(post.author.pubkey)),
             is_for_me: post.addresses(&own),
-            is_old: post.event.order().at() < joined.joined_at
-                || mark
-                    .as_ref()
-                    .is_some_and(|mark| mark.covers(&post, &joined)),
+            is_old: post.event.order().at() < history_end || !unread.contains(&post.event.id()),
             post,
         });
         Ok(views.collect())
@@ -92,17 +128,19 @@ impl Stored {
     ) -> Result<Vec<InboxItemView>, Failure> {
         let mut items = self.inbox(topics, sources, query).await?;
         self.preferences().await?.flag_new(&mut items).await?;
-        let open = Vec::from_iter(
-            items
-                .iter()
-                .filter(|item| is_new_post(item))
-                .map(|item| item.topic_id),
-        );
-        let marks = self.read_marks(&open).await?;
-        for item in items.iter_mut().filter(|item| is_new_post(item)) {
-            let topic = topics.iter().find(|topic| topic.id == item.topic_id);
-            if let Some((mark, topic)) = marks.get(&item.topic_id).zip(topic) {
-                item.is_new = !mark.covers(&item.post, topic);
+        for (topic, source) in sources {
+            let is_open = |item: &&mut InboxItemView| item.topic_id == *topic && is_new_post(item);
+            let open = Vec::from_iter(items.iter_mut().filter(is_open));
+            if open.is_empty() {
+                continue;
+            }
+            let ids = open.iter().map(|item| item.post.event.id()).collect();
+            let unread = self
+                .store
+                .unread_among(source.shown(), ids, self.profile.author)
+                .await?;
+            for item in open {
+                item.is_new = unread.contains(&item.post.event.id());
             }
         }
         Ok(items)
@@ -142,34 +180,14 @@ impl Stored {
     ) -> Result<bool, Failure> {
         let joined = self.find(topic).await?;
         let source = self.source_of(joined.id, &joined.name, scope).await?;
-        let joining = EventOrder {
-            created_at: joined.joined_at.secs(),
-            ms: (joined.joined_at.0 % 1_000) as u16,
-            id: EventId([0; 32]),
-        };
         let page = Page {
-            before: Some(joining),
+            before: Some(EventOrder::before(joined.history_end(self.now()))),
             ..Page::newest(1)
         };
         let (store, me) = (&self.store, self.profile.author);
         let has_history = !store.posts(source.shown(), page, me).await?.is_empty();
-        Ok(has_history && self.read_marks(&[joined.id]).await?.is_empty())
-    }
-
-    /// The marks of those of these topics that were ever read.
-    async fn read_marks(&self, topics: &[TopicId]) -> Result<BTreeMap<TopicId, ReadMark>, Failure> {
-        let mut marks = BTreeMap::new();
-        if topics.is_empty() {
-            return Ok(marks);
-        }
-        for (topic, order) in self.store.read_marks().await? {
-            if topics.contains(&topic) {
-                let marked = self.store.get(topic, vec![order.id]).await?.pop();
-                let received_at = marked.map(|marked| marked.received_at);
-                marks.insert(topic, ReadMark { order, received_at });
-            }
-        }
-        Ok(marks)
+        let marks = store.read_marks().await?;
+        Ok(has_history && marks.iter().all(|(id, _)| *id != joined.id))
     }
 }
 

@@ -11,7 +11,7 @@ use std::{
 
 use kukuri_domain::{
     Attachment, AuthorId, ClockView, EntryKey, Epoch, EventId, EventOrder, PeerId, SignedEvent,
-    SwarmId, TopicKeys, TopicName, UnixMs, VerifiedEvent,
+    SwarmId, TopicId, TopicKeys, TopicName, UnixMs, VerifiedEvent,
     circle::Circle,
     event::{
         AdmissionError, Draft, EDIT_KIND, Meaning, PhotoOf, Profile, Quoted, ShapeError, is_post,
@@ -510,17 +510,29 @@ impl TopicHandle {
         Ok(stored.into_iter().map(PostView::from).collect())
     }
 
-    /// Notes that the topic was read up to this place. The mark never goes back.
+    /// Notes that the topic was read up to this place. Of the late posts, only those among `seen` were, if it is
+    /// given.
     ///
     /// # Errors
     /// [`StoreError`].
-    pub async fn mark_read(&self, up_to: EventOrder) -> Result<(), StoreError> {
-        self.ports.store.mark_read(self.keys.id, up_to).await?;
-        if let Some(circle) = self.circle() {
-            self.ports.store.mark_read(circle.id(), up_to).await?;
+    pub async fn mark_read(
+        &self,
+        up_to: EventOrder,
+        seen: Option<Vec<EventId>>,
+    ) -> Result<(), StoreError> {
+        for topic in self.stored_ids() {
+            self.ports
+                .store
+                .mark_read(topic, up_to, seen.clone())
+                .await?;
         }
         self.announce(TopicEvent::Read);
         Ok(())
+    }
+
+    /// The topic's id, and that of its circle topic if it has a founder.
+    pub(crate) fn stored_ids(&self) -> impl Iterator<Item = TopicId> + use<> {
+        iter::once(self.keys.id).chain(self.circle().map(|circle| circle.id()))
     }
 
     /// Notes that the reader keeps a post of this topic, or no longer does. Returns whether this counts.
@@ -670,6 +682,7 @@ impl TopicHandle {
             neighbours: snapshot.neighbours.len(),
             posts: summary.posts,
             unread: summary.unread,
+            late: summary.late,
             last_post_at: summary.last_post_at,
             complete_since: summary.complete_since(),
             stored_bytes: summary.bytes,

@@ -18,6 +18,7 @@ mod new_keys;
 mod overview;
 mod own_keys;
 mod places;
+mod reading;
 mod records;
 mod remaking;
 mod removal;
@@ -343,7 +344,7 @@ impl Devices {
         }
         self.apply_names(names).await?;
         Box::pin(self.preferences.merge_founders(&shared.topic)).await?;
-        writes.extend(self.merge_read_marks(&entries.read, shared).await?);
+        writes.extend(self.merge_readings(&entries, shared).await?);
         writes.extend(self.merge_bookmarks(&entries.bookmarks, shared).await?);
         writes.extend(self.merge_declined(&entries.declined).await?);
         let now: BTreeSet<String> = local.keys().map(Item::short).collect();

@@ -1,15 +1,17 @@
 //! The port `PreferenceStore`. The queries for bookmarks are in `bookmarks`.
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, EventOrder, TopicId, UnixMs};
-use kukuri_ports::{BookmarkRecord, PreferenceStore, StoreError, StoredBookmark};
+use kukuri_domain::{AuthorId, DeviceId, EventId, EventOrder, TopicId, UnixMs};
+use kukuri_ports::{
+    BookmarkRecord, PreferenceStore, Reading, Readings, StoreError, StoredBookmark,
+};
 use rusqlite::Row;
 
 use crate::{
     bookmarks,
     convert::{author_id, event_order},
     database::Database,
-    sql,
+    sql, unread,
     writer::{Write, Written},
 };
 
@@ -20,8 +22,46 @@ pub(super) const MUTED: &str = "SELECT author FROM muted ORDER BY author";
 
 #[async_trait]
 impl PreferenceStore for Database {
-    async fn mark_read(&self, topic: TopicId, up_to: EventOrder) -> Result<(), StoreError> {
-        self.write(Write::Read { topic, up_to }).await.map(drop)
+    async fn mark_read(
+        &self,
+        topic: TopicId,
+        up_to: EventOrder,
+        seen: Option<Vec<EventId>>,
+    ) -> Result<(), StoreError> {
+        let now = self.clock.now().unix;
+        self.write(Write::Read {
+            topic,
+            up_to,
+            seen,
+            now,
+        })
+        .await
+        .map(drop)
+    }
+
+    async fn merge_reading(
+        &self,
+        topic: TopicId,
+        device: Option<DeviceId>,
+        reading: Reading,
+    ) -> Result<(), StoreError> {
+        let now = self.clock.now().unix;
+        self.write(Write::ReadElsewhere {
+            topic,
+            device,
+            reading,
+            now,
+        })
+        .await
+        .map(drop)
+    }
+
+    async fn readings(&self) -> Result<Readings, StoreError> {
+        self.read(unread::readings).await
+    }
+
+    async fn end_history(&self, topic: TopicId, at: UnixMs) -> Result<(), StoreError> {
+        self.write(Write::EndHistory { topic, at }).await.map(drop)
     }
 
     async fn read_marks(&self) -> Result<Vec<(TopicId, EventOrder)>, StoreError> {

@@ -1,4 +1,4 @@
-//! The port `Timeline`. The longer queries are in `posts`, `edits`, `search` and `inbox`.
+//! The port `Timeline`. The longer queries are in `posts`, `edits`, `search`, `inbox` and `unread`.
 
 use std::{collections::BTreeSet, ops::RangeInclusive};
 
@@ -23,8 +23,7 @@ use crate::{
     writer::Write,
 };
 
-// Muted authors are left out of the two that follow.
-
+// Muted authors are left out.
 pub(super) const LAST_POST: &str = concat!(
     "
     SELECT t.created_at, t.ms, t.id
@@ -37,18 +36,8 @@ pub(super) const LAST_POST: &str = concat!(
     LIMIT 1"
 );
 
-// The counter knows no authors: the reader's and the muted ones' are subtracted.
 pub(super) const TOTALS: &str = "
-    SELECT s.events, s.posts, s.bytes, s.horizon, s.spared_bytes, s.current_bytes, s.unread
-        - (SELECT COUNT(*) FROM author_posts p
-            WHERE p.topic = s.topic AND p.author = ?2
-                AND (p.created_at, p.ms, p.id) > (s.read_at, s.read_ms, s.read_id))
-        - (SELECT COUNT(*) FROM muted m CROSS JOIN author_posts p
-            ON p.topic = s.topic AND p.author = m.author
-                AND (p.created_at, p.ms, p.id) > (s.read_at, s.read_ms, s.read_id)
-            WHERE m.author <> ?2)
-    FROM topic_totals s
-    WHERE s.topic = ?1";
+    SELECT events, posts, bytes, horizon, spared_bytes, current_bytes FROM topic_totals WHERE topic = ?1";
 
 const AUTHORS_WITHIN: &str = "
     SELECT DISTINCT author FROM author_posts
@@ -224,47 +213,59 @@ impl Timeline for Database {
             .await
     }
 
+    async fn late_posts(
+        &self,
+        topic: TopicId,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        let view = self.view(topic, reader);
+        self.read(move |conn| view.late_posts(conn, limit)).await
+    }
+
+    async fn unread_among(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        reader: AuthorId,
+    ) -> Result<BTreeSet<EventId>, StoreError> {
+        let view = self.view(topic, reader);
+        self.read(move |conn| view.unread_among(conn, &ids)).await
+    }
+
     async fn summary(&self, topic: TopicId, reader: AuthorId) -> Result<TopicSummary, StoreError> {
-        let (bytes_max, now) = (self.topic_bytes_max, self.now());
-        let mut summary = self
-            .read(move |conn| summary(conn, topic, reader, now))
-            .await?;
-        summary.bytes_max = bytes_max;
+        let view = self.view(topic, reader);
+        let mut summary = self.read(move |conn| summary(conn, view)).await?;
+        summary.bytes_max = self.topic_bytes_max;
         Ok(summary)
     }
 }
 
 /// See `Timeline::summary`. The ceiling is not in the file.
-fn summary(
-    conn: &Connection,
-    topic: TopicId,
-    reader: AuthorId,
-    now: i64,
-) -> rusqlite::Result<TopicSummary> {
+fn summary(conn: &Connection, view: View) -> rusqlite::Result<TopicSummary> {
     let totals = |row: &Row<'_>| {
         Ok(TopicSummary {
             events: number(row, 0)?,
             posts: number(row, 1)?,
-            unread: number(row, 6)?,
             bytes: number(row, 2)?,
+            horizon: UnixMs(number(row, 3)?),
             spared_bytes: number(row, 4)?,
             current_bytes: number(row, 5)?,
-            bytes_max: None,
-            horizon: UnixMs(number(row, 3)?),
-            last_post_at: None,
+            ..TopicSummary::default()
         })
     };
-    let Some(mut summary) = sql::first(conn, TOTALS, params![topic.0, reader.0], totals)? else {
+    let Some(mut summary) = sql::first(conn, TOTALS, [view.topic.0], totals)? else {
         return Ok(TopicSummary::default());
     };
-    let last = sql::first(conn, LAST_POST, params![topic.0, now], event_order)?;
+    let values = params![view.topic.0, view.now];
+    let last = sql::first(conn, LAST_POST, values, event_order)?;
     summary.last_post_at = last.map(|order| order.at());
-    let expired = |row: &Row<'_>| Ok((number(row, 0)?, number(row, 1)?));
-    let values = params![topic.0, now, reader.0];
-    let (posts, unread) = sql::first(conn, expiry::COUNTED, values, expired)?.unwrap_or((0, 0));
+    let expired = sql::first(conn, expiry::COUNTED, values, |row| number(row, 0))?;
     // Each is as of another moment.
-    summary.posts = summary.posts.saturating_sub(posts);
-    summary.unread = summary.unread.saturating_sub(unread);
+    summary.posts = summary.posts.saturating_sub(expired.unwrap_or(0));
+    let (after_mark, late) = view.count_unread(conn)?;
+    summary.unread = after_mark + late;
+    summary.late = late;
     Ok(summary)
 }
 

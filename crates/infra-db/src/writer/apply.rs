@@ -5,14 +5,15 @@
 
 use std::ops::Range;
 
-use kukuri_domain::{EventId, PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
+use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
 use kukuri_ports::{BookChange, JoinedTopic, PostState};
 use rusqlite::{Connection, Row, params};
 
 use super::{
     Write, Written, aside, bookmarks, conversation, erasure, events,
     full_disk::Room,
-    groups,
+    groups, late,
+    marks::Marks,
     membership::Change,
     peers,
     reading::{self, Total},
@@ -41,9 +42,16 @@ pub(super) fn all(
     conn: &Connection,
     writes: &[Write],
     sets: &SyncSets,
+    user: Option<AuthorId>,
     room: Room,
 ) -> rusqlite::Result<Applied> {
-    let mut inserted = events::insert(conn, writes, sets)?;
+    let mut inserted = events::insert(conn, writes, sets, user)?;
+    let marks = |topic: &TopicId, now: &UnixMs| Marks {
+        conn,
+        topic: *topic,
+        user,
+        now: *now,
+    };
     let mut commits = inserted.commits.into_iter();
     let mut results = Vec::with_capacity(writes.len());
     for write in writes {
@@ -105,7 +113,7 @@ pub(super) fn all(
                     None => Written::Done,
                 };
                 let people = (&shut_out[..], &let_in[..]);
-                let moved = aside::change(conn, *topic, people, *received_at, sets)?;
+                let moved = aside::change(conn, *topic, people, *received_at, sets, user)?;
                 let has_moved = !moved.changes.is_empty();
                 inserted.changes.extend(moved.changes);
                 inserted.totals.extend(moved.totals);
@@ -136,8 +144,26 @@ pub(super) fn all(
                 peers::remember_dht_nodes(conn, nodes)?;
                 Written::Done
             }
-            Write::Read { topic, up_to } => {
-                reading::mark_read(conn, topic, *up_to)?;
+            Write::Read {
+                topic,
+                up_to,
+                seen,
+                now,
+            } => {
+                marks(topic, now).mark_read(*up_to, seen.as_deref())?;
+                Written::Done
+            }
+            Write::ReadElsewhere {
+                topic,
+                device,
+                reading,
+                now,
+            } => {
+                marks(topic, now).merge(*device, reading)?;
+                Written::Done
+            }
+            Write::EndHistory { topic, at } => {
+                late::end_history(conn, *topic, *at)?;
                 Written::Done
             }
             Write::Mute { author, is_muted } => {
@@ -300,6 +326,9 @@ fn join(conn: &Connection, topic: &JoinedTopic) -> rusqlite::Result<Written> {
         to_column(topic.joined_at.0),
     ];
     let is_new = sql::execute(conn, JOIN, values)? > 0;
+    if is_new {
+        late::end_history(conn, topic.id, topic.joined_at)?;
+    }
     if is_new && topic.visibility == Visibility::Private {
         return name_private(conn, &topic.id, &topic.name);
     }

@@ -53,18 +53,19 @@ pub(super) fn change(
     (shut_out, let_in): (&[AuthorId], &[AuthorId]),
     now: UnixMs,
     sets: &SyncSets,
+    user: Option<AuthorId>,
 ) -> rusqlite::Result<Inserted> {
     let mut changed = Inserted::default();
     for author in shut_out {
         if sql::execute(conn, SHUT_OUT, [topic.0, author.0])? > 0 {
             let moving = (topic, topic.aside(), *author);
-            move_events(conn, moving, now, sets, &mut changed)?;
+            move_events(conn, moving, now, sets, user, &mut changed)?;
         }
     }
     for author in let_in {
         if sql::execute(conn, LET_IN, [topic.0, author.0])? > 0 {
             let moving = (topic.aside(), topic, *author);
-            move_events(conn, moving, now, sets, &mut changed)?;
+            move_events(conn, moving, now, sets, user, &mut changed)?;
         }
     }
     Ok(changed)
@@ -75,6 +76,7 @@ fn move_events(
     (from, to, author): (TopicId, TopicId, AuthorId),
     now: UnixMs,
     sets: &SyncSets,
+    user: Option<AuthorId>,
     changed: &mut Inserted,
 ) -> rusqlite::Result<()> {
     first_seen::move_to(conn, from, to, author)?;
@@ -96,7 +98,7 @@ fn move_events(
             origin: Origin::Peer,
             received_at: now,
         };
-        let inserted = events::insert(conn, &[moved], sets)?;
+        let inserted = events::insert(conn, &[moved], sets, user)?;
         changed.changes.extend(inserted.changes);
         changed.totals.extend(inserted.totals);
         for event in &page {

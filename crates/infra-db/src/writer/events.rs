@@ -11,7 +11,7 @@ use kukuri_ports::{Commit, sync_set::LEFT_REMEMBERED_MS};
 use rusqlite::{Connection, params};
 
 use super::{
-    Write, aside, file_uses,
+    Write, aside, file_uses, late, marks,
     membership::{self, Change, Fresh},
     reading::{self, Total},
     sizes,
@@ -30,9 +30,9 @@ pub(super) struct Candidate<'a> {
     pub(super) topic: TopicId,
     pub(super) event: &'a VerifiedEvent,
     /// Whether it was written here: of such events the database counts the holders.
-    is_own: bool,
+    pub(super) is_own: bool,
     is_promised: bool,
-    received_at: UnixMs,
+    pub(super) received_at: UnixMs,
 }
 
 /// What the commits of a group came to.
@@ -51,6 +51,7 @@ pub(super) fn insert(
     conn: &Connection,
     writes: &[Write],
     sets: &SyncSets,
+    user: Option<AuthorId>,
 ) -> rusqlite::Result<Inserted> {
     let shut_out = aside::shut_out(conn)?;
     let candidates = candidates(writes, sets, &shut_out);
@@ -60,10 +61,12 @@ pub(super) fn insert(
             ..Inserted::default()
         });
     }
+    let marks = marks::before_arrivals(conn, &candidates)?;
     let fresh = insert_places(conn, &candidates)?;
     let bytes = insert_events(conn, &fresh)?;
     insert_own(conn, &fresh)?;
-    let gains = reading::note_new(conn, &fresh, &bytes)?;
+    let gains = reading::note_new(conn, &fresh, &bytes, &marks)?;
+    late::note_new(conn, &fresh, &marks, user)?;
     file_uses::record(conn, &fresh)?;
     let arrivals = fresh
         .iter()

@@ -1,10 +1,10 @@
-//! What follows for a reader when events come, are read, or their author is muted.
+//! What follows for a reader when events come, or their author is muted.
 //!
 //! Owns the numbers of a topic, which are kept in the transaction of the events that they count,
 //! and the queue of the search index. Must never count an event twice: it is given those only
 //! that are new in their topic.
 
-use std::collections::{BTreeMap, btree_map::Entry};
+use std::collections::BTreeMap;
 
 use kukuri_domain::{
     Attachment, AuthorId, EventId, EventOrder, TopicId,
@@ -16,11 +16,13 @@ use rusqlite::{Connection, Row, params};
 use super::{
     conversation::{self, Reference},
     events::Candidate,
+    late,
+    marks::MarksBefore,
     membership::time,
     quotes,
 };
 use crate::{
-    convert::{BEFORE_ALL, Mark, event_order, mark_of, place_of, to_column},
+    convert::{event_order, place_of, to_column},
     files::{self, has_file_tag},
     sql,
 };
@@ -78,6 +80,7 @@ pub(super) fn note_new(
     conn: &Connection,
     fresh: &[&Candidate<'_>],
     bytes: &[u64],
+    marks: &MarksBefore,
 ) -> rusqlite::Result<BTreeMap<TopicId, Gain>> {
     let posts: Vec<_> = fresh.iter().filter(|c| is_post(c.event.kind())).collect();
     insert_author_posts(conn, &posts)?;
@@ -86,7 +89,6 @@ pub(super) fn note_new(
         quotes::record(conn, post.topic, post.event.order(), post.event.quote())?;
     }
     note_said(conn, fresh, &posts)?;
-    let mut marks: BTreeMap<TopicId, Mark> = BTreeMap::new();
     let mut gains: BTreeMap<TopicId, Gain> = BTreeMap::new();
     for (new, bytes) in fresh.iter().zip(bytes) {
         let gain = gains.entry(new.topic).or_default();
@@ -94,12 +96,8 @@ pub(super) fn note_new(
         gain.bytes = gain.bytes.saturating_add(to_column(*bytes));
         gain.clock = gain.clock.max(new.event.entry().map(|e| e.rank.clock));
         if is_post(new.event.kind()) {
-            let mark = match marks.entry(new.topic) {
-                Entry::Occupied(known) => known.into_mut(),
-                Entry::Vacant(unknown) => unknown.insert(read_mark(conn, &new.topic)?),
-            };
             gain.posts += 1;
-            gain.unread += i64::from(mark_of(new.event.order()) > *mark);
+            gain.unread += i64::from(Some(new.event.order()) > marks[&new.topic]);
         }
     }
     Ok(gains)
@@ -177,14 +175,6 @@ const TOTAL: &str = "
     SELECT bytes - current_bytes - spared_bytes, entry_ms, entry_counter
     FROM topic_totals WHERE topic = ?1";
 
-const MARK: &str = "SELECT read_at, read_ms, read_id FROM topic_totals WHERE topic = ?1";
-
-pub(super) fn read_mark(conn: &Connection, topic: &TopicId) -> rusqlite::Result<Mark> {
-    let read = |row: &Row<'_>| Ok((row.get(0)?, row.get(1)?, row.get(2)?));
-    let mark = sql::first(conn, MARK, [topic.0], read)?;
-    Ok(mark.unwrap_or(BEFORE_ALL))
-}
-
 const INSERT_AUTHOR_POST: &str = "
     INSERT OR FAIL INTO author_posts (topic, author, created_at, ms, id)
     VALUES (?1, ?2, ?3, ?4, ?5)";
@@ -219,32 +209,6 @@ fn insert_unindexed(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Re
     Ok(())
 }
 
-const SET_MARK: &str = "
-    INSERT INTO topic_totals (topic, read_at, read_ms, read_id) VALUES (?1, ?2, ?3, ?4)
-    ON CONFLICT (topic) DO UPDATE SET
-        read_at = excluded.read_at, read_ms = excluded.read_ms, read_id = excluded.read_id
-    WHERE (excluded.read_at, excluded.read_ms, excluded.read_id) > (read_at, read_ms, read_id)";
-
-const RECOUNT: &str = "
-    UPDATE topic_totals SET unread = (
-        SELECT COUNT(*) FROM topic_events
-        WHERE topic = ?1 AND is_post AND (created_at, ms, id) > (?2, ?3, ?4))
-    WHERE topic = ?1";
-
-/// Moves the read mark forward. What lies after it is counted anew: ordinarily nothing does.
-pub(super) fn mark_read(
-    conn: &Connection,
-    topic: &TopicId,
-    up_to: EventOrder,
-) -> rusqlite::Result<()> {
-    let (at, ms, id) = place_of(up_to);
-    let values = params![topic.0, at, ms, id];
-    if sql::execute(conn, SET_MARK, values)? > 0 {
-        sql::execute(conn, RECOUNT, values)?;
-    }
-    Ok(())
-}
-
 /// Mutes an author or shows it again; returns whether that changed anything.
 pub(super) fn set_muted(
     conn: &Connection,
@@ -255,7 +219,11 @@ pub(super) fn set_muted(
         true => "INSERT OR IGNORE INTO muted (author) VALUES (?1)",
         false => "DELETE FROM muted WHERE author = ?1",
     };
-    Ok(sql::execute(conn, text, [author.0])? > 0)
+    let has_changed = sql::execute(conn, text, [author.0])? > 0;
+    if has_changed && is_muted {
+        late::clear_author(conn, *author)?;
+    }
+    Ok(has_changed)
 }
 
 /// A post or an edit that waits for the search index.
@@ -280,7 +248,7 @@ const WAITING: &str = concat!(
 );
 
 #[cfg(test)]
-pub(super) const QUERIES: &[&str] = &[TOTAL, MARK, RECOUNT, WAITING];
+pub(super) const QUERIES: &[&str] = &[TOTAL, WAITING];
 
 /// The first of those that wait after a place in the queue.
 pub(super) fn waiting(

@@ -11,13 +11,9 @@ use kukuri_domain::{
 };
 use rusqlite::{Connection, Params, params};
 
-use super::{
-    entries, index,
-    reading::{bytes_of, read_mark},
-    sizes,
-};
+use super::{entries, index, late, marks::read_mark, reading::bytes_of, sizes};
 use crate::{
-    convert::{event_id, ids_column, mark_of, place_of, tags_column, to_column},
+    convert::{event_id, ids_column, place_of, tags_column, to_column},
     first_seen, sql,
 };
 
@@ -176,6 +172,7 @@ pub(super) const QUERIES: &[&str] = &[
 impl Removal<'_> {
     fn forget(&self) -> rusqlite::Result<()> {
         sizes::subtract(self.conn, self.topic, &self.ids)?;
+        late::clear_removed(self.conn, self.topic, &self.ids)?;
         self.unindex()?;
         self.forget_answers()?;
         self.of_topic(FORGET_REACTIONS, &self.ids)?;
@@ -248,8 +245,8 @@ impl Removal<'_> {
     }
 
     fn count(&self) -> rusqlite::Result<()> {
-        let mark = read_mark(self.conn, &self.topic)?;
-        let unread = self.posts().filter(|event| mark_of(event.order()) > mark);
+        let mark = read_mark(self.conn, self.topic)?;
+        let unread = self.posts().filter(|event| Some(event.order()) > mark);
         let bytes = self.events.iter().map(|event| {
             let tags = tags_column(event.tags());
             bytes_of(event.kind(), tags.len(), event.content().len())

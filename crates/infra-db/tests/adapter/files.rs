@@ -21,6 +21,10 @@ use crate::{NOW, TOPIC, change, home, indexed, number, open, private_topics::KEY
 
 /// Removes what later schemas added.
 pub(crate) const AS_IN_SCHEMA_14: &str = "
+    DROP TABLE late_posts;
+    DROP TABLE late_totals;
+    DROP TABLE readings;
+    DROP INDEX topic_events_ending;
     DROP INDEX own_events_unsent;
     ALTER TABLE own_events DROP COLUMN created_at;
     ALTER TABLE own_events DROP COLUMN ms;

@@ -1,19 +1,64 @@
 //! The user's preferences: read marks, bookmarks and muted authors.
 
-use async_trait::async_trait;
-use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, TopicName, UnixMs};
+use std::collections::BTreeMap;
 
-use super::{StoreError, StoredPost};
+use async_trait::async_trait;
+use kukuri_domain::{AuthorId, DeviceId, EventId, EventOrder, TopicId, TopicName, UnixMs};
+
+use super::{Reading, StoreError, StoredPost};
+
+/// The latest [`Reading`] of each device in each topic. This device's own has no id.
+pub type Readings = BTreeMap<(TopicId, Option<DeviceId>), Reading>;
 
 /// The user's choices about what they read. None of them is an event of the topic, and each takes
 /// effect in the [`Timeline`](super::Timeline) at once.
+///
+/// A post is unread if it lies after the topic's read mark, or is *late*: it arrived behind the mark, and was
+/// not cleared since. These posts never become late:
+/// - those of the [user](super::EventLog::set_user) and of muted authors
+/// - those that a device lists in its [`Reading`]
+/// - *history*, which was written before this device joined the topic, or before its
+///   [history ends](Self::end_history). A circle topic also has the history of its plain topic.
+///
+/// The mark moves back only from own posts that are dated ahead, which makes nothing unread.
 #[async_trait]
 pub trait PreferenceStore: Send + Sync {
-    /// Marks everything up to and including `up_to` as read. The mark never moves back.
+    /// Moves the read mark forward to `up_to`, and clears the late posts up to there: those among `seen`, or
+    /// all without it. Records what was read in this device's [`Reading`].
     ///
     /// # Errors
     /// [`StoreError`].
-    async fn mark_read(&self, topic: TopicId, up_to: EventOrder) -> Result<(), StoreError>;
+    async fn mark_read(
+        &self,
+        topic: TopicId,
+        up_to: EventOrder,
+        seen: Option<Vec<EventId>>,
+    ) -> Result<(), StoreError>;
+
+    /// Takes over what another device has read. A post that the mark passes becomes late unless a device has read
+    /// it. The reading is stored if its `device` is known.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn merge_reading(
+        &self,
+        topic: TopicId,
+        device: Option<DeviceId>,
+        reading: Reading,
+    ) -> Result<(), StoreError>;
+
+    /// All stored readings.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn readings(&self) -> Result<Readings, StoreError>;
+
+    /// Takes the posts that were written before `at` and arrive from now on for history. The end of a topic's
+    /// history never moves back, and does not count while it lies ahead.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn end_history(&self, topic: TopicId, at: UnixMs) -> Result<(), StoreError>;
 
     /// Each topic's read mark, in any order. Omits topics that were never read.
     ///

@@ -1,6 +1,9 @@
 //! The timeline: posts as a reader sees them, with threads, reactions, names, search and inbox.
 
-use std::ops::{Range, RangeInclusive};
+use std::{
+    collections::BTreeSet,
+    ops::{Range, RangeInclusive},
+};
 
 use async_trait::async_trait;
 use kukuri_domain::{
@@ -174,6 +177,28 @@ pub trait Timeline: Send + Sync {
         limit: u32,
         before: Option<UnixMs>,
     ) -> Result<Vec<InboxItem>, StoreError>;
+
+    /// Up to `limit` [late](super::PreferenceStore) posts, oldest first.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn late_posts(
+        &self,
+        topic: TopicId,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError>;
+
+    /// Those of `ids` that the [summary](Self::summary) counts as unread.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn unread_among(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        reader: AuthorId,
+    ) -> Result<BTreeSet<EventId>, StoreError>;
 
     /// The topic's counters for `reader`, whose own posts are never unread. Takes constant time.
     ///
@@ -394,8 +419,10 @@ pub struct TopicSummary {
     pub events: u64,
     /// Posts, muted ones included: the topic holds them.
     pub posts: u64,
-    /// Posts of others after the read mark, without muted ones.
+    /// Posts of others that lie after the read mark or are late, without muted and deleted ones.
     pub unread: u64,
+    /// The part of `unread` that is [late](super::PreferenceStore).
+    pub late: u64,
     /// Time of the newest post that is not muted, as its author signed it.
     pub last_post_at: Option<UnixMs>,
     /// Approximate size of the events and their indexes.

@@ -71,8 +71,9 @@ struct State {
 }
 
 impl State {
-    fn join(&mut self, topic: JoinedTopic) {
+    fn join(&mut self, topic: JoinedTopic, store: &MemoryStore) {
         if self.topics.iter().all(|t| t.id != topic.id) {
+            store.note_joined(topic.id, topic.joined_at);
             if topic.visibility == Visibility::Private {
                 self.add_private_name(topic.id, topic.name.clone());
             }
@@ -157,7 +158,7 @@ fn rank(peer: &Remembered) -> (Reverse<i32>, Reverse<Option<UnixMs>>, PeerId) {
 #[async_trait]
 impl TopicBook for MemoryBook {
     async fn join(&self, topic: JoinedTopic) -> Result<(), StoreError> {
-        self.writable()?.join(topic);
+        self.writable()?.join(topic, &self.store);
         Ok(())
     }
 
@@ -294,7 +295,7 @@ impl TopicBook for MemoryBook {
         }
         let has_moved = self.store.change_group(&change, statements)?;
         match change.book {
-            Some(BookChange::Join(joined)) => state.join(joined),
+            Some(BookChange::Join(joined)) => state.join(joined, &self.store),
             Some(BookChange::Leave) => {
                 state.leave(topic);
             }

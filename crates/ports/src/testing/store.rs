@@ -7,6 +7,7 @@ mod circles;
 mod entries;
 mod files;
 mod log;
+mod marks;
 mod preferences;
 mod quotes;
 mod retention;
@@ -113,7 +114,7 @@ struct Topic {
     places: HashMap<EventId, EventOrder>,
     /// The rows as the sync set sees them, until the next write.
     members: OnceLock<Vec<Member>>,
-    read_up_to: Option<EventOrder>,
+    marks: marks::Marks,
     bookmarks: BTreeMap<EventId, BookmarkRecord>,
     horizon: watch::Sender<UnixMs>,
     /// Whether the next start resets the horizon.
@@ -189,7 +190,7 @@ impl Topic {
             rows: self.rows.clone(),
             places: self.places.clone(),
             members: self.members.clone(),
-            read_up_to: self.read_up_to,
+            marks: self.marks.clone(),
             bookmarks: self.bookmarks.clone(),
             horizon: watch::Sender::new(self.horizon()),
             resets_horizon: self.resets_horizon,
@@ -217,6 +218,9 @@ impl Topic {
         let is_new = is_kept && !self.places.contains_key(&id);
         if is_new {
             let own = (origin == Origin::Local).then(Own::default);
+            if is_post(event.kind()) {
+                self.trusted_mark();
+            }
             self.places.insert(id, event.order());
             self.first_seen.entry(event.author()).or_insert(received_at);
             let event = event.into_signed();
@@ -232,6 +236,7 @@ impl Topic {
                 until: event.member().until,
                 event,
             };
+            self.marks.arrived.push(row.event.order());
             self.rows.insert(row.event.order(), row);
         }
         Commit { id, is_new }
@@ -438,10 +443,12 @@ impl MemoryStore {
             return Err(StoreError::Closed);
         }
         state.count_write()?;
-        match state.fault {
-            Some(fault) => Err(fault.error()),
-            None => Ok(write(&mut state)),
+        if let Some(fault) = state.fault {
+            return Err(fault.error());
         }
+        let written = write(&mut state);
+        state.note_arrivals();
+        Ok(written)
     }
 }
 

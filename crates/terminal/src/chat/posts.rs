@@ -41,6 +41,13 @@ impl Chat {
             }
             return Ok(());
         }
+        if !page.earlier.is_empty() {
+            self.remark(&render::earlier_posts(page.earlier.len()));
+            self.show_page(&page.earlier).await?;
+            self.remark(&render::newest_posts());
+            // `/older` goes on from the page.
+            self.oldest = None;
+        }
         self.show_newest(page.posts).await
     }
 

@@ -18,6 +18,7 @@ macro_rules! nouns {
 
 nouns! {
     answers => "{n} reply", "{n} replies", "返信 {n} 件";
+    earlier_posts => "{n} earlier post", "{n} earlier posts", "以前の投稿 {n} 件";
     files => "{n} file", "{n} files", "ファイル {n} 件";
     members => "{n} member", "{n} members", "メンバー {n} 人";
     missed_posts => "{n} missed post", "{n} missed posts", "未取得の投稿 {n} 件";

@@ -449,6 +449,21 @@ pub fn begin_of(page: &Posts, limit: u32) -> Option<String> {
     is_begin.then(|| not_kept(&page.topic)).flatten()
 }
 
+/// Above the late posts that lie before a page.
+pub fn earlier_posts(count: usize) -> String {
+    let posts = counted::earlier_posts(count as u64);
+    say!(
+        "{posts} arrived:",
+        "{posts}が遅れて届きました:",
+        posts = posts
+    )
+}
+
+/// Between those and the page.
+pub fn newest_posts() -> String {
+    say!("the newest posts:", "最新の投稿:")
+}
+
 /// Below the oldest posts that are here; `None` where everything is.
 pub(super) fn not_kept(topic: &TopicView) -> Option<String> {
     let since = topic.complete_since?;

@@ -429,6 +429,7 @@ pub(crate) fn topic() -> TopicView {
         last_post: None,
         state: Some(ConnectionState::Joined),
         unread: 0,
+        late: 0,
         last_post_at: None,
         complete_since: None,
         stored_bytes: 1_234_567,

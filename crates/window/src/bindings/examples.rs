@@ -399,6 +399,7 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         neighbours: 1,
         posts: 1,
         unread: 1,
+        late: is_known.into(),
         last_post_at: is_known.then_some(AT),
         complete_since: is_known.then_some(AT),
         stored_bytes: 1,
@@ -606,6 +607,7 @@ fn found() -> FoundView {
 
 fn posts() -> Posts {
     Posts {
+        earlier: Vec::new(),
         topic: topic(Some(ConnectionState::Syncing)),
         posts: vec![bare_post(), full_post()],
     }

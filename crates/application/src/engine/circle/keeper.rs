@@ -26,7 +26,7 @@ use tokio::{
 use crate::{
     engine::{NEWEST, TopicHandle, topic::Command},
     ports::{
-        StoreError,
+        Reading, StoreError,
         circles::{copied_record, read_circle},
     },
     views::{Arrival, TopicEvent},
@@ -183,7 +183,11 @@ impl Keeper {
         let Some(record) = ports.book.records().await?.remove(&copied_record(plain)) else {
             let marks = ports.store.read_marks().await?;
             if let Some((_, mark)) = marks.into_iter().find(|(topic, _)| *topic == plain) {
-                ports.store.mark_read(self.circle().id(), mark).await?;
+                let reading = Reading::of_mark(mark);
+                ports
+                    .store
+                    .merge_reading(self.circle().id(), None, reading)
+                    .await?;
             }
             return Ok(Writers::new());
         };

@@ -31,6 +31,7 @@ pub(crate) fn alone() -> ExplainView {
         neighbours: 0,
         posts: 0,
         unread: 0,
+        late: 0,
         last_post_at: None,
         complete_since: None,
         stored_bytes: 0,

@@ -432,7 +432,7 @@ async fn a_new_founder_takes_over_posts_and_read_mark_and_erasing_leaves_nothing
     stored.await.expect("stored");
     let reply = heir.topic.reply(old.id(), "where?").await.expect("found");
     heir.topic
-        .mark_read(reply.event.order())
+        .mark_read(reply.event.order(), None)
         .await
         .expect("read");
 

@@ -259,6 +259,10 @@ impl Restore {
             self.book.change_group(learned).await?;
         }
         let now = self.clock.now();
+        // The user may have read on the earlier device what was written since the backup.
+        for topic in self.book.list_joined().await? {
+            self.store.end_history(topic.id, now.unix).await?;
+        }
         let lost = Vec::from_iter(lost.iter().map(|one| (one.device, one.peer_id)));
         record_lost(self.book.as_ref(), &lost, loss, now.unix).await?;
         let lost: BTreeSet<DeviceId> = lost.into_iter().map(|(device, _)| device).collect();

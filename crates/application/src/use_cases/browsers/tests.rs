@@ -597,7 +597,7 @@ async fn deleting_or_reading_a_post_withdraws_its_notification() {
     };
     let (first, second) = (posts[0].id(), posts[1].id());
     ken.client.delete(&topic, second).await.expect("deleted");
-    assert_eq!(last().await, json!([second, first, 2]));
+    assert_eq!(last().await, json!([second, first, 1]));
     home.client.mark_read(family(), second).await.expect("read");
     assert_eq!(last().await, json!([first, null, 0]));
     assert_eq!(home.push.sent().len(), 4);

@@ -8,8 +8,7 @@ use std::{
 };
 
 use kukuri_domain::{
-    DeviceId, EntryKey, EntryValue, EventId, EventOrder, TopicId, TopicName, UnixMs,
-    roster::MemberKey,
+    DeviceId, EntryKey, EntryValue, EventId, TopicId, TopicName, UnixMs, roster::MemberKey,
 };
 use serde::de::DeserializeOwned;
 
@@ -19,10 +18,11 @@ use super::{
     keys::{KEY, MEMBER, SealedKey},
     merge::{Item, Items},
     names::NAME,
+    reading::{ReadingKey, SharedMark},
 };
 use crate::{
     Failure,
-    ports::{BookmarkRecord, EntryPage, StoredEntry},
+    ports::{BookmarkRecord, EntryPage, Reading, StoredEntry},
     views::DeviceKind,
 };
 
@@ -31,6 +31,9 @@ pub(super) const LAST: &str = "last/";
 
 /// Key prefix of a read mark. The topic's id follows.
 pub(super) const READ: &str = "read/";
+
+/// Key prefix of what one device has read. The ids of the topic and the device follow.
+pub(super) const READING: &str = "reading/";
 
 /// Key prefix of a bookmark. The ids of the topic and the post follow.
 pub(super) const BOOKMARK: &str = "bookmark/";
@@ -47,7 +50,9 @@ pub(super) struct Entries {
     /// The names that the user gave private topics by renaming them.
     pub(super) names: BTreeMap<TopicId, TopicName>,
     /// The read mark of each topic.
-    pub(super) read: BTreeMap<TopicId, EventOrder>,
+    pub(super) read: BTreeMap<TopicId, SharedMark>,
+    /// What each device has read in each topic.
+    pub(super) readings: BTreeMap<ReadingKey, Reading>,
     /// Bookmarks, including removed ones.
     pub(super) bookmarks: BTreeMap<(TopicId, EventId), BookmarkRecord>,
     /// The items that each device had at its last sync.
@@ -116,6 +121,8 @@ impl Devices {
                     all.names.insert(topic, name);
                 } else if let Some((topic, mark)) = parse_entry(READ, &entry.key, value) {
                     all.read.insert(topic, mark);
+                } else if let Some((key, reading)) = parse_entry(READING, &entry.key, value) {
+                    all.readings.insert(key, reading);
                 } else if let Some(record) = bookmarks::read(&entry.key, value) {
                     all.bookmarks.insert((record.topic, record.post), record);
                 } else if let Some((device, last)) = parse_entry(LAST, &entry.key, value) {

@@ -1,53 +1,22 @@
-//! Sync of read marks, bookmarks and declined requests.
+//! Sync of bookmarks and declined requests.
 //!
 //! Each has a merge rule of its own, so it needs no state from the last sync.
 
 use std::collections::BTreeMap;
 
-use kukuri_domain::{EventId, EventOrder, TopicId, UnixMs};
+use kukuri_domain::{EventId, TopicId, UnixMs};
 
-use super::{
-    Devices, PrivateTopic, bookmarks,
-    entries::{DECLINED, READ},
-    json, write,
-};
+use super::{Devices, PrivateTopic, bookmarks, entries::DECLINED, json, write};
 use crate::{
     Failure,
     engine::{
-        EntryWrite, TopicHandle,
+        EntryWrite,
         invitations::{Answer, all_received},
     },
     ports::BookmarkRecord,
 };
 
 impl Devices {
-    /// Merges read marks: the greatest wins. Returns the writes for those that the other devices lack.
-    pub(super) async fn merge_read_marks(
-        &self,
-        theirs: &BTreeMap<TopicId, EventOrder>,
-        shared: &PrivateTopic,
-    ) -> Result<Vec<EntryWrite>, Failure> {
-        let ours: BTreeMap<TopicId, EventOrder> =
-            self.ports.store.read_marks().await?.into_iter().collect();
-        let topics = self.engine.topics().into_iter();
-        let topics = topics.map(|topic| (topic.keys().id, topic));
-        let topics: BTreeMap<TopicId, TopicHandle> = topics.collect();
-        for (id, mark) in theirs {
-            if let Some(topic) = topics.get(id)
-                && ours.get(id) < Some(mark)
-            {
-                topic.mark_read(*mark).await?;
-            }
-        }
-        // A single device has nobody to publish them to.
-        let is_alone = shared.roster.state.places.len() < 2;
-        let ours = ours.iter().filter(|(id, mark)| {
-            !is_alone && topics.contains_key(id) && theirs.get(id) < Some(*mark)
-        });
-        ours.map(|(id, mark)| write(&format!("{READ}{id}"), Some(json(mark)?)))
-            .collect()
-    }
-
     /// Merges bookmarks: the later record wins. Returns the writes for those that the other devices lack.
     pub(super) async fn merge_bookmarks(
         &self,

@@ -1,6 +1,7 @@
 //! The contract of `ports::PreferenceStore`, with the effect of each preference on the timeline.
 
 mod bookmarks;
+mod late;
 
 use std::{future::Future, ops::Deref};
 
@@ -25,6 +26,7 @@ where
     unread_are_foreign_posts_after_the_mark(&*make().await).await;
     what_is_muted_is_held_and_not_shown(&*make().await).await;
     bookmarks::check(&*make().await).await;
+    late::check(&make).await;
 }
 
 async fn unread_are_foreign_posts_after_the_mark(store: &impl EventStore) {
@@ -39,7 +41,7 @@ async fn unread_are_foreign_posts_after_the_mark(store: &impl EventStore) {
     assert_eq!(unread(9).await, 4);
 
     let mark = async |i: usize| {
-        let marked = store.mark_read(TOPIC, posts[i].order()).await;
+        let marked = store.mark_read(TOPIC, posts[i].order(), None).await;
         marked.expect("mark_read");
     };
     mark(2).await;
@@ -54,15 +56,12 @@ async fn unread_are_foreign_posts_after_the_mark(store: &impl EventStore) {
     assert!(again.iter().all(|commit| !commit.is_new));
     assert_eq!(unread(9).await, 2, "storing again changes nothing");
     put(store, TOPIC, &[post(5, "late", 1)], Origin::Peer).await;
-    assert_eq!(
-        unread(9).await,
-        2,
-        "what was written before the mark is history"
-    );
+    assert_eq!(unread(9).await, 3, "a late post is unread too");
     mark(5).await;
     assert_eq!(unread(9).await, 0);
     put(store, TOPIC, &posts[5..], Origin::Peer).await;
-    assert_eq!(unread(9).await, 0, "it was marked before it came");
+    assert_eq!(unread(9).await, 1, "nobody has seen it");
+    mark(5).await;
     put(store, TOPIC, &[post(5, "next", 7)], Origin::Peer).await;
     let expected = TopicSummary {
         events: 8,

@@ -101,7 +101,10 @@ async fn an_empty_store_shows_nothing(store: &impl EventStore) {
     assert_eq!(store.muted().await.expect("muted"), []);
     assert_eq!(store.read_marks().await.expect("marks"), []);
     let up_to = post(1, "never stored", 0).order();
-    store.mark_read(TOPIC, up_to).await.expect("mark_read");
+    store
+        .mark_read(TOPIC, up_to, None)
+        .await
+        .expect("mark_read");
     let marks = store.read_marks().await.expect("marks");
     assert_eq!(marks, [(TOPIC, up_to)]);
     assert_eq!(summary(store, 1).await, TopicSummary::default());
@@ -274,7 +277,7 @@ async fn a_closed_store_shows_nothing(store: &impl EventStore) {
     let query = SearchQuery::parse("cat").expect("a query");
     assert_closed(store.search(vec![TOPIC], query, 1, None, author(1)).await);
     assert_closed(store.summary(TOPIC, author(1)).await);
-    assert_closed(store.mark_read(TOPIC, post.order()).await);
+    assert_closed(store.mark_read(TOPIC, post.order(), None).await);
     assert_closed(store.read_marks().await);
     assert_closed(store.mute(author(1)).await);
     assert_closed(store.unmute(author(1)).await);

@@ -3,21 +3,51 @@
 use std::cmp::Reverse;
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Meaning};
+use kukuri_domain::{AuthorId, DeviceId, EventId, EventOrder, TopicId, UnixMs, event::Meaning};
 
 use super::{MemoryStore, Row, State, Topic};
-use crate::{BookmarkRecord, PreferenceStore, StoreError, StoredBookmark};
+use crate::{BookmarkRecord, PreferenceStore, Reading, Readings, StoreError, StoredBookmark};
 
 #[async_trait]
 impl PreferenceStore for MemoryStore {
-    async fn mark_read(&self, topic: TopicId, up_to: EventOrder) -> Result<(), StoreError> {
-        self.write(topic, |t| t.read_up_to = t.read_up_to.max(Some(up_to)))
+    async fn mark_read(
+        &self,
+        topic: TopicId,
+        up_to: EventOrder,
+        seen: Option<Vec<EventId>>,
+    ) -> Result<(), StoreError> {
+        self.write_all(|state| state.mark_read(topic, up_to, seen))
+    }
+
+    async fn merge_reading(
+        &self,
+        topic: TopicId,
+        device: Option<DeviceId>,
+        reading: Reading,
+    ) -> Result<(), StoreError> {
+        self.write_all(|state| state.merge_reading(topic, device, reading))
+    }
+
+    async fn readings(&self) -> Result<Readings, StoreError> {
+        self.read_all(|state| {
+            let mut all = Readings::new();
+            for (id, topic) in &state.topics {
+                for (device, reading) in &topic.marks.readings {
+                    all.insert((*id, *device), reading.clone());
+                }
+            }
+            all
+        })
+    }
+
+    async fn end_history(&self, topic: TopicId, at: UnixMs) -> Result<(), StoreError> {
+        self.write(topic, |t| t.end_history(at))
     }
 
     async fn read_marks(&self) -> Result<Vec<(TopicId, EventOrder)>, StoreError> {
         self.read_all(|state| {
             let topics = state.topics.iter();
-            let marks = topics.filter_map(|(id, topic)| Some((*id, topic.read_up_to?)));
+            let marks = topics.filter_map(|(id, topic)| Some((*id, topic.marks.up_to?)));
             marks.collect()
         })
     }
@@ -43,7 +73,10 @@ impl PreferenceStore for MemoryStore {
     }
 
     async fn mute(&self, author: AuthorId) -> Result<bool, StoreError> {
-        self.write_all(|state| state.muted.insert(author))
+        self.write_all(|state| {
+            state.forget_late_posts_of(author);
+            state.muted.insert(author)
+        })
     }
 
     async fn unmute(&self, author: AuthorId) -> Result<bool, StoreError> {

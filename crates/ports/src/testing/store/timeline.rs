@@ -9,7 +9,7 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId, UnixMs,
-    event::{Meaning, Profile, Reply, find_in_post, is_post},
+    event::{Meaning, Profile, Reply, find_in_post, is_post, membership::is_deletion},
     search::SearchQuery,
 };
 
@@ -203,6 +203,35 @@ impl Timeline for MemoryStore {
         self.read_all(|state| state.inbox(&BTreeSet::from_iter(topics), reader, limit, before))
     }
 
+    async fn late_posts(
+        &self,
+        topic: TopicId,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        self.read_all(|state| {
+            let Some(t) = state.topics.get(&topic) else {
+                return Vec::new();
+            };
+            let unread = state.unread(topic, reader).into_iter().rev();
+            let late = unread.filter(|row| t.is_late(row)).take(limit as usize);
+            late.map(|row| state.seen(t, row, reader)).collect()
+        })
+    }
+
+    async fn unread_among(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+        reader: AuthorId,
+    ) -> Result<BTreeSet<EventId>, StoreError> {
+        self.read_all(|state| {
+            let unread = state.unread(topic, reader).into_iter();
+            let unread = unread.map(|row| row.event.id());
+            unread.filter(|id| ids.contains(id)).collect()
+        })
+    }
+
     async fn summary(&self, topic: TopicId, reader: AuthorId) -> Result<TopicSummary, StoreError> {
         let summary = self.read_all(|state| state.summary(topic, reader))?;
         Ok(TopicSummary {
@@ -304,16 +333,36 @@ impl State {
             .filter(|row| row.is_post_at(self.now) && !self.muted.contains(&row.event.author()))
     }
 
+    /// The topic's unread posts, newest first.
+    fn unread(&self, topic: TopicId, reader: AuthorId) -> Vec<&Row> {
+        let Some(t) = self.topics.get(&topic) else {
+            return Vec::new();
+        };
+        let mut deleted = BTreeSet::new();
+        for Row { event, .. } in t.rows.values().filter(|row| is_deletion(row.event.kind())) {
+            if let Meaning::Deletion { targets } = event.meaning() {
+                deleted.extend(targets.into_iter().map(|id| (id, event.author())));
+            }
+        }
+        let is_unread = |row: &&Row| {
+            let event = &row.event;
+            (Some(event.order()) > t.marks.up_to || t.is_late(row))
+                && event.author() != reader
+                && !deleted.contains(&(event.id(), event.author()))
+        };
+        self.shown(topic).filter(is_unread).collect()
+    }
+
     fn summary(&self, topic: TopicId, reader: AuthorId) -> TopicSummary {
         let Some(t) = self.topics.get(&topic) else {
             return TopicSummary::default();
         };
-        let is_unread =
-            |row: &&Row| row.event.author() != reader && Some(row.event.order()) > t.read_up_to;
+        let unread = self.unread(topic, reader);
         TopicSummary {
             events: t.rows.len() as u64,
             posts: t.rows.values().filter(|r| r.is_post_at(t.now)).count() as u64,
-            unread: self.shown(topic).filter(is_unread).count() as u64,
+            unread: unread.len() as u64,
+            late: unread.iter().filter(|row| t.is_late(row)).count() as u64,
             last_post_at: self.shown(topic).next().map(|row| row.event.order().at()),
             horizon: t.horizon(),
             ..t.sizes()

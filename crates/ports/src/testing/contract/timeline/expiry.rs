@@ -103,7 +103,7 @@ pub(super) async fn what_expired_is_not_seen(store: &impl EventStore) {
     let own = store.summary(TOPIC, author(0)).await.expect("summary");
     assert_eq!((own.posts, own.unread), (5, 4));
     store
-        .mark_read(TOPIC, events[4].order())
+        .mark_read(TOPIC, events[4].order(), None)
         .await
         .expect("read");
     let rest = store.summary(TOPIC, reader).await.expect("summary");

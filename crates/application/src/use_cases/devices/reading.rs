@@ -1,0 +1,145 @@
+//! Sync of what was read.
+//!
+//! Each device publishes its own [`Reading`] of a topic. Earlier releases know only one read mark for each topic,
+//! so that is published too, and merged if such a device wrote it.
+
+use std::{collections::BTreeMap, str::FromStr};
+
+use kukuri_domain::{DeviceId, EventOrder, TopicId};
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Devices, PrivateTopic,
+    entries::{Entries, READ, READING},
+    json, write,
+};
+use crate::{
+    Failure,
+    engine::{EntryWrite, TopicHandle},
+    ports::{Reading, Readings},
+    views::TopicEvent,
+};
+
+/// The value of the entry with a topic's read mark.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub(super) struct SharedMark {
+    #[serde(flatten)]
+    mark: EventOrder,
+    /// Whether readings say which of the posts before it were read.
+    #[serde(default)]
+    has_readings: bool,
+}
+
+/// The end of the key of a reading: `TOPIC/DEVICE`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct ReadingKey {
+    topic: TopicId,
+    device: DeviceId,
+}
+
+impl FromStr for ReadingKey {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Self, ()> {
+        let (topic, device) = text.split_once('/').ok_or(())?;
+        Ok(Self {
+            topic: topic.parse().map_err(drop)?,
+            device: device.parse().map_err(drop)?,
+        })
+    }
+}
+
+impl Devices {
+    /// Takes over what the other devices have read. Returns the writes for what they do not know yet.
+    pub(super) async fn merge_readings(
+        &self,
+        theirs: &Entries,
+        shared: &PrivateTopic,
+    ) -> Result<Vec<EntryWrite>, Failure> {
+        // A single device has nobody to publish them to.
+        let is_alone = shared.roster.state.places.len() < 2;
+        let readings = self.ports.store.readings().await?;
+        let marks = BTreeMap::from_iter(self.ports.store.read_marks().await?);
+        let mut writes = Vec::new();
+        for topic in self.engine.topics() {
+            let id = topic.keys().id;
+            let mark = marks.get(&id).copied();
+            self.apply_readings(&topic, theirs, &readings, mark).await?;
+            if is_alone {
+                continue;
+            }
+            for id in topic.stored_ids() {
+                let device = self.me();
+                let published = theirs.readings.get(&ReadingKey { topic: id, device });
+                if let Some(own) = readings
+                    .get(&(id, None))
+                    .filter(|own| published != Some(own))
+                {
+                    writes.push(write(&format!("{READING}{id}/{device}"), Some(json(own)?))?);
+                }
+            }
+            let published = theirs.read.get(&id).map(|it| it.mark);
+            if let Some(mark) = mark.filter(|mark| published < Some(*mark)) {
+                let has_readings = readings.keys().any(|(topic, _)| *topic == id);
+                let value = json(&SharedMark { mark, has_readings })?;
+                writes.push(write(&format!("{READ}{id}"), Some(value))?);
+            }
+        }
+        Ok(writes)
+    }
+
+    /// Merges the readings of a topic that are not `known`, and a mark of an earlier release beyond `mark`.
+    async fn apply_readings(
+        &self,
+        topic: &TopicHandle,
+        theirs: &Entries,
+        known: &Readings,
+        mark: Option<EventOrder>,
+    ) -> Result<(), Failure> {
+        let now = self.ports.clock.now().unix;
+        let bare = theirs.read.get(&topic.keys().id).filter(|it| {
+            !it.has_readings && Some(it.mark) > mark && !it.mark.at().is_ahead_of(now)
+        });
+        let mut news = Vec::new();
+        for id in topic.stored_ids() {
+            news.extend(bare.map(|it| (id, None, Reading::of_mark(it.mark))));
+            for (key, reading) in &theirs.readings {
+                let device = Some(key.device);
+                let is_new = known.get(&(id, device)) != Some(reading);
+                if key.topic == id && key.device != self.me() && is_new {
+                    news.push((id, device, reading.clone()));
+                }
+            }
+        }
+        if news.is_empty() {
+            return Ok(());
+        }
+        // One list may begin where another one ends.
+        news.sort_by_key(|(_, _, reading)| reading.unlisted_until());
+        for (id, device, reading) in news {
+            self.ports.store.merge_reading(id, device, reading).await?;
+        }
+        topic.announce(TopicEvent::Read);
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_domain::UnixMs;
+
+    use super::*;
+
+    #[test]
+    fn earlier_releases_read_and_write_the_entry_of_a_mark() {
+        let mark = EventOrder::before(UnixMs(1_234));
+        let shared = json(&SharedMark {
+            mark,
+            has_readings: true,
+        })
+        .expect("JSON");
+        assert_eq!(serde_json::from_str::<EventOrder>(&shared).ok(), Some(mark));
+        let bare: SharedMark = serde_json::from_str(&json(&mark).expect("JSON")).expect("a mark");
+        assert_eq!((bare.mark, bare.has_readings), (mark, false));
+    }
+}
