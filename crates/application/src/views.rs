@@ -732,6 +732,18 @@ pub struct PeerView {
     pub connected_at: UnixMs,
 }
 
+/// A member that is not known to hold what this device holds now.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct OutOfStepView {
+    /// Its endpoint.
+    pub peer: PeerId,
+    /// When a comparison last found the same set.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub last: UnixMs,
+}
+
 /// A member that is known to hold the same set as this one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -828,11 +840,18 @@ pub struct TopicView {
     /// Fingerprint of the topic's sync set at the last cut that was told to the neighbours; `None`
     /// until then.
     pub fingerprint: Option<String>,
-    /// How many members are known to hold the same set; `None` while no node is running.
+    /// How many members are known to hold the same set now; `None` while no node is running.
     pub complete_with: Option<u64>,
     /// Which, by id.
     #[serde(default)]
     pub in_step: Vec<InStepView>,
+    /// The other members whose set was the same as this one since the node started. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(
+        feature = "typescript",
+        ts(as = "Option<Vec<OutOfStepView>>", optional)
+    )]
+    pub out_of_step: Vec<OutOfStepView>,
     /// Why nothing that others hold is stored at the moment; `None` while it is.
     #[serde(default)]
     pub stalled: Option<StalledView>,

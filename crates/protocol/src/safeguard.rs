@@ -105,6 +105,10 @@ safeguards! {
     RemoveUnusedFiles,
     /// `sync` mentions the files that have not moved.
     CountMissingFiles,
+    /// A post that arrives behind the read mark counts as unread.
+    CountLatePosts,
+    /// An earlier comparison counts as "in step" only while it is true.
+    AgeAgreements,
 }
 
 #[cfg(not(any(test, feature = "testing")))]

@@ -11,9 +11,10 @@
 //! `fetching` (what peers say they have) lead to `storing` (commit, notice, telling on), which
 //! feeds `receipts`. In a private topic `writers` says whose events are taken, and statements about
 //! who belongs to it are handed to its membership. In a circle topic `circle` says it. Own posts take `outgoing` to the same `storing`. What neither brought is found
-//! by `syncing`, and `healing` notices that it has to be looked for. While the store takes nothing,
+//! by `syncing`, and `healing` notices that it has to be looked for; `agreements` keeps what they find. While the store takes nothing,
 //! `stalled` keeps both from fetching. `full` leaves out the entries and profiles that have no room.
 
+mod agreements;
 mod bucket;
 mod circle;
 mod clocks;
@@ -55,6 +56,7 @@ use kukuri_domain::{
 };
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
 
+use agreements::Agreements;
 use bucket::{Buckets, Rate};
 use clocks::Clocks;
 use delayed::Delayed;
@@ -73,13 +75,13 @@ use stalled::{Refusal, Storing};
 use storing::{PendingCommit, Taken};
 use syncing::Syncing;
 
+pub use agreements::{Agreement, Validity};
 pub use counters::Counters;
 pub use io::{
     CommitToken, Effect, Input, PostRefused, PostToken, Reconciled, SummaryFor, Timer, VerifyToken,
 };
 pub use outgoing::UNSENT_PER_LOAD_MAX;
 pub use reports::{Arrival, Event, FlowView, StalledView};
-pub use syncing::Agreement;
 pub use writers::Writers;
 
 /// Peers that have a token bucket of their own. Far more than a node has neighbours, so that
@@ -184,6 +186,7 @@ pub struct Session {
     /// What was written before is not kept here.
     horizon: UnixMs,
     syncing: Syncing,
+    agreements: Agreements,
     hearing: Hearing,
     storing: Storing,
     fullness: Fullness,
@@ -247,6 +250,7 @@ impl Session {
             early: Early::default(),
             horizon: syncing::EVERYTHING,
             syncing: Syncing::default(),
+            agreements: Agreements::default(),
             hearing: Hearing::default(),
             storing: Storing::default(),
             fullness: Fullness::default(),
@@ -303,6 +307,7 @@ impl Session {
             }
             Input::Offered { peer, ids, more } => self.offered(peer, ids, more, now),
             Input::Partner(peer) => self.sync_with(peer, now),
+            Input::Receipt(peer) => self.receipt_came(peer),
             Input::Held(held) => self.held(held),
             Input::Unsent(events) => self.unsent(events, now),
             Input::Horizon(horizon) => self.horizon_moved(horizon, now),

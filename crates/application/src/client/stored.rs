@@ -456,6 +456,7 @@ impl Stored {
             fingerprint: None,
             complete_with: None,
             in_step: Vec::new(),
+            out_of_step: Vec::new(),
             stalled: None,
             limits: LimitsView::reached(false, is_full),
             clock: ClockView::default(),

@@ -362,7 +362,7 @@ impl Actor {
                     epoch: self.keys.epoch,
                     neighbours,
                     clocks: self.session.clocks(self.ports.clock.now()),
-                    agreements: self.session.agreements().clone(),
+                    evidence: self.session.evidence(self.ports.clock.now()),
                     summary: self.session.summary(),
                     counters: self.session.counters(),
                     flow: self.session.flow(),
@@ -440,6 +440,9 @@ impl Actor {
             NetworkEvent::Call(call) => {
                 let (peer, ahead_ms) = (call.peer, call.clock_skew_ms);
                 self.tell_session(session::Input::ClockTold { peer, ahead_ms });
+                if matches!(call.request, SyncRequest::Receipt(_)) {
+                    self.tell_session(session::Input::Receipt(peer));
+                }
                 self.mend_entries();
                 let may_talk = self.session.is_allowed_to_talk();
                 // A call that is dropped is answered as "unavailable".

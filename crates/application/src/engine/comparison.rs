@@ -1,17 +1,24 @@
-//! Questions to one member: whether its set equals ours, and whether it has our events.
+//! Whether a member's set equals ours, and whether it has our events.
 //!
 //! The session mends what differs; this only asks whether anything still does. A private topic's set
-//! includes its log. Must never report equal sets from an earlier comparison.
+//! includes its log. Must never report equal sets from a comparison that is outdated.
 
-use std::time::Duration;
+use std::{
+    collections::{BTreeMap, btree_map::Entry},
+    time::Duration,
+};
 
 use kukuri_domain::{EventId, PeerId, UnixMs, limits::EVENT_FUTURE_MS_MAX};
+use kukuri_protocol::{safeguard::Safeguard, session::Validity};
 use tokio::time::timeout;
 
-use super::{TopicClosed, TopicHandle, topic::Command};
+use super::{
+    TopicClosed, TopicHandle,
+    topic::{Command, Snapshot},
+};
 use crate::{
     ports::{ReconcileError, StoreError, SyncAnswer, SyncRequest, sync_set::SKIP_CURRENT},
-    views::TopicEvent,
+    views::{InStepView, OutOfStepView, Standing, TopicEvent},
 };
 
 /// How long a member may take to answer.
@@ -30,13 +37,65 @@ pub(crate) enum Comparison {
     Equal,
 }
 
+/// A cut that is later than any event that either side takes now.
+fn cut_after(now: UnixMs) -> UnixMs {
+    UnixMs(now.0.saturating_add(2 * EVENT_FUTURE_MS_MAX))
+}
+
 impl TopicHandle {
+    /// The members who hold what this device holds now, and the others who once did.
+    pub(super) async fn compared_members(
+        &self,
+        snapshot: &Snapshot,
+    ) -> Result<(Vec<InStepView>, Vec<OutOfStepView>), StoreError> {
+        let cut = cut_after(self.ports.clock.now().unix);
+        // A device that is out is told nothing more.
+        let is_in = self.group().is_none_or(|it| it.standing() == Standing::In);
+        // Our set from each member's horizon on.
+        let mut ours = BTreeMap::new();
+        let mut in_step = Vec::new();
+        let mut out_of_step = Vec::new();
+        for (&peer, &(agreement, validity)) in &snapshot.evidence {
+            if self
+                .group()
+                .is_some_and(|it| !it.endpoints().contains(&peer))
+            {
+                continue;
+            }
+            let agreed = agreement.set;
+            let holds = match validity {
+                Validity::Void => false,
+                Validity::IfUnchanged if Safeguard::AgeAgreements.is_on() => {
+                    let now = match ours.entry(agreed.since) {
+                        Entry::Occupied(known) => *known.get(),
+                        Entry::Vacant(unknown) => {
+                            let summary =
+                                self.ports
+                                    .store
+                                    .sync_summary(self.keys.id, cut, agreed.since);
+                            *unknown.insert(summary.await?)
+                        }
+                    };
+                    now.fingerprint == agreed.fingerprint
+                }
+                Validity::KeepsUp | Validity::IfUnchanged => true,
+            };
+            let last = agreement.last;
+            if holds && is_in {
+                let since = agreement.since;
+                in_step.push(InStepView { peer, since, last });
+            } else {
+                out_of_step.push(OutOfStepView { peer, last });
+            }
+        }
+        Ok((in_step, out_of_step))
+    }
+
     /// Compares this device's set with a member's.
     pub(crate) async fn compare_with(&self, peer: PeerId) -> Result<Comparison, StoreError> {
         let (ports, id) = (&self.ports, self.keys.id);
         let now = ports.clock.now().unix;
-        // Later than any event that either side takes now.
-        let cut = UnixMs(now.0.saturating_add(2 * EVENT_FUTURE_MS_MAX));
+        let cut = cut_after(now);
         let horizon = *ports.store.horizon(id).await?.borrow();
         let mut ours = ports.store.sync_summary(id, cut, horizon).await?;
         let request = SyncRequest::Summary(ours);

@@ -22,7 +22,11 @@ use kukuri_domain::{
     roster::KeyRequest,
     wire::SetSummary,
 };
-use kukuri_protocol::{discovery::Neighbour, safeguard::Safeguard, session::Agreement};
+use kukuri_protocol::{
+    discovery::Neighbour,
+    safeguard::Safeguard,
+    session::{Agreement, Validity},
+};
 use thiserror::Error;
 use tokio::sync::{Notify, broadcast, mpsc, oneshot, watch};
 
@@ -32,8 +36,8 @@ use crate::{
     engine::diagnosis,
     ports::{BookmarkRecord, IdentityError, Page, PostState, StoreError, StoredEvent},
     views::{
-        Arrival, AttemptView, AuthorView, Counters, ExplainView, FlowView, InStepView, LimitsView,
-        PeerView, PostView, SourceView, StalledView, TopicEvent, TopicView,
+        Arrival, AttemptView, AuthorView, Counters, ExplainView, FlowView, LimitsView, PeerView,
+        PostView, SourceView, StalledView, TopicEvent, TopicView,
     },
 };
 
@@ -74,7 +78,7 @@ pub(super) struct Snapshot {
     pub(super) neighbours: Vec<(PeerId, Neighbour)>,
     /// By how many milliseconds the clocks of neighbours are ahead of ours.
     pub(super) clocks: BTreeMap<PeerId, i64>,
-    pub(super) agreements: BTreeMap<PeerId, Agreement>,
+    pub(super) evidence: BTreeMap<PeerId, (Agreement, Validity)>,
     pub(super) summary: Option<SetSummary>,
     pub(super) counters: Counters,
     pub(super) flow: FlowView,
@@ -664,7 +668,11 @@ impl TopicHandle {
 
     async fn topic_view(&self, snapshot: &Snapshot) -> Result<TopicView, StoreError> {
         let reader = self.ports.identity.author();
-        let summary = self.ports.store.summary(self.keys.id, reader).await?;
+        let mut summary = self.ports.store.summary(self.keys.id, reader).await?;
+        if !Safeguard::CountLatePosts.is_on() {
+            summary.unread -= summary.late;
+        }
+        let (in_step, out_of_step) = self.compared_members(snapshot).await?;
         Ok(TopicView {
             name: self.name(),
             id: self.keys.id,
@@ -690,8 +698,9 @@ impl TopicHandle {
             current_bytes: summary.current_bytes,
             ceiling_bytes: summary.bytes_max,
             fingerprint: snapshot.summary.map(|ours| hex(&ours.fingerprint)),
-            complete_with: Some(snapshot.agreements.len() as u64),
-            in_step: in_step(&snapshot.agreements),
+            complete_with: Some(in_step.len() as u64),
+            in_step,
+            out_of_step,
             stalled: snapshot.stalled,
             limits: self.with_circle(snapshot.limits).await,
             clock: self.clock_view(snapshot),
@@ -751,15 +760,6 @@ fn check_text(text: &str) -> Result<(), PostError> {
         true => Err(ShapeError::TooLarge(text.len()).into()),
         false => Ok(()),
     }
-}
-
-fn in_step(agreements: &BTreeMap<PeerId, Agreement>) -> Vec<InStepView> {
-    let view = |(peer, agreement): (&PeerId, &Agreement)| InStepView {
-        peer: *peer,
-        since: agreement.since,
-        last: agreement.last,
-    };
-    agreements.iter().map(view).collect()
 }
 
 fn hex(bytes: &[u8]) -> String {

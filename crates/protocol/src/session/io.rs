@@ -115,6 +115,8 @@ pub enum Input {
         /// The answer; `None` when the call failed.
         answer: Option<SyncAnswer>,
     },
+    /// A member has sent a receipt.
+    Receipt(PeerId),
     /// Peers said that they hold own events, and the store has counted it.
     Held(Vec<(EventId, PostState)>),
     /// Outcome of [`Effect::LoadUnsent`]: own stored events that nobody was sent yet; none when

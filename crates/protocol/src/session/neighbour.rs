@@ -31,6 +31,8 @@ pub(super) struct Neighbour {
     pub(super) unanswered: u32,
     /// How often a run with it was followed by another, to confirm that the sets are the same now.
     pub(super) confirmations: u32,
+    /// When the first own event was stored since its last receipt.
+    pub(super) owes_receipt_since_ms: Option<u64>,
     /// Whether it has answered, and so sends summaries.
     pub(super) speaks: bool,
     /// When its last summary came.

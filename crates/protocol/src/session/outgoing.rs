@@ -70,7 +70,7 @@ impl Session {
             token,
             result: Ok(state),
         });
-        self.wrote(event.order().at());
+        self.wrote(event.order().at(), now);
         let event = event.into_signed();
         let frame = self.announcing(&event);
         let id = event.id();

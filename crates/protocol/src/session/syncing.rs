@@ -46,15 +46,8 @@ const DISTRUST_MS: u64 = 10 * 60 * 1_000;
 /// Members that are left alone at once; beyond it the first that may be asked again is forgotten.
 const DISTRUSTED_MAX: usize = 256;
 
-/// Members whose agreement is remembered.
-const AGREEMENTS_MAX: usize = 64;
-
 /// How often a member may name a later horizon in one run.
 const HORIZON_MOVES_MAX: u32 = 8;
-
-/// After this time a member who keeps more than we do is asked again whether we agree on what we
-/// keep, in milliseconds.
-const AGREEMENT_OLD_MS: u64 = 5 * 60_000;
 
 /// How long a post may take from its time stamp until the session has it, in milliseconds.
 const SIGNED_MS: u64 = 250;
@@ -66,27 +59,13 @@ const CONFIRMATIONS_MAX: u32 = 4;
 /// Least time between two notes of progress, in milliseconds.
 const PROGRESS_EVERY_MS: u64 = 200;
 
-/// A member whose set is known to have been the same as ours.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Agreement {
-    /// Since when, without a difference seen in between.
-    pub since: UnixMs,
-    /// Seen last at this time.
-    pub last: UnixMs,
-}
-
-/// What is under way, and what is known of others' sets.
+/// What is under way.
 #[derive(Default)]
 pub(super) struct Syncing {
     runs: BTreeMap<PeerId, Run>,
     due: VecDeque<PeerId>,
     /// Left alone until then.
     distrusted: BTreeMap<PeerId, u64>,
-    agreements: BTreeMap<PeerId, Agreement>,
-    /// Up to where each member was noted as a holder of our posts.
-    noted: BTreeMap<PeerId, UnixMs>,
-    /// The time of the newest own event.
-    last_own_at: Option<UnixMs>,
 }
 
 /// What a run waits for.
@@ -140,11 +119,6 @@ impl Session {
         self.syncing.runs.values().any(|run| run.needed > run.got)
     }
 
-    /// Members whose sets were the same as ours when last seen.
-    pub fn agreements(&self) -> &BTreeMap<PeerId, Agreement> {
-        &self.syncing.agreements
-    }
-
     /// Compares sets with a member as soon as there is room, and mends what differs.
     pub(super) fn sync_with(&mut self, peer: PeerId, now: Now) {
         if peer == self.local
@@ -176,7 +150,7 @@ impl Session {
                 return;
             };
             // What an earlier process wrote was written before this.
-            self.syncing.last_own_at.get_or_insert(now.unix);
+            self.agreements.last_own_at.get_or_insert(now.unix);
             let run = Run {
                 stage: Stage::Ours,
                 since: self.horizon,
@@ -286,11 +260,11 @@ impl Session {
         if ours == theirs {
             if let Some(run) = self.syncing.runs.get(&peer) {
                 let until = run.until;
-                self.agrees(peer, ours.since, until, now);
+                self.agrees(peer, ours, until, now);
             }
             return self.run_ended(peer, now);
         }
-        self.syncing.agreements.remove(&peer);
+        self.differs(peer);
         let skips_current = self.begin_reconciling(peer);
         let Some(run) = self.syncing.runs.get_mut(&peer) else {
             return;
@@ -441,7 +415,7 @@ impl Session {
     /// A member who agrees with nobody yet, such as a newcomer, therefore compares again without waiting for the
     /// next summary.
     fn confirm_soon(&mut self, peer: PeerId) {
-        if self.syncing.agreements.is_empty()
+        if self.agreements().is_empty()
             && let Some(neighbour) = self.neighbours.get_mut(&peer)
             && neighbour.confirmations < CONFIRMATIONS_MAX
         {
@@ -485,7 +459,7 @@ impl Session {
     /// Leaves a member alone that broke the rules.
     fn distrust(&mut self, peer: PeerId, now: Now) {
         self.syncing.runs.remove(&peer);
-        self.syncing.agreements.remove(&peer);
+        self.differs(peer);
         self.drop_wanted(peer);
         let distrusted = &mut self.syncing.distrusted;
         if distrusted.len() >= DISTRUSTED_MAX {
@@ -533,9 +507,9 @@ impl Session {
         let is_equal = ours == theirs;
         if is_equal {
             let cut = theirs.cut.min(last_cut(now.unix));
-            self.agrees(peer, theirs.since, cut, now);
+            self.agrees(peer, theirs, cut, now);
         } else if ours.since == theirs.since {
-            self.syncing.agreements.remove(&peer);
+            self.differs(peer);
         }
         is_equal
     }
@@ -563,49 +537,6 @@ impl Session {
         }
     }
 
-    /// Whether it is time to ask a member who keeps more than we do: its summaries, which begin
-    /// earlier, cannot be compared with ours.
-    pub(super) fn is_agreement_old(&self, peer: &PeerId, now: Now) -> bool {
-        let agreement = self.syncing.agreements.get(peer);
-        agreement.is_none_or(|known| known.last.0.saturating_add(AGREEMENT_OLD_MS) < now.unix.0)
-    }
-
-    /// A member's set was the same as ours, as far as events were written from one time until
-    /// before another and surely in ours when it was looked at: it holds our posts of that time.
-    fn agrees(&mut self, peer: PeerId, since: UnixMs, at: UnixMs, now: Now) {
-        let agreements = &mut self.syncing.agreements;
-        if agreements.len() >= AGREEMENTS_MAX && !agreements.contains_key(&peer) {
-            let oldest = agreements
-                .iter()
-                .min_by_key(|(_, agreement)| agreement.last);
-            if let Some(oldest) = oldest.map(|(peer, _)| *peer) {
-                agreements.remove(&oldest);
-                self.syncing.noted.remove(&oldest);
-            }
-        }
-        let seen = now.unix;
-        let new = Agreement {
-            since: seen,
-            last: seen,
-        };
-        let known = self.syncing.agreements.entry(peer).or_insert(new);
-        known.last = known.last.max(seen);
-        let noted = self.syncing.noted.get(&peer).copied();
-        let is_news = match (noted, self.syncing.last_own_at) {
-            (None, _) => true,
-            (Some(noted), Some(own)) => own >= noted && at > noted,
-            (Some(_), None) => false,
-        };
-        if is_news {
-            self.syncing.noted.insert(peer, at);
-            self.push(Effect::NoteComplete {
-                peer,
-                since,
-                before: at,
-            });
-        }
-    }
-
     /// Whatever we wrote before this is stored.
     fn own_stored_until(&self, now: Now) -> UnixMs {
         let signed = UnixMs(now.unix.0.saturating_sub(SIGNED_MS));
@@ -614,11 +545,6 @@ impl Session {
             PendingCommit::Taken { .. } => None,
         });
         pending.fold(signed, UnixMs::min)
-    }
-
-    /// An own event was stored.
-    pub(super) fn wrote(&mut self, at: UnixMs) {
-        self.syncing.last_own_at = self.syncing.last_own_at.max(Some(at));
     }
 }
 

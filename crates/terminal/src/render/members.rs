@@ -13,7 +13,7 @@ use super::{
     checks, clock, counted,
     figures::{duration, milliseconds, table},
     grouped, seconds,
-    standing::{headline, membership, stalled},
+    standing::{headline, membership, out_of_step, stalled},
     words,
 };
 use crate::{
@@ -241,7 +241,8 @@ pub fn explain(explain: &ExplainView, now: UnixMs) -> String {
                 ]
             }),
     );
-    let mut parts = vec![head];
+    let behind = out_of_step(&explain.topic, &explain.peers, now);
+    let mut parts = vec![[vec![head], behind].concat().join("\n")];
     parts.extend(membership(&explain.topic));
     parts.extend(stalled(&explain.topic, now));
     parts.extend(super::limits::of_topic(&explain.topic));

@@ -6,7 +6,10 @@
 use chrono::DateTime;
 use kukuri_application::{
     ports::StoreTrouble,
-    views::{InStepView, OtherCopyView, PeerView, StalledView, Standing, StatusView, TopicView},
+    views::{
+        InStepView, OtherCopyView, OutOfStepView, PeerView, StalledView, Standing, StatusView,
+        TopicView,
+    },
 };
 use kukuri_domain::{AuthorId, Epoch, UnixMs, peer::PeerSpec, topic::Visibility};
 use kukuri_node::{client::Posts, size::size_text};
@@ -156,8 +159,8 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
         lines.extend(stalled(topic, now).map(|stalled| format!("#{name}: {stalled}")));
         let limits = super::limits::of_topic(topic).into_iter();
         lines.extend(limits.map(|line| format!("#{name}: {line}")));
-        let members = topic.in_step.iter();
-        lines.extend(members.map(|member| format!("#{name}: {}", in_step(member, peers, now))));
+        let members = compared_members(topic, peers, now).into_iter();
+        lines.extend(members.map(|line| format!("#{name}: {line}")));
     }
     lines.join("\n")
 }
@@ -188,8 +191,7 @@ pub fn status(status: &StatusView, topic: &TopicView, peers: &[PeerView], now: U
         time = duration(status.uptime_ms)
     ));
     lines.extend(network_lines(status));
-    let members = topic.in_step.iter();
-    lines.extend(members.map(|member| in_step(member, peers, now)));
+    lines.extend(compared_members(topic, peers, now));
     let c = &topic.counters;
     lines.push(say!(
         "since the start: {stored} stored, {known} known already, {forged} forged, {refused} refused, {malformed} malformed, {foreign} of other programs",
@@ -556,6 +558,28 @@ fn state_of(topic: &TopicView) -> String {
         Some(state) => words::state(state),
         None => say!("no node is running", "ノードは動いていません"),
     }
+}
+
+/// A line for each member who is in step, and for each who was.
+fn compared_members(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
+    let lines = topic
+        .in_step
+        .iter()
+        .map(|member| in_step(member, peers, now));
+    lines.chain(out_of_step(topic, peers, now)).collect()
+}
+
+/// A line for each member who may lack something by now.
+pub(super) fn out_of_step(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
+    let line = |member: &OutOfStepView| {
+        say!(
+            "{peer} was last in step {ago} ago, and may lack newer posts",
+            "{peer} と同じ内容だったのは{ago}前までで、新しい投稿は届いていないかもしれません",
+            peer = named(&member.peer.short(), peers),
+            ago = duration(now.0.saturating_sub(member.last.0))
+        )
+    };
+    topic.out_of_step.iter().map(line).collect()
 }
 
 /// With whom the topic is known to be complete.

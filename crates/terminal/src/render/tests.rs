@@ -439,6 +439,7 @@ pub(crate) fn topic() -> TopicView {
         fingerprint: None,
         complete_with: None,
         in_step: Vec::new(),
+        out_of_step: Vec::new(),
         stalled: None,
         limits: None,
         clock: ClockView::default(),

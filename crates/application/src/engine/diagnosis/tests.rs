@@ -41,6 +41,7 @@ pub(crate) fn alone() -> ExplainView {
         fingerprint: None,
         complete_with: Some(0),
         in_step: Vec::new(),
+        out_of_step: Vec::new(),
         stalled: None,
         limits: None,
         clock: ClockView::default(),

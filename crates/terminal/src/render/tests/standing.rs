@@ -2,11 +2,11 @@
 
 use kukuri_application::{
     ports::StoreTrouble,
-    views::{InStepView, StalledView},
+    views::{InStepView, OutOfStepView, StalledView},
 };
 
 use super::{
-    super::standing::{headline, in_step, kept, not_kept, stalled, storage},
+    super::standing::{headline, in_step, kept, not_kept, out_of_step, stalled, storage},
     *,
 };
 
@@ -66,6 +66,13 @@ fn a_topic_says_with_whom_it_is_complete() {
     assert_eq!(
         in_step(&topic.in_step[0], &[], NOW),
         "in step with 3f3f3f3f for 4 min, seen 12 s ago"
+    );
+    let InStepView { peer, last, .. } = topic.in_step.remove(0);
+    topic.out_of_step = vec![OutOfStepView { peer, last }];
+    assert!(!headline(&topic).contains("complete"));
+    assert_eq!(
+        out_of_step(&topic, &[], NOW),
+        ["3f3f3f3f was last in step 12 s ago, and may lack newer posts"]
     );
 }
 
