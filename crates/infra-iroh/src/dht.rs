@@ -11,7 +11,6 @@
 
 mod address_lookup;
 pub(crate) mod bencode;
-mod bootstrap;
 mod calls;
 mod client;
 mod directory;
@@ -24,7 +23,6 @@ mod tracker;
 pub use address_lookup::{
     AddressLookupConfig, DHT_PROVENANCE, DhtAddressLookup, PublishedAddresses,
 };
-pub(crate) use bootstrap::resolve;
 pub use client::{DhtClient, DhtConfig, DhtError, DhtStatus, PUBLIC_BOOTSTRAP, Volume};
 pub use put_queue::{PutQueueError, PutRate};
 pub use slots::{

@@ -25,7 +25,8 @@ use crate::{
     connections::Connections,
     copies::Copies,
     dht::PublishedAddresses,
-    https::{HttpsConfig, dns_resolver},
+    dns::Resolver,
+    https::HttpsConfig,
     known::KnownAddresses,
     pending_dials::PendingDials,
 };
@@ -111,6 +112,12 @@ impl NetworkConfig {
         urls.filter_map(|url| url.parse().ok()).collect()
     }
 
+    /// The relays among which an endpoint chooses its home.
+    pub(crate) fn relay_map(&self) -> RelayMap {
+        // `bind` refuses what is no URL.
+        relay_mode(self).map_or_else(|_| RelayMap::empty(), |mode| mode.relay_map())
+    }
+
     /// The agent as the wire allows it.
     pub(crate) fn wire_agent(&self) -> String {
         let is_allowed = |c: &char| c.is_ascii_graphic() || *c == ' ';
@@ -127,7 +134,7 @@ pub(crate) fn builder(secret: SecretKey, config: &NetworkConfig) -> Result<Build
     let builder = Endpoint::builder(presets::Minimal)
         .secret_key(secret)
         .relay_mode(relay_mode(config)?)
-        .dns_resolver(dns_resolver())
+        .dns_resolver(Resolver::system().for_iroh())
         .ca_tls_config(config.https.tls());
     Ok(match &config.https.proxy {
         Some(proxy) => builder.proxy_url(proxy.url()),

@@ -1,12 +1,11 @@
-//! How a node reaches relays and pkarr relays: the name servers, the proxy and the trusted CAs.
+//! How a node reaches relays and pkarr relays: the proxy and the trusted CAs.
 //!
-//! Owns all three, for the endpoint and for the probes of `doctor` alike. Must never ask a name
-//! server that the system does not name.
+//! Owns both, for the endpoint and for the probes of `doctor` alike.
 
 mod authorities;
 mod proxy;
 
-use iroh::{dns::DnsResolver, tls::CaTlsConfig};
+use iroh::{RelayUrl, tls::CaTlsConfig};
 
 pub use authorities::{CaFileError, CertificateAuthorities};
 pub use proxy::{Proxy, ProxyError};
@@ -33,10 +32,16 @@ impl HttpsConfig {
     pub(crate) fn tls(&self) -> CaTlsConfig {
         CaTlsConfig::embedded().with_extra_roots(self.authorities.certificates())
     }
+
+    /// `host:port` to which a node connects for this server: the proxy, or else the server itself.
+    pub(crate) fn first_hop(&self, server: &RelayUrl) -> Option<String> {
+        let proxy = self.proxy.as_ref().map(ToString::to_string);
+        proxy.or_else(|| place_of(server))
+    }
 }
 
-/// The system's name servers only. iroh's default falls back to public ones when they fail.
-pub(crate) fn dns_resolver() -> DnsResolver {
-    let builder = DnsResolver::builder().with_system_defaults();
-    builder.disable_fallback().build()
+/// `host:port` of a server.
+pub(crate) fn place_of(url: &RelayUrl) -> Option<String> {
+    let host = url.host_str()?.trim_end_matches('.');
+    Some(format!("{host}:{}", url.port_or_known_default()?))
 }

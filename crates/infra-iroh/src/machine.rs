@@ -17,6 +17,7 @@ use tracing::{debug, info, warn};
 use crate::{
     connections::Connections,
     dht::{DhtClient, DhtError},
+    dns::Resolver,
     endpoint::NetworkConfig,
     mdns::Mdns,
     ranking::Ranking,
@@ -87,6 +88,7 @@ impl Machine {
     }
 
     async fn look_again(&self) {
+        Resolver::system().clear();
         if let Some(dht) = self.dht.get() {
             dht.network_changed();
         }

@@ -34,10 +34,7 @@ use kukuri_ports::{
     GroupError, GroupQuestion, NetworkChanges, NetworkError, NetworkStatus, PeerPath, Reason,
     RelayView, Route, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
 };
-use tokio::{
-    sync::mpsc,
-    time::{Instant, timeout, timeout_at},
-};
+use tokio::{sync::mpsc, time::timeout};
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
 
@@ -55,6 +52,7 @@ use crate::{
     gossip::Links,
     group::{GroupClient, GroupServer, ServedGroups},
     handshake::Handshake,
+    home_relay::HomeRelay,
     kept::KeptConnections,
     known::KnownAddresses,
     machine::{self, Machine},
@@ -76,10 +74,6 @@ const GOODBYE_ROUND_TRIPS: u32 = 4;
 /// Least and longest time of that.
 const GOODBYE_MIN: Duration = Duration::from_millis(250);
 const GOODBYE_MAX: Duration = Duration::from_secs(2);
-
-/// How long after the start a ticket waits for the home relay. Where UDP is blocked, iroh chooses
-/// it after three seconds.
-const HOME_RELAY_WITHIN: Duration = Duration::from_secs(5);
 
 /// The network of a process. Cheap to clone; [`TopicNetwork::shutdown`] closes it for all clones.
 #[derive(Debug, Clone)]
@@ -106,7 +100,7 @@ struct Inner {
     copies: Copies,
     tasks: Tasks,
     uses_relays: bool,
-    started_at: Instant,
+    home_relay: HomeRelay,
     is_closed: AtomicBool,
     /// Cancelled when nothing answers at its addresses any more.
     ended: CancellationToken,
@@ -200,6 +194,7 @@ impl Network {
             mdns.as_ref().ok().cloned(),
         ));
         machine::watch(&machine, &config, &tasks);
+        let home_relay = HomeRelay::start(&endpoint, &config);
         let is_closed = AtomicBool::new(false);
         info!(peer = %local.short(), listen = ?endpoint.bound_sockets(), "the network is open");
         Ok(Self(Arc::new(Inner {
@@ -222,7 +217,7 @@ impl Network {
             copies: config.copies,
             tasks,
             uses_relays: config.mode == NetworkMode::Internet,
-            started_at: Instant::now(),
+            home_relay,
             is_closed,
             ended: CancellationToken::new(),
         })))
@@ -539,8 +534,7 @@ impl TopicNetwork for Network {
 
     async fn addresses_of(&self, peer: PeerId) -> Vec<PeerAddress> {
         if peer == self.local_peer() {
-            let until = self.0.started_at + HOME_RELAY_WITHIN;
-            if self.0.uses_relays && timeout_at(until, self.0.endpoint.online()).await.is_err() {
+            if self.0.uses_relays && !self.0.home_relay.wait_for_connection().await {
                 debug!("no relay answers: the addresses go without one");
             }
             return self.0.machine.addresses().await;

@@ -28,6 +28,7 @@ use crate::{
     connect::Dialler,
     connections::Connections,
     endpoint::{NetworkConfig, NetworkMode, bind},
+    home_relay::HomeRelay,
     known::KnownAddresses,
     ranking::Ranking,
     stream::{StreamError, read_frame, write_frame},
@@ -39,9 +40,6 @@ const HELLO_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the host may take to add the device to all private topics, and the guest to make its profile:
 /// a keyring may ask for a password.
 const WORK_TIMEOUT: Duration = Duration::from_secs(120);
-
-/// How long the host waits until a relay tells it how it is reached from elsewhere.
-const RELAY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// How long either side waits for the other one to hang up.
 const GOODBYE_TIMEOUT: Duration = Duration::from_secs(2);
@@ -61,7 +59,8 @@ impl PairingLink for QuicPairing {
         let has_relay = self.0.mode == NetworkMode::Internet;
         let (endpoint, _) = open(SecretKey::generate(), &self.0).await?;
         endpoint.set_alpns(vec![PAIR_ALPN.to_vec()]);
-        if has_relay && timeout(RELAY_TIMEOUT, endpoint.online()).await.is_err() {
+        let home_relay = HomeRelay::start(&endpoint, &self.0);
+        if has_relay && !home_relay.wait_for_connection().await {
             tracing::info!("no relay answers: only devices nearby can be paired");
         }
         Ok(Box::new(Listener { endpoint }))

@@ -8,26 +8,38 @@ mod udp;
 
 use std::{
     io,
-    net::{IpAddr, Ipv4Addr, SocketAddr, SocketAddrV4},
+    net::{IpAddr, Ipv4Addr, SocketAddr},
     time::Duration,
 };
 
+use futures_util::{StreamExt as _, future::join_all, stream::FuturesUnordered};
 use iroh::{RelayMode, RelayUrl};
 use kukuri_ports::Reason;
 use tokio::{
     net::{TcpStream, UdpSocket},
     task::JoinSet,
-    time::{Instant, timeout},
+    time::{Instant, sleep, timeout},
 };
+use tokio_util::sync::CancellationToken;
 
 use crate::{
-    dht::resolve,
+    dht::{DhtClient, DhtConfig},
+    dns::Resolver,
+    https::place_of,
     mdns::{Lane, MDNS_PORT, Way, interfaces},
     ranking::Ranking,
 };
 
 pub use relay::{RelayFailure, relay};
 pub use udp::udp;
+
+/// How long a probe waits for a name, beside its own limit. A node takes an answer whenever it comes,
+/// and each silent name server costs 5 s.
+const NAME_WAIT: Duration = Duration::from_secs(25);
+
+/// The same for [`udp()`] and [`tcp`]. They follow probes that have waited for the same names, so a dead
+/// name server need not cost its time again.
+const KNOWN_NAME_WAIT: Duration = Duration::from_secs(2);
 
 /// A name that does not exist and never will (RFC 6761). The dot at its end keeps the system from
 /// completing it.
@@ -88,7 +100,37 @@ async fn echo(way: Way, limit: Duration) -> io::Result<()> {
 /// Whether the name server gives an address for a name that does not exist, as the one of a guest
 /// network does before the login.
 pub async fn has_false_names() -> bool {
-    !resolve(&[NO_NAME.to_owned()]).await.addresses.is_empty()
+    let resolved = Resolver::system().resolve_within(NO_NAME, NAME_WAIT).await;
+    resolved.is_ok()
+}
+
+/// Enters the DHT by these nodes (`host:port`) as a new profile does, and returns how many nodes it
+/// knows then. `limit` begins when the names are resolved.
+///
+/// # Errors
+/// No node answered; with the last error, if there was one.
+pub async fn dht(bootstrap: &[String], limit: Duration) -> Result<usize, Option<String>> {
+    let config = DhtConfig {
+        bootstrap: bootstrap.to_vec(),
+        ..DhtConfig::default()
+    };
+    // Dropping the client ends it.
+    let client = DhtClient::start(config, &CancellationToken::new());
+    let resolver = Resolver::system();
+    let lookups = join_all(
+        bootstrap
+            .iter()
+            .map(|place| resolver.resolve_within(place, NAME_WAIT)),
+    );
+    let overdue = async {
+        // The client reports a name that fails.
+        lookups.await;
+        sleep(limit).await;
+    };
+    tokio::select! {
+        Ok(()) = client.ready_at_last() => Ok(client.status().table_nodes),
+        () = overdue => Err(client.status().last_error),
+    }
 }
 
 /// The address of this machine by which it reaches others; `None` without a network. It sends nothing.
@@ -123,11 +165,6 @@ pub fn default_relays() -> Vec<String> {
     relay_places(&default_relay_urls())
 }
 
-fn place_of(url: &RelayUrl) -> Option<String> {
-    let host = url.host_str()?.trim_end_matches('.');
-    Some(format!("{host}:{}", url.port_or_known_default()?))
-}
-
 /// `host:port` of these relays, for TCP. What is no URL has none.
 pub fn relay_places(urls: &[String]) -> Vec<String> {
     let urls = urls.iter().filter_map(|url| url.parse().ok());
@@ -140,28 +177,47 @@ pub fn relay_places(urls: &[String]) -> Vec<String> {
 /// Why the last one that failed did; if a machine refused, that, because it was reached.
 pub async fn tcp(places: &[String], limit: Duration) -> io::Result<Duration> {
     let started = Instant::now();
-    let mut attempts = JoinSet::new();
-    let resolved = resolve(places).await;
-    for address in resolved.addresses {
-        attempts.spawn(connect(address, limit));
-    }
-    let why = resolved
-        .error
-        .unwrap_or_else(|| "there is no address".to_owned());
-    let mut last = io::Error::new(io::ErrorKind::NotFound, why);
-    while let Some(attempt) = attempts.join_next().await {
+    let attempts: FuturesUnordered<_> = places
+        .iter()
+        .map(|place| connect_to_place(place, limit))
+        .collect();
+    first_connection(attempts).await?;
+    Ok(started.elapsed())
+}
+
+async fn connect_to_place(place: &str, limit: Duration) -> io::Result<()> {
+    let addresses = resolve_known(place).await?;
+    let attempts: FuturesUnordered<_> = addresses
+        .into_iter()
+        .map(|address| connect(address, limit))
+        .collect();
+    first_connection(attempts).await
+}
+
+async fn first_connection(
+    mut attempts: FuturesUnordered<impl Future<Output = io::Result<()>>>,
+) -> io::Result<()> {
+    let mut last = io::Error::new(io::ErrorKind::NotFound, "there is no address");
+    while let Some(attempt) = attempts.next().await {
         match attempt {
-            Ok(Ok(())) => return Ok(started.elapsed()),
-            Ok(Err(_)) | Err(_) if last.kind() == io::ErrorKind::ConnectionRefused => {}
-            Ok(Err(error)) => last = error,
-            Err(panic) => last = io::Error::other(panic),
+            Ok(()) => return Ok(()),
+            Err(_) if last.kind() == io::ErrorKind::ConnectionRefused => {}
+            Err(error) => last = error,
         }
     }
     Err(last)
 }
 
-async fn connect(address: SocketAddrV4, limit: Duration) -> io::Result<()> {
-    let connecting = TcpStream::connect(SocketAddr::V4(address));
+/// Resolves `host:port` whose name an earlier probe has waited for.
+async fn resolve_known(place: &str) -> io::Result<Vec<SocketAddr>> {
+    let resolved = Resolver::system()
+        .resolve_within(place, KNOWN_NAME_WAIT)
+        .await;
+    resolved.map_err(|why| io::Error::new(io::ErrorKind::NotFound, why))
+}
+
+async fn connect(address: SocketAddr, limit: Duration) -> io::Result<()> {
+    let connecting = TcpStream::connect(address);
     match timeout(limit, connecting).await {
         Ok(connected) => connected.map(drop),
         Err(_) => Err(io::ErrorKind::TimedOut.into()),

@@ -20,6 +20,7 @@ use crate::{
     address::peer_id,
     congestion,
     endpoint::{NetworkConfig, builder, other},
+    home_relay::HomeRelay,
     probe::default_relay_urls,
 };
 
@@ -74,27 +75,34 @@ impl Tunnel for RelayTunnel {
         let bound = builder
             .bind()
             .instrument(info_span!(parent: None, "tunnel"));
-        Ok(Arc::new(Listener(bound.await.map_err(other)?)))
+        let endpoint = bound.await.map_err(other)?;
+        Ok(Arc::new(Listener {
+            _home_relay: HomeRelay::start(&endpoint, &self.config),
+            endpoint,
+        }))
     }
 }
 
-struct Listener(Endpoint);
+struct Listener {
+    endpoint: Endpoint,
+    _home_relay: HomeRelay,
+}
 
 #[async_trait]
 impl TunnelListener for Listener {
     async fn online(&self) {
-        self.0.online().await;
+        self.endpoint.online().await;
     }
 
     async fn accept(&self) -> Option<TunnelConnection> {
-        let incoming = self.0.accept().await?;
+        let incoming = self.endpoint.accept().await?;
         // A browser may break off at any step.
         let connected = stream::once(incoming.into_future()).flat_map(stream::iter);
         Some(connected.flat_map(streams).boxed())
     }
 
     async fn close(&self) {
-        self.0.close().await;
+        self.endpoint.close().await;
     }
 }
 

@@ -12,8 +12,8 @@ use kukuri_ports::RelayKind;
 use thiserror::Error;
 use tokio::time::timeout;
 
-use super::{place_of, tcp};
-use crate::https::{HttpsConfig, dns_resolver};
+use super::{NAME_WAIT, tcp};
+use crate::{dns::Resolver, https::HttpsConfig};
 
 /// Why a server was not reached, with the details in English. The greatest says most.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Error)]
@@ -63,17 +63,21 @@ async fn connect(
         Some(proxy) => RelayFailure::Proxy(format!("through the proxy {proxy}: {why}")),
         None => RelayFailure::Unreachable(why),
     };
+    let resolver = Resolver::system();
+    let first_hop = https.first_hop(&url).unwrap_or_default();
+    // iroh gives up on a slow name, and a node tries again. The probe has one attempt.
+    if let Err(why) = resolver.resolve_within(&first_hop, NAME_WAIT).await {
+        return Err(not_dialled(why));
+    }
     if kind == RelayKind::Pkarr && url.scheme() == "http" {
         // A node opens no tunnel for these: a proxy forwards the requests.
-        let proxy = https.proxy.as_ref().map(ToString::to_string);
-        let places = Vec::from_iter(proxy.or_else(|| place_of(&url)));
-        let connected = tcp(&places, limit).await.map(drop);
+        let connected = tcp(&[first_hop], limit).await.map(drop);
         return connected.map_err(|error| not_dialled(error.to_string()));
     }
     let tls = https.tls().client_config(default_provider());
     let tls = tls.map_err(|error| RelayFailure::Certificate(error.to_string()))?;
     let mut client =
-        ClientBuilder::new(url, SecretKey::generate(), dns_resolver()).tls_client_config(tls);
+        ClientBuilder::new(url, SecretKey::generate(), resolver.for_iroh()).tls_client_config(tls);
     if let Some(proxy) = &https.proxy {
         client = client.proxy_url(proxy.url());
     }

@@ -9,7 +9,7 @@ use std::{io, net::SocketAddr, time::Duration};
 use kukuri_ports::UdpTarget;
 use tokio::{net::UdpSocket, task::JoinSet, time::timeout};
 
-use crate::dht::resolve;
+use super::resolve_known;
 
 /// The port on which relays of iroh tell a node its address, over QUIC.
 const RELAY_QUIC_PORT: u16 = 7842;
@@ -96,11 +96,12 @@ async fn asked(socket: &UdpSocket, question: &[u8]) -> io::Result<()> {
     }
 }
 
+/// The first IPv4 address of `host:port`. The DHT speaks nothing else.
 async fn resolved(place: &str) -> io::Result<SocketAddr> {
-    let resolved = resolve(&[place.to_owned()]).await;
-    let first = resolved.addresses.first();
-    first.map(|address| (*address).into()).ok_or_else(|| {
-        let why = resolved.error.unwrap_or_default();
+    let addresses = resolve_known(place).await?;
+    let first = addresses.into_iter().find(SocketAddr::is_ipv4);
+    first.ok_or_else(|| {
+        let why = format!("{place} has no IPv4 address");
         io::Error::new(io::ErrorKind::NotFound, why)
     })
 }

@@ -21,10 +21,7 @@ use kukuri_application::{
 };
 use kukuri_domain::AuthorId;
 use kukuri_infra_db::{Database, check_room};
-use kukuri_infra_iroh::{
-    dht::{DhtClient, DhtConfig},
-    probe::{self, RelayFailure},
-};
+use kukuri_infra_iroh::probe::{self, RelayFailure};
 use kukuri_infra_keyring::OsVault;
 use kukuri_node::{
     Code, Failure, ProfileLock,
@@ -33,7 +30,6 @@ use kukuri_node::{
     identity_file::IdentityFile,
     platform::SystemClock,
 };
-use tokio_util::sync::CancellationToken;
 
 use crate::{archive, https, keys, place::Place, start};
 
@@ -171,21 +167,7 @@ impl Probe for SystemProbe {
     }
 
     async fn dht(&self, bootstrap: &[String], limit: Duration) -> Result<usize, Option<String>> {
-        let config = DhtConfig {
-            bootstrap: bootstrap.to_vec(),
-            ..DhtConfig::default()
-        };
-        let cancel = CancellationToken::new();
-        let client = DhtClient::start(config, &cancel);
-        // Stops the client also if the caller gives up.
-        let _stop = cancel.drop_guard();
-        let ready = client.ready(limit).await;
-        let status = client.status();
-        client.shutdown();
-        match ready {
-            Ok(()) => Ok(status.table_nodes),
-            Err(_) => Err(status.last_error),
-        }
+        probe::dht(bootstrap, limit).await
     }
 
     async fn multicast(&self, limit: Duration) -> Result<(), Reason> {

@@ -23,7 +23,9 @@ use crate::{
     },
 };
 
-/// Single observations. A method with a `limit` gives up after it; resolving names may take longer.
+/// Single observations. A method with a `limit` gives up after it, and resolving names does not count
+/// against it. [`dht`](Self::dht) and [`relay`](Self::relay) wait for a slow name server as a node does.
+/// [`udp`](Self::udp) and [`tcp`](Self::tcp) wait only briefly, and are for hosts that those have tried.
 #[async_trait]
 pub trait Probe: Send + Sync {
     /// Who uses the profile now.

@@ -1,8 +1,7 @@
 //! Keeps the client connected: opens a socket, finds nodes, and starts over when the network
 //! changes or the nodes fall silent. It never gives up, and waits between attempts.
 
-use std::net::SocketAddrV4;
-use std::slice;
+use std::net::{SocketAddr, SocketAddrV4};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -18,7 +17,14 @@ use super::socket::{Socket, Traffic};
 use super::state::SharedState;
 use super::table::Table;
 use super::{CHECK_PERIOD, Connection, DhtConfig, KNOWN_NODES_MAX};
-use crate::dht::bootstrap;
+use crate::dns::Resolver;
+
+/// How long one attempt waits for the name of a bootstrap node. A later answer serves the next attempt,
+/// so a slow name keeps nobody from asking the other nodes again.
+const NAME_WAIT: Duration = Duration::from_secs(2);
+
+/// Addresses taken from one name.
+const ADDRESSES_PER_NAME_MAX: usize = 4;
 
 /// When a bootstrap node is asked, as long as no node has answered.
 const BOOTSTRAP_TRIES: [Duration; 2] = [Duration::ZERO, Duration::from_millis(600)];
@@ -107,17 +113,17 @@ impl Supervisor {
         let remembered = self.config.known_nodes.iter();
         let remembered = join_all(remembered.map(|node| ask(*node, Duration::ZERO)));
         let named = join_all(self.config.bootstrap.iter().map(|name| async move {
-            let resolved = bootstrap::resolve(slice::from_ref(name)).await;
-            let nodes = resolved.addresses.iter();
+            let resolved = resolve_bootstrap(name).await?;
+            let nodes = resolved.iter();
             join_all(nodes.flat_map(|node| BOOTSTRAP_TRIES.map(|delay| ask(*node, delay)))).await;
-            resolved
+            Ok::<usize, String>(resolved.len())
         }));
         let (remembered, named) = join(remembered, named).await;
         if answered.is_cancelled() {
             return Ok(());
         }
-        let resolved: usize = named.iter().map(|name| name.addresses.len()).sum();
-        let unresolved = named.into_iter().find_map(|name| name.error);
+        let resolved: usize = named.iter().flatten().sum();
+        let unresolved = named.into_iter().find_map(Result::err);
         Err(match (unresolved, resolved + remembered.len()) {
             (Some(error), _) if resolved == 0 => error,
             (_, 0) => "no bootstrap node is configured".to_owned(),
@@ -198,4 +204,18 @@ impl Supervisor {
             }
         }
     }
+}
+
+/// The IPv4 addresses of a bootstrap node (`host:port`). The client speaks nothing else.
+async fn resolve_bootstrap(name: &str) -> Result<Vec<SocketAddrV4>, String> {
+    let addresses = Resolver::system().resolve_within(name, NAME_WAIT).await?;
+    let addresses = addresses.into_iter().filter_map(|address| match address {
+        SocketAddr::V4(address) => Some(address),
+        SocketAddr::V6(_) => None,
+    });
+    let addresses: Vec<_> = addresses.take(ADDRESSES_PER_NAME_MAX).collect();
+    if addresses.is_empty() {
+        return Err(format!("{name} has no IPv4 address"));
+    }
+    Ok(addresses)
 }
