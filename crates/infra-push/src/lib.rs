@@ -7,6 +7,7 @@ mod destination;
 use std::{
     collections::HashMap,
     error::Error,
+    net::SocketAddr,
     sync::{Arc, Mutex, PoisonError},
     time::{Duration, SystemTime, UNIX_EPOCH},
 };
@@ -38,6 +39,7 @@ const NO_CONTACT: &str = "https://kukuri.invalid";
 /// The longest word that is shown as a service's reason.
 const REASON_BYTES_MAX: usize = 40;
 
+/// How long a service may take, once its name is resolved.
 const SEND_MAX: Duration = Duration::from_secs(10);
 
 const ENDPOINT_BYTES_MAX: usize = 2_048;
@@ -132,14 +134,18 @@ impl WebPush {
         format!("vapid t={signed}.{signature}, k={}", self.public_key())
     }
 
-    async fn post(&self, url: Url, body: Vec<u8>) -> Result<(), PushError> {
+    async fn post(
+        &self,
+        url: Url,
+        addresses: &[SocketAddr],
+        body: Vec<u8>,
+    ) -> Result<(), PushError> {
         // The address is a secret of the browser.
         let failed = |error: reqwest::Error| unavailable(&error.without_url());
-        let addresses = destination::resolve(&url, self.config.allows_loopback).await?;
         let client = reqwest::Client::builder()
             .tls_backend_preconfigured(rustls::ClientConfig::clone(&self.config.tls))
             // Only the checked addresses: a second look-up, or a proxy's, could find others.
-            .resolve_to_addrs(url.host_str().unwrap_or_default(), &addresses)
+            .resolve_to_addrs(url.host_str().unwrap_or_default(), addresses)
             .no_proxy()
             .redirect(redirect::Policy::none())
             .build()
@@ -218,7 +224,9 @@ impl PushService for WebPush {
         let (url, key, auth) = self.parse(subscription)?;
         let body = web_push_native::encrypt(message, &key, &auth);
         let body = body.map_err(|error| PushError::Failed(error.to_string()))?;
-        let sent = tokio::time::timeout(SEND_MAX, self.post(url, body)).await;
+        // The system ends a look-up by itself. Under our limit, a slow name server would fail every attempt.
+        let addresses = destination::resolve(&url, self.config.allows_loopback).await?;
+        let sent = tokio::time::timeout(SEND_MAX, self.post(url, &addresses, body)).await;
         sent.map_err(|elapsed| unavailable(&elapsed))?
     }
 }

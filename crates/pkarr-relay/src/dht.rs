@@ -20,6 +20,7 @@ use thiserror::Error;
 use tokio::{
     net::lookup_host,
     sync::{Semaphore, SemaphorePermit},
+    task::JoinSet,
     time::{sleep, timeout},
 };
 
@@ -27,9 +28,6 @@ use crate::{
     config::DhtConfig,
     private::{is_private, tells_private_address},
 };
-
-/// How long the names of the first nodes may take to be resolved.
-const NAMES_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// After so long without any of their addresses, the names are asked for again.
 const NAMES_RETRY: Duration = Duration::from_secs(15);
@@ -166,18 +164,24 @@ impl Dht {
     }
 }
 
-/// The IPv4 addresses of nodes; a name without one is left out.
+/// The IPv4 addresses of nodes; a name without one is left out. It waits as long as the system does,
+/// which takes 5 s for each name server that is silent.
 async fn addresses(nodes: &[String]) -> Vec<SocketAddrV4> {
-    let mut found = Vec::new();
-    for node in nodes {
-        match timeout(NAMES_TIMEOUT, lookup_host(node)).await {
-            Ok(Ok(addresses)) => found.extend(addresses.filter_map(|address| match address {
+    let lookups: JoinSet<_> = nodes.iter().cloned().map(addresses_of).collect();
+    lookups.join_all().await.concat()
+}
+
+async fn addresses_of(node: String) -> Vec<SocketAddrV4> {
+    match lookup_host(node.clone()).await {
+        Ok(addresses) => addresses
+            .filter_map(|address| match address {
                 SocketAddr::V4(address) => Some(address),
                 SocketAddr::V6(_) => None,
-            })),
-            Ok(Err(error)) => tracing::debug!("{node} has no address: {error}"),
-            Err(_) => tracing::debug!("{node} has no address after {NAMES_TIMEOUT:?}"),
+            })
+            .collect(),
+        Err(error) => {
+            tracing::debug!("{node} has no address: {error}");
+            Vec::new()
         }
     }
-    found
 }

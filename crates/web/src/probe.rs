@@ -3,11 +3,13 @@
 use std::{error::Error as _, time::Duration};
 
 use reqwest::header;
+use tokio::net::lookup_host;
 use url::Url;
 
 /// Answers with a number that tells this server from every other.
 pub(crate) const PATH: &str = "/api/instance";
 
+/// How long the server may take, once its name is resolved.
 const PROBE_MAX: Duration = Duration::from_secs(5);
 
 /// What answers at the public address.
@@ -24,7 +26,14 @@ pub(crate) async fn leads_to(
     instance: &str,
     tls: &rustls::ClientConfig,
 ) -> Result<Found, String> {
-    let client = reqwest::Client::builder()
+    let mut builder = reqwest::Client::builder();
+    if let Some(name) = url.domain() {
+        // A silent name server alone would use up the limit. Port 0 stands for that of the URL.
+        let found = lookup_host((name, 0)).await;
+        let addresses = Vec::from_iter(found.map_err(|error| error.to_string())?);
+        builder = builder.resolve_to_addrs(name, &addresses);
+    }
+    let client = builder
         .tls_backend_preconfigured(tls.clone())
         .no_proxy()
         .redirect(reqwest::redirect::Policy::none())
