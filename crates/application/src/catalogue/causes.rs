@@ -214,6 +214,8 @@ causes! {
     PeerElsewhere = "peer_elsewhere",
     /// The network lets no UDP through, and a relay works.
     RelayOnly = "relay_only",
+    /// A relay answers, and refuses the handshake.
+    RelayRefuses = "relay_refuses",
     /// No relay can be reached.
     RelayDown = "relay_down",
     /// Members were found, and nothing gets through to them.

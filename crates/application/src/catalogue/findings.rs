@@ -249,6 +249,11 @@ pub enum Finding {
     RelayConnected,
     /// A relay answers.
     RelayAnswers,
+    /// A relay answers, and refuses the handshake.
+    RelayRefuses {
+        /// The reason that it gives.
+        why: String,
+    },
     /// No relay answers.
     NoRelay {
         /// What the last attempt failed with, where that is known.

@@ -1,19 +1,25 @@
 //! Whether a relay can be reached the way a node reaches it.
 //!
-//! Owns telling a proxy that refuses and a certificate that is not trusted from a relay that is down.
+//! Owns telling a relay that is down from a refusal, its own or a proxy's, and from an untrusted certificate.
 //! Must never use the key of a node: each probe has a new one.
 
 use std::time::Duration;
 
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use iroh::{RelayUrl, SecretKey, tls::default_provider};
-use iroh_relay::client::{ClientBuilder, ConnectError};
+use iroh_relay::{
+    client::{ClientBuilder, ConnectError},
+    protos::handshake,
+};
 use kukuri_ports::RelayKind;
 use thiserror::Error;
 use tokio::time::timeout;
 
 use super::{NAME_WAIT, tcp};
 use crate::{dns::Resolver, https::HttpsConfig};
+
+/// Characters of a relay's reason that are shown.
+const REASON_CHARS_MAX: usize = 100;
 
 /// Why a server was not reached, with the details in English. The greatest says most.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Error)]
@@ -27,6 +33,9 @@ pub enum RelayFailure {
     /// Its certificate is not trusted.
     #[error("{0}")]
     Certificate(String),
+    /// It refuses the handshake, as a relay with a list of its users does for the probe's key.
+    #[error("{0}")]
+    Refused(String),
 }
 
 /// Connects to whichever of these relays answers first.
@@ -96,9 +105,17 @@ async fn connect(
                 _ => Err(RelayFailure::Unreachable(format!("{error:#}"))),
             }
         }
-        // A relay with a list of its users does not know the probe's key.
-        ConnectError::Handshake { .. } => Ok(()),
+        // A pkarr relay speaks no more of this protocol than TLS.
         _ if kind == RelayKind::Pkarr => Ok(()),
+        ConnectError::Handshake {
+            source: handshake::Error::ServerDeniedAuth { reason, .. },
+            ..
+        } => {
+            let printable = reason.chars().filter(|c| !c.is_control());
+            Err(RelayFailure::Refused(
+                printable.take(REASON_CHARS_MAX).collect(),
+            ))
+        }
         _ => Err(RelayFailure::Unreachable(format!("{error:#}"))),
     }
 }

@@ -204,6 +204,7 @@ impl Probe for SystemProbe {
             RelayFailure::Unreachable(why) => RelayError::Unreachable(why),
             RelayFailure::Proxy(why) => RelayError::Proxy(why),
             RelayFailure::Certificate(why) => RelayError::Certificate(why),
+            RelayFailure::Refused(why) => RelayError::Refused(why),
         })
     }
 }

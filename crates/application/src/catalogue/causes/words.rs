@@ -183,6 +183,10 @@ impl Cause {
                 "UDP is blocked: a relay works, but members are not found by the name of a topic",
                 "UDP が遮断されています。リレーは使えますが、トピックの名前ではメンバーを見つけられません"
             ),
+            Cause::RelayRefuses => words!(
+                "the relay refuses the connection, and some members may need a relay",
+                "リレーが接続を拒否します。リレーがないとつながらないメンバーもいます"
+            ),
             Cause::RelayDown => words!(
                 "no relay can be reached, and some members may need one",
                 "どのリレーにも届きません。リレーがないとつながらないメンバーもいます"
@@ -362,8 +366,8 @@ impl Cause {
                 "このネットワークにプロキシが必要なら、HTTPS_PROXY に HTTP プロキシを指定してください。不要なら、ネットワークとリレーを確かめてください"
             ),
             Cause::RelayCertificate => words!(
-                "if a private CA signed it, set network.ca_file to that CA's certificate; otherwise check the relay's name and this machine's clock",
-                "プライベート CA が発行した証明書なら、その CA の証明書を network.ca_file に設定してください。そうでなければ、リレーの名前とこの端末の時計を確かめてください"
+                "if this network has a login page, log in with a browser first. If a private CA signed the certificate, set network.ca_file to that CA's certificate; otherwise check the relay's name and this machine's clock",
+                "ログインページのあるネットワークなら、まずブラウザーでログインしてください。プライベート CA が発行した証明書なら、その CA の証明書を network.ca_file に設定してください。そうでなければ、リレーの名前とこの端末の時計を確かめてください"
             ),
             Cause::NoInternet => words!(
                 "check the network; behind a proxy set HTTPS_PROXY; on a LAN without internet set network.mode to lan",
@@ -420,6 +424,10 @@ impl Cause {
             Cause::RelayOnly => words!(
                 "invites and remembered members work; for a new public topic set network.peers to a member's endpoint id and address, or allow outgoing UDP",
                 "招待と、以前につながったメンバーは使えます。新しい公開トピックでは、メンバーのエンドポイント ID とアドレスを network.peers に設定するか、外向きの UDP を許可してください"
+            ),
+            Cause::RelayRefuses => words!(
+                "ask the relay's operator to admit this node's peer id, or name another relay in network.relays. If it is admitted already, check again while the node runs: without a node, the check uses a throw-away id",
+                "リレーの運営者にこのノードのピア ID を許可してもらうか、network.relays に別のリレーを設定してください。許可済みなら、ノードを動かしたまま検査し直してください。ノードが止まっていると、検査は使い捨ての ID を使います"
             ),
             Cause::RelayDown => words!(
                 "see whether the relay in network.relays runs, or leave the setting out to use the public ones",

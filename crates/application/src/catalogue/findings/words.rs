@@ -242,6 +242,10 @@ impl Finding {
             ),
             Finding::RelayConnected => words!("the node is connected to one", "接続しています"),
             Finding::RelayAnswers => words!("one answers", "応答します"),
+            Finding::RelayRefuses { why } => words!(
+                "one answers, and refuses the handshake: {why}",
+                "応答しますが、ハンドシェイクを拒否します: {why}"
+            ),
             Finding::NoRelay { why: Some(why) } => {
                 words!("none answers: {why}", "応答しません: {why}")
             }

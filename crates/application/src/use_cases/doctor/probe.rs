@@ -250,6 +250,8 @@ pub enum RelayError {
     Proxy(String),
     /// Its certificate is not trusted.
     Certificate(String),
+    /// It refuses the handshake of the probe, whose key is not the node's.
+    Refused(String),
     /// The configured CAs cannot be read.
     Authorities(Failure),
 }

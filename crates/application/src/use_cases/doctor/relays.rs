@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use tokio::{
     sync::OnceCell,
-    time::{Instant, sleep},
+    time::{Instant, sleep, sleep_until},
 };
 
 use super::{Doctor, Node, Outcome, judge};
@@ -57,25 +57,31 @@ impl<'a> RelayCheck<'a> {
             return Outcome::ok(Finding::RelayConnected);
         }
         // The node does not say why it has no relay; the probe does.
-        match tokio::join!(connects(&**client), probed) {
-            (true, _) => Outcome::ok(Finding::RelayConnected),
-            (false, probed) if probed.diagnosis.is_some() => probed,
-            (false, _) => no_relay(None, Cause::RelayDown),
+        let given_up = async {
+            let started = Instant::now();
+            let probed = probed.await;
+            if probed.diagnosis.is_some() {
+                sleep_until(started + RELAY_MAX).await;
+                return probed;
+            }
+            // The node may have waited for a slow name server as long as the probe.
+            sleep(RELAY_MAX).await;
+            no_relay(None, Cause::RelayDown)
+        };
+        tokio::select! {
+            true = connects(&**client) => Outcome::ok(Finding::RelayConnected),
+            outcome = given_up => outcome,
         }
     }
 }
 
-/// Whether the running node connects to a relay in time.
+/// Waits until the running node connects to a relay. Returns `false` if the node ends instead.
 async fn connects(client: &dyn NodeReports) -> bool {
-    let deadline = Instant::now() + RELAY_MAX;
-    while Instant::now() < deadline {
-        sleep(RELAY_RETRY).await;
-        match client.status().await {
-            Ok(status) if status.discovery.relay.connected => return true,
-            Ok(_) => {}
-            // The node has ended.
-            Err(_) => break,
+    while let Ok(status) = client.status().await {
+        if status.discovery.relay.connected {
+            return true;
         }
+        sleep(RELAY_RETRY).await;
     }
     false
 }
@@ -91,7 +97,10 @@ async fn probe_relays(probe: &dyn Probe, kind: RelayKind, urls: &[String]) -> Ou
         Err(RelayError::Authorities(failure)) => {
             return judge::failed(failure, Cause::RelayCertificate);
         }
-        Err(RelayError::Certificate(why)) => (why, Cause::RelayCertificate),
+        Err(RelayError::Refused(why)) => {
+            return Outcome::warn(Finding::RelayRefuses { why }).with_cause(Cause::RelayRefuses);
+        }
+        Err(RelayError::Certificate(why)) => (why, cause_of_untrusted_certificate(probe).await),
         Err(RelayError::Proxy(why)) => (why, Cause::Proxy),
         Err(RelayError::Unreachable(why)) => match (probe.proxy(), kind) {
             (Err(ignored), _) => (format!("{why}; {ignored}"), Cause::ProxyIgnored),
@@ -100,6 +109,17 @@ async fn probe_relays(probe: &dyn Probe, kind: RelayKind, urls: &[String]) -> Ou
         },
     };
     no_relay(Some(why), cause)
+}
+
+/// A guest network leads every name to its login page, and nobody should be advised to trust that
+/// page's CA. A proxy resolves names itself, so this machine's name server says nothing about it.
+async fn cause_of_untrusted_certificate(probe: &dyn Probe) -> Cause {
+    let has_proxy = matches!(probe.proxy(), Ok(Some(_)));
+    if !has_proxy && probe.has_false_names().await {
+        Cause::FalseNames
+    } else {
+        Cause::RelayCertificate
+    }
 }
 
 fn no_relay(why: Option<String>, cause: Cause) -> Outcome {

@@ -215,7 +215,7 @@ async fn a_failure_at_each_step_is_named_and_the_other_checks_run() {
     }
     type Fault = fn(&mut FakeProbe);
     #[rustfmt::skip]
-    let table: [(Fault, CheckName, CheckResult, Cause); 20] = [
+    let table: [(Fault, CheckName, CheckResult, Cause); 22] = [
         (|p| p.node = NodeState::Killed, Node, Warn, Cause::NodeKilled),
         (|p| p.node = NodeState::Locked("42".into()), Node, Fails, Cause::ProfileInUse),
         (|p| p.node = NodeState::Silent, Node, Fails, Cause::Node),
@@ -234,6 +234,8 @@ async fn a_failure_at_each_step_is_named_and_the_other_checks_run() {
         (|p| { p.udp.clear(); p.has_false_names = true; }, Udp, Fails, Cause::FalseNames),
         (|p| p.tcp.retain(|host, _| host != RELAY), Relay, Warn, Cause::RelayDown),
         (|p| p.relay_error = Some(RelayError::Proxy("407".into())), Relay, Warn, Cause::Proxy),
+        (|p| p.relay_error = Some(RelayError::Certificate("x".into())), Relay, Warn, Cause::RelayCertificate),
+        (|p| p.relay_error = Some(RelayError::Refused("x".into())), Relay, Warn, Cause::RelayRefuses),
         (|p| p.relay_error = Some(RelayError::Authorities(busy())), Relay, Fails, Cause::RelayCertificate),
         (|p| p.tcp.retain(|host, _| host != PKARR), PkarrRelay, Warn, Cause::PkarrRelayDown),
     ];
@@ -393,6 +395,42 @@ async fn an_ignored_proxy_is_not_blamed_for_a_failed_connection() {
     let detail = "none answers: no answer; ALL_PROXY is ignored";
     assert_eq!(named(&found, CheckName::Relay).detail, detail);
     assert_eq!(cause(&found.conclusion), Some(Cause::ProxyIgnored));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_login_page_is_named_before_a_private_ca() {
+    // The DHT answers, so only the check of the relay asks about false names.
+    let guest = |probe: &mut FakeProbe| {
+        probe.relay_error = Some(RelayError::Certificate("unknown issuer".to_owned()));
+        probe.has_false_names = true;
+    };
+    let found = checks(guest).await;
+    assert_eq!(cause(&found.conclusion), Some(Cause::FalseNames));
+
+    let found = checks(|probe| {
+        guest(probe);
+        probe.proxy = Ok(Some("proxy.test:3128".to_owned()));
+    });
+    let found = found.await;
+    assert_eq!(cause(&found.conclusion), Some(Cause::RelayCertificate));
+    // Not every login page comes with false names.
+    let remedy = found.conclusion.remedy.expect("a remedy");
+    let login = remedy.find("login page").expect("it asks about a login");
+    assert!(remedy[login..].contains("private CA"), "{remedy}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_refused_handshake_explains_why_a_node_has_no_relay() {
+    let client = lonely_node(|_| {}, |_| false);
+    let doctor = doctor(machine(|probe| {
+        probe.relay_error = Some(RelayError::Refused("not authorized".to_owned()));
+    }));
+    let found = doctor.run_quietly(Some(Arc::new(client.clone()))).await;
+    let detail = "one answers, and refuses the handshake: not authorized";
+    assert_eq!(named(&found, CheckName::Relay).detail, detail);
+    let shown = Some(Cause::RelayDown);
+    let behind = doctor.root_cause(Arc::new(client), shown).await;
+    assert_eq!(cause(&behind), Some(Cause::RelayRefuses));
 }
 
 #[tokio::test(start_paused = true)]
