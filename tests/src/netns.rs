@@ -116,7 +116,19 @@ impl Namespace {
     /// # Errors
     /// When the file cannot be written.
     pub fn without_name_server(&self) -> anyhow::Result<()> {
-        fs::write(self.folder().join("resolv.conf"), "").context("failed to write resolv.conf")
+        self.set_name_servers(&[])
+    }
+
+    /// Replaces the name servers, also for running processes. The system waits its usual 5 s for each.
+    ///
+    /// # Errors
+    /// When the file cannot be written.
+    pub fn set_name_servers(&self, servers: &[Ipv4Addr]) -> anyhow::Result<()> {
+        let lines = servers
+            .iter()
+            .map(|server| format!("nameserver {server}\n"));
+        let text = String::from_iter(lines);
+        fs::write(self.folder().join("resolv.conf"), text).context("failed to write resolv.conf")
     }
 
     /// Gives it an interface that leads nowhere, so that it has an address, a default route and

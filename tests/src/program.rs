@@ -400,11 +400,14 @@ pub async fn run(mut command: Command, name: &[&str]) -> anyhow::Result<Said> {
     })
 }
 
-/// A program that cargo has put beside the running one.
+/// A program that cargo has put beside the running one, or above the folder of a running test.
 fn beside_this(name: &str) -> anyhow::Result<PathBuf> {
-    let path = std::env::current_exe()?.with_file_name(name);
-    ensure!(path.is_file(), "{} is not built", path.display());
-    Ok(path)
+    let ours = std::env::current_exe()?;
+    let folders = ours.ancestors().skip(1).take(2);
+    let found = folders
+        .map(|folder| folder.join(name))
+        .find(|path| path.is_file());
+    found.with_context(|| format!("{} is not built", ours.with_file_name(name).display()))
 }
 
 /// Runs a program on a machine until the handle is dropped; what it says is dropped.

@@ -22,6 +22,7 @@ mod lan;
 mod locked_out;
 mod machines;
 mod meeting;
+mod name_servers;
 mod offline;
 mod pkarr_relay;
 mod private;
