@@ -522,6 +522,12 @@ pub enum Command {
         ))]
         #[arg(long, value_name = "SECS", default_value_t = SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
         wait: u64,
+        #[arg(help = pick(
+            "First send your posts again that are dated in the future, with today's time",
+            "先に、日付が未来になっている自分の投稿を、今の時刻で送り直す",
+        ))]
+        #[arg(long)]
+        resend: bool,
     },
     #[command(about = pick("List the connected members", "接続中のメンバーを表示する"))]
     #[command(after_help = PEERS_EXAMPLES)]
@@ -923,6 +929,7 @@ const SYNC_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri topic join lobby",
         "kukuri sync",
         "kukuri sync lobby --wait 60",
+        "kukuri sync --resend",
         "kukuri read lobby",
         "kukuri sync --json",
     ]),

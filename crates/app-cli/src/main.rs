@@ -202,9 +202,11 @@ async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Leave { topic, yes } => {
             topics::run(args, &TopicCommand::Leave { topic, yes }).await
         }
-        Command::Sync { topic, wait } => {
-            commands::sync::run(args, topic.as_deref(), Duration::from_secs(wait)).await
-        }
+        Command::Sync {
+            topic,
+            wait,
+            resend,
+        } => commands::sync::run(args, topic.as_deref(), Duration::from_secs(wait), resend).await,
         Command::Peers { topic } => state::peers(args, topic.as_deref()).await,
         Command::Status => state::status(args).await,
         Command::Top { once } => top::run(args, once).await,

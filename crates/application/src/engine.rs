@@ -23,6 +23,7 @@ pub mod members;
 pub(crate) mod pins;
 mod presence;
 mod private;
+mod resending;
 pub(crate) mod reserve;
 mod sources;
 mod stopped;

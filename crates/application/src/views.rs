@@ -817,6 +817,11 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "is_zero")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
     pub late: u64,
+    /// Own posts, edits, reactions and deletions that are dated in the future, and that no member has. `resend`
+    /// sends them again. Absent if there are none.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
+    pub dated_ahead: u64,
     /// When the newest post was written, by its author's clock.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]

@@ -123,6 +123,11 @@ pub(crate) enum Write {
     },
     /// Own writes to entries were made after this time, by a clock that was ahead.
     Withdraw { topic: TopicId, after: UnixMs },
+    /// Own events that are no entries are taken out.
+    WithdrawEvents {
+        topic: TopicId,
+        events: Vec<SignedEvent>,
+    },
     /// Something changed in a private topic.
     Group {
         topic: TopicId,
@@ -237,6 +242,7 @@ impl Write {
             | Write::UnforgetFile(_)
             | Write::Profile { .. }
             | Write::EndHistory { .. }
+            | Write::WithdrawEvents { .. }
             | Write::Withdraw { .. } => true,
             Write::Sent { .. }
             | Write::Held { .. }
@@ -729,8 +735,17 @@ impl Writer {
         result
     }
 
+    /// Events leave a topic: what was measured for its ceiling, and the texts that are being split, may go.
+    fn forget_work_on(&mut self, topic: TopicId) {
+        self.retention.forget_measure(topic);
+        self.splitting = None;
+    }
+
     fn try_commit(&mut self, writes: &[Write], room: Room) -> rusqlite::Result<Vec<Written>> {
         for write in writes {
+            if let Write::WithdrawEvents { topic, .. } = write {
+                self.forget_work_on(*topic);
+            }
             if let Write::Transfer {
                 from,
                 events,
@@ -740,9 +755,7 @@ impl Writer {
             {
                 self.unindexed += events.len() as u64;
                 if *is_move {
-                    // What was measured for its ceiling, and the texts that are being split, may go.
-                    self.retention.forget_measure(*from);
-                    self.splitting = None;
+                    self.forget_work_on(*from);
                 }
             }
         }

@@ -30,9 +30,10 @@ pub use log::{
 pub use preferences::{BookmarkRecord, PreferenceStore, Readings, StoredBookmark};
 pub use reading::{LISTED_POSTS_MAX, Reading};
 pub use timeline::{
-    DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, InboxItem, InboxReason, LastReply, Page,
-    REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX, REPLIES_COUNTED_MAX, ReactionCount, ReplySummary,
-    SearchHit, StoredPost, StoredProfile, StoredQuote, Timeline, TopicSummary, Writer,
+    DATED_AHEAD_COUNTED_MAX, DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, InboxItem, InboxReason,
+    LastReply, Page, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX, REPLIES_COUNTED_MAX, ReactionCount,
+    ReplySummary, SearchHit, StoredPost, StoredProfile, StoredQuote, Timeline, TopicSummary,
+    Writer,
 };
 
 /// A whole store.

@@ -14,12 +14,49 @@ use super::{waiting, with_node};
 use crate::args::ProfileArgs;
 
 /// `kukuri sync`
-pub async fn run(args: &ProfileArgs, topic: Option<&str>, wait: Duration) -> Result<(), Failure> {
+pub async fn run(
+    args: &ProfileArgs,
+    topic: Option<&str>,
+    wait: Duration,
+    resends: bool,
+) -> Result<(), Failure> {
     let topic: Option<TopicRef> = topic.map(str::parse).transpose()?;
     with_node(args, async |access, console| {
+        if resends {
+            resend(access.client(), console, topic.as_ref()).await?;
+        }
         show(access.client(), console, topic, wait).await
     })
     .await
+}
+
+/// Sends own posts again that are dated in the future, in one topic or all.
+async fn resend(
+    client: &Client,
+    console: Console,
+    topic: Option<&TopicRef>,
+) -> Result<(), Failure> {
+    let mut topics = match topic {
+        Some(topic) => vec![client.topic(topic).await?],
+        None => client.topics().await?,
+    };
+    topics.retain(|topic| topic.dated_ahead > 0);
+    if topics.is_empty() {
+        console.remark(&say!(
+            "none of your posts is dated in the future",
+            "日付が未来になっている投稿はありません"
+        ));
+    }
+    for topic in topics {
+        let copies = client.resend(&topic.named()).await?;
+        console.remark(&say!(
+            "#{topic}: gave today's time to {posts}",
+            "#{topic}: {posts}を今の時刻にしました",
+            topic = topic.name,
+            posts = render::counted::posts(copies)
+        ));
+    }
+    Ok(())
 }
 
 /// Syncs one topic or all, and prints what came of each.

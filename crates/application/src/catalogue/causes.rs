@@ -253,6 +253,8 @@ causes! {
 
     /// The clock is wrong by less than what others refuse.
     ClockOff = "clock_off",
+    /// Own posts are dated in the future, and no member has them.
+    DatedAhead = "dated_ahead",
     /// The DHT needs more time than it gets.
     TimeLimit = "time_limit",
     /// No configured Pkarr relay answers.

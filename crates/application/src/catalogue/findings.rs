@@ -172,6 +172,11 @@ pub enum Finding {
         /// How many have told their time.
         of: u32,
     },
+    /// Own posts are dated in the future, and no member has them.
+    DatedAhead {
+        /// How many, in all topics.
+        posts: u64,
+    },
     /// The clock is ahead of those of members.
     ClockAhead {
         /// By how much.

@@ -132,6 +132,14 @@ requests! {
     } -> Vec<SyncView>,
     pub fn sync_topics = local.node()?.sync(topic.as_ref(), timeout_ms, without_files);
 
+    /// Sends the own posts, edits, reactions and deletions again that are dated in the future. Copies with today's
+    /// time and new ids take their place. Returns the number of copies.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`], and those of [`post`](Self::post).
+    "resend" [Window, Browser] Resend { topic: TopicRef } -> u64,
+    pub fn resend = local.node()?.resend(&topic);
+
     /// The joined topics, by name. Private topics and talks have their last post.
     ///
     /// # Errors

@@ -433,6 +433,7 @@ impl Stored {
             posts: summary.posts,
             unread: summary.unread,
             late: summary.late,
+            dated_ahead: summary.dated_ahead,
             last_post_at: summary.last_post_at,
             name: topic.name,
             id: topic.id,

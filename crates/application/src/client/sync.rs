@@ -12,7 +12,7 @@ use kukuri_domain::{PeerId, TopicRef};
 use kukuri_protocol::safeguard::Safeguard;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
-use super::{Client, Running};
+use super::{Client, Running, apart};
 use crate::{
     Failure,
     engine::{Comparison, TopicHandle, members},
@@ -40,6 +40,12 @@ impl Client {
 }
 
 impl Running {
+    pub(super) async fn resend(&self, topic: &TopicRef) -> Result<u64, Failure> {
+        let topic = self.handle(topic).await?.plain_topic();
+        // A caller that goes away must not leave both an event and its copy.
+        apart(async move { Ok(topic.resend().await?) }).await
+    }
+
     pub(super) async fn sync(
         &self,
         topic: Option<&TopicRef>,
@@ -99,12 +105,14 @@ async fn sync_until(
             missing = files.count_missing(topic.keys().id).await?;
         }
     }
+    let dated_ahead = topic.count_dated_ahead().await?;
     Ok(SyncView {
+        dated_ahead,
         missing,
         topic: topic.name(),
         topic_id: topic.keys().id,
         met,
-        complete: outcomes.iter().all(|best| *best == Comparison::Equal),
+        complete: dated_ahead == 0 && outcomes.iter().all(|best| *best == Comparison::Equal),
         limits: topic.limits().await,
     })
 }

@@ -3,6 +3,7 @@
 mod community;
 mod in_step;
 mod late;
+mod resending;
 
 use std::time::Duration;
 

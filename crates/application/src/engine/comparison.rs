@@ -17,7 +17,9 @@ use super::{
     topic::{Command, Snapshot},
 };
 use crate::{
-    ports::{ReconcileError, StoreError, SyncAnswer, SyncRequest, sync_set::SKIP_CURRENT},
+    ports::{
+        ReconcileError, StoreError, SyncAnswer, SyncRequest, TopicSummary, sync_set::SKIP_CURRENT,
+    },
     views::{InStepView, OutOfStepView, Standing, TopicEvent},
 };
 
@@ -47,9 +49,10 @@ impl TopicHandle {
     pub(super) async fn compared_members(
         &self,
         snapshot: &Snapshot,
+        summary: &TopicSummary,
     ) -> Result<(Vec<InStepView>, Vec<OutOfStepView>), StoreError> {
         let cut = cut_after(self.ports.clock.now().unix);
-        // A device that is out is told nothing more.
+        // A device that is out is told nothing more, and no comparison covers what is dated ahead.
         let is_in = self.group().is_none_or(|it| it.standing() == Standing::In);
         // Our set from each member's horizon on.
         let mut ours = BTreeMap::new();
@@ -81,7 +84,7 @@ impl TopicHandle {
                 Validity::KeepsUp | Validity::IfUnchanged => true,
             };
             let last = agreement.last;
-            if holds && is_in {
+            if holds && is_in && summary.dated_ahead == 0 {
                 let since = agreement.since;
                 in_step.push(InStepView { peer, since, last });
             } else {

@@ -36,6 +36,7 @@ pub fn of_topic(
         .or(is_cut_off.then_some(Cause::NoNetwork))
         .or_else(|| standing(topic.standing?, topic.epoch, put_off_as))
         .or_else(|| own_clock(&topic.clock))
+        .or((topic.dated_ahead > 0).then_some(Cause::DatedAhead))
         .or_else(|| match explained.peers.is_empty() {
             true => absence(explained, network.relay),
             false => None,

@@ -163,7 +163,7 @@ pub struct TopicHandle {
     pub(super) listeners: Weak<Listeners>,
     pub(super) attention: Arc<Notify>,
     pub(super) last_own_at: Arc<AtomicU64>,
-    /// Held while entries are written.
+    /// Held while entries are written, or events are sent again.
     pub(super) entry_writing: Arc<tokio::sync::Mutex<()>>,
     pub(super) audience: Arc<Audience>,
     /// Who belongs to a private topic.
@@ -672,7 +672,7 @@ impl TopicHandle {
         if !Safeguard::CountLatePosts.is_on() {
             summary.unread -= summary.late;
         }
-        let (in_step, out_of_step) = self.compared_members(snapshot).await?;
+        let (in_step, out_of_step) = self.compared_members(snapshot, &summary).await?;
         Ok(TopicView {
             name: self.name(),
             id: self.keys.id,
@@ -691,6 +691,7 @@ impl TopicHandle {
             posts: summary.posts,
             unread: summary.unread,
             late: summary.late,
+            dated_ahead: summary.dated_ahead,
             last_post_at: summary.last_post_at,
             complete_since: summary.complete_since(),
             stored_bytes: summary.bytes,
@@ -739,7 +740,7 @@ impl TopicHandle {
     }
 
     /// The present, but later than this author's last post here ([`next_own_at`]).
-    fn next_own_time(&self) -> UnixMs {
+    pub(super) fn next_own_time(&self) -> UnixMs {
         let now = self.ports.clock.now().unix;
         let next = |last: u64| next_own_at(UnixMs(last), now);
         let last = self

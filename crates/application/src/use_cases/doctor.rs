@@ -96,8 +96,13 @@ impl Doctor {
         };
         run.check(CheckName::Node, attach).await?;
         let node = node.as_ref();
-        run.check(CheckName::Database, profile::database(&*self.probe))
-            .await?;
+        let mut dated_ahead = None;
+        let database = async {
+            let outcome;
+            (outcome, dated_ahead) = profile::database(&*self.probe).await;
+            outcome
+        };
+        run.check(CheckName::Database, database).await?;
         // The check of the database reports one that fails or hangs.
         if let Ok(Ok(Some(room))) = timeout(CHECK_MAX, self.probe.files()).await
             && let Some(outcome) = judge::files(&room)
@@ -109,6 +114,9 @@ impl Doctor {
         }
         run.check(CheckName::Keyring, profile::vault(&*self.probe))
             .await?;
+        if let Some(warning) = dated_ahead {
+            run.check(CheckName::Clock, async { warning }).await?;
+        }
         self.check_network(&mut run, node).await?;
         let web = async {
             match node {

@@ -124,6 +124,10 @@ pub struct SyncView {
     pub met: bool,
     /// Whether that member and this device hold the same events now.
     pub complete: bool,
+    /// Own events that are dated in the future, and that no member has. Absent if there are none.
+    #[serde(default, skip_serializing_if = "super::is_zero")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
+    pub dated_ahead: u64,
     /// The limits that the topic has reached; absent while it has reached none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]

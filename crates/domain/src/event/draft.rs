@@ -4,7 +4,7 @@
 //! topic ([`TopicTag`]) and the millisecond of its time; the tags of entries are in `entry_tags`.
 //! Must never read what it writes: that is `meaning`'s.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use nostr::{
     event::{Event, Kind, Signature, Tag, Tags, UnsignedEvent},
@@ -143,6 +143,29 @@ impl Draft {
         let kinds = kinds.iter().map(|kind| pair("k", &kind.to_string()));
         draft.tags.extend(kinds);
         draft
+    }
+
+    /// A copy of an own event with another time. Where it refers to an event that was copied too, it refers to
+    /// the id in `copies` instead.
+    pub fn copy_of(event: &SignedEvent, at: UnixMs, copies: &BTreeMap<EventId, EventId>) -> Self {
+        let mut tags = Vec::from_iter(event.tags().map(<[String]>::to_vec));
+        for tag in &mut tags {
+            match tag.as_mut_slice() {
+                [name, ms, ..] if name == MS_TAG => *ms = at.subsec_ms().to_string(),
+                [name, id, ..] if name == "e" || name == "q" => {
+                    if let Some(copy) = id.parse().ok().and_then(|id| copies.get(&id)) {
+                        *id = copy.to_string();
+                    }
+                }
+                _ => {}
+            }
+        }
+        Self {
+            kind: event.kind(),
+            tags,
+            content: event.content().to_owned(),
+            at,
+        }
     }
 
     /// What an author tells about themselves (kind 0, NIP-01). It is protected (NIP-70) in every topic: at

@@ -58,6 +58,7 @@ UPDATE own_events SET
 FROM events e WHERE e.id = own_events.id;
 
 CREATE INDEX own_events_unsent ON own_events (topic, created_at, ms, id) WHERE sent_to = 0;
+CREATE INDEX own_events_unconfirmed ON own_events (topic, created_at, ms, id) WHERE held_by = 0;
 "
 );
 

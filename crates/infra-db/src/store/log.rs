@@ -8,11 +8,11 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
-    wire::SetSummary,
+    limits::EVENT_FUTURE_MS_MAX, wire::SetSummary,
 };
 use kukuri_ports::{
-    COMPLETE_SHOWN_MAX, Commit, EventLog, Limits, Origin, PostState, Receipt, ReconcileError,
-    StoreError, StoredEvent,
+    COMPLETE_SHOWN_MAX, Commit, DATED_AHEAD_COUNTED_MAX, EventLog, Limits, Origin, PostState,
+    Receipt, ReconcileError, StoreError, StoredEvent,
     sync_set::{Step, SyncSet},
 };
 use rusqlite::{Connection, Row, params};
@@ -20,7 +20,9 @@ use tokio::sync::watch;
 
 use crate::{
     circles,
-    convert::{event_id, from_column, ids_column, number, place_of, stored_event},
+    convert::{
+        event_id, from_column, ids_column, number, place_of, signed_event, stored_event, to_column,
+    },
     database::Database,
     limits::sizes,
     sql,
@@ -109,6 +111,38 @@ pub(super) const UNSENT: &str = concat!(
     ORDER BY o.created_at, o.ms, o.id
     LIMIT ?2"
 );
+
+/// The own events in `e` that are dated ahead of the second `?2` and the millisecond `?3`, at most `?4`.
+macro_rules! dated_ahead {
+    () => {
+        "
+    FROM own_events o CROSS JOIN events e ON e.id = o.id
+    WHERE o.topic = ?1 AND o.held_by = 0 AND (o.created_at, o.ms) > (?2, ?3)
+        AND e.kind IN (1, 5, 7, 9, 1010)
+    ORDER BY o.created_at, o.ms, o.id
+    LIMIT ?4"
+    };
+}
+
+pub(super) const DATED_AHEAD: &str = concat!("SELECT e.*", dated_ahead!());
+
+const COUNT_DATED_AHEAD: &str = concat!("SELECT COUNT(*) FROM (SELECT 1", dated_ahead!(), ")");
+
+/// See `TopicSummary::dated_ahead`.
+pub(super) fn count_dated_ahead(
+    conn: &Connection,
+    topic: TopicId,
+    now: UnixMs,
+) -> rusqlite::Result<u64> {
+    let values = dated_ahead_values(topic, now, DATED_AHEAD_COUNTED_MAX);
+    let count = sql::first(conn, COUNT_DATED_AHEAD, values, |row| number(row, 0))?;
+    Ok(count.unwrap_or(0))
+}
+
+fn dated_ahead_values(topic: TopicId, now: UnixMs, limit: u32) -> ([u8; 32], i64, u16, u32) {
+    let latest = UnixMs(now.0.saturating_add(EVENT_FUTURE_MS_MAX));
+    (topic.0, to_column(latest.secs()), latest.subsec_ms(), limit)
+}
 
 pub(super) const OWN: &str = "
     SELECT o.id FROM json_each(?2) wanted
@@ -335,6 +369,23 @@ impl EventLog for Database {
         let now = self.now();
         self.read(move |conn| sql::rows(conn, UNSENT, params![topic.0, limit, now], stored_event))
             .await
+    }
+
+    async fn dated_ahead(
+        &self,
+        topic: TopicId,
+        now: UnixMs,
+        limit: u32,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        let values = dated_ahead_values(topic, now, limit);
+        self.read(move |conn| sql::rows(conn, DATED_AHEAD, values, signed_event))
+            .await
+    }
+
+    async fn withdraw(&self, topic: TopicId, events: Vec<SignedEvent>) -> Result<(), StoreError> {
+        self.write(Write::WithdrawEvents { topic, events })
+            .await
+            .map(drop)
     }
 
     async fn horizon(&self, topic: TopicId) -> Result<watch::Receiver<UnixMs>, StoreError> {

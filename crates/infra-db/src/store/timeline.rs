@@ -12,8 +12,9 @@ use kukuri_ports::{
 };
 use rusqlite::{Connection, Row, params};
 
+use super::log::count_dated_ahead;
 use crate::{
-    convert::{author_id, event_order, number},
+    convert::{author_id, event_order, from_column, number},
     database::Database,
     edits,
     expiry::{self, is_there},
@@ -266,6 +267,7 @@ fn summary(conn: &Connection, view: View) -> rusqlite::Result<TopicSummary> {
     let (after_mark, late) = view.count_unread(conn)?;
     summary.unread = after_mark + late;
     summary.late = late;
+    summary.dated_ahead = count_dated_ahead(conn, view.topic, UnixMs(from_column(view.now)?))?;
     Ok(summary)
 }
 

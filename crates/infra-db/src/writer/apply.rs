@@ -93,6 +93,12 @@ pub(super) fn all(
                 inserted.totals.extend(withdrawn.total);
                 Written::Withdrawn(withdrawn.events)
             }
+            Write::WithdrawEvents { topic, events } => {
+                inserted
+                    .changes
+                    .extend(withdrawal::remove(conn, *topic, events)?);
+                Written::Done
+            }
             Write::Group {
                 topic,
                 group,

@@ -5,10 +5,7 @@
 use kukuri_domain::{TopicId, VerifiedEvent};
 use rusqlite::{Connection, params};
 
-use super::{
-    membership::{self, Change},
-    removal, withdrawal,
-};
+use super::{membership::Change, withdrawal};
 use crate::{convert::ids_column, sql};
 
 const COPY_OWN: &str = "
@@ -35,19 +32,11 @@ pub(super) fn finish(
     for statement in [COPY_OWN, COPY_RECEIPTS] {
         sql::execute(conn, statement, params![from.0, to.0, ids])?;
     }
-    let (mut changes, mut moved) = (Vec::new(), Vec::new());
     if !is_move {
-        return Ok(changes);
+        return Ok(Vec::new());
     }
-    for event in events {
-        // The ceiling may have removed it since it was read.
-        if membership::stored(conn, from, event.order())?.is_some() {
-            let event = event.clone().into_signed();
-            withdrawal::take_out(conn, from, &event, &mut changes)?;
-            moved.push(event);
-        }
-    }
-    removal::remove(conn, from, &moved)?;
+    let moved = Vec::from_iter(events.iter().cloned().map(VerifiedEvent::into_signed));
+    let changes = withdrawal::remove(conn, from, &moved)?;
     sql::execute(conn, RESET_HORIZON, [from.0])?;
     Ok(changes)
 }

@@ -94,6 +94,25 @@ pub(super) fn withdraw(
     Ok(withdrawn)
 }
 
+/// Removes those of these events that the topic holds. Returns how its set changed.
+pub(super) fn remove(
+    conn: &Connection,
+    topic: TopicId,
+    events: &[SignedEvent],
+) -> rusqlite::Result<Vec<Change>> {
+    let mut changes = Vec::new();
+    let mut held = Vec::new();
+    for event in events {
+        // The ceiling may have removed it since it was read.
+        if membership::stored(conn, topic, event.order())?.is_some() {
+            take_out(conn, topic, event, &mut changes)?;
+            held.push(event.clone());
+        }
+    }
+    removal::remove(conn, topic, &held)?;
+    Ok(changes)
+}
+
 /// Takes an event out of the sync set and, if it writes to an entry, out of the writes to its key. Its
 /// rows stay. Returns whether it counted.
 pub(super) fn take_out(

@@ -25,6 +25,7 @@ pub(crate) const AS_IN_SCHEMA_14: &str = "
     DROP TABLE late_totals;
     DROP TABLE readings;
     DROP INDEX topic_events_ending;
+    DROP INDEX own_events_unconfirmed;
     DROP INDEX own_events_unsent;
     ALTER TABLE own_events DROP COLUMN created_at;
     ALTER TABLE own_events DROP COLUMN ms;

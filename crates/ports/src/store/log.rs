@@ -182,6 +182,24 @@ pub trait EventLog: Send + Sync {
     /// [`StoreError`].
     async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError>;
 
+    /// Up to `limit` own posts, edits, reactions and deletions that are [dated ahead](UnixMs::is_ahead_of) of
+    /// `now` and have no receipt, oldest first. Members refuse them until their time has come.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn dated_ahead(
+        &self,
+        topic: TopicId,
+        now: UnixMs,
+        limit: u32,
+    ) -> Result<Vec<SignedEvent>, StoreError>;
+
+    /// Removes events that [`dated_ahead`](Self::dated_ahead) has returned, as if they had never been written.
+    ///
+    /// # Errors
+    /// [`StoreError`]; then nothing has changed.
+    async fn withdraw(&self, topic: TopicId, events: Vec<SignedEvent>) -> Result<(), StoreError>;
+
     /// The topic's horizon, as a channel that reports each change.
     ///
     /// # Errors

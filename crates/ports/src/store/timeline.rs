@@ -311,6 +311,9 @@ pub const REPLIES_COUNTED_MAX: u32 = 1_000;
 /// The most reactions that are counted for one post.
 pub const REACTIONS_COUNTED_MAX: u32 = 2_000;
 
+/// The most own events that are counted as dated ahead. Under a clock that is behind, all of them may seem so.
+pub const DATED_AHEAD_COUNTED_MAX: u32 = 1_000;
+
 /// The most edits that are deleted together with their post.
 pub const EDITS_DELETED_MAX: u32 = 500;
 
@@ -423,6 +426,8 @@ pub struct TopicSummary {
     pub unread: u64,
     /// The part of `unread` that is [late](super::PreferenceStore).
     pub late: u64,
+    /// Own events that are [dated ahead](super::EventLog::dated_ahead), up to [`DATED_AHEAD_COUNTED_MAX`].
+    pub dated_ahead: u64,
     /// Time of the newest post that is not muted, as its author signed it.
     pub last_post_at: Option<UnixMs>,
     /// Approximate size of the events and their indexes.

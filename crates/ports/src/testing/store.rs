@@ -24,7 +24,7 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, FileId, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
-    event::{is_post, membership::Member},
+    event::{EDIT_KIND, is_post, membership::Member},
 };
 use tokio::sync::watch;
 
@@ -199,6 +199,18 @@ impl Topic {
             arrived: self.arrived,
             shut_out: self.shut_out.clone(),
         }
+    }
+
+    /// See [`crate::EventLog::dated_ahead`].
+    fn dated_ahead(&self, now: UnixMs, limit: u32) -> impl Iterator<Item = &SignedEvent> {
+        let rows = self.rows.values().rev();
+        let ahead = Vec::from_iter(rows.take_while(|row| row.event.order().at().is_ahead_of(now)));
+        let is_meant = |row: &&Row| {
+            let is_unheld = row.own.as_ref().is_some_and(|own| own.holders.is_empty());
+            is_unheld && [1, 5, 7, 9, EDIT_KIND].contains(&row.event.kind())
+        };
+        let rows = ahead.into_iter().rev().filter(is_meant);
+        rows.map(|row| &row.event).take(limit as usize)
     }
 
     fn own_mut(&mut self, id: &EventId) -> Option<&mut Own> {

@@ -157,6 +157,7 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
         let name = column(&topic.name, topic.id);
         lines.push(format!("#{name}: {}", kept(topic)));
         lines.extend(stalled(topic, now).map(|stalled| format!("#{name}: {stalled}")));
+        lines.extend(dated_ahead(topic.dated_ahead).map(|line| format!("#{name}: {line}")));
         let limits = super::limits::of_topic(topic).into_iter();
         lines.extend(limits.map(|line| format!("#{name}: {line}")));
         let members = compared_members(topic, peers, now).into_iter();
@@ -183,6 +184,7 @@ pub fn status(status: &StatusView, topic: &TopicView, peers: &[PeerView], now: U
     lines.extend(stalled(topic, now));
     lines.extend(super::limits::of_topic(topic));
     lines.extend(clock(&topic.clock));
+    lines.extend(dated_ahead(topic.dated_ahead));
     lines.push(say!(
         "you are {npub}, keys in {store}, up {time}",
         "あなたは {npub}、鍵の場所: {store}、稼働 {time}",
@@ -486,6 +488,17 @@ pub(super) fn not_kept(topic: &TopicView) -> Option<String> {
             date = date,
             most = most
         ),
+    })
+}
+
+/// The warning of own posts that are dated in the future; `None` without any.
+pub(super) fn dated_ahead(count: u64) -> Option<String> {
+    (count > 0).then(|| {
+        say!(
+            "dated in the future, so no member gets them: {posts} of yours. If this machine's clock is right now, send them again: kukuri sync --resend",
+            "あなたの{posts}は日付が未来になっていて、メンバーに届きません。この端末の時計が今は合っているなら、送り直してください: kukuri sync --resend",
+            posts = counted::posts(count)
+        )
     })
 }
 

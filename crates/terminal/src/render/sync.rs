@@ -31,6 +31,7 @@ pub fn synced(view: &SyncView) -> String {
             topic = topic
         ),
     }];
+    lines.extend(super::standing::dated_ahead(view.dated_ahead));
     if missing.files_only_here > 0 {
         lines.push(say!(
             "files of yours that no other device has: {n}",

@@ -430,6 +430,7 @@ pub(crate) fn topic() -> TopicView {
         state: Some(ConnectionState::Joined),
         unread: 0,
         late: 0,
+        dated_ahead: 0,
         last_post_at: None,
         complete_since: None,
         stored_bytes: 1_234_567,

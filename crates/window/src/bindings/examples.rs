@@ -400,6 +400,7 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         posts: 1,
         unread: 1,
         late: is_known.into(),
+        dated_ahead: is_known.into(),
         last_post_at: is_known.then_some(AT),
         complete_since: is_known.then_some(AT),
         stored_bytes: 1,

@@ -218,6 +218,7 @@ async fn usage(database: &Database) -> Result<Vec<TopicUsage>, StoreError> {
             name: topic.name,
             bytes: summary.bytes,
             bytes_max: summary.bytes_max,
+            dated_ahead: summary.dated_ahead,
         });
     }
     Ok(topics)

@@ -219,6 +219,10 @@ impl Cause {
                 "this machine's clock is wrong, and posts appear out of order",
                 "この端末の時計がずれていて、投稿の順序が乱れます"
             ),
+            Cause::DatedAhead => words!(
+                "some of your posts are dated in the future, and members refuse them",
+                "あなたの投稿の一部は日付が未来になっていて、メンバーに拒否されます"
+            ),
             Cause::TimeLimit => words!(
                 "the DHT does not answer within its time limit",
                 "DHT が制限時間内に応答しません"
@@ -348,6 +352,10 @@ impl Cause {
             Cause::WrongInterface => words!(
                 "leave out network.bind to listen on every interface, or set it to an address of the right one",
                 "network.bind を外してすべてのインターフェースで待ち受けるか、正しいもののアドレスを設定してください"
+            ),
+            Cause::DatedAhead => words!(
+                "if this machine's clock is right now, send them again",
+                "この端末の時計が今は合っているなら、送り直してください"
             ),
             Cause::ClockAhead | Cause::ClockBehind | Cause::ClockOff => words!(
                 "set the clock, best by switching on network time",
@@ -505,6 +513,7 @@ impl Cause {
             Cause::Keys => run("kukuri status"),
             Cause::DatabaseDamaged | Cause::Database => run("kukuri rescue"),
             Cause::Node => run("kukuri up"),
+            Cause::DatedAhead => run("kukuri sync --resend"),
             Cause::WebApp => run("kukuri web site DIR"),
             Cause::LostDevice => run("kukuri device list"),
             Cause::Removed

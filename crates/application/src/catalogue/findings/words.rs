@@ -150,6 +150,10 @@ impl Finding {
                 "no member has told its time yet, and the system follows no time server",
                 "まだ誰からも時刻を聞いておらず、システムも時刻サーバーに合わせていません"
             ),
+            Finding::DatedAhead { posts } => words!(
+                "your posts that are dated in the future, and that no member has: {posts}",
+                "日付が未来になっていて、どのメンバーにも届いていないあなたの投稿: {posts} 件"
+            ),
             Finding::ClockSynchronised => words!(
                 "the system follows a time server",
                 "システムが時刻サーバーに合わせています"

@@ -32,6 +32,7 @@ pub(crate) fn alone() -> ExplainView {
         posts: 0,
         unread: 0,
         late: 0,
+        dated_ahead: 0,
         last_post_at: None,
         complete_since: None,
         stored_bytes: 0,

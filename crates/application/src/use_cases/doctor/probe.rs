@@ -215,6 +215,8 @@ pub struct TopicUsage {
     pub bytes: u64,
     /// Its ceiling, if it has one.
     pub bytes_max: Option<u64>,
+    /// Own events that are dated ahead.
+    pub dated_ahead: u64,
 }
 
 /// The room that files take and have.

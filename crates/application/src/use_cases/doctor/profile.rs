@@ -77,12 +77,15 @@ async fn running(client: Arc<dyn NodeReports>) -> (Outcome, Option<Node>) {
     (outcome, Some(node))
 }
 
-pub(super) async fn database(probe: &dyn Probe) -> Outcome {
+/// Also returns a warning if own posts in it are dated ahead.
+pub(super) async fn database(probe: &dyn Probe) -> (Outcome, Option<Outcome>) {
+    let mut posts = 0;
     let checked = async {
         probe.room().await?;
         let Some(file) = probe.database().await? else {
             return Ok(Outcome::skipped(Finding::NoDatabase));
         };
+        posts = file.topics.iter().map(|topic| topic.dated_ahead).sum();
         let size = size_text(file.bytes);
         let Ok(integrity) = timeout(INTEGRITY_MAX, probe.integrity()).await else {
             let secs = INTEGRITY_MAX.as_secs();
@@ -92,7 +95,9 @@ pub(super) async fn database(probe: &dyn Probe) -> Outcome {
         integrity.map(|()| Outcome::ok(Finding::DatabaseSound { size, largest }))
     };
     let checked = checked.await;
-    checked.unwrap_or_else(|failure| judge::failed(failure, Cause::Database))
+    let outcome = checked.unwrap_or_else(|failure| judge::failed(failure, Cause::Database));
+    let warning = || Outcome::warn(Finding::DatedAhead { posts }).with_cause(Cause::DatedAhead);
+    (outcome, (posts > 0).then(warning))
 }
 
 /// The first of the largest topics, if it has a ceiling.

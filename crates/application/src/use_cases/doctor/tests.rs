@@ -47,6 +47,7 @@ fn setup() -> Setup {
 /// A machine on which everything works, until `fault` breaks something.
 fn machine(fault: impl FnOnce(&mut FakeProbe)) -> Arc<FakeProbe> {
     let topic = |name: &str, bytes| TopicUsage {
+        dated_ahead: 0,
         name: name.parse().expect("a name"),
         bytes,
         bytes_max: Some(1 << 30),

@@ -240,6 +240,20 @@ impl EventLog for MemoryStore {
         })
     }
 
+    async fn dated_ahead(
+        &self,
+        topic: TopicId,
+        now: UnixMs,
+        limit: u32,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        self.read(topic, |t| t.dated_ahead(now, limit).cloned().collect())
+    }
+
+    async fn withdraw(&self, topic: TopicId, events: Vec<SignedEvent>) -> Result<(), StoreError> {
+        let orders = Vec::from_iter(events.iter().map(SignedEvent::order));
+        self.write(topic, |t| t.remove(&orders))
+    }
+
     async fn horizon(&self, topic: TopicId) -> Result<watch::Receiver<UnixMs>, StoreError> {
         let mut state = self.state();
         match state.is_closed {

@@ -15,9 +15,9 @@ use kukuri_domain::{
 
 use super::{MemoryStore, Row, State, Topic};
 use crate::{
-    DELETED_SHOWN_MS, Edited, InboxItem, InboxReason, LastReply, Page, REACTORS_NAMED_MAX,
-    ReactionCount, ReplySummary, SearchHit, StoreError, StoredPost, StoredProfile, Timeline,
-    TopicSummary, Writer,
+    DATED_AHEAD_COUNTED_MAX, DELETED_SHOWN_MS, Edited, InboxItem, InboxReason, LastReply, Page,
+    REACTORS_NAMED_MAX, ReactionCount, ReplySummary, SearchHit, StoreError, StoredPost,
+    StoredProfile, Timeline, TopicSummary, Writer,
 };
 
 #[async_trait]
@@ -362,6 +362,7 @@ impl State {
             events: t.rows.len() as u64,
             posts: t.rows.values().filter(|r| r.is_post_at(t.now)).count() as u64,
             unread: unread.len() as u64,
+            dated_ahead: t.dated_ahead(self.now, DATED_AHEAD_COUNTED_MAX).count() as u64,
             late: unread.iter().filter(|row| t.is_late(row)).count() as u64,
             last_post_at: self.shown(topic).next().map(|row| row.event.order().at()),
             horizon: t.horizon(),

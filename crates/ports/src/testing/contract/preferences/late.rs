@@ -197,6 +197,16 @@ async fn a_mark_on_an_own_post_that_is_dated_ahead_moves_back(store: &impl Event
     read(store, &ahead, None).await;
     arrive(store, &[&post(1, "late", 0), &post(1, "next", 2)]).await;
     assert_eq!(counts(store).await, (2, 1));
+
+    assert_eq!(summary(store, READER).await.dated_ahead, 1);
+    let named = store
+        .dated_ahead(TOPIC, BASE, 9)
+        .await
+        .expect("dated_ahead");
+    assert_eq!(named, [ahead.into_signed()]);
+    store.withdraw(TOPIC, named).await.expect("withdraw");
+    let after = summary(store, READER).await;
+    assert_eq!((after.posts, after.unread, after.dated_ahead), (3, 2, 0));
 }
 
 /// Today's clock may be the one that is wrong.

@@ -1,0 +1,101 @@
+//! Sending own events again that were written while the clock was ahead.
+//!
+//! Members refuse them until their time has come. Must never do so unasked, nor remove an event before its copy is
+//! stored: it may be today's clock that is behind.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    EventId, SignedEvent,
+    event::{Draft, Meaning},
+};
+
+use super::{PostError, TopicClosed, TopicHandle, topic::Command};
+use crate::{
+    ports::{DATED_AHEAD_COUNTED_MAX, StoreError},
+    views::TopicEvent,
+};
+
+impl TopicHandle {
+    /// How many own events [`resend`](Self::resend) would replace.
+    pub(crate) async fn count_dated_ahead(&self) -> Result<u64, StoreError> {
+        let summary = self
+            .ports
+            .store
+            .summary(self.keys.id, self.ports.identity.author());
+        Ok(summary.await?.dated_ahead)
+    }
+
+    /// Replaces the own posts, edits, reactions and deletions that are dated ahead by copies with today's time.
+    /// Returns the number of copies. What was deleted meanwhile gets none.
+    pub(crate) async fn resend(&self) -> Result<u64, PostError> {
+        let _one_at_a_time = self.entry_writing.lock().await;
+        let now = self.ports.clock.now().unix;
+        // The members may know that this clock is behind.
+        let present = self.clock_view(&self.snapshot(false).await?).present(now);
+        let mut copies = BTreeMap::new();
+        loop {
+            let store = &self.ports.store;
+            let events = store.dated_ahead(self.keys.id, present.max(now), DATED_AHEAD_COUNTED_MAX);
+            let events = events.await?;
+            if events.is_empty() {
+                return Ok(copies.len() as u64);
+            }
+            let mut replaced = Vec::new();
+            let copied = self
+                .publish_copies(events, &mut copies, &mut replaced)
+                .await;
+            self.withdraw(replaced).await?;
+            copied?;
+        }
+    }
+
+    /// Adds the id of each copy to `copies`, and each event that may go to `replaced`, also if a later one fails.
+    async fn publish_copies(
+        &self,
+        events: Vec<SignedEvent>,
+        copies: &mut BTreeMap<EventId, EventId>,
+        replaced: &mut Vec<SignedEvent>,
+    ) -> Result<(), PostError> {
+        let unwanted = never_to_be_seen(&events);
+        for event in events {
+            if !unwanted.contains(&event.id()) {
+                let copy = Draft::copy_of(&event, self.next_own_time(), copies);
+                copies.insert(event.id(), self.publish(copy).await?.id);
+            }
+            replaced.push(event);
+        }
+        Ok(())
+    }
+
+    async fn withdraw(&self, events: Vec<SignedEvent>) -> Result<(), PostError> {
+        let ids = Vec::from_iter(events.iter().map(SignedEvent::id));
+        for half in self.circle_topic().into_iter().chain([self.plain_topic()]) {
+            self.ports
+                .store
+                .withdraw(half.keys.id, events.clone())
+                .await?;
+            let told = half.commands.send(Command::Withdrawn(ids.clone())).await;
+            told.map_err(|_| TopicClosed)?;
+        }
+        for id in ids {
+            self.announce(TopicEvent::PostChanged { id });
+        }
+        Ok(())
+    }
+}
+
+/// Those of these events that another one of them deletes, and the deletions that name nothing else.
+fn never_to_be_seen(events: &[SignedEvent]) -> BTreeSet<EventId> {
+    let ids = BTreeSet::from_iter(events.iter().map(SignedEvent::id));
+    let mut unwanted = BTreeSet::new();
+    for event in events {
+        if let Meaning::Deletion { targets } = event.meaning() {
+            if targets.iter().all(|target| ids.contains(target)) {
+                unwanted.insert(event.id());
+            }
+            unwanted.extend(targets);
+        }
+    }
+    unwanted
+}
