@@ -2039,6 +2039,14 @@ export type OtherCopyView = {
   seen_at: string;
 };
 
+/** A member who is not known to hold the same set now. */
+export type OutOfStepView = {
+  /** Its endpoint. */
+  peer: PeerId;
+  /** When it was last found to hold the same set. */
+  last: string;
+};
+
 /** What became of a write. */
 export type Outcome = "won" | "lost" | "deleted";
 
@@ -3162,8 +3170,12 @@ export type TopicView = {
   neighbours: number;
   /** Stored posts. */
   posts: number;
-  /** Posts of others since the topic was last read. */
+  /** Posts of others that are neither read nor deleted, with the late ones. */
   unread: number;
+  /** How many of `unread` lie at or before the read mark; absent while there are none. */
+  late?: number;
+  /** Own events that are dated in the future and that no member has; absent while there are none. */
+  dated_ahead?: number;
   /** When the newest post was written, by its author's clock. */
   last_post_at: string | null;
   /** What was written before is not kept here, for lack of room; `None` while everything is. */
@@ -3185,6 +3197,8 @@ export type TopicView = {
   complete_with: number | null;
   /** Which, by id. */
   in_step: Array<InStepView>;
+  /** Members who were compared earlier, and are not known to hold the same set now. */
+  out_of_step?: Array<OutOfStepView>;
   /** Why nothing that others hold is stored at the moment; `None` while it is. */
   stalled: StalledView | null;
   /** The limits that a public topic has reached; absent while it has reached none. */
@@ -3527,8 +3541,11 @@ export type Requests = {
   "link.preview": { args: { link: string }; result: LinkPreview };
   /** Looks for members of every topic at once, as after a change of the network. */
   "look_again": { args: Record<string, never>; result: null };
-  /** Notes that a topic was read up to and including this post. */
-  "mark_read": { args: { topic: TopicRef; up_to: EventId }; result: null };
+  /**
+   * Notes that a topic was read up to and including this post. Clears the late posts among `seen`, or
+   * without it all up to this post.
+   */
+  "mark_read": { args: { topic: TopicRef; up_to: EventId; seen?: Array<EventId> | null }; result: null };
   /**
    * Shows nothing of this author any more, here and in no other place. Returns whether they
    * were not muted before.
@@ -3570,6 +3587,8 @@ export type Requests = {
    * `PAGE_POSTS_MAX`.
    */
   "posts": { args: { topic: TopicRef; ids: Array<EventId> }; result: Array<PostView> };
+  /** The unread posts that arrived behind the read mark, oldest first. */
+  "posts.late": { args: { topic: TopicRef; limit: number }; result: Array<PostView> };
   /** Who is online and who is typing in the private topics. */
   "presence": { args: Record<string, never>; result: PresenceView };
   /** What an author told about themselves; without a name where nothing is known. */
@@ -3599,6 +3618,8 @@ export type Requests = {
   "request.list": { args: Record<string, never>; result: Array<RequestView> };
   /** The requests and personal invites from this device that have no receipt. */
   "request.sent": { args: Record<string, never>; result: Array<SentRequestView> };
+  /** Replaces the own events that are dated ahead with copies dated now. Returns how many. */
+  "resend": { args: { topic: TopicRef }; result: number };
   /** Posts that match, newest first. A post is found from the moment on at which it is stored. */
   "search": { args: FindQuery; result: Array<FoundView> };
   /**
@@ -3807,6 +3828,7 @@ export const METHODS: readonly string[] = [
   "pin.set",
   "post",
   "posts",
+  "posts.late",
   "presence",
   "profile",
   "quote",
@@ -3820,6 +3842,7 @@ export const METHODS: readonly string[] = [
   "request.decline",
   "request.list",
   "request.sent",
+  "resend",
   "search",
   "set_profile",
   "status",
@@ -3953,6 +3976,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "pin.set",
   "post",
   "posts",
+  "posts.late",
   "presence",
   "profile",
   "quote",
@@ -3966,6 +3990,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "request.decline",
   "request.list",
   "request.sent",
+  "resend",
   "search",
   "set_profile",
   "status",
