@@ -258,8 +258,18 @@ export const setPhoto = (topic: TopicId | null, n: number, crop: Crop) =>
 export const removePhoto = (topic: TopicId | null) =>
   call("photo.remove", { topic: refOrAll(topic) });
 export const isNewTopic = (topic: TopicId) => call("topic.is_new", { topic: ref(topic) });
-export const markRead = (topic: TopicId, up_to: string) =>
+/** Of the late posts, it clears only those in `seen`. A node of an earlier release ignores `seen`. */
+export const markRead = (topic: TopicId, up_to: string, seen: string[] = []) =>
+  call("mark_read", { topic: ref(topic), up_to, seen });
+/** It also clears every late post up to this one. */
+export const markAllRead = (topic: TopicId, up_to: string) =>
   call("mark_read", { topic: ref(topic), up_to });
+/** The most late posts that the node returns at once. */
+const LATE_MAX = 1000;
+/** Only for a topic that has `late`: a node of an earlier release does not know the request. */
+export const latePosts = (topic: TopicId) =>
+  call("posts.late", { topic: ref(topic), limit: LATE_MAX });
+export const resend = (topic: TopicId) => call("resend", { topic: ref(topic) });
 export const mute = (author: string) => call("mute", { author });
 export const unmute = (author: string) => call("unmute", { author });
 export const muted = () => call("muted", {});

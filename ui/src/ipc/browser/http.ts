@@ -27,7 +27,7 @@ const REPEAT_AFTER_MS = [100, 700];
 
 /** The methods that change nothing if they come twice. All others get an id. */
 const IDEMPOTENT =
-  /^(?:read|posts|thread|receipts|search|inbox|status|session|peers|presence|explain|person|profile|muted|typing|active|mark_read|init_p2p|notifies|find_secret|check_cause|draft\.\w+|file\.look|topic\.(?:is_new|members|log|heard|unheard|key_requests|left|invites|preferences)|\w+\.(?:list|get))$/;
+  /^(?:read|posts|posts\.late|thread|receipts|search|inbox|status|session|peers|presence|explain|person|profile|muted|typing|active|mark_read|init_p2p|notifies|find_secret|check_cause|draft\.\w+|file\.look|topic\.(?:is_new|members|log|heard|unheard|key_requests|left|invites|preferences)|\w+\.(?:list|get))$/;
 
 function parsed(text: string): { result?: unknown; error?: AppError; session_ended?: boolean } {
   try {

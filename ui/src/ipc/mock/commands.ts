@@ -308,6 +308,8 @@ export function answersOf(world: World): Answers {
       writesTo(world, readable(name), key).slice(0, limit),
     "kv.write": ({ topic: name, writes }) => writes.map((one) => write(world, joined(name), one)),
     "topic.is_new": () => false,
+    "posts.late": () => [],
+    resend: () => 0,
     mark_read: ({ topic: name, up_to }) => {
       const posts = world.posts.get(name) ?? [];
       const unread = posts.length - 1 - posts.findLastIndex((post) => post.event.id === up_to);
