@@ -75,7 +75,7 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
         <Clock clock={isHere ? explain.topic.clock : topic.clock} />
         <LimitNotice topic={topic} />
         {isHere ? <CauseNotice explain={explain} /> : null}
-        {isHere ? <DeviceList topic={topic.id} peers={explain.peers} /> : null}
+        {isHere ? <DeviceList topic={explain.topic} peers={explain.peers} /> : null}
         {axis === null || !isHere ? null : (
           <Lanes axis={axis} isAlone={isAlone} explain={explain} />
         )}

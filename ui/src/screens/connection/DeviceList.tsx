@@ -6,9 +6,9 @@ import { Avatar } from "../../components/Avatar";
 import { Name } from "../../components/Name";
 import { Path } from "../../components/signs/Path";
 import { shortId } from "../../domain/names";
-import { clock, duration, moment } from "../../domain/time";
+import { clock, duration, moment, shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
-import type { AuthorView, DeviceView, PeerView } from "../../ipc/bindings";
+import type { AuthorView, DeviceView, PeerView, TopicView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { useConnection } from "../../stores/connection";
 import { usePresence } from "../../stores/presence";
@@ -17,10 +17,10 @@ import { useRosterOf } from "../../stores/roster";
 /** A neighbour that the log does not name has no `device`, and an absent member no `peer`. */
 type Row = { id: string; author: AuthorView | null; device?: DeviceView; peer?: PeerView };
 
-export function DeviceList({ topic, peers }: { topic: string; peers: readonly PeerView[] }) {
+export function DeviceList({ topic, peers }: { topic: TopicView; peers: readonly PeerView[] }) {
   const t = useText();
   const heading = useId();
-  const members = useRosterOf(topic)?.members ?? [];
+  const members = useRosterOf(topic.id)?.members ?? [];
   const listed = members.flatMap(({ author, devices }) =>
     devices.map((device): Row => {
       const id = device.peer_id;
@@ -40,7 +40,11 @@ export function DeviceList({ topic, peers }: { topic: string; peers: readonly Pe
       <h3 id={heading}>{t.connectionView.devices}</h3>
       <ul>
         {rows.map((row) => (
-          <DeviceRow key={`${row.author?.pubkey ?? ""} ${row.id}`} {...row} />
+          <DeviceRow
+            key={`${row.author?.pubkey ?? ""} ${row.id}`}
+            {...row}
+            lastInStep={topic.out_of_step?.find(({ peer }) => peer === row.id)?.last}
+          />
         ))}
       </ul>
       {peers.some((peer) => peer.path === "relay") ? (
@@ -50,7 +54,10 @@ export function DeviceList({ topic, peers }: { topic: string; peers: readonly Pe
   );
 }
 
-function DeviceRow({ id, author, device, peer }: Row) {
+/** `lastInStep` is set for a device that is no longer known to have the same posts. */
+type DeviceRowProps = Row & { lastInStep: string | undefined };
+
+function DeviceRow({ id, author, device, peer, lastInStep }: DeviceRowProps) {
   const t = useText();
   const language = useLanguage();
   const isThis = useApp(({ state }) => state.stage === "ready" && state.status.peer_id === id);
@@ -80,6 +87,14 @@ function DeviceRow({ id, author, device, peer }: Row) {
           <span className="key">{shortId(id)}</span>
         </p>
         <p className="route-note">{state()}</p>
+        {lastInStep === undefined ? null : (
+          <p className="route-note">
+            {t.connectionView.lastInStep(
+              shortDay(Date.parse(lastInStep), now, language),
+              clock(Date.parse(lastInStep), language),
+            )}
+          </p>
+        )}
         {isAway && seen !== null && device?.secret_since === null ? (
           <p className="route-note">{t.private.getsKey}</p>
         ) : null}
