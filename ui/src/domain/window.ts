@@ -2,6 +2,7 @@
 // never grows beyond its bound; what is cut off at either end is read again when it is wanted.
 import type { AuthorView, PostState, PostView } from "../ipc/bindings";
 import { compared } from "./post";
+import { newestOf } from "./unread";
 
 /** Posts kept in memory for one topic, at most. */
 export const WINDOW_MAX = 2000;
@@ -60,15 +61,18 @@ export type Arrived = { window: Window; newBelow: number };
 
 /**
  * Posts came in. While the reader follows the newest, the oldest give way; while he reads further
- * up, nothing moves: what does not fit is left below. `newBelow` counts those after the last post.
+ * up, nothing moves: what does not fit is left below. `newBelow` counts those after the last post
+ * that is not dated ahead.
  */
 export function withArrived(
   window: Window,
   arrived: readonly PostView[],
   isFollowing: boolean,
+  now = Date.now(),
 ): Arrived {
   const first = window.posts[0];
   const last = window.posts.at(-1);
+  const newest = newestOf(window.posts, now);
   const known = new Set(window.posts.map((post) => post.event.id));
   const fresh: PostView[] = [];
   let newBelow = 0;
@@ -77,7 +81,7 @@ export function withArrived(
     const isOlder = first !== undefined && compared(post, first) < 0;
     if (isOlder && window.hasOlder) continue;
     const isNewer = last === undefined || compared(post, last) > 0;
-    if (isNewer) newBelow += 1;
+    if (newest === undefined || compared(post, newest) > 0) newBelow += 1;
     if (isNewer && !reachesNewest(window)) continue;
     known.add(post.event.id);
     fresh.push(post);
@@ -106,6 +110,12 @@ export function withCopies<H extends Holder>(held: H, copies: readonly PostView[
   const byId = new Map(copies.map((post) => [post.event.id, post]));
   if (!held.posts.some((post) => byId.has(post.event.id))) return held;
   return { ...held, posts: held.posts.map((post) => byId.get(post.event.id) ?? post) };
+}
+
+/** Removes posts that the node no longer has. */
+export function without<H extends Holder>(held: H, gone: ReadonlySet<string>): H {
+  const posts = held.posts.filter((post) => !gone.has(post.event.id));
+  return posts.length === held.posts.length ? held : { ...held, posts };
 }
 
 /** Newer states of own posts that are held. */

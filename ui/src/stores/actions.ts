@@ -1,5 +1,7 @@
 // What a reader does that concerns several stores: react, mute, close a topic. Owns nothing.
 import { isolated, nameOf } from "../domain/names";
+import { newestOf } from "../domain/unread";
+import { PAGE } from "../domain/window";
 import * as ipc from "../ipc";
 import type { AuthorView } from "../ipc/bindings";
 import { ownAuthor, useApp } from "./app";
@@ -24,6 +26,28 @@ export const react = (topic: string, id: string, content: string) =>
     (t) => t.notReacted,
     async () => {
       showCopies(topic, [await ipc.react(topic, id, content)]);
+    },
+  );
+
+/** Marks every post of a topic as read, also the late ones. */
+export const markTopicRead = (topic: string) =>
+  attempt(
+    (t) => t.reading.notMarked,
+    async () => {
+      const query = { topic, limit: PAGE, before: null, author: null, roots: false };
+      const newest = newestOf((await ipc.readPosts(query)).posts.toReversed(), Date.now());
+      if (newest !== undefined) await ipc.markAllRead(topic, newest.event.id);
+      useTopics.getState().refresh();
+    },
+  );
+
+/** Replaces the user's posts that are dated ahead with copies dated now. */
+export const resend = (topic: string) =>
+  attempt(
+    (t) => t.reading.notResent,
+    async () => {
+      await ipc.resend(topic);
+      useTopics.getState().refresh();
     },
   );
 

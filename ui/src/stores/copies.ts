@@ -9,3 +9,10 @@ export function showCopies(topic: string, posts: readonly PostView[]): void {
   useThread.getState().copies(topic, posts);
   useHome.getState().copies(topic, posts);
 }
+
+/** Takes posts off the screen that the node no longer has, such as those that were sent again. */
+export function dropPosts(topic: string, gone: ReadonlySet<string>): void {
+  useTimeline.getState().drop(topic, gone);
+  useThread.getState().drop(topic, gone);
+  useHome.getState().drop(topic, gone);
+}

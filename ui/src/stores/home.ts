@@ -3,7 +3,7 @@
 // would bury the others.
 import { create } from "zustand";
 import { compared, writtenAt } from "../domain/post";
-import { withCopies, withNames, withStates } from "../domain/window";
+import { withCopies, withNames, without, withStates } from "../domain/window";
 import * as ipc from "../ipc";
 import type { AppError, PostView, TopicView } from "../ipc/bindings";
 import type { TopicNews } from "./news-parts";
@@ -40,6 +40,7 @@ type HomeStore = {
   more: () => Promise<void>;
   apply: (news: ReadonlyMap<string, TopicNews>) => void;
   copies: (topic: string, posts: readonly PostView[]) => void;
+  drop: (topic: string, gone: ReadonlySet<string>) => void;
   forget: (topic: string) => void;
 };
 
@@ -167,6 +168,11 @@ export const useHome = create<HomeStore>((set, get) => {
       if (held === undefined) return;
       const next = withCopies(held, posts);
       if (next !== held) set({ byTopic: { ...byTopic, [topic]: next } });
+    },
+    drop: (topic, gone) => {
+      const { byTopic } = get();
+      const held = byTopic[topic];
+      if (held !== undefined) set({ byTopic: { ...byTopic, [topic]: without(held, gone) } });
     },
     forget: (topic) => {
       const { [topic]: _gone, ...byTopic } = get().byTopic;

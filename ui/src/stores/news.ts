@@ -2,6 +2,7 @@
 // when something was left out.
 import { groupOf, isConversation } from "../domain/groups";
 import { paced } from "../domain/pace";
+import { unreadAfterMark } from "../domain/unread";
 import * as ipc from "../ipc";
 import type { AuthorView, NewsBatch, NodeEvent, PostView, TopicView } from "../ipc/bindings";
 import { useBookmarks } from "./bookmarks";
@@ -22,7 +23,7 @@ import { useJoins } from "./joins";
 import { useKeyRequests } from "./key-requests";
 import { useLeft } from "./left";
 import { useMembers } from "./members";
-import { lookForMentions, useMentions } from "./mentions";
+import { lookForLateMentions, lookForMentions, useMentions } from "./mentions";
 import { migrateNamesToIds } from "./migration";
 import { partsOf, type NewsParts, type TopicNews } from "./news-parts";
 import { knowNotes } from "./notes";
@@ -51,6 +52,7 @@ const LOOK_AGAIN_MS = 5_000;
 
 let stop: (() => void) | null = null;
 let stopWatching: (() => void) | null = null;
+let stopWatchingLate: (() => void) | null = null;
 let lookTimer: ReturnType<typeof setTimeout> | undefined;
 let onAuthor: (author: AuthorView) => void = () => undefined;
 let isForMe: (post: PostView) => boolean = () => false;
@@ -96,10 +98,11 @@ export async function begin(
   const opens = showTopics(topics, own);
   stop ??= await ipc.subscribe(applyBatch);
   if (opens !== undefined && groupOf(opens) !== "invites") {
-    useTimeline.getState().openAhead(opens.id, opens.unread, own);
+    useTimeline.getState().openAhead(opens.id, unreadAfterMark(opens), own);
   }
   // The timeline comes first.
   stopWatching ??= watchFounders();
+  stopWatchingLate ??= watchLateMentions();
   useMembers.getState().refresh();
   useContacts.getState().refresh();
   usePresence.getState().refresh();
@@ -127,6 +130,8 @@ export function listenAnew(): void {
   stop = null;
   stopWatching?.();
   stopWatching = null;
+  stopWatchingLate?.();
+  stopWatchingLate = null;
   clearTimeout(lookTimer);
   lookAgain.cancel();
 }
@@ -177,7 +182,7 @@ export function applyBatch(batch: NewsBatch): void {
     if (useCommunities.getState().byTopic[topic] !== undefined && news.authors.size > 0) {
       refreshCommunity(topic, false);
     }
-    if (touchesLastPost(topic, news)) useTopics.getState().refresh();
+    if (touchesLastPost(topic, news) || touchesCounts(topic, news)) useTopics.getState().refresh();
     if (news.entries.length > 0) useHasEntries.getState().note(topic);
     const meant = news.posts.filter(isForMe);
     if (meant.length > 0) useMentions.getState().note(topic, meant);
@@ -238,6 +243,22 @@ function touchesLastPost(topic: string, news: TopicNews): boolean {
   return news.changed.has(id) || news.states.has(id) || hasOtherHolders(last, news);
 }
 
+/** Whether an unread post may have been deleted, or one that is dated ahead replaced or confirmed. */
+function touchesCounts(topic: string, news: TopicNews): boolean {
+  const known = useTopics.getState().topics.find((one) => one.id === topic);
+  if (known?.dated_ahead !== undefined) return news.changed.size + news.states.size > 0;
+  return known !== undefined && known.unread > 0 && news.changed.size > 0;
+}
+
+/** Follows the mentions among late posts, until the returned function is called. */
+const watchLateMentions = () =>
+  useTopics.subscribe(({ topics }, before) => {
+    const counts = new Map(before.topics.map(({ id, late }) => [id, late]));
+    for (const topic of topics) {
+      if (topic.late !== counts.get(topic.id)) void lookForLateMentions(topic, isForMe);
+    }
+  });
+
 /** Reads again all that is shown: what happened was not told for a while. */
 export async function readAllAgain(): Promise<void> {
   resyncs.add(null);
@@ -254,7 +275,7 @@ export async function catchUp(own: string): Promise<void> {
   const { timelines, open } = useTimeline.getState();
   for (const [topic, { error, isLoaded }] of Object.entries(timelines)) {
     if (error === null) continue;
-    const unread = useTopics.getState().topics.find(({ id }) => id === topic)?.unread ?? 0;
+    const unread = unreadAfterMark(useTopics.getState().topics.find(({ id }) => id === topic));
     if (isLoaded) useTimeline.getState().clearError(topic);
     else if (topic === useView.getState().topic) void open(topic, unread, own);
   }

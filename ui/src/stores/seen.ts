@@ -1,4 +1,5 @@
 // Up to which post each topic was read on this screen, and when; for the line "2 new since 08:55".
+import { isInFuture } from "../domain/unread";
 import { keep, kept } from "./storage";
 
 export type Seen = { writtenAt: number; id: string; at: number };
@@ -17,7 +18,9 @@ const isAllSeen = (value: unknown): value is AllSeen =>
   );
 
 export function seenOf(topic: string): Seen | null {
-  return kept<AllSeen>("seen", isAllSeen, {})[topic] ?? null;
+  const seen = kept<AllSeen>("seen", isAllSeen, {})[topic];
+  // A note from a time when the clock was ahead would cover every new post.
+  return seen === undefined || isInFuture(seen.writtenAt, Date.now()) ? null : seen;
 }
 
 export function rememberSeen(topic: string, seen: Seen): void {

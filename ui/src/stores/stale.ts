@@ -4,7 +4,7 @@ import { create } from "zustand";
 import { PAGE } from "../domain/window";
 import * as ipc from "../ipc";
 import type { PostView } from "../ipc/bindings";
-import { showCopies } from "./copies";
+import { dropPosts, showCopies } from "./copies";
 import { useHome } from "./home";
 import type { TopicNews } from "./news-parts";
 import { useThread } from "./thread";
@@ -62,7 +62,14 @@ function readCollected(): void {
 /** Reads a page at a time, the newest posts first. */
 async function readAgain(topic: string, ids: string[]): Promise<void> {
   try {
-    while (ids.length > 0) showCopies(topic, await ipc.readSome(topic, ids.splice(-PAGE)));
+    while (ids.length > 0) {
+      const asked = ids.splice(-PAGE);
+      const read = await ipc.readSome(topic, asked);
+      showCopies(topic, read);
+      const gone = new Set(asked);
+      for (const post of read) gone.delete(post.event.id);
+      if (gone.size > 0) dropPosts(topic, gone);
+    }
   } catch {
     // What is shown stays as it was; the next change reads it again.
   }

@@ -1,7 +1,7 @@
 // The thread that is open: its first post and all answers, oldest first.
 import { create } from "zustand";
 import { compared } from "../domain/post";
-import { withCopies, withNames, withStates } from "../domain/window";
+import { withCopies, withNames, without, withStates } from "../domain/window";
 import * as ipc from "../ipc";
 import type { AppError, PostView } from "../ipc/bindings";
 import type { TopicNews } from "./news-parts";
@@ -20,6 +20,7 @@ type ThreadStore = {
   reload: () => Promise<void>;
   apply: (news: ReadonlyMap<string, TopicNews>) => void;
   copies: (topic: string, posts: readonly PostView[]) => void;
+  drop: (topic: string, gone: ReadonlySet<string>) => void;
 };
 
 const CLOSED = { topic: null, root: null, target: null, posts: [], isLoading: false, error: null };
@@ -68,6 +69,9 @@ export const useThread = create<ThreadStore>((set, get) => {
     },
     copies: (topic, copies) => {
       if (get().topic === topic) set((held) => withCopies(held, copies));
+    },
+    drop: (topic, gone) => {
+      if (get().topic === topic) set((held) => without(held, gone));
     },
   };
 });

@@ -3,6 +3,7 @@
 // TIMELINES_MAX windows, each bounded.
 import { create } from "zustand";
 import { compared, writtenAt } from "../domain/post";
+import { canBeUnread, newestOf, unreadAfterMark } from "../domain/unread";
 import * as windows from "../domain/window";
 import { PAGE, type Window } from "../domain/window";
 import * as ipc from "../ipc";
@@ -70,6 +71,7 @@ type TimelineStore = {
   timelines: Readonly<Record<string, Timeline>>;
   /** Topics by when they were opened, the latest last. */
   opened: readonly string[];
+  /** `unread` counts the posts after the read mark, without the late ones. */
   open: (topic: string, unread: number, own: string | null, firstPage?: number) => Promise<void>;
   /**
    * Draws the line above posts that came into the open timeline unwatched: others wrote them before
@@ -99,6 +101,7 @@ type TimelineStore = {
   clearError: (topic: string) => void;
   apply: (news: ReadonlyMap<string, TopicNews>) => void;
   copies: (topic: string, posts: readonly PostView[]) => void;
+  drop: (topic: string, gone: ReadonlySet<string>) => void;
   forget: (topic: string) => void;
 };
 
@@ -145,7 +148,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       return { window: await newest(topic, firstPage), divider: null };
     }
     const ofOthers = (posts: readonly PostView[]) =>
-      posts.filter((post) => post.event.pubkey !== own).length;
+      posts.filter((post) => canBeUnread(post, own)).length;
     const [found, told] = await reading.during(topic, async () => {
       let window = windows.EMPTY;
       let passed = 0;
@@ -251,17 +254,17 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     showMissed: async (topic, own, watchedSince) => {
       const seen = seenOf(topic);
       const { window, divider } = of(topic);
-      if (seen === null || window.posts.at(-1)?.event.pubkey === own) return false;
+      if (seen === null || newestOf(window.posts, Date.now())?.event.pubkey === own) return false;
       const missed = window.posts.filter(
         (post) =>
-          post.event.pubkey !== own &&
+          canBeUnread(post, own) &&
           isAfter(post, seen) &&
           writtenAt(post) < Math.max(watchedSince, Date.parse(post.received_at) - LATE_MS),
       ).length;
       const marked = divider?.since === seen.at ? divider.count : 0;
       if (missed <= marked) return false;
       // The reader may have read them on another device.
-      const unread = (await ipc.topics()).find(({ id }) => id === topic)?.unread ?? 0;
+      const unread = unreadAfterMark((await ipc.topics()).find(({ id }) => id === topic));
       if (unread <= marked) return false;
       if (Math.min(missed, unread) - marked <= IN_SIGHT) {
         put(topic, { divider: dividerIn(window.posts, topic, unread, own) });
@@ -370,12 +373,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
         failed(topic, thrown);
         return;
       }
-      if (gone.size > 0) {
-        const held = of(topic).window;
-        const posts = held.posts.filter((post) => !gone.has(post.event.id));
-        const isEmpty = posts.length === 0;
-        put(topic, { window: { ...held, posts }, ...(isEmpty ? { isFollowing: true } : {}) });
-      }
+      get().drop(topic, gone);
       await get().reload(topic);
     },
     follow: (topic, isFollowing) => {
@@ -408,6 +406,11 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       const { window } = of(topic);
       const next = windows.withCopies(window, posts);
       if (next !== window) put(topic, { window: next });
+    },
+    drop: (topic, gone) => {
+      const window = windows.without(of(topic).window, gone);
+      if (window === of(topic).window) return;
+      put(topic, { window, ...(window.posts.length === 0 ? { isFollowing: true } : {}) });
     },
     forget: (topic) => {
       const { [topic]: _gone, ...timelines } = get().timelines;
@@ -443,7 +446,7 @@ function dividerIn(
   unread: number,
   own: string | null,
 ): Divider | null {
-  const others = posts.filter((post) => post.event.pubkey !== own && post.hidden_by === undefined);
+  const others = posts.filter((post) => canBeUnread(post, own));
   const seen = seenOf(topic);
   const fresh = seen === null ? [] : others.filter((post) => isAfter(post, seen));
   // After a look nothing that was read is called new, whatever the node counts.

@@ -4,6 +4,7 @@ import { isMember } from "../domain/groups";
 import { titleOf } from "../domain/names";
 import { paced, type Paced } from "../domain/pace";
 import { keptIfSame } from "../domain/same";
+import { unreadAfterMark } from "../domain/unread";
 import * as ipc from "../ipc";
 import type { AppError, AuthorView, TopicId, TopicView } from "../ipc/bindings";
 import { rememberInviter } from "./inviters";
@@ -40,6 +41,7 @@ type TopicsStore = {
   leave: (id: TopicId) => Promise<AppError | null>;
   /** Deletes all that this device holds of a private topic that it is not in. */
   erase: (id: TopicId) => Promise<AppError | null>;
+  /** Shows at once that the topic is read to its end. Its late posts stay unread. */
   read: (id: TopicId) => void;
 };
 
@@ -126,10 +128,13 @@ export const useTopics = create<TopicsStore>((set, get) => {
     erase: (id) => dropped(id, () => ipc.eraseTopic(id)),
     read: (id) => {
       useMentions.getState().read(id);
-      readInTopic(id);
-      if (!get().topics.some((topic) => topic.id === id && topic.unread > 0)) return;
+      const known = get().topics.find((topic) => topic.id === id);
+      const late = known?.late ?? 0;
+      // Beside late posts, only the node knows which items of the inbox are read.
+      if (late === 0) readInTopic(id);
+      if (unreadAfterMark(known) === 0) return;
       set({
-        topics: get().topics.map((topic) => (topic.id === id ? { ...topic, unread: 0 } : topic)),
+        topics: get().topics.map((topic) => (topic === known ? { ...topic, unread: late } : topic)),
       });
     },
   };

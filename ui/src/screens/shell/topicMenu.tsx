@@ -4,6 +4,7 @@ import {
   ArrowUp,
   Bell,
   BellOff,
+  CheckCheck,
   Copy,
   Keyboard,
   KeyRound,
@@ -20,6 +21,7 @@ import { groupOf, isMember, takesInvites } from "../../domain/groups";
 import { isNotes, originalTitleOf, titleOf } from "../../domain/names";
 import type { Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
+import { markTopicRead } from "../../stores/actions";
 import { isTouch } from "../../stores/device";
 import { muteTopic } from "../../stores/preferences";
 import { isMovable, moved, useShelf } from "../../stores/shelf";
@@ -89,6 +91,9 @@ export function rowMenu(topic: TopicView, t: Text): MenuItem[] {
       shelf.pin(id, !isPinned);
     }),
   ];
+  if (topic.unread > 0) {
+    items.push(item("read", t.reading.markRead, CheckCheck, () => void markTopicRead(id)));
+  }
   if (isMovable(topic, shelf)) {
     items.push(
       item("up", t.moveUp, ArrowUp, () => {

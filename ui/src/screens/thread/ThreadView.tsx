@@ -23,7 +23,9 @@ import { useView } from "../../stores/view";
 import { NodeNotice } from "../browsers/NodeNotice";
 import { useReaders } from "../private/useReaders";
 import { BackButton } from "../shell/ListButton";
+import { postsOnScreen } from "../timeline/onScreen";
 import { useMe, usePeople, type Me } from "../timeline/people";
+import { useLatePosts } from "../timeline/useLatePosts";
 
 /** Answers drawn at first, and added by each press. */
 const ANSWERS_SHOWN = 150;
@@ -44,6 +46,8 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
   const singleKeys = useSettings((store) => store.settings.single_keys);
   const field = useRef<HTMLTextAreaElement>(null);
   const scroller = useRef<HTMLDivElement>(null);
+  const onScreen = useCallback(() => postsOnScreen(scroller.current), []);
+  useLatePosts(known, onScreen);
   const me = useMe(own);
   const people = usePeople(posts, peers, me);
   useEffect(() => {

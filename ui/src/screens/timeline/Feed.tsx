@@ -20,11 +20,13 @@ import { showsMark } from "../../domain/delivery";
 import { isolated } from "../../domain/names";
 import { continues, estimatedHeight, isGone, writtenAt } from "../../domain/post";
 import { clock, dayName, dayOf, shortDay } from "../../domain/time";
+import { newestOf } from "../../domain/unread";
 import { reachesNewest } from "../../domain/window";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
 import { showPostById } from "../../stores/places";
 import { useTimeline, type Divider, type Timeline } from "../../stores/timeline";
+import { postsOnScreen } from "./onScreen";
 import { Row, type RowProps } from "./Row";
 import { useTopicName } from "../../stores/topics";
 
@@ -44,6 +46,9 @@ export type FeedHandle = {
   /** Scrolls to a post and gives it the focus. */
   focusPost: (id: string) => void;
   focusActive: () => void;
+  /** Scrolls to a post and marks it. Reads its page if that is not held. */
+  jump: (id: string) => void;
+  onScreen: () => ReadonlySet<string>;
   /** Does what a key that scrolls stands for. */
   scroll: (key: string) => void;
 };
@@ -266,7 +271,7 @@ export function Feed(props: FeedProps) {
   const reportSeen = useRef<(element: Element) => void>(() => undefined);
   reportSeen.current = ({ scrollTop, clientHeight }) => {
     const cut = virtualizer.getVirtualItemForOffset(scrollTop + clientHeight);
-    const post = posts[(cut?.index ?? 0) - 1];
+    const post = newestOf(posts.slice(0, cut?.index ?? 0), Date.now());
     if (post !== undefined) props.onSeen(post);
   };
   const onScroll = () => {
@@ -388,6 +393,8 @@ export function Feed(props: FeedProps) {
       const stop = all.find(({ id }) => id === current) ?? all.at(-1);
       if (stop !== undefined) focusPost(stop.id, stop.row);
     },
+    jump: jump.current,
+    onScreen: () => postsOnScreen(scroller.current),
     scroll,
   }));
 

@@ -9,6 +9,7 @@ import { readersOf, unansweredIn } from "../../domain/delivery";
 import { filesOf } from "../../domain/files";
 import { isMember } from "../../domain/groups";
 import { isNotes, isolated, titleOf } from "../../domain/names";
+import { isDatedAhead, newestOf, unreadAfterMark } from "../../domain/unread";
 import { reachesNewest } from "../../domain/window";
 import { useLanguage, useText } from "../../i18n";
 import { withUnconfirmed } from "../../i18n/unconfirmed";
@@ -37,8 +38,10 @@ import { useAway, useReaders, useReadersInBrief } from "../private/useReaders";
 import { Warnings } from "../private/Warnings";
 import { Trouble } from "../shell/Trouble";
 import { Announcer } from "./Announcer";
+import { DatedAhead } from "./DatedAhead";
 import { EmptyTimeline } from "./EmptyTimeline";
 import { Feed, type FeedHandle } from "./Feed";
+import { LateLine } from "./LateLine";
 import { useMe, usePeople } from "./people";
 import { PinnedBar } from "./PinnedBar";
 import { Placeholders } from "./Placeholders";
@@ -91,7 +94,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const isNodeAway = useAsOf() !== null;
   const away = useAway(topic);
 
-  const unreadAtFirst = useRef(topic.unread);
+  const unreadAtFirst = useRef(unreadAfterMark(topic));
   useEffect(() => {
     const { open, clearDivider, takeAhead } = useTimeline.getState();
     if (!takeAhead(id)) void open(id, unreadAtFirst.current, own.pubkey);
@@ -105,11 +108,23 @@ export function TimelineView({ topic, own }: TimelineProps) {
   // On a phone, each of these hides the posts.
   const isCovered = useView((view) => view.isPanelOpen || view.isThreadOpen || view.isInboxOpen);
   const isPhone = useIsPhone();
+  const isHidden = isPhone && isCovered;
+  const onScreen = useCallback(
+    () => (isHidden ? undefined : feed.current?.onScreen()) ?? new Set<string>(),
+    [isHidden],
+  );
+  const newestPost = newestOf(posts, Date.now());
+  const endsAhead = newestPost !== posts.at(-1);
+  const announced = useMemo(
+    () => (endsAhead ? posts.filter((post) => !isDatedAhead(post, Date.now())) : posts),
+    [endsAhead, posts],
+  );
   const onSeen = useMarkRead({
     topic: id,
     own: own.pubkey,
-    newest: isAtNewest ? posts.at(-1) : undefined,
-    isCovered: isPhone && isCovered,
+    newest: isAtNewest ? newestPost : undefined,
+    isCovered: isHidden,
+    onScreen: endsAhead ? onScreen : null,
   });
 
   const hasNewest = timeline !== undefined && reachesNewest(timeline.window);
@@ -211,6 +226,16 @@ export function TimelineView({ topic, own }: TimelineProps) {
         </div>
       ) : null}
       <Warnings topic={id} />
+      {isIn ? <DatedAhead topic={topic} /> : null}
+      <LateLine
+        topic={topic}
+        onScreen={onScreen}
+        onJump={(post) => feed.current?.jump(post)}
+        onDismiss={() => {
+          // The button that has the focus is about to go.
+          if (isChosenByKeys()) composer.current?.focus();
+        }}
+      />
       {timeline?.isLoaded !== true ? (
         <Placeholders isShown={timeline?.error == null} />
       ) : posts.length === 0 ? (
@@ -241,7 +266,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
             onSeen={onSeen}
             handle={feed}
           />
-          <Announcer name={title} posts={posts} />
+          <Announcer name={title} posts={announced} />
         </>
       )}
       {isIn ? (

@@ -9,7 +9,7 @@ import { rememberSeen, seenOf } from "../../stores/seen";
 import { useTimeline } from "../../stores/timeline";
 import { useTopics } from "../../stores/topics";
 
-const SETTLE_MS = 500;
+export const SETTLE_MS = 500;
 
 export function useHasFocus(): boolean {
   const [hasFocus, setFocus] = useState(() => document.hasFocus());
@@ -27,6 +27,12 @@ export function useHasFocus(): boolean {
   return hasFocus;
 }
 
+/** Whether the window has the focus and somebody is at it. */
+export function useIsWatching(): boolean {
+  const hasFocus = useHasFocus();
+  return useAttention((store) => store.isAttending) && hasFocus;
+}
+
 type Reading = {
   topic: string;
   own: string;
@@ -34,12 +40,19 @@ type Reading = {
   newest: PostView | undefined;
   /** Whether something else hides the posts. */
   isCovered: boolean;
+  /** Set if posts that are dated ahead stand below the newest, and may push it off the screen. */
+  onScreen: (() => ReadonlySet<string>) | null;
 };
 
 /** Returns the function to call with the lowest post on screen. */
-export function useMarkRead({ topic, own, newest, isCovered }: Reading): (post: PostView) => void {
-  const hasFocus = useHasFocus();
-  const isWatching = useAttention((store) => store.isAttending) && hasFocus;
+export function useMarkRead({
+  topic,
+  own,
+  newest,
+  isCovered,
+  onScreen,
+}: Reading): (post: PostView) => void {
+  const isWatching = useIsWatching();
   const isReading = isWatching && !isCovered;
   const watchedSince = useRef(0);
   useEffect(() => {
@@ -48,7 +61,7 @@ export function useMarkRead({ topic, own, newest, isCovered }: Reading): (post: 
   useEffect(() => {
     if (!isReading || newest === undefined) return;
     const settle = async () => {
-      if (!isAttending()) return;
+      if (!isAttending() || onScreen?.().has(newest.event.id) === false) return;
       if (await useTimeline.getState().showMissed(topic, own, watchedSince.current)) return;
       const { id } = newest.event;
       if (seenOf(topic)?.id !== id) {
@@ -62,7 +75,7 @@ export function useMarkRead({ topic, own, newest, isCovered }: Reading): (post: 
     return () => {
       clearTimeout(timer);
     };
-  }, [topic, own, newest, isReading]);
+  }, [topic, own, newest, isReading, onScreen]);
   return useMarkPart(topic, isReading && newest === undefined);
 }
 
