@@ -125,6 +125,8 @@ export class KukuriNode {
   readonly settings: Record<string, string>;
   /** The output of all its runs. */
   log = "";
+  /** From the next start on, the clock differs by this, as `faketime` takes it: `+365d`. */
+  clockShift: string | null = null;
   private child: ChildProcess | null = null;
 
   /** `port` is both the TCP port for browsers and the UDP port for peers. */
@@ -207,6 +209,12 @@ export class KukuriNode {
       DBUS_SYSTEM_BUS_ADDRESS: noBus,
       LANG: "C.UTF-8",
     };
+    if (this.clockShift !== null) {
+      env["LD_PRELOAD"] = "/usr/$LIB/faketime/libfaketime.so.1";
+      env["FAKETIME"] = this.clockShift;
+      // Only the time of day differs; timers go on as they do.
+      env["FAKETIME_DONT_FAKE_MONOTONIC"] = "1";
+    }
     for (const [key, value] of Object.entries(this.settings)) {
       env[`KUKURI_${key.toUpperCase().replaceAll(".", "__")}`] = value;
     }
