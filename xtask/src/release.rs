@@ -10,7 +10,7 @@ use crate::workspace::{self, Workspace, emptied};
 use crate::{built, bundle, launch, web};
 
 /// The released commits, whose programs must go on working with this one.
-const RELEASED: &[&str] = &["46bb2d7", "d49ef97", "6b2e89b"];
+const RELEASED: &[&str] = &["46bb2d7", "d49ef97", "6b2e89b", "4ab66e26"];
 
 /// Shorter than the lab's defaults, which are for measuring.
 const LAB_LENGTH: [&str; 4] = ["--seconds", "120", "--runs", "20"];
