@@ -182,6 +182,7 @@ impl Discovery {
             }
             Input::NeighborDown(peer) => self.on_neighbour_down(peer, now, &mut out),
             Input::Apart(peer) => self.on_apart(peer, now, &mut out),
+            Input::MemberReached(peer) => self.on_member_reached(peer, now, &mut out),
             Input::OneSided(peer) => out.push(Effect::Dial {
                 peer,
                 addresses: Vec::new(),

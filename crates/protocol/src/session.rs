@@ -312,6 +312,7 @@ impl Session {
             Input::Unsent(events) => self.unsent(events, now),
             Input::Horizon(horizon) => self.horizon_moved(horizon, now),
             Input::Writers(writers) => self.writers = Some(writers),
+            Input::MemberReached(peer) => self.member_reached(peer, now),
             Input::Circle(circle) => self.circle_changed(circle),
             Input::CircleGrew => self.circle_grew(now),
             Input::Handed { events, arrival } => self.handed_over(events, arrival, now),

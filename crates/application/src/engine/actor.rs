@@ -376,6 +376,16 @@ impl Actor {
             }
             Command::Withdrawn(ids) => self.tell_session(session::Input::Withdrawn(ids)),
             Command::SyncWith(peer) => self.tell_session(session::Input::Partner(peer)),
+            Command::MemberReached(peer) => {
+                self.tell_discovery(discovery::Input::MemberReached(peer));
+                self.tell_session(session::Input::MemberReached(peer));
+                // It may have refused to name its author, too.
+                if self.discovery.neighbours().contains_key(&peer)
+                    && self.audience.author_of(peer).is_none()
+                {
+                    self.identify_neighbour(peer);
+                }
+            }
             Command::Circle { circle, reply } => {
                 self.tell_session(session::Input::Circle(circle));
                 let commits = std::mem::replace(&mut self.commits, watch::Sender::new(()));
@@ -412,17 +422,7 @@ impl Actor {
             NetworkEvent::NeighborUp { peer, inbound } => {
                 self.tell_discovery(discovery::Input::NeighborUp { peer, inbound });
                 self.tell_session(session::Input::NeighborUp(peer));
-                if let Some(author) = self.audience.author_of(peer) {
-                    let author = author.pubkey;
-                    self.tell_session(session::Input::NeighborIs { peer, author });
-                } else {
-                    self.tasks.spawn(ask_author(
-                        self.ports.clone(),
-                        self.keys.clone(),
-                        self.audience.clone(),
-                        peer,
-                    ));
-                }
+                self.identify_neighbour(peer);
             }
             NetworkEvent::NeighborDown(peer) => {
                 self.tell_discovery(discovery::Input::NeighborDown(peer));
@@ -456,6 +456,21 @@ impl Actor {
             NetworkEvent::MayTalk(may_talk) => {
                 self.tell_session(session::Input::MayTalk(may_talk));
             }
+        }
+    }
+
+    /// Tells the session whose endpoint a neighbour is. Asks the neighbour if that is not known.
+    fn identify_neighbour(&mut self, peer: PeerId) {
+        if let Some(author) = self.audience.author_of(peer) {
+            let author = author.pubkey;
+            self.tell_session(session::Input::NeighborIs { peer, author });
+        } else {
+            self.tasks.spawn(ask_author(
+                self.ports.clone(),
+                self.keys.clone(),
+                self.audience.clone(),
+                peer,
+            ));
         }
     }
 

@@ -651,6 +651,11 @@ impl GroupActor {
                     Ended::Nothing
                 });
             }
+            Effect::Reached(peer) => {
+                if let Some(topic) = &self.topic {
+                    topic.member_reached(peer);
+                }
+            }
             Effect::Call(own) => self.calls.publish(own),
             Effect::Broadcast(events) => self.broadcast(events),
             Effect::Ask {

@@ -55,6 +55,8 @@ pub(super) enum Command {
     Withdrawn(Vec<EventId>),
     /// Compare sets with this member now.
     SyncWith(PeerId),
+    /// The membership of a private topic has just reached this member.
+    MemberReached(PeerId),
     NetworkChanged,
     /// Follow this circle from now on. The reply closes when the commits that began before have ended.
     Circle {
@@ -652,6 +654,12 @@ impl TopicHandle {
     pub(super) async fn network_changed(&self) {
         // A topic that was left meanwhile has no network to look at.
         let _ = self.commands.send(Command::NetworkChanged).await;
+    }
+
+    /// Never waits, because the membership calls it.
+    pub(super) fn member_reached(&self, peer: PeerId) {
+        // If the topic is too busy, it tries the member at the usual time.
+        let _ = self.commands.try_send(Command::MemberReached(peer));
     }
 
     pub(super) async fn snapshot(&self, with_attempts: bool) -> Result<Snapshot, TopicClosed> {

@@ -52,6 +52,8 @@ pub enum Input {
     NeighborDown(PeerId),
     /// A member has what gossip did not bring: there is no way from it to our neighbours.
     Apart(PeerId),
+    /// A member of a private topic has just answered outside gossip. It is in this epoch, or about to join it.
+    MemberReached(PeerId),
     /// A neighbour does not seem to count us as its neighbour.
     OneSided(PeerId),
     /// No message comes through: the topic is about to be joined anew, through others.

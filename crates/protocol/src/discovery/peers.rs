@@ -24,6 +24,9 @@ const FAILURES_WHILE_CONNECTED_MAX: u32 = 6;
 /// Pause after a peer said that it is not in the topic.
 const NOT_A_MEMBER_MS: u64 = 20_000;
 
+/// The first such pauses for a member that is expected: it has to fetch and store the epoch's secret.
+const EXPECTED_PAUSES_MS: &[u64] = &[250, 500, 1_000, 2_000, 4_000];
+
 /// How long a member that was a neighbour counts as one that gossip leads to: configured peers and
 /// those on the LAN are not dialled for their own sake before that.
 const MET_MS: u64 = 10 * 60_000;
@@ -76,6 +79,8 @@ struct Entry {
     standing: Standing,
     asked: usize,
     failures: u32,
+    /// The rest of [`EXPECTED_PAUSES_MS`]. Empty unless it is expected.
+    expected_pauses_ms: &'static [u64],
     was_dialled: bool,
     wanted: Wanted,
     /// When it was a neighbour last.
@@ -233,6 +238,19 @@ impl PeerTable {
         }
     }
 
+    /// Takes a member that is about to join the topic, or has joined it, and ends its pause.
+    pub(super) fn expect_member(&mut self, peer: PeerId, now_ms: u64) {
+        let Some(entry) = self.entry(peer, SourceKind::Known) else {
+            return;
+        };
+        entry.failures = 0;
+        entry.expected_pauses_ms = EXPECTED_PAUSES_MS;
+        entry.touched_ms = now_ms;
+        if let Standing::Ready { from_ms } = &mut entry.standing {
+            *from_ms = now_ms;
+        }
+    }
+
     /// Marks a candidate as worth a dial although we are connected.
     pub(super) fn want(&mut self, peer: PeerId) {
         if let Some(entry) = self.entries.get_mut(&peer) {
@@ -254,6 +272,7 @@ impl PeerTable {
             standing: Standing::Ready { from_ms: 0 },
             asked: 0,
             failures: 0,
+            expected_pauses_ms: &[],
             was_dialled: false,
             wanted: Wanted::No,
             met_ms: None,
@@ -387,7 +406,9 @@ impl PeerTable {
     }
 
     pub(super) fn not_a_member(&mut self, peer: &PeerId, now_ms: u64) {
-        self.pause(peer, now_ms, NOT_A_MEMBER_MS);
+        let entry = self.entries.get_mut(peer);
+        let short_ms = entry.and_then(|entry| entry.expected_pauses_ms.split_off_first());
+        self.pause(peer, now_ms, short_ms.copied().unwrap_or(NOT_A_MEMBER_MS));
     }
 
     pub(super) fn failed(&mut self, peer: &PeerId, now_ms: u64) {
@@ -442,6 +463,7 @@ impl PeerTable {
         entry.standing = Standing::Neighbour;
         entry.asked = 0;
         entry.failures = 0;
+        entry.expected_pauses_ms = &[];
         entry.wanted = Wanted::No;
         entry.met_ms = Some(now_ms);
         entry.is_member = true;

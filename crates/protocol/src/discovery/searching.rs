@@ -4,7 +4,10 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{Now, PeerId, peer::SourceKind};
+use kukuri_domain::{
+    Now, PeerId,
+    peer::{ConnectionState, SourceKind},
+};
 use kukuri_ports::{Candidate, Reason};
 use rand::{Rng as _, seq::IteratorRandom as _};
 
@@ -118,6 +121,17 @@ impl Discovery {
         };
         self.peers.insert(SourceKind::Known, &member, now.mono_ms);
         self.peers.want(peer);
+        self.dial_what_is_due(now, out);
+    }
+
+    /// Dials a member that is known to run, if neighbours are lacking. The sources would name it only after their
+    /// pauses, and an earlier dial may have come before it was in the epoch.
+    pub(super) fn on_member_reached(&mut self, peer: PeerId, now: Now, out: &mut Vec<Effect>) {
+        // Without an epoch there is nowhere to dial. The start then asks the log for its members.
+        if self.state == ConnectionState::Starting || self.neighbours.contains_key(&peer) {
+            return;
+        }
+        self.peers.expect_member(peer, now.mono_ms);
         self.dial_what_is_due(now, out);
     }
 

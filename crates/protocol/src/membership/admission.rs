@@ -113,6 +113,7 @@ impl Membership {
                 self.ledger.push(Effect::Tell(news));
             }
         }
+        self.ledger.push(Effect::Reached(peer));
         Ok(Answer::Key(secret))
     }
 

@@ -156,6 +156,7 @@ impl Membership {
         if !self.is_in() || !self.state.has_place(peer) {
             return;
         }
+        self.ledger.push(Effect::Reached(peer));
         let stops = !Safeguard::KeepCalling.is_on()
             && self.is_calling(now)
             && self.others_places().any(|place| place.endpoint == peer);

@@ -300,6 +300,9 @@ pub enum Effect {
     Store(GroupChange),
     /// Store this if the disk takes it. Nothing waits for it, so a full disk stops nothing.
     TryStore(GroupChange),
+    /// This member has just compared logs with this device, or got a secret from it. Discovery and the session
+    /// should try it again: it may have refused them while it lacked the log or the secret.
+    Reached(PeerId),
     /// Publish this call from now on, or none.
     Call(Option<OwnCall>),
     /// Tell these statements in every epoch that is followed.

@@ -160,6 +160,8 @@ pub enum Input {
     Horizon(UnixMs),
     /// Who belongs to a private topic has changed.
     Writers(Arc<Writers>),
+    /// A member of a private topic has just shown that it knows this device.
+    MemberReached(PeerId),
     /// The page or the labels of a circle topic have changed. It begins with its founder alone.
     Circle(Arc<Circle>),
     /// The circle has grown, and the store has what it held of the new keys.

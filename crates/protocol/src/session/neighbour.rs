@@ -76,6 +76,17 @@ impl Session {
         }
     }
 
+    /// Compares sets anew with a neighbour whose last run failed. Gossip links all devices that have the secret,
+    /// but each refuses the other's requests until its log gives the other a place.
+    pub(super) fn member_reached(&mut self, peer: PeerId, now: Now) {
+        if let Some(neighbour) = self.neighbours.get_mut(&peer)
+            && neighbour.was_retried
+        {
+            neighbour.was_retried = false;
+            self.sync_with(peer, now);
+        }
+    }
+
     /// Messages were lost: some neighbour has what they brought.
     pub(super) fn lagged(&mut self, now: Now) {
         self.counters.lagged += 1;

@@ -337,6 +337,8 @@ impl World {
         match effect {
             Effect::Store(change) => self.schedule(node, soon_ms, Coming::Stored(change)),
             Effect::TryStore(change) => self.write(node, change),
+            // This world's discovery has no pauses to end.
+            Effect::Reached(_) => {}
             Effect::Call(own) => self.nodes[node].call = own.map(|own| own.call),
             Effect::Broadcast(events) => {
                 self.check_stored(node, &events);

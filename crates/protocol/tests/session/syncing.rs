@@ -348,3 +348,32 @@ fn who_is_alone_asks_nobody_to_become_a_neighbour() {
         "{seen:?}"
     );
 }
+
+#[test]
+fn a_neighbour_that_refused_is_asked_again_when_the_membership_reaches_it() {
+    let refuse_all = |bench: &mut Bench| {
+        while !bench.calls.is_empty() {
+            bench.answer(None);
+        }
+    };
+    let mut bench = Bench::new();
+    bench.others_agree = false;
+    bench.tell(Input::NeighborUp(peer(1)));
+    for _try in 0..2 {
+        refuse_all(&mut bench);
+        bench.pass(10_000);
+    }
+    assert!(bench.calls.is_empty(), "it has given up");
+
+    bench.others_agree = true;
+    bench.tell(Input::MemberReached(peer(1)));
+    assert!(bench.session.agreements().contains_key(&peer(1)));
+
+    // Neither a neighbour that answers nor any other member gets a run because of it.
+    refuse_all(&mut bench);
+    bench.others_agree = false;
+    for n in [1, 2] {
+        bench.tell(Input::MemberReached(peer(n)));
+    }
+    assert!(bench.calls.is_empty());
+}

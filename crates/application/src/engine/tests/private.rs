@@ -1,6 +1,7 @@
 //! Private topics between engines: who is let in, who is locked out, and what a restart finds.
 
 mod life_cycle;
+mod restoring;
 
 use kukuri_domain::{AuthorId, roster::Ticket};
 use kukuri_protocol::membership::{Command, Done, Refused};

@@ -137,3 +137,44 @@ fn the_same_seed_gives_the_same_story() {
     };
     assert_eq!(story(), story());
 }
+
+/// A lone node whose only known peer says that it is not in the topic.
+fn with_absent_member() -> World {
+    let mut world = World::new(&[Known]).script(Known, Script::finds(0, vec![candidate(1, false)]));
+    let absent = (0, Ok(DialReport::NotAMember));
+    world.answers.insert(peer(1), absent);
+    world.start();
+    world.run_until(3_000);
+    world
+}
+
+#[test]
+fn a_member_that_was_reached_is_dialled_at_once_and_then_with_growing_pauses() {
+    let mut world = with_absent_member();
+    world.tell(Input::MemberReached(peer(1)));
+    world.run_until(31_000);
+    let times = Vec::from_iter(world.dials().into_iter().map(|(at_ms, _)| at_ms));
+    let expected = [0, 3_000, 3_250, 3_750, 4_750, 6_750, 10_750, 30_750];
+    assert_eq!(times, expected);
+}
+
+#[test]
+fn a_member_that_was_reached_needs_no_source() {
+    let mut world = with_absent_member().member(2);
+    world.tell(Input::MemberReached(peer(2)));
+    world.run_until(3_100);
+    assert_eq!(world.discovery.state(), ConnectionState::Joined);
+}
+
+#[test]
+fn a_member_that_was_reached_is_not_dialled_before_the_start_or_with_enough_neighbours() {
+    let mut world = World::new(&[Known])
+        .script(Known, Script::finds(0, vec![]))
+        .member(9);
+    world.tell(Input::MemberReached(peer(9)));
+    world.start();
+    world.has_neighbours(1..=3);
+    world.tell(Input::MemberReached(peer(9)));
+    world.run_until(60_000);
+    assert_eq!(world.dials_to(9), 0);
+}
