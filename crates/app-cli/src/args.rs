@@ -639,9 +639,8 @@ pub enum Command {
         folder: PathBuf,
     },
     #[command(about = pick(
-        "Run three nodes that find each other and talk, and compare the measured times with the \
-         targets",
-        "三つのノードを動かす。互いを見つけて話し、かかった時間を目標と比べる",
+        "Run three nodes that find each other and talk, and show how long it took",
+        "三つのノードを動かす。互いを見つけて話し、かかった時間を表示する",
     ))]
     #[command(after_help = DEMO_EXAMPLES)]
     Demo {
@@ -1028,6 +1027,10 @@ const DEMO_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "The demo needs no internet: it runs a private DHT, and uses only the loopback interface.",
         "インターネットは不要。デモはプライベートな DHT を動かし、ループバックだけを使う。",
+    ),
+    Text(
+        "It fails only if a member is not found or a post is lost. It waits two minutes for either.",
+        "失敗になるのは、メンバーが見つからないときと、投稿が届かないときだけ。どちらも 2 分待つ。",
     ),
     Text(
         "With --internet it says whom it will ask, and waits for your consent. The report has times and \

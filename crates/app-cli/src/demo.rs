@@ -2,7 +2,7 @@
 //!
 //! Owns the script (meet, talk, compare) and nothing of a node: the nodes are wired as for every
 //! other command. Must never need a passphrase, a profile of the user's or, but for `internet`, a
-//! network, and must never call a figure reached that was not measured.
+//! network. Must never fail because of a time: only a lost post or a member who is not found is a failure.
 
 pub mod internet;
 mod measure;
@@ -19,7 +19,7 @@ use kukuri_node::{
     Code, Failure, Settings,
     config::{NetworkMode, PublishAddresses},
 };
-use kukuri_terminal::{language::say, stopping::StopGuard, text::padded};
+use kukuri_terminal::{console::aside, language::say, stopping::StopGuard, text::padded};
 use kukuri_wiring::{Plan, Running, keys::KeySource, start};
 use tempfile::TempDir;
 
@@ -35,23 +35,20 @@ const NAMES: [&str; 3] = ["aoi", "taro", "mika"];
 /// Posts of each member.
 const POSTS_EACH: usize = 50;
 
-/// How long everything may take; the demo is over before that, or has failed.
-const DEADLINE: Duration = Duration::from_secs(25);
+/// Limit after which a member counts as not found, or a post as lost. An idle machine needs about a second for
+/// either, and a busy one must not reach it.
+const WAIT_MAX: Duration = Duration::from_secs(120);
 
 /// Runs the demo.
 ///
 /// # Errors
-/// [`Failure`] with the reason, also when a figure was not reached.
+/// [`Failure`] with the reason, also when a member was not found or a post was lost.
 pub async fn run(keep: bool) -> Result<(), Failure> {
     let guard = StopGuard::watch()?;
     let folder = temporary_folder()?;
     let result = tokio::select! {
         result = play(folder.path()) => result,
         () = guard.asked() => Err(Failure::interrupted()),
-        () = tokio::time::sleep(DEADLINE) => Err(Failure::new(
-            Code::Unexpected,
-            format!("the demo did not end within {} s", DEADLINE.as_secs()),
-        )),
     };
     if keep {
         line(&say!(
@@ -101,13 +98,8 @@ async fn play(folder: &Path) -> Result<(), Failure> {
     let topic = random_topic()?;
     let result = talk(&nodes, &topic).await;
     let stopping = Instant::now();
-    let mut ending = tokio::task::JoinSet::new();
-    for node in nodes {
-        ending.spawn(node.shutdown());
-    }
-    let stopped = ending.join_all().await;
+    stop_all(nodes).await;
     let report = result?;
-    stopped.into_iter().collect::<Result<(), Failure>>()?;
     line(&say!(
         "stopped in {time}, all in {whole}",
         "停止 {time}、全体 {whole}",
@@ -115,6 +107,23 @@ async fn play(folder: &Path) -> Result<(), Failure> {
         whole = report::ms(started.elapsed())
     ));
     report.verdict()
+}
+
+/// Stops the nodes. One that is too slow for its time limit only gets a note, because its work is done.
+async fn stop_all(nodes: Vec<Running>) {
+    let mut ending = tokio::task::JoinSet::new();
+    for node in nodes {
+        ending.spawn(node.shutdown());
+    }
+    for stopped in ending.join_all().await {
+        if let Err(failure) = stopped {
+            aside(&say!(
+                "a node did not stop cleanly: {why}",
+                "ノードが正常に停止しませんでした: {why}",
+                why = failure
+            ));
+        }
+    }
 }
 
 /// A node that knows nothing but the DHT: no LAN, no remembered peers, and loopback only.

@@ -25,11 +25,8 @@ use kukuri_terminal::{
 use kukuri_wiring::{Place, Running, checks, report::system, start::start};
 use tokio::time::{Instant, sleep};
 
-use super::{plan, random_topic, temporary_folder};
+use super::{WAIT_MAX, plan, random_topic, stop_all, temporary_folder};
 use crate::{access::place_of, args::ProfileArgs, commands::unless_interrupted};
-
-/// How long each step is waited for.
-const STEP_MAX: Duration = Duration::from_secs(30);
 
 /// The pause between two looks at the nodes.
 const LOOK_EVERY: Duration = Duration::from_millis(20);
@@ -37,7 +34,7 @@ const LOOK_EVERY: Duration = Duration::from_millis(20);
 /// Runs the trial, and prints its report.
 ///
 /// # Errors
-/// [`Code::Network`] after the report if a step has failed; [`Code::Usage`] or [`Code::Refused`] without consent.
+/// [`Code::Network`] after the report if the nodes did not meet or a post was lost; [`Code::Usage`] or [`Code::Refused`] without consent.
 pub async fn run(args: &ProfileArgs, is_agreed: bool) -> Result<(), Failure> {
     let own = place_of(args)?;
     let settings = settings(&own.settings);
@@ -52,21 +49,17 @@ pub async fn run(args: &ProfileArgs, is_agreed: bool) -> Result<(), Failure> {
     };
     let mut run = Run::default();
     let tried = unless_interrupted(&guard, run.report(&place)).await;
-    let mut stopped = Ok(());
-    for node in run.nodes {
-        stopped = stopped.and(node.shutdown().await);
-    }
+    stop_all(run.nodes).await;
     let (report, is_met) = tried?;
     Console::of_process(false).text(report.trim_end())?;
-    match is_met {
-        true => stopped,
-        false => Err(
-            Failure::new(Code::Network, "the two nodes did not reach each other").hint(
-                "the report says how far they came; please send it to the maintainers",
-                "どこまで進んだかは報告に書いてあります。開発者に送ってください",
-            ),
-        ),
+    if is_met {
+        return Ok(());
     }
+    let failure = Failure::new(Code::Network, "the two nodes did not reach each other");
+    Err(failure.hint(
+        "the report says how far they came; please send it to the maintainers",
+        "どこまで進んだかは報告に書いてあります。開発者に送ってください",
+    ))
 }
 
 /// The defaults, with the user's servers. A node publishes only its relay, so the other one must dial it there.
@@ -230,7 +223,7 @@ async fn wait(
     began: Instant,
     is_done: impl AsyncFn() -> Result<bool, Failure>,
 ) -> Result<Result<Duration, Duration>, Failure> {
-    let end = Instant::now() + STEP_MAX;
+    let end = Instant::now() + WAIT_MAX;
     while !is_done().await? {
         if Instant::now() >= end {
             return Ok(Err(began.elapsed()));

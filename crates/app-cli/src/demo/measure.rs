@@ -18,19 +18,16 @@ use kukuri_node::{
 use kukuri_terminal::{language::say, render};
 use tokio::{sync::mpsc, task::JoinSet};
 
-use super::report;
+use super::{WAIT_MAX, report};
 
 /// Events of all members on their way to the script: more than one demo has.
 const SEEN_CAPACITY: usize = 4_096;
 
-/// How long the members may look for each other. The target is half of it.
-const MEET_MAX: Duration = Duration::from_secs(10);
-
 /// How long everybody may take to meet everybody once all have met somebody.
 const MESH_MAX: Duration = Duration::from_millis(1_500);
 
-/// How long the last deliveries may take.
-const DELIVER_MAX: Duration = Duration::from_secs(8);
+/// Time without any event after which the databases are asked whether all posts have arrived.
+const QUIET: Duration = Duration::from_secs(1);
 
 /// Pause between two posts: as fast as people never are, but no flood either.
 const PACE: Duration = Duration::from_millis(10);
@@ -162,7 +159,7 @@ impl Swarm {
                 self.record(&mut meetings, number, peer.id, peer.found_by, after);
             }
         }
-        let mut deadline = tokio::time::Instant::now() + MEET_MAX;
+        let mut deadline = tokio::time::Instant::now() + WAIT_MAX;
         let mut is_met = false;
         let wanted = self.members.len() * (self.members.len() - 1);
         while meetings.len() < wanted {
@@ -225,7 +222,7 @@ impl Swarm {
     }
 
     async fn nobody_found(&self, lonely: &Member) -> Failure {
-        let seconds = MEET_MAX.as_secs();
+        let seconds = WAIT_MAX.as_secs();
         let failure = Failure::new(
             Code::Network,
             format!("{} found nobody within {seconds} s", lonely.name),
@@ -241,7 +238,8 @@ impl Swarm {
         }
     }
 
-    /// The members post in turn; every post is awaited at every other member.
+    /// The members post in turn; every post is awaited at every other member. Returns the deliveries that were
+    /// timed. A subscriber that lags misses events, so only [`Self::stored`] says whether a post is lost.
     pub async fn talk(&mut self, posts_each: usize) -> Result<Vec<Delivery>, Failure> {
         let mut sent: HashMap<EventId, Instant> = HashMap::new();
         for round in 0..posts_each {
@@ -264,15 +262,17 @@ impl Swarm {
     ) -> Result<Vec<Delivery>, Failure> {
         let mut seen_by: BTreeSet<(usize, EventId)> = BTreeSet::new();
         let mut deliveries = Vec::new();
-        let deadline = tokio::time::Instant::now() + DELIVER_MAX;
-        while deliveries.len() < wanted {
-            let Ok(Some(seen)) = tokio::time::timeout_at(deadline, self.seen.recv()).await else {
-                let missing = wanted - deliveries.len();
-                let message = format!(
-                    "{missing} of {wanted} deliveries were missing after {} s",
-                    DELIVER_MAX.as_secs()
-                );
-                return Err(Failure::new(Code::Unexpected, message));
+        let deadline = Instant::now() + WAIT_MAX;
+        while deliveries.len() < wanted && Instant::now() < deadline {
+            let Ok(next) = tokio::time::timeout(QUIET, self.seen.recv()).await else {
+                let sets = self.stored().await?;
+                if sets.iter().all(|(_, set)| set.len() == sent.len()) {
+                    break;
+                }
+                continue;
+            };
+            let Some(seen) = next else {
+                break;
             };
             let TopicEvent::Post { post, .. } = &seen.event else {
                 continue;

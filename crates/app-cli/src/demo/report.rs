@@ -1,4 +1,6 @@
-//! What the demo measured, beside what was promised.
+//! What the demo measured, and whether a post was lost.
+//!
+//! Must never judge a time: it depends on the machine, and on what else runs there.
 
 use std::{collections::BTreeSet, io::Write as _, time::Duration};
 
@@ -8,187 +10,103 @@ use kukuri_terminal::{language::say, text::padded};
 
 use super::measure::{Delivery, Meeting};
 
-/// In which members find each other by the name alone.
-const FOUND_MAX: Duration = Duration::from_secs(5);
-
-/// In which almost every message is stored and shown at local peers.
-const SHOWN_MAX: Duration = Duration::from_millis(100);
-
-/// In which half of the messages are there, among 2 to 5 nodes.
-const PROPAGATION_MAX: Duration = Duration::from_millis(10);
-
-/// One figure.
-#[derive(Debug, PartialEq, Eq)]
-struct Row {
-    what: String,
-    measured: String,
-    target: String,
-    is_reached: bool,
-}
-
-/// All figures.
+/// The figures, and the outcome.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Report {
-    rows: Vec<Row>,
+    /// Each figure after its label.
+    rows: Vec<(String, String)>,
+    /// Whether every node holds every post.
+    is_complete: bool,
 }
 
 impl Report {
-    /// Compares what was measured with the targets.
+    /// `sets` are the posts in each node's database, and `posts` is the number of those that were written.
     pub fn new(
         meetings: &[Meeting],
         deliveries: &[Delivery],
         sets: &[(&'static str, BTreeSet<EventId>)],
         posts: usize,
     ) -> Self {
+        let time = |time: Option<Duration>| time.map_or_else(|| say!("none", "なし"), ms);
+        let counts: Vec<String> = sets
+            .iter()
+            .map(|(name, set)| format!("{name} {}", set.len()))
+            .collect();
+        let is_complete = sets.iter().all(|(_, set)| set.len() == posts)
+            && sets.windows(2).all(|pair| pair[0].1 == pair[1].1);
         let rows = vec![
-            found(meetings),
-            shown(deliveries),
-            propagation(deliveries),
-            stored(sets, posts),
-            identical(sets),
+            (
+                say!(
+                    "every node found a member within",
+                    "全ノードがメンバーを見つけるまで"
+                ),
+                time(slowest_first_meeting(meetings)),
+            ),
+            (
+                say!("half of the posts arrived within", "投稿の半分が届くまで"),
+                time(percentile(deliveries, 50)),
+            ),
+            (
+                say!("99 % of the posts arrived within", "投稿の 99 % が届くまで"),
+                time(percentile(deliveries, 99)),
+            ),
+            (
+                say!("posts on each node", "各ノードの投稿"),
+                counts.join(", "),
+            ),
+            (
+                say!("all nodes hold all posts", "全ノードにすべての投稿がある"),
+                if is_complete {
+                    say!("yes", "はい")
+                } else {
+                    say!("no", "いいえ")
+                },
+            ),
         ];
-        Self { rows }
+        Self { rows, is_complete }
     }
 
     /// Prints the table.
     pub fn print(&self) {
         line("");
-        for row in self.shown() {
-            line(&row);
+        for (label, figure) in &self.rows {
+            line(&format!("{}  {figure}", padded(label, 34)));
         }
         line("");
     }
 
-    fn shown(&self) -> Vec<String> {
-        let row = |what: &str, measured: &str, target: &str, verdict: &str| {
-            let (what, measured) = (padded(what, 44), padded(measured, 28));
-            let row = format!("{what}  {measured}  {}  {verdict}", padded(target, 16));
-            row.trim_end().to_owned()
-        };
-        let mut lines = vec![row(
-            &say!("what", "内容"),
-            &say!("measured", "実測"),
-            &say!("target", "目標"),
-            "",
-        )];
-        lines.extend(self.rows.iter().map(|figure| {
-            let verdict = match figure.is_reached {
-                true => say!("ok", "正常"),
-                false => say!("missed", "未達"),
-            };
-            row(&figure.what, &figure.measured, &figure.target, &verdict)
-        }));
-        lines
-    }
-
-    /// Whether everything was reached.
+    /// Whether the demo has worked.
     ///
     /// # Errors
-    /// [`Failure`] that names what was not.
+    /// [`Failure`] if a node lacks a post.
     pub fn verdict(&self) -> Result<(), Failure> {
-        let mut missed = self.rows.iter().filter(|row| !row.is_reached).peekable();
-        if missed.peek().is_none() {
+        if self.is_complete {
             return Ok(());
         }
-        let failure = Failure::new(Code::Unexpected, "a target was missed");
-        let failure = missed.fold(failure, |failure, row| {
-            failure.detail(format!(
-                "{}: {}, target {}",
-                row.what, row.measured, row.target
-            ))
-        });
+        let failure = Failure::new(Code::Unexpected, "a post did not reach every node");
         Err(failure.hint(
-            "run it again with the release build on a machine that is otherwise idle",
-            "ほかに何も動いていないマシンで、リリースビルドを使ってもう一度実行してください",
+            "please send this output to the maintainers",
+            "この出力を開発者に送ってください",
         ))
     }
 }
 
-fn found(meetings: &[Meeting]) -> Row {
-    // Each node counts from its own join to its first member.
+/// The longest time that a node needed from its join to its first member.
+fn slowest_first_meeting(meetings: &[Meeting]) -> Option<Duration> {
     let first = |who| {
-        meetings
-            .iter()
-            .filter(|m| m.who == who)
-            .map(|m| m.after)
-            .min()
+        let own = meetings.iter().filter(|meeting| meeting.who == who);
+        own.map(|meeting| meeting.after).min()
     };
-    let slowest = meetings
-        .iter()
-        .filter_map(|meeting| first(meeting.who))
-        .max();
-    Row {
-        what: say!(
-            "every node found a member within",
-            "全ノードがメンバーを見つけるまで"
-        ),
-        measured: slowest.map_or_else(|| say!("never", "なし"), ms),
-        target: say!("within {n} s", "{n} 秒以内", n = FOUND_MAX.as_secs()),
-        is_reached: slowest.is_some_and(|slowest| slowest <= FOUND_MAX),
-    }
-}
-
-fn shown(deliveries: &[Delivery]) -> Row {
-    let p99 = percentile(deliveries, 99);
-    Row {
-        what: say!("99 % of the posts arrived within", "投稿の 99 % が届くまで"),
-        measured: ms(p99),
-        target: say!(
-            "at most {n} ms",
-            "{n} ミリ秒以下",
-            n = SHOWN_MAX.as_millis()
-        ),
-        is_reached: !deliveries.is_empty() && p99 <= SHOWN_MAX,
-    }
-}
-
-fn propagation(deliveries: &[Delivery]) -> Row {
-    let p50 = percentile(deliveries, 50);
-    Row {
-        what: say!("half of the posts arrived within", "投稿の半分が届くまで"),
-        measured: ms(p50),
-        target: say!(
-            "under {n} ms",
-            "{n} ミリ秒未満",
-            n = PROPAGATION_MAX.as_millis()
-        ),
-        is_reached: !deliveries.is_empty() && p50 < PROPAGATION_MAX,
-    }
-}
-
-fn stored(sets: &[(&'static str, BTreeSet<EventId>)], posts: usize) -> Row {
-    let counts: Vec<String> = sets
-        .iter()
-        .map(|(name, set)| format!("{name} {}", set.len()))
-        .collect();
-    Row {
-        what: say!("posts on each node", "各ノードの投稿"),
-        measured: counts.join(", "),
-        target: say!("{posts} each", "各 {posts}", posts = posts),
-        is_reached: sets.iter().all(|(_, set)| set.len() == posts),
-    }
-}
-
-fn identical(sets: &[(&'static str, BTreeSet<EventId>)]) -> Row {
-    let is_reached = sets.windows(2).all(|pair| pair[0].1 == pair[1].1);
-    Row {
-        what: say!("all nodes hold the same posts", "全ノードが同じ投稿を持つ"),
-        measured: if is_reached {
-            say!("yes", "はい")
-        } else {
-            say!("no", "いいえ")
-        },
-        target: say!("yes", "はい"),
-        is_reached,
-    }
+    let firsts = meetings.iter().filter_map(|meeting| first(meeting.who));
+    firsts.max()
 }
 
 /// The smallest measured time that at least `percent` of all do not exceed.
-fn percentile(deliveries: &[Delivery], percent: usize) -> Duration {
+fn percentile(deliveries: &[Delivery], percent: usize) -> Option<Duration> {
     let mut all: Vec<Duration> = deliveries.iter().map(|delivery| delivery.took).collect();
     all.sort();
     let rank = (all.len() * percent).div_ceil(100);
-    all.get(rank.saturating_sub(1)).copied().unwrap_or_default()
+    all.get(rank.saturating_sub(1)).copied()
 }
 
 /// A duration as "3.2 ms", from a second on as "1.23 s".
@@ -234,58 +152,43 @@ mod tests {
         }
     }
 
-    fn sets(counts: [u8; 2]) -> Vec<(&'static str, BTreeSet<EventId>)> {
-        let set = |n: u8| (0..n).map(|i| EventId([i; 32])).collect();
-        vec![("aoi", set(counts[0])), ("taro", set(counts[1]))]
+    fn sets(posts: [&[u8]; 2]) -> Vec<(&'static str, BTreeSet<EventId>)> {
+        let set = |posts: &[u8]| posts.iter().map(|n| EventId([*n; 32])).collect();
+        vec![("aoi", set(posts[0])), ("taro", set(posts[1]))]
     }
 
     #[test]
     fn percentiles_are_measured_values() {
+        let millis = |ms| Some(Duration::from_millis(ms));
         let all = deliveries(&(1..=200).rev().collect::<Vec<_>>());
-        assert_eq!(percentile(&all, 50), Duration::from_millis(100));
-        assert_eq!(percentile(&all, 99), Duration::from_millis(198));
-        assert_eq!(percentile(&deliveries(&[7]), 99), Duration::from_millis(7));
-        assert_eq!(percentile(&[], 99), Duration::ZERO);
+        assert_eq!(percentile(&all, 50), millis(100));
+        assert_eq!(percentile(&all, 99), millis(198));
+        assert_eq!(percentile(&deliveries(&[7]), 99), millis(7));
+        assert_eq!(percentile(&[], 99), None);
     }
 
     #[test]
     fn the_slowest_first_meeting_counts() {
-        let row = found(&[meeting("a", 300), meeting("a", 9_000), meeting("b", 400)]);
-        assert_eq!((row.measured.as_str(), row.is_reached), ("400.0 ms", true));
-        assert!(!found(&[meeting("a", 5_001)]).is_reached);
-        assert!(!found(&[]).is_reached);
+        let meetings = [meeting("a", 300), meeting("a", 9_000), meeting("b", 400)];
+        let slowest = slowest_first_meeting(&meetings);
+        assert_eq!(slowest, Some(Duration::from_millis(400)));
     }
 
     #[test]
-    fn a_missed_target_fails_and_is_named() {
-        let good = Report::new(&[meeting("a", 1)], &deliveries(&[2, 3]), &sets([2, 2]), 2);
-        assert_eq!(good.verdict(), Ok(()));
-        let check = |report: Report, name: &str| {
-            let failure = report.verdict().expect_err("missed");
-            assert!(
-                failure.details.iter().any(|line| line.contains(name)),
-                "{failure:?}"
-            );
-        };
-        check(
-            Report::new(&[meeting("a", 1)], &deliveries(&[2, 101]), &sets([2, 2]), 2),
-            "99 %",
-        );
-        check(
-            Report::new(&[meeting("a", 1)], &deliveries(&[10, 11]), &sets([2, 2]), 2),
-            "half of",
-        );
-        check(
-            Report::new(&[meeting("a", 1)], &[], &sets([2, 2]), 2),
-            "half of",
-        );
-        check(
-            Report::new(&[meeting("a", 1)], &deliveries(&[2]), &sets([1, 2]), 2),
-            "the same posts",
-        );
-        check(
-            Report::new(&[meeting("a", 1)], &deliveries(&[2]), &sets([1, 1]), 2),
-            "on each node",
-        );
+    fn long_or_missing_times_are_no_failure() {
+        let complete = sets([&[1, 2], &[1, 2]]);
+        for times in [&[26, 26][..], &[100_000, 100_000], &[]] {
+            let report = Report::new(&[meeting("a", 100_000)], &deliveries(times), &complete, 2);
+            assert_eq!(report.verdict(), Ok(()), "{times:?}");
+        }
+    }
+
+    #[test]
+    fn a_lost_post_is_a_failure() {
+        let cases: [[&[u8]; 2]; 3] = [[&[1, 2], &[1]], [&[1], &[1]], [&[1, 2], &[1, 3]]];
+        for held in cases {
+            let report = Report::new(&[meeting("a", 1)], &deliveries(&[1, 1]), &sets(held), 2);
+            assert!(report.verdict().is_err(), "{held:?}");
+        }
     }
 }

@@ -59,12 +59,7 @@ step "the archive has the same program"
 peer=$(kukuri status | grep -o '[0-9a-f]\{64\}@127.0.0.1:[0-9]*')
 # Takes the kind of package, which also names the profile, and its program.
 try() {
-    # An emulator or a busy machine misses the times of delivery, and then the demo ends with 1.
-    "$2" demo > "demo-$1.log" 2>&1 || grep -q '^error: a target was missed' "demo-$1.log" ||
-        fail "the demo of the $1 failed"
-    for row in 'every node found' 'posts on each node' 'all nodes hold the same posts'; do
-        grep -q "^$row.* ok$" "demo-$1.log" || fail "the demo of the $1 missed: $row"
-    done
+    "$2" demo > "demo-$1.log" 2>&1 || fail "the demo of the $1 failed"
     local newcomer=("$2" --profile "$1" --set "network.peers=$peer")
     "${newcomer[@]}" topic join lobby > "join-$1.log" 2>&1 || fail "the $1 did not join"
     "${newcomer[@]}" sync lobby >> "join-$1.log" 2>&1 || fail "the $1 met no member"
