@@ -3,7 +3,13 @@
 //! Each `fixtures/profile-COMMIT` is as the program of that commit left it, and `expected` in it is
 //! what its commands printed. A change of the form on the disk must never change a fixture.
 
-use std::{fs, path::PathBuf, time::Duration};
+pub mod version_0_2;
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    time::Duration,
+};
 
 use chrono::{DateTime, Utc};
 use kukuri_application::ports::DELETED_SHOWN_MS;
@@ -47,14 +53,40 @@ fn empty(home: Home, release: &str) -> Home {
 /// A copy of the profile, as private as its own program made it.
 fn copied(home: Home, release: &str) -> Home {
     let home = empty(home, release);
-    fs::create_dir(home.path()).expect("made");
-    for entry in fs::read_dir(fixture(release, "home")).expect("a folder") {
-        let entry = entry.expect("readable");
-        let copy = home.path().join(entry.file_name());
-        write_private(&copy, "");
-        fs::write(&copy, fs::read(entry.path()).expect("readable")).expect("written");
-    }
+    copy_folder(&fixture(release, "home"), &home.path());
+    stop_rotation(&home);
     home
+}
+
+fn copy_folder(from: &Path, to: &Path) {
+    fs::create_dir(to).expect("made");
+    for entry in fs::read_dir(from).expect("a folder") {
+        let entry = entry.expect("readable");
+        let copy = to.join(entry.file_name());
+        if entry.path().is_dir() {
+            copy_folder(&entry.path(), &copy);
+        } else {
+            write_private(&copy, "");
+            fs::write(&copy, fs::read(entry.path()).expect("readable")).expect("written");
+        }
+    }
+}
+
+/// An empty home into which a backup of a fixture was restored.
+fn restored(home: Home, release: &str, backup: &str) -> Home {
+    let home = empty(home, release);
+    let mut restore = home.kukuri(&["restore"]);
+    restore.arg(fixture(release, backup));
+    restore.arg("--passphrase-file").arg(home.passphrase());
+    run(&mut restore, "").check(0, &[]);
+    stop_rotation(&home);
+    home
+}
+
+/// Keeps the nodes of a profile from adding an epoch to its logs, however old the fixture is by now.
+fn stop_rotation(home: &Home) {
+    let config = home.path().join("config.toml");
+    write_private(&config, "[topics]\nrotate_days = 0\n");
 }
 
 #[track_caller]
@@ -165,7 +197,7 @@ pub fn check_first_profile(home: Home) {
     );
 }
 
-/// The commands whose output the fixture of d49ef97 holds, and their files. A restored profile has a
+/// The commands whose output the fixtures since d49ef97 hold, and their files. A restored profile has a
 /// device more, which shows in the last three.
 const ANSWERS: [(&[&str], &str); 9] = [
     (&["topic", "list", "--json"], "topics.json"),
@@ -200,20 +232,22 @@ fn without(text: &str, names: &[&str]) -> Value {
 }
 
 #[track_caller]
-fn check_answers(home: &Home, answers: &[(&[&str], &str)], changed: &[&str]) {
+fn check_answers(home: &Home, release: &str, answers: &[(&[&str], &str)], changed: &[&str]) {
     // These come from the connections of the node that gave the answers.
     let names = [changed, &["flow", "last_seen", "secret_since"]].concat();
     for (args, file) in answers {
-        let mut then = without(&expected(SECOND, file), &names);
-        for path in ["/0/topic", "/0/topics/0", "/0/topics/1", "/0/topics/2"] {
-            if let Some(Value::Object(topic)) = then.pointer_mut(path) {
+        let mut then = without(&expected(release, file), &names);
+        let listed = then[0]["topics"].as_array().map_or(0, Vec::len);
+        let listed = (0..listed).map(|place| format!("/0/topics/{place}"));
+        for path in listed.chain(["/0/topic".to_owned()]) {
+            if let Some(Value::Object(topic)) = then.pointer_mut(&path) {
                 topic.remove("clock");
                 topic.remove("fingerprint");
             }
         }
-        // That release guessed a device for statements that do not prove one.
+        // d49ef97 guessed a device for statements that do not prove one.
         let log = then.pointer_mut("/0/log").and_then(Value::as_array_mut);
-        for entry in log.into_iter().flatten() {
+        for entry in log.filter(|_| release == SECOND).into_iter().flatten() {
             if entry["what"] != "joined" && entry["what"] != "new_secret" {
                 entry["device"] = Value::Null;
             }
@@ -222,8 +256,36 @@ fn check_answers(home: &Home, answers: &[(&[&str], &str)], changed: &[&str]) {
     }
 }
 
-fn stored_identity() -> Value {
-    parsed(&fs::read_to_string(fixture(SECOND, "home/identity")).expect("a text"))
+fn stored_identity(release: &str) -> Value {
+    parsed(&fs::read_to_string(fixture(release, "home/identity")).expect("a text"))
+}
+
+/// Checks that the secrets of a copied profile open: its node posts as the same author, from the same endpoint.
+fn check_secrets(home: &Home, release: &str) {
+    let identity = stored_identity(release);
+    let args = ["post", "family", "still here", "--wait", "0", "--json"];
+    let posted = parsed(&said(home, &args));
+    assert_eq!(posted["event"]["pubkey"], identity["author"]);
+    let status = parsed(&said(home, &["status", "--json"]));
+    assert_eq!(status["peer_id"], identity["peer_id"]);
+}
+
+/// Checks that a restored profile is the same person, with all members, statements and devices of the backup.
+fn check_restored_people(home: &Home, release: &str) {
+    check_answers(home, release, &ANSWERS[6..7], &["devices"]);
+    for ((args, file), list, id) in [(ANSWERS[7], "log", "id"), (ANSWERS[8], "devices", "device")] {
+        let ids = |text: &str| -> Vec<Value> {
+            let answer = parsed(text);
+            let items = answer[list].as_array().expect("a list");
+            items.iter().map(|item| item[id].clone()).collect()
+        };
+        let now = ids(&said(home, args));
+        for id in ids(&expected(release, file)) {
+            assert!(now.contains(&id), "{file} lacks {id}");
+        }
+    }
+    let identity = parsed(&said(home, &["identity", "show", "--json"]));
+    assert_eq!(identity["pubkey"], stored_identity(release)["author"]);
 }
 
 #[test]
@@ -234,17 +296,10 @@ fn the_profile_of_d49ef97_opens_whole_with_and_without_a_node() {
 pub fn check_second_profile(home: Home) {
     let home = copied(home, SECOND);
     // Only a running node reports these.
-    check_answers(&home, &ANSWERS, &["epoch", "standing", "has_come"]);
+    check_answers(&home, SECOND, &ANSWERS, &["epoch", "standing", "has_come"]);
     let _node = up(&home);
-    check_answers(&home, &ANSWERS, &[]);
-    let args = ["post", "family", "still here", "--wait", "0", "--json"];
-    let identity = stored_identity();
-    assert_eq!(
-        parsed(&said(&home, &args))["event"]["pubkey"],
-        identity["author"]
-    );
-    let status = parsed(&said(&home, &["status", "--json"]));
-    assert_eq!(status["peer_id"], identity["peer_id"]);
+    check_answers(&home, SECOND, &ANSWERS, &[]);
+    check_secrets(&home, SECOND);
 }
 
 #[test]
@@ -253,33 +308,10 @@ fn the_backup_of_d49ef97_is_restored_whole() {
 }
 
 pub fn check_backup(home: Home) {
-    let home = empty(home, SECOND);
-    let [backup, passphrase] = [fixture(SECOND, "backup.bin"), home.passphrase()];
-    let mut restore = home.kukuri(&["restore"]);
-    run(
-        restore.arg(backup).arg("--passphrase-file").arg(passphrase),
-        "",
-    )
-    .check(0, &[]);
+    let home = restored(home, SECOND, "backup.bin");
     let _node = up(&home);
-    check_answers(&home, &ANSWERS[..6], &["epoch"]);
-    check_answers(&home, &ANSWERS[6..7], &["devices"]);
-    for (args, file, list, id) in [
-        (ANSWERS[7].0, ANSWERS[7].1, "log", "id"),
-        (ANSWERS[8].0, ANSWERS[8].1, "devices", "device"),
-    ] {
-        let ids = |text: &str| -> Vec<Value> {
-            let answer = parsed(text);
-            let items = answer[list].as_array().expect("a list");
-            items.iter().map(|item| item[id].clone()).collect()
-        };
-        let now = ids(&said(&home, args));
-        for id in ids(&expected(SECOND, file)) {
-            assert!(now.contains(&id), "{file} lacks {id}");
-        }
-    }
-    let identity = parsed(&said(&home, &["identity", "show", "--json"]));
-    assert_eq!(identity["pubkey"], stored_identity()["author"]);
+    check_answers(&home, SECOND, &ANSWERS[..6], &["epoch"]);
+    check_restored_people(&home, SECOND);
 }
 
 #[test]
@@ -288,8 +320,12 @@ fn the_owner_key_of_d49ef97_gives_its_powers_back() {
 }
 
 pub fn check_owner_key(home: Home) {
-    let home = copied(home, SECOND);
-    let key = fixture(SECOND, "owner.key");
+    check_owner_key_of(home, SECOND);
+}
+
+fn check_owner_key_of(home: Home, release: &str) {
+    let home = copied(home, release);
+    let key = fixture(release, "owner.key");
     said(
         &home,
         &["topic", "owner", "family", "--from", &key.to_string_lossy()],
