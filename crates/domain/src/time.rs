@@ -17,6 +17,12 @@ use crate::limits::EVENT_FUTURE_MS_MAX;
 pub struct UnixMs(pub u64);
 
 impl UnixMs {
+    /// Whether this time lies less than `span_ms` before `now`. A time that is
+    /// [ahead](Self::is_ahead_of) does not count.
+    pub fn is_within(self, span_ms: u64, now: Self) -> bool {
+        !self.is_ahead_of(now) && now.0 < self.0.saturating_add(span_ms)
+    }
+
     /// Whole seconds since the Unix epoch.
     pub fn secs(self) -> u64 {
         self.0 / 1_000
@@ -57,4 +63,23 @@ pub struct Now {
     pub unix: UnixMs,
     /// Monotonic milliseconds since some start; differences are durations.
     pub mono_ms: u64,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_time_is_within_a_span_unless_it_is_older_or_ahead() {
+        let now = UnixMs(1_000);
+        for (at, is_within) in [
+            (900, false),
+            (901, true),
+            (now.0 + EVENT_FUTURE_MS_MAX, true),
+            (now.0 + EVENT_FUTURE_MS_MAX + 1, false),
+            (u64::MAX, false),
+        ] {
+            assert_eq!(UnixMs(at).is_within(100, now), is_within, "{at}");
+        }
+    }
 }
