@@ -156,8 +156,10 @@ impl AutoBackups {
 
     fn view_of(&self, settings: AutoSettings) -> AutoBackupView {
         let state = self.folders.recorded_state();
-        let since = state.made_at.unwrap_or(settings.since);
-        let days = self.clock.now().unix.0.saturating_sub(since.0) / DAY_MS;
+        let now = self.clock.now().unix;
+        let mut times = [state.made_at, state.earlier_made_at].into_iter().flatten();
+        let since = times.find(|at| !at.is_ahead_of(now));
+        let days = now.0.saturating_sub(since.unwrap_or(settings.since).0) / DAY_MS;
         AutoBackupView {
             folder: settings.folder,
             made_at: state.made_at,
@@ -194,18 +196,18 @@ impl AutoBackups {
             ..writing.await?
         };
         self.profile.record_backup(&made);
-        let mut state = AutoState {
-            made_at: Some(made_at),
-            fingerprint: None,
-            ..self.folders.recorded_state()
-        };
+        let mut state = self.folders.recorded_state();
+        if !state.is_of_day(made_at) {
+            state.earlier_made_at = state.made_at;
+        }
+        state.made_at = Some(made_at);
+        state.fingerprint = None;
         self.record_state(&state);
 
         let census = Arc::new(self.profile.file_census(author).await?);
         let (open, counted) = (folder.clone(), census.clone());
         let removing = progress.blocking(move |_| {
-            let unneeded = &mut state.unneeded_since;
-            sealed_files::remove_unneeded(open.as_ref(), &counted, unneeded, made_at)?;
+            sealed_files::remove_unneeded(open.as_ref(), &counted, &mut state, made_at)?;
             Ok(state)
         });
         let mut state = removing.await?;
@@ -239,6 +241,14 @@ impl AutoBackups {
         if matches!(self.folders.settings(), Ok(Some(_))) {
             self.folders.record_state(state);
         }
+    }
+}
+
+impl AutoState {
+    /// Whether the newest backup was made on the day of `at`, by UTC.
+    fn is_of_day(&self, at: UnixMs) -> bool {
+        self.made_at
+            .is_some_and(|made_at| made_at.0 / DAY_MS == at.0 / DAY_MS)
     }
 }
 
@@ -323,9 +333,9 @@ fn write_archive(
         required: BTreeSet::new(),
     };
     let made = write(profile, keys, archive, &plan, progress)?;
-    // The new one stays even if a wrong clock has made it look old.
+    // One of the two clocks was wrong if an archive is of a later day. It stays, and does not count.
     let mut others = folder.archives()?;
-    others.retain(|other| *other != name && is_archive_name(other));
+    others.retain(|other| *other < name && is_archive_name(other));
     for old in others.iter().rev().skip(ARCHIVES_KEPT - 1) {
         folder.remove_archive(old)?;
     }

@@ -38,6 +38,9 @@ pub struct AutoSettings {
 pub struct AutoState {
     /// When the newest backup was made.
     pub made_at: Option<UnixMs>,
+    /// When the last backup of another day was made. It stands in for `made_at` if the clock was wrong.
+    #[serde(default)]
+    pub earlier_made_at: Option<UnixMs>,
     /// The fingerprint of its settings and keys, once its files are written too.
     pub fingerprint: Option<String>,
     /// Why the last attempt failed.

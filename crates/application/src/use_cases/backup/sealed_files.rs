@@ -11,7 +11,7 @@ use std::{
 use kukuri_domain::{FileId, UnixMs};
 
 use super::{
-    BackupFolder, SealedFiles,
+    AutoState, BackupFolder, SealedFiles,
     files::{Inventory, changes_after_restore},
     packing::{Packer, Unpacker},
 };
@@ -33,9 +33,13 @@ const UNNEEDED_STAYS_MS: u64 = 30 * 24 * 60 * 60 * 1_000;
 pub(super) fn remove_unneeded(
     folder: &dyn BackupFolder,
     census: &FileCensus,
-    unneeded_since: &mut BTreeMap<String, UnixMs>,
+    state: &mut AutoState,
     now: UnixMs,
 ) -> Result<(), Failure> {
+    // A long gap since the last backup may be a clock that is ahead. It counts from the next day on.
+    let is_long_ago = |at: &UnixMs| now.0.saturating_sub(at.0) >= UNNEEDED_STAYS_MS;
+    let aged_until = state.earlier_made_at.filter(is_long_ago).unwrap_or(now);
+    let unneeded_since = &mut state.unneeded_since;
     let mut unneeded = folder.files()?;
     for file in &census.named {
         unneeded.remove(&folder.name_of(*file));
@@ -43,7 +47,7 @@ pub(super) fn remove_unneeded(
     unneeded_since.retain(|name, _| unneeded.contains(name));
     for name in unneeded {
         let since = *unneeded_since.entry(name.clone()).or_insert(now);
-        if now.0.saturating_sub(since.0) >= UNNEEDED_STAYS_MS {
+        if aged_until.0.saturating_sub(since.0) >= UNNEEDED_STAYS_MS {
             folder.remove_file(&name)?;
             unneeded_since.remove(&name);
         }

@@ -126,8 +126,7 @@ impl Schedule {
             self.backups.folders.recorded_state(),
             self.backups.clock.now().unix,
         );
-        let is_of_today = state.made_at.map(|at| at.0 / DAY_MS) == Some(now.0 / DAY_MS);
-        if is_of_today && state.fingerprint.as_ref() == Some(&fingerprint) {
+        if state.is_of_day(now) && state.fingerprint.as_ref() == Some(&fingerprint) {
             return Ok(Duration::from_millis(DAY_MS - now.0 % DAY_MS));
         }
         if let Some((failed, at)) = &run.retry

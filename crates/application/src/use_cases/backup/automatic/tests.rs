@@ -10,6 +10,7 @@ use crate::{
     client::{FileForm, ReadQuery},
     ports::{FileChange, FileIndex as _, FileStore as _},
     testing::{
+        clock::TokioClock,
         contract_profile::check_backup_folders,
         network::Hub,
         pairing::FakeLink,
@@ -24,6 +25,7 @@ use crate::{
 
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(60 * 60);
+const YEAR_MS: i64 = 365 * DAY_MS as i64;
 
 fn name(text: &str) -> TopicName {
     text.parse().expect("a name")
@@ -35,7 +37,15 @@ async fn start(profile: &FakeProfile) -> FakeNode {
 
 /// The owner of #family, a minute after she has switched automatic backups on.
 async fn laptop() -> (FakeProfile, FakeNode) {
-    let profile = FakeProfile::default();
+    laptop_with(&new_clock()).await
+}
+
+fn new_clock() -> TokioClock {
+    TokioClock::new(UnixMs(1_795_252_400_000))
+}
+
+async fn laptop_with(clock: &TokioClock) -> (FakeProfile, FakeNode) {
+    let profile = FakeProfile::with_clock(Arc::new(clock.clone()));
     let node = start(&profile).await;
     let founded = node.client.create_private(name("family")).await;
     founded.expect("founded");
@@ -178,6 +188,47 @@ async fn a_deleted_file_is_not_restored_and_goes_after_30_days() {
     assert_eq!(profile.sealed_file_counts(), (2, 2));
     run_after(&profile, 2).await;
     assert_eq!(profile.sealed_file_counts(), (1, 2));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_backup_under_a_clock_that_is_ahead_silences_no_warning_and_displaces_no_later_one() {
+    let clock = new_clock();
+    let (profile, node) = laptop_with(&clock).await;
+    node.stop().await;
+    clock.set_ahead_ms(YEAR_MS);
+    run_after(&profile, 1).await;
+    let ahead = archive_name(profile.clock.now().unix);
+    clock.set_ahead_ms(0);
+    assert_eq!(view(&profile).overdue_days, None);
+    sleep(HOUR * 24 * 7).await;
+    assert_eq!(view(&profile).overdue_days, Some(8));
+
+    let mut expected = BTreeSet::from([ahead]);
+    for _ in 0..ARCHIVES_KEPT {
+        run_after(&profile, 1).await;
+        expected.insert(archive_name(profile.clock.now().unix));
+    }
+    assert_eq!(profile.auto_backup_names(), expected);
+    assert_eq!(view(&profile).warning(), None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_clock_that_is_ahead_removes_no_sealed_file() {
+    let clock = new_clock();
+    let (profile, node) = laptop_with(&clock).await;
+    let (post, _) = post_file(&profile, &node, "weir").await;
+    back_up_again(&profile, &node).await;
+    let gone = node.client.delete(name("family"), post.event.id()).await;
+    gone.expect("deleted");
+    back_up_again(&profile, &node).await;
+    node.stop().await;
+
+    clock.set_ahead_ms(YEAR_MS);
+    run_after(&profile, 1).await;
+    assert_eq!(profile.sealed_file_counts(), (1, 1));
+    // The year has really passed if the next day agrees.
+    run_after(&profile, 1).await;
+    assert_eq!(profile.sealed_file_counts(), (0, 1));
 }
 
 #[tokio::test(start_paused = true)]
