@@ -12,7 +12,8 @@ use crate::{
 
 impl Stored {
     pub(super) async fn preferences(&self) -> Result<Reader<'_>, Failure> {
-        Reader::open(self.store.as_ref(), self.book.as_ref(), self.profile.author).await
+        let author = self.profile.author;
+        Reader::open(self.store.as_ref(), self.book.as_ref(), author, self.now()).await
     }
 
     pub(super) async fn draft(

@@ -15,7 +15,7 @@ mod writes;
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use kukuri_domain::{AuthorId, EntryKey, SignedEvent, TopicId, entry::Entry};
+use kukuri_domain::{AuthorId, EntryKey, SignedEvent, TopicId, UnixMs, entry::Entry};
 use serde::de::IgnoredAny;
 use tokio::sync::Mutex;
 
@@ -53,6 +53,8 @@ pub(crate) struct Reader<'a> {
     store: &'a dyn EventStore,
     book: &'a dyn TopicBook,
     author: AuthorId,
+    /// When it was opened.
+    now: UnixMs,
     /// The devices' topic, also if this device was removed from it; not a closed one.
     shared: Option<TopicId>,
 }
@@ -86,11 +88,13 @@ impl<'a> Reader<'a> {
         store: &'a dyn EventStore,
         book: &'a dyn TopicBook,
         author: AuthorId,
+        now: UnixMs,
     ) -> Result<Self, Failure> {
         Ok(Self {
             store,
             book,
             author,
+            now,
             shared: preferences_topic(book).await?,
         })
     }
@@ -210,7 +214,14 @@ impl Writer {
 
     async fn reader(&self) -> Result<Reader<'_>, Failure> {
         let Ports { store, book, .. } = &self.ports;
-        Reader::open(store.as_ref(), book.as_ref(), self.ports.identity.author()).await
+        let now = self.ports.clock.now().unix;
+        Reader::open(
+            store.as_ref(),
+            book.as_ref(),
+            self.ports.identity.author(),
+            now,
+        )
+        .await
     }
 
     /// Sets an entry for all devices. An empty text deletes it.

@@ -353,7 +353,8 @@ impl Files {
         }
         let read = async || {
             let (store, book) = (self.ports.store.as_ref(), self.ports.book.as_ref());
-            let shown = Reader::open(store, book, me).await?.shown_authors().await?;
+            let reader = Reader::open(store, book, me, self.library.now()).await?;
+            let shown = reader.shown_authors().await?;
             let shown = shown.into_iter().map(|author| (author, Origin::Shown));
             let known = contacts::known_people(&self.engine, store).await?;
             let known = known.into_iter().map(|author| (author, Origin::Contact));

@@ -70,20 +70,37 @@ impl ReadList {
         Self(all.into_iter().take(Self::LEN_MAX).collect())
     }
 
+    /// The time before which all items count as read; 0 unless the list is full.
+    fn watermark(&self) -> UnixMs {
+        let oldest = self.0.values().copied().min();
+        oldest
+            .filter(|_| self.0.len() >= Self::LEN_MAX)
+            .unwrap_or_default()
+    }
+
     fn covers(&self, id: &str, at: UnixMs) -> bool {
-        let is_older = self.0.len() >= Self::LEN_MAX && self.0.values().all(|read| at < *read);
-        is_older || self.0.contains_key(id)
+        at < self.watermark() || self.0.contains_key(id)
     }
 }
 
 impl Marks {
-    fn covers(&self, item: &InboxItemView) -> bool {
+    fn covers(&self, item: &InboxItemView, now: UnixMs) -> bool {
         // A post that arrives late is new, however long ago it was written.
         let arrived_at = match item.reason {
             InboxReason::Reaction => item.at,
+            _ if item.post.received_at.is_ahead_of(now) => item.at,
             _ => item.post.received_at,
         };
-        arrived_at <= self.until || self.read.contains(&item.id)
+        arrived_at <= self.until
+            || self.read.contains(&item.id)
+            || self.newest.0.contains_key(&item.id)
+    }
+
+    /// Replaces `until` by the list of the newest read items, which says the same without this device's clock.
+    fn fall_back_on_newest(&mut self) {
+        self.until = self.newest.watermark();
+        self.read.retain(|id| !self.newest.0.contains_key(id));
+        self.read.extend(self.newest.0.keys().cloned());
     }
 }
 
@@ -92,7 +109,7 @@ impl Reader<'_> {
     pub(crate) async fn flag_new(&self, items: &mut [InboxItemView]) -> Result<(), Failure> {
         let (marks, shared) = (self.marks().await?, self.read_list().await?);
         for item in items {
-            item.is_new = !marks.covers(item) && !shared.covers(&item.id, item.at);
+            item.is_new = !marks.covers(item, self.now) && !shared.covers(&item.id, item.at);
         }
         Ok(())
     }
@@ -110,7 +127,11 @@ impl Reader<'_> {
         let text = self.text(Some(NOTES), OWN).await?;
         // A later version may have written another form.
         let marks = text.and_then(|text| serde_json::from_str(&text).ok());
-        Ok(marks.unwrap_or_default())
+        let mut marks: Marks = marks.unwrap_or_default();
+        if marks.until.is_ahead_of(self.now) {
+            marks.fall_back_on_newest();
+        }
+        Ok(marks)
     }
 
     async fn read_list(&self) -> Result<ReadList, Failure> {
@@ -150,7 +171,7 @@ impl Writer {
         marks.read.extend(ids);
         let excess = marks.read.len().saturating_sub(INBOX_MARKS_MAX);
         marks.read.drain(..excess);
-        let read = newest.iter().filter(|item| marks.covers(item));
+        let read = newest.iter().filter(|item| marks.covers(item, now));
         let newest = marks
             .newest
             .merged(read.map(|item| (item.id.clone(), item.at)).chain(news));

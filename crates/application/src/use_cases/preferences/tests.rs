@@ -31,6 +31,8 @@ use crate::{
 
 const START: UnixMs = UnixMs(1_795_252_400_000);
 
+const YEAR_MS: i64 = 365 * 24 * 60 * 60 * 1_000;
+
 /// The clock is paused, so a failure costs no time.
 const PATIENCE: Duration = Duration::from_secs(600);
 
@@ -44,7 +46,11 @@ struct Device {
 impl Device {
     /// A device of a person, in the lobby. It knows the address of device 1.
     async fn new(hub: &Hub, number: u8, person: u64) -> Self {
-        let clock: Arc<dyn Clock> = Arc::new(TokioClock::new(START));
+        Self::with_clock(hub, number, person, TokioClock::new(START)).await
+    }
+
+    async fn with_clock(hub: &Hub, number: u8, person: u64, clock: TokioClock) -> Self {
+        let clock: Arc<dyn Clock> = Arc::new(clock);
         let store = Arc::new(MemoryStore::new(clock.clone()));
         let first = PeerSpec {
             peer: PeerId([1; 32]),
@@ -359,6 +365,41 @@ async fn marking_everything_does_not_reach_into_the_future() {
         .expect("posted");
     let is_new = async || ann.new_texts().await == ["@Ann after"];
     until("only the later post is new", is_new).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn marking_everything_under_a_clock_that_is_ahead_hides_no_later_item() {
+    let hub = Hub::new();
+    let clock = TokioClock::new(START);
+    let ann = Device::with_clock(&hub, 1, 1, clock.clone()).await;
+    let (bob, _) = posts_of_bob(&hub, &ann, &["@Ann before"]).await;
+    clock.set_ahead_ms(YEAR_MS);
+    let marked = ann.client.mark_inbox_read(vec![], Some(ann.client.now()));
+    marked.await.expect("marked");
+    clock.set_ahead_ms(0);
+
+    let posted = bob.client.post(lobby(), "@Ann after").await;
+    posted.expect("posted");
+    let is_new = async || ann.new_texts().await == ["@Ann after"];
+    until("only the later post is new", is_new).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn marking_everything_covers_what_arrived_under_a_clock_that_was_ahead() {
+    let hub = Hub::new();
+    let clock = TokioClock::new(START);
+    let ann = Device::with_clock(&hub, 1, 1, clock.clone()).await;
+    let (bob, _) = posts_of_bob(&hub, &ann, &["@Ann before"]).await;
+    clock.set_ahead_ms(YEAR_MS);
+    let posted = bob.client.post(lobby(), "@Ann meanwhile").await;
+    posted.expect("posted");
+    until("it arrives", async || ann.new_texts().await.len() == 2).await;
+    clock.set_ahead_ms(0);
+
+    tokio::time::advance(Duration::from_secs(1)).await;
+    let marked = ann.client.mark_inbox_read(vec![], Some(ann.client.now()));
+    marked.await.expect("marked");
+    assert!(ann.new_texts().await.is_empty());
 }
 
 #[tokio::test(start_paused = true)]
