@@ -157,7 +157,7 @@ pub fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, now: UnixMs) -> Ve
         };
     }
     let strangers = kept.iter().filter(|one| !one.is_known);
-    let today = strangers.filter(|one| one.at.0.saturating_add(DAY_MS) > now.0);
+    let today = strangers.filter(|one| one.at.is_within(DAY_MS, now));
     let is_full = of_author().filter(|one| one.is_open(now)).count() >= INVITATIONS_OF_ONE_MAX
         || (!new.is_known && today.count() >= STRANGERS_PER_DAY_MAX)
         || kept.len() >= INVITATIONS_MAX;
@@ -247,6 +247,16 @@ mod tests {
         assert_eq!(judge(&kept, &invite(14, 9), NOW), Verdict::Ignore);
         kept.extend((20..=255).map(|n| invite(n, n)));
         assert_eq!(judge(&kept, &invite(15, 15), NOW), Verdict::Ignore);
+    }
+
+    #[test]
+    fn strangers_who_came_under_a_clock_that_was_ahead_do_not_count_for_today() {
+        let ahead = |n: u8| ReceivedRequest {
+            at: UnixMs(NOW.0 + 7 * DAY_MS),
+            ..stranger(n)
+        };
+        let kept = [1, 2, 3].map(ahead);
+        assert_eq!(judge(&kept, &stranger(4), NOW), Verdict::Keep);
     }
 
     #[test]

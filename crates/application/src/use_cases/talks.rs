@@ -209,7 +209,7 @@ impl Talks {
         }
         let (talks, now) = (all_talks(self.ports.store.as_ref()).await?, self.now());
         let asked = talks.iter().filter_map(|talk| talk.asked_at);
-        let asked = asked.filter(|at| at.0.saturating_add(DAY_MS) > now.0);
+        let asked = asked.filter(|at| at.is_within(DAY_MS, now));
         if asked.count() >= ASKED_PER_DAY_MAX {
             let limit = ASKED_PER_DAY_MAX;
             return Err(TalkProblem::TooManyRequests { limit }.into());

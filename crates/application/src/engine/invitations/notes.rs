@@ -194,8 +194,10 @@ impl Notes {
         other: AuthorId,
         now: UnixMs,
     ) -> Result<bool, StoreError> {
-        let is_fresh = |at: UnixMs| now.0 < at.0.saturating_add(FRIENDS_MS);
-        if friends.get(&topic).is_none_or(|(at, _)| !is_fresh(*at)) {
+        if friends
+            .get(&topic)
+            .is_none_or(|(at, _)| !at.is_within(FRIENDS_MS, now))
+        {
             let me = self.identity.author();
             let page = Page {
                 author: Some(me),
@@ -489,8 +491,27 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn notes_count_and_end_after_one_under_a_clock_that_was_ahead() {
+        let home = home();
+        home.clock.set(UnixMs(NOW.0 + 30 * INVITATION_MS));
+        home.notes.write("note", &1, None).await.expect("noted");
+        home.clock.set(NOW);
+        let noted = home.notes.write("note", &2, Some(ENDS)).await;
+        noted.expect("noted");
+        let notes = async || read::<u8>(home.store.as_ref(), "note").await.expect("read");
+        assert_eq!(notes().await, [2]);
+        home.clock.set(ENDS);
+        assert!(notes().await.is_empty());
+    }
+
+    #[tokio::test]
     async fn whom_one_answered_is_no_stranger() {
         let home = home();
+        // The first stranger comes under a clock that is an hour ahead.
+        home.clock.set(UnixMs(NOW.0 + 6 * EVENT_FUTURE_MS_MAX));
+        let text = ticket(9, TopicName::of_talk(person(1)), person(9));
+        home.takes(&sent(9, 1, &text, ENDS).await).await;
+        home.clock.set(NOW);
         let post = FakeIdentity::from_seed(2).sign_now(Draft::post(&home.topic.name, "hi", NOW));
         let post = post.expect("a fine draft");
         let answer = Draft::reply(&home.topic.name, &post, "hello", NOW);
@@ -510,6 +531,6 @@ mod tests {
         assert_eq!(home.takes(&event).await, Some(person(2)));
         let kept = home.kept().await;
         let (known, strangers): (Vec<_>, Vec<_>) = kept.iter().partition(|one| one.is_known);
-        assert_eq!((known.len(), strangers.len()), (1, 3));
+        assert_eq!((known.len(), strangers.len()), (1, 1 + 3));
     }
 }

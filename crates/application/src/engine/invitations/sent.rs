@@ -4,7 +4,9 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, UnixMs, roster::InviteKey};
+use kukuri_domain::{
+    AuthorId, EventId, PeerId, TopicId, UnixMs, limits::INVITATION_MS, roster::InviteKey,
+};
 use serde::{Deserialize, Serialize};
 
 use super::DAY_MS;
@@ -41,6 +43,13 @@ impl SentRequest {
     pub(crate) fn fails_at(&self) -> UnixMs {
         let latest = UnixMs(self.first_at.0.saturating_add(RESENT_MS));
         self.given_up_at.unwrap_or(latest)
+    }
+
+    /// Whether the person would take its ticket now: it has not ended, and was not sent under a clock that
+    /// was ahead.
+    pub(crate) fn is_valid(&self, now: UnixMs) -> bool {
+        let sent_at = UnixMs(self.until.0.saturating_sub(INVITATION_MS));
+        now < self.until && !sent_at.is_ahead_of(now)
     }
 
     /// Whether a device of the person has confirmed one of its events before their end. Equal sets

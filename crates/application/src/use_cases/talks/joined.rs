@@ -142,13 +142,16 @@ impl JoinedTalk {
     /// Whether the device at `me` can send the request again, and nobody has sent it for a day.
     pub(super) fn is_request_due(&self, me: PeerId) -> bool {
         let is_founder = self.joins().any(|(_, join)| join.claim.endpoint == me);
-        let asked_at = match self.talk.asked_at {
+        let is_recent = |at: UnixMs| at.is_within(DAY_MS, self.roster.at);
+        let was_asked = match self.talk.asked_at {
             // The founder may have stopped between the invite and the request.
-            None if is_founder => None,
-            asked_at => asked_at.max(self.open_invite().map(|(at, _)| at)),
+            None if is_founder => false,
+            asked_at => {
+                asked_at.is_some_and(is_recent)
+                    || self.open_invite().is_some_and(|(at, _)| is_recent(at))
+            }
         };
-        let is_old = |at: UnixMs| at.0.saturating_add(DAY_MS) <= self.roster.at.0;
-        self.roster.has_member_key && asked_at.is_none_or(is_old)
+        self.roster.has_member_key && !was_asked
     }
 
     /// When the other person last joined or founded the talk.
@@ -158,7 +161,7 @@ impl JoinedTalk {
         theirs.map(|(at, _)| at).max()
     }
 
-    /// The newest open invite, and when it was written.
+    /// The newest open invite, and when it was written. One that is dated ahead counts as the oldest.
     fn open_invite(&self) -> Option<(UnixMs, InviteKey)> {
         let Roster { state, at, .. } = &self.roster;
         let open = self.statements();
@@ -168,7 +171,7 @@ impl JoinedTalk {
             _ => None,
         });
         // Of those of one second this takes the last in the log.
-        invites.max_by_key(|(at, _)| *at)
+        invites.max_by_key(|(written_at, _)| (!written_at.is_ahead_of(*at), *written_at))
     }
 
     fn joins(&self) -> impl Iterator<Item = (UnixMs, &Join)> {

@@ -1,4 +1,4 @@
-//! Sends a request again if it ends without a receipt, or is lost.
+//! Sends a request again if it ends without a receipt, is lost, or is dated ahead.
 //!
 //! A ticket lasts two weeks, and people stay away for longer. Must never renew an invite that was withdrawn,
 //! nor move a request from private topics to a public one, where a removed device can open it.
@@ -98,7 +98,7 @@ impl Talks {
             return Ok(self.notes().change_sent(sent, None).await?);
         }
         let now = self.now();
-        if now >= sent.fails_at() || (now < sent.until && !self.is_lost(sent).await?) {
+        if now >= sent.fails_at() || (sent.is_valid(now) && !self.is_lost(sent).await?) {
             return Ok(());
         }
         if !Safeguard::ResendRequests.is_on() {

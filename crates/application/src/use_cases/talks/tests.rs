@@ -3,8 +3,9 @@
 use std::{sync::Arc, time::Duration};
 
 use kukuri_domain::{
-    PeerId, SignedEvent, TopicId, TopicKeys, TopicName, TopicRef,
+    PeerId, SignedEvent, TopicId, TopicKeys, TopicName, TopicRef, UnixMs,
     event::{INVITATION_KIND, Meaning},
+    limits::ASKED_PER_DAY_MAX,
     roster::Ticket,
 };
 use kukuri_protocol::safeguard::Safeguard;
@@ -16,11 +17,12 @@ use crate::{
     client::ReadQuery,
     engine::{
         Engine, Ports, Settings,
-        invitations::{first_messages, stays_mine},
+        invitations::{Notes, Talk, first_messages, stays_mine},
     },
     ports::{EventLog as _, Identity as _, PeerContact, TopicBook as _},
     testing::{
         book::MemoryBook,
+        clock::TokioClock,
         eventually,
         network::{Hub, address_of},
         pairing::FakeLink,
@@ -212,7 +214,20 @@ async fn begin_talk(ann: &Person, bob: &Person) -> TopicId {
 
 /// Ann and Bob, who see each other in the lobby.
 async fn two(hub: &Hub) -> (Person, Person) {
-    let ann = Person::new(hub, "Ann", None).await;
+    with_bob(hub, Person::new(hub, "Ann", None).await).await
+}
+
+/// The same, with a clock of Ann's that the test can set.
+async fn two_with_clock(hub: &Hub) -> (Person, Person, TokioClock) {
+    let clock = TokioClock::new(UnixMs(1_795_252_400_000));
+    let ann = Person::start(FakeProfile::with_clock(Arc::new(clock.clone())), hub, None).await;
+    ann.client.set_profile("Ann", None).await.expect("named");
+    ann.client.join(lobby()).await.expect("joined");
+    let (ann, bob) = with_bob(hub, ann).await;
+    (ann, bob, clock)
+}
+
+async fn with_bob(hub: &Hub, ann: Person) -> (Person, Person) {
     let bob = Person::new(hub, "Bob", Some(&ann)).await;
     for (person, other) in [(&ann, "Bob"), (&bob, "Ann")] {
         let known = async || person.client.find_author(other).await.expect("read");
@@ -633,6 +648,49 @@ async fn a_request_is_sent_again_until_it_has_a_receipt() {
     let now = ann.client.now();
     let sent = ann.requests_in_lobby().await;
     assert!(sent.iter().all(|event| event.has_expired(now)));
+}
+
+const YEAR_MS: u64 = 365 * 24 * 60 * 60 * 1_000;
+
+#[tokio::test(start_paused = true)]
+async fn a_request_under_a_clock_that_was_ahead_is_sent_again_once() {
+    let hub = Hub::new();
+    let (ann, bob, clock) = two_with_clock(&hub).await;
+    let bobs = bob.client.author();
+    let bob = bob.stop();
+    sleep(SETTLE).await;
+    clock.set_ahead_ms(YEAR_MS as i64);
+    ann.client.talk(bobs).await.expect("a talk");
+    clock.set_ahead_ms(0);
+
+    let ann = ann.after(&hub, 1).await;
+    for _ in 0..2 {
+        let mut sent = ann.requests_in_lobby().await;
+        sent.retain(|event| !event.order().at().is_ahead_of(ann.client.now()));
+        assert_eq!(sent.len(), 1);
+        // Opening the talk does not repeat it.
+        ann.client.talk(bobs).await.expect("a talk");
+    }
+    let bob = Person::start(bob, &hub, Some(&ann)).await;
+    bob.request().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn requests_under_a_clock_that_was_ahead_do_not_count_for_today() {
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    let identity = Arc::new(FakeIdentity::from_seed(9));
+    let notes = Notes::new(ann.profile.store(), identity, ann.profile.clock.clone());
+    for n in 0..ASKED_PER_DAY_MAX as u8 {
+        let talk = Talk {
+            topic: TopicId([n; 32]),
+            person: FakeIdentity::from_seed(9).author(),
+            asked_at: Some(UnixMs(ann.client.now().0 + YEAR_MS)),
+            moved_from: None,
+        };
+        notes.note_talk(&talk).await.expect("noted");
+    }
+    ann.talk(&bob).await;
 }
 
 #[derive(Debug, Clone, Copy)]
