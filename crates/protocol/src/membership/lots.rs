@@ -6,7 +6,10 @@
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
-use kukuri_domain::{DeviceId, EventId, Now, PeerId};
+use kukuri_domain::{
+    DeviceId, EventId, Now, PeerId, UnixMs,
+    roster::{Act, Log},
+};
 
 use super::Membership;
 use crate::safeguard::Safeguard;
@@ -152,17 +155,33 @@ impl Membership {
             .checked_mul(DAY_MS)
             .filter(|ms| *ms > 0)?;
         let spread_ms = self.lot(current, self.me.device) % u128::from(SPREAD_MS);
-        let due = begun
-            .order()
-            .at()
-            .0
-            .saturating_add(old_ms + spread_ms as u64);
+        let mut begun_at = begun.order().at();
+        if begun_at.is_ahead_of(now.unix) {
+            begun_at = self.last_trusted_epoch_at(log, now.unix);
+        }
+        let due = begun_at.0.saturating_add(old_ms + spread_ms as u64);
         let mut after_ms = due.saturating_sub(now.unix.0);
         if self.state.epochs[0].id != current {
             // Another member has replaced it, and the new secret may be on its way.
             after_ms = after_ms.max(IN_VAIN_MS);
         }
         Some((current, now.mono_ms.saturating_add(after_ms)))
+    }
+
+    /// The latest time of an epoch that is not dated ahead; 0 if there is none.
+    ///
+    /// An epoch that is dated ahead counts as that old. If it were due at once, two devices whose clocks
+    /// differ would replace each other's epochs without end.
+    fn last_trusted_epoch_at(&self, log: &Log, now: UnixMs) -> UnixMs {
+        let epochs = log
+            .statements()
+            .filter(|one| matches!(one.act(), Act::Epoch { .. }));
+        let events = epochs.filter_map(|one| self.events.get(&one.id()));
+        let times = events.map(|event| event.order().at());
+        times
+            .filter(|at| !at.is_ahead_of(now))
+            .max()
+            .unwrap_or_default()
     }
 
     /// How many devices come before this one.

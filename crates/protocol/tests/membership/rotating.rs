@@ -56,6 +56,17 @@ fn a_secret_ages_while_the_devices_sleep() {
 }
 
 #[test]
+fn a_secret_that_is_dated_ahead_ages_from_the_one_before() {
+    let mut world = World::with_members(0, SIZE);
+    world.full_disk = 0.0;
+    for (days, begun) in [(365, 2), (0, 2), (6, 2), (8, 3), (9, 3)] {
+        world.slept_ms = days * DAY_MS;
+        world.run_for(5 * MINUTE_MS);
+        assert_eq!(epochs(&world), begun, "on day {days}");
+    }
+}
+
+#[test]
 fn zero_days_mean_never() {
     let mut world = rotating_after(0);
     world.slept_ms += 400 * DAY_MS;
