@@ -214,10 +214,9 @@ impl Membership {
     /// Tells the driver what to publish, and seeks the devices that this one has just learned of. It needs
     /// no timer: a device that is in looks at a neighbour every few minutes.
     pub(super) fn keep_calling(&mut self, now: Now) {
-        let record = &mut self.calling.record;
-        record.periods.retain(|period| period.lasts(now.unix));
-        if record.periods.is_empty() && self.claiming.is_none() {
-            record.file_peers.clear();
+        // A period that has ended stays in the record, because the clock may be ahead.
+        if !self.calling.has_recent_loss(now.unix) && self.claiming.is_none() {
+            self.calling.record.file_peers.clear();
         }
         let is_calling = self.is_calling(now);
         if is_calling && Safeguard::KeepUnmet.is_on() {

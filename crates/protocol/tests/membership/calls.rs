@@ -275,6 +275,18 @@ fn a_member_who_misses_the_calls_is_sought_afterwards() {
 }
 
 #[test]
+fn calls_go_on_after_a_clock_that_was_ahead() {
+    let (mut world, backup) = with_early_backup();
+    let new = replace(&mut world, OWNER, backup);
+    world.run_until("Ken answers", MINUTE_MS, |world| world.is_one([KEN, new]));
+    for (days, is_calling) in [(365, false), (0, true)] {
+        world.slept_ms = days * DAY_MS;
+        world.run_for(10 * MINUTE_MS);
+        assert_eq!(world.nodes[new].call.is_some(), is_calling, "on day {days}");
+    }
+}
+
+#[test]
 fn a_caller_admits_who_joined_by_an_invite_that_has_ended() {
     needs(Safeguard::OverlookEndedInvites, || {
         let (mut world, backup) = with_early_backup();
