@@ -129,7 +129,8 @@ pub trait TopicBook: Send + Sync {
     /// Notes how an attempt to reach `peer` for `topic` ended at `at`. A peer is remembered when
     /// it was reached, and forgotten when it was not reached for 30 days or failed 20 times in a
     /// row, or when 200 better ones are known; but only at the moment when another peer of the
-    /// topic is reached, since after a long absence old peers are all there is.
+    /// topic is reached, since after a long absence old peers are all there is. The 20 peers that
+    /// were reached last are not forgotten for their age.
     ///
     /// # Errors
     /// [`StoreError`].

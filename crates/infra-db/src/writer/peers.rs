@@ -23,6 +23,9 @@ const KNOWN_PEERS_MAX: u32 = 200;
 /// A peer without a success for this long is forgotten (30 days).
 const FORGET_AFTER_MS: u64 = 30 * 24 * 60 * 60 * 1_000;
 
+/// The peers that were reached last are not forgotten for their age, because the clock may be ahead.
+const NEWEST_KEPT: u32 = 20;
+
 /// A peer that failed this often in a row is forgotten. At one attempt per start and a few more
 /// while alone, that is some weeks of ordinary use.
 const FORGET_AFTER_FAILURES: u32 = 20;
@@ -105,7 +108,8 @@ fn reached(
 }
 
 const FORGET_OLD: &str = "
-    DELETE FROM known_peers WHERE topic = ?1 AND (last_success < ?2 OR failures >= ?3)";
+    DELETE FROM known_peers WHERE topic = ?1 AND (failures >= ?3 OR (last_success < ?2 AND peer NOT IN (
+        SELECT peer FROM known_peers WHERE topic = ?1 ORDER BY last_success DESC, peer LIMIT ?4)))";
 
 const FORGET_WORST: &str = "
     DELETE FROM known_peers WHERE topic = ?1 AND peer IN (
@@ -120,7 +124,7 @@ fn forget(
     at: UnixMs,
 ) -> rusqlite::Result<()> {
     let oldest = to_column(at.0.saturating_sub(FORGET_AFTER_MS));
-    let values = params![topic.0, oldest, FORGET_AFTER_FAILURES];
+    let values = params![topic.0, oldest, FORGET_AFTER_FAILURES, NEWEST_KEPT];
     sql::execute(conn, FORGET_OLD, values)?;
     let values = params![topic.0, reached.0, KNOWN_PEERS_MAX - 1];
     sql::execute(conn, FORGET_WORST, values)?;

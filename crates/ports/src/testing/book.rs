@@ -30,6 +30,9 @@ pub const KNOWN_PEERS_MAX: usize = 200;
 /// A peer without a success for this long is forgotten (30 days).
 pub const FORGET_AFTER_MS: u64 = 30 * 24 * 60 * 60 * 1_000;
 
+/// The peers that were reached last are not forgotten for their age.
+pub const NEWEST_KEPT: usize = 20;
+
 /// A peer that failed this often in a row is forgotten.
 pub const FORGET_AFTER_FAILURES: u32 = 20;
 
@@ -233,9 +236,11 @@ impl TopicBook for MemoryBook {
                 }
                 addresses.truncate(PEER_ADDRESSES_MAX);
                 let oldest = UnixMs(at.0.saturating_sub(FORGET_AFTER_MS));
-                peers.retain(|p| {
-                    p.known.last_success >= Some(oldest) && p.failures < FORGET_AFTER_FAILURES
-                });
+                peers.sort_by_key(|p| (Reverse(p.known.last_success), p.known.peer));
+                let recent = peers.partition_point(|p| p.known.last_success >= Some(oldest));
+                // The peer that was just reached is one of the newest.
+                peers.truncate(recent.max(NEWEST_KEPT - 1));
+                peers.retain(|p| p.failures < FORGET_AFTER_FAILURES);
                 peers.sort_by_key(rank);
                 peers.truncate(KNOWN_PEERS_MAX - 1);
                 let score = (score + 1).min(SCORE_MAX);

@@ -245,8 +245,16 @@ async fn old_peers_are_forgotten_once_another_is_reached(book: &impl TopicBook) 
         2,
         "after a long absence old peers are all there is"
     );
-    reach(book, peer(3), vec![address(3)], later).await;
-    assert_eq!(known_ids(book).await, [peer(3), peer(2)]);
+    for n in 3..=20 {
+        reach(book, peer(n), vec![address(3)], later).await;
+    }
+    assert_eq!(known(book).await.len(), 20, "the clock may be ahead");
+    for n in 21..=22 {
+        reach(book, peer(n), vec![address(3)], later).await;
+    }
+    let known = known_ids(book).await;
+    assert_eq!(known.len(), 21);
+    assert!(!known.contains(&peer(1)));
 }
 
 async fn a_peer_that_only_fails_is_forgotten_once_another_is_reached(book: &impl TopicBook) {
