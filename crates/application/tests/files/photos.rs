@@ -1,11 +1,14 @@
 //! The photos of people and of private topics.
 
+use std::sync::Arc;
+
 use kukuri_application::{
     Code,
     files::FileSettings,
     ports::{FileIndex as _, PreviewSize},
+    testing::{clock::TokioClock, profile::FakeProfile},
 };
-use kukuri_domain::{FileId, TopicKeys};
+use kukuri_domain::{FileId, TopicKeys, UnixMs};
 
 use crate::support::*;
 
@@ -114,4 +117,27 @@ async fn only_an_admin_chooses_the_picture_of_a_private_topic() {
         .await
         .expect("removed");
     assert_eq!(shown().await, []);
+}
+
+#[tokio::test(start_paused = true)]
+async fn photos_that_were_set_under_a_clock_that_was_ahead_can_be_replaced() {
+    const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
+    let world = World::default();
+    let clock = TokioClock::new(UnixMs(1_795_252_400_000));
+    let ann = world
+        .start(FakeProfile::with_clock(Arc::new(clock.clone())))
+        .await;
+    ann.client.create_private(home()).await.expect("founded");
+    for (seed, ahead_ms) in [(1, DAY_MS), (2, 0)] {
+        clock.set_ahead_ms(ahead_ms);
+        let bytes = picture(seed, KIB);
+        let path = ann.form("photo.jpg", &bytes).path;
+        for topic in [None, Some(home().into())] {
+            ann.client.set_photo(topic, &path, None).await.expect("set");
+        }
+        settle().await;
+        assert_eq!(photo_of(&ann, &ann).await, Some(id_of(&bytes)));
+        let topics = ann.client.photos().await.expect("listed").topics;
+        assert_eq!(topics[0].photo.file, id_of(&bytes));
+    }
 }

@@ -115,6 +115,7 @@ impl Files {
             }
             None => (None, None),
         };
+        self.delete_own_photos_ahead().await?;
         self.set_local_photo(at, file.as_ref()).await?;
         self.photos_changed.notify_one();
         self.spread_own_photo().await
@@ -234,6 +235,24 @@ impl Files {
         Ok(())
     }
 
+    /// Deletes the user's photos that are dated ahead, which would outrank the one that replaces them.
+    async fn delete_own_photos_ahead(&self) -> Result<(), Failure> {
+        let me = self.ports.identity.author();
+        for (id, event) in self.photo_events().await? {
+            if event.author() == me
+                && event.photo_of() == Some(PhotoOf::Person)
+                && event.order().at().is_ahead_of(self.library.now())
+                && let Some(topic) = self.engine.topic(&id)
+                && topic
+                    .group()
+                    .is_some_and(|group| group.standing() == Standing::In)
+            {
+                topic.delete(event.id()).await?;
+            }
+        }
+        Ok(())
+    }
+
     /// Publishes a photo, and deletes the own one among the `earlier` events of that topic.
     async fn publish_photo(
         &self,
@@ -339,9 +358,11 @@ impl Files {
             .max())
     }
 
-    /// The present, or a time after all of these.
+    /// The present, or a time after all of these. Those that lie ahead do not count: no topic would take it.
     fn after(&self, times: impl Iterator<Item = UnixMs>) -> UnixMs {
-        times.fold(self.library.now(), |at, earlier| {
+        let now = self.library.now();
+        let trusted = times.filter(|at| !at.is_ahead_of(now));
+        trusted.fold(now, |at, earlier| {
             at.max(UnixMs(earlier.0.saturating_add(1)))
         })
     }
