@@ -109,11 +109,13 @@ impl PresenceBoard {
     /// Who is online and typing now.
     pub(crate) async fn view(&self) -> Result<PresenceView, StoreError> {
         self.load().await?;
+        let now = self.clock.now().unix;
+        let trusted = |at: UnixMs| Some(at).filter(|at| !at.is_ahead_of(now));
         let state = self.lock();
         let mut people: BTreeMap<AuthorId, (BTreeSet<PeerId>, Option<UnixMs>)> = BTreeMap::new();
         for ((_, device), at) in &state.last_seen {
             let (_, last_seen) = people.entry(device.person).or_default();
-            *last_seen = (*last_seen).max(Some(*at));
+            *last_seen = (*last_seen).max(trusted(*at));
         }
         for device in state.topics.values().flat_map(|topic| &topic.online) {
             let (online, _) = people.entry(device.person).or_default();
@@ -121,10 +123,10 @@ impl PresenceBoard {
         }
         let (own_devices, _) = people.remove(&self.own).unwrap_or_default();
         let active = BTreeSet::from_iter(state.topics.values().flat_map(|topic| &topic.active));
-        let mut last_active: BTreeMap<AuthorId, UnixMs> = BTreeMap::new();
+        let mut last_active: BTreeMap<AuthorId, Option<UnixMs>> = BTreeMap::new();
         for ((_, person), at) in &state.last_active {
             let last = last_active.entry(*person).or_default();
-            *last = (*last).max(*at);
+            *last = (*last).max(trusted(*at));
         }
         let people = people.into_iter().map(|(person, (online, last_seen))| {
             let is_active = active.contains(&person);
@@ -134,7 +136,11 @@ impl PresenceBoard {
                 last_seen: last_seen.filter(|_| online.is_empty()),
                 online_devices: online.into_iter().collect(),
                 is_active,
-                last_active: last_active.get(&person).copied().filter(|_| !is_active),
+                last_active: last_active
+                    .get(&person)
+                    .copied()
+                    .flatten()
+                    .filter(|_| !is_active),
             }
         });
         let sharing = *self.sharing.borrow();
@@ -165,8 +171,9 @@ impl PresenceBoard {
 
     /// When each device of a topic was last seen there; the present if it is online.
     pub(crate) fn last_seen_in(&self, topic: TopicId) -> BTreeMap<PeerId, UnixMs> {
-        let sightings = self.lock().sightings(self.clock.now().unix).into_iter();
-        let here = sightings.filter(|((of, _), _)| *of == topic);
+        let now = self.clock.now().unix;
+        let sightings = self.lock().sightings(now).into_iter();
+        let here = sightings.filter(|((of, _), at)| *of == topic && !at.is_ahead_of(now));
         here.map(|((_, device), at)| (device.endpoint, at))
             .collect()
     }

@@ -1,6 +1,6 @@
 //! Presence, typing and read marks between whole nodes on fake ports.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use kukuri_domain::{AuthorId, EventId, TopicName, UnixMs};
 use tokio::time::{Instant, sleep, timeout};
@@ -10,6 +10,7 @@ use crate::{
     catalogue::causes::Cause,
     ports::TopicBook as _,
     testing::{
+        clock::TokioClock,
         eventually,
         network::{Hub, Request},
         pairing::FakeLink,
@@ -142,6 +143,24 @@ async fn a_member_who_is_no_neighbour_is_online_until_they_quit() {
     ann.node.stop().await;
     let records = ann.profile.book().records().await.expect("readable");
     assert_eq!(records.get("presence/last-seen"), None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn nobody_was_last_seen_in_the_future() {
+    let hub = Hub::new();
+    let [ann, bob, cat] = family(&hub).await;
+    let a_day_ago = UnixMs(ann.client.now().0 - 24 * 60 * 60 * 1_000);
+    let mut profile = ann.profile;
+    for node in [ann.node, bob.node, cat.node] {
+        node.stop().await;
+    }
+    profile.clock = Arc::new(TokioClock::new(a_day_ago));
+    let ann = Member::start(&hub, profile).await;
+    let people = ann.presence().await.people;
+    assert_eq!(
+        Vec::from_iter(people.iter().map(|it| it.last_seen)),
+        [None, None]
+    );
 }
 
 #[tokio::test(start_paused = true)]
