@@ -38,6 +38,12 @@ pub(super) struct Offer {
 }
 
 impl Offer {
+    /// A code that was made under a clock that was ahead does not last until that time.
+    fn lasts(&self, now: UnixMs) -> bool {
+        let made_at = UnixMs(self.ends_at.0 - OFFER_MS);
+        made_at.is_within(OFFER_MS, now)
+    }
+
     fn is_open(&self) -> bool {
         matches!(self.stage, Stage::Open | Stage::Asking { .. })
     }
@@ -130,7 +136,7 @@ impl Offers {
     }
 
     pub(super) fn remove_ended(&mut self, now: UnixMs) {
-        self.all.retain(|offer| now < offer.ends_at);
+        self.all.retain(|offer| offer.lasts(now));
     }
 
     pub(super) fn next_end(&self) -> Option<UnixMs> {
@@ -145,6 +151,25 @@ impl Offers {
 
     fn find(&mut self, now: UnixMs, is_meant: impl Fn(&Offer) -> bool) -> Option<&mut Offer> {
         let mut offers = self.all.iter_mut();
-        offers.find(|offer| now < offer.ends_at && is_meant(offer))
+        offers.find(|offer| offer.lasts(now) && is_meant(offer))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_code_ends_when_a_clock_that_was_ahead_is_put_right() {
+        let now = UnixMs(1_800_000_000_000);
+        let ahead = UnixMs(now.0 + 6 * OFFER_MS);
+        let mut offers = Offers::default();
+        let Ok((_, code, _)) = offers.add(None, WebReach::Network, false, ahead) else {
+            panic!("there is room for a code");
+        };
+        assert!(offers.by_code(&code, false, ahead).is_some());
+        assert!(offers.by_code(&code, false, now).is_none());
+        offers.remove_ended(now);
+        assert_eq!(offers.next_end(), None);
     }
 }
