@@ -134,7 +134,7 @@ impl Retention {
     /// The recent events of topics take this much now.
     pub(super) fn record(&mut self, totals: impl IntoIterator<Item = (TopicId, u64)>, now: UnixMs) {
         self.wake(now);
-        self.is_expiry_due |= now >= self.next_expiry_at;
+        self.is_expiry_due |= now >= self.next_expiry_at || self.next_expiry_at.is_ahead_of(now);
         for (topic, bytes) in totals {
             if bytes > self.ceiling
                 && !self.due.contains(&topic)
@@ -369,3 +369,20 @@ pub(super) const QUERIES: &[&str] = &[
     MEASURE_REPLACED,
     ENDED,
 ];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn expired_posts_are_searched_again_after_a_clock_that_was_ahead() {
+        let now = UnixMs(1_800_000_000_000);
+        let ahead = UnixMs(now.0 + 60 * EXPIRED_EVERY_MS);
+        let mut retention = Retention::new(None);
+        retention.note_expiry(false, ahead);
+        retention.record([], ahead);
+        assert!(!retention.has_work());
+        retention.record([], now);
+        assert!(retention.has_work());
+    }
+}
