@@ -9,6 +9,7 @@ use std::{
     time::{SystemTime, UNIX_EPOCH},
 };
 
+use kukuri_domain::limits::POST_FILES_MAX;
 use kukuri_node::home::replace_private;
 
 /// After 30 days a start drops a file. A page that has lost its storage never detaches it.
@@ -26,13 +27,19 @@ pub(super) fn load(folder: &Path) -> BTreeMap<u64, PathBuf> {
     // Without a list, the page is told that its files are gone.
     let bytes = fs::read(folder.with_extension("json")).unwrap_or_default();
     let mut paths: BTreeMap<u64, PathBuf> = serde_json::from_slice(&bytes).unwrap_or_default();
-    paths.retain(|n, _| number_now().saturating_sub(*n) < KEPT_MS);
+    drop_old(&mut paths, number_now());
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         if !paths.values().any(|path| path.starts_with(entry.path())) {
             remove(&entry.path());
         }
     }
     paths
+}
+
+/// The newest files, as many as one post has, stay whatever their age: the clock may be ahead.
+fn drop_old(paths: &mut BTreeMap<u64, PathBuf>, now_ms: u64) {
+    let newest = Vec::from_iter(paths.keys().rev().take(POST_FILES_MAX).copied());
+    paths.retain(|n, _| newest.contains(n) || now_ms.saturating_sub(*n) < KEPT_MS);
 }
 
 pub(super) fn save(folder: &Path, paths: &BTreeMap<u64, &Path>) {
@@ -54,5 +61,20 @@ pub(super) fn discard(folder: &Path, path: &Path) {
 fn remove(folder: &Path) {
     if let Err(error) = fs::remove_dir_all(folder) {
         tracing::warn!(%error, "failed to delete a pasted picture");
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_newest_files_stay_whatever_their_age() {
+        let last = POST_FILES_MAX as u64;
+        let mut paths = BTreeMap::from_iter((0..=last).map(|n| (n, PathBuf::new())));
+        drop_old(&mut paths, KEPT_MS - 1);
+        assert!(paths.keys().copied().eq(0..=last));
+        drop_old(&mut paths, 12 * KEPT_MS);
+        assert!(paths.keys().copied().eq(1..=last));
     }
 }
