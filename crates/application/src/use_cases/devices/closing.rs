@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{DeviceId, EventId, TopicId};
+use kukuri_domain::{DeviceId, EventId, TopicId, UnixMs};
 
 use super::{checklist::is_exposed, own_keys::OwnKeys};
 use crate::{
@@ -27,6 +27,7 @@ pub(super) struct Evidence<'a> {
     pub(super) others: Vec<(TopicId, &'a OwnKeys)>,
     /// The `RemoveDevice`s there after whose arrival this device has compared logs.
     pub(super) compared: &'a BTreeSet<EventId>,
+    pub(super) now: UnixMs,
 }
 
 /// The `RemoveDevice`s, by topic, that may be half a leave. A comparison of logs tells.
@@ -116,12 +117,17 @@ fn review_other_topics(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
     for (topic, keys) in &evidence.others {
         for (key, put_out) in keys.removals() {
             let device = put_out.device;
-            let Some(paired) = shared
-                .added(device)
-                .filter(|paired| paired.at <= put_out.at)
-            else {
+            let Some(paired) = shared.added(device) else {
                 continue;
             };
+            // The time of a pairing that alone lies ahead does not say which came first.
+            let is_order_unknown = paired.at.is_ahead_of(evidence.now)
+                && !put_out.at.is_ahead_of(evidence.now)
+                && !keys.has_place(device);
+            let is_paired_later = paired.at > put_out.at;
+            if is_paired_later && !is_order_unknown {
+                continue;
+            }
             if device == me
                 || before.removed.contains_key(&device)
                 || before.kind(id, device) == Some(DeviceKind::Limited)
@@ -130,8 +136,8 @@ fn review_other_topics(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
             }
             if !evidence.compared.contains(&put_out.id) {
                 doubts.entry(*topic).or_default().insert(put_out.id);
-            } else if is_exposed(&before, key) {
-                // The thief may have written it, so the user decides about the device.
+            } else if is_paired_later || is_exposed(&before, key) {
+                // It may be outdated, or the thief may have written it, so the user decides about the device.
                 record.topic_mut(id).set_status(Status::Closed);
             } else {
                 let removal = Removal {
@@ -148,7 +154,7 @@ fn review_other_topics(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
 
 #[cfg(test)]
 mod tests {
-    use kukuri_domain::{PeerId, UnixMs};
+    use kukuri_domain::PeerId;
     use rstest::rstest;
 
     use super::*;
@@ -232,6 +238,7 @@ mod tests {
                 kinds: &kinds.into_iter().collect(),
                 others: vec![(TopicId([2; 32]), &family)],
                 compared: &compared.into_iter().collect(),
+                now: UnixMs(100),
             };
             review(&mut self.record, &evidence);
             let is_removed = self.record.removed.contains_key(&device(OTHER));
@@ -258,6 +265,8 @@ mod tests {
     #[case::another_topic_puts_out_a_full_device(case(Some(Full)).put_out_in_family(20), Status::Closed, true)]
     #[case::another_topic_puts_out_a_limited_one(case(Some(Limited)).put_out_in_family(20), Status::Open, false)]
     #[case::it_was_paired_afterwards(case(Some(Full)).put_out_in_family(5), Status::Open, false)]
+    #[case::its_pairing_is_dated_ahead(
+        case(Some(Full)).put_out_in_family(20).with(|case| case.shared = case.shared.clone().adding(OTHER, 86_400_000)), Status::Closed, false)]
     #[case::it_may_be_half_a_leave(
         case(Some(Full)).put_out_in_family(20).with(|case| case.is_compared = false), Status::Suspended, false)]
     #[case::it_was_a_leave(

@@ -101,6 +101,7 @@ impl Devices {
             kinds: &entries.kinds(),
             others: logs.iter().map(|(id, own)| (*id, own)).collect(),
             compared: &compared,
+            now: self.ports.clock.now().unix,
         };
         let names = entries.names_of_devices();
         let names = names.filter(|(device, _)| shared.own.added(*device).is_some());
