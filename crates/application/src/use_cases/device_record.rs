@@ -28,6 +28,8 @@ pub(crate) struct Record {
     /// That topic, and the earlier ones.
     pub(crate) topics: BTreeMap<TopicId, TopicRecord>,
     pub(crate) removed: BTreeMap<DeviceId, Removal>,
+    /// The member keys from before each removal. Times alone misjudge them after a wrong clock.
+    pub(crate) old_keys: BTreeMap<DeviceId, OldKeys>,
     pub(crate) names: BTreeMap<DeviceId, String>,
     /// Whether a device ever had an owner key, by its own word. A yes stays.
     pub(crate) owner_keys: BTreeMap<DeviceId, bool>,
@@ -93,6 +95,16 @@ pub(crate) struct Removal {
     pub(crate) at: UnixMs,
     /// The user's answers; `None` if the node learned of the removal from a log.
     pub(crate) loss: Option<Loss>,
+}
+
+/// The member keys from before a removal, as one device has listed them afterwards.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct OldKeys {
+    pub(crate) keys: BTreeSet<MemberKey>,
+    pub(crate) listed_by: DeviceId,
+    /// The time of the removal, or that of the listing if the removal lay ahead. A key that `listed_by` made
+    /// from then on is newer than the removal, unless it is listed.
+    pub(crate) until: UnixMs,
 }
 
 impl Record {
@@ -164,6 +176,24 @@ impl Record {
         topic.status = Status::Open;
         topic.has_copied_preferences = false;
         self.current = Some(id);
+    }
+
+    /// From when on the keys that the device `maker` makes are newer than the removal of `device`.
+    pub(crate) fn new_keys_since(
+        &self,
+        maker: DeviceId,
+        device: DeviceId,
+        removal: &Removal,
+    ) -> UnixMs {
+        let old = self.old_keys.get(&device);
+        old.filter(|old| old.listed_by == maker)
+            .map_or(removal.at, |old| old.until)
+    }
+
+    /// Whether a key is listed as older than the removal of `device`.
+    pub(crate) fn is_old_key(&self, device: DeviceId, key: MemberKey) -> bool {
+        let old = self.old_keys.get(&device);
+        old.is_some_and(|old| old.keys.contains(&key))
     }
 
     /// Records a removal. Of several, the first time and the user's last answers count.

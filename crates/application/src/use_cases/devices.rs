@@ -15,6 +15,7 @@ mod keys;
 mod merge;
 mod names;
 mod new_keys;
+mod old_keys;
 mod overview;
 mod own_keys;
 mod places;

@@ -35,16 +35,32 @@ pub(super) fn is_exposed(record: &Record, key: &OwnKey) -> bool {
 /// Whether a removed device had a member key. A limited one had those that it made. A full one had all
 /// from before its removal, and those of devices that went on serving it.
 pub(super) fn had_key(record: &Record, device: DeviceId, removal: &Removal, key: &OwnKey) -> bool {
-    key.made_by == device || (!record.is_limited(device) && is_from_before(key, device, removal))
+    key.made_by == device
+        || (!record.is_limited(device) && is_from_before(record, key, device, removal))
 }
 
-fn is_from_before(key: &OwnKey, device: DeviceId, removal: &Removal) -> bool {
+/// Whether a key may be older than the removal of a device.
+pub(super) fn is_from_before(
+    record: &Record,
+    key: &OwnKey,
+    device: DeviceId,
+    removal: &Removal,
+) -> bool {
+    // The list lacks the keys of topics that were left at that time.
+    let since = if key.has_left {
+        removal.at
+    } else {
+        record.new_keys_since(key.made_by, device, removal)
+    };
     // Statements count in whole seconds.
-    key.made_at.secs() < removal.at.secs() || key.added.contains_key(&device)
+    key.made_at.secs() < since.secs()
+        || key.added.contains_key(&device)
+        || record.is_old_key(device, key.id)
 }
 
 /// Whether a removed device had the owner key. `is_here` says whether this device has it.
 pub(super) fn had_owner_key(
+    record: &Record,
     device: DeviceId,
     removal: &Removal,
     own: &OwnKeys,
@@ -57,7 +73,7 @@ pub(super) fn had_owner_key(
     let mut keys = own.keys.values();
     loss.had_owner_keys
         && (founder.is_some() || is_here)
-        && keys.any(|key| is_from_before(key, device, removal))
+        && keys.any(|key| is_from_before(record, key, device, removal))
 }
 
 fn cure_for(record: &Record, device: DeviceId, removal: &Removal, topic: &TopicFacts<'_>) -> Cure {
@@ -65,7 +81,7 @@ fn cure_for(record: &Record, device: DeviceId, removal: &Removal, topic: &TopicF
         let keys = topic.own.keys.values();
         let keys = keys.filter(|key| key.is_in && had_key(record, device, removal, key));
         let keys: Vec<&OwnKey> = keys.collect();
-        let had_owner_key = had_owner_key(device, removal, topic.own, topic.has_owner_key);
+        let had_owner_key = had_owner_key(record, device, removal, topic.own, topic.has_owner_key);
         if had_owner_key || !keys.is_empty() {
             return match topic.talk_with {
                 Some(with) => Cure::TalkAnew { with },

@@ -13,7 +13,7 @@ use kukuri_protocol::{
     safeguard::Safeguard,
 };
 
-use super::{PrivateTopic, places::try_command};
+use super::{PrivateTopic, checklist::is_from_before, places::try_command};
 use crate::{
     Failure,
     engine::{Roster, members},
@@ -46,8 +46,7 @@ pub(super) fn has_line(record: &Record, topic: &PrivateTopic, me: DeviceId) -> b
         && topic.own.keys.len() == 1
         && !statements.any(|one| matches!(one.act(), Act::Invite { .. }));
     let matters = |(device, removal): (&DeviceId, &Removal)| {
-        // Statements count in whole seconds.
-        let is_newer = founder.is_some_and(|key| key.made_at.secs() >= removal.at.secs());
+        let is_newer = founder.is_some_and(|key| !is_from_before(record, key, *device, removal));
         let may_know = !is_newer || topic.own.added(*device).is_some();
         let is_settled =
             is_alone && is_powerless(record, *device, removal) && !topic.own.has_place(*device);

@@ -3,7 +3,7 @@
 //! Decides from the logs each time, so a restart loses nothing. Must never act on a removal that it only
 //! read in a log: two devices would remove each other's new keys.
 
-use kukuri_domain::{AuthorId, UnixMs, roster::KeyRequest};
+use kukuri_domain::{AuthorId, DeviceId, UnixMs, roster::KeyRequest};
 use kukuri_protocol::membership::Command;
 
 use super::{
@@ -67,11 +67,11 @@ impl Devices {
     /// One topic's failure does not stop the others.
     async fn replace_keys(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.replacing.lock().await;
-        let record = self.record().await?;
-        let Some(since) = last_theft(&record) else {
+        let record = self.list_old_keys().await?;
+        let Some(since) = last_theft(&record, self.me()) else {
             return Ok(true);
         };
-        // The clock went back. A key that is made now would count as stolen too.
+        // The clock went back a little. A key that is made now would count as stolen too.
         if self.ports.clock.now().unix.secs() < since.secs() {
             return Ok(false);
         }
@@ -115,6 +115,18 @@ impl Devices {
         topic: &PrivateTopic,
         since: UnixMs,
     ) -> Result<(), Failure> {
+        let is_stolen = |request: &KeyRequest| {
+            let mut removed = record.removed.iter();
+            removed.any(|(device, removal)| {
+                !removal.is_wiped() && record.is_old_key(*device, request.key())
+            })
+        };
+        // The thief may have the key of the waiting request, whatever its time says.
+        let since = if topic.roster.key_request.as_ref().is_some_and(is_stolen) {
+            UnixMs(u64::MAX)
+        } else {
+            since
+        };
         try_command(topic, Command::RequestKey { since }).await?;
         let Some(request) = topic.group.roster().await?.key_request else {
             return Ok(());
@@ -122,7 +134,12 @@ impl Devices {
         let (id, key) = (topic.id(), request.key());
         if let Some(sent) = record.key_requests.get(&id).filter(|sent| sent.key == key) {
             let held = self.ports.store.get_live(id, vec![sent.event]).await?;
-            if !held.is_empty() {
+            let now = self.ports.clock.now().unix;
+            // No admin takes one that is dated ahead.
+            if held
+                .iter()
+                .any(|it| !it.event.order().at().is_ahead_of(now))
+            {
                 return Ok(());
             }
         }
@@ -134,14 +151,16 @@ impl Devices {
     }
 }
 
-/// When the last stolen device was removed, if the user reported any here.
-fn last_theft(record: &Record) -> Option<UnixMs> {
+/// From when on no thief has a key that `me` makes, if the user reported any theft here.
+fn last_theft(record: &Record, me: DeviceId) -> Option<UnixMs> {
     let stolen = || {
         let removed = record.removed.iter();
         removed.filter(|(_, removal)| !removal.is_wiped())
     };
     let is_reported = stolen().any(|(device, _)| record.reported.contains(device));
-    let last = stolen().map(|(_, removal)| removal.at).max();
+    let last = stolen()
+        .map(|(device, removal)| record.new_keys_since(me, *device, removal))
+        .max();
     last.filter(|_| is_reported)
 }
 
@@ -166,7 +185,7 @@ fn case(record: &Record, topic: &PrivateTopic, is_talk: bool, me: AuthorId) -> O
     let removed = record.removed.iter();
     let mut stolen = removed.filter(|(_, removal)| !removal.is_wiped());
     let has_owner_key = roster.has_owner_key;
-    if stolen.any(|(device, removal)| had_owner_key(*device, removal, own, has_owner_key)) {
+    if stolen.any(|(device, removal)| had_owner_key(record, *device, removal, own, has_owner_key)) {
         return Some(Case::Remake);
     }
     let keys = || own.keys.values().filter(|key| key.is_in);

@@ -18,6 +18,7 @@ pub(super) struct OwnKeys {
 
 #[derive(Debug, Clone)]
 pub(super) struct OwnKey {
+    pub(super) id: MemberKey,
     /// The device that joined with it.
     pub(super) made_by: DeviceId,
     pub(super) made_at: UnixMs,
@@ -61,7 +62,7 @@ impl OwnKeys {
             match (statement.act(), keys.get_mut(&by)) {
                 (Act::Join(join), None) if join.claim.person == person => {
                     let (device, endpoint) = (join.claim.device, join.claim.endpoint);
-                    keys.insert(by, OwnKey::new(device, Added { endpoint, at }));
+                    keys.insert(by, OwnKey::new(by, device, Added { endpoint, at }));
                 }
                 (&Act::Device { device, endpoint }, Some(key)) => {
                     key.added.entry(device).or_insert(Added { endpoint, at });
@@ -141,8 +142,9 @@ impl OwnKeys {
 
 impl OwnKey {
     /// A plain member's key right after its `Join`.
-    pub(super) fn new(device: DeviceId, added: Added) -> Self {
+    pub(super) fn new(id: MemberKey, device: DeviceId, added: Added) -> Self {
         Self {
+            id,
             made_by: device,
             made_at: added.at,
             is_founder: false,
@@ -179,7 +181,7 @@ pub(super) mod examples {
 
     /// A key that the device `n` made.
     pub(in crate::use_cases::devices) fn key(n: u8, at: u64) -> OwnKey {
-        OwnKey::new(device(n), added(n, at))
+        OwnKey::new(MemberKey([n; 32]), device(n), added(n, at))
     }
 
     pub(in crate::use_cases::devices) fn keys(keys: impl IntoIterator<Item = OwnKey>) -> OwnKeys {

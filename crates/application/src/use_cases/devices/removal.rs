@@ -46,6 +46,7 @@ impl Devices {
             }
         });
         recorded.await?;
+        self.list_old_keys().await?;
         // The sync retries what fails here, and wakes the devices that hold other keys.
         self.changed();
         let reviewed = self.review(&BTreeSet::new()).await?;

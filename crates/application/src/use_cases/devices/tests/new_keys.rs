@@ -1,10 +1,13 @@
 //! The four ways in which a stolen member key is replaced.
 
+use std::sync::Arc;
+
 use kukuri_protocol::safeguard::Safeguard;
 
 use super::{losses::STOLEN, *};
 use crate::{
     catalogue::problems::MemberProblem,
+    testing::clock::TokioClock,
     views::{Alert, ChecklistLine, Cure, NoticeKind, Replacement},
 };
 
@@ -227,4 +230,72 @@ async fn a_topic_that_is_made_anew_keeps_its_line_until_each_has_come_or_is_skip
     assert_eq!(laptop.replacement("family").await, None);
     sleep(OUTAGE).await;
     assert_eq!(phone.standing("home").await, None);
+}
+
+const YEAR_MS: i64 = 365 * 24 * 60 * 60 * 1_000;
+
+/// As [`family`], with the clock of the laptop, which is wrong for it alone.
+async fn family_with_clock() -> ([Device; 3], TokioClock) {
+    let jun = Device::first().await;
+    let clock = TokioClock::new(jun.client.now());
+    let profile = FakeProfile::with_clock(Arc::new(clock.clone()));
+    let laptop = Device::start(profile, &jun.hub, &jun.link).await;
+    jun.invite(&laptop, "family").await;
+    let phone = laptop.pair_profile(jun.new_profile(), DeviceKind::Full);
+    let phone = phone.await.expect("paired");
+    phone.wait_for_standing("family", Standing::In).await;
+    sleep(OUTAGE).await;
+    ([jun, laptop, phone], clock)
+}
+
+#[rstest]
+#[case::reported_under_a_clock_that_was_ahead(YEAR_MS, 0)]
+#[case::the_clock_is_behind_afterwards(0, -YEAR_MS)]
+#[tokio::test(start_paused = true)]
+async fn keys_are_replaced_after_the_clock_went_back(#[case] then_ms: i64, #[case] now_ms: i64) {
+    let ([jun, laptop, phone], clock) = family_with_clock().await;
+    let topic = name("family");
+    clock.set_ahead_ms(then_ms);
+    laptop.remove(&phone, STOLEN).await;
+    let words = laptop.words_for(&jun, &topic).await;
+    sleep(OUTAGE).await;
+
+    clock.set_ahead_ms(now_ms);
+    assert_eq!(laptop.words_for(&jun, &topic).await, words);
+    let founded = laptop.client.create_private(name("work")).await;
+    founded.expect("founded");
+    assert_eq!(laptop.line(&name("work")).await, None);
+    sleep(OUTAGE).await;
+    let hana = laptop.client.author();
+    assert_eq!(jun.askers().await, [hana]);
+    clock.set_ahead_ms(0);
+    let confirmed = jun.client.confirm_key(&topic, hana, &words).await;
+    confirmed.expect("confirmed");
+    laptop.wait_until_shut_out(&topic).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_key_from_a_clock_that_was_ahead_counts_as_stolen() {
+    let ([_jun, laptop, phone], clock) = family_with_clock().await;
+    // The sync stops, so the new key does not add the phone.
+    laptop
+        .remove(
+            &laptop.paired(DeviceKind::Full).await,
+            Loss {
+                is_wiped: true,
+                ..STOLEN
+            },
+        )
+        .await;
+    clock.set_ahead_ms(YEAR_MS);
+    let founded = laptop.client.create_private(name("work")).await;
+    founded.expect("founded");
+    clock.set_ahead_ms(0);
+    let loss = Loss {
+        had_owner_keys: true,
+        ..STOLEN
+    };
+    laptop.remove(&phone, loss).await;
+    let line = laptop.line(&name("work")).await.expect("a line");
+    assert_eq!(line.cure, Cure::FoundAnew);
 }
