@@ -23,6 +23,7 @@ pub mod members;
 pub(crate) mod pins;
 mod presence;
 mod private;
+mod replacing;
 mod resending;
 pub(crate) mod reserve;
 mod sources;

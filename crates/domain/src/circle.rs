@@ -153,16 +153,16 @@ impl Circle {
         (label.word == Word::Hide && !is_host).then_some(label.by)
     }
 
-    /// The time for a new label: `now`, or just after every label about the subject.
-    pub fn next_label_at(&self, subject: Subject, now: UnixMs) -> UnixMs {
+    /// The times of the labels about a subject, which a new one has to follow.
+    pub fn label_times(&self, subject: Subject) -> Vec<UnixMs> {
         let labels = self.labels.get(&subject).into_iter();
-        let orders = labels.flat_map(BTreeMap::values).map(|label| label.order);
-        orders.fold(now, after)
+        let labels = labels.flat_map(BTreeMap::values);
+        labels.map(|label| label.order.at()).collect()
     }
 
-    /// The time for a new page: `now`, or just after the last one.
-    pub fn next_page_at(&self, now: UnixMs) -> UnixMs {
-        self.page_order.into_iter().fold(now, after)
+    /// The event of the founder's latest page.
+    pub fn page_order(&self) -> Option<EventOrder> {
+        self.page_order
     }
 
     /// Whether the circle topic takes an event that [`admit`](crate::event::admit) lets pass: the page from
@@ -194,8 +194,4 @@ impl Circle {
 
 fn is_later(first: EventOrder, second: EventOrder) -> bool {
     replaces((first.at(), first.id), (second.at(), second.id))
-}
-
-fn after(at: UnixMs, earlier: EventOrder) -> UnixMs {
-    at.max(UnixMs(earlier.at().0.saturating_add(1)))
 }

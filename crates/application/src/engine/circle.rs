@@ -5,6 +5,7 @@
 //! plain topic may wait for that of the circle topic, never the other way round.
 
 mod keeper;
+mod repeating;
 
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
@@ -143,11 +144,14 @@ impl TopicHandle {
         word: Word,
         subjects: &[Subject],
     ) -> Result<(), PostError> {
+        let keeper = self.circle_keeper()?;
+        let _one_at_a_time = keeper.writing.lock().await;
         let (topic, circle) = self.settled_circle().await?;
         for subject in subjects {
-            let at = circle.next_label_at(*subject, earliest);
-            let draft = Draft::label(circle.id(), word, *subject, at);
-            topic.publish(draft).await?;
+            let replaced = circle.label_times(*subject);
+            let draft = |at| Draft::label(circle.id(), word, *subject, at);
+            let posted = topic.publish_replacing(earliest, &replaced, draft).await?;
+            topic.record_repeated(posted.event.order()).await?;
         }
         Ok(topic.follow_labels().await?)
     }
@@ -157,11 +161,21 @@ impl TopicHandle {
     /// # Errors
     /// [`PostError::NotAMember`] if the user is not the founder.
     pub async fn set_page(&self, page: &Page) -> Result<Posted, PostError> {
+        let keeper = self.circle_keeper()?;
+        let _one_at_a_time = keeper.writing.lock().await;
         let (topic, circle) = self.settled_circle().await?;
-        let at = circle.next_page_at(self.ports.clock.now().unix);
-        let posted = topic.publish(Draft::page(&topic.keys, page, at)).await?;
+        let now = self.ports.clock.now().unix;
+        let replaced = Vec::from_iter(circle.page_order().map(|order| order.at()));
+        let draft = |at| Draft::page(&topic.keys, page, at);
+        let posted = topic.publish_replacing(now, &replaced, draft).await?;
+        topic.record_repeated(posted.event.order()).await?;
         topic.follow_labels().await?;
         Ok(posted)
+    }
+
+    fn circle_keeper(&self) -> Result<Arc<Keeper>, PostError> {
+        let topic = self.circle_topic().ok_or(PostError::NotAMember)?;
+        topic.keeper().cloned().ok_or(PostError::NotAMember)
     }
 
     /// The circle topic, and its circle by all labels that are stored.

@@ -17,7 +17,7 @@ use kukuri_domain::{
         AdmissionError, Draft, EDIT_KIND, Meaning, PhotoOf, Profile, Quoted, ShapeError, is_post,
         next_own_at,
     },
-    limits::{EVENT_BYTES_MAX, EVENT_FUTURE_MS_MAX, REACTION_BYTES_MAX},
+    limits::{EVENT_BYTES_MAX, REACTION_BYTES_MAX},
     peer::ConnectionState,
     roster::KeyRequest,
     wire::SetSummary,
@@ -416,18 +416,14 @@ impl TopicHandle {
         let is_same = told.as_ref().is_some_and(|told| told.profile == *profile);
         let told_at = told.map_or(UnixMs::default(), |told| told.at);
         // Told while the clock was ahead: others do not know it yet.
-        let is_early = told_at.0 > self.ports.clock.now().unix.0 + EVENT_FUTURE_MS_MAX;
+        let is_early = told_at.is_ahead_of(self.ports.clock.now().unix);
         if is_same && !is_early {
             return Ok(());
         }
         let at = self.next_own_time();
         let draft = |at| Draft::profile(self.keys.tag(), profile, at);
-        self.publish(draft(at)).await?;
-        if !is_same && told_at >= at {
-            // Others take the earlier one when its time has come, and this in its place.
-            self.publish(draft(UnixMs(told_at.0 + 1))).await?;
-        }
-        Ok(())
+        let replaced: &[UnixMs] = if is_same { &[] } else { &[told_at] };
+        self.publish_replacing(at, replaced, draft).await.map(drop)
     }
 
     async fn event_of(&self, id: EventId) -> Result<SignedEvent, PostError> {

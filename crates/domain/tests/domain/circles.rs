@@ -134,14 +134,22 @@ fn the_founders_latest_page_counts_within_the_limits() {
         PAGE_DESCRIPTION_CHARS_MAX
     );
     assert_eq!(shown.pinned.len(), PAGE_PINS_MAX);
-    assert_eq!(circle.next_page_at(AT), UnixMs(AT.0 + 2));
+    assert_eq!(
+        circle.page_order().map(|it| it.at()),
+        Some(UnixMs(AT.0 + 1))
+    );
 }
 
 #[test]
-fn a_new_label_is_dated_after_those_about_its_subject() {
+fn a_circle_knows_the_times_of_the_labels_about_a_subject() {
     let circle = circle(&labels("M-a"));
-    let at = |key| circle.next_label_at(Subject::Key(author(key)), AT);
-    assert_eq!((at(b'a'), at(b'b')), (UnixMs(AT.0 + 3), AT));
+    let at = |key| {
+        circle
+            .label_times(Subject::Key(author(key)))
+            .into_iter()
+            .max()
+    };
+    assert_eq!((at(b'a'), at(b'b')), (Some(UnixMs(AT.0 + 2)), None));
 }
 
 #[test]

@@ -49,6 +49,8 @@ pub(in crate::engine) struct Keeper {
     circle: watch::Sender<Arc<Circle>>,
     /// Whose events the topic holds, once that was read. Locked while they change.
     copied: Mutex<Option<Writers>>,
+    /// Held while own labels or pages are written.
+    pub(super) writing: Mutex<()>,
     /// Notified when a page or a label was stored.
     pub(in crate::engine) labelled: Notify,
 }
@@ -60,6 +62,7 @@ impl Keeper {
             earlier_founders,
             circle: watch::Sender::new(Arc::new(circle)),
             copied: Mutex::default(),
+            writing: Mutex::default(),
             labelled: Notify::new(),
         }
     }
@@ -84,6 +87,9 @@ impl Keeper {
         let newest = genuine(newest.into_iter().map(|stored| stored.event).collect()).await?;
         self.plain.hand_to_circle(newest, Arrival::Fetched).await;
         loop {
+            if let Err(error) = Box::pin(topic.repeat_early_events(self)).await {
+                tracing::debug!(%error, "failed to repeat a label or a page that is dated ahead");
+            }
             self.labelled.notified().await;
             topic.follow_labels().await?;
         }

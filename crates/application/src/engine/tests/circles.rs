@@ -457,3 +457,44 @@ async fn a_new_founder_takes_over_posts_and_read_mark_and_erasing_leaves_nothing
     let founders = Founders::read(heir.ports.book.as_ref(), plain().id).await;
     assert_eq!(founders.expect("read"), Founders::default());
 }
+
+#[tokio::test(start_paused = true)]
+async fn what_a_host_wrote_under_a_clock_that_was_ahead_reaches_the_members_and_can_be_changed() {
+    const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
+    let page = |text: &str| Page {
+        description: text.to_owned(),
+        pinned: Vec::new(),
+    };
+    let seen = async |community: &Community, role: CircleRole, text: &str| {
+        community.link();
+        let has_both = async || {
+            let circle = community.member(3).topic.circle()?;
+            (circle.role(key(PEST)) == role && *circle.page() == page(text)).then_some(())
+        };
+        crate::testing::eventually("the member has the label and the page", has_both).await;
+    };
+    let mut community = Community::apart(3).await;
+    let founder = community.member(FOUNDER);
+    founder.label(Word::Moderator, &[MODERATOR]).await;
+    community.clock.set_ahead_ms(DAY_MS);
+    founder.label(Word::Hide, &[PEST]).await;
+    founder.topic.set_page(&page("early")).await.expect("set");
+    community.clock.set_ahead_ms(0);
+    community.restart().await;
+    seen(&community, CircleRole::Hidden, "early").await;
+
+    // A restart does not overrule the moderator.
+    sleep(SECOND).await;
+    let moderator = community.member(MODERATOR);
+    moderator.label(Word::Welcome, &[PEST]).await;
+    community.restart().await;
+    let founder = community.member(FOUNDER);
+    founder.topic.set_page(&page("right")).await.expect("set");
+    sleep(MINUTE).await;
+    seen(&community, CircleRole::Member, "right").await;
+
+    founder.label(Word::Hide, &[PEST]).await;
+    seen(&community, CircleRole::Hidden, "right").await;
+    let own = founder.topic.circle().expect("it has a founder");
+    assert_eq!(*own.page(), page("right"));
+}
