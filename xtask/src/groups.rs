@@ -262,7 +262,7 @@ pub const GROUPS: &[Group] = &[
         about: "the page in Chromium against real nodes, also behind Caddy and nginx, and through a relay",
         needs: &[
             C_COMPILER, CLANG, WASM_STD, IROH_RELAY, NODE, CHROMIUM, CJK_FONTS, CADDY, NGINX,
-            OPENSSL,
+            OPENSSL, FAKETIME,
         ],
         stage: Stage::System,
         run: |run| web::test(run, "web"),

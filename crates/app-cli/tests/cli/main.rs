@@ -32,6 +32,7 @@ mod key_file;
 #[cfg(target_os = "linux")]
 mod keyring;
 mod language;
+mod late;
 mod leaving;
 mod life_cycle;
 mod links;
