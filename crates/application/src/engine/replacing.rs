@@ -55,7 +55,7 @@ impl TopicHandle {
     }
 
     /// `earliest`, or just after those of these times that do not lie ahead.
-    pub(super) fn present_after(&self, earliest: UnixMs, times: &[UnixMs]) -> UnixMs {
+    pub(crate) fn present_after(&self, earliest: UnixMs, times: &[UnixMs]) -> UnixMs {
         let now = self.ports.clock.now().unix;
         let trusted = times.iter().filter(|at| !at.is_ahead_of(now));
         let at = trusted.fold(earliest, |at, earlier| at.max(UnixMs(earlier.0 + 1)));

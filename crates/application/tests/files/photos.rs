@@ -141,3 +141,27 @@ async fn photos_that_were_set_under_a_clock_that_was_ahead_can_be_replaced() {
         assert_eq!(topics[0].photo.file, id_of(&bytes));
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn photos_that_were_set_under_a_clock_that_was_ahead_reach_the_others() {
+    const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
+    let world = World::default();
+    let bob = world.person(FileSettings::default(), &[]).await;
+    let clock = TokioClock::new(bob.client.now());
+    let ann = world
+        .start(FakeProfile::with_clock(Arc::new(clock.clone())))
+        .await;
+    ann.client.create_private(home()).await.expect("founded");
+    clock.set_ahead_ms(DAY_MS);
+    let bytes = picture(1, KIB);
+    let path = ann.form("photo.jpg", &bytes).path;
+    for topic in [None, Some(home().into())] {
+        ann.client.set_photo(topic, &path, None).await.expect("set");
+    }
+    clock.set_ahead_ms(0);
+    ann.invite(&bob).await;
+    settle().await;
+    assert_eq!(photo_of(&bob, &ann).await, Some(id_of(&bytes)));
+    let topics = bob.client.photos().await.expect("listed").topics;
+    assert_eq!(topics[0].photo.file, id_of(&bytes));
+}

@@ -9,7 +9,9 @@ use std::{
 };
 
 use kukuri_domain::{
-    Attachment, AuthorId, SignedEvent, TopicId, UnixMs, event::PhotoOf, topic::Visibility,
+    Attachment, AuthorId, SignedEvent, TopicId, UnixMs,
+    event::{Draft, PhotoOf},
+    topic::Visibility,
 };
 use tokio::time::sleep;
 
@@ -133,7 +135,8 @@ impl Files {
         }
         let mut earlier = self.photo_events().await?;
         earlier.retain(|(topic, event)| *topic == id && event.photo_of() == Some(PhotoOf::Topic));
-        let at = self.after(earlier.iter().map(|(_, event)| event.order().at()));
+        let times = Vec::from_iter(earlier.iter().map(|(_, event)| event.order().at()));
+        let at = topic.present_after(self.library.now(), &times);
         let prepared = match picture {
             Some((path, crop)) => vec![self.library.prepare_photo(path, crop).await?],
             None => Vec::new(),
@@ -164,7 +167,8 @@ impl Files {
         loop {
             let spread = async {
                 let _one_at_a_time = self.publishing_photos.lock().await;
-                self.spread_own_photo().await
+                self.spread_own_photo().await?;
+                self.repeat_early_photos().await
             };
             if let Err(failure) = spread.await {
                 tracing::debug!(why = %failure.in_one_line(), "failed to publish the own photo");
@@ -197,11 +201,15 @@ impl Files {
         for local in outdated.filter(|photo| photo.rank() < latest.rank()) {
             self.set_local_photo(local.at, None).await?;
         }
+        // No topic takes a photo that is dated ahead. One that has none gets it for the present.
+        let now = self.library.now();
+        let is_early = latest.at.is_ahead_of(now);
+        let at = if is_early { now } else { latest.at };
         events.retain(|(_, event)| event.photo_of() == Some(PhotoOf::Person));
         for topic in self.engine.topics() {
             let id = topic.keys().id;
             let is_due = match photos.iter().find(|photo| photo.topic == id) {
-                Some(there) => there.rank() < latest.rank(),
+                Some(there) => !is_early && there.rank() < latest.rank(),
                 None => latest.file.is_some(),
             };
             if !is_due
@@ -221,15 +229,32 @@ impl Files {
                 None => latest.file.is_none(),
             };
             if is_here {
-                self.publish_photo(
-                    &topic,
-                    PhotoOf::Person,
-                    latest.file.as_ref(),
-                    latest.at,
-                    &events,
-                )
-                .await?;
+                self.publish_photo(&topic, PhotoOf::Person, latest.file.as_ref(), at, &events)
+                    .await?;
                 key.into_iter().for_each(|key| self.hand_out(key));
+            }
+        }
+        Ok(())
+    }
+
+    /// Gives the others a copy for the present of each own photo that is dated ahead.
+    async fn repeat_early_photos(&self) -> Result<(), Failure> {
+        let me = self.ports.identity.author();
+        let events = self.photo_events().await?;
+        for (id, event) in &events {
+            if event.author() == me
+                && event.order().at().is_ahead_of(self.library.now())
+                && let Some(of) = event.photo_of()
+                && let Some(topic) = self.engine.topic(id)
+                && topic
+                    .group()
+                    .is_some_and(|group| group.standing() == Standing::In)
+            {
+                let there = events.iter().filter(|(topic, _)| topic == id);
+                let times = Vec::from_iter(there.map(|(_, event)| event.order().at()));
+                let at = topic.present_after(self.library.now(), &times);
+                let copy = Draft::photo(topic.keys().tag(), of, event.files().first(), at);
+                topic.repeat_once(event.order(), copy).await?;
             }
         }
         Ok(())
