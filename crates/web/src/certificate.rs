@@ -23,7 +23,7 @@ use rustls::{
 use sha2::{Digest as _, Sha256};
 use tokio_rustls::TlsAcceptor;
 
-use crate::{CERTIFICATE_FILE, ServerConfig};
+use crate::{CERTIFICATE_FILE, INTERIM_CERTIFICATE_FILE, ServerConfig};
 
 const DAY: Duration = Duration::from_secs(24 * 60 * 60);
 
@@ -76,10 +76,19 @@ impl Certificate {
         host_name: Option<&str>,
         now: SystemTime,
     ) -> Result<Self, Failure> {
-        let file = folder.join(CERTIFICATE_FILE);
+        let has_begun = |kept: &Self| {
+            let end = kept.ends_at().map(|end| Duration::from_millis(end.0));
+            end.is_none_or(|end| SystemTime::UNIX_EPOCH + end <= now + DAY * (VALID_DAYS + 1))
+        };
+        let mut file = folder.join(CERTIFICATE_FILE);
+        // Browsers refuse one whose start lies ahead. It stays, because today's clock may be behind.
+        if Self::open(&file, &file, true).is_ok_and(|kept| !has_begun(&kept)) {
+            file = folder.join(INTERIM_CERTIFICATE_FILE);
+        }
         let is_fresh = |kept: &Self| {
             let end = kept.ends_at().map(|end| Duration::from_millis(end.0));
-            end.is_some_and(|end| now + DAY * RENEWAL_DAYS < SystemTime::UNIX_EPOCH + end)
+            has_begun(kept)
+                && end.is_some_and(|end| now + DAY * RENEWAL_DAYS < SystemTime::UNIX_EPOCH + end)
         };
         // One that is missing or damaged is made anew.
         if let Some(kept) = Self::open(&file, &file, true).ok().filter(is_fresh) {
@@ -225,6 +234,21 @@ mod tests {
         let first = fingerprint(0);
         assert_eq!(fingerprint(VALID_DAYS - RENEWAL_DAYS - 1), first);
         assert_ne!(fingerprint(VALID_DAYS - RENEWAL_DAYS + 1), first);
+    }
+
+    #[test]
+    fn another_one_stands_in_until_a_self_signed_one_begins() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let fingerprint = |days: u32| {
+            let made =
+                Certificate::self_signed(folder.path(), None, SystemTime::now() + DAY * days);
+            made.expect("made").fingerprint().expect("self-signed")
+        };
+        let early = fingerprint(365);
+        let interim = fingerprint(0);
+        assert_ne!(interim, early);
+        assert_eq!(fingerprint(363), interim);
+        assert_eq!(fingerprint(365), early);
     }
 
     #[test]

@@ -35,6 +35,9 @@ pub const OLDEST_INTERFACE: u32 = 1;
 /// The self-signed certificate and its key, in [`ServerConfig::folder`].
 pub const CERTIFICATE_FILE: &str = "certificate.pem";
 
+/// The file of the certificate that stands in while the start of that in [`CERTIFICATE_FILE`] lies ahead.
+pub const INTERIM_CERTIFICATE_FILE: &str = "certificate-interim.pem";
+
 /// The port that the profile keeps unless one is configured, in [`ServerConfig::folder`].
 pub const PORT_FILE: &str = "port";
 

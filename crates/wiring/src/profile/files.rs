@@ -97,6 +97,7 @@ fn delete_web_data(folder: &Path) -> Result<(), Failure> {
         SESSIONS_FILE,
         kukuri_web::PORT_FILE,
         kukuri_web::CERTIFICATE_FILE,
+        kukuri_web::INTERIM_CERTIFICATE_FILE,
     ];
     if !is_folder || !marks.iter().any(|name| folder.join(name).is_file()) {
         return Ok(());
