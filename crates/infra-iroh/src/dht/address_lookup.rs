@@ -19,7 +19,7 @@ use iroh::{EndpointId, SecretKey, TransportAddr};
 use iroh_dns::pkarr::{SignedPacket, Timestamp};
 use kukuri_domain::UnixMs;
 use kukuri_ports::Priority;
-use n0_mainline::MutableItem;
+use n0_mainline::{MutableItem, SigningKey};
 use rand::Rng;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
@@ -341,6 +341,16 @@ fn encode_packet(secret: &SecretKey, data: &EndpointData) -> Option<MutableItem>
     })
 }
 
+/// The item with a sequence number above `held`. Nodes refuse a lower one for as long as they keep the packet
+/// of a clock that was ahead, and some keep it until they need the room.
+fn numbered_after(secret: &SecretKey, item: MutableItem, held: i64) -> MutableItem {
+    if item.seq() > held {
+        return item;
+    }
+    let key = SigningKey::from_bytes(&secret.to_bytes());
+    MutableItem::new(&key, item.value(), held.saturating_add(1), None)
+}
+
 /// Leaves out private addresses, unless the DHT itself is of a private network: then none of its
 /// nodes has a public address.
 fn for_readers(nodes: &[SocketAddrV4], data: EndpointData) -> EndpointData {
@@ -407,12 +417,15 @@ impl Publisher {
             self.look_for_copy().await;
         }
         self.published = None;
-        let Some(item) = encode_packet(&self.secret, &data) else {
+        let Some(mut item) = encode_packet(&self.secret, &data) else {
             return Ok(None);
         };
-        let seq = item.seq();
         let timeout = put_timeout(self.timeout);
-        let lookup = look_up(&self.client, self.secret.public(), timeout).await?;
+        let mut lookup = look_up(&self.client, self.secret.public(), timeout).await?;
+        while let Some(held) = lookup.next().await.transpose()? {
+            item = numbered_after(&self.secret, item, held.seq());
+        }
+        let seq = item.seq();
         let replicas = lookup.into_replicas().await?;
         let are_nearest = replicas.are_nearest;
         replicas.put(&item, Overwrite::Older).await?;
@@ -500,6 +513,20 @@ mod tests {
     }
 
     #[test]
+    fn a_packet_follows_one_from_a_clock_that_was_ahead() {
+        let address = TransportAddr::Ip("192.0.2.1:1".parse().expect("an address"));
+        let data = EndpointData::from_iter([address.clone()]);
+        let item = encode_packet(&secret(), &data).expect("it fits");
+        let seq = item.seq();
+        assert_eq!(numbered_after(&secret(), item.clone(), seq - 9).seq(), seq);
+        let later = numbered_after(&secret(), item, seq + 9);
+        assert_eq!(later.seq(), seq + 10);
+        let (info, _) = decode_packet(&later).expect("our own packet");
+        assert_eq!(info.endpoint_id, secret().public());
+        assert!(info.data.addrs().eq([&address]));
+    }
+
+    #[test]
     fn a_dht_of_strangers_gets_no_private_address() {
         let ip = |text: &str| TransportAddr::Ip(text.parse().expect("an address"));
         let data = EndpointData::from_iter([ip("10.0.0.1:1"), ip("1.1.1.1:1")]);
@@ -514,7 +541,7 @@ mod tests {
 
     #[test]
     fn foreign_items_are_no_packets() {
-        let key = n0_mainline::SigningKey::from_bytes(&[3; 32]);
+        let key = SigningKey::from_bytes(&[3; 32]);
         for (value, seq) in [
             (b"".as_slice(), 1),
             (b"not dns", 1),
