@@ -87,8 +87,9 @@ pub enum Act {
     Sleep(u64),
     /// `settle`: starts and connects the devices of all who are not away, and checks who reads what.
     Settle,
-    /// `recover`: people remove their stolen devices and follow their checklists.
-    Recover,
+    /// `recover [PERSON PERSON]`: everybody is back, removes their stolen devices and follows their
+    /// checklist. The two who are named take turns, and are never online together.
+    Recover(Option<[Person; 2]>),
     /// `DEVICE show`: adds its logs and its list of devices to the report.
     Show(Device),
     /// `expect ...`
@@ -250,7 +251,7 @@ impl Act {
             "wait" => Self::Wait(words.number()?),
             "sleep" => Self::Sleep(words.number()?),
             "settle" => Self::Settle,
-            "recover" => Self::Recover,
+            "recover" => Self::Recover(words.shifts()?),
             "expect" => Self::Expect(words.expectation()?),
             first => match known(&PEOPLE, first) {
                 Some(person) => words.act_of_person(person)?,
@@ -300,6 +301,13 @@ impl<'a> Words<'a> {
             "photo" => Some(Size::Photo),
             "video" => Some(Size::Video),
             _ => None,
+        }
+    }
+
+    fn shifts(&mut self) -> Option<Option<[Person; 2]>> {
+        match self.next() {
+            None => Some(None),
+            Some(first) => Some(Some([known(&PEOPLE, first)?, self.person()?])),
         }
     }
 

@@ -52,7 +52,7 @@ pub struct Generator {
     /// A ticket that somebody is likely to accept next.
     fresh_ticket: Option<u32>,
     since_settle: usize,
-    /// Two people who are never online together before the recovery.
+    /// Two people who are never online together.
     shifts: Option<[Person; 2]>,
     /// The acts that follow, last first.
     planned: Vec<String>,
@@ -87,7 +87,10 @@ impl Generator {
         self.acts += 1;
         match self.acts - 1 {
             ..ACTS => Some(self.act(model)),
-            ACTS => Some("recover".to_owned()),
+            ACTS => Some(match self.shifts {
+                Some([one, other]) => format!("recover {one} {other}"),
+                None => "recover".to_owned(),
+            }),
             _ => None,
         }
     }

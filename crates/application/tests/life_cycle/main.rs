@@ -91,7 +91,11 @@ fn check_limits_are_rare(total: &Tally) {
         "too many leaks go unnoticed"
     );
     assert!(
-        limits(&[Limit::NobodyToHear, Limit::NobodyToRemove]) < total.of(Finding::ShutOut),
+        limits(&[
+            Limit::NobodyToHear,
+            Limit::NobodyToRemove,
+            Limit::NobodyToCarry
+        ]) < total.of(Finding::ShutOut),
         "too few losses are cured"
     );
 }

@@ -10,6 +10,7 @@ mod recovery;
 mod requests;
 mod restoring;
 mod returns;
+mod shifts;
 mod talks;
 
 use std::{
@@ -113,6 +114,7 @@ pub struct Simulation {
     talks: BTreeMap<TopicId, talks::Talk>,
     meetings: meetings::Meetings,
     returns: returns::Returns,
+    shifts: shifts::Shifts,
     requests: Vec<requests::Request>,
     /// When each device was first removed, in minutes since the start.
     removed_at: BTreeMap<Device, u64>,
@@ -149,6 +151,7 @@ impl Simulation {
             talks: BTreeMap::new(),
             meetings: meetings::Meetings::default(),
             returns: returns::Returns::default(),
+            shifts: shifts::Shifts::default(),
             requests: Vec::new(),
             removed_at: BTreeMap::new(),
             files: Vec::new(),
@@ -288,7 +291,7 @@ impl Simulation {
             }
             Act::Sleep(hours) => self.world.sleep(hours).await,
             Act::Settle => self.settle().await?,
-            Act::Recover => self.recover().await?,
+            Act::Recover(shifts) => self.recover(shifts).await?,
             _ => return Ok(Outcome::Skipped),
         }
         Ok(Outcome::Done)

@@ -81,6 +81,13 @@ stories! {
     ReplaceStolenKeys: a_laptop_is_stolen_with_todays_backup,
 }
 
+#[test]
+fn an_admin_confirms_in_the_other_shift() {
+    play(include_str!(
+        "stories/an_admin_confirms_in_the_other_shift.txt"
+    ));
+}
+
 /// Stories of files, whose rules are no safeguards.
 #[rstest]
 fn files_stay_and_are_counted(

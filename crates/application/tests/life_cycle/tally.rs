@@ -37,6 +37,8 @@ pub enum Limit {
     NobodyToHear,
     /// Nobody has a key that can remove the stolen one, so a line stays open.
     NobodyToRemove,
+    /// The member who could hear or remove is never online at the same time, and no third one meets both.
+    NobodyToCarry,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

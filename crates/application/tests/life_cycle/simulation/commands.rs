@@ -87,7 +87,8 @@ impl Simulation {
             | Command::Forget(file) => self.numbered_files.contains_key(&file),
             Command::Talk(person) | Command::Remove(_, person) => person != device.person,
             Command::Confirm(_, asker) => {
-                asker.person != device.person && self.world.client(asker).is_some()
+                let has_phoned = self.shifts.words.keys().any(|(one, _)| *one == asker);
+                asker.person != device.person && (self.world.client(asker).is_some() || has_phoned)
             }
             Command::ImportOwner(topic) => {
                 self.owner_files.contains_key(&(topic, state.is_stolen))
@@ -318,10 +319,12 @@ impl Simulation {
                 let topic = self.id_of(device, place).await?;
                 let mut lines = self.checklist(asker).await.lines.into_iter();
                 let line = lines.find(|line| line.topic_id == topic);
-                let Some(Replacement::Phone { words, .. }) = line.and_then(|it| it.replacement)
-                else {
-                    return Err(Failure::unexpected("the checklist shows no words"));
+                let words = match line.and_then(|it| it.replacement) {
+                    Some(Replacement::Phone { words, .. }) => Some(words),
+                    _ => self.shifts.words.remove(&(asker, topic)),
                 };
+                let words =
+                    words.ok_or_else(|| Failure::unexpected("the checklist shows no words"))?;
                 let author = self.world.authors[asker.person];
                 client.confirm_key(by_id(topic), author, &words).await?;
             }

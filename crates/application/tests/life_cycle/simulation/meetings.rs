@@ -26,6 +26,7 @@ pub(super) struct Meetings {
     apart: Vec<(TopicId, Device, Device, Limit)>,
 }
 
+#[derive(Clone)]
 pub(super) struct Group {
     pub(super) topic: TopicId,
     pub(super) devices: Vec<Device>,

@@ -2,68 +2,151 @@
 
 use kukuri_application::views::{ChecklistLine, Cure, RemadeView, Replacement};
 
-use super::*;
+use super::{shifts::Errand, *};
 use crate::acts::{NAMES, PEOPLE, TOPICS};
 
 const ROUNDS: usize = 4;
 
+/// A request to somebody who is away, and their answer, each wait for a turn.
+const ROUNDS_IN_SHIFTS: usize = 6;
+
+/// What a person's main device showed at the end of their last turn.
+struct Ending {
+    device: Device,
+    /// Each line with the device on which its steps are taken, and the limit that would keep it open.
+    lines: Vec<(Device, ChecklistLine, Option<Limit>)>,
+    /// The working talks with each person.
+    talks: BTreeMap<Person, BTreeSet<TopicId>>,
+}
+
 impl Simulation {
-    pub(super) async fn recover(&mut self) -> Checked {
-        self.model.away.clear();
-        for person in PEOPLE {
-            self.remove_lost_devices(person).await?;
-        }
-        self.step("settle".to_owned()).await?;
-        for _ in 0..ROUNDS {
-            let steps = self.trace.len();
-            for person in PEOPLE {
-                if let Some(device) = self.main_device(person) {
-                    self.follow_checklist(device).await?;
-                }
+    pub(super) async fn recover(&mut self, shifts: Option<[Person; 2]>) -> Checked {
+        // Each turn names who comes and who goes.
+        let (turns, rounds) = match shifts {
+            Some([one, other]) => (
+                vec![Some([one, other]), Some([other, one])],
+                ROUNDS_IN_SHIFTS,
+            ),
+            None => (vec![None], ROUNDS),
+        };
+        let takes_shifts = |person: &Person| shifts.is_some_and(|both| both.contains(person));
+        self.model.away.retain(takes_shifts);
+        for &turn in &turns {
+            if let Some(turn) = turn {
+                self.change_shift(turn).await?;
             }
-            if self.trace.len() == steps {
-                break;
+            for person in self.present_people() {
+                self.remove_lost_devices(person).await?;
             }
             self.step("settle".to_owned()).await?;
         }
-        for device in self.main_devices() {
-            for (at, line) in self.lines(device).await {
-                match (line.is_open(), self.limit_of(at, &line)) {
-                    (false, _) => self.tally.add(Finding::ShutOut),
-                    (true, Some(limit)) => self.record_limit(limit, &at.to_string(), line.topic_id),
-                    (true, None) => ensure!(7, false, "the checklist of {at} still has {line:?}"),
+        let mut endings = BTreeMap::new();
+        for _ in 0..rounds {
+            let mut has_acted = false;
+            for &turn in &turns {
+                has_acted |= self.take_turn(turn).await?;
+                for device in self.main_devices() {
+                    endings.insert(device.person, self.read_ending(device).await);
                 }
             }
+            if !has_acted {
+                break;
+            }
         }
-        self.check_one_talk().await
+        let endings = Vec::from_iter(endings.into_values());
+        for (at, line, limit) in endings.iter().flat_map(|ending| &ending.lines) {
+            match (line.is_open(), limit) {
+                (false, _) => self.tally.add(Finding::ShutOut),
+                (true, Some(limit)) => self.record_limit(*limit, &at.to_string(), line.topic_id),
+                (true, None) => ensure!(7, false, "the checklist of {at} still has {line:?}"),
+            }
+        }
+        check_one_talk(&endings)
+    }
+
+    /// Those who are present follow their checklists. Returns whether anybody had something to do.
+    async fn take_turn(&mut self, shift: Option<[Person; 2]>) -> Checked<bool> {
+        let mut had_errands = false;
+        if let Some(shift) = shift {
+            self.change_shift(shift).await?;
+            had_errands = self.run_errands().await?;
+        }
+        let steps = self.trace.len();
+        for person in self.present_people() {
+            if let Some(device) = self.main_device(person) {
+                self.follow_checklist(device).await?;
+            }
+        }
+        let has_acted = self.trace.len() > steps;
+        if has_acted {
+            self.step("settle".to_owned()).await?;
+        }
+        Ok(had_errands || has_acted || self.shifts.has_errands())
+    }
+
+    async fn read_ending(&self, device: Device) -> Ending {
+        let lines = self.lines(device).await.into_iter().map(|(at, line)| {
+            let limit = self.limit_of(at, &line);
+            (at, line, limit)
+        });
+        let lines = lines.collect();
+        let mut talks = BTreeMap::new();
+        for person in PEOPLE.into_iter().filter(|one| *one != device.person) {
+            talks.insert(person, self.working_talks(device, person).await);
+        }
+        Ending {
+            device,
+            lines,
+            talks,
+        }
     }
 
     /// Why nothing can tick an open line. It follows from the disks, whatever a cure has answered.
     fn limit_of(&self, device: Device, line: &ChecklistLine) -> Option<Limit> {
-        let is_alone = self.fellows(device, line.topic_id).is_empty();
+        let id = line.topic_id;
+        let absent = self.absent_members(id);
+        let limit_of_hearing = |speaker: Device| {
+            let limit = if absent.is_empty() {
+                Limit::NobodyToHear
+            } else {
+                Limit::NobodyToCarry
+            };
+            self.fellows(speaker, id).is_empty().then_some(limit)
+        };
         match line.cure {
-            Cure::KeepRunning | Cure::ReturnAsOwner => is_alone.then_some(Limit::NobodyToHear),
-            Cure::UseFullDevice | Cure::AskAdmin | Cure::AskOwner => {
-                match self.remover(device, line.topic_id) {
-                    None => Some(Limit::NobodyToRemove),
-                    // The owner's return waits for an answer.
-                    Some(own) if own.person == device.person => {
-                        let is_alone = self.fellows(own, line.topic_id).is_empty();
-                        is_alone.then_some(Limit::NobodyToHear)
-                    }
-                    Some(_) => None,
+            Cure::KeepRunning | Cure::ReturnAsOwner => limit_of_hearing(device),
+            Cure::UseFullDevice | Cure::AskAdmin | Cure::AskOwner => match self.remover(device, id)
+            {
+                None if absent.iter().any(|one| self.can_remove(*one, device, id)) => {
+                    Some(Limit::NobodyToCarry)
                 }
-            }
+                None => Some(Limit::NobodyToRemove),
+                // The owner's return waits for an answer.
+                Some(own) if own.person == device.person => limit_of_hearing(own),
+                Some(_) => None,
+            },
             Cure::TalkAnew { .. } | Cure::FoundAnew | Cure::ShutOut => None,
         }
     }
 
-    /// Performs an act that the script does not contain. Returns whether it succeeded.
-    async fn step(&mut self, line: String) -> Checked<bool> {
+    /// Performs an act that the script does not contain. Returns whether it succeeded. The command of
+    /// somebody who is away waits for their turn.
+    pub(super) async fn step(&mut self, line: String) -> Checked<bool> {
+        if matches!(Act::parse(&line), Some(Act::Run(device, ..)) if self.model.is_away(device)) {
+            self.shifts.postpone(Errand::Step(line));
+            return Ok(false);
+        }
         let index = self.trace.len();
         let performed = Box::pin(self.perform(&line)).await;
         self.trace[index].insert_str(0, "#   ");
         performed.map(|()| self.is_done)
+    }
+
+    fn present_people(&self) -> Vec<Person> {
+        let people = PEOPLE.into_iter();
+        people
+            .filter(|one| !self.model.away.contains(one))
+            .collect()
     }
 
     /// The device at which a person works through the checklist.
@@ -82,9 +165,10 @@ impl Simulation {
         honest.max_by_key(rank).map(|(device, _)| device)
     }
 
+    /// Those of the people who are present.
     fn main_devices(&self) -> Vec<Device> {
-        let devices = PEOPLE.into_iter().filter_map(|one| self.main_device(one));
-        devices.collect()
+        let people = self.present_people().into_iter();
+        people.filter_map(|one| self.main_device(one)).collect()
     }
 
     /// The lines that a device shows, each with the device on which its steps are taken.
@@ -152,14 +236,14 @@ impl Simulation {
     async fn cure(&mut self, device: Device, line: ChecklistLine) -> Checked {
         let (id, person) = (line.topic_id, device.person);
         let topic = self.topic_with(id);
-        if let Some(Replacement::Phone { .. }) = line.replacement
+        if let Some(Replacement::Phone { words, .. }) = &line.replacement
             && let Some(admin) = self.remover(device, id)
-            && self
-                .meetings
-                .group_of(device, id)
-                .is_some_and(|it| it.devices.contains(&admin))
+            && self.meetings.group_of(device, id).is_some()
             && admin.person != person
         {
+            if self.model.is_away(admin) {
+                self.shifts.words.insert((device, id), words.clone());
+            }
             let place = topic.unwrap_or(person);
             return self
                 .step(format!("{admin} confirm {place} {device}"))
@@ -243,10 +327,26 @@ impl Simulation {
             self.step(format!("{device} leave {topic}")).await?;
         } else if remover.person == person {
             self.return_as_owner(remover, topic).await?;
-        } else if self
-            .step(format!("{remover} remove {topic} {person}"))
-            .await?
-        {
+        } else if self.model.is_away(remover) {
+            self.shifts.postpone(Errand::Removal {
+                remover,
+                device,
+                topic,
+            });
+        } else {
+            self.remove_and_invite(remover, device, topic).await?;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn remove_and_invite(
+        &mut self,
+        remover: Device,
+        device: Device,
+        topic: Topic,
+    ) -> Checked {
+        let removal = format!("{remover} remove {topic} {}", device.person);
+        if self.step(removal).await? {
             self.hand_ticket(remover, device, topic).await?;
         }
         Ok(())
@@ -263,9 +363,11 @@ impl Simulation {
 
     async fn hand_ticket(&mut self, from: Device, to: Device, topic: Topic) -> Checked {
         let ticket = self.tickets.keys().max().map_or(1, |last| last + 1);
-        self.step(format!("{from} invite {topic} {ticket} once 7"))
-            .await?;
-        self.step(format!("{to} accept {ticket}")).await.map(drop)
+        let invite = format!("{from} invite {topic} {ticket} once 7");
+        if self.step(invite).await? {
+            self.step(format!("{to} accept {ticket}")).await?;
+        }
+        Ok(())
     }
 
     /// The members whom a device can reach: its group, or if it is out, those that its log names.
@@ -295,19 +397,24 @@ impl Simulation {
         fellows
     }
 
-    /// A member in reach who can remove the keys of the device's person: with the owner key, or as an admin
-    /// if that person is none.
+    /// A member who can remove the keys of the device's person: one in reach, or else one whom those meet in
+    /// the other turn.
     fn remover(&self, device: Device, id: TopicId) -> Option<Device> {
-        let author = self.world.authors[device.person];
-        let can_remove = |other: &Device| {
-            let disk = &self.disks[other];
-            let roster = disk.roster(id, &self.statements).expect("it is a member");
-            let mut keys = roster.keys_of(author);
-            let is_admin = keys.any(|key| roster.state.members[&key].is_admin);
-            let has_admin_key = disk.member_keys(id).any(|key| roster.is_admin(key));
-            disk.has_owner_key(id) || (has_admin_key && !is_admin)
-        };
-        self.reachable(device, id).into_iter().find(can_remove)
+        let mut members = self.reachable(device, id);
+        members.extend(self.carried_to(&members, id));
+        let mut members = members.into_iter();
+        members.find(|member| self.can_remove(*member, device, id))
+    }
+
+    /// Whether a member can remove the keys of the device's person: with the owner key, or as an admin if
+    /// that person is none.
+    fn can_remove(&self, member: Device, device: Device, id: TopicId) -> bool {
+        let disk = &self.disks[&member];
+        let roster = disk.roster(id, &self.statements).expect("it is a member");
+        let mut keys = roster.keys_of(self.world.authors[device.person]);
+        let is_admin = keys.any(|key| roster.state.members[&key].is_admin);
+        let has_admin_key = disk.member_keys(id).any(|key| roster.is_admin(key));
+        disk.has_owner_key(id) || (has_admin_key && !is_admin)
     }
 
     /// Whether anybody but its founder has ever asked to join a topic.
@@ -316,18 +423,22 @@ impl Simulation {
         let mut others = PEOPLE.into_iter().filter(|one| *one != founder);
         others.any(|one| self.model.has_come(one, topic))
     }
+}
 
-    /// Two people have at most one talk between them that either takes for live.
-    async fn check_one_talk(&self) -> Checked {
-        let devices = self.main_devices();
-        for (index, &one) in devices.iter().enumerate() {
-            for &other in &devices[..index] {
-                let mut talks = self.working_talks(one, other.person).await;
-                talks.extend(self.working_talks(other, one.person).await);
-                let count = talks.len();
-                ensure!(7, count <= 1, "{one} and {other} have {count} live talks");
-            }
+/// Two people have at most one talk between them that either takes for live.
+fn check_one_talk(endings: &[Ending]) -> Checked {
+    for (index, one) in endings.iter().enumerate() {
+        for other in &endings[..index] {
+            let theirs = &other.talks[one.device.person];
+            let count = one.talks[other.device.person].union(theirs).count();
+            ensure!(
+                7,
+                count <= 1,
+                "{} and {} have {count} live talks",
+                one.device,
+                other.device
+            );
         }
-        Ok(())
     }
+    Ok(())
 }
