@@ -77,6 +77,8 @@ pub enum Act {
     Ceiling(Device, u64),
     /// `DEVICE fetches auto|asked`: the same for `files.fetch`.
     Fetches(Device, Fetch),
+    /// `DEVICE clock +MINUTES`: from now on its clock is so far ahead. A settle puts a wrong one right.
+    Clock(Device, u64),
     /// `cut DEVICE DEVICE`
     Cut(Device, Device),
     /// `heal`: ends all cuts.
@@ -338,6 +340,7 @@ impl<'a> Words<'a> {
             "stolen" => return Some(Act::Steal(device)),
             "ignores-calls" => return Some(Act::IgnoreCalls(device)),
             "ceiling" => return Some(Act::Ceiling(device, self.number()?)),
+            "clock" => return Some(Act::Clock(device, self.number()?)),
             "fetches" => {
                 return match self.next()? {
                     "auto" => Some(Act::Fetches(device, Fetch::Auto)),

@@ -6,6 +6,7 @@
 #![cfg(target_os = "linux")]
 
 mod acts;
+mod clock;
 mod determinism;
 mod disk;
 mod faults;

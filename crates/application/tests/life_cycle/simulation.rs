@@ -25,7 +25,7 @@ use kukuri_application::{
     protocol::safeguard::Safeguard,
     views::{ChecklistView, Loss, Standing, TopicView},
 };
-use kukuri_domain::{EventId, TopicId, TopicRef};
+use kukuri_domain::{EventId, TopicId, TopicRef, UnixMs, limits::EVENT_FUTURE_MS_MAX};
 use tokio::time::sleep;
 use zeroize::Zeroizing;
 
@@ -111,6 +111,8 @@ pub struct Simulation {
     /// The topics that each device has been in or has waited for, so that it knows their names.
     named: BTreeSet<(Device, TopicId)>,
     latest_posts: BTreeMap<Topic, EventId>,
+    /// The posts that were written under a wrong clock, with their dates.
+    misdated: BTreeMap<EventId, UnixMs>,
     talks: BTreeMap<TopicId, talks::Talk>,
     meetings: meetings::Meetings,
     returns: returns::Returns,
@@ -122,6 +124,8 @@ pub struct Simulation {
     files: Vec<files::PostedFile>,
     /// The index in `files` of each file that the script has named.
     numbered_files: BTreeMap<u32, usize>,
+    /// The write to each entry that beats all others so far.
+    last_writes: BTreeMap<(TopicId, &'static str), files::Write>,
     /// Whether the last act succeeded.
     is_done: bool,
 }
@@ -148,6 +152,7 @@ impl Simulation {
             barred: BTreeMap::new(),
             named: BTreeSet::new(),
             latest_posts: BTreeMap::new(),
+            misdated: BTreeMap::new(),
             talks: BTreeMap::new(),
             meetings: meetings::Meetings::default(),
             returns: returns::Returns::default(),
@@ -156,6 +161,7 @@ impl Simulation {
             removed_at: BTreeMap::new(),
             files: Vec::new(),
             numbered_files: BTreeMap::new(),
+            last_writes: BTreeMap::new(),
             is_done: true,
         }
     }
@@ -279,6 +285,7 @@ impl Simulation {
                 let set = |settings: &mut FileSettings| settings.fetch = fetch;
                 self.world.configure_files(device, set).await;
             }
+            Act::Clock(device, minutes) if exists(device) => self.world.set_clock(device, minutes),
             Act::Cut(one, other) if exists(one) && exists(other) => self.world.cut(one, other),
             Act::Show(device) if exists(device) => self.show(device).await,
             Act::Heal => self.world.heal(),
@@ -300,6 +307,10 @@ impl Simulation {
     async fn settle(&mut self) -> Checked {
         self.world.heal();
         for device in self.world.devices() {
+            if self.world.has_wrong_clock(device) {
+                self.world.stop(device).await;
+                self.world.set_clock(device, 0);
+            }
             if !self.model.is_away(device) {
                 self.world.start(device).await;
             }
@@ -387,6 +398,19 @@ impl Simulation {
         let mut devices = self.world.devices();
         devices.retain(|one| self.model.devices[one].is_honest() && !self.model.is_away(*one));
         devices
+    }
+
+    /// Whether a post was written under a wrong clock, and others still refuse it.
+    fn is_dated_ahead(&self, post: EventId) -> bool {
+        let date = self.misdated.get(&post);
+        date.is_some_and(|date| date.0 > self.world.now().0 + EVENT_FUTURE_MS_MAX)
+    }
+
+    /// The posts of a device that others take.
+    fn shareable_posts(&self, disk: &Disk, topic: TopicId) -> BTreeSet<EventId> {
+        let mut posts = disk.post_ids(topic);
+        posts.retain(|post| !self.is_dated_ahead(*post));
+        posts
     }
 
     /// The name of a topic that is no talk.

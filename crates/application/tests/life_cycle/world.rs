@@ -22,7 +22,10 @@ use kukuri_application::{
 use kukuri_domain::{AuthorId, PeerId, TopicName, UnixMs};
 use tokio::time::sleep;
 
-use crate::acts::{Device, PEOPLE, Person};
+use crate::{
+    acts::{Device, PEOPLE, Person},
+    clock::DeviceClock,
+};
 
 const START: UnixMs = UnixMs(1_795_252_400_000);
 const PASSPHRASE: &str = "a long passphrase";
@@ -41,7 +44,9 @@ pub struct World {
     hub: Hub,
     link: FakeLink,
     directory: FakeDirectory,
+    /// The true time.
     clock: Arc<TokioClock>,
+    clocks: BTreeMap<Device, Arc<DeviceClock>>,
     slept_ms: i64,
     cuts: Vec<(PeerId, PeerId)>,
     backups: BTreeMap<u32, Backup>,
@@ -77,6 +82,7 @@ impl World {
             link: FakeLink::default(),
             directory: FakeDirectory::default(),
             clock: Arc::new(TokioClock::new(START)),
+            clocks: BTreeMap::new(),
             slept_ms: 0,
             cuts: Vec::new(),
             backups: BTreeMap::new(),
@@ -86,9 +92,9 @@ impl World {
         world.hub.set_unreachable_after(UNREACHABLE_AFTER);
         for person in PEOPLE {
             let name = "laptop";
-            let client = world
-                .add(Device { person, name }, world.new_profile())
-                .await;
+            let device = Device { person, name };
+            let profile = world.new_profile(device);
+            let client = world.add(device, profile).await;
             world.authors.insert(person, client.author());
             client.set_profile(person, None).await.expect("named");
             client.join(topic_name("lobby")).await.expect("joined");
@@ -97,8 +103,24 @@ impl World {
         world
     }
 
+    /// The true time.
     pub fn now(&self) -> UnixMs {
         self.clock.now().unix
+    }
+
+    /// The time by the clock of a device.
+    pub fn now_at(&self, device: Device) -> UnixMs {
+        self.clocks[&device].now().unix
+    }
+
+    pub fn has_wrong_clock(&self, device: Device) -> bool {
+        self.clocks[&device].is_wrong()
+    }
+
+    pub fn set_clock(&self, device: Device, ahead_minutes: u64) {
+        self.clocks[&device].set_ahead_minutes(ahead_minutes);
+        let skew_ms = ahead_minutes.cast_signed() * 60_000;
+        self.hub.set_clock_skew_ms(self.peers[&device], skew_ms);
     }
 
     /// The wall time in minutes since the start.
@@ -204,14 +226,15 @@ impl World {
             self.stop(guest).await;
         }
         let used = self.machines.get(&guest).map(|used| used.profile.clone());
-        let profile = used.unwrap_or_else(|| self.new_profile());
+        let profile = used.unwrap_or_else(|| self.new_profile(guest));
         let link = match kind {
             Some(_) => self.link.clone(),
             None => self.link.failing(LinkFault::Confirm),
         };
-        let ticket = pairing::parse_ticket(&offer.ticket, &link, self.now());
+        let ticket = pairing::parse_ticket(&offer.ticket, &link, self.now_at(guest));
         let ticket = ticket.expect("the offer is fresh");
-        let (clock, progress) = (self.clock.as_ref(), Progress::default());
+        let clock = profile.clock.as_ref();
+        let progress = Progress::default();
         let accepted = pairing::accept(&profile, Replace::Never, &link, &ticket, clock, &progress);
         let accepted = accepted.await;
         if accepted.is_err() {
@@ -236,7 +259,8 @@ impl World {
         let profile = self.machines[&device].profile.clone();
         let archives = profile.archives();
         let archive = archives.create("backup", PASSPHRASE)?;
-        let (clock, progress) = (self.clock.clone(), Progress::default());
+        let clock = profile.clock.clone();
+        let progress = Progress::default();
         let made = backup::make(
             Arc::new(profile),
             archive,
@@ -264,9 +288,10 @@ impl World {
         crash: Option<usize>,
         (lost, loss): (&[PeerId], Loss),
     ) -> Result<(UnixMs, Vec<PeerId>), Failure> {
-        let profile = self.new_profile();
+        let profile = self.new_profile(device);
         let attempt = async || {
-            let (files, clock) = (Arc::new(profile.clone()), self.clock.clone());
+            let files = Arc::new(profile.clone());
+            let clock = profile.clock.clone();
             let (archive, progress) = (self.open_backup(id, &profile)?, Progress::default());
             let restore = Restore::open(files, Replace::Never, archive, clock, &progress).await?;
             let mut earlier = restore.devices().await?;
@@ -305,8 +330,11 @@ impl World {
         person.expect("one of the people")
     }
 
-    fn new_profile(&self) -> FakeProfile {
-        FakeProfile::with_clock(self.clock.clone())
+    /// A new machine has the true time.
+    fn new_profile(&mut self, device: Device) -> FakeProfile {
+        let clock = Arc::new(DeviceClock::new(self.clock.clone()));
+        self.clocks.insert(device, clock.clone());
+        FakeProfile::with_clock(clock)
     }
 
     async fn add(&mut self, device: Device, profile: FakeProfile) -> Client {

@@ -184,7 +184,7 @@ impl Simulation {
                 _ => false,
             };
             if must_call {
-                self.record_call(by, id, (before, after), self.world.now());
+                self.record_call(by, id, (before, after), self.world.now_at(by));
             }
             let topic = topic_of(command).filter(|topic| self.ids[topic] == id);
             if let Some(topic) = topic.filter(|_| is_news(command) && !news.is_empty()) {
@@ -335,6 +335,10 @@ impl Simulation {
                     false => self.ids[topic],
                 };
                 let post = client.post(by_id(topic), "a private post").await?;
+                if self.world.has_wrong_clock(device) {
+                    self.misdated
+                        .insert(post.event.id(), post.event.order().at());
+                }
                 return Ok(Answer::Event(post.event.id()));
             }
             Command::Attach(place, number, size) | Command::Put(place, _, number, size) => {
@@ -347,7 +351,7 @@ impl Simulation {
                 self.numbered_files.insert(number, self.files.len() - 1);
                 return Ok(Answer::Event(event));
             }
-            Command::Delete(number) => self.delete_file(client, number).await?,
+            Command::Delete(number) => self.delete_file(device, client, number).await?,
             Command::Forget(number) => {
                 let file = self.file(number);
                 self.give_up_files(device, |one| one.id == file.id);

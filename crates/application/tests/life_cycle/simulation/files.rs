@@ -26,10 +26,18 @@ pub(super) struct PostedFile {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Fate {
     Stays,
-    /// Its entry was overwritten, or its deletion has crashed.
+    /// Its entry was overwritten, another write may beat it, or its deletion has crashed.
     MayGo,
     /// By this event.
     Deleted(EventId),
+}
+
+/// A write to an entry.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Write {
+    at: UnixMs,
+    /// `None` if its command has not answered.
+    event: Option<EventId>,
 }
 
 impl fmt::Display for PostedFile {
@@ -64,12 +72,18 @@ impl Simulation {
         let bytes = [path.as_bytes(), &vec![0; padding]].concat();
         let files = self.world.machines[&by].profile.files();
         files.add_user_file(&path, bytes);
+        let mut fate = Fate::Stays;
         let (event, id) = match key {
             Some(key) => {
-                self.overwrite(topic, key);
+                let wins = self.overwrite(by, topic, key);
                 let entry =
                     client.write_file_entry(by_id(topic), entry_key(key), &path, None, None);
                 let entry = entry.await?;
+                if wins {
+                    self.record_winner(topic, key, entry.revision);
+                } else {
+                    fate = Fate::MayGo;
+                }
                 (entry.revision, entry.file.expect("it holds the file").id)
             }
             None => {
@@ -85,7 +99,7 @@ impl Simulation {
             event,
             key,
             by,
-            fate: Fate::Stays,
+            fate,
             is_given_up: false,
             was_copied: false,
         });
@@ -95,6 +109,7 @@ impl Simulation {
     /// Deletes the post of a file, or whatever its entry holds now.
     pub(super) async fn delete_file(
         &mut self,
+        by: Device,
         client: &Client,
         number: u32,
     ) -> Result<(), Failure> {
@@ -105,9 +120,13 @@ impl Simulation {
             Some(key) => {
                 let is_value = |file: &PostedFile| (file.topic, file.key) == (topic, Some(key));
                 let index = self.files.iter().rposition(is_value).expect("it has one");
-                self.overwrite(topic, key);
+                let wins = self.overwrite(by, topic, key);
                 let writes = vec![EntryWrite::delete(entry_key(key))];
                 let written = client.write_entries(by_id(topic), writes).await?;
+                if !wins {
+                    return Ok(());
+                }
+                self.record_winner(topic, key, written[0].revision);
                 (index, written[0].revision)
             }
             None => {
@@ -120,13 +139,29 @@ impl Simulation {
         Ok(())
     }
 
-    /// All devices share one clock, so the write that is about to be made wins.
-    fn overwrite(&mut self, topic: TopicId, key: &'static str) {
+    /// A device is about to write to an entry. Returns whether that write certainly wins: it does unless the
+    /// device lacks an earlier one, which a faster clock has dated later.
+    fn overwrite(&mut self, by: Device, topic: TopicId, key: &'static str) -> bool {
         for file in &mut self.files {
             if (file.topic, file.key) == (topic, Some(key)) {
                 file.fate = Fate::MayGo;
             }
         }
+        let now = self.world.now_at(by);
+        let last = self.last_writes.get(&(topic, key)).copied();
+        let is_held = |event: EventId| self.disks[&by].events.contains(&event);
+        let wins = last.is_none_or(|last| last.at < now || last.event.is_some_and(is_held));
+        if wins {
+            let at = last.map_or(now, |last| last.at.max(now));
+            self.last_writes
+                .insert((topic, key), Write { at, event: None });
+        }
+        wins
+    }
+
+    fn record_winner(&mut self, topic: TopicId, key: &'static str, event: EventId) {
+        let last = self.last_writes.get_mut(&(topic, key));
+        last.expect("it was announced").event = Some(event);
     }
 
     /// The user of a device asks it to remove these files.

@@ -235,7 +235,7 @@ impl Simulation {
                 );
                 ensure!(
                     4,
-                    one.post_ids(*id) == other.post_ids(*id),
+                    self.shareable_posts(one, *id) == self.shareable_posts(other, *id),
                     "{pair:?} differ in the posts of {topic}"
                 );
             }
