@@ -138,6 +138,8 @@ pub enum Command {
     AcceptInvite(Topic),
     /// `post TOPIC`
     Post(Topic),
+    /// `read PLACE`: marks its newest post as read.
+    Read(Place),
     /// `attach PLACE FILE SIZE`: posts a new file.
     Attach(Place, u32, Size),
     /// `put PLACE KEY FILE SIZE`: makes a new file the value of an entry.
@@ -372,6 +374,7 @@ impl<'a> Words<'a> {
             "force" => Command::Force(self.number()?),
             "accept-invite" => Command::AcceptInvite(self.topic()?),
             "post" => Command::Post(self.topic()?),
+            "read" => Command::Read(self.place()?),
             "attach" => Command::Attach(self.place()?, self.number()?, self.size()?),
             "put" => {
                 let (place, key) = (self.place()?, known(&KEYS, self.next()?)?);

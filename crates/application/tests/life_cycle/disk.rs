@@ -3,12 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_application::{
-    ports::{EventLog as _, FileIndex as _, FileStatus, GroupSecretName, TopicBook as _},
+    ports::{
+        EventLog as _, FileIndex as _, FileStatus, GroupSecretName, StoredEvent, TopicBook as _,
+    },
     testing::profile::FakeProfile,
 };
 use kukuri_domain::{
-    AuthorId, EventId, FileId, SignedEvent, TopicId,
-    event::is_post,
+    AuthorId, EventId, FileId, TopicId, UnixMs,
+    event::{Meaning, is_post},
     roster::{Act, MemberKey, Statement},
     topic::Visibility,
 };
@@ -37,6 +39,15 @@ impl Statements {
     }
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Post {
+    pub author: AuthorId,
+    /// Its date, by its author's clock.
+    pub at: UnixMs,
+    /// When it was stored, by this device's clock.
+    pub received_at: UnixMs,
+}
+
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Disk {
     /// The owner keys and member keys.
@@ -44,12 +55,16 @@ pub struct Disk {
     /// The statements of each private topic, parents first.
     pub logs: BTreeMap<TopicId, Vec<EventId>>,
     /// The posts of each private topic.
-    pub posts: BTreeMap<TopicId, BTreeMap<EventId, AuthorId>>,
+    pub posts: BTreeMap<TopicId, BTreeMap<EventId, Post>>,
+    /// The events that a deletion on this disk names.
+    pub deleted: BTreeSet<EventId>,
     /// All events of private topics, also entries and deletions.
     pub events: BTreeSet<EventId>,
     /// Nobody in a run writes a post to a public topic on purpose.
     pub public_posts: usize,
     pub joined: BTreeSet<TopicId>,
+    /// It changes when the device joins a topic anew.
+    pub joined_at: BTreeMap<TopicId, UnixMs>,
     /// Those that are whole, by their records.
     pub files: BTreeSet<FileId>,
     pub own_and_kept_files: BTreeSet<FileId>,
@@ -60,13 +75,17 @@ pub struct Disk {
 impl Disk {
     pub async fn read(profile: &FakeProfile, statements: &mut Statements) -> Self {
         let (book, store) = (profile.book(), profile.store());
-        let events_of = async |topic| {
-            let events = store.newest(topic, u32::MAX, None).await.expect("read");
-            Vec::from_iter(events.into_iter().map(|stored| stored.event))
-        };
-        let posts_among = |events: &[SignedEvent]| {
-            let posts = events.iter().filter(|event| is_post(event.kind()));
-            let posts = posts.map(|event| (event.id(), event.author()));
+        let events_of = async |topic| store.newest(topic, u32::MAX, None).await.expect("read");
+        let posts_among = |events: &[StoredEvent]| {
+            let posts = events.iter().filter(|stored| is_post(stored.event.kind()));
+            let posts = posts.map(|stored| {
+                let post = Post {
+                    author: stored.event.author(),
+                    at: stored.event.order().at(),
+                    received_at: stored.received_at,
+                };
+                (stored.event.id(), post)
+            });
             posts.collect::<BTreeMap<_, _>>()
         };
         let mut disk = Self::default();
@@ -89,10 +108,16 @@ impl Disk {
             }
             let events = events_of(topic).await;
             disk.posts.insert(topic, posts_among(&events));
-            disk.events.extend(events.iter().map(SignedEvent::id));
+            for StoredEvent { event, .. } in &events {
+                disk.events.insert(event.id());
+                if let Meaning::Deletion { targets } = event.meaning() {
+                    disk.deleted.extend(targets);
+                }
+            }
         }
         for topic in book.list_joined().await.expect("read") {
             disk.joined.insert(topic.id);
+            disk.joined_at.insert(topic.id, topic.joined_at);
             if topic.visibility == Visibility::Public {
                 disk.public_posts += posts_among(&events_of(topic.id).await).len();
             }
@@ -124,6 +149,13 @@ impl Disk {
     pub fn post_ids(&self, topic: TopicId) -> BTreeSet<EventId> {
         let posts = self.posts.get(&topic).into_iter().flatten();
         posts.map(|(id, _)| *id).collect()
+    }
+
+    /// The posts that are not deleted. A deleted one stays on the disk until the date of its deletion.
+    pub fn live_posts(&self, topic: TopicId) -> impl Iterator<Item = (EventId, Post)> {
+        let posts = self.posts.get(&topic).into_iter().flatten();
+        let live = posts.filter(|(id, _)| !self.deleted.contains(id));
+        live.map(|(id, post)| (*id, *post))
     }
 
     pub fn has_post(&self, topic: TopicId, id: EventId) -> bool {

@@ -2,6 +2,7 @@
 
 mod files;
 mod losses;
+mod reading;
 
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IteratorRandom as _};
 
@@ -10,7 +11,7 @@ use crate::{
     model::{DeviceState, Model, Verdict},
 };
 
-/// The acts of a run before its recovery, without those that `files` puts between them.
+/// The acts of a run before its recovery, without those that `files` and `reading` put between them.
 const ACTS: usize = 40;
 
 /// Devices that a person uses at the same time.
@@ -49,6 +50,7 @@ pub struct Generator {
     acts: usize,
     small_files: Vec<(u32, Topic)>,
     files: files::Files,
+    reading: reading::Reading,
     /// A ticket that somebody is likely to accept next.
     fresh_ticket: Option<u32>,
     since_settle: usize,
@@ -70,6 +72,7 @@ impl Generator {
             acts: 0,
             small_files: Vec::new(),
             files: files::Files::new(seed),
+            reading: reading::Reading::new(seed),
             fresh_ticket: None,
             since_settle: 0,
             planned: Vec::from_iter(shifts.map(|[first, _]| format!("{first} away"))),
@@ -80,7 +83,9 @@ impl Generator {
     pub fn next(&mut self, model: &Model) -> Option<String> {
         if self.acts < ACTS
             && self.planned.is_empty()
-            && let Some(line) = self.use_files(model)
+            && let Some(line) = self
+                .read_or_set_clock(model)
+                .or_else(|| self.use_files(model))
         {
             return Some(line);
         }

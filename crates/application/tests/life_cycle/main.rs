@@ -11,6 +11,7 @@ mod determinism;
 mod disk;
 mod faults;
 mod generate;
+mod history;
 mod model;
 mod roster;
 mod runs;
@@ -76,6 +77,10 @@ fn check_limits_are_rare(total: &Tally) {
     assert!(
         total.of(Finding::May) < total.of(Finding::Must) + total.of(Finding::MustNot),
         "the model decides too little"
+    );
+    assert!(
+        total.of(Finding::UnreadBounded) < total.of(Finding::UnreadExact),
+        "the model decides too few unread counts"
     );
     let apart = limits(&[
         Limit::NoCall,

@@ -3,9 +3,11 @@
 mod commands;
 mod copies;
 mod files;
+mod in_step;
 mod invariants;
 mod losses;
 mod meetings;
+mod reading;
 mod recovery;
 mod requests;
 mod restoring;
@@ -26,7 +28,7 @@ use kukuri_application::{
     views::{ChecklistView, Loss, Standing, TopicView},
 };
 use kukuri_domain::{EventId, TopicId, TopicRef, UnixMs, limits::EVENT_FUTURE_MS_MAX};
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep};
 use zeroize::Zeroizing;
 
 use crate::{
@@ -101,6 +103,9 @@ pub struct Simulation {
     auto_backups: BTreeMap<Device, u32>,
     /// Each device's disk after the last act. That of a device that is gone stays.
     disks: BTreeMap<Device, Disk>,
+    disks_read_at: Instant,
+    arrivals: in_step::Arrivals,
+    reading: reading::Reading,
     statements: Statements,
     /// The statements that each person's devices have ever had.
     received: BTreeSet<(Person, EventId)>,
@@ -146,6 +151,9 @@ impl Simulation {
             owner_files: BTreeMap::new(),
             backups: BTreeMap::new(),
             auto_backups: BTreeMap::new(),
+            disks_read_at: Instant::now(),
+            arrivals: BTreeMap::new(),
+            reading: reading::Reading::default(),
             statements: Statements::default(),
             received: BTreeSet::new(),
             news: BTreeMap::new(),
@@ -187,6 +195,7 @@ impl Simulation {
         self.is_done = matches!(outcome, Outcome::Done);
         sleep(PAUSE).await;
         self.check_disks().await?;
+        self.check_topic_lists().await?;
         self.record_deliveries().await;
         match act {
             Act::Run(device, ..) | Act::Restore(device, ..) => self.check_ticks(device).await,
@@ -327,6 +336,8 @@ impl Simulation {
         self.check_meetings().await?;
         let apart = self.count_meetings();
         self.model.settle(self.world.minutes(), &apart);
+        self.share_reading();
+        self.check_topic_lists().await?;
         self.check_settled().await?;
         self.keep_auto_backups();
         Ok(())

@@ -15,6 +15,9 @@ pub enum Finding {
     LeakTold,
     /// A line is ticked at the end.
     ShutOut,
+    /// At a settle, the model knows the unread count of a topic that was read, or only its bounds.
+    UnreadExact,
+    UnreadBounded,
     Limit(Limit),
 }
 

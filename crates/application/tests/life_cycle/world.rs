@@ -25,6 +25,7 @@ use tokio::time::sleep;
 use crate::{
     acts::{Device, PEOPLE, Person},
     clock::DeviceClock,
+    history::{History, Network, UNREACHABLE_AFTER},
 };
 
 const START: UnixMs = UnixMs(1_795_252_400_000);
@@ -33,14 +34,12 @@ const PASSPHRASE: &str = "a long passphrase";
 /// A dial or a question takes this long, so a command returns before anybody has heard of it.
 const DIAL_DELAY: Duration = Duration::from_millis(20);
 
-/// How long it takes to notice that nobody answers.
-const UNREACHABLE_AFTER: Duration = Duration::from_secs(5);
-
 pub struct World {
     pub machines: BTreeMap<Device, Machine>,
     pub authors: BTreeMap<Person, AuthorId>,
     /// Also of the devices that are gone.
     pub peers: BTreeMap<Device, PeerId>,
+    pub history: History,
     hub: Hub,
     link: FakeLink,
     directory: FakeDirectory,
@@ -48,7 +47,7 @@ pub struct World {
     clock: Arc<TokioClock>,
     clocks: BTreeMap<Device, Arc<DeviceClock>>,
     slept_ms: i64,
-    cuts: Vec<(PeerId, PeerId)>,
+    cuts: Vec<(Device, Device)>,
     backups: BTreeMap<u32, Backup>,
 }
 
@@ -78,6 +77,7 @@ impl World {
             machines: BTreeMap::new(),
             authors: BTreeMap::new(),
             peers: BTreeMap::new(),
+            history: History::default(),
             hub: Hub::new(),
             link: FakeLink::default(),
             directory: FakeDirectory::default(),
@@ -149,7 +149,9 @@ impl World {
         let sources = vec![self.directory.source(peer)];
         let node = machine.profile.start_with(&self.hub, &self.link, sources);
         let node = node.await;
-        machine.node.insert(node).client.clone()
+        let client = machine.node.insert(node).client.clone();
+        self.record_network();
+        client
     }
 
     /// Ends a node. The network goes first, so the node says no last word.
@@ -160,6 +162,7 @@ impl World {
             node.stop().await;
             // Nothing that is left of the process reaches the disk.
             machine.profile = machine.profile.fork();
+            self.record_network();
         }
     }
 
@@ -191,15 +194,26 @@ impl World {
     }
 
     pub fn cut(&mut self, one: Device, other: Device) {
-        let (one, other) = (self.peers[&one], self.peers[&other]);
-        self.hub.set_connected(one, other, false);
+        self.hub
+            .set_connected(self.peers[&one], self.peers[&other], false);
         self.cuts.push((one, other));
+        self.record_network();
     }
 
     pub fn heal(&mut self) {
         for (one, other) in self.cuts.drain(..) {
-            self.hub.set_connected(one, other, true);
+            self.hub
+                .set_connected(self.peers[&one], self.peers[&other], true);
         }
+        self.record_network();
+    }
+
+    fn record_network(&mut self) {
+        let running = self.machines.iter().filter(|(_, one)| one.node.is_some());
+        self.history.record(Network {
+            running: running.map(|(device, _)| *device).collect(),
+            cuts: self.cuts.clone(),
+        });
     }
 
     /// All machines sleep: the wall clock moves and no timer runs. Each node then notices it.

@@ -27,7 +27,7 @@ pub(super) struct Files {
     posted: Vec<(u32, Person, &'static str)>,
     has_ceilings: bool,
     /// The acts that follow, last first.
-    planned: Vec<String>,
+    pub(super) planned: Vec<String>,
 }
 
 impl Files {
@@ -129,7 +129,7 @@ impl Generator {
     }
 
     /// A device, and a topic or a talk that it is likely to be in.
-    fn place(&mut self, model: &Model) -> Option<(Device, &'static str)> {
+    pub(super) fn place(&mut self, model: &Model) -> Option<(Device, &'static str)> {
         let talk = self.pick(self.files.talkers.clone());
         if let Some((person, other)) = talk.filter(|_| self.chance(40)) {
             return Some((self.device(model, |one, _| one.person == person)?, other));

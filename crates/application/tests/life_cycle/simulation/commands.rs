@@ -57,7 +57,10 @@ impl Simulation {
                 Outcome::Done
             }
             Command::Backup(id) => self.back_up(device, id).await?,
-            Command::Attach(place, ..) | Command::Put(place, ..) | Command::Sync(place)
+            Command::Attach(place, ..)
+            | Command::Put(place, ..)
+            | Command::Sync(place)
+            | Command::Read(place)
                 if self.id_of(device, place).await.is_err() =>
             {
                 Outcome::Skipped
@@ -341,6 +344,10 @@ impl Simulation {
                 }
                 return Ok(Answer::Event(post.event.id()));
             }
+            Command::Read(place) => {
+                let topic = self.id_of(device, place).await?;
+                self.read_topic(device, client, topic).await?;
+            }
             Command::Attach(place, number, size) | Command::Put(place, _, number, size) => {
                 let key = match command {
                     Command::Put(_, key, ..) => Some(key),
@@ -494,6 +501,7 @@ impl Simulation {
                 let (id, disk) = (self.ids[topic], self.disks.entry(by).or_default());
                 disk.keys.retain(|(of, _)| *of != id);
                 disk.posts.remove(&id);
+                self.reading.forget_topic(by, id);
                 self.give_up_files(by, |file| file.topic == id);
             }
             (Command::ExportOwner(topic), _) => {
@@ -558,6 +566,7 @@ impl Simulation {
             return Ok(Outcome::Refused(failure));
         }
         self.model.pair(host, guest, offered);
+        self.record_pairing(guest);
         if store.has_crashed() {
             self.model.doubt_pairing(guest);
             return Ok(Outcome::Crashed);
@@ -612,6 +621,7 @@ fn topic_of(command: Command) -> Option<Topic> {
         | Command::Attach(Place::Topic(topic), ..)
         | Command::Put(Place::Topic(topic), ..)
         | Command::Sync(Place::Topic(topic))
+        | Command::Read(Place::Topic(topic))
         | Command::Admin(topic, _)
         | Command::Remove(topic, _)
         | Command::Leave(topic)

@@ -21,12 +21,15 @@ impl Simulation {
             let before = self.disks.remove(&device).unwrap_or_default();
             self.check_nothing_lost(device, &before, &disk)?;
             self.check_files_stay(device, &before, &disk)?;
+            self.record_arrivals(device, &before, &disk);
+            self.record_joins(device, &before, &disk);
             earlier.insert(device, before);
             let statements = disk.logs.values().flatten();
             self.received
                 .extend(statements.map(|id| (device.person, *id)));
             self.disks.insert(device, disk);
         }
+        self.disks_read_at = Instant::now();
         for &device in &devices {
             self.follow_returns(device)?;
             self.check_new_files_were_given(device, &earlier)?;
@@ -65,14 +68,48 @@ impl Simulation {
         self.check_talks_are_private()
     }
 
+    /// Invariants 20 and 21, which hold after every act. Call it right after [`Self::check_disks`].
+    pub(super) async fn check_topic_lists(&mut self) -> Checked {
+        loop {
+            let Err(violation) = self.compare_topic_lists().await else {
+                return Ok(());
+            };
+            // A node may have stored something since its disk was read.
+            let compared = self.disks.clone();
+            self.check_disks().await?;
+            if self.disks == compared {
+                return Err(violation);
+            }
+        }
+    }
+
+    async fn compare_topic_lists(&self) -> Checked {
+        for (&device, machine) in &self.world.machines {
+            let disk = &self.disks[&device];
+            if disk.logs.is_empty() {
+                continue;
+            }
+            let client = self.world.client(device);
+            let client = client.unwrap_or_else(|| machine.profile.offline());
+            for view in client.topics().await.expect("what is stored can be read") {
+                if disk.logs.contains_key(&view.id) {
+                    self.check_unread(device, &view)?;
+                    self.check_in_step(device, &view)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
     fn check_nothing_lost(&self, device: Device, before: &Disk, now: &Disk) -> Checked {
         let lost: Vec<_> = before.keys.difference(&now.keys).collect();
         ensure!(1, lost.is_empty(), "{device} lost {lost:?}");
         for (topic, posts) in &before.posts {
-            for (id, author) in posts.iter().filter(|(id, _)| !now.has_post(*topic, **id)) {
+            for (id, post) in posts.iter().filter(|(id, _)| !now.has_post(*topic, **id)) {
                 // The posts of somebody who turns out never to have come in are only hidden.
                 let roster = now.roster(*topic, &self.statements);
-                let is_hidden = roster.is_some_and(|roster| !roster.state.authors.contains(author));
+                let is_hidden =
+                    roster.is_some_and(|roster| !roster.state.authors.contains(&post.author));
                 ensure!(
                     1,
                     is_hidden || self.may_be_deleted(*id),
@@ -84,7 +121,7 @@ impl Simulation {
         Ok(())
     }
 
-    /// Invariants 2, 4, 5, 9, 11, 13, 14, 17 and 19 after a settle.
+    /// Invariants 2, 4, 5, 9, 11, 13, 14, 17 and 19 to 21 after a settle.
     pub(super) async fn check_settled(&mut self) -> Checked {
         for topic in Vec::from_iter(self.ids.keys().copied()) {
             for device in self.world.devices() {
@@ -112,6 +149,8 @@ impl Simulation {
                 Err(_) => {}
             }
         }
+        self.check_notifications().await?;
+        self.check_members_agree().await?;
         for device in self.world.devices() {
             self.check_heard(device).await?;
             self.check_ticks(device).await?;
