@@ -92,17 +92,20 @@ fn check_limits_are_rare(total: &Tally) {
         apart * 50 < total.of(Finding::Together),
         "too many members stay apart"
     );
+    // ADR 0062 says which generated acts cause these two kinds.
+    let untold = limits(&[Limit::UnknownTopic, Limit::LeftTopic]);
     assert!(
-        limits(&[Limit::UnknownTopic, Limit::LeftTopic]) < total.of(Finding::LeakTold),
-        "too many leaks go unnoticed"
+        untold * 2 < total.of(Finding::LeakTold),
+        "nobody is told of a third of the leaks, or more"
     );
+    let uncured = limits(&[
+        Limit::NobodyToHear,
+        Limit::NobodyToRemove,
+        Limit::NobodyToCarry,
+    ]);
     assert!(
-        limits(&[
-            Limit::NobodyToHear,
-            Limit::NobodyToRemove,
-            Limit::NobodyToCarry
-        ]) < total.of(Finding::ShutOut),
-        "too few losses are cured"
+        uncured * 4 < total.of(Finding::ShutOut),
+        "a fifth of the checklist lines stay open, or more"
     );
 }
 
