@@ -117,6 +117,8 @@ impl Simulation {
             Cure::KeepRunning | Cure::ReturnAsOwner => limit_of_hearing(device),
             Cure::UseFullDevice | Cure::AskAdmin | Cure::AskOwner => match self.remover(device, id)
             {
+                // A device that is out can still return with the owner key.
+                None if self.disks[&device].has_owner_key(id) => limit_of_hearing(device),
                 None if absent.iter().any(|one| self.can_remove(*one, device, id)) => {
                     Some(Limit::NobodyToCarry)
                 }
