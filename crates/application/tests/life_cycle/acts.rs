@@ -138,6 +138,8 @@ pub enum Command {
     AcceptInvite(Topic),
     /// `post TOPIC`
     Post(Topic),
+    /// `resend TOPIC`: sends the posts again that are dated ahead.
+    Resend(Topic),
     /// `read PLACE`: marks its newest post as read.
     Read(Place),
     /// `attach PLACE FILE SIZE`: posts a new file.
@@ -374,6 +376,7 @@ impl<'a> Words<'a> {
             "force" => Command::Force(self.number()?),
             "accept-invite" => Command::AcceptInvite(self.topic()?),
             "post" => Command::Post(self.topic()?),
+            "resend" => Command::Resend(self.topic()?),
             "read" => Command::Read(self.place()?),
             "attach" => Command::Attach(self.place()?, self.number()?, self.size()?),
             "put" => {

@@ -5,7 +5,7 @@ use kukuri_application::protocol::safeguard::Safeguard;
 use crate::runs::Run;
 
 /// Each invariant, and a safeguard that it needs.
-pub const FAULTS: [(u8, Safeguard); 19] = [
+pub const FAULTS: [(u8, Safeguard); 21] = [
     (1, Safeguard::KeepKeysOnLeave),
     (2, Safeguard::RefuseLeftKeys),
     (3, Safeguard::CloseDevicesTopic),
@@ -25,6 +25,8 @@ pub const FAULTS: [(u8, Safeguard); 19] = [
     (17, Safeguard::WarnInOtherTopics),
     (18, Safeguard::ReturnAfterAnswer),
     (19, Safeguard::ResendRequests),
+    (20, Safeguard::CountLatePosts),
+    (21, Safeguard::AgeAgreements),
 ];
 
 /// The seeds among which each fault must show.

@@ -10,6 +10,7 @@ mod meetings;
 mod reading;
 mod recovery;
 mod requests;
+mod resending;
 mod restoring;
 mod returns;
 mod shifts;
@@ -338,6 +339,7 @@ impl Simulation {
         self.model.settle(self.world.minutes(), &apart);
         self.share_reading();
         self.check_topic_lists().await?;
+        self.resend_misdated().await?;
         self.check_settled().await?;
         self.keep_auto_backups();
         Ok(())
@@ -415,13 +417,6 @@ impl Simulation {
     fn is_dated_ahead(&self, post: EventId) -> bool {
         let date = self.misdated.get(&post);
         date.is_some_and(|date| date.0 > self.world.now().0 + EVENT_FUTURE_MS_MAX)
-    }
-
-    /// The posts of a device that others take.
-    fn shareable_posts(&self, disk: &Disk, topic: TopicId) -> BTreeSet<EventId> {
-        let mut posts = disk.post_ids(topic);
-        posts.retain(|post| !self.is_dated_ahead(*post));
-        posts
     }
 
     /// The name of a topic that is no talk.

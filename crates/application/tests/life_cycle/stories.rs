@@ -79,6 +79,8 @@ stories! {
     WarnInOtherTopics: only_the_members_know_the_topic,
     ResendRequests: an_invite_waits_for_45_days,
     ReplaceStolenKeys: a_laptop_is_stolen_with_todays_backup,
+    CountLatePosts: a_post_arrives_after_a_later_one_was_read,
+    AgeAgreements: a_stopped_member_lacks_a_new_post,
 }
 
 #[test]
@@ -86,6 +88,11 @@ fn an_admin_confirms_in_the_other_shift() {
     play(include_str!(
         "stories/an_admin_confirms_in_the_other_shift.txt"
     ));
+}
+
+#[test]
+fn a_clock_is_a_year_ahead() {
+    play(include_str!("stories/a_clock_is_a_year_ahead.txt"));
 }
 
 /// Stories of files, whose rules are no safeguards.

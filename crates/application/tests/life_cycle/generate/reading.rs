@@ -95,6 +95,9 @@ impl Generator {
             format!("{device} clock +0"),
             format!("{device} start"),
         ]);
+        if self.chance(30) {
+            acts.push(format!("{device} resend {topic}"));
+        }
         acts.extend(is_offline.then(|| "heal".to_owned()));
         self.plan_in_order(acts)
     }

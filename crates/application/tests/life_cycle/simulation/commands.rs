@@ -148,6 +148,9 @@ impl Simulation {
         let after = self.read_disk(device).await;
         if answer.is_ok() {
             self.record_statements(device, command, &disk, &after);
+            if let Command::Resend(topic) = command {
+                self.check_resent(device, topic, &disk, &after)?;
+            }
         }
         if mode == Mode::Twice && answer.is_ok() {
             self.repeat(device, client, command).await?;
@@ -343,6 +346,9 @@ impl Simulation {
                         .insert(post.event.id(), post.event.order().at());
                 }
                 return Ok(Answer::Event(post.event.id()));
+            }
+            Command::Resend(topic) => {
+                client.resend(id(topic)).await?;
             }
             Command::Read(place) => {
                 let topic = self.id_of(device, place).await?;
@@ -618,6 +624,7 @@ fn topic_of(command: Command) -> Option<Topic> {
         | Command::Confirm(Place::Topic(topic), _)
         | Command::ReturnAlone(topic)
         | Command::Post(topic)
+        | Command::Resend(topic)
         | Command::Attach(Place::Topic(topic), ..)
         | Command::Put(Place::Topic(topic), ..)
         | Command::Sync(Place::Topic(topic))

@@ -113,7 +113,7 @@ impl Simulation {
         self.record_copies();
         let now = self.read_disk(device).await;
         for view in views.iter().filter(|view| view.complete) {
-            let mut events = self.shareable_posts(before, view.topic_id);
+            let mut events = before.post_ids(view.topic_id);
             let files = self.files.iter().filter(|file| file.topic == view.topic_id);
             events.extend(files.map(|file| file.event));
             events.retain(|event| before.events.contains(event) && !self.may_be_deleted(*event));

@@ -81,10 +81,6 @@ impl Simulation {
         let groups = groups.filter(|group| group.devices.len() > 1);
         let members = groups.flat_map(|group| group.devices.iter().map(|one| (*one, group.topic)));
         let mut waiting: BTreeSet<(Device, TopicId)> = members.collect();
-        waiting.retain(|(device, topic)| {
-            let mut posts = self.disks[device].live_posts(*topic);
-            !posts.any(|(post, _)| self.is_dated_ahead(post))
-        });
         for step in 0..=AGREEMENT_STEPS {
             if waiting.is_empty() {
                 break;

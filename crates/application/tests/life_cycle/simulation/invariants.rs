@@ -274,7 +274,7 @@ impl Simulation {
                 );
                 ensure!(
                     4,
-                    self.shareable_posts(one, *id) == self.shareable_posts(other, *id),
+                    one.post_ids(*id) == other.post_ids(*id),
                     "{pair:?} differ in the posts of {topic}"
                 );
             }
