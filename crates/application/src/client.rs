@@ -19,6 +19,7 @@ mod doctor;
 mod entries;
 mod events;
 mod files;
+mod first_lines;
 mod forwarding;
 mod front_end;
 mod hosting;

@@ -72,7 +72,8 @@ pub use files::{
     TopicPhoto,
 };
 pub use inbox::{
-    FirstMessage, FoundedView, InboxItemView, InvitedView, RequestView, SentRequestView, TalkView,
+    FirstLine, FirstMessage, FoundedView, Hold, InboxItemView, InvitedView, RequestView,
+    SentRequestView, TalkView,
 };
 pub use kukuri_ports::{DhtView, DiscoveryView, MdnsView, RelayView, TrafficView};
 pub use kukuri_protocol::{

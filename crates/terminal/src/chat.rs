@@ -8,6 +8,7 @@ mod clock;
 mod commands;
 mod community;
 mod files;
+mod lines;
 mod members;
 mod output;
 mod own_posts;
@@ -28,7 +29,9 @@ use tokio::{
 };
 
 use crate::{
-    coming_back, failure, input,
+    coming_back, failure,
+    first_lines::FirstLines,
+    input,
     key_requests::KeyRequests,
     language::{self, say},
     quoting::argument,
@@ -73,6 +76,8 @@ pub struct Chat {
     render: Render<Local>,
     has_commands: bool,
     shown: Shown,
+    is_talk: bool,
+    lines: FirstLines,
     /// What was written before is history, however late it comes.
     began_at: UnixMs,
     last_at: Option<UnixMs>,
@@ -143,6 +148,8 @@ impl Chat {
             render,
             has_commands,
             shown: Shown::default(),
+            is_talk: false,
+            lines: FirstLines::default(),
             last_at: None,
             oldest: None,
             newest: None,
@@ -208,7 +215,10 @@ impl Chat {
         if is_newcomer {
             self.arrivals.expect_first_page();
         }
+        self.is_talk = joined.talk.is_some();
+        self.lines.update(joined);
         self.show_history(is_newcomer).await?;
+        self.show_lines(joined).await?;
         for peer in explain.peers {
             self.meet(&peer);
         }
@@ -242,6 +252,8 @@ impl Chat {
         match marking.await {
             // A topic that was left is not known here any more.
             Err(failure) if self.has_left && failure.code == Code::NotJoined => Ok(()),
+            // The newest is an own line that waits for its talk to open.
+            Err(failure) if self.is_talk && failure.code == Code::NoEvent => Ok(()),
             marked => marked,
         }
     }
@@ -364,7 +376,7 @@ impl Chat {
         match self.client.post(&self.topic, text).await {
             Ok(posted) => {
                 self.show_own(posted);
-                Ok(())
+                self.look_for_lines().await
             }
             Err(failure) => {
                 let is_about_the_post =
@@ -397,9 +409,10 @@ impl Chat {
                     self.show_post(&post);
                 }
             }
-            // A request for a new key is announced by its id, too.
+            // A request for a new key and the lines of a talk are announced by an id, too.
             TopicEvent::PostChanged { id } if !self.shown.holds(id) => {
-                self.show_key_requests().await
+                self.show_key_requests().await;
+                self.look_for_lines().await?;
             }
             TopicEvent::PostChanged { id } => self.note_change(id),
             // Entries are no part of the talk.

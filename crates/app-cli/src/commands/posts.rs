@@ -8,7 +8,7 @@ use std::{
 use chrono::Local;
 use kukuri_application::{
     catalogue::problems::PostRemedy,
-    views::{CommunityView, NodeEvent, PostView, TopicEvent},
+    views::{CommunityView, FirstLine, NodeEvent, PostView, TopicEvent},
 };
 use kukuri_domain::{
     EventId, EventRef, TopicName, TopicRef, UnixMs,
@@ -22,6 +22,7 @@ use kukuri_node::{
 use kukuri_terminal::{
     console::{self, Console},
     delivery::Delivery,
+    first_lines::FirstLines,
     input,
     keyboard::END_OF_INPUT,
     language::say,
@@ -56,6 +57,9 @@ pub async fn post(args: &ProfileArgs, options: &PostArgs) -> Result<(), Failure>
     };
     with_client(args, Need::Node, async |access, console| {
         let client = access.client();
+        if let Some(request) = client.request_named(&topic).await? {
+            client.accept_request(request.id, None).await?;
+        }
         let sending = Sending::begin(access, &topic, wait).await?;
         let reply_to = match reply_to {
             Some(answered) => Some(answered.found(client, &topic, None).await?.event.id()),
@@ -173,6 +177,13 @@ pub async fn read(args: &ProfileArgs, options: ReadOptions<'_>) -> Result<(), Fa
             node.join_noted_topics().await?;
         }
         let client = &access.client().in_scope(options.scope);
+        if !console.is_json
+            && !options.follow
+            && let Some(request) = client.request_named(&query.topic).await?
+        {
+            let render = console.render(client.author());
+            return console.text(&render.requests(&[request], true).concat());
+        }
         if let Some(who) = options.author {
             query.author = Some(author_of(client, who).await?.pubkey);
         }
@@ -205,7 +216,7 @@ pub async fn print_page(
         let mut render = console.render(client.author());
         cut_long(console, &page.topic.name, &mut render);
         show_begin(console, query, &page);
-        show_page(client, console, page, &mut render).await?;
+        show_page(client, console, query, page, &mut render).await?;
     }
     shown.mark_read(client, &query.topic).await
 }
@@ -254,12 +265,19 @@ fn show_begin(console: Console, query: &ReadQuery, page: &Posts) {
     }
 }
 
+/// Prints a page, with the lines of a talk that has not opened among the newest posts. Returns these lines.
 async fn show_page(
     client: &Client,
     console: Console,
+    query: &ReadQuery,
     page: Posts,
     render: &mut Render<Local>,
-) -> Result<(), Failure> {
+) -> Result<FirstLines, Failure> {
+    let mut lines = FirstLines::default();
+    if query.before.is_none() && query.author.is_none() {
+        lines.update(&page.topic);
+    }
+    let has_lines = page.topic.talk.iter().any(|talk| !talk.lines.is_empty());
     let mut posts = page.posts;
     let topic = page.topic.named();
     render.seen.shows_hidden = client.scope() == Scope::Plain;
@@ -272,7 +290,7 @@ async fn show_page(
     }
     posts.reverse();
     learn(client, &topic, page.earlier.iter().chain(&posts), render).await?;
-    if posts.is_empty() {
+    if posts.is_empty() && !has_lines {
         console.remark(&say!(
             "no posts in #{topic}",
             "#{topic} に投稿はありません",
@@ -281,32 +299,59 @@ async fn show_page(
     }
     if !page.earlier.is_empty() {
         console.remark(&render::earlier_posts(page.earlier.len()));
-        show_posts(client, console, &page.earlier, render)?;
+        let no_lines = &mut FirstLines::default();
+        show_posts(client, console, &page.earlier, no_lines, render)?;
         console.remark(&render::newest_posts());
     }
-    show_posts(client, console, &posts, render)?;
+    show_posts(client, console, &posts, &mut lines, render)?;
+    lines.mark_seen(client, query.topic.clone()).await?;
+    if let Some(hold) = lines.take_hold(&page.topic) {
+        console.remark(&render::hold(hold));
+    }
     if let Some(community) = &community {
         show_waiting(console, &topic.name, community);
     }
-    Ok(())
+    Ok(lines)
 }
 
-/// Prints posts in the given order, with their days.
+/// Prints posts in the given order, with their days, and `lines` among them.
 fn show_posts(
     client: &Client,
     console: Console,
     posts: &[PostView],
+    lines: &mut FirstLines,
     render: &Render<Local>,
 ) -> Result<(), Failure> {
     let columns = console.columns();
     let mut last_at = None;
     for post in posts {
         let at = post.event.order().at();
+        let earlier = lines.take_before(Some(at));
+        show_lines(client, console, render, &earlier, &mut last_at)?;
         if let Some(day) = render.day(at, last_at, client.now(), columns) {
             console.text(&day)?;
         }
         last_at = Some(at);
         console.text(&render.post(post, post.delivery, columns))?;
+    }
+    let later = lines.take_before(None);
+    show_lines(client, console, render, &later, &mut last_at)
+}
+
+/// Prints lines of a talk that has not opened. `last_at` is the time of what stands above them.
+fn show_lines(
+    client: &Client,
+    console: Console,
+    render: &Render<Local>,
+    lines: &[FirstLine],
+    last_at: &mut Option<UnixMs>,
+) -> Result<(), Failure> {
+    for line in lines {
+        if let Some(day) = render.day(line.at, *last_at, client.now(), console.columns()) {
+            console.text(&day)?;
+        }
+        *last_at = Some(line.at);
+        console.text(&render.first_line(line, console.columns()))?;
     }
     Ok(())
 }
@@ -331,6 +376,8 @@ async fn follow(client: &Client, console: Console, query: &ReadQuery) -> Result<
     // A post that came since the subscription is on the page, and comes as an event too.
     let on_page = page.posts.iter().chain(&page.earlier);
     let mut on_page: HashSet<EventId> = on_page.map(|post| post.event.id()).collect();
+    let is_talk = page.topic.talk.is_some();
+    let mut lines = FirstLines::default();
     if console.is_json {
         for post in page.earlier.iter().chain(page.posts.iter().rev()) {
             let mut line = json!(post);
@@ -341,7 +388,7 @@ async fn follow(client: &Client, console: Console, query: &ReadQuery) -> Result<
         }
     } else {
         show_begin(console, query, &page);
-        show_page(client, console, page, &mut render).await?;
+        lines = show_page(client, console, query, page, &mut render).await?;
         shown.mark_read(client, &query.topic).await?;
     }
     let is_wanted = |post: &PostView| query.author.is_none_or(|by| by == post.author.pubkey);
@@ -351,6 +398,13 @@ async fn follow(client: &Client, console: Console, query: &ReadQuery) -> Result<
                 if !is_wanted(post) || on_page.contains(&post.event.id()) => {}
             TopicEvent::File { .. } => {}
             event if console.is_json => console.json(&NodeEvent::of(topic.clone(), event))?,
+            TopicEvent::Post { post, .. } if lines.has_printed(&post) => {}
+            TopicEvent::PostChanged { .. } if is_talk && query.author.is_none() => {
+                lines.update(&client.topic(&query.topic).await?);
+                let new = lines.take_before(None);
+                show_lines(client, console, &render, &new, &mut Some(client.now()))?;
+                lines.mark_seen(client, query.topic.clone()).await?;
+            }
             TopicEvent::Post { post, .. } => {
                 if post.role.is_some() {
                     on_page.insert(post.event.id());

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use kukuri_application::{
     ports::PostState,
-    views::{EntryView, FileView, NamedTopic, PostView, TopicEvent},
+    views::{EntryView, FileView, NamedTopic, PostView, Standing, TopicEvent},
 };
 use kukuri_domain::{EntryKey, EventId, FileId, TopicRef};
 use kukuri_node::{Client, Failure, TopicEvents};
@@ -213,9 +213,32 @@ impl<'a> Sending<'a> {
             });
         }
         answer_posted(console, &post)?;
+        self.say_way_of_lines(console).await;
         let ids = post.files.iter().map(|file| file.id);
         warn_of_only_here(self.access, console, self.topic, ids).await;
         Ok(())
+    }
+
+    /// Says how a post travels in a talk that has not opened.
+    async fn say_way_of_lines(&self, console: Console) {
+        // The post is stored, also if the topic was left meanwhile.
+        let Ok(view) = self.client.topic(&self.topic).await else {
+            return;
+        };
+        let Some(talk) = view
+            .talk
+            .filter(|talk| !talk.is_over || talk.hold.is_some())
+        else {
+            return;
+        };
+        if let Some(hold) = talk.hold {
+            console.remark(&render::hold(hold));
+        } else if view.standing == Some(Standing::Waiting) || talk.has_come == Some(false) {
+            console.remark(&say!(
+                "until the talk opens, your messages go sealed through a private topic that you share",
+                "会話が始まるまで、メッセージは暗号化され、共通の非公開トピックを経由して送られます"
+            ));
+        }
     }
 
     /// Waits until somebody holds a post and its files, and then counts the people who have it.

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 #[cfg(unix)]
 use crate::terminal::Terminal;
 use crate::{
-    family::{accept, id_of},
+    family::{accept, id_of, member, ok, owner},
     program::{Home, Running, json_of, run, says, until, up},
 };
 
@@ -301,4 +301,49 @@ fn a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
     });
     assert_eq!(names(&ken), ["kitamura family", "lobby"]);
     assert!(!says(&ken, &["kv", "list", family]).out.contains("spelling"));
+}
+
+#[test]
+fn first_messages_are_answered_while_their_sender_is_away() {
+    // Only Mika's node stays up. Each command of the two others runs a node of its own.
+    let (mika, _mika) = owner();
+    let aya = member(&mika, "aya");
+    let grandma = member(&mika, "grandma");
+    let sync = |home: &Home| ok(home, &["sync", "family"]);
+    sync(&aya);
+    ok(&aya, &["talk", "grandma"]);
+    for text in ["are you well?", "dinner on sunday?"] {
+        ok(&aya, &["post", "@grandma", text, "--wait", "0"]);
+    }
+    sync(&aya);
+
+    until("grandma has both lines", || {
+        sync(&grandma);
+        let inbox = ok(&grandma, &["inbox"]).out;
+        inbox.contains("are you well?") && inbox.contains("dinner on sunday?")
+    });
+    assert_eq!(names(&grandma), ["family"], "nothing is accepted yet");
+    let answered = ok(&grandma, &["post", "@aya", "yes, at six", "--wait", "0"]);
+    assert!(answered.out.starts_with("stored here;"), "{answered:?}");
+    says(&grandma, &["post", "@aya", &"a".repeat(501)]).check(9, &["until this talk opens"]);
+    sync(&grandma);
+
+    let conversation = |home: &Home, talk: &str| {
+        let read = ok(home, &["read", talk]).out;
+        let texts = ["are you well?", "dinner on sunday?", "yes, at six"];
+        let text_of = |row: &str| texts.into_iter().find(|text| row.contains(text));
+        read.lines().filter_map(text_of).eq(texts)
+    };
+    assert!(conversation(&grandma, "@aya"));
+    until("aya has the answer", || {
+        sync(&aya);
+        conversation(&aya, "@grandma")
+    });
+    assert_eq!(texts(&aya, "@grandma").len(), 2, "the talk has not opened");
+
+    let _nodes = (up(&aya), up(&grandma));
+    for (home, talk) in [(&aya, "@grandma"), (&grandma, "@aya")] {
+        until("the lines are posts", || texts(home, talk).len() == 3);
+        assert!(conversation(home, talk));
+    }
 }

@@ -13,7 +13,7 @@ use futures_util::{
     StreamExt as _,
     stream::{self, BoxStream},
 };
-use kukuri_domain::{AuthorId, EventId, TopicId, TopicRef};
+use kukuri_domain::{AuthorId, EventId, TopicId, TopicRef, UnixMs};
 use tokio::time::{Instant, timeout_at};
 
 use super::{Client, NodeEvents, PAGE_POSTS_MAX, Scope};
@@ -22,8 +22,8 @@ use crate::Code;
 use crate::{
     Failure,
     views::{
-        Alert, Arrival, AuthorView, Changed, NameMark, NodeEvent, Notice, NoticeKind,
-        NotificationView, RequestView, TopicEvent, Withdrawal, one_line,
+        Alert, Arrival, AuthorView, Changed, FirstLine, NameMark, NodeEvent, Notice, NoticeKind,
+        NotificationView, NotifyLevel, RequestView, TopicEvent, Withdrawal, one_line,
     },
 };
 
@@ -67,6 +67,13 @@ impl Client {
         // The node of an earlier release knows no founders.
         let news = client.community_news().await.unwrap_or_default();
         let requests = self.requests().await?;
+        let mut known_lines = BTreeMap::new();
+        for request in &requests {
+            take_new_line(&mut known_lines, &request.lines);
+        }
+        for talk in self.topics().await?.into_iter().filter_map(|it| it.talk) {
+            take_new_line(&mut known_lines, &talk.lines);
+        }
         let watcher = Watcher {
             client,
             events,
@@ -76,6 +83,7 @@ impl Client {
             recount_at: Instant::now(),
             count: None,
             known_requests: waiting_posts(&requests),
+            known_lines,
             known_key_requests: BTreeSet::new(),
             reported: BTreeMap::new(),
             known_news: news.into_iter().map(|item| item.id).collect(),
@@ -101,6 +109,8 @@ struct Watcher {
     count: Option<u64>,
     /// The requests that were reported, each with the number of posts that wait behind it.
     known_requests: BTreeMap<EventId, usize>,
+    /// The time of each person's newest line that was reported.
+    known_lines: BTreeMap<AuthorId, UnixMs>,
     /// The topic and the person of each request for a new key that was reported.
     known_key_requests: BTreeSet<(TopicId, AuthorId)>,
     reported: BTreeMap<TopicId, Reported>,
@@ -206,6 +216,11 @@ impl Watcher {
         }
         if pending.has_requests
             && let Err(failure) = self.report_requests().await
+        {
+            log(&failure);
+        }
+        if pending.has_requests
+            && let Err(failure) = self.report_lines().await
         {
             log(&failure);
         }
@@ -371,11 +386,47 @@ impl Watcher {
         Ok(())
     }
 
+    /// Reports the newest line of each talk that has a new one.
+    async fn report_lines(&mut self) -> Result<(), Failure> {
+        for topic in self.client.topics().await? {
+            let Some(talk) = &topic.talk else {
+                continue;
+            };
+            let line = take_new_line(&mut self.known_lines, &talk.lines);
+            let Some(line) = line.filter(|_| topic.notify == Some(NotifyLevel::All)) else {
+                continue;
+            };
+            let preferences = self.client.topic_preferences().await?;
+            if preferences
+                .iter()
+                .any(|it| it.topic_id == topic.id && it.is_muted)
+            {
+                continue;
+            }
+            self.ready.push_back(Alert::Notice(Notice {
+                kind: NoticeKind::Talk,
+                author: shown_name(&line.author, topic.title.clone()),
+                mark: mark_of(&self.client, &line.author).await,
+                pubkey: line.author.pubkey,
+                topic_id: topic.id,
+                topic: one_line(topic.title.as_deref().unwrap_or(topic.name.as_str())),
+                post: None,
+                text: Some(one_line(&line.text)).filter(|text| !text.is_empty()),
+                files: Vec::new(),
+                more: 0,
+            }));
+        }
+        Ok(())
+    }
+
     /// Reports the first request that is new or has a new message. Those of known people come first.
     async fn report_requests(&mut self) -> Result<(), Failure> {
         let mut requests = self.client.requests().await?;
         let known = mem::replace(&mut self.known_requests, waiting_posts(&requests));
-        requests.retain(|request| known.get(&request.id) < self.known_requests.get(&request.id));
+        requests.retain(|request| {
+            let has_new_line = take_new_line(&mut self.known_lines, &request.lines).is_some();
+            has_new_line || known.get(&request.id) < self.known_requests.get(&request.id)
+        });
         let Some(request) = requests.first() else {
             return Ok(());
         };
@@ -408,6 +459,18 @@ impl Watcher {
         }));
         Ok(())
     }
+}
+
+/// The newest unseen line, unless it was reported. It counts as reported from now on.
+fn take_new_line<'a>(
+    known: &mut BTreeMap<AuthorId, UnixMs>,
+    lines: &'a [FirstLine],
+) -> Option<&'a FirstLine> {
+    let line = lines.iter().rfind(|line| line.is_new)?;
+    let reported = known.entry(line.author.pubkey).or_default();
+    let is_new = line.at > *reported;
+    *reported = line.at.max(*reported);
+    is_new.then_some(line)
 }
 
 fn waiting_posts(requests: &[RequestView]) -> BTreeMap<EventId, usize> {

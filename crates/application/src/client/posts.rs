@@ -52,8 +52,13 @@ impl Local {
         scope: Scope,
     ) -> Result<Vec<PostView>, Failure> {
         let (_, source) = self.stored().source(topic, scope).await?;
-        let posts = self.stored().shown_posts(&source, ids).await?;
-        self.completed(&source, posts).await
+        let posts = self.stored().shown_posts(&source, ids.clone()).await?;
+        let mut posts = self.completed(&source, posts).await?;
+        if posts.is_empty() {
+            posts = Box::pin(self.stored().waiting_posts(source.topic)).await?;
+            posts.retain(|post| ids.contains(&post.event.id()));
+        }
+        Ok(posts)
     }
 
     pub(super) async fn find_post(
@@ -63,7 +68,17 @@ impl Local {
         scope: Scope,
     ) -> Result<PostView, Failure> {
         let (topic, source) = self.stored().source(topic, scope).await?;
-        let mut post = self.stored().find_post(&topic, &source, id).await?;
+        let ids = id.ids();
+        let mut post = match self.stored().find_post(&topic, &source, id).await {
+            Ok(post) => post,
+            Err(failure) => {
+                let waiting = Box::pin(self.stored().waiting_posts(source.topic)).await?;
+                let mut waiting = waiting.into_iter();
+                return waiting
+                    .find(|post| ids.contains(&post.event.id()))
+                    .ok_or(failure);
+            }
+        };
         self.complete(&source, vec![&mut post]).await?;
         Ok(post)
     }

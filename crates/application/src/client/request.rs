@@ -554,6 +554,13 @@ requests! {
     "talk" [Window, Browser] Talk { person: AuthorId } -> TopicView,
     pub fn talk = local.node()?.talk(person);
 
+    /// Notes that the user has seen the lines of a talk that were written up to this time.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::NoNode`], and those of the disk.
+    "talk.seen" [Window, Browser] TalkSeen { topic: TopicRef, up_to: UnixMs } -> (),
+    pub fn mark_lines_seen = local.node()?.mark_lines_seen(&topic, up_to);
+
     /// The requests of others that wait for an answer: those of people whom one knows first, each the newest
     /// first.
     ///

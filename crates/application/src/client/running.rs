@@ -108,7 +108,7 @@ impl Running {
         let talks = Talks::new(engine.clone(), ports.clone(), library.clone());
         tasks.spawn(talks.clone().run().instrument(error_span!("talks")));
         tasks.spawn(talks.clone().follow_sent().instrument(error_span!("talks")));
-        let first_messages = talks.clone().follow_first_messages();
+        let first_messages = talks.clone().follow_first_messages(devices.clone());
         tasks.spawn(first_messages.instrument(error_span!("talks")));
         let files = library
             .clone()
@@ -187,6 +187,10 @@ impl Running {
         key: Option<&RequestKey>,
     ) -> Result<PostView, Failure> {
         let handle = &self.handle(topic).await?;
+        let is_plain = reply_to.is_none() && files.is_empty();
+        if let Some(line) = Box::pin(self.write_line(handle, text, is_plain, key)).await? {
+            return Ok(line);
+        }
         let publish = |files: Vec<_>| async move {
             let event = handle.sign_post(text, reply_to, &files).await?;
             if let Some(key) = key {
@@ -228,6 +232,7 @@ impl Running {
         {
             self.confirmations.expect(topic);
         }
+        self.send_lines(handle).await;
         post
     }
 
@@ -237,7 +242,12 @@ impl Running {
         id: EventId,
         text: &str,
     ) -> Result<SentView, Failure> {
-        let Posted { id, state, .. } = self.handle(topic).await?.edit(id, text).await?;
+        let topic = self.handle(topic).await?;
+        if let Some(sent) = Box::pin(self.change_line(&topic, id, Some(text))).await? {
+            return Ok(sent);
+        }
+        let Posted { id, state, .. } = topic.edit(id, text).await?;
+        self.send_lines(&topic).await;
         Ok(SentView { id, state })
     }
 
@@ -253,7 +263,11 @@ impl Running {
 
     pub(super) async fn delete(&self, topic: &TopicRef, id: EventId) -> Result<SentView, Failure> {
         let topic = self.handle(topic).await?;
+        if let Some(sent) = Box::pin(self.change_line(&topic, id, None)).await? {
+            return Ok(sent);
+        }
         let Posted { id, state, .. } = topic.delete(id).await?;
+        self.send_lines(&topic).await;
         if let Some(files) = &self.files {
             Box::pin(files.release(topic.keys().id)).await;
         }

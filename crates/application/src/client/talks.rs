@@ -100,6 +100,7 @@ impl Running {
             if let Some((talk, joined)) = topic.talk.as_mut().zip(joined) {
                 talk.has_come = Some(joined.has_other());
                 talk.is_over = joined.is_over();
+                talk.hold = Box::pin(self.talks.hold_of(joined, &self.devices)).await?;
                 if let Some((group, invite)) = joined.unanswered_invite() {
                     talk.words = Some(self.stored.safety_words.get(group, invite).await?);
                 }
@@ -122,7 +123,10 @@ impl Stored {
                     is_over: false,
                     words: None,
                     message: first_messages::find(&messages, talk.person, talk.topic)
+                        .and_then(first_messages::Noted::message)
                         .filter(|_| topic.posts == 0),
+                    lines: Box::pin(self.first_lines(&messages, talk)).await?,
+                    hold: None,
                 });
             }
         }
@@ -179,6 +183,9 @@ impl Stored {
                 ),
                 None => Some(String::new()),
             };
+            // A thief can ask to begin anew, and must not speak before the words are compared.
+            let may_speak = received.is_talk() && anew_words.is_none();
+            let notes = if may_speak { &messages[..] } else { &[] };
             requests.push(RequestView {
                 id: received.id,
                 by: self.profile_of(received.by).await?.author,
@@ -188,9 +195,9 @@ impl Stored {
                 at: received.at,
                 expires_at: received.until,
                 is_known: received.is_known,
-                // A thief can ask to begin anew, and must not speak before the words are compared.
-                message: first_messages::find(&messages, received.by, received.topic())
-                    .filter(|_| received.is_talk() && anew_words.is_none()),
+                message: first_messages::find(notes, received.by, received.topic())
+                    .and_then(first_messages::Noted::message),
+                lines: Box::pin(self.noted_lines(notes, received.by, received.topic())).await?,
                 anew_words,
             });
         }

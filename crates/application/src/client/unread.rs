@@ -9,6 +9,7 @@ use kukuri_domain::{EventId, EventOrder, TopicId, TopicRef};
 use super::{Client, InboxQuery, Local, PAGE_POSTS_MAX, Pending, Scope, Stored, scope::Source};
 use crate::{
     Failure,
+    engine::invitations::first_messages,
     ports::{InboxReason, JoinedTopic, Page},
     use_cases::preferences::Named,
     views::{InboxItemView, NotificationView, NotifyLevel, PostView, UnreadView},
@@ -93,6 +94,7 @@ impl Stored {
             let is_shown = post.deleted_at.is_none() && !muted.contains(&author);
             author != own.pubkey && is_shown && (level == NotifyLevel::All || post.addresses(&own))
         });
+        self.drop_seen_as_lines(joined.id, &mut posts).await?;
         if posts.is_empty() {
             return Ok(Vec::new());
         }
@@ -151,7 +153,11 @@ impl Stored {
         let (mut posts, mut on_mentions) = (0, Vec::new());
         let topics = self.list_joined().await?;
         let sources = self.sources(&topics, scope).await?;
+        let noted = first_messages::noted(self.store.as_ref()).await?;
         for topic in topics {
+            if choices.notifying(&topic) == NotifyLevel::All {
+                posts += Box::pin(self.count_new_lines(&noted, topic.id)).await?;
+            }
             match choices.notifying(&topic) {
                 NotifyLevel::All => posts += self.shown_summary(&sources[&topic.id]).await?.unread,
                 NotifyLevel::Mine => on_mentions.push(topic),

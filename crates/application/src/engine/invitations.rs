@@ -7,6 +7,7 @@ pub(crate) mod first_messages;
 pub(crate) mod key_requests;
 mod notes;
 mod sent;
+pub(crate) mod waiting_lines;
 
 use kukuri_domain::{
     AuthorId, EventId, TopicId, TopicName, UnixMs,

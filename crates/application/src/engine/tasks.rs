@@ -487,7 +487,8 @@ pub(super) async fn open_invitation(
     match notes.take_first_message(&event, &keys).await {
         Ok(true) => {
             audience.broadcast(NodeEvent::changed(Changed::Inbox));
-            return Done::Nothing;
+            // This wakes `talks::first_messages`, which tells the listeners of the talk.
+            return Done::Tell(vec![TopicEvent::PostChanged { id: event.id() }]);
         }
         Ok(false) => {}
         Err(error) => return failed_note(error),

@@ -4,8 +4,10 @@
 //! that a request was declined, never repeat a request within a day, and never give up by itself a talk
 //! that the other person has joined.
 
+mod answering;
 mod carriers;
 mod first_messages;
+mod holds;
 mod inviting;
 mod joined;
 mod resending;
@@ -48,6 +50,8 @@ pub(crate) struct Talks {
     library: Option<Arc<Library>>,
     /// Held while a talk is opened or a request answered, so that no person gets two talks.
     opening: Arc<Mutex<()>>,
+    /// Held while lines are sent, so that the newest event has the newest lines.
+    sent_lines: Arc<Mutex<first_messages::Sent>>,
 }
 
 impl Talks {
@@ -57,6 +61,7 @@ impl Talks {
             ports,
             library,
             opening: Arc::default(),
+            sent_lines: Arc::default(),
         }
     }
 
@@ -279,6 +284,7 @@ impl Talks {
 
     async fn leave_all(&self, talks: Vec<TopicId>) -> Result<(), Failure> {
         for id in talks {
+            self.release_waiting_lines(id).await?;
             Box::pin(self.engine.leave(id)).await?;
         }
         Ok(())

@@ -102,10 +102,53 @@ pub struct RequestView {
     /// The safety words, if the two have a talk already. A thief could ask too, so only `talk` accepts.
     #[serde(default)]
     pub anew_words: Option<String>,
-    /// What they wrote in the talk, if they ask for a first one through a private topic.
+    /// The newest that they wrote in the talk, if they ask for a first one through a private topic.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub message: Option<FirstMessage>,
+    /// All lines that came, oldest first, with those that the user wrote on another device.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
+    pub lines: Vec<FirstLine>,
+}
+
+/// A message of a talk whose post is not on this device yet.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FirstLine {
+    /// The id for `edit` and `delete`, if the line waits on this device.
+    pub id: Option<EventId>,
+    /// Who wrote it.
+    pub author: AuthorView,
+    /// When, by their clock. Its post has the same time.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub at: UnixMs,
+    /// Its text, up to 500 characters.
+    pub text: String,
+    /// How many files its post has.
+    pub files: usize,
+    /// Whether its post has more text.
+    pub is_cut: bool,
+    /// Whether the other person wrote it, and the user has not seen it on this device.
+    pub is_new: bool,
+}
+
+/// Why messages stay on this device until their talk opens.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum Hold {
+    /// The two share no private topic.
+    NoPrivateTopic,
+    /// One of the two was removed from a private topic that they shared.
+    Removed,
+    /// One of the two has a warning of a lost device.
+    LostDevice,
+    /// The request has ended. The lines go with the next one.
+    RequestEnded,
+    /// The first 20 lines go, each up to 500 characters. The rest and the files stay.
+    OverLimit,
 }
 
 /// The newest post of a talk that this person has not entered yet.
@@ -154,10 +197,18 @@ pub struct TalkView {
     /// The safety words of the request, until the other has come. They see them if the two had a talk.
     #[serde(default)]
     pub words: Option<String>,
-    /// What they wrote, until the posts of the talk have arrived.
+    /// The newest that they wrote, until the posts of the talk have arrived.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub message: Option<FirstMessage>,
+    /// The lines of both people whose posts are not on this device yet, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
+    pub lines: Vec<FirstLine>,
+    /// Why own messages stay on this device until the talk opens; `None` also while no node is running.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub hold: Option<Hold>,
 }
 
 /// A private topic that was founded for the people of another one.

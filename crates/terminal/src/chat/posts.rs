@@ -166,7 +166,8 @@ impl Chat {
     }
 
     pub(super) fn show_post(&mut self, post: &PostView) {
-        if self.begin_post(post) {
+        self.show_lines_before(Some(post.event.order().at()));
+        if self.begin_post(post) && !self.lines.has_printed(post) {
             let lines = self.render.post(post, post.delivery, self.output.columns());
             self.output.print(&lines);
         }

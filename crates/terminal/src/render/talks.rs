@@ -4,10 +4,11 @@
 
 use chrono::TimeZone;
 use kukuri_application::views::{
-    AuthorView, FoundedView, MemberWarning, RequestView, Standing, TopicView,
+    AuthorView, FirstLine, FoundedView, Hold, MemberWarning, RequestView, Standing, TopicView,
 };
+use kukuri_domain::EventId;
 
-use super::Render;
+use super::{Layout, NAME_COLUMNS, Render, layout::Place};
 use crate::{
     language::say,
     profile_flags::ProfileFlags,
@@ -15,7 +16,52 @@ use crate::{
     text,
 };
 
+/// The width for which lines are laid out within another text.
+const COLUMNS: usize = 80;
+
 impl<Tz: TimeZone> Render<Tz> {
+    /// A message whose post is not here yet, in the form of a post. It has no mark of delivery.
+    pub fn first_line(&self, line: &FirstLine, columns: usize) -> String {
+        let time = self.local(line.at).map_or_else(
+            || "--:--".to_owned(),
+            |at| at.naive_local().format("%H:%M").to_string(),
+        );
+        let head = if self.has_ids {
+            // Only a line that waits on this device can be named.
+            let id = self.seen.id_of(line.id.unwrap_or(EventId([0; 32])));
+            let id = line.id.map_or(" ".repeat(id.len()), |_| id);
+            format!("{id}  {time}")
+        } else {
+            time
+        };
+        let mut content = line.text.clone();
+        if line.is_cut {
+            content += &say!(
+                "… (the rest comes when the talk opens)",
+                "…（続きは会話が始まると届きます）"
+            );
+        }
+        if line.files > 0 {
+            content += &say!(
+                " (files come when the talk opens)",
+                "（ファイルは会話が始まると届きます）"
+            );
+        }
+        let name = text::padded(&self.name_of(&line.author), NAME_COLUMNS);
+        let place = Place {
+            below: head.len() + 2 + NAME_COLUMNS + 2,
+            used: head.len() + 2 + text::width(&name) + 2,
+            columns,
+        };
+        // No command shows the rest of a line, so none is left out.
+        let layout = Layout {
+            wraps: self.layout.wraps,
+            rest: None,
+        };
+        let laid = layout.laid(&text::lines(&content), place);
+        format!("{}  {name}  {}", self.dim(&head), laid.text)
+    }
+
     /// `kukuri talk`, `kukuri topic accept --request`. `warnings` are those of the topic's members.
     pub fn talk(&self, topic: &TopicView, warnings: &[MemberWarning]) -> String {
         let name = &topic.name;
@@ -42,9 +88,12 @@ impl<Tz: TimeZone> Render<Tz> {
                 "自分用のメモです。書くには: kukuri note TEXT"
             ),
             (Some(Standing::Waiting), _) => say!(
-                "{who} lets you in as soon as both of your nodes run; keep yours running: kukuri up",
-                "両方のノードが動くと、{who} さんとの会話に入れます。ノードを動かし続けてください: kukuri up",
-                who = who
+                "{who} lets you in as soon as both of your nodes run; keep yours running: kukuri up\n\
+                 You can start writing: kukuri join {argument}",
+                "両方のノードが動くと、{who} さんとの会話に入れます。ノードを動かし続けてください: kukuri up\n\
+                 メッセージは今から書けます: kukuri join {argument}",
+                who = who,
+                argument = name_or_id(topic)
             ),
             (_, Some(false)) => say!(
                 "{who} has been asked. You can start writing: kukuri join {argument}\n\
@@ -70,6 +119,9 @@ impl<Tz: TimeZone> Render<Tz> {
                 argument = name_or_id(topic)
             ),
         };
+        let lines = talk.lines.iter().map(|line| self.first_line(line, COLUMNS));
+        let parts = lines.chain([state]).chain(talk.hold.map(hold));
+        let state = parts.collect::<Vec<_>>().join("\n");
         let Some(words) = &talk.words else {
             return state;
         };
@@ -160,7 +212,10 @@ impl<Tz: TimeZone> Render<Tz> {
             id = id
         );
         let answers = answers.replace('\n', "\n  ");
-        format!("{what}\n  {answers}")
+        let lines = request.lines.iter();
+        let lines = lines.map(|line| self.first_line(line, COLUMNS));
+        let parts = [what].into_iter().chain(lines);
+        format!("{}\n  {answers}", parts.collect::<Vec<_>>().join("\n"))
     }
 
     /// `kukuri topic create --from`
@@ -187,6 +242,32 @@ impl<Tz: TimeZone> Render<Tz> {
             ));
         }
         lines.join("\n")
+    }
+}
+
+/// Why own messages stay on this device.
+pub fn hold(hold: Hold) -> String {
+    match hold {
+        Hold::NoPrivateTopic => say!(
+            "your messages wait on this device until the talk opens: you two share no private topic",
+            "共通の非公開トピックがないため、メッセージは会話が始まるまでこの端末で待機します"
+        ),
+        Hold::Removed => say!(
+            "your messages wait on this device until the talk opens: one of you was removed from a private topic",
+            "どちらかが非公開トピックから外されているため、メッセージは会話が始まるまでこの端末で待機します"
+        ),
+        Hold::LostDevice => say!(
+            "your messages wait on this device until the talk opens: a lost device of one of you could read them",
+            "どちらかのなくした端末に読まれるおそれがあるため、メッセージは会話が始まるまでこの端末で待機します"
+        ),
+        Hold::RequestEnded => say!(
+            "your messages wait on this device: the request has expired; `kukuri talk` asks again",
+            "リクエストの期限が切れたため、メッセージはこの端末で待機しています。`kukuri talk` で送り直せます"
+        ),
+        Hold::OverLimit => say!(
+            "only your first 20 messages go ahead, each up to 500 characters; the rest and files wait until the talk opens",
+            "先に送られるのは最初の 20 件（各 500 文字まで）です。残りとファイルは会話が始まるまで待機します"
+        ),
     }
 }
 
@@ -230,6 +311,9 @@ pub(super) fn talk_state(topic: &TopicView) -> Option<String> {
     if talk.is_over {
         return Some(say!("talk is over", "会話は終了"));
     }
+    if let new @ 1.. = talk.lines.iter().filter(|line| line.is_new).count() {
+        return Some(say!("{n} unread", "未読 {n} 件", n = new));
+    }
     let name = talk.with.name.as_deref().map(text::one_line);
     let who = name.unwrap_or_else(|| talk.with.pubkey.short());
     (talk.has_come == Some(false)).then(|| say!("waits for {who}", "{who} さん待ち", who = who))
@@ -263,6 +347,7 @@ mod tests {
             is_known: true,
             anew_words: Some("supper comic freckle flat travel".to_owned()),
             message: None,
+            lines: Vec::new(),
         };
         let render = Console::of_process(true).render(AuthorId([1; 32]));
         let shown = render.requests(&[request], false).concat();
@@ -284,6 +369,8 @@ mod tests {
                 is_over,
                 words: None,
                 message: None,
+                lines: Vec::new(),
+                hold: None,
             }),
             ..topic()
         };

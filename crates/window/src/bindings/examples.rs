@@ -438,6 +438,7 @@ fn requests() -> Vec<RequestView> {
         is_known: invited_to.is_none(),
         anew_words: invited_to.is_none().then(|| "one two".to_owned()),
         message: None,
+        lines: Vec::new(),
     };
     vec![request(None), request(Some("den"))]
 }

@@ -27,6 +27,9 @@ problems! {
             "the request is not in the database any more",
             "そのリクエストはもうデータベースにありません",
             remedy = TalkRemedy::AskToBeInvited;
+        TalkNotOpen { lines: usize, chars: usize } => Refused,
+            "until this talk opens, you can send {lines} messages of up to {chars} characters, without files or replies",
+            "この会話が始まるまでに送れるのは、{chars} 文字までのメッセージ {lines} 件です。ファイルと返信は送れません";
         NobodyToInvite { topic: TopicName } => NotFound,
             "you know nobody else in #{topic}",
             "#{topic} には、ほかに知っている人がいません",

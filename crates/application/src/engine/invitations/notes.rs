@@ -269,9 +269,7 @@ impl Notes {
     /// Deletes the note of a talk.
     pub(crate) async fn forget_talk(&self, topic: TopicId) -> Result<(), StoreError> {
         let _one_at_a_time = self.friends.lock().await;
-        let key = format!("{TALK}{topic}").parse::<EntryKey>();
-        let key = key.map_err(|error| StoreError::Other(Box::new(error)))?;
-        self.put(&key, None, None).await
+        self.remove(&format!("{TALK}{topic}")).await
     }
 
     /// Notes a request, in place of an earlier one to that person and topic.
@@ -296,11 +294,7 @@ impl Notes {
         }
         match new {
             Some(new) => self.write(&key, new, None).await,
-            None => {
-                let key = key.parse::<EntryKey>();
-                let key = key.map_err(|error| StoreError::Other(Box::new(error)))?;
-                self.put(&key, None, None).await
-            }
+            None => self.remove(&key).await,
         }
     }
 
@@ -326,6 +320,12 @@ impl Notes {
         let note = serde_json::to_vec(note).map_err(|error| other(Box::new(error)))?;
         let value = EntryValue::new(note).map_err(|error| other(Box::new(error)))?;
         self.put(&key, Some(&value), until).await
+    }
+
+    pub(super) async fn remove(&self, key: &str) -> Result<(), StoreError> {
+        let key = key.parse::<EntryKey>();
+        let key = key.map_err(|error| StoreError::Other(Box::new(error)))?;
+        self.put(&key, None, None).await
     }
 
     /// Writes a note, or deletes it. The caller orders the writes to one key.
@@ -488,6 +488,12 @@ mod tests {
             let taken = home.notes.take_first_message(&event, &home.topic).await;
             assert_eq!(taken.expect("a working store"), is_new);
         }
+        // That is the form of 0.2.0, which shows as one line.
+        let store = home.store.as_ref();
+        let noted = super::super::first_messages::noted(store).await;
+        let note = noted.expect("read").remove(0);
+        let lines = note.lines_with_posts(store, person(1)).await.expect("read");
+        assert_eq!((lines.len(), lines[0].0.text.as_str()), (1, "hi"));
     }
 
     #[tokio::test]

@@ -63,6 +63,10 @@ impl Carrier {
         theirs.map(|(_, device)| *device)
     }
 
+    pub(super) fn has_several_devices(&self, person: AuthorId) -> bool {
+        BTreeSet::from_iter(self.devices_of(person)).len() > 1
+    }
+
     pub(super) fn has_member(&self, person: AuthorId) -> bool {
         self.members.iter().flatten().any(|one| *one == person)
     }
@@ -97,7 +101,7 @@ impl Carriers {
         Ok(best(shared, person))
     }
 
-    /// The carriers of a first message: those of a request to talk, if they are private.
+    /// The carriers of a talk's first lines: those of a request to talk, if they are private.
     pub(super) fn private_for_talk(&self, person: AuthorId) -> Vec<Carrier> {
         best(self.private(person), person)
     }

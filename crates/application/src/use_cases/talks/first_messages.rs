@@ -1,101 +1,239 @@
-//! Sends the newest post of a talk after its request, so that the other person sees it before they enter.
+//! Sends the first lines of a talk through a shared topic, so that the two can write before it opens.
 //!
-//! Must never send it through a public topic, where a removed device of theirs could open it.
+//! Must never send them through a public topic, where a removed device of either person could open them.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use kukuri_domain::{TopicId, TopicName, UnixMs, limits::INVITATION_MS};
+use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use tokio::{sync::Notify, time::sleep};
 
-use super::{JoinedTalk, Phase, Talks};
+use super::{JoinedTalk, Talks};
 use crate::{
     Failure,
     engine::invitations::{
         Talk,
-        first_messages::{POSTS_MAX, TEXT_CHARS_MAX},
+        first_messages::{LINES_MAX, Line, Noted, Sealed, noted},
+        waiting_lines::waiting_in,
     },
     ports::Page,
-    use_cases::preferences::json,
-    views::{FirstMessage, TopicEvent},
+    use_cases::{devices::Devices, preferences::json},
+    views::{Hold, TopicEvent},
 };
 
 /// Least time between two reviews.
 const PAUSE: Duration = Duration::from_secs(2);
 
-/// What was sent for each talk, with the time of the request that it followed. After a restart it goes once
+/// Most time between two reviews while a lost device holds lines back. No event tells that a warning has ended.
+const RECHECK: Duration = Duration::from_secs(60);
+
+/// The newest own posts of a talk among which its first lines are looked for.
+const POSTS_READ_MAX: u32 = 1_000;
+
+/// What was sent for each talk, with the end of the request that it followed. After a restart it goes once
 /// more, which the receiver does not notice.
-type Sent = BTreeMap<TopicId, (UnixMs, FirstMessage)>;
+pub(super) type Sent = BTreeMap<TopicId, (UnixMs, Sealed)>;
+
+/// For each talk, the newest event with lines that its listeners have heard of.
+type Announced = BTreeMap<TopicId, EventId>;
 
 impl Talks {
-    /// Follows the posts of unanswered talks, until the future is dropped.
-    pub(crate) async fn follow_first_messages(self) {
-        let (changed, mut sent) = (Arc::new(Notify::new()), Sent::new());
+    /// Follows the lines of the talks that have not opened, until the future is dropped.
+    pub(crate) async fn follow_first_messages(self, devices: Devices) {
+        let changed = Arc::new(Notify::new());
+        let mut announced = Announced::new();
         self.engine.notify_on(triggers_review, &changed);
+        self.engine.notify_on_log_change(&changed);
         loop {
-            if let Err(failure) = Box::pin(self.review_first_messages(&mut sent)).await {
-                tracing::info!(why = %failure.in_one_line(), "failed to send a first message");
-            }
+            let reviewed = Box::pin(self.review_lines(&devices, &mut announced)).await;
+            let must_recheck = reviewed.unwrap_or_else(|failure| {
+                tracing::info!(why = %failure.in_one_line(), "failed to send the first lines of a talk");
+                true
+            });
             sleep(PAUSE).await;
-            changed.notified().await;
-        }
-    }
-
-    async fn review_first_messages(&self, sent: &mut Sent) -> Result<(), Failure> {
-        self.engine.all_topics().await;
-        let now = self.now();
-        let is_asking = move |talk: &Talk| talk.asked_at.is_some_and(|at| now < end_of(at));
-        for joined in self.list_joined(is_asking).await? {
-            if joined.phase == Phase::Unanswered {
-                self.send_first_message(&joined, sent).await?;
+            tokio::select! {
+                biased;
+                () = changed.notified() => {}
+                () = sleep(RECHECK), if must_recheck => {}
             }
         }
-        Ok(self.notes().drop_first_messages().await?)
     }
 
-    async fn send_first_message(
+    /// Sends the lines of a topic at once, if it is a talk that has not opened: the node may end with the
+    /// command that wrote one. After a failure the next review tries again.
+    pub(crate) async fn send_lines_of(&self, topic: TopicId, devices: &Devices) {
+        let sending = async {
+            for joined in self.list_joined(|talk| talk.topic == topic).await? {
+                self.send_lines(&joined, devices).await?;
+            }
+            Ok::<_, Failure>(())
+        };
+        if let Err(failure) = Box::pin(sending).await {
+            tracing::info!(why = %failure.in_one_line(), "failed to send the first lines of a talk");
+        }
+    }
+
+    /// Why some of what this person wrote in a talk waits until it opens.
+    pub(crate) async fn hold_of(
         &self,
         joined: &JoinedTalk,
-        sent: &mut Sent,
-    ) -> Result<(), Failure> {
-        let talk = &joined.talk;
-        let page = Page::newest(POSTS_MAX as u32);
-        let mut posts = self.ports.store.posts(talk.topic, page, self.me()).await?;
-        let Some(asked_at) = talk.asked_at.filter(|_| !posts.is_empty()) else {
-            return Ok(());
-        };
-        posts.retain(|post| post.deleted_at.is_none());
-        let text = posts.first().map_or("", |post| post.text());
-        let message = FirstMessage {
-            topic_id: talk.topic,
-            text: text.chars().take(TEXT_CHARS_MAX).collect(),
-            files: posts.first().map_or(0, |post| post.event.files().len()),
-            posts: posts.len(),
-        };
-        let last = sent.get(&talk.topic);
-        if last.is_some_and(|(at, last)| *at == asked_at && *last == message) {
-            return Ok(());
+        devices: &Devices,
+    ) -> Result<Option<Hold>, Failure> {
+        if !joined.is_unopened() || joined.talk.person == self.me() {
+            return Ok(None);
         }
-        let (text, carriers) = (json(&message)?, self.carriers().await?);
-        for carrier in carriers.private_for_talk(talk.person) {
-            let topic = carrier.topic;
-            topic
-                .send_invite(talk.person, &text, end_of(asked_at))
-                .await?;
-            sent.insert(talk.topic, (asked_at, message.clone()));
+        let (lines, _) = self.own_lines(&joined.talk).await?;
+        if lines.is_empty() {
+            return Ok(None);
+        }
+        if joined.request_ends_at.is_none() {
+            return Ok(Some(Hold::RequestEnded));
+        }
+        let is_over_limit = lines.len() > LINES_MAX || !lines.iter().all(Line::is_whole);
+        let hold = self.hold_for(joined.talk.person, devices).await?;
+        Ok(hold.or(is_over_limit.then_some(Hold::OverLimit)))
+    }
+
+    /// Returns whether a lost device holds any lines back.
+    async fn review_lines(
+        &self,
+        devices: &Devices,
+        announced: &mut Announced,
+    ) -> Result<bool, Failure> {
+        self.engine.all_topics().await;
+        let talks = self.list_joined(|_| true).await?;
+        for note in noted(self.ports.store.as_ref()).await? {
+            let joined = talks.iter().find(|one| one.talk.topic == note.talk());
+            self.tidy(&note, joined).await?;
+            let id = note.order.id;
+            if let Some(joined) = joined.filter(|one| one.talk.person == note.by)
+                && announced.insert(note.talk(), id) != Some(id)
+            {
+                // Earlier clients fail on an unknown type of event.
+                joined.topic.announce(TopicEvent::PostChanged { id });
+            }
+        }
+        let mut is_held = false;
+        for joined in &talks {
+            is_held |= self.send_lines(joined, devices).await? == Some(Hold::LostDevice);
+        }
+        Ok(is_held)
+    }
+
+    /// Deletes the lines whose posts have arrived, and a note for which no talk waits any more.
+    async fn tidy(&self, note: &Noted, joined: Option<&JoinedTalk>) -> Result<(), Failure> {
+        if note.until <= self.now() && !joined.is_some_and(JoinedTalk::is_unopened) {
+            return Ok(self.notes().forget_lines(note).await?);
+        }
+        let Some(joined) = joined else {
+            return Ok(());
+        };
+        let mut gone = Vec::new();
+        let mut read = None;
+        let mut is_seen = true;
+        for (line, post) in note
+            .lines_with_posts(self.ports.store.as_ref(), self.me())
+            .await?
+        {
+            is_seen &= line.at <= note.seen_up_to && line.is_whole();
+            if post.is_some() {
+                gone.push(line.at);
+            }
+            if is_seen {
+                read = read.max(post);
+            }
+        }
+        // What the user saw as a line is not unread as a post.
+        if let Some(order) = read {
+            joined.topic.mark_read(order, None).await?;
+        }
+        if !gone.is_empty() {
+            self.notes().drop_lines(note, gone).await?;
         }
         Ok(())
     }
+
+    /// Sends the lines of a talk, unless they went as they are. Returns why it held them back.
+    async fn send_lines(
+        &self,
+        joined: &JoinedTalk,
+        devices: &Devices,
+    ) -> Result<Option<Hold>, Failure> {
+        let talk = &joined.talk;
+        let Some(until) = joined.request_ends_at.filter(|_| talk.person != self.me()) else {
+            return Ok(None);
+        };
+        let mut sent = self.sent_lines.lock().await;
+        let (lines, gone) = self.own_lines(talk).await?;
+        let nothing = Sealed::new(talk.topic, Vec::new(), Vec::new());
+        let mut message = (until, Sealed::new(talk.topic, lines, gone.clone()));
+        if message.1 == nothing || sent.get(&talk.topic) == Some(&message) {
+            return Ok(None);
+        }
+        let hold = self.hold_for(talk.person, devices).await?;
+        if hold.is_some() {
+            // A deletion has no text, so it still goes.
+            message.1 = Sealed::new(talk.topic, Vec::new(), gone);
+            if message.1 == nothing || sent.get(&talk.topic) == Some(&message) {
+                return Ok(hold);
+            }
+        }
+        let text = json(&message.1)?;
+        let carriers = self.carriers().await?.private_for_talk(talk.person);
+        for carrier in &carriers {
+            let topic = &carrier.topic;
+            topic.look_at();
+            topic.send_invite(talk.person, &text, until).await?;
+            // The other devices of this person are not in the talk yet, and need a seal of their own.
+            if joined.is_waiting() && carrier.has_several_devices(self.me()) {
+                let copy = topic.send_invite(self.me(), &text, until).await?;
+                let notes = self.notes();
+                notes.take_first_message(&copy.event, topic.keys()).await?;
+            }
+        }
+        if !carriers.is_empty() {
+            sent.insert(talk.topic, message);
+        }
+        Ok(hold)
+    }
+
+    /// All that this person wrote for a talk, and the times of what they deleted.
+    async fn own_lines(&self, talk: &Talk) -> Result<(Vec<Line>, Vec<UnixMs>), Failure> {
+        let store = self.ports.store.as_ref();
+        let mut lines = Vec::new();
+        let mut gone = Vec::new();
+        for line in waiting_in(store, talk).await? {
+            match &line.post {
+                Some(post) => lines.push(Line::new(line.at, post.content(), 0)),
+                None => gone.push(line.at),
+            }
+        }
+        for topic in [Some(talk.topic), talk.moved_from].into_iter().flatten() {
+            let page = Page {
+                author: Some(self.me()),
+                ..Page::newest(POSTS_READ_MAX)
+            };
+            for post in store.posts(topic, page, self.me()).await? {
+                let at = post.event.order().at();
+                match post.deleted_at {
+                    Some(_) => gone.push(at),
+                    None => lines.push(Line::new(at, post.text(), post.event.files().len())),
+                }
+            }
+        }
+        Ok((lines, gone))
+    }
 }
 
-/// When a request ends.
-fn end_of(asked_at: UnixMs) -> UnixMs {
-    UnixMs(asked_at.0.saturating_add(INVITATION_MS))
-}
-
-/// Whether an event may change the posts of a talk.
+/// Whether an event may change the lines of a talk, their request or their carriers.
 fn triggers_review(_topic: &TopicName, event: &TopicEvent) -> bool {
     matches!(
         event,
-        TopicEvent::Post { .. } | TopicEvent::PostChanged { .. }
+        TopicEvent::Post { .. }
+            | TopicEvent::PostChanged { .. }
+            | TopicEvent::Invited { .. }
+            | TopicEvent::Standing { .. }
+            | TopicEvent::TopicJoined
+            | TopicEvent::TopicLeft
+            | TopicEvent::Resync
     )
 }

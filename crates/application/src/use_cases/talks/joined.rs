@@ -4,6 +4,7 @@
 
 use kukuri_domain::{
     AuthorId, EventId, PeerId, TopicId, UnixMs,
+    limits::INVITATION_MS,
     roster::{Act, InviteKey, Join, Log, Statement},
     topic::GroupId,
 };
@@ -51,6 +52,8 @@ pub(crate) struct JoinedTalk {
     pub(crate) talk: Talk,
     pub(super) topic: TopicHandle,
     pub(super) phase: Phase,
+    /// When its request ends, while that is open and the talk is not.
+    pub(super) request_ends_at: Option<UnixMs>,
     group: GroupId,
     roster: Roster,
 }
@@ -58,10 +61,14 @@ pub(crate) struct JoinedTalk {
 /// What `request` means for the `joined` talks with its sender, of which the first is the current one.
 pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: AuthorId) -> Reaction {
     if let Some(same) = joined.iter().find(|one| one.talk.topic == request.topic()) {
-        return match same.roster.log.is_none() && joined.iter().all(JoinedTalk::is_over) {
-            true => Reaction::Rejoin,
-            false => Reaction::Dismiss,
-        };
+        // A device that still waits needs the new ticket too: only a member could tell it that its own has ended.
+        let mut others = joined
+            .iter()
+            .filter(|one| one.talk.topic != request.topic());
+        if same.roster.log.is_none() && others.all(JoinedTalk::is_over) {
+            return Reaction::Rejoin;
+        }
+        return Reaction::Dismiss;
     }
     let Some(current) = joined.first() else {
         return Reaction::Offer;
@@ -101,13 +108,38 @@ impl JoinedTalk {
             }
             _ => Phase::Over,
         };
-        Some(Self {
+        let ticket_ends_at = received
+            .iter()
+            .find(|one| has_ticket(one))
+            .map(|one| one.until);
+        let mut joined = Self {
             talk,
             topic,
             phase,
+            request_ends_at: None,
             group: group.id(),
             roster,
-        })
+        };
+        joined.request_ends_at = match phase {
+            Phase::Unanswered => {
+                let invite = joined.open_invite();
+                let end = invite.map(|(at, _)| UnixMs(at.0.saturating_add(INVITATION_MS)));
+                end.filter(|end| *end > joined.roster.at)
+            }
+            Phase::Waiting => ticket_ends_at,
+            Phase::Live | Phase::Over => None,
+        };
+        Some(joined)
+    }
+
+    /// Whether this device waits to be let in, perhaps with a ticket that has ended.
+    pub(super) fn is_waiting(&self) -> bool {
+        self.roster.standing == Standing::Waiting && !self.roster.is_in
+    }
+
+    /// Whether one of the two has yet to come in.
+    pub(super) fn is_unopened(&self) -> bool {
+        self.phase == Phase::Unanswered || self.is_waiting()
     }
 
     /// Whether the other person is in.

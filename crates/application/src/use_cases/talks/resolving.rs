@@ -50,7 +50,8 @@ impl Talks {
             }
         }
         Box::pin(self.move_posts()).await?;
-        Box::pin(self.merge_notes()).await
+        Box::pin(self.merge_notes()).await?;
+        Box::pin(self.post_waiting_lines()).await
     }
 
     async fn resolve(&self, request: &ReceivedRequest) -> Result<(), Failure> {

@@ -1,5 +1,7 @@
 //! Talks on fake ports: two people get one talk, whatever both do and whichever write fails.
 
+mod first_lines;
+
 use std::{sync::Arc, time::Duration};
 
 use kukuri_domain::{
@@ -773,7 +775,11 @@ async fn a_first_message_of_a_fellow_member_shows_and_notifies_but_joins_nothing
     sleep(SETTLE).await;
     assert_eq!(bob.texts("@ann").await.len(), 2);
     let noted = first_messages::noted(bob.profile.store().as_ref()).await;
-    assert!(noted.expect("read").is_empty());
+    assert_eq!(
+        noted.expect("read")[0].message(),
+        None,
+        "the text is deleted"
+    );
 }
 
 #[tokio::test(start_paused = true)]
