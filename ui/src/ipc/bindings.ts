@@ -1300,6 +1300,20 @@ export type Finding =
     text: string;
   };
 
+/** A message of a talk whose post is not on this device yet. */
+export type FirstLine = {
+  id: EventId | null;
+  author: AuthorView;
+  at: string;
+  text: string;
+  files: number;
+  is_cut: boolean;
+  is_new: boolean;
+};
+
+/** Why messages stay on this device until their talk opens. */
+export type Hold = "no_private_topic" | "removed" | "lost_device" | "request_ended" | "over_limit";
+
 /** The newest post of a talk that this person has not entered yet. */
 export type FirstMessage = {
   /** The talk. */
@@ -2724,6 +2738,7 @@ export type RequestView = {
   anew_words: string | null;
   /** What they wrote in the talk, if they ask for a first one through a private topic. */
   message?: FirstMessage;
+  lines?: Array<FirstLine>;
 };
 
 /** What somebody may do in a private topic. */
@@ -3039,6 +3054,8 @@ export type TalkView = {
   words: string | null;
   /** What they wrote, until the posts of the talk have arrived. */
   message?: FirstMessage;
+  lines?: Array<FirstLine>;
+  hold?: Hold;
 };
 
 /** Light or dark. */
@@ -3635,6 +3652,8 @@ export type Requests = {
    * to oneself.
    */
   "talk": { args: { person: AuthorId }; result: TopicView };
+  /** Notes that the user has seen the lines of a talk that were written up to this time. */
+  "talk.seen": { args: { topic: TopicRef; up_to: UnixMs }; result: null };
   /**
    * A post and the answers in its thread, oldest first; of more than `PAGE_POSTS_MAX` answers
    * the newest. Empty if the topic holds none of it.
@@ -3847,6 +3866,7 @@ export const METHODS: readonly string[] = [
   "set_profile",
   "status",
   "talk",
+  "talk.seen",
   "thread",
   "ticket.preview",
   "topic.accept",
@@ -3995,6 +4015,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "set_profile",
   "status",
   "talk",
+  "talk.seen",
   "thread",
   "ticket.preview",
   "topic.accept",

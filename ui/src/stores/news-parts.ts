@@ -102,6 +102,8 @@ export function partsOf(batch: NewsBatch): NewsParts {
     if (event.topic_id === null) {
       if (event.type === "resync") parts.resync.add(null);
       if (event.changed === "inbox") parts.touchesInbox = parts.touchesRequests = true;
+      // The lines of a talk that has not opened are in its view.
+      if (event.changed === "inbox") parts.touchesTopics = true;
       if (event.changed === "key_requests") parts.touchesRequests = true;
       if (event.changed === "preferences") parts.touchesPreferences = true;
       if (event.changed === "names") parts.touchesNames = true;

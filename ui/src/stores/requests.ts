@@ -86,6 +86,21 @@ export async function declineRequest({ id }: RequestView): Promise<void> {
   }
 }
 
+/** Edits an own message of a talk that has not opened, or with null deletes it. Returns whether it did. */
+export async function changeLine(topic: string, id: string, text: string | null): Promise<boolean> {
+  try {
+    await (text === null ? ipc.deleteEvent(topic, id) : ipc.editPost(topic, id, text));
+    return true;
+  } catch (thrown) {
+    useToasts.getState().show({
+      kind: "error",
+      text: (t) => t.reading.notChanged,
+      error: ipc.errorOf(thrown),
+    });
+    return false;
+  }
+}
+
 /** Leaves the talk with the sender for the new one that they ask for. */
 export async function acceptAnew({ id, by }: RequestView): Promise<void> {
   if (await openTalk(by)) forget(id);

@@ -202,7 +202,14 @@ async function publish(message: Message, files: readonly Attachment[]) {
 /** The post of an earlier try whose answer was lost. Only a browser's requests have ids: the window looks. */
 async function missedPost({ topic, text, tried }: Message, files: readonly Attachment[]) {
   if (tried === undefined || ipc.isBrowser()) return undefined;
-  const author = (await ipc.status()).author.pubkey;
+  const status = await ipc.status();
+  const author = status.author.pubkey;
+  // In a talk that has not opened, it would be the newest own line.
+  const lines = status.topics.find(({ id }) => id === topic)?.talk?.lines;
+  const line = lines?.findLast(({ id }) => id !== null);
+  if (line?.id != null && line.id !== tried.after && Date.parse(line.at) >= tried.at) {
+    if (line.text.trim() === text.trim()) return (await ipc.readSome(topic, [line.id]))[0];
+  }
   const query = { topic, author, limit: RECENT_POSTS, before: null, roots: false };
   for (const post of (await ipc.readPosts(query)).posts) {
     const { id, created_at } = post.event;

@@ -1,7 +1,7 @@
 // Unread, read and online follow the person, and a first message stands in the list.
 import type { Page } from "@playwright/test";
 import { expect, type KukuriNode, type Nodes, OFTEN, PHONE, test } from "./nodes";
-import { postTexts } from "./page";
+import { composer, postTexts } from "./page";
 
 const topic = "family";
 const row = (page: Page, name: string) => page.locator(".list-scroll .row", { hasText: name });
@@ -124,7 +124,36 @@ test("a first message of a fellow member stands in the list", async ({ page, nod
   // It can be read also while nobody is there to let Ken in.
   await mika.stop();
   await first.tap();
-  await expect(page.locator(".empty .bubble")).toHaveText("What shall we give Yui?");
+  await expect(page.locator(".first-lines .post-text")).toHaveText("What shall we give Yui?");
   await mika.start();
   await expect(postTexts(page)).toHaveText(["What shall we give Yui?"]);
+});
+
+test("first messages are read and answered while their sender is away", async ({ page, nodes }) => {
+  const [mika, ken] = await family(nodes);
+  await ken.signIn(page);
+  const person = (await ken.request("status", {})).author.pubkey;
+  const talk = await mika.request("talk", { person });
+  await mika.request("post", { topic: talk.name, text: "Are you well?" });
+  await mika.request("post", { topic: talk.name, text: "Dinner on Sunday?" });
+  const request = row(page, "Dinner on Sunday?");
+  await expect(request).toBeVisible();
+  await mika.stop();
+
+  await request.tap();
+  const lines = page.locator(".first-lines .post-text");
+  await expect(lines).toHaveText(["Are you well?", "Dinner on Sunday?"]);
+  await expect(page).not.toHaveTitle(/^\(\d+\) /);
+  await composer(page).fill("Yes, at six.");
+  await page.keyboard.press("Control+Enter");
+  const all = ["Are you well?", "Dinner on Sunday?", "Yes, at six."];
+  await expect(lines).toHaveText(all);
+  await page.reload();
+  await expect(lines).toHaveText(all);
+
+  await mika.start();
+  await expect(postTexts(page)).toHaveText(all);
+  await expect(lines).toHaveCount(0);
+  const posts = async () => (await mika.request("status", {})).topics.find((it) => it.talk)?.posts;
+  await expect.poll(posts, OFTEN).toBe(3);
 });

@@ -5,7 +5,8 @@ import { HENRIK, LEA, OTHERS, REN } from "./people";
 import { fail, topicOf, type World } from "./world";
 import { topicId } from "./ids";
 
-type TalkCommands = "talk" | "request.list" | "request.sent" | "request.accept" | "request.decline";
+type TalkCommands =
+  "talk" | "talk.seen" | "request.list" | "request.sent" | "request.accept" | "request.decline";
 
 type Answers = { [K in TalkCommands]: (args: Calls[K]["args"]) => Calls[K]["result"] };
 
@@ -87,6 +88,7 @@ export function talkAnswers(world: World): Answers {
       if (request !== undefined) answered(request.id);
       return talk(person, request !== undefined);
     },
+    "talk.seen": () => null,
     "request.sent": () => [],
     "request.list": () => world.requests.filter((one) => !world.muted.has(one.by.pubkey)),
     "request.accept": ({ id }) => {

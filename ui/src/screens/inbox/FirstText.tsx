@@ -4,7 +4,7 @@ import { oneLine } from "../../domain/segments";
 import { useLanguage, useText } from "../../i18n";
 import type { FirstMessage } from "../../ipc/bindings";
 
-export function FirstText({ message }: { message: FirstMessage }) {
+export function FirstText({ message }: { message: Pick<FirstMessage, "text" | "files"> }) {
   const t = useText();
   const language = useLanguage();
   const text = oneLine(message.text);

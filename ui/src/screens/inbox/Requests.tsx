@@ -75,11 +75,12 @@ function Request({ request }: { request: RequestView }) {
           </span>
           <time dateTime={at}>{clock(Date.parse(at), language)}</time>
         </p>
-        {request.message === undefined ? null : (
-          <p>
-            <FirstText message={request.message} />
+        {request.lines?.map((line) => (
+          <p key={`${line.author.pubkey} ${line.at}`}>
+            {line.author.pubkey === by.pubkey ? null : t.frame.lineBy(t.frame.you)}
+            <FirstText message={line} />
           </p>
-        )}
+        ))}
         <p>{means}</p>
         {anew_words === null ? null : <SafetyWords words={anew_words} />}
         <p className="inbox-answers">

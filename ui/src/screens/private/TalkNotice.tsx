@@ -1,13 +1,27 @@
-// Above the posts of a talk: that it is over, or its safety words, folded, while the other has not come.
+// Above the posts of a talk: that it is over, or its safety words, folded, while the other has not come. Then
+// why own posts wait, and the lines whose posts have not arrived.
 import { Button } from "../../components/Button";
 import { Notice } from "../../components/Notice";
+import { linesOf } from "../../domain/first-lines";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
-import type { TalkView } from "../../ipc/bindings";
+import type { TalkView, TopicView } from "../../ipc/bindings";
 import { talkTo } from "../../stores/requests";
+import { FirstLines } from "./FirstLines";
+import { HoldNotice } from "./HoldNotice";
 import { SafetyWords } from "./SafetyWords";
 
-export function TalkNotice({ talk }: { talk: TalkView }) {
+export function TalkNotice({ topic, talk }: { topic: TopicView; talk: TalkView }) {
+  return (
+    <>
+      <Standing talk={talk} />
+      <HoldNotice talk={talk} />
+      <FirstLines topic={topic} lines={linesOf(topic)} />
+    </>
+  );
+}
+
+function Standing({ talk }: { talk: TalkView }) {
   const { inbox: p, private: t } = useText();
   const again = (
     <Button size="small" onClick={() => void talkTo(talk.with)}>

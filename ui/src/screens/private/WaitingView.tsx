@@ -2,6 +2,8 @@
 import { useEffect } from "react";
 import { KeyRound } from "lucide-react";
 import { Button } from "../../components/Button";
+import { isAnsweredEarly, linesOf } from "../../domain/first-lines";
+import { isNotes } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { useConnection } from "../../stores/connection";
@@ -9,7 +11,8 @@ import { inviterOf } from "../../stores/inviters";
 import { useMembers } from "../../stores/members";
 import { useView } from "../../stores/view";
 import { CauseNotice } from "../connection/CauseNotice";
-import { FirstText } from "../inbox/FirstText";
+import { EarlyTalk } from "./EarlyTalk";
+import { FirstLines } from "./FirstLines";
 
 export function WaitingView({ topic }: { topic: TopicView }) {
   const t = useText();
@@ -18,13 +21,12 @@ export function WaitingView({ topic }: { topic: TopicView }) {
   const isWaiting = topic.standing === "waiting";
   const sentence =
     isWaiting && isOffline ? p.waitsOffline : sentenceOf(topic, inviterOf(topic.id), t);
+  if (topic.talk !== undefined && !isNotes(topic) && (isWaiting || isAnsweredEarly(topic))) {
+    return <EarlyTalk key={topic.id} topic={topic} talk={topic.talk} />;
+  }
   return (
     <section className="empty" aria-label={t.timeline}>
-      {topic.talk?.message === undefined ? null : (
-        <p className="bubble selectable">
-          <FirstText message={topic.talk.message} />
-        </p>
-      )}
+      <FirstLines topic={topic} lines={linesOf(topic)} />
       <KeyRound size={24} strokeWidth={1.75} aria-hidden="true" />
       <p className="heading" role="status">
         {sentence}

@@ -1,6 +1,7 @@
 // A request to talk from somebody whom the user knows, in the list. It looks like the talk, and a tap accepts it.
 import { Face } from "../../components/Face";
 import { NameKey } from "../../components/Name";
+import { unreadOf } from "../../domain/first-lines";
 import { langOf } from "../../domain/language";
 import { listTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -40,7 +41,7 @@ export function RequestRow({ request }: { request: RequestView }) {
             <span className="row-last ellipsis">
               {message === undefined ? t.reading.wantsToTalk : <FirstText message={message} />}
             </span>
-            <Unread unread={message?.posts ?? 1} mentions={0} isAccent />
+            <Unread unread={unreadOf(request)} mentions={0} isAccent />
           </span>
         </span>
       </button>

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import { Button } from "../../components/Button";
 import { focusComposer } from "../../components/focus";
 import { Toasts } from "../../components/Toasts";
+import { isAnsweredEarly } from "../../domain/first-lines";
 import { groupOf } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { StatusView, TopicView } from "../../ipc/bindings";
@@ -224,6 +225,8 @@ function TopicScreen({ topic, isJoined, tab, isWide, own }: TopicScreenProps) {
           <ConnectionView topic={topic} />
         ) : tab === "entries" ? (
           <EntriesView key={topic.id} topic={topic} own={own} />
+        ) : isAnsweredEarly(topic) ? (
+          <WaitingView topic={topic} />
         ) : (
           timeline
         )}

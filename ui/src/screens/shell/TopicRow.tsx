@@ -7,6 +7,7 @@ import { DeliveryMark } from "../../components/signs/DeliveryMark";
 import { TopicIcon } from "../../components/signs/TopicIcon";
 import { TopicPicture } from "../../components/TopicPicture";
 import { badge } from "../../domain/count";
+import { linesOf, unreadIn } from "../../domain/first-lines";
 import { groupOf, isConversation } from "../../domain/groups";
 import { langOf } from "../../domain/language";
 import { isNotes, isolated, nameOf, titleOf } from "../../domain/names";
@@ -32,7 +33,8 @@ type TopicRowProps = { topic: TopicView; isChosen: boolean };
 
 export const TopicRow = memo(function TopicRow({ topic, isChosen }: TopicRowProps) {
   const t = useText();
-  const { id, unread } = topic;
+  const { id } = topic;
+  const unread = unreadIn(topic);
   const isPinned = useShelf((store) => store.pinned.includes(id));
   const isMuted = useShelf((store) => store.muted.includes(id));
   const mentions = useMentions((store) => (isMuted ? 0 : (store.byTopic[id]?.length ?? 0)));
@@ -124,7 +126,11 @@ function Conversation({ topic, signs, count }: BodyProps) {
   const title = titleOf(topic);
   const waiting = useWaiting(topic);
   const isOwnLast =
-    waiting === undefined && last !== undefined && last.event.pubkey === own && !isNotes(topic);
+    waiting === undefined &&
+    linesOf(topic).length === 0 &&
+    last !== undefined &&
+    last.event.pubkey === own &&
+    !isNotes(topic);
   return (
     <>
       <TopicPicture topic={topic} size={isPhone ? 48 : 40} />
@@ -165,8 +171,10 @@ function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
   const isOnScreen = useView((store) => store.screen === "topic" && store.topic === topic.id);
   const typist = isOnScreen ? undefined : typing[0];
   const { last_post: post, talk } = topic;
-  const author = isOwn ? p.you : post && talk === undefined ? isolated(nameOf(post.author)) : null;
-  const text = post === undefined ? "" : oneLineOf(post, files.counted);
+  const line = linesOf(topic).findLast((one) => one.at > (topic.last_post_at ?? ""));
+  const by = isOwn ? p.you : post && talk === undefined ? isolated(nameOf(post.author)) : null;
+  const author = line === undefined ? by : null;
+  const text = line?.text ?? (post === undefined ? "" : oneLineOf(post, files.counted));
   return (
     <>
       {typist === undefined ? null : (
@@ -177,7 +185,7 @@ function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
       <span className={typist === undefined ? "row-last ellipsis" : "hidden-text"}>
         {author === null ? null : p.lineBy(author)}
         <bdi className="row-post" lang={langOf(text, language)}>
-          {topic.posts === 0 && !post ? p.noPosts : text}
+          {topic.posts === 0 && !post && !line ? p.noPosts : text}
         </bdi>
       </span>
     </>

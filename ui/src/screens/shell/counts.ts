@@ -1,4 +1,5 @@
 // The numbers beside the inbox and the list.
+import { unreadIn, unreadOf } from "../../domain/first-lines";
 import { countNews, useCommunities } from "../../stores/community";
 import { countNew, useInbox } from "../../stores/inbox";
 import { useMentions } from "../../stores/mentions";
@@ -23,9 +24,9 @@ export function useListCount(): number {
   const mentions = useMentions((store) => store.byTopic);
   const posts = useTopics(({ topics }) =>
     topics.reduce((sum, topic) => {
-      const counts = { all: topic.unread, mine: mentions[topic.id]?.length ?? 0, none: 0 };
+      const counts = { all: unreadIn(topic), mine: mentions[topic.id]?.length ?? 0, none: 0 };
       return sum + counts[notifyLevelOf(topic, shelf)];
     }, 0),
   );
-  return useListedRequests().reduce((sum, one) => sum + (one.message?.posts ?? 1), posts);
+  return useListedRequests().reduce((sum, one) => sum + unreadOf(one), posts);
 }

@@ -211,7 +211,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
       {isPrivate || topic.founder !== undefined ? <PinnedBar topic={id} /> : null}
       <OtherCopy className="timeline-notice" />
       <Unheard topic={id} />
-      {topic.talk === undefined ? null : <TalkNotice talk={topic.talk} />}
+      {topic.talk === undefined ? null : <TalkNotice topic={topic} talk={topic.talk} />}
       {/* Over loaded posts, the notice of the absent node says enough. */}
       {timeline?.error &&
       !(timeline.isLoaded && timeline.error.problem.kind === "node_unreachable") ? (

@@ -1,0 +1,63 @@
+// A talk that one of the two has not entered yet: what both wrote so far, and the field.
+import { useRef } from "react";
+import { Button } from "../../components/Button";
+import { Composer } from "../../components/Composer";
+import { useRead } from "../../components/useRead";
+import { linesOf, withPosts } from "../../domain/first-lines";
+import { isolated, titleOf } from "../../domain/names";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { TalkView, TopicView } from "../../ipc/bindings";
+import { useView } from "../../stores/view";
+import { FirstLines } from "./FirstLines";
+import { HoldNotice } from "./HoldNotice";
+
+/** The newest posts that are shown among the lines. */
+const POSTS_SHOWN = 200;
+const NO_NAMES: readonly string[] = [];
+const NO_KEYS: ReadonlyMap<string, string> = new Map();
+
+const readNewest = (topic: string) =>
+  ipc.readPosts({ topic, limit: POSTS_SHOWN, before: null, author: null, roots: false });
+
+export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView }) {
+  const t = useText();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const { id } = topic;
+  const { value, reload } = useRead(readNewest, [id], [topic]);
+  const name = isolated(titleOf(topic));
+  const discard = () => {
+    useView.getState().setOverlay({ kind: "leave", topic: id });
+  };
+  return (
+    <section className="timeline conversation early-talk" aria-label={t.timeline}>
+      <div className="timeline-notice">
+        <p className="help" role="status">
+          {t.reading.opensLater(name)}
+        </p>
+        {topic.standing === "waiting" ? (
+          <Button size="small" look="quiet" onClick={discard}>
+            {t.private.standing.discard}
+          </Button>
+        ) : null}
+      </div>
+      <FirstLines
+        topic={topic}
+        lines={withPosts(linesOf(topic), value?.posts ?? [])}
+        onChanged={() => void reload()}
+      />
+      <HoldNotice talk={talk} />
+      <Composer
+        place={{ topic: id, root: null }}
+        replyTo={null}
+        placeholder={t.conversation.writeToPerson(name)}
+        note={t.reading.onlyYouTwo(name)}
+        isPrivate
+        verb={t.post}
+        names={NO_NAMES}
+        keys={NO_KEYS}
+        fieldRef={field}
+      />
+    </section>
+  );
+}
