@@ -168,14 +168,24 @@ impl Devices {
                 &topic.roster,
                 self.ports.identity.author(),
             );
-            // A device that is out gets no answers. Its person was removed before the loss, and may have
-            // joined again on the lost device.
-            if !topic.is_in() && line.cure == Cure::KeepRunning {
-                if record.removed.values().all(Removal::is_wiped) {
-                    continue;
+            // A device that is out removes nobody and gets no answers. Its person was removed before the
+            // loss, and may have joined again on the lost device.
+            if !topic.is_in() {
+                let can_return = facts.has_owner_key && talk.is_none();
+                let cure = match line.cure {
+                    Cure::KeepRunning if record.removed.values().all(Removal::is_wiped) => continue,
+                    Cure::KeepRunning | Cure::UseFullDevice if can_return => {
+                        Some(Cure::ReturnAsOwner)
+                    }
+                    Cure::KeepRunning => Some(match facts.talk_with {
+                        Some(with) => Cure::TalkAnew { with },
+                        None => Cure::AskAdmin,
+                    }),
+                    _ => None,
+                };
+                if let Some(cure) = cure {
+                    line = ChecklistLine::new(line.topic, line.topic_id, cure);
                 }
-                let cure = talk.map_or(Cure::AskAdmin, |talk| Cure::TalkAnew { with: talk.person });
-                line = ChecklistLine::new(line.topic, line.topic_id, cure);
             }
             lines.push(line);
         }
