@@ -24,6 +24,7 @@ pub mod pins;
 pub mod posts;
 mod progress;
 pub mod quotes;
+pub mod reading;
 pub mod rescue;
 pub mod sending;
 pub mod state;

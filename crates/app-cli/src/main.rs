@@ -28,9 +28,9 @@ use commands::{
     doctor::{self, Bundle},
     erase,
     files::patterns,
-    inbox, people,
-    posts::{self, ReadOptions},
-    quotes, state, top, topics, up,
+    inbox, people, posts, quotes,
+    reading::{self, ReadOptions},
+    state, top, topics, up,
 };
 
 fn main() -> ExitCode {
@@ -167,7 +167,7 @@ async fn run(cli: Cli) -> Result<(), Failure> {
                     false => Scope::Circle,
                 },
             };
-            posts::read(args, options).await
+            reading::read(args, options).await
         }
         Command::File(command) => commands::files::run(args, &command).await,
         Command::Kv(command) => commands::entries::run(args, command).await,
@@ -178,7 +178,7 @@ async fn run(cli: Cli) -> Result<(), Failure> {
             words,
             topic,
             limit,
-        } => posts::search(args, &words.join(" "), topic.as_deref(), limit).await,
+        } => reading::search(args, &words.join(" "), topic.as_deref(), limit).await,
         Command::Inbox {
             not_now: Some(request),
             ..

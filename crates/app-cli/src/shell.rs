@@ -25,7 +25,7 @@ use crate::{
     args::{ProfileArgs, PutArgs, ShellCommand},
     commands::{
         entries::{KvTopic, Write, deletion_of, is_conditional, key_of, no_value, write_of},
-        posts,
+        posts, reading,
         sending::{self, Sending, Sent},
         state, sync, topics, with_guard,
     },
@@ -176,7 +176,7 @@ impl<'a> Shell<'a> {
             ShellCommand::Post { text } => self.post(&text).await,
             ShellCommand::Read { limit } => {
                 let query = ReadQuery::newest(self.topic()?, limit);
-                posts::print_page(client, console, &query).await
+                reading::print_page(client, console, &query).await
             }
             ShellCommand::Sync { wait } => {
                 let topic = Some(self.topic()?.into());

@@ -9,7 +9,7 @@ use kukuri_terminal::language::say;
 use kukuri_wiring::Need;
 use serde_json::json;
 
-use super::{posts, sending::Sending, with_client, with_node};
+use super::{posts, reading, sending::Sending, with_client, with_node};
 use crate::args::{NoteArgs, ProfileArgs};
 
 /// How many notes are printed. `kukuri read` prints more.
@@ -46,7 +46,7 @@ async fn list(args: &ProfileArgs) -> Result<(), Failure> {
         match notes {
             Some(notes) => {
                 let topic = TopicRef::from(&notes.named());
-                posts::print_page(client, console, &ReadQuery::newest(&topic, NOTES_SHOWN)).await
+                reading::print_page(client, console, &ReadQuery::newest(&topic, NOTES_SHOWN)).await
             }
             None if console.is_json => console.json(&json!({ "topic": null, "posts": [] })),
             None => {
