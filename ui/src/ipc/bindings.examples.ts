@@ -289,6 +289,8 @@ export const appState: AppState[] = [
           "neighbours": 1,
           "posts": 1,
           "unread": 1,
+          "late": 1,
+          "dated_ahead": 1,
           "last_post_at": "2026-11-21T09:26:41.114Z",
           "complete_since": "2026-11-21T09:26:41.114Z",
           "stored_bytes": 1,
@@ -302,6 +304,12 @@ export const appState: AppState[] = [
               "peer": "0707070707070707070707070707070707070707070707070707070707070707",
               "since": "2026-11-21T09:26:41.114Z",
               "last": "2026-11-21T09:26:41.114Z"
+            }
+          ],
+          "out_of_step": [
+            {
+              "peer": "0303030303030303030303030303030303030303030303030303030303030303",
+              "last": "1970-01-01T00:00:00.001Z"
             }
           ],
           "stalled": {
@@ -507,6 +515,8 @@ export const appState: AppState[] = [
           "neighbours": 1,
           "posts": 1,
           "unread": 1,
+          "late": 1,
+          "dated_ahead": 1,
           "last_post_at": "2026-11-21T09:26:41.114Z",
           "complete_since": "2026-11-21T09:26:41.114Z",
           "stored_bytes": 1,
@@ -520,6 +530,12 @@ export const appState: AppState[] = [
               "peer": "0707070707070707070707070707070707070707070707070707070707070707",
               "since": "2026-11-21T09:26:41.114Z",
               "last": "2026-11-21T09:26:41.114Z"
+            }
+          ],
+          "out_of_step": [
+            {
+              "peer": "0303030303030303030303030303030303030303030303030303030303030303",
+              "last": "1970-01-01T00:00:00.001Z"
             }
           ],
           "stalled": {
@@ -4179,6 +4195,8 @@ export const posts: Posts = {
     "neighbours": 1,
     "posts": 1,
     "unread": 1,
+    "late": 1,
+    "dated_ahead": 1,
     "last_post_at": "2026-11-21T09:26:41.114Z",
     "complete_since": "2026-11-21T09:26:41.114Z",
     "stored_bytes": 1,
@@ -4192,6 +4210,12 @@ export const posts: Posts = {
         "peer": "0707070707070707070707070707070707070707070707070707070707070707",
         "since": "2026-11-21T09:26:41.114Z",
         "last": "2026-11-21T09:26:41.114Z"
+      }
+    ],
+    "out_of_step": [
+      {
+        "peer": "0303030303030303030303030303030303030303030303030303030303030303",
+        "last": "1970-01-01T00:00:00.001Z"
       }
     ],
     "stalled": {

@@ -281,7 +281,7 @@ export type CandidatesView = {
  * Something that has to be mended. Of several the least is named: what is greater may follow
  * from it.
  */
-export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "disk_low" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "unknown_to_member" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_down" | "no_way_through" | "search_timed_out" | "no_address" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "web_app" | "push_contact" | "push_failed" | "clock_off" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "unanswered" | "nobody_else";
+export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "disk_low" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "unknown_to_member" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_refuses" | "relay_down" | "no_way_through" | "search_timed_out" | "no_address" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "web_app" | "push_contact" | "push_failed" | "clock_off" | "dated_ahead" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "unanswered" | "nobody_else";
 
 /** What to read again after a change on any device of this person. */
 export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence" | "photos" | "key_requests";
@@ -1100,6 +1100,11 @@ export type Finding =
     of: number;
   }
   | {
+    "kind": "dated_ahead";
+    /** How many, in all topics. */
+    posts: number;
+  }
+  | {
     "kind": "clock_ahead";
     /** By how much. */
     time: string;
@@ -1182,6 +1187,11 @@ export type Finding =
   }
   | {
     "kind": "relay_answers"
+  }
+  | {
+    "kind": "relay_refuses";
+    /** The reason that it gives. */
+    why: string;
   }
   | {
     "kind": "no_relay";
@@ -1302,17 +1312,21 @@ export type Finding =
 
 /** A message of a talk whose post is not on this device yet. */
 export type FirstLine = {
+  /** The id for `edit` and `delete`, if the line waits on this device. */
   id: EventId | null;
+  /** Who wrote it. */
   author: AuthorView;
+  /** When, by their clock. Its post has the same time. */
   at: string;
+  /** Its text, up to 500 characters. */
   text: string;
+  /** How many files its post has. */
   files: number;
+  /** Whether its post has more text. */
   is_cut: boolean;
+  /** Whether the other person wrote it, and the user has not seen it on this device. */
   is_new: boolean;
 };
-
-/** Why messages stay on this device until their talk opens. */
-export type Hold = "no_private_topic" | "removed" | "lost_device" | "request_ended" | "over_limit";
 
 /** The newest post of a talk that this person has not entered yet. */
 export type FirstMessage = {
@@ -1436,6 +1450,9 @@ export type Hlc = {
   /** Tells apart what happened within the millisecond. */
   counter: number;
 };
+
+/** Why messages stay on this device until their talk opens. */
+export type Hold = "no_private_topic" | "removed" | "lost_device" | "request_ended" | "over_limit";
 
 /** A member that is known to hold the same set as this one. */
 export type InStepView = {
@@ -2053,11 +2070,11 @@ export type OtherCopyView = {
   seen_at: string;
 };
 
-/** A member who is not known to hold the same set now. */
+/** A member that is not known to hold what this device holds now. */
 export type OutOfStepView = {
   /** Its endpoint. */
   peer: PeerId;
-  /** When it was last found to hold the same set. */
+  /** When a comparison last found the same set. */
   last: string;
 };
 
@@ -2312,6 +2329,11 @@ export type Posts = {
   topic: TopicView;
   /** Its posts. */
   posts: Array<PostView>;
+  /**
+   * With the newest page of everybody's posts: the late posts that lie before it, oldest first, up to the
+   * same limit. Absent if there are none.
+   */
+  earlier?: Array<PostView>;
 };
 
 /** Who is online and who is typing. Public topics tell neither. */
@@ -2736,8 +2758,9 @@ export type RequestView = {
   is_known: boolean;
   /** The safety words, if the two have a talk already. A thief could ask too, so only `talk` accepts. */
   anew_words: string | null;
-  /** What they wrote in the talk, if they ask for a first one through a private topic. */
+  /** The newest that they wrote in the talk, if they ask for a first one through a private topic. */
   message?: FirstMessage;
+  /** All lines that came, oldest first, with those that the user wrote on another device. */
   lines?: Array<FirstLine>;
 };
 
@@ -3052,9 +3075,11 @@ export type TalkView = {
   is_over: boolean;
   /** The safety words of the request, until the other has come. They see them if the two had a talk. */
   words: string | null;
-  /** What they wrote, until the posts of the talk have arrived. */
+  /** The newest that they wrote, until the posts of the talk have arrived. */
   message?: FirstMessage;
+  /** The lines of both people whose posts are not on this device yet, oldest first. */
   lines?: Array<FirstLine>;
+  /** Why own messages stay on this device until the talk opens; `None` also while no node is running. */
   hold?: Hold;
 };
 
@@ -3187,11 +3212,14 @@ export type TopicView = {
   neighbours: number;
   /** Stored posts. */
   posts: number;
-  /** Posts of others that are neither read nor deleted, with the late ones. */
+  /** Posts of others that have arrived since the topic was last read, and are not deleted. */
   unread: number;
-  /** How many of `unread` lie at or before the read mark; absent while there are none. */
+  /** How many of those are late: they lie before a post that was read. Absent if none is. */
   late?: number;
-  /** Own events that are dated in the future and that no member has; absent while there are none. */
+  /**
+   * Own posts, edits, reactions and deletions that are dated in the future, and that no member has. `resend`
+   * sends them again. Absent if there are none.
+   */
   dated_ahead?: number;
   /** When the newest post was written, by its author's clock. */
   last_post_at: string | null;
@@ -3210,11 +3238,11 @@ export type TopicView = {
    * until then.
    */
   fingerprint: string | null;
-  /** How many members are known to hold the same set; `None` while no node is running. */
+  /** How many members are known to hold the same set now; `None` while no node is running. */
   complete_with: number | null;
   /** Which, by id. */
   in_step: Array<InStepView>;
-  /** Members who were compared earlier, and are not known to hold the same set now. */
+  /** The other members whose set was the same as this one since the node started. Absent if there are none. */
   out_of_step?: Array<OutOfStepView>;
   /** Why nothing that others hold is stored at the moment; `None` while it is. */
   stalled: StalledView | null;
@@ -3559,10 +3587,10 @@ export type Requests = {
   /** Looks for members of every topic at once, as after a change of the network. */
   "look_again": { args: Record<string, never>; result: null };
   /**
-   * Notes that a topic was read up to and including this post. Clears the late posts among `seen`, or
-   * without it all up to this post.
+   * Notes that a topic was read up to and including this post. With `seen`, the late posts up to there stay
+   * unread unless it names them.
    */
-  "mark_read": { args: { topic: TopicRef; up_to: EventId; seen?: Array<EventId> | null }; result: null };
+  "mark_read": { args: { topic: TopicRef; up_to: EventId; seen: Array<EventId> | null }; result: null };
   /**
    * Shows nothing of this author any more, here and in no other place. Returns whether they
    * were not muted before.
@@ -3604,7 +3632,7 @@ export type Requests = {
    * `PAGE_POSTS_MAX`.
    */
   "posts": { args: { topic: TopicRef; ids: Array<EventId> }; result: Array<PostView> };
-  /** The unread posts that arrived behind the read mark, oldest first. */
+  /** Up to `limit` late posts, oldest first: unread ones that lie before a post that was read. */
   "posts.late": { args: { topic: TopicRef; limit: number }; result: Array<PostView> };
   /** Who is online and who is typing in the private topics. */
   "presence": { args: Record<string, never>; result: PresenceView };
@@ -3635,7 +3663,10 @@ export type Requests = {
   "request.list": { args: Record<string, never>; result: Array<RequestView> };
   /** The requests and personal invites from this device that have no receipt. */
   "request.sent": { args: Record<string, never>; result: Array<SentRequestView> };
-  /** Replaces the own events that are dated ahead with copies dated now. Returns how many. */
+  /**
+   * Sends the own posts, edits, reactions and deletions again that are dated in the future. Copies with today's
+   * time and new ids take their place. Returns the number of copies.
+   */
   "resend": { args: { topic: TopicRef }; result: number };
   /** Posts that match, newest first. A post is found from the moment on at which it is stored. */
   "search": { args: FindQuery; result: Array<FoundView> };

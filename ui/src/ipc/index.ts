@@ -265,7 +265,7 @@ export const markRead = (topic: TopicId, up_to: string, seen: string[] = []) =>
   call("mark_read", { topic: ref(topic), up_to, seen });
 /** It also clears every late post up to this one. */
 export const markAllRead = (topic: TopicId, up_to: string) =>
-  call("mark_read", { topic: ref(topic), up_to });
+  call("mark_read", { topic: ref(topic), up_to, seen: null });
 /** The most late posts that the node returns at once. */
 const LATE_MAX = 1000;
 /** Only for a topic that has `late`: a node of an earlier release does not know the request. */
