@@ -423,6 +423,7 @@ impl Actor {
                 self.tell_discovery(discovery::Input::NeighborUp { peer, inbound });
                 self.tell_session(session::Input::NeighborUp(peer));
                 self.identify_neighbour(peer);
+                self.mend_entries();
             }
             NetworkEvent::NeighborDown(peer) => {
                 self.tell_discovery(discovery::Input::NeighborDown(peer));
@@ -474,16 +475,16 @@ impl Actor {
         }
     }
 
-    /// Now and then, and as soon as the first member has told its time.
+    /// Now and then, and as soon as the first neighbour has told its time. Its call may come before it is one.
     fn mend_entries(&mut self) {
-        let now_ms = self.ports.clock.now().mono_ms;
-        if self
+        let now = self.ports.clock.now();
+        let is_due = self
             .mended_at_ms
-            .is_some_and(|at| now_ms < at + MEND_EVERY_MS)
-        {
+            .is_none_or(|at| now.mono_ms >= at + MEND_EVERY_MS);
+        if !is_due || self.session.clocks(now).is_empty() {
             return;
         }
-        self.mended_at_ms = Some(now_ms);
+        self.mended_at_ms = Some(now.mono_ms);
         let handle = self.handle.clone();
         self.spawn_write(async move { handle.mend_entries().await });
     }
