@@ -135,9 +135,7 @@ mod tests {
             // All of a topic is as much as a scan, unless a page of it is asked for; totals have one
             // row for each.
             let walks_topic = |step: &&String| {
-                step.ends_with("(topic=?)")
-                    && !sql.contains("LIMIT")
-                    && !sql.contains("_totals")
+                step.ends_with("(topic=?)") && !sql.contains("LIMIT") && !sql.contains("_totals")
             };
             assert_eq!(steps.iter().find(walks_topic), None, "{sql}\n{steps:#?}");
             let sorts = steps.iter().any(|step| step.contains("TEMP B-TREE"));

@@ -53,6 +53,7 @@ use kukuri_domain::{
         PEER_EVENTS_PER_SECOND, SEEN_EVENTS_MAX,
     },
     topic::Visibility,
+    wire::last_cut,
 };
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
 
@@ -292,6 +293,7 @@ impl Session {
                 }
             }
             Input::ClockTold { peer, ahead_ms } => self.clock_told(peer, ahead_ms, now),
+            Input::Agreed { peer, set, at } => self.agrees(peer, set, last_cut(at), now),
             Input::NeighborDown(peer) => self.neighbour_down(peer),
             Input::Missing { from, ids } => self.missing(from, ids),
             Input::Answered {

@@ -376,6 +376,9 @@ impl Actor {
             }
             Command::Withdrawn(ids) => self.tell_session(session::Input::Withdrawn(ids)),
             Command::SyncWith(peer) => self.tell_session(session::Input::Partner(peer)),
+            Command::Agreed { peer, set, at } => {
+                self.tell_session(session::Input::Agreed { peer, set, at });
+            }
             Command::MemberReached(peer) => {
                 self.tell_discovery(discovery::Input::MemberReached(peer));
                 self.tell_session(session::Input::MemberReached(peer));

@@ -110,6 +110,13 @@ impl TopicHandle {
             ours = ports.store.sync_summary(id, cut, theirs.since).await?;
         }
         if ours == theirs {
+            let agreed = Command::Agreed {
+                peer,
+                set: ours,
+                at: now,
+            };
+            // A topic that has closed counts nobody.
+            let _ = self.commands.send(agreed).await;
             return Ok(Comparison::Equal);
         }
         let is_full = self.limits().await.is_some_and(|limits| limits.is_full);

@@ -55,6 +55,12 @@ pub(super) enum Command {
     Withdrawn(Vec<EventId>),
     /// Compare sets with this member now.
     SyncWith(PeerId),
+    /// A comparison that began `at` this time found the same set at this member.
+    Agreed {
+        peer: PeerId,
+        set: SetSummary,
+        at: UnixMs,
+    },
     /// The membership of a private topic has just reached this member.
     MemberReached(PeerId),
     NetworkChanged,

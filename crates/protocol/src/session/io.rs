@@ -115,6 +115,15 @@ pub enum Input {
         /// The answer; `None` when the call failed.
         answer: Option<SyncAnswer>,
     },
+    /// The driver has compared sets with a member, and they were the same.
+    Agreed {
+        /// With whom.
+        peer: PeerId,
+        /// The set that both held.
+        set: SetSummary,
+        /// When the comparison began.
+        at: UnixMs,
+    },
     /// A member has sent a receipt.
     Receipt(PeerId),
     /// Peers said that they hold own events, and the store has counted it.

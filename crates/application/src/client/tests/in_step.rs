@@ -34,6 +34,17 @@ async fn an_absent_member_counts_until_there_is_something_that_it_lacks() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn what_sync_has_compared_counts_after_the_member_has_gone() {
+    let hub = Hub::new();
+    let (aya, ken) = pair(&hub).await;
+    ken.post(FAMILY, "by gossip").await;
+    let synced = aya.client.sync(Some(name(FAMILY).into()), 9_000).await;
+    assert!(synced.expect("a node")[0].complete);
+    ken.connect(&hub, &[&aya], false).await;
+    assert_eq!(aya.steps().await, (1, 0));
+}
+
+#[tokio::test(start_paused = true)]
 async fn posts_on_their_way_do_not_change_the_count() {
     let hub = Hub::new();
     let (aya, ken) = pair(&hub).await;
