@@ -19,7 +19,7 @@ use super::{
     figures::{duration, table},
     grouped,
     members::named,
-    talks::{after_talk, name_of_talk, talk_state},
+    talks::{after_talk, name_of_talk, new_lines, talk_state},
     words,
 };
 use crate::{
@@ -290,7 +290,7 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
             },
             topic.neighbours.to_string(),
             grouped(topic.posts),
-            grouped(topic.unread),
+            grouped(topic.unread + new_lines(topic)),
             last_post(topic, now),
         ]
     }));
@@ -355,7 +355,7 @@ pub fn topic(topic: &TopicView, now: UnixMs) -> String {
         "{posts}, {unread} unread, last one {time}",
         "{posts} 件、未読 {unread} 件、最後は {time}",
         posts = grouped(topic.posts),
-        unread = grouped(topic.unread),
+        unread = grouped(topic.unread + new_lines(topic)),
         time = last_post(topic, now)
     );
     let row = |name: String, value: String| format!("{}{value}", text::padded(&name, 11));

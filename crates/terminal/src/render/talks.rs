@@ -305,14 +305,17 @@ pub(super) fn after_talk(topic: &TopicView) -> Option<String> {
     ))
 }
 
+/// How many lines of a talk that has not opened are unread.
+pub(super) fn new_lines(topic: &TopicView) -> u64 {
+    let lines = topic.talk.iter().flat_map(|talk| &talk.lines);
+    lines.filter(|line| line.is_new).count() as u64
+}
+
 /// That a talk is over, or for whom it waits.
 pub(super) fn talk_state(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref()?;
     if talk.is_over {
         return Some(say!("talk is over", "会話は終了"));
-    }
-    if let new @ 1.. = talk.lines.iter().filter(|line| line.is_new).count() {
-        return Some(say!("{n} unread", "未読 {n} 件", n = new));
     }
     let name = talk.with.name.as_deref().map(text::one_line);
     let who = name.unwrap_or_else(|| talk.with.pubkey.short());
