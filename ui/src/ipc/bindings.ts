@@ -3684,7 +3684,7 @@ export type Requests = {
    */
   "talk": { args: { person: AuthorId }; result: TopicView };
   /** Notes that the user has seen the lines of a talk that were written up to this time. */
-  "talk.seen": { args: { topic: TopicRef; up_to: UnixMs }; result: null };
+  "talk.seen": { args: { topic: TopicRef; until: UnixMs }; result: null };
   /**
    * A post and the answers in its thread, oldest first; of more than `PAGE_POSTS_MAX` answers
    * the newest. Empty if the topic holds none of it.

@@ -187,8 +187,8 @@ export const deleteAtClose = (topic: TopicId, id: string, is_pending: boolean) =
 export const search = (query: FindQuery) =>
   call("search", { ...query, topic: refOrAll(query.topic) });
 export const talk = (person: string) => call("talk", { person });
-export const markLinesSeen = (topic: TopicId, up_to: number) =>
-  call("talk.seen", { topic: ref(topic), up_to });
+export const markLinesSeen = (topic: TopicId, until: number) =>
+  call("talk.seen", { topic: ref(topic), until });
 export const requests = () => call("request.list", {});
 export const sentRequests = () => call("request.sent", {});
 export const acceptRequest = (id: string) => call("request.accept", { id, local_name: null });

@@ -558,8 +558,8 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoNode`], and those of the disk.
-    "talk.seen" [Window, Browser] TalkSeen { topic: TopicRef, up_to: UnixMs } -> (),
-    pub fn mark_lines_seen = local.node()?.mark_lines_seen(&topic, up_to);
+    "talk.seen" [Window, Browser] TalkSeen { topic: TopicRef, until: UnixMs } -> (),
+    pub fn mark_lines_seen = local.node()?.mark_lines_seen(&topic, until);
 
     /// The requests of others that wait for an answer: those of people whom one knows first, each the newest
     /// first.
