@@ -64,11 +64,11 @@ pub use status::{DhtView, DiscoveryView, MdnsView, RelayView, TrafficView};
 pub use store::{
     AuthorBehind, BookmarkRecord, COMPLETE_SHOWN_MAX, Commit, DATED_AHEAD_COUNTED_MAX,
     DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, EntryPage, EntryStore, EventLog, EventStore,
-    InboxItem, InboxReason, LISTED_POSTS_MAX, LastReply, Limits, Origin, Page, PostState,
-    PreferenceStore, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX, REPLIES_COUNTED_MAX, ReactionCount,
-    Reading, Readings, Receipt, ReconcileError, ReplySummary, SearchHit, StoreError, StoreTrouble,
-    StoredBookmark, StoredEntry, StoredEvent, StoredPost, StoredProfile, StoredQuote, Timeline,
-    TopicSummary, Writer, horizon_max, kept_bytes, spared_authors,
+    InboxItem, InboxReason, LISTED_POSTS_MAX, LISTED_POSTS_MIN, LastReply, Limits, Origin, Page,
+    PostState, PreferenceStore, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX, REPLIES_COUNTED_MAX,
+    ReactionCount, Reading, Readings, Receipt, ReconcileError, ReplySummary, SearchHit, StoreError,
+    StoreTrouble, StoredBookmark, StoredEntry, StoredEvent, StoredPost, StoredProfile, StoredQuote,
+    Timeline, TopicSummary, Writer, horizon_max, kept_bytes, spared_authors,
 };
 pub use store::{
     FileChange, FileIndex, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, ForgottenFile,

@@ -28,7 +28,7 @@ pub use log::{
     StoredEvent, horizon_max, kept_bytes, spared_authors,
 };
 pub use preferences::{BookmarkRecord, PreferenceStore, Readings, StoredBookmark};
-pub use reading::{LISTED_POSTS_MAX, Reading};
+pub use reading::{LISTED_POSTS_MAX, LISTED_POSTS_MIN, Reading};
 pub use timeline::{
     DATED_AHEAD_COUNTED_MAX, DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, InboxItem, InboxReason,
     LastReply, Page, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX, REPLIES_COUNTED_MAX, ReactionCount,

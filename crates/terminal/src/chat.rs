@@ -18,7 +18,10 @@ mod shown;
 use std::{collections::BTreeSet, time::Duration};
 
 use chrono::Local;
-use kukuri_application::views::{Arrival, AuthorView, NamedTopic, PeerView, TopicEvent, TopicView};
+use kukuri_application::{
+    ports::LISTED_POSTS_MIN,
+    views::{Arrival, AuthorView, NamedTopic, PeerView, TopicEvent, TopicView},
+};
 use kukuri_domain::{
     EventId, EventOrder, PeerId, UnixMs, peer::ConnectionState, roster::SecretKind,
 };
@@ -239,7 +242,7 @@ impl Chat {
             return Ok(());
         };
         let marking = async {
-            let mut seen = Vec::new();
+            let mut seen = Vec::from_iter(self.shown.last().take(LISTED_POSTS_MIN));
             if self.client.topic(&self.topic).await?.late > 0 {
                 let late = self.client.late_posts(&self.topic, PAGE_POSTS_MAX).await?;
                 seen.extend(late.iter().map(|post| post.event.id()));

@@ -105,16 +105,13 @@ pub async fn print_page(
 /// The posts of a page, for marking them as read once they are printed.
 struct Shown {
     newest: Option<EventId>,
-    /// Those that may be late.
     ids: Vec<EventId>,
 }
 
 impl Shown {
     fn of(page: &Posts) -> Self {
         let all = page.posts.iter().chain(&page.earlier);
-        let ids = all
-            .filter(|_| page.topic.late > 0)
-            .map(|post| post.event.id());
+        let ids = all.map(|post| post.event.id());
         Self {
             newest: page.posts.first().map(|post| post.event.id()),
             ids: ids.collect(),

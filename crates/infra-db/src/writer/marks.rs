@@ -9,7 +9,7 @@ use kukuri_domain::{
     AuthorId, DeviceId, EventId, EventOrder, TopicId, UnixMs, event::is_post,
     limits::EVENT_FUTURE_MS_MAX,
 };
-use kukuri_ports::{LISTED_POSTS_MAX, Reading};
+use kukuri_ports::{LISTED_POSTS_MAX, LISTED_POSTS_MIN, Reading};
 use rusqlite::{Connection, Row, params};
 
 use super::{events::Candidate, late};
@@ -105,6 +105,16 @@ impl Marks<'_> {
         let mut read = late::clear_up_to(self.conn, self.topic, up_to, seen)?;
         let passed = self.passed(earlier, up_to, LISTED_POSTS_MAX + 1)?;
         read.extend(passed.into_iter().rev().map(|(post, _)| post));
+        let mut readings = unread::readings_of(self.conn, self.topic)?;
+        if let Some(behind) = earlier.min(Some(up_to)) {
+            let room = LISTED_POSTS_MIN.saturating_sub(read.len());
+            let mut history = self.history_up_to(behind, room)?;
+            history.retain(|post| {
+                seen.is_none_or(|seen| seen.contains(&post.id))
+                    && !readings.values().any(|it| it.lists(post.id))
+            });
+            read.splice(..0, history);
+        }
         let read = &read[read.len().saturating_sub(LISTED_POSTS_MAX + 1)..];
         let mark = self.trusted(earlier.max(Some(up_to)))?;
         if mark != stored {
@@ -113,7 +123,7 @@ impl Marks<'_> {
         let Some(mark) = mark else {
             return Ok(());
         };
-        let own = unread::readings_of(self.conn, self.topic)?.remove(&None);
+        let own = readings.remove(&None);
         let mut own = own.unwrap_or_else(|| Reading::first(earlier, mark));
         own.record(mark, read);
         self.store(None, &own)
@@ -195,6 +205,19 @@ impl Marks<'_> {
         ];
         let post = |row: &Row<'_>| Ok((event_order(row)?, AuthorId(row.get(3)?)));
         sql::rows(self.conn, PASSED, values, post)
+    }
+
+    /// The history of others among the newest `limit` posts up to a position, oldest first.
+    fn history_up_to(&self, to: EventOrder, limit: usize) -> rusqlite::Result<Vec<EventOrder>> {
+        let end = late::history_end(self.conn, self.topic, self.now)?;
+        // Own posts count towards the limit, or this would go through all of them.
+        let of_anybody = Self {
+            user: None,
+            ..*self
+        };
+        let newest = of_anybody.passed(None, to, limit)?.into_iter().rev();
+        let history = newest.filter(|(post, by)| post.at() < end && Some(*by) != self.user);
+        Ok(history.map(|(post, _)| post).collect())
     }
 
     fn store(&self, device: Option<DeviceId>, reading: &Reading) -> rusqlite::Result<()> {

@@ -24,7 +24,8 @@ pub type Readings = BTreeMap<(TopicId, Option<DeviceId>), Reading>;
 #[async_trait]
 pub trait PreferenceStore: Send + Sync {
     /// Moves the read mark forward to `up_to`, and clears the late posts up to there: those among `seen`, or
-    /// all without it. Records what was read in this device's [`Reading`].
+    /// all without it. Records what was read in this device's [`Reading`], also the newest history
+    /// behind the mark: on another device that may be late.
     ///
     /// # Errors
     /// [`StoreError`].

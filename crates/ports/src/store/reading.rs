@@ -12,6 +12,9 @@ const BLOCK_POSTS: usize = 32;
 /// The most posts that a [`Reading`] lists. It is sent again after each read, so it stays short.
 pub const LISTED_POSTS_MAX: usize = 4 * BLOCK_POSTS;
 
+/// So many of the posts that were recorded last are always in the list.
+pub const LISTED_POSTS_MIN: usize = LISTED_POSTS_MAX - BLOCK_POSTS;
+
 /// A device's read mark, and the posts that it read last.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reading {

@@ -62,6 +62,11 @@ impl Shown {
         true
     }
 
+    /// The posts that were shown, the last one first.
+    pub(super) fn last(&self) -> impl Iterator<Item = EventId> {
+        self.order.iter().rev().copied()
+    }
+
     /// Whether a post was shown.
     pub(super) fn holds(&self, id: EventId) -> bool {
         self.posts.contains_key(&id)

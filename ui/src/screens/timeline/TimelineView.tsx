@@ -124,7 +124,8 @@ export function TimelineView({ topic, own }: TimelineProps) {
     own: own.pubkey,
     newest: isAtNewest ? newestPost : undefined,
     isCovered: isHidden,
-    onScreen: endsAhead ? onScreen : null,
+    endsAhead,
+    onScreen,
   });
 
   const hasNewest = timeline !== undefined && reachesNewest(timeline.window);

@@ -5,7 +5,7 @@ export function postsOnScreen(scroller: Element | null): Set<string> {
   const ids = new Set<string>();
   if (scroller === null) return ids;
   const frame = scroller.getBoundingClientRect();
-  for (const article of scroller.querySelectorAll<HTMLElement>("article[data-id]")) {
+  for (const article of scroller.querySelectorAll<HTMLElement>("article.post[data-id]")) {
     const { top, bottom, height } = article.getBoundingClientRect();
     const shown = Math.min(bottom, frame.bottom) - Math.max(top, frame.top);
     // Boxes lie on fractions of pixels.

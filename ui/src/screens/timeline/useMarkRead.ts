@@ -40,8 +40,10 @@ type Reading = {
   newest: PostView | undefined;
   /** Whether something else hides the posts. */
   isCovered: boolean;
-  /** Set if posts that are dated ahead stand below the newest, and may push it off the screen. */
-  onScreen: (() => ReadonlySet<string>) | null;
+  /** Whether posts that are dated ahead stand below the newest, and may push it off the screen. */
+  endsAhead: boolean;
+  /** Returns the ids of the posts that can be seen now, and must keep its identity. */
+  onScreen: () => ReadonlySet<string>;
 };
 
 /** Returns the function to call with the lowest post on screen. */
@@ -50,6 +52,7 @@ export function useMarkRead({
   own,
   newest,
   isCovered,
+  endsAhead,
   onScreen,
 }: Reading): (post: PostView) => void {
   const isWatching = useIsWatching();
@@ -61,21 +64,22 @@ export function useMarkRead({
   useEffect(() => {
     if (!isReading || newest === undefined) return;
     const settle = async () => {
-      if (!isAttending() || onScreen?.().has(newest.event.id) === false) return;
+      const shown = onScreen();
+      if (!isAttending() || (endsAhead && !shown.has(newest.event.id))) return;
       if (await useTimeline.getState().showMissed(topic, own, watchedSince.current)) return;
       const { id } = newest.event;
       if (seenOf(topic)?.id !== id) {
         rememberSeen(topic, { writtenAt: writtenAt(newest), id, at: Date.now() });
       }
       useTopics.getState().read(topic);
-      await ipc.markRead(topic, id);
+      await ipc.markRead(topic, id, [...shown]);
     };
     // If the node cannot be told now, the next post tells it.
     const timer = setTimeout(() => void settle().catch(() => undefined), SETTLE_MS);
     return () => {
       clearTimeout(timer);
     };
-  }, [topic, own, newest, isReading, onScreen]);
+  }, [topic, own, newest, isReading, endsAhead, onScreen]);
   return useMarkPart(topic, isReading && newest === undefined);
 }
 

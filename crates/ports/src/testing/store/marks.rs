@@ -9,7 +9,7 @@ use std::{
 use kukuri_domain::{AuthorId, DeviceId, EventId, EventOrder, TopicId, UnixMs, event::is_post};
 
 use super::{MemoryStore, Row, State, Topic};
-use crate::{LISTED_POSTS_MAX, Reading};
+use crate::{LISTED_POSTS_MAX, LISTED_POSTS_MIN, Reading};
 
 /// How far a topic was read.
 #[derive(Clone, Default)]
@@ -78,10 +78,14 @@ impl State {
         }
     }
 
-    fn add_late(&mut self, id: TopicId, posts: Vec<EventOrder>) {
+    fn history_end(&self, id: TopicId) -> Option<UnixMs> {
         let ends = [Some(&id), self.plains.get(&id)].into_iter().flatten();
         let ends = ends.filter_map(|id| Some(self.topics.get(id)?.marks.history_end));
-        let history_end = ends.filter(|end| !end.is_ahead_of(self.now)).max();
+        ends.filter(|end| !end.is_ahead_of(self.now)).max()
+    }
+
+    fn add_late(&mut self, id: TopicId, posts: Vec<EventOrder>) {
+        let history_end = self.history_end(id);
         let topic = self.topics.entry(id).or_default();
         for order in posts {
             let is_of_others = topic.rows.get(&order).is_some_and(|row| {
@@ -99,6 +103,7 @@ impl State {
     }
 
     pub(super) fn mark_read(&mut self, id: TopicId, up_to: EventOrder, seen: Option<Vec<EventId>>) {
+        let history_end = self.history_end(id);
         let topic = self.topics.entry(id).or_default();
         topic.now = self.now;
         let earlier = topic.trusted_mark();
@@ -107,6 +112,17 @@ impl State {
         read.extend(topic.passed(earlier, up_to));
         let author = |post: &EventOrder| Some(topic.rows.get(post)?.event.author());
         read.retain(|post| author(post) != self.user);
+        if let Some(behind) = earlier.min(Some(up_to)) {
+            let room = LISTED_POSTS_MIN.saturating_sub(read.len());
+            let mut history = topic.passed(None, behind);
+            history.drain(..history.len().saturating_sub(room));
+            history.retain(|post| {
+                let is_listed = topic.marks.readings.values().any(|it| it.lists(post.id));
+                let is_of_others = author(post) != self.user;
+                Some(post.at()) < history_end && is_of_others && is_seen(post) && !is_listed
+            });
+            read.splice(..0, history);
+        }
         let read = &read[read.len().saturating_sub(LISTED_POSTS_MAX + 1)..];
         topic.marks.up_to = earlier.max(Some(up_to));
         if let Some(mark) = topic.trusted_mark() {

@@ -32,6 +32,7 @@ where
     a_deleted_post_is_not_unread(&*make().await).await;
     only_what_another_device_has_seen_is_read(&*make().await, &*make().await).await;
     a_long_list_is_cleared_on_the_other_device_too(&*make().await, &*make().await).await;
+    history_that_was_seen_is_not_late_on_the_other_device(&*make().await, &*make().await).await;
     a_mark_without_a_list_covers_all_posts(&*make().await).await;
     a_mark_on_an_own_post_that_is_dated_ahead_moves_back(&*make().await).await;
     a_mark_that_lies_ahead_stays_on_the_posts_of_others(&*make().await).await;
@@ -174,6 +175,27 @@ async fn a_long_list_is_cleared_on_the_other_device_too(
     sync(laptop, phone).await;
     arrive(phone, &[&late[0]]).await;
     assert_eq!(counts(phone).await, (0, 0));
+}
+
+async fn history_that_was_seen_is_not_late_on_the_other_device<S: EventStore>(
+    new_phone: &S,
+    laptop: &S,
+) {
+    let [first, second, newest] = [1, 2, 3].map(|second| post(1, "hello", second));
+    let ended = new_phone.end_history(TOPIC, newest.order().at()).await;
+    ended.expect("end_history");
+    for device in [new_phone, laptop] {
+        arrive(device, &[&newest]).await;
+        read(device, &newest, None).await;
+        arrive(device, &[&first, &second]).await;
+    }
+    assert_eq!(counts(new_phone).await, (0, 0));
+    read(new_phone, &newest, Some(vec![second.id()])).await;
+    sync(new_phone, laptop).await;
+    assert_eq!(late_ids(laptop).await, [first.id()]);
+    read(new_phone, &newest, None).await;
+    sync(new_phone, laptop).await;
+    assert_eq!(counts(laptop).await, (0, 0));
 }
 
 async fn a_mark_without_a_list_covers_all_posts(store: &impl EventStore) {
