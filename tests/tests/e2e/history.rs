@@ -183,15 +183,19 @@ async fn members_with_different_ceilings_agree_on_what_both_keep_and_rest() -> a
     );
     anyhow::ensure!(after.complete_since == Some(since) && after.posts <= before.posts);
     anyhow::ensure!(member.client().topic(&topic).await?.posts == HISTORY);
-    let mut spared = 0;
-    for event in &events {
-        let is_held = small.holds(&topic, event.id()).await?;
-        match event.order().at() >= since {
-            true => anyhow::ensure!(is_held),
-            false => spared += u64::from(is_held),
+    // The next comparison may come before the last posts behind the horizon have gone.
+    let few_are_spared = || async {
+        let mut spared = 0;
+        for event in &events {
+            let is_held = small.holds(&topic, event.id()).await?;
+            match event.order().at() >= since {
+                true => anyhow::ensure!(is_held),
+                false => spared += u64::from(is_held),
+            }
         }
-    }
-    anyhow::ensure!(spared * 512 <= 600_000 / 4, "{spared} posts are spared");
+        Ok((spared * 512 <= 600_000 / 4).then_some(()))
+    };
+    eventually(deadline(), few_are_spared).await?;
     let live = small.post(&topic, "and now?").await?;
     member.wait_for_event(&topic, live.id, deadline()).await?;
     shutdown_all([member, small]).await
