@@ -280,6 +280,45 @@ async fn lines_wait_while_the_own_lost_device_may_still_read() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn lines_wait_while_the_others_lost_device_is_still_in_a_shared_topic() {
+    let hub = Hub::new();
+    let (ann, bob, cleo) = three(&hub).await;
+    let founded = ann.client.create_private(name("den")).await;
+    founded.expect("founded");
+    ann.let_in("den", &bob).await;
+    let stolen = bob.pair(&hub, &cleo).await;
+    // Cleo carries the removal in the family, and is not in the den.
+    ann.connect(&hub, &[&bob, &stolen], false);
+    let peer = stolen.client.peer_id();
+    let removed = bob.client.remove_device(peer, Loss::default()).await;
+    removed.expect("removed");
+    sleep(SETTLE).await;
+    ann.talk(&bob).await;
+    ann.write("@bob", "one").await;
+    sleep(SETTLE).await;
+    assert_eq!(ann.talk_view("@bob").await.hold, Some(Hold::LostDevice));
+    assert_eq!(bob.request().await.lines, []);
+
+    ann.connect(&hub, &[&bob], true);
+    sleep(3 * SETTLE).await;
+    assert_eq!(ann.talk_view("@bob").await.hold, None);
+    assert_eq!(shown(&bob.request().await.lines), ["Ann: one"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn lines_wait_after_a_received_request_has_ended() {
+    let hub = Hub::new();
+    let (ann, bob, _cleo) = three(&hub).await;
+    ann.talk(&bob).await;
+    ann.write("@bob", "one").await;
+    sleep(SETTLE).await;
+    assert_eq!(ann.talk_view("@bob").await.hold, None);
+    drop(bob);
+    let ann = ann.after(&hub, 15).await;
+    assert_eq!(ann.talk_view("@bob").await.hold, Some(Hold::RequestEnded));
+}
+
+#[tokio::test(start_paused = true)]
 async fn lines_wait_while_the_other_is_out_of_a_shared_topic() {
     let hub = Hub::new();
     let (ann, bob, _cleo) = three(&hub).await;
