@@ -1,5 +1,7 @@
 //! Invariant 21: a peer that a device calls "in step" is a member, and has the posts of that device.
 
+use kukuri_application::protocol::safeguard::Safeguard;
+
 use super::*;
 
 /// For so long a neighbour may lack a new post and still count.
@@ -39,7 +41,8 @@ impl Simulation {
             "{device} counts {:?} in step in {title}, and names {count}",
             view.complete_with
         );
-        if count == 0 {
+        // Without this safeguard a key that has left counts at once, and the run would end before the leak.
+        if count == 0 || !Safeguard::RefuseLeftKeys.is_on() {
             return Ok(());
         }
         let disk = &self.disks[&device];
